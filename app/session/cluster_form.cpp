@@ -33,7 +33,7 @@ Bounds bounds_of(ClusterField field) {
         case ClusterField::LatencyMost:
         case ClusterField::Disk: return {true, 0, sim::kLongestTiming, kMs};
         case ClusterField::Loss: return {false, 0, 100, 5};
-        case ClusterField::SnapshotEvery: return {false, 0, file::kMostBetweenSnapshots, 1};
+        case ClusterField::SnapshotEvery: return {false, 0, sim::kMostBetweenSnapshots, 1};
         case ClusterField::SnapshotParts: return {false, 1, file::kMostSnapshotParts, 1};
         case ClusterField::Seed: return {false, 0, kMost, 1};
     }
@@ -169,6 +169,7 @@ std::variant<Cluster, ClusterFormProblem> read_timing(const ClusterForm& draft, 
     Reader reader(draft);
     Cluster cluster{.config = others};
     read_timing(reader, cluster.config.timing);
+    cluster.config.options.snapshot_every = static_cast<std::uint32_t>(reader.number(ClusterField::SnapshotEvery));
     if (reader.problem()) return *reader.problem();
     return cluster;
 }

@@ -62,7 +62,7 @@ ClusterForm cluster_form_of(const Cluster& cluster);
 // The cluster that the draft means; what no field says is as in `others`. Or the first thing that is wrong.
 std::variant<Cluster, ClusterFormProblem> read_cluster_form(const ClusterForm& draft, const sim::Config& others);
 
-// The same of its timing alone: no other field is looked at.
+// The same of what may change while it runs: its timing, and when nodes take snapshots. No other field is looked at.
 std::variant<Cluster, ClusterFormProblem> read_timing(const ClusterForm& draft, const sim::Config& others);
 
 // One step up or down, within what the field may hold; what is no number becomes the least one.

@@ -122,6 +122,10 @@ std::string input_text(const sim::Input& input, int nodes, const Words& words) {
             [&](const sim::Resume& i) { return of_node("input.resume", i.node); },
             [&](const sim::FireTimer& i) { return of_node("input.timeout", i.node); },
             [&](const sim::TakeSnapshot& i) { return of_node("input.snapshot", i.node); },
+            [&](const sim::SetSnapshotEvery& i) {
+                return words.fill(i.count == 0 ? "input.snapshots_by_hand" : "input.snapshot_every",
+                                  {{"count", std::to_string(i.count)}});
+            },
             [&](const sim::SetClock& i) {
                 return words.fill(i.percent == 100 ? "input.clock_as_usual" : "input.clock",
                                   {{"node", node_name(i.node, words)}, {"percent", std::to_string(i.percent)}});

@@ -163,6 +163,17 @@ bool has_own_latencies(const sim::World& world) {
             }).empty();
 }
 
+std::vector<sim::TimingDoubt> doubts_in(const sim::World& world, const sim::Timing& timing) {
+    const bool usual_clocks =
+        std::ranges::all_of(world.servers, [](const sim::Server& one) { return one.clock == 100; });
+    const bool decides = usual_clocks && !has_own_latencies(world) && world.config.pace == sim::Pace::Timed &&
+                         world.config.options.switched_off.empty();
+    int members = world.node_count(); // a single one waits for no other
+    for (const sim::Server& server : world.servers)
+        members = std::min(members, server.node.configuration.members.size());
+    return decides ? sim::doubts_about(timing, members) : std::vector<sim::TimingDoubt>();
+}
+
 std::vector<std::string> conditions(const sim::World& world, const Words& words) {
     std::vector<std::string> texts;
     if (world.config.told) return {std::string(words.get("conditions.told"))};

@@ -14,6 +14,10 @@ namespace app {
 // What a timing makes unlikely or impossible, as a sentence.
 std::string doubt_text(const sim::TimingDoubt& doubt, const render::Words& words);
 
+// The doubts about this timing in a running cluster. None where more than the timing decides: a link with its own
+// latency, a clock with its own speed, a rule that is off, manual mode.
+std::vector<sim::TimingDoubt> doubts_in(const sim::World& world, const sim::Timing& timing);
+
 // Empty for a cluster with default timing and no loss.
 std::vector<std::string> conditions(const sim::World& world, const render::Words& words);
 

@@ -226,6 +226,8 @@ void add_snapshots_and_hand_overs(Dice& dice, Schedule& schedule) {
         schedule.inputs.push_back({at, hands_over ? sim::Input(sim::HandOver{dice.node(nodes)})
                                                   : sim::Input(sim::TakeSnapshot{dice.node_or_leader(nodes)})});
     }
+    const sim::SetSnapshotEvery every{static_cast<std::uint32_t>(dice.between(0, 8))};
+    if (dice.chance(50)) schedule.inputs.push_back({dice.between(Time{0}, kStorm), every});
 }
 
 // Raft needs no clock to be safe, but a lease does: there clocks differ by less than it allows for.

@@ -69,7 +69,8 @@ sim::Config read_config(const Fields& fields) {
     }
     const Field snapshot_every = fields["snapshot_every"];
     if (snapshot_every.present()) {
-        config.options.snapshot_every = static_cast<std::uint32_t>(snapshot_every.integer(0, kMostBetweenSnapshots));
+        config.options.snapshot_every =
+            static_cast<std::uint32_t>(snapshot_every.integer(0, sim::kMostBetweenSnapshots));
     }
     const Field snapshot_parts = fields["snapshot_parts"];
     if (snapshot_parts.present()) {

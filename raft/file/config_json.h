@@ -11,7 +11,6 @@
 
 namespace file {
 
-inline constexpr std::int64_t kMostBetweenSnapshots = 1'000'000; // applied entries
 inline constexpr std::int64_t kMostSnapshotParts = 100;
 
 // Those of an object that may have other keys, too. Problems are noted in the fields.

@@ -81,8 +81,9 @@ struct ReadField {
     void operator()(std::string_view name, int& percent) const {
         percent = static_cast<int>(fields[name].integer(0, 100));
     }
-    void operator()(std::string_view name, sim::ClockSpeed<int> speed) const {
-        speed.percent = static_cast<int>(fields[name].integer(sim::kSlowestClock, sim::kFastestClock));
+    template <class Integer>
+    void operator()(std::string_view name, sim::Bounded<Integer> bounded) const {
+        bounded.number = static_cast<Integer>(fields[name].integer(bounded.least, bounded.most));
     }
     void operator()(std::string_view name, std::uint16_t& per_second) const {
         per_second = static_cast<std::uint16_t>(fields[name].integer(0, sim::kLargestLoad));

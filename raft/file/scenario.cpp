@@ -54,16 +54,16 @@ Problem unknown_text() {
 
 // First of all, so that a newer file is not blamed for keys that are unknown here.
 int read_format(const Field& format, FirstProblem& problem) {
-    static_assert(kNewestFormat == 8);
+    static_assert(kNewestFormat == 9);
     const std::string number = format.present() ? number_in(*format.value()).value_or("") : "";
     const auto version = scaled_integer(number, 0, std::numeric_limits<std::uint32_t>::digits10);
     const auto* digits = std::get_if<std::string>(&version);
     const bool is_one_digit = digits != nullptr && digits->size() == 1;
-    if (is_one_digit && *digits >= "1" && *digits <= "8") return digits->front() - '0';
+    if (is_one_digit && *digits >= "1" && *digits <= "9") return digits->front() - '0';
     if (digits != nullptr && *digits != "0" && !digits->starts_with('-')) {
-        problem.add(format.path(), "is " + shown(number) + ", a newer format than this program knows, expected 1 to 8");
+        problem.add(format.path(), "is " + shown(number) + ", a newer format than this program knows, expected 1 to 9");
     } else {
-        format.refuse("1 to 8, the version of the format");
+        format.refuse("1 to 9, the version of the format");
     }
     return kNewestFormat;
 }
@@ -132,6 +132,7 @@ bool changes_members(const raft::Disk& disk) {
 } // namespace
 
 int format_of(const sim::Input& input) {
+    if (std::holds_alternative<sim::SetSnapshotEvery>(input)) return 9;
     if (std::holds_alternative<sim::HandOver>(input) || std::holds_alternative<sim::SetClock>(input)) return 7;
     if (std::holds_alternative<sim::ChangeMembers>(input)) return 6;
     return std::holds_alternative<sim::TakeSnapshot>(input) ? 5 : 1;
@@ -139,13 +140,12 @@ int format_of(const sim::Input& input) {
 
 int format_of(const Scenario& scenario) {
     const sim::Config& config = scenario.config;
-    if (config.options.snapshot_parts != 1) return 8;
-    const int of_rules = format_of_rules(config.options);
-    if (of_rules == 7) return 7;
     int of_inputs = format_of_inputs(scenario.inputs);
     for (const ScenarioBranch& branch : scenario.branches)
         of_inputs = std::max(of_inputs, format_of_inputs(branch.inputs));
-    if (of_inputs > 6) return of_inputs;
+    if (config.options.snapshot_parts != 1) return std::max(of_inputs, 8);
+    const int of_rules = format_of_rules(config.options);
+    if (of_inputs > 6 || of_rules > 6) return std::max(of_inputs, of_rules);
     // Those of a run that another program told stand in its first line.
     const bool names_members = !config.options.first_members.empty() && !config.told;
     if (names_members || std::ranges::any_of(config.disks, changes_members)) return 6;

@@ -56,7 +56,7 @@ std::vector<sim::TimedInput> shown_inputs(const Scenario& scenario);
 // format 6 which nodes are members, format 7 that a leader hands over, clocks, reads without an entry, sending while
 // writing, and rules of members that are off, format 8 snapshots in parts. This program reads all, and writes the
 // oldest that says the same: older programs open it, too.
-inline constexpr int kNewestFormat = 8;
+inline constexpr int kNewestFormat = 9;
 inline constexpr int kFormatOfLessons = 1;
 int format_of(const Scenario& scenario);
 // The same for an input by itself.

@@ -42,9 +42,9 @@ struct AddField {
     void operator()(std::string_view name, sim::NodeOrLeader<MaybeNode> to) const {
         (*this)(name, to.node.value_or(sim::kTheLeader));
     }
-    template <class Percent>
-    void operator()(std::string_view name, sim::ClockSpeed<Percent> speed) const {
-        object.emplace(name, speed.percent);
+    template <class Integer>
+    void operator()(std::string_view name, sim::Bounded<Integer> bounded) const {
+        object.emplace(name, bounded.number);
     }
     void operator()(std::string_view name, raft::NodeSet set) const { object.emplace(name, names_of(set)); }
     // True unless said.

@@ -55,8 +55,7 @@ void each_action(const Line& line, std::size_t first, Each each) {
 // What several inputs like this one are together: Kind::Kill for a Kill. OneInput: they have no name together.
 Act::Kind kind_of_several(const Input& input);
 
-// How many inputs, from the first on, are one of the set pieces SplitVote, KillAfterFirstCopy and
-// TwoChanges; 0: none.
+// How many of the first inputs together are a set piece (SplitVote, KillAfterFirstCopy, TwoChanges); 0: none.
 std::size_t size_of_set_piece(std::span<const Input> inputs);
 
 // Is there a name for all of them together? If not, each of them is named by itself.

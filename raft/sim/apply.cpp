@@ -77,6 +77,7 @@ struct Valid {
         return !input.members.empty() && input.members.without(raft::NodeSet::first(world.node_count())).empty();
     }
     bool operator()(const HandOver& input) const { return node(input.to); }
+    bool operator()(const SetSnapshotEvery& input) const { return input.count <= kMostBetweenSnapshots; }
 };
 
 // The input with a node's name wherever it says "the leader"; nothing where no node leads, or where a link would lead
@@ -168,6 +169,7 @@ struct Changes {
                                    : input.members != node.wanted;
     }
     bool operator()(const HandOver& input) const { return !why_no_hand_over(world, input.to); }
+    bool operator()(const SetSnapshotEvery& input) const { return world.config.options.snapshot_every != input.count; }
 };
 
 // Changes the world as the input says, tells of it, and lets follow what follows.
@@ -180,6 +182,10 @@ struct Apply {
     void told(const Input& input) const { play.tell_input(whose, {.input = input, .same_action = same_action}); }
     void told(const Input& input, const raft::Message& about) const {
         play.tell_input(whose, {.input = input, .same_action = same_action, .message = &about});
+    }
+    void pass_on_options() const {
+        for (Server& server : world.servers)
+            server.node.options = options_of(world, server.node.id);
     }
 
     template <ChangesLinks T>
@@ -268,8 +274,7 @@ struct Apply {
     }
     void operator()(const SetTiming& input, const Input& whole) const {
         const Timing before = std::exchange(world.config.timing, input.timing);
-        for (Server& server : world.servers)
-            server.node.options = options_of(world, server.node.id);
+        pass_on_options();
         end_leases(world);
         play.tell_input(whose, {.input = whole, .same_action = same_action, .timing_before = before});
     }
@@ -285,6 +290,11 @@ struct Apply {
     void operator()(const TakeSnapshot& input, const Input& whole) const {
         told(whole);
         play.take_snapshot(input.node);
+    }
+    void operator()(const SetSnapshotEvery& input, const Input& whole) const {
+        world.config.options.snapshot_every = input.count;
+        pass_on_options();
+        told(whole);
     }
     void operator()(const SetClock& input, const Input& whole) const {
         told(whole);

@@ -161,9 +161,14 @@ struct SetClock { // from now on the node's timers run at this speed
     friend bool operator==(const SetClock&, const SetClock&) = default;
 };
 
+struct SetSnapshotEvery { // from now on a node takes a snapshot when it has applied so many entries since its last one
+    std::uint32_t count;  // up to kMostBetweenSnapshots; 0: only when it is told to
+    friend bool operator==(const SetSnapshotEvery&, const SetSnapshotEvery&) = default;
+};
+
 using Input = std::variant<Kill, Restart, Pause, Resume, FireTimer, Cut, Mend, Partition, Isolate, Heal, Loss, Latency,
                            Duplicate, Deliver, Drop, Request, SetTiming, Retry, Delay, Copy, Load, EndWrite, SetPace,
-                           TakeSnapshot, ChangeMembers, HandOver, SetClock>;
+                           TakeSnapshot, ChangeMembers, HandOver, SetClock, SetSnapshotEvery>;
 
 struct TimedInput {
     Time at = 0;
@@ -179,6 +184,7 @@ inline constexpr raft::ClientId kLargestClient = 999;
 inline constexpr std::uint16_t kLargestLoad = 1000; // requests a second
 inline constexpr int kSlowestClock = 10;            // percent of the usual speed
 inline constexpr int kFastestClock = 1000;
+inline constexpr std::uint32_t kMostBetweenSnapshots = 1'000'000; // applied entries
 
 // Of a message that a scenario names; no run sends so many.
 inline constexpr MessageId kLargestMessage = 1'000'000'000'000;

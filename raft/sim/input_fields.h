@@ -1,6 +1,7 @@
 // What inputs and their fields are called, in scenarios and everywhere else.
 #pragma once
 
+#include <cstdint>
 #include <string_view>
 #include <type_traits>
 #include <variant>
@@ -18,13 +19,15 @@ struct NodeOrLeader {
 template <class MaybeNode>
 NodeOrLeader(MaybeNode&) -> NodeOrLeader<MaybeNode>;
 
-// The speed of a clock in percent.
-template <class Percent>
-struct ClockSpeed {
-    Percent& percent;
+// An integer whose type does not tell its range.
+template <class Integer>
+struct Bounded {
+    Integer& number;
+    std::int64_t least;
+    std::int64_t most;
 };
-template <class Percent>
-ClockSpeed(Percent&) -> ClockSpeed<Percent>;
+template <class Integer>
+Bounded(Integer&, std::int64_t, std::int64_t) -> Bounded<Integer>;
 
 template <class>
 struct InputForm;
@@ -220,7 +223,16 @@ struct InputForm<SetClock> {
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [node, percent] = input;
         visit("node", node);
-        visit("percent", ClockSpeed{percent});
+        visit("percent", Bounded{percent, kSlowestClock, kFastestClock});
+    }
+};
+
+template <>
+struct InputForm<SetSnapshotEvery> {
+    static constexpr std::string_view kName = "snapshot_every";
+    static constexpr void each_field(auto& input, auto&& visit) {
+        auto& [count] = input;
+        visit("count", Bounded{count, 0, kMostBetweenSnapshots});
     }
 };
 

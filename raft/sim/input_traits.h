@@ -78,6 +78,7 @@ struct TraitsOf {
     constexpr Traits operator()(const ChangeMembers&) const { return {Setting, Members}; }
     constexpr Traits operator()(const HandOver&) const { return {Setting, Office}; }
     constexpr Traits operator()(const SetClock& i) const { return {i.percent == 100 ? Repair : Fault, Clock}; }
+    constexpr Traits operator()(const SetSnapshotEvery&) const { return {Setting, Disk}; }
 };
 
 inline InputTraits traits_of(const Input& input) {

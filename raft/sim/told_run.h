@@ -131,7 +131,7 @@ inline bool is_state_known(const World& world, NodeId node) {
     return !world.config.told || world.config.told->known_from.at(node) <= world.now;
 }
 
-// Before this many entries and one more, the file tells nothing of the log.
+// How many entries at the beginning of the log the file does not tell.
 inline raft::Index untold_at_start(const raft::Log& log) {
     raft::Index count = std::min<raft::Index>(log.equal_at_start(), log.last_index());
     while (count < log.last_index() && log.at(count + 1) == raft::kUntoldEntry)

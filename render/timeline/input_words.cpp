@@ -72,6 +72,10 @@ class Speaker {
     }
 
     std::string operator()(const sim::TakeSnapshot& i) const { return of_node("timeline.snapshot", i.node); }
+    std::string operator()(const sim::SetSnapshotEvery& i) const {
+        return words_.fill(i.count == 0 ? "timeline.snapshots_by_hand" : "timeline.snapshot_every",
+                           {{"count", std::to_string(i.count)}});
+    }
     std::string operator()(const sim::SetClock& i) const {
         return words_.fill("timeline.clock", {{"node", name(i.node)}, {"percent", std::to_string(i.percent)}});
     }

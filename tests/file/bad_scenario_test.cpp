@@ -52,8 +52,8 @@ std::vector<Case> top_level() {
     return {
         {"no_format", "{}", "raftarium", "is missing, expected 1"},
         {"no_format_but_nodes", "{\"nodes\": 3}", "raftarium", "is missing, expected 1"},
-        {"newer_format", "{\"raftarium\": 9, \"magic\": true}", "raftarium",
-         "is 9, a newer format than this program knows"},
+        {"newer_format", "{\"raftarium\": 10, \"magic\": true}", "raftarium",
+         "is 10, a newer format than this program knows"},
         {"format_0", "{\"raftarium\": 0}", "raftarium", "is 0, expected 1"},
         {"format_text", "{\"raftarium\": \"one\"}", "raftarium", "is \"one\", expected 1"},
         {"format_decimal", "{\"raftarium\": 1.5}", "raftarium", "is 1.5, expected 1"},

@@ -26,8 +26,8 @@ refused "latin.json: line 1: is not UTF-8 but probably Windows-1252" run latin.j
 (printf '{"inputs":' && head -c 1000000 /dev/zero | tr '\0' '[') >deep.json
 refused "deep.json: inputs[0][0]" run deep.json
 
-echo '{"raftarium": 9, "new": 1}' >newer.json
-refused "newer.json: raftarium: is 9, a newer format" run newer.json
+echo '{"raftarium": 10, "new": 1}' >newer.json
+refused "newer.json: raftarium: is 10, a newer format" run newer.json
 echo '{"raftarium": 1, "nodes": "five"}' >typed.json
 refused 'typed.json: nodes: is "five", expected an integer from 1 to 9' run typed.json
 echo '{"raftarium": 1, "inputs": [{"at": 1, "do": "partition", "groups": ["AB", "BC"]}]}' >torn.json

@@ -179,8 +179,7 @@ void choose_additions(const Style& style, ClusterForm& draft) {
     }
 }
 
-void show_warnings(const Style& style, const Cluster& cluster) {
-    const auto doubts = sim::doubts_about(cluster.config.timing, cluster.config.options.nodes);
+void show_warnings(const Style& style, const std::vector<sim::TimingDoubt>& doubts) {
     for (const sim::TimingDoubt& doubt : doubts) {
         text_wrapped(doubt_text(doubt, style.words), style.theme.trouble_text);
     }
@@ -224,6 +223,11 @@ bool ClusterDialog::fields(const Style& style) {
         field(most, second);
         unit(style, "ms");
     };
+    const auto snapshots = [&] {
+        label(style, "setup.snapshots");
+        field(ClusterField::SnapshotEvery, "snapshots");
+        unit(style, style.word("setup.snapshots_unit"));
+    };
 
     const bool focus = std::exchange(focus_requested_, false);
     choice_focused_ = false;
@@ -241,7 +245,10 @@ bool ClusterDialog::fields(const Style& style) {
     label(style, "setup.disk");
     field(ClusterField::Disk, "disk");
     unit(style, "ms");
-    if (open_dialog_ == Dialog::Timing) return entered;
+    if (open_dialog_ == Dialog::Timing) {
+        snapshots();
+        return entered;
+    }
     label(style, "setup.loss");
     field(ClusterField::Loss, "loss");
     unit(style, "%");
@@ -249,9 +256,7 @@ bool ClusterDialog::fields(const Style& style) {
            raft::Replicate::AtOnce);
     choose(style, "setup.back_up", draft_.back_up, "back_up_by_one", raft::BackUp::ByOne, "back_up_by_term",
            raft::BackUp::ByTerm);
-    label(style, "setup.snapshots");
-    field(ClusterField::SnapshotEvery, "snapshots");
-    unit(style, style.word("setup.snapshots_unit"));
+    snapshots();
     label(style, "setup.snapshot_parts");
     field(ClusterField::SnapshotParts, "snapshot_parts");
     choose_members(style, draft_);
@@ -289,12 +294,11 @@ void ClusterDialog::show(const Style& style, const PanelContext& context, Dialog
         text_wrapped(style.word("setup.lease_needs"), style.theme.muted_text);
     }
     if (cluster != nullptr) {
-        // The warnings assume the general latency and timers that fire by themselves, so they do not apply with special
-        // latencies or in manual mode.
-        const bool own_latencies = !is_new && has_own_latencies(context.world);
-        const bool by_hand = !is_new && context.world.config.pace == sim::Pace::ByHand;
-        if (!own_latencies && !by_hand) show_warnings(style, *cluster);
-        if (own_latencies) text_wrapped(style.word("setup.own_latencies"), style.theme.muted_text);
+        const sim::Config& config = cluster->config;
+        show_warnings(style, is_new ? sim::doubts_about(config.timing, raft::first_members(config.options).size())
+                                    : doubts_in(context.world, config.timing));
+        if (!is_new && has_own_latencies(context.world))
+            text_wrapped(style.word("setup.own_latencies"), style.theme.muted_text);
     } else {
         const auto& problem = std::get<ClusterFormProblem>(result);
         text_wrapped(text_of(problem.notice, style.words), style.theme.trouble_text);
@@ -306,7 +310,8 @@ void ClusterDialog::show(const Style& style, const PanelContext& context, Dialog
             new_cluster_ = draft_;
             actions.emplace_back(BeginCluster{cluster->config, cluster->loss_percent});
         } else {
-            actions.emplace_back(ApplyInputs{sim::SetTiming{cluster->config.timing}});
+            actions.emplace_back(ApplyInputs({sim::SetTiming{cluster->config.timing},
+                                              sim::SetSnapshotEvery{cluster->config.options.snapshot_every}}));
         }
     }
     end_dialog();

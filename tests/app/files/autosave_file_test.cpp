@@ -54,6 +54,7 @@ const std::vector<sim::Input>& talkative_inputs() {
         sim::ChangeMembers{raft::NodeSet(0b10011), false},
         sim::HandOver{2},
         sim::SetClock{1, 150},
+        sim::SetSnapshotEvery{12},
         sim::SetPace{sim::Pace::ByHand},
         sim::Deliver{1234},
         sim::Drop{1234},

@@ -182,6 +182,18 @@ TEST(TimingDialog, changes_it_from_now_on_and_can_be_undone) {
     EXPECT_EQ(ui.world().config.timing.latency.most, 15 * kMs);
 }
 
+TEST(TimingDialog, changes_how_often_nodes_take_snapshots_and_nothing_else) {
+    Interface ui;
+    ui.pause_at(600 * kMs);
+    const std::size_t inputs = app_tests::inputs_of(ui.session()).size();
+    ui.key(ImGuiKey_T, ImGuiMod_Ctrl);
+    fill_in(ui, "snapshots", "3");
+    ui.click("accept");
+    ASSERT_EQ(app_tests::inputs_of(ui.session()).size(), inputs + 1);
+    EXPECT_EQ(app_tests::inputs_of(ui.session()).back().input, sim::Input(sim::SetSnapshotEvery{3}));
+    EXPECT_EQ(file::format_of(ui.session().scenario()), 9);
+}
+
 TEST(TimingDialog, works_with_any_seed_that_a_file_may_have) {
     file::Scenario scenario = app_tests::quiet_scenario();
     scenario.config.seed = std::numeric_limits<std::uint64_t>::max();
