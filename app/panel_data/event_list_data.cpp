@@ -39,14 +39,11 @@ std::vector<std::string> headings_of(const sim::History& history, const sim::Row
                                      const render::Words& words) {
     const sim::Highlights& highlights = history.highlights();
     const int nodes = history.newest_world().node_count();
-    const raft::RuleSet off = history.newest_world().config.options.switched_off;
-    const bool one_majority =
-        !off.contains(raft::Rule::ChangeOneAtATime) && !off.contains(raft::Rule::CommitBeforeChange);
     std::vector<std::string> headings(rows.past);
     std::optional<std::size_t> last;
     for (std::size_t i = 0; i < rows.past; ++i) {
         const std::size_t period = highlights.periods().at(rows.rows[i].from);
-        if (period != last) headings[i] = leadership_text(highlights, period, now, nodes, words, one_majority);
+        if (period != last) headings[i] = leadership_text(highlights, period, now, nodes, words);
         last = period;
     }
     return headings;

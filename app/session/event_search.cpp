@@ -20,7 +20,7 @@ constexpr std::size_t kMostRecords = 4'000;
 void EventSearch::OfRows::operator()(const sim::World& world, const sim::TraceEvent& event) {
     if (page == nullptr || page->size() >= kMostRecords) page = std::make_unique<sim::Page>(event.number);
     page->write(world, event);
-    row.known.take(*page, page->records().back());
+    row.known.take(world, *page, page->records().back());
 }
 
 std::optional<sim::Time> EventSearch::OfRows::come(const sim::World& world, sim::Time) {

@@ -44,14 +44,12 @@ sim::Time without_leader(const sim::LeadershipPeriods& periods, std::size_t peri
     return now - from;
 }
 
-std::string text_of_leadership(const sim::LeadershipPeriod& period, sim::Time lasted, bool one_majority,
-                               const Words& words) {
+std::string text_of_leadership(const sim::LeadershipPeriod& period, sim::Time lasted, const Words& words) {
     const sim::Leadership& led = period.led;
     if (led.leader != raft::kNobody) {
-        const bool reaches = led.reaches || !one_majority;
-        const std::string_view key = led.paused ? "chapter.leads_paused"
-                                     : reaches  ? "chapter.leads"
-                                                : "chapter.leads_few";
+        const std::string_view key = led.paused    ? "chapter.leads_paused"
+                                     : led.reaches ? "chapter.leads"
+                                                   : "chapter.leads_few";
         return words.fill(key, {{"node", node_name(led.leader, words)}});
     }
     if (period.newest == 0) return std::string(words.get("chapter.no_leader_yet"));
@@ -62,7 +60,7 @@ std::string text_of_leadership(const sim::LeadershipPeriod& period, sim::Time la
 } // namespace
 
 std::string leadership_text(const sim::Highlights& highlights, std::size_t period, sim::Time now, int nodes,
-                            const Words& words, bool one_majority) {
+                            const Words& words) {
     const auto& all = highlights.periods().all();
     const sim::LeadershipPeriod& current = all[period];
     const bool over = period + 1 < all.size() && all[period + 1].begins <= now;
@@ -80,7 +78,7 @@ std::string leadership_text(const sim::Highlights& highlights, std::size_t perio
     }
     if (current.election == 0) {
         if (!text.empty()) text += between;
-        text += text_of_leadership(current, without_leader(highlights.periods(), period, now), one_majority, words);
+        text += text_of_leadership(current, without_leader(highlights.periods(), period, now), words);
     }
     const raft::Index committed = std::max(current.committed, highlights.committed_at(end)) - current.committed;
     if (committed == 0) return text;

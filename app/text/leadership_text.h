@@ -9,9 +9,7 @@
 namespace app {
 
 // `period`: index of a period that began before `now`. Later events do not influence the text.
-// `one_majority`: false where rules of members are switched off. Then nodes may count different members, and nothing is
-// said of majorities.
 std::string leadership_text(const sim::Highlights& highlights, std::size_t period, sim::Time now, int nodes,
-                            const render::Words& words, bool one_majority = true);
+                            const render::Words& words);
 
 } // namespace app

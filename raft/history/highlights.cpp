@@ -110,13 +110,13 @@ void Highlights::open(Time at) {
     moment_.summary = {.at = at, .led = cluster_.leadership(), .committed = committed_};
 }
 
-void Highlights::take(const Page& page, const Record& record) {
+void Highlights::take(const World& world, const Page& page, const Record& record) {
     if (record.at != moment_.at) {
         close();
         open(record.at);
     }
     const bool is_deed = record.kind == Record::Kind::Deed;
-    if (is_deed || record.kind == Record::Kind::Taken) update_cluster(page, record);
+    if (is_deed || record.kind == Record::Kind::Taken) update_cluster(world, page, record);
     if (is_deed) take_node_event(page, record);
     if (record.kind == Record::Kind::Client) {
         if (record.is(Record::kOfLoad)) {
@@ -174,16 +174,12 @@ bool Highlights::serves_load(const Page& page, const Record& record) const {
     return loads_.contains(page.deed_of(record).entry.client);
 }
 
-void Highlights::update_cluster(const Page& page, const Record& record) {
+void Highlights::update_cluster(const World& world, const Page& page, const Record& record) {
     if (record.node < raft::kMaxNodes) {
         const std::uint8_t before = cluster_.state(record.node);
         if (shown_role(before) != shown_role(record.state)) moment_.highlight.kinds |= bit_of(EventKind::RoleChange);
         cluster_.set_node(record.node, record.state, record.term);
-    }
-    // Before an entry is applied, its members may be taken back. Other programs tell which members a node uses.
-    if (record.is(NodeEventKind::Applies) || record.is(NodeEventKind::UsesMembers)) {
-        const raft::Command command = page.deed_of(record).entry.command;
-        if (command.op == raft::Op::Members) cluster_.set_configuration(configuration_of(command));
+        cluster_.set_configuration(world.servers[record.node].node);
     }
     if (record.kind != Record::Kind::Taken) return;
     const bool asks = std::holds_alternative<Load>(page.input_of(record));

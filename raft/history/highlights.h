@@ -72,8 +72,8 @@ class Highlights {
     // `start`: the world before the first record.
     explicit Highlights(const World& start);
 
-    // Adds the next record.
-    void take(const Page& page, const Record& record);
+    // Adds the next record, with the world after it.
+    void take(const World& world, const Page& page, const Record& record);
     // Finishes the current moment, as if nothing more happened in it.
     void close();
 
@@ -109,7 +109,7 @@ class Highlights {
     void find_loads(const World& world);
     bool is_routine(const Record& record) const;
     bool serves_load(const Page& page, const Record& record) const;
-    void update_cluster(const Page& page, const Record& record);
+    void update_cluster(const World& world, const Page& page, const Record& record);
     void take_node_event(const Page& page, const Record& record);
     bool continues_row(const Highlight& next) const;
 

@@ -18,7 +18,7 @@ void Derived::take(const World& world, const TraceEvent& event, const Page& page
     const Record& record = page.records().back();
     outline.take(world, event);
     operations.take(event);
-    highlights.take(page, record);
+    highlights.take(world, page, record);
     roles.take(page, record);
     if (record.kind == Record::Kind::Deed) rules.add(record.node, record.at, rule_reader.read(page, record));
     safety.look(world, event);

@@ -8,11 +8,12 @@
 
 namespace sim {
 
-ClusterSummary::ClusterSummary(const World& world)
-    : count_(world.node_count()), configuration_(configuration_of(world)) {
+ClusterSummary::ClusterSummary(const World& world) : count_(world.node_count()) {
     set_cuts(cuts_of(world));
-    for (const Server& server : world.servers)
+    for (const Server& server : world.servers) {
         set_node(server.node.id, state_of(server), server.node.current_term);
+        set_configuration(server.node);
+    }
 }
 
 void ClusterSummary::set_cuts(const Cuts& cuts) {
@@ -46,7 +47,7 @@ bool ClusterSummary::reaches_majority(raft::NodeId node) const {
         const bool linked = !cuts_.at(node)[id] && !cuts_.at(id)[node];
         if (other.up() && !other.paused() && linked) reached.insert(id);
     }
-    return configuration_.quorum(reached).is_reached();
+    return configurations_.at(node).quorum(reached).is_reached();
 }
 
 LeadershipPeriods::LeadershipPeriods(const ClusterSummary& cluster) {

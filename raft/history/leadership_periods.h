@@ -34,14 +34,15 @@ class ClusterSummary {
     // `state`: as in Record::state.
     void set_node(raft::NodeId node, std::uint8_t state, raft::Term term) { nodes_.at(node) = {state, term}; }
     void set_cuts(const Cuts& cuts);
-    void set_configuration(const raft::Configuration& configuration) { configuration_ = configuration; }
+    void set_configuration(const raft::Node& node) { configurations_.at(node.id) = node.configuration; }
 
     std::uint8_t state(raft::NodeId node) const { return nodes_.at(node).state; }
     const Groups& groups() const { return groups_; }
     bool has_cuts() const;
     raft::Term newest_term() const;
     Leadership leadership() const;
-    // True if the node and the running nodes with which it can exchange messages in both directions are a majority.
+    // True if the node and the running nodes with which it can exchange messages in both directions are a majority
+    // of the members that its own log names.
     bool reaches_majority(raft::NodeId node) const;
 
   private:
@@ -51,7 +52,7 @@ class ClusterSummary {
     };
     std::array<Node, raft::kMaxNodes> nodes_{};
     int count_ = 0;
-    raft::Configuration configuration_; // who decide
+    std::array<raft::Configuration, raft::kMaxNodes> configurations_{}; // by node
     Cuts cuts_{};
     Groups groups_;
 };

@@ -45,7 +45,7 @@ bool is_same_state(const RoleSpan& a, const RoleSpan& b) {
 Outline::Outline(const World& start) : pace_(start.config.pace) {
     for (const Server& server : start.servers)
         lanes_.emplace_back().push_back(span_of(server, start.now));
-    heartbeats_.push_back({start.now, start.config.timing.heartbeat});
+    timings_.push_back({start.now, start.config.timing});
     note_groups(groups_of(start), start.now);
 }
 
@@ -83,8 +83,7 @@ void Outline::note_state(const World& world, const TraceEvent& event) {
 }
 
 void Outline::note_input(const World& world, const TraceEvent& event, const InputTaken& taken) {
-    if (const auto* set = std::get_if<SetTiming>(&taken.input))
-        heartbeats_.push_back({event.at, set->timing.heartbeat});
+    if (world.config.timing != timings_.back().timing) timings_.push_back({event.at, world.config.timing});
     note_groups(groups_of(world), event.at);
     marks_.push_back({.kind = Mark::Kind::ByUser,
                       .at = event.at,
@@ -123,15 +122,15 @@ void Outline::note_win(const Win& win) {
         wins_.push_back(higher.back());
 }
 
-Time Outline::heartbeat_at(Time at) const {
-    const auto after = std::ranges::upper_bound(heartbeats_, at, {}, &HeartbeatInterval::from);
-    return std::prev(after)->interval;
+const Timing& Outline::timing_at(Time at) const {
+    const auto after = std::ranges::upper_bound(timings_, at, {}, &TimingInForce::from);
+    return std::prev(after)->timing;
 }
 
 Time Outline::longest_heartbeat(Time from, Time to) const {
-    Time longest = heartbeat_at(from);
-    for (const HeartbeatInterval& one : heartbeats_) {
-        if (one.from > from && one.from <= to) longest = std::max(longest, one.interval);
+    Time longest = timing_at(from).heartbeat;
+    for (const TimingInForce& one : timings_) {
+        if (one.from > from && one.from <= to) longest = std::max(longest, one.timing.heartbeat);
     }
     return longest;
 }

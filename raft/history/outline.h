@@ -90,8 +90,9 @@ class Outline {
     const SharedList<CommitBurst>& commits() const { return commits_; }
     const SharedList<Traffic>& traffic() const { return traffic_; }
 
-    // How far apart leaders send heartbeats at a moment, and at most between two moments.
-    Time heartbeat_at(Time at) const;
+    // The timing in force at a moment. Single links may have latencies of their own.
+    const Timing& timing_at(Time at) const;
+    // How far apart leaders send heartbeats at most between two moments.
     Time longest_heartbeat(Time from, Time to) const;
 
     // When the term was won first; kNever: it was not.
@@ -101,9 +102,9 @@ class Outline {
     std::uint64_t messages(Time from, Time to) const;
 
   private:
-    struct HeartbeatInterval {
-        Time from = 0; // in force from then on
-        Time interval = 0;
+    struct TimingInForce {
+        Time from = 0;
+        Timing timing;
     };
     struct Win {
         raft::Term term = 0;
@@ -123,7 +124,7 @@ class Outline {
     SharedList<Wall> walls_;
     SharedList<CommitBurst> commits_;
     SharedList<Traffic> traffic_;
-    SharedList<HeartbeatInterval> heartbeats_;
+    SharedList<TimingInForce> timings_;
     SharedList<Win> wins_; // by term, the first of each
     Groups groups_;
     Pace pace_;

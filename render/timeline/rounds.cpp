@@ -82,7 +82,7 @@ bool Rounds::has_room(const MessageArrow& arrow) {
 bool Rounds::round_has_room(const MessageArrow& arrow) {
     const Sort sort = sort_of(arrow);
     if (sort == Sort::Heartbeat) {
-        const float interval = canvas_.width_of(canvas_.timeline.outline->heartbeat_at(arrow.sent));
+        const float interval = canvas_.width_of(canvas_.timeline.outline->timing_at(arrow.sent).heartbeat);
         return interval >= canvas_.em(room_for_heartbeats(canvas_.timeline.outline->node_count()));
     }
     const raft::NodeId node = arrow.from < raft::kMaxNodes ? arrow.from : arrow.to;

@@ -135,7 +135,7 @@ class Band {
 // How many pieces of traffic are drawn as one. Pieces are always grouped from the start of the run, so the picture does
 // not change when the timeline is scrolled. Each piece is about two heartbeat intervals long.
 std::size_t pieces_at_once(const TimelineCanvas& canvas) {
-    const float each = canvas.width_of(2 * canvas.timeline.outline->heartbeat_at(canvas.from));
+    const float each = canvas.width_of(2 * canvas.timeline.outline->timing_at(canvas.from).heartbeat);
     std::size_t count = 1;
     while (static_cast<float>(count) * each < kLeastBand)
         count *= 2;
@@ -160,7 +160,7 @@ void draw_density(const TimelineCanvas& canvas) {
                 sent[node].add(traffic[i].nodes[node]);
         }
         // Extend the band to the next piece, unless nothing was sent for a while.
-        const sim::Time interval = canvas.timeline.outline->heartbeat_at(traffic[first].from);
+        const sim::Time interval = canvas.timeline.outline->timing_at(traffic[first].from).heartbeat;
         const sim::Time gap = traffic[next - 1].to + 2 * interval;
         const sim::Time until = next < traffic.size() ? std::min(traffic[next].from, gap) : traffic[next - 1].to;
         const float left = canvas.clamped_x(traffic[first].from);

@@ -55,6 +55,18 @@ TEST(Heading, a_link_that_works_one_way_brings_no_majority) {
     EXPECT_EQ(told.back(), "Some links are still cut · A leads, but no majority answers it");
 }
 
+TEST(Heading, counts_the_members_that_the_log_of_the_leader_names) {
+    // A and B are a majority of ABC, and the change from ABCD is not committed yet.
+    const auto told = headings(R"({"at": 100, "do": "timeout", "node": "A"},
+        {"at": 150, "do": "request", "client": 1, "to": "A", "op": "SET 5"},
+        {"at": 300, "do": "partition", "groups": ["AB", "CDE"]},
+        {"at": 305, "do": "members", "members": "ABC"})",
+                               306 * kMs, R"("members": "ABCD", )");
+    ASSERT_GE(told.size(), 2U);
+    EXPECT_TRUE(told[told.size() - 2].ends_with("A leads, but no majority answers it")) << testing::PrintToString(told);
+    EXPECT_EQ(told.back(), "Term 1 · A leads");
+}
+
 TEST(Heading, where_logs_have_entries_there_were_leaders) {
     const std::string path = (app_tests::assets() / "scenarios" / "figure-8.json").string();
     app::Session session(std::get<file::Scenario>(file::read_scenario(app_tests::text_of(path))));
