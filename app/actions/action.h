@@ -303,8 +303,8 @@ struct BeginCluster { // opens a new run
     sim::Config config;
     int loss_percent = 0; // from the beginning
 };
-struct PlayAgainWith { // opens a new run: the same cluster and inputs from the beginning, a rule switched off or on
-                       // again
+// Opens a new run with the same cluster and inputs, in which this rule is switched off, or on again.
+struct PlayAgainWith {
     raft::Rule rule{};
 };
 

@@ -5,13 +5,33 @@
 #include "app/io/read_write_file.h"
 #include "app/program/picture_export.h"
 #include "app/program/program.h"
+#include "app/text/short_text.h"
 #include "app/ui/dialogs/file_dialog.h"
 #include "raft/core/overloaded.h"
 #include "raft/file/foreign_log.h"
 #include "raft/file/scenario_json.h"
+#include "raft/sim/cursor.h"
 #include "render/motion.h"
 
 namespace app {
+namespace {
+
+// Says when the rule first makes a difference, or that it makes none up to `until`. `without`: a run in which it is
+// switched off.
+Notice effect_of_rule(raft::Rule rule, const file::Scenario& without, sim::Time until) {
+    constexpr std::uint64_t kMostEvents = 500'000; // so that the window does not stand still
+    std::optional<sim::Time> first;
+    const auto look = [&](const sim::World&, const sim::TraceEvent& event) {
+        const auto* acted = std::get_if<sim::NodeActed>(&event.what);
+        if (!first && acted != nullptr && acted->event.ignored.contains(rule)) first = event.at;
+    };
+    sim::Cursor cursor(without.config);
+    cursor.play_some(sim::Line(without.inputs), until, kMostEvents, sim::Listener(look));
+    return {.key = first ? "rules.matters_at" : "rules.matters_not",
+            .values = {{"time", seconds_text(first.value_or(cursor.now()))}}};
+}
+
+} // namespace
 
 void Program::handle(const FileAction& action) {
     std::visit(raft::Overloaded{
@@ -144,8 +164,12 @@ void Program::begin(const PlayAgainWith& change) {
     const file::Scenario shown = document_.session().scenario();
     file::Scenario again{.name = shown.name, .config = shown.config, .inputs = shown_inputs(shown)};
     raft::RuleSet& off = again.config.options.switched_off;
-    off.contains(change.rule) ? off.erase(change.rule) : off.insert(change.rule);
+    off.insert(change.rule);
+    const sim::Time until = document_.session().now();
+    const Notice effect = effect_of_rule(change.rule, again, until);
+    if (shown.config.options.switched_off.contains(change.rule)) off.erase(change.rule);
     open(again, "");
+    if (!view_state_.notice) say(view_state_, effect);
 }
 
 // Continues a saved run at its last moment, paused. All of its inputs can be undone.

@@ -47,11 +47,11 @@ std::vector<Pips> pips_of(const StageCanvas& canvas, raft::NodeId node) {
     if (configuration.is_joint()) {
         const int before = configuration.old_members.size();
         const float joint_pitch = std::min(0.24F * body, pitch_of(std::max(nodes, before), 1.14F));
-        const float radius = 0.34F * joint_pitch;
-        const Point upper = center - Point{0, 0.42F * body + 4.6F * radius};
-        const Point lower = upper + Point{0, 3.4F * radius};
-        return {{configuration.old_members, before, before, joint_pitch, radius, upper, 1.4F},
-                {members, nodes, nodes, joint_pitch, radius, lower, 1.4F}};
+        const float radius = 0.3F * joint_pitch;
+        const Point lower = center - Point{0, 0.48F * body + 1.2F * radius}; // just above the numbers
+        const Point upper = lower - Point{0, 2.8F * radius};
+        return {{configuration.old_members, before, before, joint_pitch, radius, upper, 1.2F},
+                {members, nodes, nodes, joint_pitch, radius, lower, 1.2F}};
     }
     const float pitch = pitch_of(nodes, 1.3F);
     // From the last row of a lecture hall, many pips in one row cannot be distinguished.

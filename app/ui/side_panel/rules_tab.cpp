@@ -113,6 +113,12 @@ struct Row {
     float bottom = 0;
 };
 
+// Scrolls down as little as shows all of it, or else as much as fits from its top on.
+void scroll_into_view(const Row& rows) {
+    const float least = std::min(rows.top, rows.bottom - ImGui::GetWindowHeight());
+    if (least > ImGui::GetScrollY()) ImGui::SetScrollY(least);
+}
+
 Row rule_row(const Style& style, const PanelContext& context, raft::Rule rule, const sim::RuleUse& use,
              bool highlighted, Actions& actions) {
     const float em = style.em;
@@ -189,10 +195,13 @@ void RulesTab::show(const Style& style, const PanelContext& context, Actions& ac
             const bool highlighted = is_highlighted(highlight, context.session.now(), info.rule, use);
             const Row row = rule_row(style, context, info.rule, use, highlighted, actions);
             if (highlighted && !first_highlighted) first_highlighted = row;
-            if (context.view_state.rule == info.rule) rule_card(style, context, info.rule, use, rules.newest, actions);
+            if (context.view_state.rule != info.rule) continue;
+            rule_card(style, context, info.rule, use, rules.newest, actions);
+            if (open_rule_ != info.rule) scroll_into_view({row.top, ImGui::GetCursorPosY()});
         }
     }
     ImGui::PopStyleVar();
+    open_rule_ = context.view_state.rule;
     // When the user steps through a paused run, scroll to the first highlighted rule. While time runs, the list does
     // not move.
     const bool stepped = !context.session.playing() && now_ >= 0 && now_ != context.session.now();

@@ -59,6 +59,17 @@ TEST(PlayAgain, has_the_same_inputs_and_switches_a_rule_off_or_on) {
     }
 }
 
+TEST(PlayAgain, says_whether_the_rule_makes_a_difference) {
+    const auto notice_without = [](raft::Rule rule) {
+        Interface ui;
+        ui.pause_at(600 * kMs);
+        ui.take(app::PlayAgainWith{rule});
+        return ui.view_state().notice.value().key;
+    };
+    EXPECT_EQ(notice_without(raft::Rule::LeadWithMajority), "rules.matters_at");
+    EXPECT_EQ(notice_without(raft::Rule::RemoveConflicts), "rules.matters_not");
+}
+
 TEST(OwnFuture, of_a_slow_beat_does_not_stand_still) {
     Interface ui({.scenario = {}, .lesson = "walkthrough"});
     const lesson::CompiledLesson& lesson = ui.program().lesson()->lesson();
