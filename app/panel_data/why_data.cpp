@@ -49,7 +49,7 @@ std::optional<Sentence> newest_listed(const sim::History& history, const EventLi
     for (auto row = past.rbegin(); row != past.rend(); ++row) {
         if (row->rounds || row->said.empty()) continue;
         // A row may put several moments together; what led to the last of them can be told.
-        const bool several = row->steps > 0;
+        const bool several = row->steps > 0 || row->of_entries;
         const std::vector<Sentence> said = several ? text_of_moment(history, row->at, false, words).said : row->said;
         if (said.empty()) continue;
         if (!newest) newest = said.back();

@@ -106,11 +106,14 @@ std::string_view variant_of(const why::Condition& condition) {
             return condition.other_term == 0 ? "" : "only_old";
         case Need::PlaceIsFree: return condition.node != raft::kNobody ? "before" : "";
         case Need::HasLeader: return condition.other_term == 0 ? "" : "only_old";
+        case Need::HasCaughtUp: return condition.have.empty() ? "lacks" : "";
         case Need::ChangeMayBegin: return condition.peer != raft::kNobody ? "own" : "";
         case Need::VoteIsFree:
             return condition.standing != Standing::Met && condition.node == condition.peer ? "itself" : "";
         case Need::IsAsked:
-            return !condition.without.empty() && gives_no_answer(condition.without.front().by) ? "ignored" : "";
+            if (condition.without.empty()) return "";
+            if (condition.without.front().by == why::Hindrance::Paused) return "unread";
+            return gives_no_answer(condition.without.front().by) ? "ignored" : "";
         case Need::NobodyLeadsWithout:
             if (condition.node == raft::kNobody) return "several";
             if (condition.index != 0) return "other_members";
@@ -139,7 +142,8 @@ std::string_view variant_of(const why::Condition& condition) {
         case Need::EntriesCome:
             if (condition.index != 0) return condition.standing == Standing::Missing ? "no_answer" : "snapshot";
             if (condition.term != 0 && condition.standing == Standing::Waits) return "conflicts";
-            return condition.without.empty() ? "" : "rule_off";
+            if (condition.without.empty()) return "";
+            return condition.without.front().by == why::Hindrance::Refused ? "keeps" : "rule_off";
         case Need::ToldToStand:
             if (condition.index != 0) return "told";
             if (condition.without.empty()) return "";
@@ -207,8 +211,10 @@ std::string detail_of(const why::Condition& condition, const sim::World& world, 
     const bool goes_back = condition.need != Need::PreviousMatches || condition.standing == Standing::Waits;
     const bool unless =
         (condition.need == Need::Stands || condition.need == Need::HasCandidate) && condition.peer != raft::kNobody;
-    // Without a rule, two entries may be committed in one place.
-    const bool certain = condition.need != Need::PlaceIsFree || world.config.options.switched_off.empty();
+    // Without a rule, two entries may be committed in one place, and one that should be removed may stay.
+    const bool of_removal = condition.need == Need::PlaceIsFree || condition.need == Need::ConflictComes ||
+                            condition.need == Need::RequestIsNew;
+    const bool certain = !of_removal || world.config.options.switched_off.empty();
     const bool has_copies = condition.need != Need::EntryRemains || !condition.have.empty();
     const bool of_entry = condition.need != Need::LeaderHasIt || condition.index != 0;
     const bool is_gone = condition.need == Need::RequestIsNew && condition.later; // the copy in question
@@ -243,10 +249,13 @@ std::string detail_of(const why::Condition& condition, const sim::World& world, 
                                              {"peer", node_name(condition.peer, words)}}));
         }
     }
+    if ((condition.need == Need::Stands || condition.need == Need::HasCandidate) && !condition.have.empty()) {
+        parts.push_back(words.fill("need.stands.refused_by", {{"names", spaced_names(condition.have)}}));
+    }
     if (condition.need == Need::ComesByItself) { // often the timing is to blame
         add_elections(condition, words, parts);
         const std::size_t counts = parts.size();
-        const std::vector<sim::TimingDoubt> doubts = sim::doubts_about(world.config.timing, world.node_count());
+        const std::vector<sim::TimingDoubt> doubts = doubts_in(world, world.config.timing);
         for (const sim::TimingDoubt& doubt : doubts) {
             if (doubt.kind <= sim::TimingDoubtKind::HeartbeatsLate) parts.push_back(doubt_text(doubt, words));
         }

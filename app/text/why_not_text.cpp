@@ -57,6 +57,36 @@ raft::NodeSet leaders(const sim::World& world) {
     return all;
 }
 
+// "3 of 5 nodes run; a leader needs 3", for each majority that is needed.
+std::string running_text(const raft::Configuration& configuration, const sim::World& world, const Words& words) {
+    const auto of = [&](raft::NodeSet members, std::string_view deciders) {
+        const auto runs = [&](const sim::Server& server) {
+            return server.up && !server.paused && members.contains(server.node.id);
+        };
+        const bool are_all = members.size() == world.node_count() && !configuration.is_joint();
+        return words.fill(are_all ? "ask.about_failures" : "ask.about_members",
+                          {{"count", std::to_string(std::ranges::count_if(world.servers, runs))},
+                           {"majority", std::to_string(raft::majority_of(members.size()))},
+                           {"nodes", std::to_string(members.size())},
+                           {"deciders", std::string(words.get(deciders))}});
+    };
+    if (!configuration.is_joint()) return of(configuration.members, "why.members");
+    return of(configuration.old_members, "why.old_members") + " · " + of(configuration.members, "why.new_members");
+}
+
+// The same for the cluster: while the members change, by the logs of each group of nodes.
+std::string running_members_text(const sim::World& world, const Words& words) {
+    const std::vector<why::MembersInLogs> all = why::members_in_logs(world);
+    if (all.size() < 2) return running_text(why::deciding_members(world), world, words);
+    std::string text;
+    for (const auto& [configuration, nodes] : all) {
+        text += (text.empty() ? "" : " · ") +
+                words.fill("ask.about_logs",
+                           {{"names", spaced_names(nodes)}, {"text", running_text(configuration, world, words)}});
+    }
+    return text;
+}
+
 struct ClaimValues {
     std::map<std::string, std::string> of;
     std::string about;
@@ -81,28 +111,18 @@ struct ValuesOfClaim {
     }
     ClaimValues operator()(const why::Committed& claim) const { return of_entry(claim.node, claim.index); }
     ClaimValues operator()(const why::KnowsCommitted& claim) const { return of_entry(claim.node, claim.index); }
-    ClaimValues operator()(const why::IsSafe& claim) const { return of_entry(claim.node, claim.index); }
+    ClaimValues operator()(const why::IsSafe& claim) const {
+        ClaimValues values = of_entry(claim.node, claim.index);
+        if (!why::is_true(claim, world)) values.about += " · " + std::string(words.get("ask.safe.assumes"));
+        return values;
+    }
     ClaimValues operator()(const why::HasSteppedDown& claim) const { return {{{"node", name(claim.node)}}, {}}; }
     ClaimValues operator()(const why::HasVote& claim) const {
         return {{{"node", name(claim.node)}, {"leader", name(*why::present_leader(world))}},
                 why::is_true(claim, world) ? std::string() : std::string(words.get("ask.about_joining"))};
     }
     ClaimValues operator()(const why::SurvivesFailure&) const {
-        const raft::Configuration configuration = why::deciding_members(world);
-        const auto about = [&](raft::NodeSet members, std::string_view deciders) {
-            const auto runs = [&](const sim::Server& server) {
-                return server.up && !server.paused && members.contains(server.node.id);
-            };
-            return words.fill(members.size() == world.node_count() && !configuration.is_joint() ? "ask.about_failures"
-                                                                                                : "ask.about_members",
-                              {{"count", std::to_string(std::ranges::count_if(world.servers, runs))},
-                               {"majority", std::to_string(raft::majority_of(members.size()))},
-                               {"nodes", std::to_string(members.size())},
-                               {"deciders", std::string(words.get(deciders))}});
-        };
-        std::string members = configuration.is_joint() ? about(configuration.old_members, "why.old_members") + " · " +
-                                                             about(configuration.members, "why.new_members")
-                                                       : about(configuration.members, "why.members");
+        std::string members = running_members_text(world, words);
         const auto leader = sim::current_leader(world);
         const auto goes_on = [](const raft::Node& node) { // to hand over, it lets a change wait
             return !node.wanted.empty() && node.handing_over.to == raft::kNobody;
@@ -222,7 +242,7 @@ std::string change_text(const why::Finding& finding, const sim::Line& line, int 
 
 // Adds what is wrong with the timing if no leader can last with it, whatever else is missing.
 void add_doubts(const sim::World& world, const Words& words, std::string& about) {
-    for (const sim::TimingDoubt& doubt : sim::doubts_about(world.config.timing, world.node_count())) {
+    for (const sim::TimingDoubt& doubt : doubts_in(world, world.config.timing)) {
         const bool decides =
             doubt.kind == sim::TimingDoubtKind::NobodyIsElected || doubt.kind == sim::TimingDoubtKind::HeartbeatsLate;
         if (decides) about += (about.empty() ? "" : " · ") + doubt_text(doubt, words);
@@ -290,6 +310,9 @@ FindingText finding_text(const why::Finding& finding, const why::Claim& claim, c
                               ? words.fill(ask_key(claim, "then"), {{"time", seconds_text(*finding.reached)}})
                               : never;
     if (finding.over) outcome += words.get("ask.leader.over");
+    if (finding.leader != raft::kNobody) {
+        outcome += words.fill("ask.accepted.of_other", {{"node", node_name(finding.leader, words)}});
+    }
     const std::string_view key = key_of(finding.kind);
     FindingText text{.title = capitalised(words.fill(key, {{"act", change_text(finding, line, nodes, words)},
                                                            {"at", seconds_text(finding.act_at)},

@@ -45,7 +45,7 @@ std::vector<Act> acts_of(const sim::Line& line, const ActSearch& search, sim::Ti
 // Does the event also happen with these inputs? They differ from those of the run from `parts` on.
 bool happens_with(const sim::Run& run, const ActSearch& search, const std::vector<sim::TimedInput>& inputs,
                   sim::Time parts) {
-    const sim::Time around = run.config().timing.election.most;
+    const sim::Time around = run.history(search.place.branch).outline().timing_at(search.place.at).election.most;
     const sim::Time from = std::max(search.not_before, search.place.at - around);
     const sim::Time looks_from = search.comes_too_late ? std::min(search.not_before, from) : from;
     const sim::Line tried(inputs);

@@ -36,7 +36,7 @@ bool would_bring_vote(const sim::Run& run, sim::BranchId branch, const Attempt& 
                       const sim::RecordedEvent& sending, sim::Time until) {
     if (run.config().told) return false; // it cannot be played on
     const sim::Time due = sending.page.due_of(sending.record);
-    if (due + run.config().timing.latency.least > until) return false;
+    if (due + run.history(branch).outline().timing_at(due).latency.least > until) return false;
     const sim::World world = sim::replay(run, {branch, due}).world();
     const raft::NodeId voter = sending.record.peer;
     const raft::Node& candidate = world.servers[attempt.candidate].node;

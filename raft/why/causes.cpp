@@ -41,7 +41,7 @@ struct Cause {
 
 // Is this a step in the history of one entry? What is behind all others is the same, whichever entry is followed.
 bool may_carry_entry(const sim::Record& record) {
-    if (record.kind == sim::Record::Kind::Message) return true;
+    if (record.kind == sim::Record::Kind::Message || record.kind == sim::Record::Kind::Disk) return true;
     return record.kind == sim::Record::Kind::Deed && !record.is(raft::NodeEventKind::BecomesLeader) &&
            !record.is(raft::NodeEventKind::StartsElection);
 }
@@ -195,6 +195,24 @@ bool counts_all_the_same(const sim::Run& run, const EventAt& event, std::uint64_
                                [&](std::uint64_t other) { return search.run_without(run, event, other).has_value(); });
 }
 
+// Does an act bring the event about in the other run that changed nothing in this one, such as the same cut once more?
+bool needs_idle_act(const sim::History& history, const sim::History& other, const std::vector<Cause>& causes) {
+    return std::ranges::any_of(acts_in(other, causes),
+                               [&](std::uint64_t act) { return find_same(history, other.event(act)) == 0; });
+}
+
+// Would other acts be told in the place of one without which the event does not happen? `without`: the causes in a run
+// with fewer acts.
+bool replaces_needed_act(const sim::Run& run, const EventAt& event, const std::vector<std::uint64_t>& told,
+                         const std::vector<Cause>& without, Search& search) {
+    const std::vector<std::uint64_t> others = acts_in(run.history(event.place.branch), without);
+    const auto is_new = [&](std::uint64_t act) { return std::ranges::count(told, act) == 0; };
+    const auto is_missed = [&](std::uint64_t act) {
+        return std::ranges::count(others, act) == 0 && !search.run_without(run, event, act);
+    };
+    return std::ranges::any_of(others, is_new) && std::ranges::any_of(told, is_missed);
+}
+
 // The chain without acts that had no part in it, though each step on the way from there led to the next: without such
 // an act the same event comes about, and by steps that did happen, or all the steps that are told happen as well.
 std::vector<Cause> needed_causes(const sim::Run& run, const EventAt& event, Search& search) {
@@ -205,10 +223,12 @@ std::vector<Cause> needed_causes(const sim::Run& run, const EventAt& event, Sear
         const std::optional<ShorterRun> shorter = search.run_without(run, event, act);
         if (!shorter) continue;
         const std::vector<Cause> there = needed_causes(shorter->run, shorter->event, search);
+        if (needs_idle_act(history, shorter->run.history(0), there)) continue;
         std::vector<Cause> same = found_in(history, shorter->run.history(0), there);
         const bool by_same_steps = same.size() == there.size();
         if (!by_same_steps && !all_happen_in(shorter->run.history(0), history, causes)) continue;
         if (counts_all_the_same(run, event, act, acts, same, by_same_steps, search)) continue;
+        if (replaces_needed_act(run, event, acts, same, search)) continue;
         if (!by_same_steps) {
             std::erase_if(same, [&](const Cause& cause) {
                 const bool told = std::ranges::count(causes, cause.number, &Cause::number) != 0;

@@ -48,6 +48,17 @@ raft::Index covered_by(const raft::Message& message) {
     return install == nullptr ? 0 : install->snapshot.last_index();
 }
 
+// Is a message of a later term on its way to this leader, or waiting at it, that it will take notice of?
+bool is_told_of_later_term(const sim::World& world, const raft::Node& leader) {
+    const bool disregards = world.config.options.additions.contains(raft::Rule::DisregardCandidates);
+    const auto coming = find_coming(world, [&](const raft::Message& one) {
+        const bool ignored = std::holds_alternative<raft::RequestPreVote>(one.body) ||
+                             (disregards && std::holds_alternative<raft::RequestVote>(one.body));
+        return one.to == leader.id && one.term > leader.current_term && !ignored;
+    });
+    return coming && !coming->waits_for_disk && !is_off(world, raft::Rule::StepDownOnHigherTerm);
+}
+
 struct ConditionsOf {
     const sim::World& world;
 
@@ -170,6 +181,10 @@ struct ConditionsOf {
             const Hindrance by = !other.up ? Hindrance::Stopped : other.paused ? Hindrance::Paused : way;
             if (!speaks) hears.without.push_back({other.node.id, by});
         }
+        if (is_told_of_later_term(world, node)) {
+            reached = true;
+            hears.without.clear();
+        }
         hears.standing = reached ? Standing::Waits : Standing::Missing;
         const bool notices = world.config.options.additions.contains(raft::Rule::StepDownUnheard) &&
                              majority_connected(world, claim.node).standing == Standing::Missing;
@@ -188,7 +203,11 @@ struct ConditionsOf {
     Needs operator()(const SurvivesFailure&) const {
         Condition group{.need = failures_survived(world) < 0 ? Need::AnyMajority : Need::MoreThanMajority,
                         .standing = Standing::Missing};
-        const raft::Configuration configuration = deciding_members(world);
+        raft::Configuration configuration = deciding_members(world); // with all whom any node counts
+        for (const MembersInLogs& some : members_in_logs(world)) {
+            configuration.members =
+                configuration.members.and_also(some.configuration.members).and_also(some.configuration.old_members);
+        }
         const auto has_link = [&](const sim::Server& server, Hindrance by) {
             return std::ranges::any_of(world.servers, [&](const sim::Server& other) {
                 return configuration.contains(other.node.id) && other.up && !other.paused &&
@@ -246,9 +265,18 @@ void add_links(const sim::World& world, Condition& condition) {
 std::vector<Condition> conditions_of(const Claim& claim, const sim::World& world) {
     if (world.config.told) return told_conditions(claim, world);
     Needs needs = std::visit(ConditionsOf{world}, claim);
+    std::erase_if(needs, [&](const Condition& one) { return needs_no_majority(one, world); });
     for (Condition& one : needs)
         add_links(world, one);
     return needs;
+}
+
+bool needs_no_majority(const Condition& condition, const sim::World& world) {
+    if (condition.need != Need::MajorityConnected && condition.need != Need::HeldByMajority) return false;
+    const bool commits = condition.need == Need::HeldByMajority ||
+                         (condition.node != raft::kNobody && is_true(Leads{condition.node}, world));
+    return world.config.options.switched_off.contains(commits ? raft::Rule::CommitOnlyOnMajority
+                                                              : raft::Rule::LeadWithMajority);
 }
 
 std::optional<raft::Rule> rule_of(Need need) {

@@ -38,12 +38,13 @@ enum class Need : std::uint8_t {
     // To become leader.
     Stands,        // `node` is a candidate in `term`; otherwise its timer fires at `due`, unless `peer` still leads.
                    // `other_term`: it leads that term already. `without`: it asks first who would vote for it, and no
-                   // majority would (Pre-Vote). `index` 1: its timer starts anew because it votes for `peer`
+                   // majority would (Pre-Vote); `have` have refused. `index` 1: its timer starts anew because it votes
+                   // for `peer`
     HasVotes,      // `node` has the votes of a majority
     WouldGetVotes, // `node` would get them if it became a candidate now
     MajorityConnected, // a majority runs and can exchange messages with `node`
     HasCandidate, // there is a candidate; otherwise the messages of `peer`, whose term is over, may keep nodes from
-                  // standing. `index` 1: only of members: others may stand, too
+                  // standing. `index` 1: only of members: others may stand, too. `have`: as of Stands
     // To get the vote of `node` for `peer`, in the order in which the voter checks (RequestVote 1 and 2).
     IsAsked,            // the voter receives the request
     CandidateNotBehind, // `term`: of the candidate; `other_term`: of the voter
@@ -80,7 +81,8 @@ enum class Need : std::uint8_t {
     AnyMajority,
     // For an entry to be committed: `node` keeps it in its log.
     StaysInLog,
-    // For a node to get the leader's log: `peer` becomes the leader before the present one has sent it.
+    // For a node to get the leader's log: `peer` becomes the leader before the present one has sent it. Missing: the
+    // present one, `node`, steps down at `due`.
     LeaderChanges,
     // `node` has a part in the cluster's decisions (§6). Otherwise it does not stand, or the candidate `peer` does not
     // ask it; with `index` it does not know that it was removed, because it lacks that committed entry.
@@ -112,7 +114,8 @@ enum class Need : std::uint8_t {
     // To become a member: the leader `node` may begin the next change. Otherwise it first has to commit entry `index`;
     // with `peer`, which is that server, it is the entry that makes it a member.
     ChangeMayBegin,
-    // To become a member: the leader `node` knows that `peer` has everything up to entry `index`.
+    // To become a member: the leader `node` knows that `peer` has everything up to entry `index`. `have`: `peer`, if
+    // that is so.
     HasCaughtUp,
     // To become a member: the leader `node` still leads; else the change is forgotten.
     ChangeIsWanted,
@@ -225,6 +228,9 @@ struct Condition {
 // met, or the list is empty. Conditions of rules that are switched off are left out. Requires makes_sense(claim,
 // world).
 std::vector<Condition> conditions_of(const Claim& claim, const sim::World& world);
+
+// True if the condition asks for a majority, and the rule that does so is switched off.
+bool needs_no_majority(const Condition& condition, const sim::World& world);
 
 // The rule of the paper that a condition comes from, if any.
 std::optional<raft::Rule> rule_of(Need need);

@@ -11,10 +11,6 @@ namespace {
 
 using raft::NodeEventKind;
 
-constexpr std::size_t place_of(NoWinner reason) {
-    return static_cast<std::size_t>(reason);
-}
-
 NoWinner reason_of_refusal(raft::Rule rule) {
     if (rule == raft::Rule::VoteOnlyInCurrentTerm) return NoWinner::LaterTerm;
     return rule == raft::Rule::VoteOncePerTerm ? NoWinner::VotesSplit : NoWinner::NewerLog;
@@ -59,8 +55,10 @@ void Course::start(const sim::World& world) {
             const raft::NodeId id = voter.node.id;
             const sim::RecentRequest* request = request_of(world, candidate, id);
             if (election.counted.contains(id) || request == nullptr) continue;
+            const bool stays_behind = voter.node.current_term < candidate.current_term; // a rule is off
             const NoWinner reason = !request->answered                     ? NoWinner::HearsLeader
                                     : request->refused_by                  ? reason_of_refusal(*request->refused_by)
+                                    : stays_behind                         ? NoWinner::NoAnswer
                                     : is_vote_coming(world, candidate, id) ? NoWinner::VotesLate // unless it is counted
                                                                            : NoWinner::VotesLost;
             election.not_counted[place_of(reason)].insert(id);
@@ -105,11 +103,18 @@ void Course::take(raft::NodeId node, const raft::NodeEvent& event, const sim::Wo
             begin(world.servers[node].node);
             break;
         case NodeEventKind::BecomesLeader: end_newest(node, true); break;
-        case NodeEventKind::StepsDown: end_newest(node, false); break;
+        case NodeEventKind::StepsDown:
+            end_newest(node, false);
+            if (!stepped_down_[node]) stepped_down_[node] = world.now;
+            break;
         case NodeEventKind::CountsVote:
             if (Election* own = find(node, event.term)) own->counted.insert(event.peer);
             break;
-        case NodeEventKind::GrantsVote: answers(NoWinner::VotesLate); break; // unless it is counted
+        case NodeEventKind::GrantsVote: { // unless it is counted. With a rule off, it may be of another term
+            const bool of_term = value_of(event.by, raft::Fact::MessageTerm).value_or(event.term) == event.term;
+            answers(of_term ? NoWinner::VotesLate : NoWinner::NoAnswer);
+            break;
+        }
         case NodeEventKind::RefusesVote: answers(reason_of_refusal(event.by.rule)); break;
         case NodeEventKind::DisregardsCandidate: // whatever the term of the request, of which it does not speak
             if (Election* asked = newest_of(event.peer))

@@ -31,6 +31,10 @@ inline constexpr std::array<std::string_view, 8> kNoWinnerNames{
     "votes_late", "votes_lost", "votes_split", "later_term", "newer_log", "hears_leader", "no_answer", "not_asked"};
 static_assert(kNoWinnerNames.size() == static_cast<std::size_t>(NoWinner::NotAsked) + 1);
 
+constexpr std::size_t place_of(NoWinner reason) {
+    return static_cast<std::size_t>(reason);
+}
+
 // Elections that have ended.
 struct Elections {
     int all = 0;
@@ -57,6 +61,8 @@ class Course {
 
     // How many messages to and from the client were lost.
     int lost_messages(raft::ClientId client) const;
+    // When the node first stepped down; kNever: it did not.
+    sim::Time stepped_down(raft::NodeId node) const { return stepped_down_[node].value_or(sim::kNever); }
 
   private:
     struct Election {
@@ -76,10 +82,11 @@ class Course {
     void end_newest(raft::NodeId candidate, bool won);
     void lose(const raft::Message& message, sim::LostBy by, const sim::World& world);
 
-    std::vector<Election> elections_;               // in order of time
-    std::array<int, raft::kMaxNodes> only_asked_{}; // by node
-    raft::NodeSet asks_;                            // and is waiting for the answers
-    std::vector<raft::ClientId> clients_of_lost_;   // one for each lost message
+    std::vector<Election> elections_;                                      // in order of time
+    std::array<int, raft::kMaxNodes> only_asked_{};                        // by node
+    std::array<std::optional<sim::Time>, raft::kMaxNodes> stepped_down_{}; // by node
+    raft::NodeSet asks_;                                                   // and is waiting for the answers
+    std::vector<raft::ClientId> clients_of_lost_;                          // one for each lost message
 };
 
 } // namespace why

@@ -11,6 +11,15 @@
 #include "raft/why/present_leader.h"
 
 namespace why {
+namespace {
+
+// The index of the newest committed entry that changes the members; 0: there is none.
+raft::Index newest_committed_change(const sim::World& world) {
+    const raft::Log* committed = sim::Commitments(world).log();
+    return committed == nullptr ? 0 : committed->newest_members(0, world.committed.index);
+}
+
+} // namespace
 
 bool answers_in_time(const sim::World& world, raft::NodeId candidate, raft::NodeId voter) {
     if (candidate == voter) return true;
@@ -19,8 +28,9 @@ bool answers_in_time(const sim::World& world, raft::NodeId candidate, raft::Node
         const sim::Range* own = world.network.latency(from, to);
         return own != nullptr ? own->least : timing.latency.least;
     };
+    const sim::Time waits = timing.election.most * 100 / world.servers[candidate].clock;
     // Each of them first writes the vote to its disk.
-    return fastest(candidate, voter) + fastest(voter, candidate) + 2 * timing.disk <= timing.election.most;
+    return fastest(candidate, voter) + fastest(voter, candidate) + 2 * timing.disk <= waits;
 }
 
 std::array<raft::NodeSet, raft::kMaxNodes> possible_voters(const sim::World& world) {
@@ -63,11 +73,23 @@ raft::Configuration deciding_members(const sim::World& world) {
         return std::tuple(runs, linked, server.node.log.last_term(), server.node.log.last_index());
     };
     const sim::Server& newest = *std::ranges::max_element(world.servers, {}, rank);
-    const raft::Log* committed = sim::Commitments(world).log();
-    const raft::Index changed = committed == nullptr ? 0 : committed->newest_members(0, world.committed.index);
+    const raft::Index changed = newest_committed_change(world);
     const bool knows = newest.up && newest.node.configuration_index >= changed;
-    if (changed != 0 && !knows) return raft::configuration_of(committed->at(changed).command);
+    if (changed != 0 && !knows) return raft::configuration_of(sim::Commitments(world).log()->at(changed).command);
     return newest.up ? newest.node.configuration : raft::Configuration{raft::first_members(world.config.options), {}};
+}
+
+std::vector<MembersInLogs> members_in_logs(const sim::World& world) {
+    const raft::Index changed = newest_committed_change(world);
+    std::vector<MembersInLogs> all;
+    for (const sim::Server& server : world.servers) {
+        const raft::Node& node = server.node;
+        if (!sim::has_timer(server) || server.paused || node.configuration_index < changed) continue;
+        auto same = std::ranges::find(all, node.configuration, &MembersInLogs::configuration);
+        if (same == all.end()) same = all.insert(same, {node.configuration, {}});
+        same->nodes.insert(node.id);
+    }
+    return all;
 }
 
 } // namespace why

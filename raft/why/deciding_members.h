@@ -2,6 +2,7 @@
 #pragma once
 
 #include <array>
+#include <vector>
 
 #include "raft/core/configuration.h"
 #include "raft/sim/world.h"
@@ -12,7 +13,16 @@ namespace why {
 // by the newest log among the nodes that are in touch with most others.
 raft::Configuration deciding_members(const sim::World& world);
 
-// Can an answer to RequestVote arrive before the candidate's longest election timeout is over (§5.6)?
+// A configuration, and the nodes in whose logs it is the newest.
+struct MembersInLogs {
+    raft::Configuration configuration;
+    raft::NodeSet nodes;
+};
+
+// Those of the running nodes that lead or may stand for election, unless a later change is committed.
+std::vector<MembersInLogs> members_in_logs(const sim::World& world);
+
+// Can an answer to RequestVote arrive before the candidate's longest election timeout is over, by its clock (§5.6)?
 bool answers_in_time(const sim::World& world, raft::NodeId candidate, raft::NodeId voter);
 
 // By node, those that would vote for it: both exchange messages, and the voter's log is not newer.

@@ -42,7 +42,7 @@ bool may_keep_away(const sim::Input& input, raft::NodeId node) {
     const bool removes = wish != nullptr && !wish->members.contains(node);
     const auto* timer = std::get_if<sim::FireTimer>(&input); // in a later term it rejects what the leader sends
     const bool stands = timer != nullptr && timer->node == node;
-    return removes || stands || is_fault(input) || std::holds_alternative<sim::SetTiming>(input);
+    return removes || stands || is_fault_or_timing(input);
 }
 
 } // namespace

@@ -85,9 +85,12 @@ Hindrance reason_without_vote(const sim::World& world, const raft::Node& candida
     if (by == Hindrance::LaterTerm && cut) return Hindrance::CutLater;
     const sim::RecentRequest* request = request_of(world, candidate, voter);
     const bool is_asked = coming_request(world, candidate, voter).has_value();
-    const bool asked = is_asked || request != nullptr || candidate.votes_refused.contains(voter);
     if (request != nullptr && request->refused_by) return refused(request->refused_by);
-    if (by == Hindrance::NewerLog) return cut && !asked ? way : by; // add_newer_logs() tells that
+    // What has become of the voter since it was asked, or since the request was lost, decided nothing.
+    const bool is_over = !is_asked && !candidate.votes_refused.contains(voter);
+    if (is_over && (request != nullptr || by == Hindrance::NewerLog)) {
+        return reason_without_reply(world, candidate, voter); // add_newer_logs() tells of its log
+    }
     // Who was not asked has ignored nobody.
     if (by != Hindrance::None && (is_asked || !is_of_leader(by))) return by;
     if (candidate.votes_refused.contains(voter)) return Hindrance::Refused;
@@ -99,7 +102,8 @@ Hindrance reason_without_vote(const sim::World& world, const raft::Node& candida
 void add_newer_logs(const sim::World& world, const raft::Node& candidate, Condition& votes) {
     if (world.config.options.switched_off.contains(raft::Rule::VoteOnlyIfUpToDate)) return;
     for (Without& one : votes.without) {
-        one.newer_log = (needs_repair(one.by) || one.by == Hindrance::OtherVote) &&
+        one.newer_log = (needs_repair(one.by) || gives_no_answer(one.by) || one.by == Hindrance::Lost ||
+                         one.by == Hindrance::OtherVote) &&
                         more_up_to_date(sim::log_of(world.servers[one.node]), sim::log_of(world.servers[candidate.id]));
     }
 }

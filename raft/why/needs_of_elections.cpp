@@ -92,6 +92,7 @@ Condition candidacy_of(const sim::World& world, NodeId node) {
     if (!next.at && asks_in_vain) { // a majority would not vote for it
         condition.standing = Standing::Missing;
         condition.without = {{node, Hindrance::Refused}};
+        condition.have = server.node.pre_votes.refused;
         return condition;
     }
     if (next.at || by >= world.node_count()) return condition;
@@ -154,6 +155,8 @@ std::vector<Condition> needs_to_lead(const sim::World& world, NodeId node) {
         return needs;
     }
     if (is_candidate(server)) {
+        const auto not_told = not_told_to_stand(world, node, false);
+        if (not_told && not_told->without.front().by == Hindrance::LaterTerm) needs.push_back(*not_told);
         needs.push_back(candidacy_of(world, node));
         needs.push_back(votes_of(world, server.node));
     } else if (server.up && !server.paused) {
@@ -231,6 +234,7 @@ std::vector<Condition> needs_of_any_leader(const sim::World& world) {
     if (first) {
         somebody.node = first->node;
         somebody.due = first->at;
+        somebody.have = world.servers[first->node].node.pre_votes.refused;
     } else if (next != nullptr && stands && is_timed(world)) {
         // A leader whose term is over keeps them from standing, or a majority would not vote for them (Pre-Vote).
         const NodeId heard = next_candidacy(world, next->node.id).leader;
@@ -377,13 +381,15 @@ std::vector<Condition> needs_of_vote(const sim::World& world, NodeId voter, Node
          .other_term = voter_node.current_term});
     // What the voter did in a later term is no reason for its refusal in this one.
     const bool gone_on = refused_by && voter_node.current_term > candidate_node.current_term;
-    const bool voted = voter_node.current_term >= candidate_node.current_term && voter_node.voted_for != raft::kNobody;
+    const bool keeps_vote = // a later term would free it
+        voter_node.current_term >= candidate_node.current_term || off.contains(raft::Rule::StepDownOnHigherTerm);
+    const bool voted = keeps_vote && voter_node.voted_for != raft::kNobody;
     if (!gone_on) {
         add(raft::Rule::VoteOncePerTerm, !voted || voter_node.voted_for == candidate,
             {.need = Need::VoteIsFree,
              .node = voter,
              .peer = voted ? voter_node.voted_for : candidate,
-             .term = std::max(voter_node.current_term, candidate_node.current_term)});
+             .term = voted ? voter_node.current_term : std::max(voter_node.current_term, candidate_node.current_term)});
     }
     add(raft::Rule::VoteOnlyIfUpToDate, !newer, behind);
     const auto missing = [](const Condition& one) { return one.standing == Standing::Missing; };

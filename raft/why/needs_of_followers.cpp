@@ -296,13 +296,16 @@ std::vector<Condition> needs_of_log(const sim::World& world, NodeId follower, st
     // What it has in that place goes first.
     const raft::Index next = raft::first_difference(node.log, leader.log);
     const bool conflicts = next <= std::min(node.log.last_index(), last);
-    const bool ignores = !content && is_off(world, raft::Rule::AppendMissing);
+    const bool keeps = conflicts && is_off(world, raft::Rule::RemoveConflicts);
+    const bool ignores = keeps || (!content && is_off(world, raft::Rule::AppendMissing));
     needs.push_back({.need = Need::EntriesCome,
                      .standing = content || ignores ? Standing::Missing : Standing::Waits,
                      .node = follower,
                      .peer = leader.id,
                      .term = conflicts ? node.log.term_at(next) : 0,
-                     .without = ignores ? std::vector{Without{follower, Hindrance::RuleOff}} : std::vector<Without>()});
+                     .without = ignores
+                                    ? std::vector{Without{follower, keeps ? Hindrance::Refused : Hindrance::RuleOff}}
+                                    : std::vector<Without>()});
     return needs;
 }
 

@@ -4,13 +4,16 @@
 #include <iterator>
 
 #include "raft/why/missing_copy.h"
+#include "raft/why/needs_of_elections.h"
 #include "raft/why/needs_of_entries.h"
+#include "raft/why/needs_of_followers.h"
 
 namespace why {
 
 std::vector<Condition> needs_to_join(const sim::World& world, NodeId server, NodeId leader) {
     const raft::Node& asked = world.servers[leader].node;
     std::vector<Condition> needs;
+    if (world.servers[leader].paused) needs.push_back(runs(world, leader));
     // It begins a change when an entry of its own term is committed, and so is the change before.
     const raft::Index first = std::max(first_of_own_term(asked), asked.configuration_index);
     if (asked.commit_index < first) {
@@ -37,12 +40,16 @@ std::vector<Condition> needs_to_join(const sim::World& world, NodeId server, Nod
         const NodeId node = one.node.id;
         if (!joining.contains(node) || asked.match_index[node] >= last) continue;
         const Hindrance by = reason_without_copy(world, asked, node, last);
+        const bool has_it = sim::holds(sim::log_of(one), {last, asked.log.term_at(last)});
         needs.push_back({.need = Need::HasCaughtUp,
                          .standing = passes(by) ? Standing::Waits : Standing::Missing,
                          .node = leader,
                          .peer = node,
                          .index = last,
+                         .have = has_it ? raft::NodeSet{node} : raft::NodeSet(),
                          .without = {{node, by}}});
+        const Condition sent = needs_of_log(world, node, leader).back();
+        if (sent.need == Need::EntriesCome && sent.index != 0) needs.push_back(sent); // a snapshot takes longer
     }
     return needs;
 }

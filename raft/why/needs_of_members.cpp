@@ -13,14 +13,18 @@
 namespace why {
 namespace {
 
-// Those by whose logs the node is a member, as by the newest configuration.
-raft::NodeSet that_count(const sim::World& world, NodeId node) {
+// Those for whom the node is a member by an entry that `lacking` does not have, if it is one by the newest
+// configuration.
+raft::NodeSet that_count(const sim::World& world, NodeId node, NodeId lacking) {
     raft::NodeSet nodes;
     const auto leader = present_leader(world);
     const bool by_leader = leader && world.servers[*leader].node.configuration.contains(node);
     if (!by_leader && !deciding_members(world).contains(node)) return nodes;
     for (const sim::Server& server : world.servers) {
-        if (server.node.configuration.contains(node)) nodes.insert(server.node.id);
+        const raft::Index index = server.node.configuration_index;
+        const bool is_lacked =
+            !sim::holds(sim::log_of(world.servers[lacking]), {index, server.node.log.term_at(index)});
+        if (index != 0 && is_lacked && server.node.configuration.contains(node)) nodes.insert(server.node.id);
     }
     return nodes;
 }
@@ -31,7 +35,7 @@ std::optional<Condition> never_stands(const sim::World& world, NodeId node) {
     const sim::Server& server = world.servers[node];
     if (world.config.told || server.node.role != raft::Role::Follower || may_stand(server.node)) return std::nullopt;
     return Condition{
-        .need = Need::IsMember, .standing = Standing::Missing, .node = node, .have = that_count(world, node)};
+        .need = Need::IsMember, .standing = Standing::Missing, .node = node, .have = that_count(world, node, node)};
 }
 
 namespace {
@@ -53,7 +57,9 @@ bool gets_the_rest(const sim::World& world, NodeId leader, NodeId node) {
 bool is_sent_nothing(const sim::World& world, std::optional<NodeId> leader, NodeId node) {
     if (world.config.told || leader == node) return false;
     if (leader && gets_the_rest(world, *leader, node)) return false;
-    return leader ? !reaches(world.servers[*leader].node, node) : !deciding_members(world).contains(node);
+    if (leader) return !reaches(world.servers[*leader].node, node);
+    const auto counts_it = [node](const MembersInLogs& some) { return some.configuration.contains(node); };
+    return !deciding_members(world).contains(node) && std::ranges::none_of(members_in_logs(world), counts_it);
 }
 
 bool add_if_sent_nothing(const sim::World& world, std::optional<NodeId> leader, NodeId node,
@@ -70,7 +76,7 @@ std::optional<Condition> is_not_asked(const sim::World& world, NodeId candidate,
                      .standing = Standing::Missing,
                      .node = voter,
                      .peer = candidate,
-                     .have = that_count(world, voter)};
+                     .have = that_count(world, voter, candidate)};
 }
 
 std::optional<Condition> left_unaware(const sim::World& world, NodeId node) {

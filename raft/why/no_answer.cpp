@@ -15,7 +15,7 @@ using sim::ClientEvent;
 using sim::Record;
 
 bool may_delay_answer(const sim::Input& input) {
-    return is_fault(input) || std::holds_alternative<sim::SetTiming>(input) ||
+    return is_fault_or_timing(input) ||
            std::holds_alternative<sim::FireTimer>(input); // an election makes the leader step down
 }
 

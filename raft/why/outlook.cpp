@@ -98,6 +98,16 @@ void resolve(Condition& condition) {
     }
 }
 
+// The node that must get all of the leader's log for the claim to become true.
+std::optional<NodeId> node_to_catch_up(const Claim& claim, const sim::World& world) {
+    if (const auto* has_log = std::get_if<HasLeadersLog>(&claim)) return has_log->node;
+    if (!std::holds_alternative<HasVote>(claim)) return std::nullopt;
+    const Needs needs = conditions_of(claim, world);
+    const auto behind = std::ranges::find(needs, Need::HasCaughtUp, &Condition::need);
+    const bool gets_entries = behind != needs.end() && std::ranges::none_of(needs, is_missing);
+    return gets_entries ? std::optional(behind->peer) : std::nullopt;
+}
+
 // What the claim lacks in `later`, if it still speaks of the same thing there.
 std::vector<Condition> missing_later(const Claim& claim, const sim::World& now, const sim::World& later) {
     if (const auto entry = entry_of(claim)) {
@@ -136,14 +146,13 @@ std::vector<Condition> missing_later(const Claim& claim, const sim::World& now, 
         return {{.need = Need::ChangeIsWanted, .standing = Standing::Missing, .node = *present_leader(now)}};
     }
     const auto leader = running_leader(later);
-    if (const auto* has_log = std::get_if<HasLeadersLog>(&claim); has_log != nullptr && leader) {
+    if (const auto behind = leader ? node_to_catch_up(claim, later) : std::nullopt) {
         const raft::Log& before = now.servers[*leader].node.log;
         const raft::Log& after = later.servers[*leader].node.log;
         const sim::EntryId last{before.last_index(), before.last_term()};
-        const bool gets_all = sim::holds(sim::log_of(later.servers[has_log->node]), last);
+        const bool gets_all = sim::holds(sim::log_of(later.servers[*behind]), last);
         if (gets_all && after.last_index() > last.index && leader == running_leader(now)) {
-            return {
-                {.need = Need::NoNewEntries, .standing = Standing::Missing, .node = has_log->node, .peer = *leader}};
+            return {{.need = Need::NoNewEntries, .standing = Standing::Missing, .node = *behind, .peer = *leader}};
         }
     }
     std::vector<Condition> conditions;
@@ -166,8 +175,23 @@ std::vector<Condition> missing_later(const Claim& claim, const sim::World& now, 
     if (!conditions.empty() || std::holds_alternative<Arrives>(claim)) return conditions;
     // Most things wait for a leader that a majority hears.
     conditions = leader ? Needs{majority_connected(later, *leader)} : conditions_of(HasLeader{}, later);
-    std::erase_if(conditions, std::not_fn(is_missing));
+    std::erase_if(conditions, [&](const Condition& one) { return !is_missing(one) || needs_no_majority(one, later); });
     return conditions;
+}
+
+std::optional<Condition> end_of_leader(const Course& course, const sim::World& now) {
+    const auto leader = running_leader(now);
+    const sim::Time at = leader ? course.stepped_down(*leader) : sim::kNever;
+    if (at == sim::kNever) return std::nullopt;
+    return Condition{.need = Need::LeaderChanges, .standing = Standing::Missing, .node = *leader, .due = at};
+}
+
+// True if the condition waits for what the present leader sends, or for the answers to that.
+bool waits_for_leader(const Condition& one) {
+    const bool sends = one.need == Need::EntriesCome || one.need == Need::PreviousMatches ||
+                       one.need == Need::HearsFromLeader || one.need == Need::StoredByMajority ||
+                       one.need == Need::MajorityAnswered;
+    return sends && one.standing == Standing::Waits;
 }
 
 // What is said to be missing if nothing else explains why the claim has not become true.
@@ -222,6 +246,7 @@ Outlook outlook_after(const Trial& trial, const Claim& claim, const sim::World& 
                    .new_leader = changes ? *leader : raft::kNobody,
                    .led = leader.has_value(),
                    .about = nodes_of(claim),
+                   .deposed = end_of_leader(trial.course(), now),
                    .otherwise = hindered_by(trial.course(), claim, leader.has_value())};
 }
 
@@ -236,11 +261,7 @@ void settle(std::vector<Condition>& conditions, const Outlook& outlook) {
             if (is_missing(one)) resolve(one);
         }
         // What the present leader would send does not come.
-        const auto first = std::ranges::find_if(conditions, [](const Condition& one) {
-            const bool sends = one.need == Need::EntriesCome || one.need == Need::PreviousMatches ||
-                               one.need == Need::HearsFromLeader || one.need == Need::StoredByMajority;
-            return sends && one.standing == Standing::Waits;
-        });
+        const auto first = std::ranges::find_if(conditions, waits_for_leader);
         if (first == conditions.end() || outlook.new_leader == raft::kNobody) return;
         conditions.erase(std::next(first), conditions.end());
         conditions.push_back({.need = Need::LeaderChanges, .standing = Standing::Waits, .peer = outlook.new_leader});
@@ -257,7 +278,10 @@ void settle(std::vector<Condition>& conditions, const Outlook& outlook) {
         const bool stood = one.need == Need::Stands && otherwise.elections.all > 0 &&
                            (one.node == otherwise.node || one.node == otherwise.peer);
         if (is_missing(one) && stood) resolve(one); // later it did, but did not win
-        const bool passes = !stays && ((new_reason && !removed) || (may_pass(one) && !outlook.missing.empty()));
+        const bool refuses =
+            one.need == Need::CandidateUpToDate && otherwise.elections.without[place_of(NoWinner::NewerLog)] > 0;
+        const bool passes =
+            !stays && !refuses && ((new_reason && !removed) || (may_pass(one) && !outlook.missing.empty()));
         if (is_missing(one) && passes && !stays_missing(one, outlook.missing)) resolve(one);
     }
     const bool of_any = std::ranges::find(conditions, Need::HasCandidate, &Condition::need) != conditions.end();
@@ -272,6 +296,9 @@ void settle(std::vector<Condition>& conditions, const Outlook& outlook) {
         const bool matters = one.need != Need::CarriedByNext || outlook.led;
         return lacks(one) && matters && !is_of_one_election(one, of_any);
     });
+    if (!lasts && outlook.deposed && std::ranges::any_of(conditions, waits_for_leader)) {
+        conditions.push_back(*outlook.deposed);
+    }
     // A node that stands and does not win: what it lacks then matters more than why it does not stand again.
     const bool in_vain = !lasts && outlook.otherwise.node != raft::kNobody && outlook.otherwise.elections.all > 0;
     if (in_vain) conditions.push_back(outlook.otherwise);

@@ -12,12 +12,13 @@
 namespace why {
 
 struct Outlook {
-    std::optional<sim::Time> reached;  // when the claim becomes true; nullopt: not within kTried (what_if.h)
-    std::vector<Condition> missing;    // what the claim lacks after kTried, if it has not become true
-    NodeId new_leader = raft::kNobody; // at that time, if another than the present one leads then
-    bool led = true;                   // whether a running node leads then
-    raft::NodeSet about;               // the nodes that the claim is about: they must run themselves
-    Condition otherwise;               // Need::ComesByItself: what is missing if no state of the nodes shows it
+    std::optional<sim::Time> reached;      // when the claim becomes true; nullopt: not within kTried (what_if.h)
+    std::vector<Condition> missing;        // what the claim lacks after kTried, if it has not become true
+    NodeId new_leader = raft::kNobody;     // at that time, if another than the present one leads then
+    bool led = true;                       // whether a running node leads then
+    raft::NodeSet about;                   // the nodes that the claim is about: they must run themselves
+    std::optional<Condition> deposed = {}; // Need::LeaderChanges, if the present leader steps down meanwhile
+    Condition otherwise;                   // Need::ComesByItself: what is missing if no state of the nodes shows it
 };
 
 // Plays on from the place, without the inputs planned after it. The claim must make sense there and be false. nullopt:

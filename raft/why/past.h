@@ -38,6 +38,7 @@ class Past {
     std::uint64_t last_number() const { return end_ - 1; }
 
     sim::Time earliest() const { return earliest_; }
+    const sim::Timing& timing_at(sim::Time at) const { return history_.outline().timing_at(at); }
     const sim::History& history() const { return history_; }
 
   private:

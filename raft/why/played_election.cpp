@@ -6,10 +6,20 @@
 
 #include "raft/why/coming_votes.h"
 #include "raft/why/deciding_members.h"
+#include "raft/why/missing_vote.h"
 
 namespace why {
 
 namespace {
+
+// Until when a node shows whether it stands by itself: its timer has run out, which takes long on a slow clock, or some
+// leader has started it anew.
+sim::Time until_it_shows(const sim::Server& server, const sim::World& world) {
+    const sim::Time two_timeouts = world.now + 2 * world.config.timing.election.most;
+    const bool waits = server.up && !server.paused && server.timer == raft::Timer::Election;
+    if (!waits || server.timer_due == sim::kNever) return two_timeouts;
+    return std::max(two_timeouts, server.timer_due + world.config.timing.election.most); // it may ask first
+}
 
 // Plays the election of this candidate until it is decided.
 PlayedElection finish(PlayedElection played, raft::NodeId node) {
@@ -35,7 +45,7 @@ PlayedElection finish(PlayedElection played, raft::NodeId node) {
         }
     };
     // With a rule switched off, a leader's heartbeats can put off its timer for ever while it remains a candidate.
-    const sim::Time until = played.world.now + 2 * played.world.config.timing.election.most;
+    const sim::Time until = until_it_shows(server, played.world);
     while (server.node.role == raft::Role::Candidate) {
         const sim::Time next = sim::next_due(played.world);
         if (next == sim::kNever || next >= std::min(until, server.timer_due)) break;
@@ -94,19 +104,6 @@ std::optional<PlayedElection> play_election(const sim::World& world, raft::NodeI
 PlayedElection play_on(const sim::World& world, raft::NodeId candidate) {
     return finish({.world = world, .candidate = {}, .votes = {}, .refusals = {}}, candidate);
 }
-
-namespace {
-
-// Until when a node shows whether it stands by itself: its timer has run out, which takes long on a slow clock, or some
-// leader has started it anew.
-sim::Time until_it_shows(const sim::Server& server, const sim::World& world) {
-    const sim::Time two_timeouts = world.now + 2 * world.config.timing.election.most;
-    const bool waits = server.up && !server.paused && server.timer == raft::Timer::Election;
-    if (!waits || server.timer_due == sim::kNever) return two_timeouts;
-    return std::max(two_timeouts, server.timer_due + world.config.timing.election.most); // it may ask first
-}
-
-} // namespace
 
 std::optional<FirstCandidate> first_to_stand(const sim::World& world) {
     sim::World played = world;
@@ -173,26 +170,21 @@ NextCandidacy next_candidacy(const sim::World& world, raft::NodeId node) {
 std::optional<raft::RequestVoteReply> played_reply(const sim::World& world, const raft::Node& candidate,
                                                    raft::NodeId voter) {
     sim::World played = world;
-    std::optional<raft::RequestVoteReply> reply;
-    const auto look = [&](const sim::World&, const sim::TraceEvent& event) {
-        const auto* way = std::get_if<sim::MessageEvent>(&event.what);
-        if (reply || way == nullptr || way->kind != sim::MessageEvent::Kind::Sent) return;
-        const raft::Message& message = way->in_flight.message;
-        const auto* body = std::get_if<raft::RequestVoteReply>(&message.body);
-        if (body == nullptr || message.from != voter || message.to != candidate.id) return;
-        if (answers_election(*body, message.term, candidate.current_term)) reply = *body;
-    };
     const auto request = coming_request(world, candidate, voter);
     if (!request) return std::nullopt;
     const sim::Timing& timing = world.config.timing;
     const sim::Time arrives = request->due == sim::kNever ? world.now : request->due;
     const sim::Time until = arrives + timing.latency.most + timing.disk + timing.election.most;
-    while (!reply) {
+    // It may have taken no notice of an earlier copy.
+    played.servers[voter].recent.requests[candidate.id] = {};
+    while (request_of(played, candidate, voter) == nullptr) {
         const sim::Time next = sim::next_due(played);
-        if (next == sim::kNever || next > until) break;
-        sim::advance(played, next, look);
+        if (next == sim::kNever || next > until) return std::nullopt;
+        sim::advance(played, next);
     }
-    return reply;
+    const sim::RecentRequest& taken = *request_of(played, candidate, voter);
+    if (!taken.answered) return std::nullopt;
+    return raft::RequestVoteReply{.vote_granted = !taken.refused_by, .refused_by = taken.refused_by};
 }
 
 } // namespace why

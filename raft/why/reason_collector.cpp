@@ -95,7 +95,7 @@ void ReasonCollector::add_election_of_sender() {
 
 // Adds the acts without which the leader would have committed the entry at least a heartbeat earlier.
 void ReasonCollector::add_delay_of_copies() {
-    const sim::Time heartbeat = run_.config().timing.heartbeat;
+    const sim::Time heartbeat = past_.timing_at(record_.at).heartbeat;
     sim::Time begin = record_.at;
     past_.back_from(number_, [&](const sim::RecordedEvent& before) {
         const bool appends =
@@ -109,7 +109,7 @@ void ReasonCollector::add_delay_of_copies() {
         return acted != nullptr && acted->event.kind == NodeEventKind::Commits && event.node == record_.node &&
                acted->event.index >= record_.last && event.at < before;
     };
-    ActSearch search = search_for(begin, is_fault);
+    ActSearch search = search_for(begin, is_fault_or_timing);
     search.happens = [=](const sim::TraceEvent& event) { return commits_before(event, sim::kNever); };
     search.comes_too_late = [=, at = record_.at](const sim::TraceEvent& event) {
         return commits_before(event, at - heartbeat);
@@ -126,15 +126,28 @@ std::vector<raft::Index> ReasonCollector::followed_entries() const {
     return entries;
 }
 
+// Does the node do this because the user told it to?
+bool ReasonCollector::is_by_hand() const {
+    const std::optional<sim::RecordedEvent> cause = past_.find(event_.cause());
+    return cause && cause->record.kind == sim::Record::Kind::Taken;
+}
+
 // By hand, one that is committed is enough. Else so many must be since the last snapshot.
 std::vector<raft::Index> ReasonCollector::entries_behind_snapshot() const {
-    const std::optional<sim::RecordedEvent> cause = past_.find(event_.cause());
-    const bool by_hand = cause && cause->record.kind == sim::Record::Kind::Taken;
     std::vector<raft::Index> entries{record_.last};
     const raft::Index before = value_of(deed_.by, raft::Fact::SnapshotIndex).value_or(0);
-    while (!by_hand && entries.back() > before + 1 && entries.size() < kMostEntries)
+    while (!is_by_hand() && entries.back() > before + 1 && entries.size() < kMostEntries)
         entries.push_back(entries.back() - 1);
     return entries;
+}
+
+// Adds the act by which nodes take snapshots as often as they do, if this one is not taken by hand.
+void ReasonCollector::add_snapshot_setting() {
+    if (is_by_hand()) return;
+    const auto& marks = past_.history().outline().marks();
+    for (auto mark = std::ranges::lower_bound(marks, number_, {}, &sim::Mark::number); mark != marks.begin();) {
+        if (std::holds_alternative<sim::SetSnapshotEvery>((--mark)->input)) return add(mark->number);
+    }
 }
 
 void ReasonCollector::add_reasons_of_node_event() {
@@ -165,7 +178,7 @@ void ReasonCollector::add_reasons_of_node_event() {
         case NodeEventKind::TakesSnapshot:
             for (const raft::Index entry : entries_behind_snapshot())
                 add_commit(record_.node, entry);
-            return;
+            return add_snapshot_setting();
         case NodeEventKind::Applies: return add_commit(record_.node, last);
         case NodeEventKind::AppendsEntries:
             if (about_ != 0 && entries.front() != about_) return;

@@ -66,8 +66,11 @@ class ReasonCollector {
             add(act);
     }
     // Acts of the user are found by playing the run without them.
-    void add_faults(sim::Time since, sim::Time moment, std::function<bool(const sim::Input&)> may_be_behind = is_fault);
+    void add_faults(sim::Time since, sim::Time moment,
+                    std::function<bool(const sim::Input&)> may_be_behind = is_fault_or_timing);
     void add_delay_of_copies();
+    void add_snapshot_setting();
+    bool is_by_hand() const;
     void add_election_of_sender();
     raft::NodeSet members_before() const;
     sim::Time begin_of_leadership() const;

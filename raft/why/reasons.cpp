@@ -24,6 +24,18 @@ bool adopts_term(const Record& record) {
     return follows && record.rule != raft::Rule::StepDownWhenRemoved && record.rule != raft::Rule::StepDownUnheard;
 }
 
+// For a message that left later than it was made: the end of the write for which it waited; 0: there is none.
+std::uint64_t write_behind(const Past& past, const sim::RecordedEvent& sending) {
+    std::uint64_t write = 0;
+    past.back_from(sending.number(), [&](const sim::RecordedEvent& event) {
+        const Record& one = event.record;
+        if (one.at < sending.record.at) return true;
+        if (one.kind == Record::Kind::Disk && one.node == sending.record.node) write = event.number();
+        return write != 0;
+    });
+    return write;
+}
+
 // A leader steps down when the entry is committed that removed it, whatever else is committed then.
 std::optional<raft::Index> entry_behind(const sim::RecordedEvent& event) {
     if (event.record.rule != raft::Rule::StepDownWhenRemoved || !event.record.is(NodeEventKind::StepsDown)) return {};
@@ -37,6 +49,11 @@ std::vector<Reason> reasons_for(const sim::Run& run, sim::BranchId branch, const
     const Record record = event.record;
     const std::uint64_t cause = event.cause();
     if (about == kNoEntry && record.is(NodeEventKind::AppendsRequest)) return {}; // the next heartbeat would have done
+    if (about == kNoEntry && record.kind == Record::Kind::Disk) { // only that it took so long, or was ended by hand
+        const std::optional<sim::RecordedEvent> act = past.find(cause);
+        const bool by_hand = act && act->record.kind == Record::Kind::Taken && act->record.at == record.at;
+        return by_hand ? std::vector<Reason>{{cause, 0}} : std::vector<Reason>();
+    }
     ReasonCollector collector(run, branch, past, event, about);
     collector.add(stop_before(past, event));
     collector.add(loss_behind(past, event));
@@ -63,6 +80,7 @@ std::vector<Reason> reasons_for(const sim::Run& run, sim::BranchId branch, const
     // What was in a message that got lost, or of which only the term counted, did not matter.
     const bool unread = refuses_for_term(record) || adopts_term(record) || record.is(sim::MessageEvent::Kind::Lost);
     collector.add(behind, removed ? own.about : unread ? kNoEntry : entry_behind(event).value_or(about));
+    if (sent && deed && deed->record.at < record.at) collector.add(write_behind(past, event), kNoEntry);
     if (replaced) collector.add(own.number, own.about);
     if (answers && sends_waiting_client_on(past, *deed)) {
         collector.add(waiting_read_of(past, event, record.node, record.client));

@@ -196,9 +196,9 @@ void ReasonCollector::add_what_kept_answers_away() {
         const raft::NodeId stopped = stopped_by(input);
         const bool counts = stopped >= raft::kMaxNodes || members.contains(stopped);
         // With other members, other answers are missing.
-        return (is_fault(input) && counts) || std::holds_alternative<sim::ChangeMembers>(input);
+        return (is_fault_or_timing(input) && counts) || std::holds_alternative<sim::ChangeMembers>(input);
     };
-    add_faults(since, std::max(since, record_.at - run_.config().timing.election.most), keeps_away);
+    add_faults(since, std::max(since, record_.at - past_.timing_at(record_.at).election.most), keeps_away);
 }
 
 // The newest event at which this leader began to hand over.

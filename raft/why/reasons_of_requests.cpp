@@ -80,7 +80,7 @@ void ReasonCollector::add_read() {
 // With a lease the leader would have answered the read at once. It has none if no majority answers it.
 void ReasonCollector::add_end_of_lease() {
     if (!run_.config().options.additions.contains(raft::Rule::ReadByLease)) return;
-    const sim::Time since = std::max(begin_of_leadership(), record_.at - run_.config().timing.election.most);
+    const sim::Time since = std::max(begin_of_leadership(), record_.at - past_.timing_at(record_.at).election.most);
     add_faults(since, since); // an election timeout is longer than a lease
 }
 

@@ -31,8 +31,11 @@ Act remedy_for_number(const Condition& counted) {
     Act act;
     int nodes = 0;
     int links = 0;
-    bool alone = false; // a node is cut off from all that could help
-    for (const Without& one : counted.without) {
+    bool alone = false;                             // a node is cut off from all that could help
+    std::vector<Without> without = counted.without; // a paused node has lost nothing, so it helps soonest
+    std::stable_partition(without.begin(), without.end(),
+                          [](const Without& one) { return one.by == Hindrance::Paused; });
+    for (const Without& one : without) {
         if (counted.have.size() + nodes >= counted.needed) break;
         if (counted.node == raft::kNobody && is_cut(one)) {
             ++nodes;

@@ -26,10 +26,17 @@ auto entry_of(const sim::RecordedEvent& event) {
     return std::tuple(entry.command, entry.client, entry.request);
 }
 
+auto leader_of(const sim::RecordedEvent& event) {
+    return value_of(event.page.deed_of(event.record).by, raft::Fact::Leader);
+}
+
 bool is_same(const sim::RecordedEvent& a, const sim::RecordedEvent& b) {
     if (subject_of(a.record) != subject_of(b.record)) return false;
     if (a.record.is(raft::NodeEventKind::AppendsRequest) || a.record.is(raft::NodeEventKind::Applies))
         return entry_of(a) == entry_of(b);
+    // To have heard a leader is one reason, to have been restarted another.
+    if (a.record.kind == Record::Kind::Deed && a.record.rule == raft::Rule::DisregardCandidates)
+        return leader_of(a) == leader_of(b);
     return a.record.kind != Record::Kind::Taken || a.page.input_of(a.record) == b.page.input_of(b.record);
 }
 

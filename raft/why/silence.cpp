@@ -122,15 +122,32 @@ bool has_led_since(const Past& past, const sim::RecordedEvent& silent, const Hea
     return led;
 }
 
-// How the node came to its present term: by a message, or by its own election.
-std::uint64_t own_step_to(const Past& past, const sim::RecordedEvent& timer) {
+// The term of the node while it waited in vain. A later one that it adopted at the last moment kept no leader from it,
+// unless it rejected one since: neither that candidate nor a leader that stepped down for it could have been heard by
+// then.
+raft::Term term_while_waiting(const Past& past, const sim::RecordedEvent& timer) {
+    const sim::Time too_late = timer.record.at - past.timing_at(timer.record.at).latency.least;
+    raft::Term term = timer.record.term;
+    past.back_from(timer.number(), [&](const sim::RecordedEvent& event) {
+        const Record& deed = event.record;
+        if (deed.at <= too_late || event.number() <= timer.cause()) return true;
+        if (deed.kind != Record::Kind::Deed || deed.node != timer.record.node) return false;
+        if (deed.rule == raft::Rule::StepDownOnHigherTerm)
+            term = value_of(event.page.deed_of(deed).by, raft::Fact::CurrentTerm).value_or(term);
+        return deed.is(NodeEventKind::RejectsEntries) || deed.is(NodeEventKind::RefusesSnapshot);
+    });
+    return term;
+}
+
+// How the node came to this term: by a message, or by its own election.
+std::uint64_t own_step_to(const Past& past, const sim::RecordedEvent& timer, raft::Term term) {
     std::uint64_t step = 0;
     past.back_from(timer.number(), [&](const sim::RecordedEvent& event) {
         const Record& deed = event.record;
         if (deed.kind != Record::Kind::Deed || deed.node != timer.record.node) return false;
         const bool comes = deed.is(NodeEventKind::AdoptsTerm) || deed.is(NodeEventKind::StartsElection);
-        if (comes && deed.term == timer.record.term) step = event.number();
-        return step != 0 || deed.term < timer.record.term || deed.is(NodeEventKind::GrantsVote); // a vote says the same
+        if (comes && deed.term == term) step = event.number();
+        return step != 0 || deed.term < term || deed.is(NodeEventKind::GrantsVote); // a vote says the same
     });
     return step;
 }
@@ -145,7 +162,7 @@ void add_failed_candidate(const sim::Run& run, sim::BranchId branch, const Past&
             return false;
         const Attempt attempt{.candidate = deed.node, .term = term, .begin = event.number()};
         std::ranges::copy(reasons_for_missing_votes(run, branch, past, attempt, silent.number(),
-                                                    silent.record.at - run.config().timing.latency.least),
+                                                    silent.record.at - past.timing_at(silent.record.at).latency.least),
                           std::back_inserter(reasons));
         return true;
     });
@@ -154,31 +171,41 @@ void add_failed_candidate(const sim::Run& run, sim::BranchId branch, const Past&
 // Has the node gone on to a later term than that of the leader that it heard last?
 bool has_gone_on(const Past& past, const sim::RecordedEvent& silent, const Heard& heard) {
     const std::optional<sim::RecordedEvent> taken = past.find(heard.taken);
-    return taken && silent.record.kind == Record::Kind::Timer && silent.record.term > taken->record.term;
+    return taken && silent.record.kind == Record::Kind::Timer && term_while_waiting(past, silent) > taken->record.term;
 }
 
-// Adds that the leader stepped down since, if it did, and early enough to be missed.
+// The number of the first event at which the node was in a later term than the leader that it heard last.
+std::uint64_t first_step_beyond(const Past& past, const sim::RecordedEvent& silent, const Heard& heard) {
+    const raft::Term term = past.find(heard.taken)->record.term;
+    std::uint64_t first = silent.number();
+    past.back_from(silent.number(), [&](const sim::RecordedEvent& event) {
+        const Record& deed = event.record;
+        if (deed.kind == Record::Kind::Deed && deed.node == silent.record.node && deed.term > term)
+            first = event.number();
+        return event.number() <= heard.taken;
+    });
+    return first;
+}
+
+// Adds that the leader stepped down since, if it did so before the event with this number, and early enough to be
+// missed.
 void add_end_of_leadership(const sim::Run& run, sim::BranchId branch, const Past& past,
-                           const sim::RecordedEvent& silent, const Heard& heard, Numbers& reasons) {
+                           const sim::RecordedEvent& silent, const Heard& heard, std::uint64_t before,
+                           Numbers& reasons) {
     if (has_led_since(past, silent, heard)) return;
     std::uint64_t end = 0; // the first time; later it may have given up as a candidate
-    past.back_from(silent.number(), [&](const sim::RecordedEvent& event) {
+    past.back_from(before, [&](const sim::RecordedEvent& event) {
         if (event.number() <= heard.sent) return true;
         if (event.record.is(NodeEventKind::StepsDown) && event.record.node == heard.leader) end = event.number();
         return false;
     });
     if (end == 0) return;
-    const sim::Timing& timing = run.config().timing;
+    const sim::Timing& timing = past.timing_at(past.find(end)->record.at);
     const sim::Time missed = next_heartbeat(past, heard.leader, end, timing) + timing.latency.least;
     if (missed > silent.record.at) return;
     reasons.push_back(end);
     // The candidate for whose term it stepped down did not win.
     add_failed_candidate(run, branch, past, silent, past.find(end)->record.term, reasons);
-}
-
-// True for acts that can keep a leader's messages away, or late.
-bool may_silence(const sim::Input& input) {
-    return is_fault(input) || std::holds_alternative<sim::SetTiming>(input);
 }
 
 // Adds the event that set the timer, unless it was a leader's message: a vote, an election without a winner or a
@@ -207,7 +234,7 @@ void add_setting(const sim::Run& run, sim::BranchId branch, const Past& past, co
     });
     if (attempt.candidate == raft::kNobody) return;
     // If another node had won, this one would have learned it by a message, which takes its time.
-    const sim::Time way = attempt.candidate == node ? 0 : run.config().timing.latency.least;
+    const sim::Time way = attempt.candidate == node ? 0 : past.timing_at(timer.record.at).latency.least;
     std::ranges::copy(reasons_for_missing_votes(run, branch, past, attempt, timer.number(), timer.record.at - way),
                       std::back_inserter(reasons));
 }
@@ -233,12 +260,15 @@ Numbers add_silencers(const sim::Run& run, const Past& past, const sim::Recorded
     const bool removed = !gone_on && (add_removal(past, event, heard, reasons) ||
                                       (heard.number == 0 && add_exclusion(past, event, reasons)));
     std::ranges::copy(find_causing_settings(run, past, search, acts), std::back_inserter(acts));
+    std::uint64_t listens_until = event.number();
     if (gone_on) { // it rejects what the old leader sends, and nobody has won since
-        reasons.push_back(own_step_to(past, event));
-        add_failed_candidate(run, search.place.branch, past, event, event.record.term, reasons);
+        const raft::Term term = term_while_waiting(past, event);
+        reasons.push_back(own_step_to(past, event, term));
+        listens_until = first_step_beyond(past, event, heard);
+        add_failed_candidate(run, search.place.branch, past, event, term, reasons);
     }
-    if (acts.empty() && !removed && !gone_on)
-        add_end_of_leadership(run, search.place.branch, past, event, heard, reasons);
+    if (acts.empty() && !removed)
+        add_end_of_leadership(run, search.place.branch, past, event, heard, listens_until, reasons);
     if (acts.empty() && !removed && reasons.empty()) {
         // Something else would have silenced it as well; but this did.
         const std::uint64_t stop = last_stop(past, event.number(), heard.leader);
@@ -343,7 +373,7 @@ std::vector<std::uint64_t> reasons_for_silence(const sim::Run& run, sim::BranchI
     const ActSearch search{.place = {branch, timer.record.at},
                            .happens = runs_out,
                            .not_before = set_at,
-                           .may_be_behind = may_silence,
+                           .may_be_behind = is_fault_or_timing,
                            .since = heard.sent_at,
                            .comes_too_late = hears_again};
     const Numbers acts = add_silencers(run, past, timer, heard, search, reasons);
@@ -359,7 +389,7 @@ std::vector<std::uint64_t> reasons_to_hear_candidate(const sim::Run& run, sim::B
     const Record record = vote.record;
     if (is_told_to_stand(past, vote)) return reasons;
     const Heard heard = last_heard(past, record.node, vote.number());
-    const bool silent = record.at - heard.at >= run.config().timing.election.least;
+    const bool silent = record.at - heard.at >= past.timing_at(record.at).election.least;
     if (heard.leader == raft::kNobody || !silent || has_led_since(past, vote, heard)) {
         // It looks whom it knows before it adopts the candidate's term.
         const std::uint64_t lost = loss_of_leader(past, record.node, vote.cause());
@@ -379,7 +409,7 @@ std::vector<std::uint64_t> reasons_to_hear_candidate(const sim::Run& run, sim::B
     const ActSearch search{.place = {branch, record.at},
                            .happens = votes,
                            .not_before = std::max(heard.at, last_disregard(past, vote)),
-                           .may_be_behind = may_silence,
+                           .may_be_behind = is_fault_or_timing,
                            .since = heard.sent_at,
                            .comes_too_late = disregards};
     add_silencers(run, past, vote, heard, search, reasons);

@@ -8,6 +8,10 @@ bool is_fault(const sim::Input& input) {
     return sim::traits_of(input).meaning == sim::InputMeaning::Fault;
 }
 
+bool is_fault_or_timing(const sim::Input& input) {
+    return is_fault(input) || std::holds_alternative<sim::SetTiming>(input);
+}
+
 raft::NodeId stopped_by(const sim::Input& input) {
     if (const auto* kill = std::get_if<sim::Kill>(&input)) return kill->node;
     const auto* pause = std::get_if<sim::Pause>(&input);

@@ -31,6 +31,8 @@ inline std::vector<sim::TimedInput> inputs_of(const Variation& variation, const 
 
 // True for inputs that do harm and that the user could have left out or done at another time.
 bool is_fault(const sim::Input& input);
+// True for all that can keep messages away, or make them late.
+bool is_fault_or_timing(const sim::Input& input);
 
 // The node that the input stops, or makes run again; kNobody: it does neither. Of a kill of "the leader": kTheLeader.
 raft::NodeId stopped_by(const sim::Input& input);

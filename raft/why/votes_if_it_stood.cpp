@@ -46,7 +46,7 @@ Hindrance reason_at_end(const sim::World& now, const PlayedElection& played, raf
     if (refused != played.refusals.end()) {
         return seen_from_now(now, candidate, voter, refusal_by(refused->by));
     }
-    if (played.late.contains(voter)) return Hindrance::TooLate;
+    if (played.late.contains(voter)) return Hindrance::AsksNoMore;
     const Hindrance way = hindrance_between(now, candidate.id, voter);
     if (way != Hindrance::None) return way;
     if (const auto reply = coming_reply(played.world, candidate, voter)) {

@@ -1,7 +1,6 @@
 #include "raft/why/what_if.h"
 
 #include "raft/history/replay.h"
-#include "raft/why/present_leader.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -9,6 +8,7 @@
 
 #include "raft/sim/act.h"
 #include "raft/why/acts.h"
+#include "raft/why/present_leader.h"
 #include "raft/why/remedies.h"
 
 namespace why {
@@ -19,22 +19,27 @@ using Kind = Finding::Kind;
 // At most so many faults are left out in turn, the newest first.
 constexpr std::size_t kMostActs = 6;
 
+// Has the node, which has just come to lead, stepped down again, or is another term under way?
+bool is_over(const sim::World& world, NodeId leader) {
+    return !is_true(Leads{leader}, world) || makes_sense(HasSteppedDown{leader}, world);
+}
+
 } // namespace
 
 WhatIf::WhatIf(const sim::Run& run, sim::Place place, const Claim& claim) : place_(place), claim_(claim) {
     const sim::World world = sim::replay(run, place).world();
     if (world.config.pace == sim::Pace::ByHand) return; // in manual mode nothing happens by itself
+    leader_ = newest_leader(world);
     goal_ = Goal::of(claim, world);
     if (!goal_) return;
     line_ = run.line(place.branch).until(place.at).to_vector();
     to_try_.push_back({.kind = Kind::ByItself, .variation = {.keep = line_.size()}});
-    if (!goal_->exists_in_other_futures()) return;
+    const bool has_other_pasts = goal_->exists_in_other_futures();
+    if (!has_other_pasts && !std::holds_alternative<VotesFor>(claim)) return; // what is done now may still bring a vote
     // Other futures have other committed entries, so "up to date" has no time limit that holds in all of them.
     searches_planned_ = std::holds_alternative<IsUpToDate>(claim);
-    for (const std::vector<sim::Input>& act : remedies_for(conditions_of(claim, world), world)) {
-        to_try_.push_back(
-            {.kind = Kind::Now, .act = act, .act_at = place.at, .variation = changed(line_, 0, 0, act, place.at)});
-    }
+    for (const std::vector<sim::Input>& act : remedies_for(conditions_of(claim, world), world))
+        to_try_.push_back(done_now(act));
     struct Place {
         std::size_t first;
         std::size_t size;
@@ -43,9 +48,8 @@ WhatIf::WhatIf(const sim::Run& run, sim::Place place, const Claim& claim) : plac
     sim::each_action(sim::Line(line_), 0, [&](std::size_t first, std::size_t size) {
         const auto begin = line_.begin() + static_cast<std::ptrdiff_t>(first);
         const auto end = begin + static_cast<std::ptrdiff_t>(size);
-        if (std::all_of(begin, end, [](const sim::TimedInput& one) { return is_fault(one.input); })) {
-            faults.push_back({first, size});
-        }
+        const bool harms = std::all_of(begin, end, [](const sim::TimedInput& one) { return is_fault(one.input); });
+        if (harms && has_other_pasts) faults.push_back({first, size});
     });
     if (faults.size() > kMostActs) faults.erase(faults.begin(), faults.end() - kMostActs);
     for (auto fault = faults.rbegin(); fault != faults.rend(); ++fault) {
@@ -58,6 +62,10 @@ WhatIf::WhatIf(const sim::Run& run, sim::Place place, const Claim& claim) : plac
                            .variation = changed(line_, fault->first, fault->size, {}, 0)});
     }
     std::ranges::reverse(to_try_);
+}
+
+Finding WhatIf::done_now(const std::vector<sim::Input>& act) const {
+    return {.kind = Kind::Now, .act = act, .act_at = place_.at, .variation = changed(line_, 0, 0, act, place_.at)};
 }
 
 std::optional<sim::Time> WhatIf::Search::next() const {
@@ -126,7 +134,31 @@ void WhatIf::plan_next(const sim::Run& run) {
     }
 }
 
+// A remedy of several inputs that helps is tried without each of them: a reader takes all that is named to be needed.
+void WhatIf::take_remedy(Finding tried) {
+    if (whole_) {
+        const bool helps = tried.reached && (!outlook_->reached || *tried.reached <= *whole_->reached);
+        if (helps) whole_ = std::move(tried);
+        if (!helps) ++needed_;
+    } else if (tried.reached) {
+        whole_ = std::move(tried);
+        needed_ = 0;
+    } else {
+        return found_.push_back(std::move(tried));
+    }
+    if (whole_->act.size() > 1 && needed_ < whole_->act.size()) {
+        std::vector<sim::Input> fewer = whole_->act;
+        fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(needed_));
+        return to_try_.push_back(done_now(fewer));
+    }
+    const auto is_same = [&](const Finding& one) { return one.kind == Kind::Now && one.act == whole_->act; };
+    std::erase_if(to_try_, is_same);
+    if (std::ranges::none_of(found_, is_same)) found_.push_back(std::move(*whole_));
+    whole_.reset();
+}
+
 void WhatIf::take(Finding tried) {
+    if (tried.kind == Kind::Now) return take_remedy(std::move(tried));
     if (tried.kind != Kind::InTime && tried.kind != Kind::Later) {
         found_.push_back(std::move(tried));
         return;
@@ -155,7 +187,9 @@ bool WhatIf::look(const sim::Run& run, std::uint64_t events) {
     trying_->reached = trial_->at();
     trying_->gone = !trial_->at() && goal_->is_gone(trial_->world());
     const auto* leads = std::get_if<Leads>(&claim_);
-    trying_->over = trial_->at() && leads != nullptr && present_leader(trial_->world()) != leads->node;
+    trying_->over = trial_->at() && leads != nullptr && is_over(trial_->world(), leads->node);
+    const auto leader = newest_leader(trial_->world());
+    if (trial_->at() && std::holds_alternative<HasLeadersLog>(claim_) && leader != leader_) trying_->leader = *leader;
     trying_->by_now = trial_->at() == place_.at && !goal_->stays();
     if (trying_->kind == Kind::ByItself) {
         outlook_ = outlook_after(*trial_, claim_, sim::replay(run, place_).world());

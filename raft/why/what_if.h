@@ -25,6 +25,7 @@ struct Finding {
     Variation variation;              // the inputs that were tried
     bool by_now = false;              // true already at the time in question; since when is not known
     bool over = false;                // Leads: only in a term that is over by then
+    NodeId leader = raft::kNobody;    // HasLeadersLog: whose log, if not that of the leader in question
     bool gone = false;                // IsSafe: not reached, and no log has the entry any more
     std::optional<sim::Time> reached; // when the claim becomes true; nullopt: not within kTried after that time
     // InTime: one step later it was tried too, and does not help; Later: one step earlier it does harm. With random
@@ -68,14 +69,19 @@ class WhatIf {
     void plan_next(const sim::Run& run);
     void plan_searches(const sim::Run& run);
     void take(Finding tried);
+    void take_remedy(Finding tried);
+    Finding done_now(const std::vector<sim::Input>& act) const;
     Finding variant(const Search& search, sim::Time at) const;
 
     sim::Place place_;
     Claim claim_;
+    std::optional<NodeId> leader_; // the newest one at that place
     std::optional<Goal> goal_;
     std::optional<Outlook> outlook_;
     std::vector<sim::TimedInput> line_;
-    std::vector<Finding> to_try_; // the next one is last
+    std::vector<Finding> to_try_;  // the next one is last
+    std::optional<Finding> whole_; // a remedy that helps, while it is tried with fewer inputs
+    std::size_t needed_ = 0;       // so many of its first inputs cannot be left out
     std::vector<Search> searches_;
     std::optional<Finding> trying_;
     std::unique_ptr<Trial> trial_;
