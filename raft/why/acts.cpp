@@ -21,9 +21,10 @@ struct Act {
     std::size_t size;
 };
 
-void erase(std::vector<sim::TimedInput>& inputs, const Act& act) {
-    const auto first = inputs.begin() + static_cast<std::ptrdiff_t>(act.first);
-    inputs.erase(first, first + static_cast<std::ptrdiff_t>(act.size));
+void erase(std::vector<sim::TimedInput>& inputs, const Act& act, const sim::Timing& start) {
+    std::vector<bool> out(inputs.size());
+    std::fill_n(out.begin() + static_cast<std::ptrdiff_t>(act.first), act.size, true);
+    inputs = left_out(sim::Line(inputs), out, start);
 }
 
 // The newest acts before `until` whose inputs may all be behind the event, the newest first.
@@ -61,14 +62,20 @@ bool happens_with(const sim::Run& run, const ActSearch& search, const std::vecto
     return found;
 }
 
-// The input that ends the lasting effect of this one on messages and timers; nullopt: it has none.
-std::optional<sim::Input> ending(const sim::Input& input, const sim::Timing& at_start) {
+// The input that ends, at a later time, the lasting effect of this one on messages and timers; nullopt: it has none.
+std::optional<sim::Input> ending(const Past& past, const sim::TimedInput& act, sim::Time at,
+                                 const sim::Timing& at_start) {
+    const sim::Input& input = act.input;
     if (const auto* loss = std::get_if<sim::Loss>(&input)) return sim::Loss{0, loss->from, loss->to};
     if (const auto* slow = std::get_if<sim::Latency>(&input))
         return sim::Latency{at_start.latency, slow->from, slow->to};
     if (const auto* clock = std::get_if<sim::SetClock>(&input)) return sim::SetClock{clock->node, 100};
-    if (std::holds_alternative<sim::SetTiming>(input)) return sim::SetTiming{at_start};
-    return std::nullopt;
+    const auto* set = std::get_if<sim::SetTiming>(&input);
+    if (set == nullptr) return std::nullopt;
+    // Only the parts that it changed are as at the start again.
+    const sim::Timing& before = act.at == 0 ? at_start : past.timing_at(act.at - 1);
+    const sim::Timing own = with_change(at_start, before, set->timing);
+    return sim::SetTiming{with_change(past.timing_at(at), own, at_start)};
 }
 
 // The inputs with `more` at a time, after all others of that time.
@@ -140,13 +147,11 @@ class LeftOut {
 
     // The inputs that are not left out, and the time from which on they differ from all.
     std::pair<std::vector<sim::TimedInput>, sim::Time> others() const {
-        std::vector<sim::TimedInput> kept;
         sim::Time parts = inputs_.empty() ? 0 : inputs_.back().at;
         for (std::size_t i = 0; i < inputs_.size(); ++i) {
             if (out_[i]) parts = std::min(parts, inputs_[i].at);
-            if (!out_[i]) kept.push_back(inputs_[i]);
         }
-        return {std::move(kept), parts};
+        return {left_out(sim::Line(inputs_), out_, run_.config().timing), parts};
     }
 
     void mark(const Act& act, bool out) {
@@ -202,7 +207,7 @@ std::vector<std::uint64_t> find_causing_acts(const sim::Run& run, const Past& pa
     std::vector<std::uint64_t> found;
     for (const Act& act : acts_of(line, search, std::max(search.since, past.earliest()), sim::kNever)) {
         std::vector<sim::TimedInput> without = needed;
-        erase(without, act);
+        erase(without, act, run.config().timing);
         if (happens_with(run, search, without, line[act.first].at)) {
             needed = std::move(without);
         } else if (const std::uint64_t taken = find_effect(past, line[act.first]); taken != 0) {
@@ -219,7 +224,7 @@ std::vector<std::uint64_t> find_causing_settings(const sim::Run& run, const Past
     std::vector<sim::TimedInput> inputs = line.to_vector();
     for (const Act& act : acts_of(line, search, search.since, sim::kNever)) { // the newest first
         if (std::ranges::count(told, find_effect(past, line[act.first])) > 0) continue;
-        erase(inputs, act);
+        erase(inputs, act, run.config().timing);
     }
     const sim::Time before = search.since - 1; // what happens at `since` may set a timer
     std::vector<std::uint64_t> found;
@@ -227,7 +232,7 @@ std::vector<std::uint64_t> find_causing_settings(const sim::Run& run, const Past
     for (const Act& act : acts_of(line, search, past.earliest(), search.since)) {
         std::vector<sim::Input> endings;
         for (std::size_t i = act.first; i < act.first + act.size; ++i) {
-            if (const auto end = ending(line[i].input, run.config().timing)) endings.push_back(*end);
+            if (const auto end = ending(past, line[i], before, run.config().timing)) endings.push_back(*end);
         }
         if (endings.empty() || std::ranges::count(tried, endings) != 0) continue;
         tried.push_back(endings);

@@ -1,5 +1,6 @@
 #include "raft/why/attempt.h"
 
+#include <algorithm>
 #include <optional>
 
 #include "raft/history/replay.h"
@@ -58,6 +59,17 @@ raft::NodeSet counted_votes(const Past& past, const Attempt& attempt, std::uint6
     return votes;
 }
 
+// When the candidate won; kNever: it has not.
+sim::Time time_of_win(const Past& past, const Attempt& attempt, std::uint64_t before) {
+    sim::Time won = sim::kNever;
+    past.back_from(before, [&](const sim::RecordedEvent& event) {
+        const Record& deed = event.record;
+        if (deed.is(NodeEventKind::BecomesLeader) && deed.node == attempt.candidate) won = deed.at;
+        return event.number() <= attempt.begin;
+    });
+    return won;
+}
+
 bool would_win(const sim::Run& run, sim::BranchId branch, const Attempt& attempt, sim::Time at, raft::NodeSet votes) {
     if (run.config().told) return true; // its configuration is not known at all times
     const raft::Node candidate = sim::replay(run, {branch, at}).world().servers[attempt.candidate].node;
@@ -68,6 +80,7 @@ bool would_win(const sim::Run& run, sim::BranchId branch, const Attempt& attempt
 
 std::vector<std::uint64_t> reasons_for_missing_votes(const sim::Run& run, sim::BranchId branch, const Past& past,
                                                      const Attempt& attempt, std::uint64_t before, sim::Time until) {
+    until = std::min(until, time_of_win(past, attempt, before) - 1); // nothing is missing afterwards
     std::vector<std::uint64_t> reasons;
     raft::NodeSet refusers;
     std::vector<std::uint64_t> lost_votes; // the messages that would have brought them

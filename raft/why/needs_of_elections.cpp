@@ -51,6 +51,11 @@ bool is_candidate(const sim::Server& server) {
     return server.up && server.node.role == raft::Role::Candidate;
 }
 
+// By its own log, unless it lacks the committed entry that removed it.
+bool is_a_member(const sim::World& world, NodeId node) {
+    return !never_stands(world, node) && !left_unaware(world, node);
+}
+
 bool is_timed(const sim::World& world) {
     return world.config.pace == sim::Pace::Timed && !world.config.told;
 }
@@ -86,13 +91,13 @@ Condition candidacy_of(const sim::World& world, NodeId node) {
         condition.index = hands_over_to(world, next.told_by, node) ? 0 : 1;
         return condition;
     }
+    condition.have = server.node.pre_votes.refused;
     const bool asks_first = world.config.options.additions.contains(raft::Rule::StandOnlyWithPreVotes);
     const NodeId by = next.votes_for != raft::kNobody ? next.votes_for : next.leader;
     const bool asks_in_vain = asks_first && (by >= world.node_count() || asks_for_pre_votes(server.node));
     if (!next.at && asks_in_vain) { // a majority would not vote for it
         condition.standing = Standing::Missing;
         condition.without = {{node, Hindrance::Refused}};
-        condition.have = server.node.pre_votes.refused;
         return condition;
     }
     if (next.at || by >= world.node_count()) return condition;
@@ -105,13 +110,12 @@ Condition candidacy_of(const sim::World& world, NodeId node) {
 } // namespace
 
 Condition most_that_talk(const sim::World& world) {
-    const raft::Configuration members = deciding_members(world);
     const auto rank = [](const Condition& talks) {
         return std::pair(talks.standing == Standing::Met, talks.have.size());
     };
     std::optional<Condition> best;
     for (const sim::Server& server : world.servers) {
-        if (!server.up || server.paused || !members.contains(server.node.id)) continue;
+        if (!server.up || server.paused || !is_a_member(world, server.node.id)) continue;
         Condition talks = majority_connected(world, server.node.id); // each needs those of its own log
         if (!best || rank(talks) > rank(*best)) best = std::move(talks);
     }
@@ -119,7 +123,7 @@ Condition most_that_talk(const sim::World& world) {
     Condition none{.need = Need::MajorityConnected, .standing = Standing::Missing};
     for (const sim::Server& server : world.servers)
         none.without.push_back({server.node.id, server.up ? Hindrance::Paused : Hindrance::Stopped});
-    count_members(none, members);
+    count_members(none, deciding_members(world));
     return none;
 }
 
@@ -197,7 +201,6 @@ std::vector<Condition> needs_of_any_leader(const sim::World& world) {
     if (leader && world.servers[*leader].paused) needs.push_back(runs(world, *leader));
     if (!leader) add_paused_candidate(world, needs);
     needs.push_back(most_that_talk(world));
-    const raft::Configuration newest = deciding_members(world);
     // Of several candidates, use the one that wins, or else a member that a majority hears, with the most votes.
     std::optional<Condition> votes;
     const sim::Server* next = nullptr;
@@ -206,11 +209,10 @@ std::vector<Condition> needs_of_any_leader(const sim::World& world) {
         if (!server.up || server.paused || server.node.role == raft::Role::Leader) continue;
         if (never_stands(world, server.node.id)) continue;
         if (next == nullptr || server.timer_due < next->timer_due) next = &server;
-        if (!is_candidate(server) || !newest.contains(server.node.id)) continue; // one that was removed cannot win
+        if (!is_candidate(server) || left_unaware(world, server.node.id)) continue;
         const auto rank = [&](const Condition& one) {
             const bool talks = majority_connected(world, one.node).standing == Standing::Met;
-            return std::tuple(one.standing != Standing::Missing, newest.contains(one.node), talks, -one.due,
-                              one.have.size());
+            return std::tuple(one.standing != Standing::Missing, talks, -one.due, one.have.size());
         };
         Condition its = votes_of(world, server.node);
         if (!votes || rank(its) > rank(*votes)) votes = std::move(its);
@@ -241,14 +243,14 @@ std::vector<Condition> needs_of_any_leader(const sim::World& world) {
         somebody = {.need = Need::HasCandidate, .standing = Standing::Missing, .peer = heard};
     }
     const bool outsider = std::ranges::any_of(world.servers, [&](const sim::Server& server) {
-        return server.up && !newest.contains(server.node.id) && !never_stands(world, server.node.id);
+        return server.up && left_unaware(world, server.node.id) && !never_stands(world, server.node.id);
     });
     if (outsider) somebody.index = 1;
     needs.push_back(somebody);
     // With links cut, no node may reach enough voters whose logs are not newer.
     std::optional<Condition> most;
     const auto chance = [&](const Condition& one) {
-        return std::tuple(newest.contains(one.node), one.have.size(), one.node == somebody.node);
+        return std::tuple(!left_unaware(world, one.node), one.have.size(), one.node == somebody.node);
     };
     for (const sim::Server& server : world.servers) {
         if (!server.up || server.paused || server.node.role == raft::Role::Leader) continue;

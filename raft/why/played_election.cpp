@@ -5,8 +5,8 @@
 #include <variant>
 
 #include "raft/why/coming_votes.h"
-#include "raft/why/deciding_members.h"
 #include "raft/why/missing_vote.h"
+#include "raft/why/needs_of_members.h"
 
 namespace why {
 
@@ -113,7 +113,7 @@ std::optional<FirstCandidate> first_to_stand(const sim::World& world) {
     const auto stands = [&](const sim::Server& server) {
         const bool followed = world.servers[server.node.id].node.role == raft::Role::Follower;
         return followed && server.up && server.node.role != raft::Role::Follower &&
-               deciding_members(played).contains(server.node.id);
+               !left_unaware(played, server.node.id);
     };
     while (true) {
         const sim::Time next = sim::next_due(played);

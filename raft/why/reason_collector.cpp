@@ -19,6 +19,10 @@ namespace {
 // Of more, only the newest are followed.
 constexpr std::size_t kMostEntries = 3;
 
+bool is_restart(const Record& record) {
+    return record.kind == Record::Kind::Taken && record.what == sim::Input(sim::Restart{}).index();
+}
+
 bool commits(const Record& record, raft::NodeId node, raft::Index index) {
     const bool deed = record.is(NodeEventKind::Commits) || record.is(NodeEventKind::LearnsCommit) ||
                       record.is(NodeEventKind::InstallsSnapshot);
@@ -52,7 +56,8 @@ void ReasonCollector::add_faults(sim::Time since, sim::Time moment,
                                  std::function<bool(const sim::Input&)> may_be_behind) {
     const ActSearch search = search_for(since, std::move(may_be_behind));
     const std::vector<std::uint64_t> found = find_acts_and_faults(run_, past_, search, moment);
-    add_acts(found.empty() ? find_causing_settings(run_, past_, search, {}) : found);
+    add_acts(found);
+    add_acts(find_causing_settings(run_, past_, search, found));
 }
 
 sim::Time ReasonCollector::begin_of_leadership() const {
@@ -68,6 +73,16 @@ sim::Time ReasonCollector::begin_of_leadership() const {
 void ReasonCollector::add_commit(raft::NodeId node, raft::Index index) {
     if (node >= raft::kMaxNodes) return;
     add_newest(index, [=](const Record& one) { return commits(one, node, index); });
+}
+
+// Adds the restart by which the node forgot that this entry is committed, if it had known that.
+void ReasonCollector::add_forgetting(raft::Index index) {
+    const std::uint64_t stop = last_stop(past_, number_, record_.node);
+    past_.back_from(stop, [&](const sim::RecordedEvent& before) {
+        const bool knew = commits(before.record, record_.node, index);
+        if (knew) add_newest(0, [this](const Record& one) { return is_restart(one) && one.node == record_.node; });
+        return knew;
+    });
 }
 
 // Adds how the node got the snapshot that the event is about.
@@ -174,7 +189,7 @@ void ReasonCollector::add_reasons_of_node_event() {
         case NodeEventKind::LearnsCommit:
             for (const raft::Index entry : entries)
                 add_commit(record_.peer, entry);
-            return;
+            return add_forgetting(entries.back());
         case NodeEventKind::TakesSnapshot:
             for (const raft::Index entry : entries_behind_snapshot())
                 add_commit(record_.node, entry);

@@ -59,6 +59,7 @@ class ReasonCollector {
         add_newest(index, [=](const sim::Record& one) { return takes_in(one, node, index); });
     }
     void add_commit(raft::NodeId node, raft::Index index);
+    void add_forgetting(raft::Index index);
     void add_snapshot(raft::NodeId node);
     ActSearch search_for(sim::Time since, std::function<bool(const sim::Input&)> may_be_behind) const;
     void add_acts(const std::vector<std::uint64_t>& acts) {

@@ -32,12 +32,14 @@ auto leader_of(const sim::RecordedEvent& event) {
 
 bool is_same(const sim::RecordedEvent& a, const sim::RecordedEvent& b) {
     if (subject_of(a.record) != subject_of(b.record)) return false;
-    if (a.record.is(raft::NodeEventKind::AppendsRequest) || a.record.is(raft::NodeEventKind::Applies))
-        return entry_of(a) == entry_of(b);
+    if (a.record.kind == Record::Kind::Taken) { // a new timing also repeats what earlier acts had set
+        const sim::Input& input = a.page.input_of(a.record);
+        return std::holds_alternative<sim::SetTiming>(input) || input == b.page.input_of(b.record);
+    }
+    if (a.record.kind != Record::Kind::Deed) return true;
     // To have heard a leader is one reason, to have been restarted another.
-    if (a.record.kind == Record::Kind::Deed && a.record.rule == raft::Rule::DisregardCandidates)
-        return leader_of(a) == leader_of(b);
-    return a.record.kind != Record::Kind::Taken || a.page.input_of(a.record) == b.page.input_of(b.record);
+    if (a.record.rule == raft::Rule::DisregardCandidates) return leader_of(a) == leader_of(b);
+    return entry_of(a) == entry_of(b);
 }
 
 // Did the act take effect at this event? `exactly`: it names the same node. One for "the leader" names none.
@@ -96,11 +98,7 @@ std::optional<ShorterRun> run_without(const sim::Run& run, const EventAt& event,
     std::vector<bool> out(line.size());
     mark_action(out, line, history.event(act));
     leave_out_end(out, line);
-    std::vector<sim::TimedInput> rest;
-    for (std::size_t i = 0; i < line.size(); ++i) {
-        if (!out[i]) rest.push_back(line[i]);
-    }
-    sim::Run shorter = run.with_inputs(event.place.branch, std::move(rest));
+    sim::Run shorter = run.with_inputs(event.place.branch, left_out(line, out, run.config().timing));
     shorter.at(event.place.at);
     const sim::RecordedEvent explained = history.event(event.number);
     const std::uint64_t same = find_same(shorter.history(0), explained);

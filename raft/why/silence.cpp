@@ -68,19 +68,21 @@ void add_loss(const Past& past, const sim::RecordedEvent& timer, const Heard& he
 }
 
 // Adds that the leader removed the node from the cluster since, if it did: a leader sends nothing to servers that are
-// no members.
+// no members. That matters only if it sent the others a heartbeat afterwards.
 bool add_removal(const Past& past, const sim::RecordedEvent& timer, const Heard& heard, Numbers& reasons) {
     const std::optional<sim::RecordedEvent> sending = past.find(heard.sent);
     if (!sending) return false;
     std::uint64_t removed = 0;
+    bool sends = false;
     past.back_from(timer.number(), [&](const sim::RecordedEvent& event) {
         if (event.number() <= sending->cause()) return true; // the step in which it was sent its last message
         const Record& deed = event.record;
         if (deed.node != heard.leader) return false;
+        sends = sends || deed.is(NodeEventKind::SendsHeartbeat);
         const std::optional<raft::Configuration> members = requested_members(event);
         if (!members) return false;
         const bool removes = !members->contains(timer.record.node);
-        if (removes) removed = event.number();
+        if (removes && sends) removed = event.number();
         return !removes;
     });
     if (removed != 0) reasons.push_back(removed);

@@ -28,6 +28,35 @@ bool sets_clock(const sim::Input& input) {
     return std::holds_alternative<sim::SetClock>(input);
 }
 
+sim::Timing with_change(sim::Timing timing, const sim::Timing& before, const sim::Timing& after) {
+    const auto change = [&](auto... parts) {
+        ((timing.*parts = before.*parts == after.*parts ? timing.*parts : after.*parts), ...);
+    };
+    using T = sim::Timing;
+    change(&T::election, &T::heartbeat, &T::latency, &T::disk, &T::max_entries, &T::back_up);
+    return timing;
+}
+
+std::vector<sim::TimedInput> left_out(const sim::Line& line, const std::vector<bool>& out, const sim::Timing& start) {
+    std::vector<sim::TimedInput> kept;
+    sim::Timing with_all = start;
+    sim::Timing with_kept = start;
+    for (std::size_t i = 0; i < line.size(); ++i) {
+        const sim::Timing before = with_all;
+        const auto* set = std::get_if<sim::SetTiming>(&line[i].input);
+        const auto* slow = std::get_if<sim::Latency>(&line[i].input);
+        const bool slows_all = slow != nullptr && !slow->from && !slow->to;
+        if (set != nullptr) with_all = set->timing;
+        if (slows_all) with_all.latency = slow->range;
+        if (out[i]) continue;
+        with_kept = with_change(with_kept, before, with_all);
+        if (slows_all) with_kept.latency = slow->range;
+        kept.push_back(line[i]);
+        if (set != nullptr) kept.back().input = sim::SetTiming{with_kept};
+    }
+    return kept;
+}
+
 Variation changed(const std::vector<sim::TimedInput>& line, std::size_t first, std::size_t size,
                   const std::vector<sim::Input>& act, sim::Time at) {
     std::vector<sim::TimedInput> inputs = line;

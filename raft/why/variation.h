@@ -34,6 +34,13 @@ bool is_fault(const sim::Input& input);
 // True for all that can keep messages away, or make them late.
 bool is_fault_or_timing(const sim::Input& input);
 
+// `timing`, changed in those parts in which `after` differs from `before`.
+sim::Timing with_change(sim::Timing timing, const sim::Timing& before, const sim::Timing& after);
+
+// The inputs without those that `out` marks. A SetTiming repeats what earlier inputs have set; here it repeats only
+// what those have set that are kept. `start`: the timing before all of them.
+std::vector<sim::TimedInput> left_out(const sim::Line& line, const std::vector<bool>& out, const sim::Timing& start);
+
 // The node that the input stops, or makes run again; kNobody: it does neither. Of a kill of "the leader": kTheLeader.
 raft::NodeId stopped_by(const sim::Input& input);
 raft::NodeId resumed_by(const sim::Input& input);
