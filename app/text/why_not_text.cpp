@@ -209,7 +209,8 @@ std::string_view form_of_truth(const why::Claim& claim, const sim::World& world)
         return leaders(world).size() > 1 ? "so_several" : is_over(*sim::current_leader(world)) ? "so_over" : "so";
     }
     if (const auto* value = std::get_if<why::IsUpToDate>(&claim)) {
-        return world.servers[value->node].node.last_applied < world.committed.index ? "so_equal" : "so";
+        if (world.servers[value->node].node.last_applied < world.committed.index) return "so_equal";
+        return world.config.options.switched_off.empty() ? "so" : "so_without_rules";
     }
     if (const auto* votes = std::get_if<why::VotesFor>(&claim)) {
         const sim::Server& voter = world.servers[votes->node];

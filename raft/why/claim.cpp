@@ -9,6 +9,7 @@
 #include "raft/why/deciding_members.h"
 #include "raft/why/hindrance.h"
 #include "raft/why/log_place.h"
+#include "raft/why/missing_vote.h"
 #include "raft/why/needs_of_members.h"
 #include "raft/why/present_leader.h"
 #include "raft/why/threats.h"
@@ -83,6 +84,8 @@ struct IsSo {
         if (voter.voted_for == claim.candidate && voter.current_term == candidate.current_term) return true;
         // The voter may have moved on to a later term, or stopped: what it answered still counts.
         const bool counts = server(claim.candidate).up && candidate.role != raft::Role::Follower;
+        const sim::RecentRequest* request = request_of(world, candidate, claim.node);
+        if (counts && request != nullptr && request->answered && !request->refused_by) return true;
         return counts && (candidate.votes_granted.contains(claim.node) || is_vote_coming(world, candidate, claim.node));
     }
     bool operator()(const HasLeadersLog& claim) const {

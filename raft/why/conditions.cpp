@@ -241,6 +241,19 @@ Hindrance fault_between(const sim::World& world, NodeId one, NodeId other) {
     return there == Hindrance::Cut || back == Hindrance::None ? there : back;
 }
 
+// Where a vote counts in any later election, none comes too late, and one election alone tells nothing.
+void count_late_votes(Needs& needs) {
+    std::erase_if(needs, [](const Condition& one) {
+        return one.need == Need::WouldGetVotes && std::ranges::count(one.without, Hindrance::TooLate, &Without::by) > 0;
+    });
+    for (Condition& condition : needs) {
+        if (condition.need != Need::HasVotes && condition.need != Need::IsAsked) continue;
+        for (Without& one : condition.without) {
+            if (one.by == Hindrance::TooLate) one.by = Hindrance::UnderWay;
+        }
+    }
+}
+
 // To start a node again is not enough where its link does not work.
 void add_links(const sim::World& world, Condition& condition) {
     for (Without& one : condition.without) {
@@ -266,6 +279,7 @@ std::vector<Condition> conditions_of(const Claim& claim, const sim::World& world
     if (world.config.told) return told_conditions(claim, world);
     Needs needs = std::visit(ConditionsOf{world}, claim);
     std::erase_if(needs, [&](const Condition& one) { return needs_no_majority(one, world); });
+    if (is_off(world, raft::Rule::CountOnlyCurrentVotes)) count_late_votes(needs);
     for (Condition& one : needs)
         add_links(world, one);
     return needs;

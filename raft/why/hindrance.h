@@ -44,16 +44,18 @@ enum class Hindrance : std::uint8_t {
     Ignored,     // it took no notice of the candidate's request, because it heard a leader then
     IsThere,     // the request or the reply has arrived at a paused node
     AsksNoMore,  // it would vote, but a message ends the asking before its answer comes (Pre-Vote)
+    WasStopped,  // it has been stopped since the candidate asked, which asks only once
     NotTold,     // another program recorded the run, and did not tell enough of this node
 };
 
 // Stable names in the order of Hindrance: translations and files use them.
-inline constexpr std::array<std::string_view, 35> kHindranceNames{
-    "none",      "stopped",      "paused",       "cut",        "lossy",        "cut_later",    "later_term",
-    "newer_log", "other_vote",   "refused",      "lost",       "earlier_term", "disk",         "under_way",
-    "unknown",   "to_be_sent",   "too_late",     "other_asks", "log_grows",    "term_grows",   "slow_disk",
-    "no_answer", "rule_off",     "hears_leader", "leads",      "leader_comes", "nothing_sent", "not_counted",
-    "restarted", "senders_disk", "refuses_all",  "ignored",    "is_there",     "asks_no_more", "not_told"};
+inline constexpr std::array<std::string_view, 36> kHindranceNames{
+    "none",        "stopped",      "paused",       "cut",          "lossy",       "cut_later",
+    "later_term",  "newer_log",    "other_vote",   "refused",      "lost",        "earlier_term",
+    "disk",        "under_way",    "unknown",      "to_be_sent",   "too_late",    "other_asks",
+    "log_grows",   "term_grows",   "slow_disk",    "no_answer",    "rule_off",    "hears_leader",
+    "leads",       "leader_comes", "nothing_sent", "not_counted",  "restarted",   "senders_disk",
+    "refuses_all", "ignored",      "is_there",     "asks_no_more", "was_stopped", "not_told"};
 static_assert(kHindranceNames.size() == static_cast<std::size_t>(Hindrance::NotTold) + 1);
 
 // True if the hindrance will end without an act of the user.
@@ -72,7 +74,8 @@ constexpr bool needs_repair(Hindrance hindrance) {
 constexpr bool gives_no_answer(Hindrance hindrance) {
     return hindrance == Hindrance::NoAnswer || hindrance == Hindrance::EarlierTerm ||
            hindrance == Hindrance::HearsLeader || hindrance == Hindrance::Leads ||
-           hindrance == Hindrance::LeaderComes || hindrance == Hindrance::Ignored || hindrance == Hindrance::Restarted;
+           hindrance == Hindrance::LeaderComes || hindrance == Hindrance::Ignored ||
+           hindrance == Hindrance::Restarted || hindrance == Hindrance::WasStopped;
 }
 
 // What of the link prevents messages from one node to another, whatever state they are in.

@@ -46,6 +46,7 @@ Hindrance reason_without_reply(const sim::World& world, const raft::Node& candid
     if (request != nullptr && !request->answered) {
         return server.node.role == raft::Role::Leader ? Hindrance::Leads : Hindrance::Ignored;
     }
+    if (request == nullptr && server.up_since > world.servers[candidate.id].timer_armed) return Hindrance::WasStopped;
     return world.config.options.switched_off.empty() ? Hindrance::Lost : Hindrance::NoAnswer;
 }
 

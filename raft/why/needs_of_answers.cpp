@@ -191,6 +191,12 @@ std::vector<Condition> needs_without_leader(const sim::World& world, const sim::
     const bool silent = !coming_of<raft::ClientRequest>(world, client) && !coming_of<raft::ClientReply>(world, client);
     const bool has_it = entry_of(asked.node.log, client) != 0; // since it led
     if (waits && silent && !has_it && !client.pausing) needs = {gets_request(world, client, client.target)};
+    // What the node answered before it stopped still arrives.
+    const auto answer = coming_of<raft::ClientReply>(world, client);
+    const bool sends_on = answer && !answer->waits_for_disk && outcome_of(*answer) != raft::Outcome::Lost &&
+                          answer->message->from == client.target && !coming_of<raft::ClientRequest>(world, client);
+    if (sends_on && (!asked.up || asked.paused))
+        needs.insert(needs.begin(), gets_request(world, client, client.target));
     // A client that asks only this node gains nothing by another leader.
     const auto running = running_leader(world);
     const bool helps = needs.back().standing == Standing::Waits && !running;

@@ -142,10 +142,12 @@ NextCandidacy next_candidacy(const sim::World& world, raft::NodeId node) {
         heard = message.from;
         votes = std::holds_alternative<raft::RequestVote>(message.body);
     };
-    // A message on its way from a leader that is gone starts the timer once more, but keeps nobody from standing.
+    // A message on its way from a leader that is gone or cut off starts the timer once more, but keeps nobody from
+    // standing.
     const auto leads = [&](raft::NodeId other) {
         const sim::Server& leader = played.servers[other];
-        return leader.up && !leader.paused && leader.node.role == raft::Role::Leader;
+        return leader.up && !leader.paused && leader.node.role == raft::Role::Leader &&
+               hindrance_of_link(played, other, node) == Hindrance::None;
     };
     sim::Time armed = server.timer_armed;
     while (server.node.role == raft::Role::Follower) {

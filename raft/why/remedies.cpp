@@ -15,14 +15,19 @@ bool is_cut(const Without& one) {
     return one.by == Hindrance::Cut || one.by == Hindrance::CutLater;
 }
 
+// The same input, whichever of the two nodes is named first.
+sim::Mend mending(NodeId one, NodeId other) {
+    return {std::min(one, other), std::max(one, other), true};
+}
+
 // The input that makes this node work together with the other again.
 std::optional<sim::Input> repair_of(const Without& one, NodeId other) {
     switch (one.by) {
         case Hindrance::Stopped: return sim::Restart{one.node};
         case Hindrance::Paused: return sim::Resume{one.node};
         case Hindrance::Cut:
-        case Hindrance::CutLater: return sim::Mend{other, one.node, true};
-        default: return one.link == Hindrance::Cut ? std::optional(sim::Mend{other, one.node, true}) : std::nullopt;
+        case Hindrance::CutLater: return mending(other, one.node);
+        default: return one.link == Hindrance::Cut ? std::optional(mending(other, one.node)) : std::nullopt;
     }
 }
 
@@ -50,7 +55,7 @@ Act remedy_for_number(const Condition& counted) {
         if (one.link != Hindrance::Cut) continue;
         ++links;
         alone = alone || counted.node == raft::kNobody;
-        if (!alone) act.emplace_back(sim::Mend{counted.node, one.node, true});
+        if (!alone) act.emplace_back(mending(counted.node, one.node));
     }
     if (links < 2 && !alone) return act;
     std::erase_if(act, [](const sim::Input& input) { return std::holds_alternative<sim::Mend>(input); });
@@ -115,7 +120,7 @@ Act remedy_for(const Condition& condition, const sim::World& world) {
         const bool linked = !is_cut(one) || other != raft::kNobody;
         if (const auto input = repair_of(one, other); input && linked) act.push_back(*input);
         if (one.link != Hindrance::Cut) continue;
-        act.push_back(other != raft::kNobody ? sim::Input(sim::Mend{other, one.node, true}) : sim::Heal{});
+        act.push_back(other != raft::kNobody ? sim::Input(mending(other, one.node)) : sim::Heal{});
     }
     return act;
 }
