@@ -75,8 +75,12 @@ void add_elections(const why::Condition& condition, const Words& words, std::vec
         const std::string key = "elections." + std::string(name);
         parts.push_back(words.fill("act.part", {{"title", words.get(key)}, {"detail", std::to_string(count)}}));
     };
-    add("all", elections.all);
-    add("won", elections.won);
+    if (condition.peer != raft::kNobody) { // of one vote: the candidate may have won without it
+        add("without_vote", elections.all - elections.won);
+    } else {
+        add("all", elections.all);
+        add("won", elections.won);
+    }
     add("only_asked", elections.only_asked);
     std::vector<std::size_t> reasons;
     for (std::size_t reason = 0; reason < elections.without.size(); ++reason)
@@ -106,6 +110,7 @@ std::string_view variant_of(const why::Condition& condition) {
             return condition.other_term == 0 ? "" : "only_old";
         case Need::PlaceIsFree: return condition.node != raft::kNobody ? "before" : "";
         case Need::HasLeader: return condition.other_term == 0 ? "" : "only_old";
+        case Need::LeaderChanges: return condition.node != raft::kNobody ? "steps_down" : "";
         case Need::HasCaughtUp: return condition.have.empty() ? "lacks" : "";
         case Need::ChangeMayBegin: return condition.peer != raft::kNobody ? "own" : "";
         case Need::VoteIsFree:

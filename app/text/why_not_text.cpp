@@ -12,6 +12,7 @@
 #include "raft/sim/commitment.h"
 #include "raft/sim/log_of.h"
 #include "raft/why/deciding_members.h"
+#include "raft/why/needs_of_reads.h"
 #include "raft/why/present_leader.h"
 #include "raft/why/retry.h"
 #include "raft/why/threats.h"
@@ -161,9 +162,11 @@ struct ValuesOfClaim {
     }
     ClaimValues operator()(const why::IsAnswered& claim) const {
         const sim::Client& client = *sim::find_client(world, claim.client);
+        std::string about = words.fill("ask.about_request",
+                                       {{"op", command_text(client.command)}, {"time", seconds_text(client.since)}});
+        if (why::found_no_lease(world, client)) about += " · " + std::string(words.get("ask.no_lease"));
         return {{{"client", std::to_string(claim.client)}, {"result", std::to_string(client.result)}},
-                words.fill("ask.about_request",
-                           {{"op", command_text(client.command)}, {"time", seconds_text(client.since)}})};
+                std::move(about)};
     }
     ClaimValues operator()(const why::Arrives& claim) const {
         const sim::InFlight& one = *world.network.find(claim.message);
@@ -214,6 +217,7 @@ std::string_view form_of_truth(const why::Claim& claim, const sim::World& world)
     }
     if (const auto* votes = std::get_if<why::VotesFor>(&claim)) {
         const sim::Server& voter = world.servers[votes->node];
+        if (voter.node.current_term < world.servers[votes->candidate].node.current_term) return "so_behind";
         const bool writes =
             voter.node.voted_for == votes->candidate && voter.node.options.slow_disk &&
             !(voter.disk.voted_for == votes->candidate && voter.disk.current_term == voter.node.current_term);

@@ -196,6 +196,18 @@ sim::Input as_taken(const sim::History& history, const sim::TimedInput& input) {
     return taken ? taken->page.input_of(taken->record) : input.input;
 }
 
+std::vector<std::uint64_t> settings_before(const Past& past, std::uint64_t before, std::size_t most) {
+    std::vector<std::uint64_t> settings;
+    for (const sim::Mark& mark : past.history().outline().marks()) {
+        if (mark.number >= before) break;
+        const sim::ActsOn object = sim::traits_of(mark.input).acts_on;
+        if (object != sim::ActsOn::Timing && object != sim::ActsOn::Clock) continue;
+        if (!past.find(mark.number) || settings.size() == most) return {};
+        settings.push_back(mark.number);
+    }
+    return settings;
+}
+
 bool is_repair(const sim::Input& input) {
     return sim::traits_of(input).meaning == sim::InputMeaning::Repair;
 }

@@ -24,13 +24,17 @@ constexpr int kMostElections = 4;
 // Playing runs without an act takes time. After this many, the acts that are left count as causes.
 constexpr int kMostTrials = 64;
 
+// Settings that no step names are tested only if they are recent, and few.
+constexpr sim::Time kSettingsWithin = 5 * sim::kSecond;
+constexpr std::size_t kMostSettings = 6;
+
 struct Search {
     sim::Time earliest = 0;
     std::size_t most = 0; // causes
     int trials = kMostTrials;
 
     std::optional<ShorterRun> run_without(const sim::Run& run, const EventAt& event, std::uint64_t act) {
-        return trials-- > 0 ? why::run_without(run, event, act) : std::nullopt;
+        return trials-- > 0 ? why::run_without(run, event, {act}) : std::nullopt;
     }
 };
 
@@ -60,6 +64,15 @@ bool complete_outages(const Past& past, std::vector<Cause>& causes) {
     std::vector<Cause> missing;
     for (const Cause& cause : causes) {
         const std::optional<sim::RecordedEvent> event = past.find(cause.number);
+        const std::uint64_t end = event ? end_of_stop(past, *event) : 0;
+        if (end != 0 && !is_told(end)) {
+            const auto works = std::ranges::find_if(causes, [&](const Cause& later) {
+                const sim::Record record = past.history().event(later.number).record;
+                return later.number > end && record.kind == sim::Record::Kind::Deed &&
+                       record.node == event->record.node;
+            });
+            if (works != causes.end()) missing.push_back({end, works->number});
+        }
         if (!event || event->record.kind != sim::Record::Kind::Deed) continue;
         const std::optional<sim::RecordedEvent> delivery = past.find(event->cause());
         if (!delivery || !delivery->record.is(sim::MessageEvent::Kind::Delivered)) continue;
@@ -240,6 +253,23 @@ std::vector<Cause> needed_causes(const sim::Run& run, const EventAt& event, Sear
     return causes;
 }
 
+// Adds the recent settings without which the event would come at another time, or not at all. They act on every step,
+// so no single step names them. The oldest is tested first: if it is not needed, neither is one that only ends it.
+void add_settings(const sim::Run& run, const EventAt& event, const Search& search, std::vector<Cause>& causes) {
+    const sim::History& history = run.history(event.place.branch);
+    if (run.config().told || causes.empty() || is_act(history.event(event.number).record)) return;
+    const Past past(history, event.place.at, std::max(search.earliest, event.place.at - kSettingsWithin));
+    std::vector<std::uint64_t> needless;
+    for (const std::uint64_t setting : settings_before(past, event.number, kMostSettings)) {
+        if (causes.size() == search.most || std::ranges::count(causes, setting, &Cause::number) > 0) continue;
+        needless.push_back(setting);
+        if (run_without(run, event, needless)) continue;
+        needless.pop_back();
+        causes.insert(std::ranges::lower_bound(causes, setting, std::greater(), &Cause::number),
+                      {setting, event.number});
+    }
+}
+
 } // namespace
 
 bool starts_chain(const sim::Record& record) {
@@ -250,7 +280,9 @@ bool starts_chain(const sim::Record& record) {
 void each_cause(const sim::Run& run, const EventAt& event, sim::Time earliest, const Visit& visit, std::size_t most) {
     if (event.number == 0) return;
     Search search{.earliest = earliest, .most = most};
-    for (const Cause& cause : needed_causes(run, event, search))
+    std::vector<Cause> causes = needed_causes(run, event, search);
+    add_settings(run, event, search, causes);
+    for (const Cause& cause : causes)
         visit(run.history(event.place.branch).event(cause.number), cause.led_to);
 }
 

@@ -241,6 +241,15 @@ Hindrance fault_between(const sim::World& world, NodeId one, NodeId other) {
     return there == Hindrance::Cut || back == Hindrance::None ? there : back;
 }
 
+// The paused node that the claim is about, if the messages that wait at it are all that it needs.
+std::optional<NodeId> needs_only_to_resume(const Claim& claim, const sim::World& world) {
+    const auto* value = std::get_if<IsUpToDate>(&claim);
+    if (value == nullptr || !world.servers[value->node].paused) return std::nullopt;
+    sim::World resumed = world;
+    sim::apply(resumed, sim::Resume{value->node});
+    return is_true(claim, resumed) ? std::optional(value->node) : std::nullopt;
+}
+
 // Where a vote counts in any later election, none comes too late, and one election alone tells nothing.
 void count_late_votes(Needs& needs) {
     std::erase_if(needs, [](const Condition& one) {
@@ -277,6 +286,7 @@ void add_links(const sim::World& world, Condition& condition) {
 
 std::vector<Condition> conditions_of(const Claim& claim, const sim::World& world) {
     if (world.config.told) return told_conditions(claim, world);
+    if (const auto paused = needs_only_to_resume(claim, world)) return {runs(world, *paused)};
     Needs needs = std::visit(ConditionsOf{world}, claim);
     std::erase_if(needs, [&](const Condition& one) { return needs_no_majority(one, world); });
     if (is_off(world, raft::Rule::CountOnlyCurrentVotes)) count_late_votes(needs);

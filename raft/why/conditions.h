@@ -38,7 +38,7 @@ enum class Need : std::uint8_t {
     // To become leader.
     Stands,        // `node` is a candidate in `term`; otherwise its timer fires at `due`, unless `peer` still leads.
                    // `other_term`: it leads that term already. `without`: it asks first who would vote for it, and no
-                   // majority would (Pre-Vote); `have` have refused. `index` 1: its timer starts anew because it votes
+                   // majority would (Pre-Vote); `have` refuse. `index` 1: its timer starts anew because it votes
                    // for `peer`
     HasVotes,      // `node` has the votes of a majority
     WouldGetVotes, // `node` would get them if it became a candidate now
@@ -81,8 +81,8 @@ enum class Need : std::uint8_t {
     AnyMajority,
     // For an entry to be committed: `node` keeps it in its log.
     StaysInLog,
-    // For a node to get the leader's log: `peer` becomes the leader before the present one has sent it. Missing: the
-    // present one, `node`, steps down at `due`.
+    // For a node to get the leader's log: `peer` leads by then, instead of the present leader. `node`: that one steps
+    // down at `due`.
     LeaderChanges,
     // `node` has a part in the cluster's decisions (§6). Otherwise it does not stand, or the candidate `peer` does not
     // ask it; with `index` it does not know that it was removed, because it lacks that committed entry.

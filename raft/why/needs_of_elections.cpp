@@ -91,7 +91,7 @@ Condition candidacy_of(const sim::World& world, NodeId node) {
         condition.index = hands_over_to(world, next.told_by, node) ? 0 : 1;
         return condition;
     }
-    condition.have = server.node.pre_votes.refused;
+    condition.have = next.refusers;
     const bool asks_first = world.config.options.additions.contains(raft::Rule::StandOnlyWithPreVotes);
     const NodeId by = next.votes_for != raft::kNobody ? next.votes_for : next.leader;
     const bool asks_in_vain = asks_first && (by >= world.node_count() || asks_for_pre_votes(server.node));
@@ -236,7 +236,7 @@ std::vector<Condition> needs_of_any_leader(const sim::World& world) {
     if (first) {
         somebody.node = first->node;
         somebody.due = first->at;
-        somebody.have = world.servers[first->node].node.pre_votes.refused;
+        somebody.have = first->refusers;
     } else if (next != nullptr && stands && is_timed(world)) {
         // A leader whose term is over keeps them from standing, or a majority would not vote for them (Pre-Vote).
         const NodeId heard = next_candidacy(world, next->node.id).leader;

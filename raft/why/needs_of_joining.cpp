@@ -9,6 +9,15 @@
 #include "raft/why/needs_of_followers.h"
 
 namespace why {
+namespace {
+
+// Does the leader first have to go back in its log, or to send its snapshot?
+bool takes_long(const Condition& one) {
+    return (one.need == Need::PreviousMatches && one.standing == Standing::Waits) ||
+           (one.need == Need::EntriesCome && one.index != 0);
+}
+
+} // namespace
 
 std::vector<Condition> needs_to_join(const sim::World& world, NodeId server, NodeId leader) {
     const raft::Node& asked = world.servers[leader].node;
@@ -48,8 +57,7 @@ std::vector<Condition> needs_to_join(const sim::World& world, NodeId server, Nod
                          .index = last,
                          .have = has_it ? raft::NodeSet{node} : raft::NodeSet(),
                          .without = {{node, by}}});
-        const Condition sent = needs_of_log(world, node, leader).back();
-        if (sent.need == Need::EntriesCome && sent.index != 0) needs.push_back(sent); // a snapshot takes longer
+        std::ranges::copy_if(needs_of_log(world, node, leader), std::back_inserter(needs), takes_long);
     }
     return needs;
 }

@@ -7,6 +7,7 @@
 #include "raft/why/coming.h"
 #include "raft/why/needs_of_elections.h"
 #include "raft/why/needs_of_entries.h"
+#include "raft/why/retry.h"
 
 namespace why {
 namespace {
@@ -48,6 +49,14 @@ const raft::WaitingRead* waiting_read(const raft::Node& leader, const sim::Clien
         return one.client == client.id && one.request == client.request;
     });
     return read == leader.reads.waiting.end() ? nullptr : &*read;
+}
+
+bool found_no_lease(const sim::World& world, const sim::Client& client) {
+    const bool reads = client.state == sim::Client::State::Waiting && client.command.op == raft::Op::Get;
+    if (!reads || !world.config.options.additions.contains(raft::Rule::ReadByLease)) return false;
+    const raft::Node& asked = world.servers[client.target].node;
+    const bool waits = waiting_read(asked, client) != nullptr || entry_of(asked.log, client) != 0;
+    return asked.role == raft::Role::Leader && waits;
 }
 
 std::vector<Condition> needs_of_read(const sim::World& world, NodeId id, const raft::WaitingRead& read) {

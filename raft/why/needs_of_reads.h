@@ -12,4 +12,7 @@ const raft::WaitingRead* waiting_read(const raft::Node& leader, const sim::Clien
 
 std::vector<Condition> needs_of_read(const sim::World& world, NodeId leader, const raft::WaitingRead& read);
 
+// Does a GET wait at the leader that the client asked, although leaders answer at once while they have a lease?
+bool found_no_lease(const sim::World& world, const sim::Client& client);
+
 } // namespace why

@@ -147,6 +147,18 @@ std::uint64_t stop_before(const Past& past, const sim::RecordedEvent& event) {
     return resumes ? last_stop(past, event.number(), record.node) : 0;
 }
 
+std::uint64_t end_of_stop(const Past& past, const sim::RecordedEvent& event) {
+    const Record& record = event.record;
+    if (record.kind != Record::Kind::Taken || stopped_by(event.page.input_of(record)) == raft::kNobody) return 0;
+    std::uint64_t end = 0;
+    back_over_acts(past, past.last_number() + 1, [&](const sim::Mark& mark) {
+        if (mark.number <= event.number()) return true;
+        if (stops(mark, record.node) == false) end = mark.number;
+        return false;
+    });
+    return end;
+}
+
 std::uint64_t resume_behind(const Past& past, const sim::RecordedEvent& event) {
     std::uint64_t resumed = 0;
     past.back_from(event.number(), [&](const sim::RecordedEvent& before) {

@@ -41,6 +41,9 @@ std::uint64_t loss_behind(const Past& past, const sim::RecordedEvent& event);
 // For the restart of a node, or its resuming: the number of the event that had stopped it. 0: it is another event.
 std::uint64_t stop_before(const Past& past, const sim::RecordedEvent& event);
 
+// The other way round: for an act that stopped a node, the number of the next one that let it work again; else 0.
+std::uint64_t end_of_stop(const Past& past, const sim::RecordedEvent& event);
+
 // A node that is resumed does at once what it missed. If the node did this then, the number of its resuming; else 0.
 std::uint64_t resume_behind(const Past& past, const sim::RecordedEvent& event);
 

@@ -236,6 +236,7 @@ Outlook outlook_after(const Trial& trial, const Claim& claim, const sim::World& 
         return Outlook{.reached = trial.at(),
                        .missing = {},
                        .new_leader = changes ? *leader : raft::kNobody,
+                       .deposed = end_of_leader(trial.course(), now),
                        .otherwise = hindered_by(trial.course(), claim, leader.has_value())};
     }
     // What a node knows depends on who leads; other claims are about one node, whoever leads.
@@ -264,6 +265,7 @@ void settle(std::vector<Condition>& conditions, const Outlook& outlook) {
         const auto first = std::ranges::find_if(conditions, waits_for_leader);
         if (first == conditions.end() || outlook.new_leader == raft::kNobody) return;
         conditions.erase(std::next(first), conditions.end());
+        if (outlook.deposed) conditions.emplace_back(*outlook.deposed).standing = Standing::Waits;
         conditions.push_back({.need = Need::LeaderChanges, .standing = Standing::Waits, .peer = outlook.new_leader});
         return;
     }

@@ -1,6 +1,7 @@
 #include "raft/why/played_election.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 #include <variant>
 
@@ -20,6 +21,21 @@ sim::Time until_it_shows(const sim::Server& server, const sim::World& world) {
     if (!waits || server.timer_due == sim::kNever) return two_timeouts;
     return std::max(two_timeouts, server.timer_due + world.config.timing.election.most); // it may ask first
 }
+
+// Who refuses whom in Pre-Vote: by now, and as a listener of the run.
+struct PreVoteRefusals {
+    std::array<raft::NodeSet, raft::kMaxNodes> of{};
+
+    explicit PreVoteRefusals(const sim::World& world) {
+        for (const sim::Server& server : world.servers)
+            of[server.node.id] = server.node.pre_votes.refused;
+    }
+    void operator()(const sim::World&, const sim::TraceEvent& event) {
+        const auto* acted = std::get_if<sim::NodeActed>(&event.what);
+        const bool refused = acted != nullptr && acted->event.kind == raft::NodeEventKind::CountsPreRefusal;
+        if (refused) of[event.node].insert(acted->event.peer);
+    }
+};
 
 // Plays the election of this candidate until it is decided.
 PlayedElection finish(PlayedElection played, raft::NodeId node) {
@@ -115,12 +131,14 @@ std::optional<FirstCandidate> first_to_stand(const sim::World& world) {
         return followed && server.up && server.node.role != raft::Role::Follower &&
                !left_unaware(played, server.node.id);
     };
+    PreVoteRefusals refusals(world);
     while (true) {
         const sim::Time next = sim::next_due(played);
         if (next == sim::kNever || next > until) return std::nullopt;
-        sim::advance(played, next);
+        sim::advance(played, next, sim::Listener(refusals));
         const auto first = std::ranges::find_if(played.servers, stands);
-        if (first != played.servers.end()) return FirstCandidate{.node = first->node.id, .at = next};
+        if (first == played.servers.end()) continue;
+        return FirstCandidate{.node = first->node.id, .at = next, .refusers = refusals.of[first->node.id]};
     }
 }
 
@@ -133,7 +151,9 @@ NextCandidacy next_candidacy(const sim::World& world, raft::NodeId node) {
     raft::NodeId told_by = raft::kNobody;
     raft::NodeId heard = raft::kNobody; // whose message it got last
     bool votes = false;                 // … a request for its vote
-    const auto look = [&](const sim::World&, const sim::TraceEvent& event) {
+    PreVoteRefusals refusals(world);
+    const auto look = [&](const sim::World& then, const sim::TraceEvent& event) {
+        refusals(then, event);
         asked = asked || (event.node == node && std::holds_alternative<sim::TimerFiredEvent>(event.what));
         const auto* way = std::get_if<sim::MessageEvent>(&event.what);
         if (way == nullptr || event.node != node || way->kind != sim::MessageEvent::Kind::Delivered) return;
@@ -154,6 +174,7 @@ NextCandidacy next_candidacy(const sim::World& world, raft::NodeId node) {
         const sim::Time then = sim::next_due(played);
         if (then == sim::kNever || then > until) {
             if (asked) next = {};
+            next.refusers = refusals.of[node];
             return next;
         }
         sim::advance(played, then, look);
@@ -166,7 +187,7 @@ NextCandidacy next_candidacy(const sim::World& world, raft::NodeId node) {
         }
     }
     const bool told = server.recent.told_in == server.node.current_term;
-    return {.at = played.now, .told_by = told ? told_by : raft::kNobody};
+    return {.at = played.now, .told_by = told ? told_by : raft::kNobody, .refusers = refusals.of[node]};
 }
 
 std::optional<raft::RequestVoteReply> played_reply(const sim::World& world, const raft::Node& candidate,

@@ -32,6 +32,7 @@ PlayedElection play_on(const sim::World& world, raft::NodeId candidate);
 struct FirstCandidate {
     raft::NodeId node = raft::kNobody;
     sim::Time at = 0;
+    raft::NodeSet refusers; // in its Pre-Votes until then
 };
 
 // Which member is the first to begin an election by itself. nullopt: nobody does, though every timer has had the time
@@ -44,6 +45,7 @@ struct NextCandidacy {
     raft::NodeId leader = raft::kNobody;    // from which it hears before its timer runs out, which starts it anew
     raft::NodeId votes_for = raft::kNobody; // the same for a candidate that gets its vote
     raft::NodeId told_by = raft::kNobody;   // the leader that hands over to it, and for which it does not wait
+    raft::NodeSet refusers = {};            // in its Pre-Votes until then
 };
 
 // Plays on until its timer has had the time to run out. Requires a running follower, and that time passes by itself.

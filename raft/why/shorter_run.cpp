@@ -91,12 +91,14 @@ std::uint64_t find_same(const sim::History& history, const sim::RecordedEvent& e
     return same;
 }
 
-std::optional<ShorterRun> run_without(const sim::Run& run, const EventAt& event, std::uint64_t act) {
+std::optional<ShorterRun> run_without(const sim::Run& run, const EventAt& event,
+                                      const std::vector<std::uint64_t>& acts) {
     if (run.config().told) return std::nullopt; // it cannot be played differently
     const sim::History& history = run.history(event.place.branch);
     const sim::Line line = run.line(event.place.branch).until(event.place.at);
     std::vector<bool> out(line.size());
-    mark_action(out, line, history.event(act));
+    for (const std::uint64_t act : acts)
+        mark_action(out, line, history.event(act));
     leave_out_end(out, line);
     sim::Run shorter = run.with_inputs(event.place.branch, left_out(line, out, run.config().timing));
     shorter.at(event.place.at);

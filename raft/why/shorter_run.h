@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <vector>
 
 #include "raft/history/run.h"
 #include "raft/why/causes.h"
@@ -14,10 +15,11 @@ struct ShorterRun {
     EventAt event; // in that run
 };
 
-// The run without one act, if the same event happens there at the same time, by the same rule, and with as many
-// entries; nullopt: it needs the act. Without a crash there is no restart either. `act`: the number of the event at
-// which it took effect.
-std::optional<ShorterRun> run_without(const sim::Run& run, const EventAt& event, std::uint64_t act);
+// The run without some acts, if the same event happens there at the same time, by the same rule, and with as many
+// entries; nullopt: it needs them. Without a crash there is no restart either. `acts`: the numbers of the events at
+// which they took effect.
+std::optional<ShorterRun> run_without(const sim::Run& run, const EventAt& event,
+                                      const std::vector<std::uint64_t>& acts);
 
 // The number of the event in a history that is the same as this one of another history: the same node does the same at
 // the same time, for whatever reason. 0: there is none.
