@@ -15,8 +15,11 @@ using render::Words;
 constexpr std::array<std::string_view, 3> kMarks{"+", "…", "−"};
 
 void add_line(std::string& text, std::string_view words, std::string_view prefix = "") {
-    if (words.empty()) return;
-    text.append(prefix).append(words).append("\n");
+    while (!words.empty()) {
+        const std::string_view line = words.substr(0, words.find('\n'));
+        text.append(prefix).append(line).append("\n");
+        words.remove_prefix(std::min(line.size() + 1, words.size()));
+    }
 }
 
 void add_text(std::string& text, std::string_view key, const std::vector<Sentence>& all, const Words& words) {

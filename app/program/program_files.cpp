@@ -1,4 +1,5 @@
 // The file actions of Program: opening, saving, exporting, and sharing runs.
+#include <algorithm>
 #include <filesystem>
 
 #include "app/files/open_share_link.h"
@@ -11,6 +12,7 @@
 #include "raft/file/foreign_log.h"
 #include "raft/file/scenario_json.h"
 #include "raft/sim/cursor.h"
+#include "raft/why/what_if.h"
 #include "render/motion.h"
 
 namespace app {
@@ -165,7 +167,8 @@ void Program::begin(const PlayAgainWith& change) {
     file::Scenario again{.name = shown.name, .config = shown.config, .inputs = shown_inputs(shown)};
     raft::RuleSet& off = again.config.options.switched_off;
     off.insert(change.rule);
-    const sim::Time until = document_.session().now();
+    const sim::Time last_input = again.inputs.empty() ? 0 : again.inputs.back().at;
+    const sim::Time until = std::max(document_.session().now(), last_input + why::kTried);
     const Notice effect = effect_of_rule(change.rule, again, until);
     if (shown.config.options.switched_off.contains(change.rule)) off.erase(change.rule);
     open(again, "");

@@ -81,7 +81,7 @@ std::string running_members_text(const sim::World& world, const Words& words) {
     if (all.size() < 2) return running_text(why::deciding_members(world), world, words);
     std::string text;
     for (const auto& [configuration, nodes] : all) {
-        text += (text.empty() ? "" : " · ") +
+        text += (text.empty() ? "" : "\n") +
                 words.fill("ask.about_logs",
                            {{"names", spaced_names(nodes)}, {"text", running_text(configuration, world, words)}});
     }
@@ -133,7 +133,7 @@ struct ValuesOfClaim {
             return server.up && server.node.configuration_index > world.committed.index &&
                    sim::holds(server.node.log, world.committed);
         });
-        if (wanted || changes) members += " · " + std::string(words.get("ask.members_change"));
+        if (wanted || changes) members += "\n" + capitalised(std::string(words.get("ask.members_change")));
         return {{{"count", std::to_string(why::failures_survived(world))}}, std::move(members)};
     }
     ClaimValues operator()(const why::Leads& claim) const {

@@ -201,7 +201,9 @@ void Highlights::take_node_event(const Page& page, const Record& record) {
                 moment_.summary.stood = std::max(moment_.summary.stood, record.term);
             return;
         case NodeEventKind::BecomesLeader: {
-            const auto votes = value_of(page.deed_of(record).by, raft::Fact::Votes);
+            // In joint consensus the event counts only the votes of one of the two majorities.
+            const auto votes =
+                cluster_.is_joint(record.node) ? std::nullopt : value_of(page.deed_of(record).by, raft::Fact::Votes);
             moment_.highlight.wins = true;
             moment_.summary.win =
                 LeadershipPeriod::Win{record.at, record.term, record.node, static_cast<int>(votes.value_or(0))};
@@ -215,6 +217,7 @@ void Highlights::take_node_event(const Page& page, const Record& record) {
 
 void Highlights::close() {
     if (moment_.at < 0 || moment_.weight == 0) return;
+    moment_.summary.committed_after = committed_;
     periods_.take(moment_.summary, cluster_);
     Highlight next = moment_.highlight;
     next.at = moment_.at;

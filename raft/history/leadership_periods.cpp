@@ -99,6 +99,10 @@ void LeadershipPeriods::take(const MomentSummary& moment, const ClusterSummary& 
         all_.change_back().groups_changed = true;
     } else if (all_.back().election == 0 && all_.back().led != after.leadership()) {
         add(moment, after);
+        if (moment.committed_after > moment.committed && !moment.win) { // what a leader commits last is in its period
+            all_.change_back().begins = moment.at + 1;
+            all_.change_back().committed = moment.committed_after;
+        }
     }
     if (!moment.win) return;
     for (std::size_t i = all_.size(); i-- > 0;) {

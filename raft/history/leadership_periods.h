@@ -37,6 +37,7 @@ class ClusterSummary {
     void set_configuration(const raft::Node& node) { configurations_.at(node.id) = node.configuration; }
 
     std::uint8_t state(raft::NodeId node) const { return nodes_.at(node).state; }
+    bool is_joint(raft::NodeId node) const { return configurations_.at(node).is_joint(); }
     const Groups& groups() const { return groups_; }
     bool has_cuts() const;
     raft::Term newest_term() const;
@@ -62,7 +63,7 @@ struct LeadershipPeriod {
         Time at = 0;
         raft::Term term = 0;
         raft::NodeId node = raft::kNobody;
-        int votes = 0;
+        int votes = 0; // 0: not known
     };
 
     Time begins = 0;
@@ -83,6 +84,7 @@ struct MomentSummary {
     bool groups_changed = false;
     Leadership led;            // before the moment
     raft::Index committed = 0; // before the moment
+    raft::Index committed_after = 0;
     std::optional<LeadershipPeriod::Win> win = std::nullopt;
 };
 

@@ -46,7 +46,7 @@ std::vector<Pips> pips_of(const StageCanvas& canvas, raft::NodeId node) {
     };
     if (configuration.is_joint()) {
         const int before = configuration.old_members.size();
-        const float joint_pitch = std::min(0.24F * body, pitch_of(std::max(nodes, before), 1.14F));
+        const float joint_pitch = std::min(0.24F * body, pitch_of(std::max(nodes, before), 0.98F));
         const float radius = 0.3F * joint_pitch;
         const Point lower = center - Point{0, 0.48F * body + 1.2F * radius}; // just above the numbers
         const Point upper = lower - Point{0, 2.8F * radius};

@@ -197,7 +197,7 @@ void RulesTab::show(const Style& style, const PanelContext& context, Actions& ac
             if (highlighted && !first_highlighted) first_highlighted = row;
             if (context.view_state.rule != info.rule) continue;
             rule_card(style, context, info.rule, use, rules.newest, actions);
-            if (open_rule_ != info.rule) scroll_into_view({row.top, ImGui::GetCursorPosY()});
+            if (open_rule_ != info.rule) scroll_into_view({row.top, ImGui::GetCursorPosY() + style.em});
         }
     }
     ImGui::PopStyleVar();

@@ -1,4 +1,5 @@
 // The headings of the event list in situations that are easily told wrong: each is what the cluster was like.
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include "app/text/leadership_text.h"
@@ -65,6 +66,16 @@ TEST(Heading, counts_the_members_that_the_log_of_the_leader_names) {
     ASSERT_GE(told.size(), 2U);
     EXPECT_TRUE(told[told.size() - 2].ends_with("A leads, but no majority answers it")) << testing::PrintToString(told);
     EXPECT_EQ(told.back(), "Term 1 · A leads");
+}
+
+TEST(Heading, gives_a_leader_that_leaves_its_last_commit_and_counts_no_votes_of_one_majority_alone) {
+    const auto told = headings(R"({"at": 100, "do": "timeout", "node": "A"},
+        {"at": 200, "do": "members", "members": "CDE", "one_at_a_time": false},
+        {"at": 285, "do": "kill", "node": "A"}, {"at": 290, "do": "timeout", "node": "B"})",
+                               500 * kMs, R"("members": "ABC", )");
+    EXPECT_THAT(told, testing::Contains("Election of term 2: B wins"));
+    EXPECT_THAT(told, testing::Contains("Term 2 · B leads · 3 entries committed"));
+    EXPECT_EQ(told.back(), "No leader for 0.1 s");
 }
 
 TEST(Heading, where_logs_have_entries_there_were_leaders) {
