@@ -1,5 +1,6 @@
 #include "app/cli/why_report.h"
 
+#include <algorithm>
 #include <array>
 
 #include "app/text/rule_reason_text.h"

@@ -306,12 +306,12 @@ std::string title_of(const why::Condition& condition, const sim::World& world, c
                                    {"nodes", std::to_string(members)},
                                    {"time", condition.due == sim::kNever ? std::string() : seconds_text(condition.due)},
                                    {"left", left_until(condition.due, world.now)}});
-    if (condition.standing == Standing::Met && condition.of != raft::Quorum::Of::Members)
-        text += other_majority_text(condition.of == raft::Quorum::Of::OldMembers, words);
-    const bool counts_some = condition.standing != Standing::Met && condition.of != raft::Quorum::Of::Members &&
-                             variant.empty() && condition.need != Need::MajorityAnswered;
+    const bool counts_some = condition.of != raft::Quorum::Of::Members && variant.empty() &&
+                             (condition.need != Need::MajorityAnswered || condition.standing == Standing::Met);
     if (counts_some)
         text += words.fill("need.only_of", {{"deciders", std::string(words.get(deciders_key(condition.of)))}});
+    if (condition.standing == Standing::Met && condition.of != raft::Quorum::Of::Members)
+        text += other_majority_text(condition.of == raft::Quorum::Of::OldMembers, words);
     if (!condition.later) return text;
     return words.fill("need.later", {{"time", seconds_text(why::kTried, 0)}, {"text", text}});
 }

@@ -201,7 +201,7 @@ std::vector<std::uint64_t> settings_before(const Past& past, std::uint64_t befor
     for (const sim::Mark& mark : past.history().outline().marks()) {
         if (mark.number >= before) break;
         const sim::ActsOn object = sim::traits_of(mark.input).acts_on;
-        if (object != sim::ActsOn::Timing && object != sim::ActsOn::Clock) continue;
+        if (object != sim::ActsOn::Timing && object != sim::ActsOn::Clock && object != sim::ActsOn::Members) continue;
         if (!past.find(mark.number) || settings.size() == most) return {};
         settings.push_back(mark.number);
     }

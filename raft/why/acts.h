@@ -43,8 +43,8 @@ std::vector<std::uint64_t> find_lasting_faults(const sim::Run& run, const Past& 
 std::vector<std::uint64_t> find_acts_and_faults(const sim::Run& run, const Past& past, const ActSearch& search,
                                                 sim::Time moment);
 
-// The numbers of the acts before an event that set the timing, a latency or a clock, the oldest first. None if there
-// are more than `most`, or some before `past`: what they end would not be among them.
+// The numbers of the acts before an event that set the timing, a latency, a clock or the members, the oldest first.
+// None if there are more than `most`, or some before `past`: what they end would not be among them.
 std::vector<std::uint64_t> settings_before(const Past& past, std::uint64_t before, std::size_t most);
 
 // The input as it took effect: it names the node that led then where it said "the leader".

@@ -22,13 +22,13 @@ raft::Index newest_committed_change(const sim::World& world) {
 } // namespace
 
 bool answers_in_time(const sim::World& world, raft::NodeId candidate, raft::NodeId voter) {
-    if (candidate == voter) return true;
     const sim::Timing& timing = world.config.timing;
     const auto fastest = [&](raft::NodeId from, raft::NodeId to) {
         const sim::Range* own = world.network.latency(from, to);
         return own != nullptr ? own->least : timing.latency.least;
     };
     const sim::Time waits = timing.election.most * 100 / world.servers[candidate].clock;
+    if (candidate == voter) return timing.disk <= waits;
     // Each of them first writes the vote to its disk.
     return fastest(candidate, voter) + fastest(voter, candidate) + 2 * timing.disk <= waits;
 }

@@ -259,6 +259,7 @@ std::vector<Condition> needs_of_log(const sim::World& world, NodeId follower, st
     const bool matches = holds(node.log, before);
     // If the leader believes that the logs are equal, it neither backs up nor sends entries.
     const bool content = leader.match_index[follower] >= leader.log.last_index();
+    bool takes_nothing = false;
     if (!is_off(world, raft::Rule::AppendOnlyIfPreviousMatches) && (arrives || previous != 0)) {
         // The leader only backs up when it receives the follower's refusal, and it counts.
         const bool backs_up = !refuses_for_ever(world, leader, follower) && !stays_behind(world, leader, follower);
@@ -276,8 +277,20 @@ std::vector<Condition> needs_of_log(const sim::World& world, NodeId follower, st
                          .peer = leader.id,
                          .term = before.term,
                          .index = before.index});
-        if (!matches && !backs_up && !content) return needs; // the follower takes nothing
+        takes_nothing = !matches && !backs_up && !content;
     }
+    // What it has in the place of the leader's entries goes first.
+    const raft::Index next = raft::first_difference(node.log, leader.log);
+    const bool conflicts = next <= std::min(node.log.last_index(), leader.log.last_index());
+    if (conflicts && is_off(world, raft::Rule::RemoveConflicts)) {
+        needs.push_back({.need = Need::EntriesCome,
+                         .standing = Standing::Missing,
+                         .node = follower,
+                         .peer = leader.id,
+                         .without = {{follower, Hindrance::Refused}}});
+        return needs;
+    }
+    if (takes_nothing) return needs;
     const raft::Index last = leader.log.last_index();
     if (const auto kept = arrives && !content ? kept_back(world, leader, follower, last) : std::nullopt) {
         needs.push_back(*kept);
@@ -293,19 +306,13 @@ std::vector<Condition> needs_of_log(const sim::World& world, NodeId follower, st
     }
     const auto coming = coming_entry(world, leader, follower, last);
     if (!arrives && !content && !(coming && !coming->waits_for_disk)) return needs; // which is reason enough
-    // What it has in that place goes first.
-    const raft::Index next = raft::first_difference(node.log, leader.log);
-    const bool conflicts = next <= std::min(node.log.last_index(), last);
-    const bool keeps = conflicts && is_off(world, raft::Rule::RemoveConflicts);
-    const bool ignores = keeps || (!content && is_off(world, raft::Rule::AppendMissing));
+    const bool ignores = !content && is_off(world, raft::Rule::AppendMissing);
     needs.push_back({.need = Need::EntriesCome,
                      .standing = content || ignores ? Standing::Missing : Standing::Waits,
                      .node = follower,
                      .peer = leader.id,
                      .term = conflicts ? node.log.term_at(next) : 0,
-                     .without = ignores
-                                    ? std::vector{Without{follower, keeps ? Hindrance::Refused : Hindrance::RuleOff}}
-                                    : std::vector<Without>()});
+                     .without = ignores ? std::vector{Without{follower, Hindrance::RuleOff}} : std::vector<Without>()});
     return needs;
 }
 

@@ -58,7 +58,9 @@ bool is_sent_nothing(const sim::World& world, std::optional<NodeId> leader, Node
     if (world.config.told || leader == node) return false;
     if (leader && gets_the_rest(world, *leader, node)) return false;
     if (leader) return !reaches(world.servers[*leader].node, node);
-    const auto counts_it = [node](const MembersInLogs& some) { return some.configuration.contains(node); };
+    const auto counts_it = [node](const MembersInLogs& some) { // or it may be the next leader itself
+        return some.configuration.contains(node) || some.nodes.contains(node);
+    };
     return !deciding_members(world).contains(node) && std::ranges::none_of(members_in_logs(world), counts_it);
 }
 

@@ -89,6 +89,13 @@ bool may_pass(const Condition& condition) {
            condition.need == Need::LeaderNotBehind || condition.need == Need::Runs;
 }
 
+// True if no node leads in the end, and the vote of this one is among those that are missing.
+bool is_missed(NodeId node, const Outlook& outlook) {
+    return !outlook.led && std::ranges::any_of(outlook.missing, [node](const Condition& one) {
+        return std::ranges::count(one.without, node, &Without::node) > 0;
+    });
+}
+
 // The condition is missing now, and not when the run has gone on.
 void resolve(Condition& condition) {
     if (condition.need == Need::HeldByMajority) {
@@ -274,8 +281,9 @@ void settle(std::vector<Condition>& conditions, const Outlook& outlook) {
     const bool removed =
         std::ranges::find(outlook.missing, Need::StaysInLog, &Condition::need) != outlook.missing.end();
     for (Condition& one : conditions) {
-        const bool stays = (one.need == Need::Runs && outlook.about.contains(one.node)) ||
-                           (one.need == Need::LeaderNotBehind && !outlook.led); // no other leader came of it
+        const bool stays =
+            (one.need == Need::Runs && (outlook.about.contains(one.node) || is_missed(one.node, outlook))) ||
+            (one.need == Need::LeaderNotBehind && !outlook.led); // no other leader came of it
         const Condition& otherwise = outlook.otherwise;
         const bool stood = one.need == Need::Stands && otherwise.elections.all > 0 &&
                            (one.node == otherwise.node || one.node == otherwise.peer);
@@ -307,7 +315,7 @@ void settle(std::vector<Condition>& conditions, const Outlook& outlook) {
     // What ends the question itself matters most.
     const bool ended = std::ranges::any_of(later, [](const Condition& one) {
         return one.need == Need::RequestIsNew || one.need == Need::PlaceIsFree || one.need == Need::EntryRemains ||
-               one.need == Need::StillAsks;
+               one.need == Need::StillAsks || one.need == Need::ChangeIsWanted;
     });
     if (new_reason || removed || ended || !lasts) {
         for (Condition& one : later) {

@@ -144,7 +144,11 @@ std::pair<Voters, Voters> voters_by_log(const sim::World& world, raft::NodeId no
 Voters voters_for(const sim::World& world, const sim::Server& server, const sim::EntryId& entry) {
     // A leader of an earlier term than the entry's replaces nothing: who has the entry refuses it.
     const bool stands = server.node.role == raft::Role::Candidate && server.node.current_term > entry.term;
-    if (stands && may_lead_its_term(world, server)) {
+    // Nor does one that wins its term when so many have entries of a later one that it is never elected again.
+    const auto may_last = [&] {
+        return is_majority(server, voters_by_log(world, server.node.id, best_end(world, server)).second.nodes);
+    };
+    if (stands && may_lead_its_term(world, server) && may_last()) {
         const raft::NodeSet now = possible_votes(world, server, false);
         if (is_majority(server, now)) return {now};
         // In a later term it may need no crash.

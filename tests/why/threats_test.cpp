@@ -64,9 +64,10 @@ TEST(Threats, do_not_exist_to_a_committed_entry) {
             const raft::Log* committed = sim::Commitments(world).log();
             if (++moment % 11 != 0 || committed == nullptr || world.committed.index == 0) continue;
             ++entries;
-            EXPECT_TRUE(
-                why::threats_to(world, {world.committed.index, committed->term_at(world.committed.index)}).empty())
-                << "entry " << world.committed.index << " at " << world.now << " with seed " << seed;
+            for (const raft::Index index : {raft::Index{1}, (world.committed.index + 1) / 2, world.committed.index}) {
+                EXPECT_TRUE(why::threats_to(world, {index, committed->term_at(index)}).empty())
+                    << "entry " << index << " at " << world.now << " with seed " << seed;
+            }
         }
     }
     EXPECT_GT(entries, 1000);
