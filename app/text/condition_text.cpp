@@ -124,6 +124,7 @@ std::string_view variant_of(const why::Condition& condition) {
             if (condition.index != 0) return "other_members";
             if (condition.without.empty()) return condition.term != 0 ? "leads" : "";
             if (condition.without.size() > 1) return "all_crash";
+            if (condition.without.front().by == why::Hindrance::Lost) return "overwritten";
             if (condition.without.front().by == why::Hindrance::UnderWay) return "later";
             return condition.without.front().node == condition.node ? "disk" : "voters_crash";
         case Need::VoteIsGranted:
@@ -219,7 +220,9 @@ std::string detail_of(const why::Condition& condition, const sim::World& world, 
     // Without a rule, two entries may be committed in one place, and one that should be removed may stay.
     const bool of_removal = condition.need == Need::PlaceIsFree || condition.need == Need::ConflictComes ||
                             condition.need == Need::RequestIsNew;
-    const bool certain = !of_removal || world.config.options.switched_off.empty();
+    const raft::RuleSet off = world.config.options.switched_off;
+    const std::optional<raft::Rule> rule = why::rule_of(condition.need);
+    const bool certain = (!of_removal || off.empty()) && !(rule && off.contains(*rule));
     const bool has_copies = condition.need != Need::EntryRemains || !condition.have.empty();
     const bool of_entry = condition.need != Need::LeaderHasIt || condition.index != 0;
     const bool is_gone = condition.need == Need::RequestIsNew && condition.later; // the copy in question

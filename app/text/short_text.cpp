@@ -123,7 +123,9 @@ std::string input_text(const sim::Input& input, int nodes, const Words& words) {
             [&](const sim::FireTimer& i) { return of_node("input.timeout", i.node); },
             [&](const sim::TakeSnapshot& i) { return of_node("input.snapshot", i.node); },
             [&](const sim::SetSnapshotEvery& i) {
-                return words.fill(i.count == 0 ? "input.snapshots_by_hand" : "input.snapshot_every",
+                return words.fill(i.count == 0   ? "input.snapshots_by_hand"
+                                  : i.count == 1 ? "input.snapshot_every_one"
+                                                 : "input.snapshot_every",
                                   {{"count", std::to_string(i.count)}});
             },
             [&](const sim::SetClock& i) {

@@ -180,7 +180,8 @@ std::vector<std::string> conditions(const sim::World& world, const Words& words)
     add_rules(world, words, texts);
     add_additions(world, {}, words, texts);
     if (const std::uint32_t every = world.config.options.snapshot_every; every > 0) {
-        texts.push_back(words.fill("conditions.snapshots", {{"count", std::to_string(every)}}));
+        texts.push_back(words.fill(every == 1 ? "conditions.snapshots_one" : "conditions.snapshots",
+                                   {{"count", std::to_string(every)}}));
     }
     if (const std::uint32_t parts = world.config.options.snapshot_parts; parts > 1) {
         texts.push_back(words.fill("conditions.snapshot_parts", {{"count", std::to_string(parts)}}));

@@ -119,8 +119,10 @@ struct ValuesOfClaim {
     }
     ClaimValues operator()(const why::HasSteppedDown& claim) const { return {{{"node", name(claim.node)}}, {}}; }
     ClaimValues operator()(const why::HasVote& claim) const {
+        const bool catches_up =
+            !why::is_true(claim, world) && !world.config.options.switched_off.contains(raft::Rule::CatchUpBeforeVoting);
         return {{{"node", name(claim.node)}, {"leader", name(*why::present_leader(world))}},
-                why::is_true(claim, world) ? std::string() : std::string(words.get("ask.about_joining"))};
+                catches_up ? std::string(words.get("ask.about_joining")) : std::string()};
     }
     ClaimValues operator()(const why::SurvivesFailure&) const {
         std::string members = running_members_text(world, words);

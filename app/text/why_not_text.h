@@ -13,7 +13,7 @@ namespace app {
 
 struct Answer {
     std::string title; // the question, or the statement that it has happened
-    std::string about; // more details about the subject; may be empty
+    std::string about; // more details about the subject; may be empty, or have several lines
     bool so = false;
     std::vector<ConditionText> conditions;
     // For the first condition that needs a number of nodes: which nodes fulfil it, how many are needed, and of which.

@@ -59,7 +59,9 @@ bool complete_outages(const Past& past, std::vector<Cause>& causes) {
     };
     const auto is_told_repair = [&](std::uint64_t number) {
         const std::optional<sim::RecordedEvent> act = is_told(number) ? past.find(number) : std::nullopt;
-        return act && is_repair(act->page.input_of(act->record));
+        if (!act) return false;
+        const sim::Input& input = act->page.input_of(act->record);
+        return is_repair(input) || std::holds_alternative<sim::Loss>(input); // which ends an outage
     };
     std::vector<Cause> missing;
     for (const Cause& cause : causes) {

@@ -26,8 +26,9 @@ namespace {
 using Needs = std::vector<Condition>;
 
 // What must happen before the node can lead: those crash whose disks lack the entry (kNobody: some of the voters), or
-// what is on its way to it arrives.
+// what is on its way to it arrives, by which it may lose the entry.
 std::vector<Without> what_comes_first(const Threat& threat) {
+    if (threat.overwritten) return {{threat.node, Hindrance::Lost}};
     std::vector<Without> all;
     if (threat.after_crash) all.push_back({threat.node, Hindrance::Disk});
     if (threat.voters_crash) all.push_back({raft::kNobody, Hindrance::Disk});
@@ -136,7 +137,7 @@ struct ConditionsOf {
             // A leader of an earlier term than the entry's would first have to be elected again.
             const bool leads =
                 server.up && server.node.role == raft::Role::Leader && server.node.current_term >= entry.term;
-            const bool now = !threat.after_crash && !threat.voters_crash && !threat.later && threat.members == 0;
+            const bool now = what_comes_first(threat).empty() && threat.members == 0;
             if (!leads && now) several.have.insert(threat.node);
             needs.push_back({.need = Need::NobodyLeadsWithout,
                              .standing = Standing::Missing,
@@ -220,12 +221,13 @@ struct ConditionsOf {
             });
         };
         for (const sim::Server& server : world.servers) {
-            const Hindrance by = !server.up                           ? Hindrance::Stopped
-                                 : server.paused                      ? Hindrance::Paused
-                                 : has_link(server, Hindrance::Cut)   ? Hindrance::Cut
-                                 : has_link(server, Hindrance::Lossy) ? Hindrance::Lossy
-                                 : is_slow(server)                    ? Hindrance::TooLate
-                                                                      : Hindrance::None;
+            const Hindrance by = !server.up                                                ? Hindrance::Stopped
+                                 : server.paused                                           ? Hindrance::Paused
+                                 : has_link(server, Hindrance::Cut)                        ? Hindrance::Cut
+                                 : has_link(server, Hindrance::Lossy)                      ? Hindrance::Lossy
+                                 : !answers_in_time(world, server.node.id, server.node.id) ? Hindrance::SlowDisk
+                                 : is_slow(server)                                         ? Hindrance::TooLate
+                                                                                           : Hindrance::None;
             if (!configuration.contains(server.node.id)) continue; // whether it fails does not matter
             if (by != Hindrance::None) group.without.push_back({server.node.id, by});
             if (server.up && !server.paused) group.have.insert(server.node.id);

@@ -32,6 +32,14 @@ bool stays_behind(const sim::World& world, const raft::Node& leader, raft::NodeI
 
 namespace {
 
+// Does the follower lack entries that the leader has only in its snapshot, and none of them are on their way?
+bool needs_snapshot(const sim::World& world, const raft::Node& leader, raft::NodeId follower) {
+    const raft::Index covered = leader.snapshot.last_index();
+    const auto coming = coming_entry(world, leader, follower, covered);
+    if (coming && std::holds_alternative<raft::AppendEntries>(coming->message->body)) return false;
+    return covered != 0 && !holds(world.servers[follower].node.log, sim::EntryId{covered, leader.log.term_at(covered)});
+}
+
 // Why no acknowledgement of the follower has reached the leader yet.
 Hindrance reason_without_acknowledgement(const sim::World& world, const raft::Node& leader, raft::NodeId follower,
                                          raft::Index index) {
@@ -66,7 +74,8 @@ Hindrance reason_without_acknowledgement(const sim::World& world, const raft::No
     if (way != Hindrance::None) return way;
     if (sends_nothing(world, leader.id, follower)) return Hindrance::NothingSent;
     if (refuses_for_ever(world, leader, follower)) return Hindrance::RefusesAll;
-    if (!has_it) return is_off(world, raft::Rule::AppendMissing) ? Hindrance::RuleOff : Hindrance::ToBeSent;
+    if (!has_it && is_off(world, raft::Rule::AppendMissing)) return Hindrance::RuleOff;
+    if (!has_it) return needs_snapshot(world, leader, follower) ? Hindrance::GetsSnapshot : Hindrance::ToBeSent;
     return sim::messages_held(world, follower) > 0 ? Hindrance::Disk : Hindrance::Unknown;
 }
 

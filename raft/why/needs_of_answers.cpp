@@ -116,6 +116,11 @@ Condition answer_comes(const sim::World& world, const sim::Client& client) {
         comes.without = {{comes.node, answer->waits_for_disk ? Hindrance::Disk : Hindrance::UnderWay}};
         return comes;
     }
+    if (world.network.client_loss_percent == 100) {
+        comes.standing = Standing::Missing;
+        comes.without = {{comes.node, Hindrance::Lossy}};
+        return comes;
+    }
     for (const sim::InFlight* one : world.network.in_flight()) {
         if (!one->lost || !belongs_to<raft::ClientReply>(one->message, client)) continue;
         comes.node = one->message.from;

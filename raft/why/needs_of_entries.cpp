@@ -154,7 +154,7 @@ void add_if_cut_off(const sim::World& world, NodeId leader, std::vector<Conditio
 }
 
 void add_carried_by_next(const sim::World& world, raft::Term term, std::vector<Condition>& needs) {
-    if (begins_with_no_op(world)) return;
+    if (begins_with_no_op(world) || is_off(world, raft::Rule::CommitOnlyCurrentTerm)) return;
     const bool requested = std::ranges::any_of(world.clients, [&](const sim::Client& client) {
         const bool asks_in_vain = client.named && !world.servers[*client.named].up;
         return !asks_in_vain && (client.state == sim::Client::State::Waiting || client.load.on());
@@ -235,7 +235,7 @@ std::vector<Condition> needs_of_leader(const sim::World& world, NodeId node, raf
         needs.push_back(held_by_majority(world, entry, members, other.has_value()));
         if (!other) add_stopped_holders(world, holders(world, entry), needs);
         // A new leader first has to append an entry of its own term.
-        if (!other && !is_off(world, raft::Rule::CommitOnlyCurrentTerm)) add_carried_by_next(world, entry.term, needs);
+        if (!other) add_carried_by_next(world, entry.term, needs);
         return needs;
     }
     led.node = *leader;

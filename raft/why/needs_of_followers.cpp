@@ -157,12 +157,13 @@ std::vector<Condition> needs_to_know(const sim::World& world, NodeId node, raft:
     }
     if (world.servers[leader].node.commit_index < index) {
         // A new leader only learns this by committing an entry of its own term.
-        needs.push_back(
-            {.need = Need::LeaderKnows,
-             .standing = first_of_own_term(world.servers[leader].node) != 0 ? Standing::Waits : Standing::Missing,
-             .node = leader,
-             .term = world.servers[leader].node.current_term,
-             .index = index});
+        const bool counts =
+            first_of_own_term(world.servers[leader].node) != 0 || is_off(world, raft::Rule::CommitOnlyCurrentTerm);
+        needs.push_back({.need = Need::LeaderKnows,
+                         .standing = counts ? Standing::Waits : Standing::Missing,
+                         .node = leader,
+                         .term = world.servers[leader].node.current_term,
+                         .index = index});
         add_if_cut_off(world, leader, needs);
     }
     if (leader == node) return needs;

@@ -24,7 +24,9 @@ std::vector<Condition> needs_to_join(const sim::World& world, NodeId server, Nod
     std::vector<Condition> needs;
     if (world.servers[leader].paused) needs.push_back(runs(world, leader));
     // It begins a change when an entry of its own term is committed, and so is the change before.
-    const raft::Index first = std::max(first_of_own_term(asked), asked.configuration_index);
+    const bool waits_for_change = !is_off(world, raft::Rule::ChangeOneAtATime) || asked.configuration.is_joint();
+    const raft::Index first = std::max(is_off(world, raft::Rule::CommitBeforeChange) ? 0 : first_of_own_term(asked),
+                                       waits_for_change ? asked.configuration_index : 0);
     if (asked.commit_index < first) {
         std::vector<Condition> committed = needs_to_count(world, leader, first);
         const bool missing = std::ranges::count(committed, Standing::Missing, &Condition::standing) > 0;
@@ -41,6 +43,7 @@ std::vector<Condition> needs_to_join(const sim::World& world, NodeId server, Nod
         needs.push_back(
             {.need = Need::TakesRequests, .standing = Standing::Waits, .node = leader, .peer = asked.handing_over.to});
     }
+    if (is_off(world, raft::Rule::CatchUpBeforeVoting)) return needs;
     // All who join at once have to catch up.
     const raft::Index last = std::max(asked.commit_index, first);
     const raft::NodeSet joining =

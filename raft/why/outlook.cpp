@@ -315,7 +315,7 @@ void settle(std::vector<Condition>& conditions, const Outlook& outlook) {
     // What ends the question itself matters most.
     const bool ended = std::ranges::any_of(later, [](const Condition& one) {
         return one.need == Need::RequestIsNew || one.need == Need::PlaceIsFree || one.need == Need::EntryRemains ||
-               one.need == Need::StillAsks || one.need == Need::ChangeIsWanted;
+               one.need == Need::StillAsks || one.need == Need::ChangeIsWanted || one.need == Need::AsksLeader;
     });
     if (new_reason || removed || ended || !lasts) {
         for (Condition& one : later) {

@@ -234,14 +234,32 @@ std::optional<Threat> threat_by(const sim::World& world, const sim::Server& serv
     return Threat{.node = server.node.id, .voters = asked, .voters_crash = crash, .later = voters.later};
 }
 
+// A node that stores the entry loses it by a request on its way, of an earlier leader, whose entries conflict.
+std::optional<Threat> threat_after_conflict(const sim::World& world, const sim::Server& server,
+                                            const sim::EntryId& entry) {
+    std::optional<Threat> threat;
+    each_request_without(world, server, entry, [&](const raft::SentEntries& sent) {
+        if (threat || !sim::holds(server.disk.log, {sent.prev_index, sent.prev_term})) return;
+        sim::Server after = server;
+        raft::Log& log = after.disk.log;
+        log.remove_from(sent.prev_index + 1);
+        for (const raft::Entry& next : sent.entries)
+            log.append(next);
+        const bool conflicts = raft::first_difference(log, server.disk.log) <= std::min(log.last_index(), entry.index);
+        if (conflicts) threat = threat_by(world, restarted(after), entry);
+    });
+    if (threat) threat->overwritten = true;
+    return threat;
+}
+
 } // namespace
 
 std::vector<Threat> threats_to(const sim::World& world, const sim::EntryId& entry) {
     std::vector<Threat> threats;
     for (const sim::Server& server : world.servers) {
-        if (sim::holds(server.disk.log, entry)) continue;
-        auto threat = threat_by(world, server, entry);
-        if (!threat) threat = threat_with_other_members(world, server, entry);
+        const bool stores = sim::holds(server.disk.log, entry);
+        auto threat = stores ? threat_after_conflict(world, server, entry) : threat_by(world, server, entry);
+        if (!threat && !stores) threat = threat_with_other_members(world, server, entry);
         if (threat) threats.push_back(*threat);
     }
     return threats;

@@ -15,6 +15,7 @@ struct Threat {
     bool after_crash = false;  // it has the entry, but not on its disk yet
     bool voters_crash = false; // the same is true of a voter, which refuses until then
     bool later = false;        // only when a request has arrived that is on its way to it
+    bool overwritten = false;  // it stores the entry, until a request has arrived that is on its way to it
     raft::Index members = 0;   // it first gets this entry, which changes who has to vote for it; 0: it needs none
     friend bool operator==(const Threat&, const Threat&) = default;
 };

@@ -4,6 +4,7 @@
 #include "raft/sim/commitment.h"
 #include "raft/sim/log_of.h"
 #include "raft/why/threats.h"
+#include "tests/why/lecture_scenario.h"
 #include "tests/why/varied_scenario.h"
 
 namespace {
@@ -49,6 +50,73 @@ TEST(Threats, an_entry_without_threats_is_in_the_log_of_every_later_leader) {
     }
     EXPECT_GT(safe_entries, 200U);
     EXPECT_GT(early, 20U);
+}
+
+// Leaders follow each other quickly, each reaches only some nodes, and their messages wait long (Figure 8).
+sim::testing::RandomScenario hasty_leaders(std::uint64_t seed) {
+    constexpr sim::Time kMs = sim::kMillisecond;
+    sim::Random random(seed);
+    sim::testing::RandomScenario scenario;
+    sim::Config& config = scenario.config;
+    config.seed = seed;
+    config.options.nodes = random.chance(30) ? 3 : 5;
+    config.options.replicate = raft::Replicate::AtOnce;
+    config.timing = {.election = {900 * kMs, 1000 * kMs}, .latency = {kMs, 4 * kMs}};
+    config.timing.max_entries = random.chance(30) ? 1 : 0;
+    config.timing.disk = random.chance(25) ? 3 * kMs : 0;
+    const auto any = [&] { return static_cast<raft::NodeId>(random.between(0, config.options.nodes - 1)); };
+    sim::Time at = 0;
+    const auto add = [&](const sim::Input& input) {
+        scenario.inputs.push_back({at += random.between(0, 6 * kMs), input});
+    };
+    for (raft::ClientId round = 1; round <= 10; ++round) {
+        const raft::NodeId node = any();
+        if (random.chance(60)) add(sim::Heal{});
+        add(sim::FireTimer{node});
+        at += random.between(0, 25 * kMs);
+        if (random.chance(70)) add(sim::testing::random_partition(random));
+        if (random.chance(40)) add(sim::Pause{any()});
+        if (const raft::NodeId to = any(); to != node && random.chance(40))
+            add(sim::Latency{{50 * kMs, 200 * kMs}, node, to});
+        if (random.chance(60)) add(sim::Request{round, node, {raft::Op::Set, round}});
+        add(sim::Resume{any()});
+        if (const raft::NodeId crashes = any(); random.chance(20)) {
+            add(sim::Kill{crashes});
+            add(sim::Restart{crashes});
+        }
+    }
+    return scenario;
+}
+
+// Few runs go on to lose an entry that could be lost; many more go on to where the threat is plain to see.
+TEST(Threats, never_come_to_an_entry_that_had_none) {
+    std::size_t early = 0; // entries that no node knew to be committed
+    for (std::uint64_t seed = 1; seed <= 5 * why_tests::lectures(); ++seed) {
+        const sim::testing::RandomScenario scenario = hasty_leaders(seed);
+        const sim::Line line(scenario.inputs);
+        sim::Cursor cursor(scenario.config);
+        std::vector<Safe> safe;
+        while (cursor.now() < scenario.inputs.back().at) {
+            cursor.play(line, cursor.next(line));
+            const sim::World& world = cursor.world();
+            for (const Safe& one : safe) {
+                EXPECT_TRUE(why::threats_to(world, one.entry).empty())
+                    << "entry " << one.entry.index << " of term " << one.entry.term << ", safe since " << one.since
+                    << ", at " << world.now << " with seed " << seed;
+            }
+            for (const sim::Server& server : world.servers) {
+                const raft::Log& log = sim::log_of(server);
+                for (raft::Index index = 1; index <= log.last_index(); ++index) {
+                    const sim::EntryId entry{index, log.term_at(index)};
+                    if (std::ranges::count(safe, entry, &Safe::entry) > 0 || !why::threats_to(world, entry).empty())
+                        continue;
+                    safe.push_back({entry, world.now});
+                    if (index > world.committed.index) ++early;
+                }
+            }
+        }
+    }
+    EXPECT_GT(early, 100U);
 }
 
 TEST(Threats, do_not_exist_to_a_committed_entry) {

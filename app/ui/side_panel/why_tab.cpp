@@ -1,6 +1,7 @@
 #include "app/ui/side_panel/why_tab.h"
 
 #include <cmath>
+#include <sstream>
 #include <string>
 #include <utility>
 
@@ -144,7 +145,9 @@ void logs_of_claim(const Style& style, const PanelContext& context, Actions& act
 
 void answer_view(const Style& style, const PanelContext& context, const Answer& answer, Actions& actions) {
     title(style, answer.title);
-    if (!answer.about.empty()) remark(style, answer.about);
+    std::istringstream about(answer.about);
+    for (std::string line; std::getline(about, line);)
+        remark(style, line);
     gap(style, 0.3F);
     // On a phone only the beginning is in sight: there what is missing comes first.
     constexpr float kLow = 22; // em
