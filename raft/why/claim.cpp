@@ -86,7 +86,9 @@ struct IsSo {
         const bool counts = server(claim.candidate).up && candidate.role != raft::Role::Follower;
         const sim::RecentRequest* request = request_of(world, candidate, claim.node);
         if (counts && request != nullptr && request->answered && !request->refused_by) return true;
-        return counts && (candidate.votes_granted.contains(claim.node) || is_vote_coming(world, candidate, claim.node));
+        const bool of_its_term = !world.config.options.switched_off.contains(raft::Rule::CountOnlyCurrentVotes);
+        return counts && ((of_its_term && candidate.votes_granted.contains(claim.node)) ||
+                          is_vote_coming(world, candidate, claim.node));
     }
     bool operator()(const HasLeadersLog& claim) const {
         const auto leader = newest_leader(world);

@@ -84,6 +84,13 @@ void Course::take(raft::NodeId node, const raft::NodeEvent& event, const sim::Wo
     const auto answers = [&](NoWinner reason) {
         const raft::Term term = value_of(event.by, raft::Fact::MessageTerm).value_or(event.term);
         Election* asked = find(event.peer, term);
+        // Where a rule is off, its reason does not tell that it is in a later term.
+        if (asked == nullptr && event.kind == NodeEventKind::RefusesVote &&
+            !value_of(event.by, raft::Fact::MessageTerm)) {
+            asked = newest_of(event.peer);
+            if (asked == nullptr || asked->term >= event.term) return;
+            reason = NoWinner::LaterTerm;
+        }
         // A refusal that comes after the end decided nothing; a vote is late.
         const bool counts = asked != nullptr && (!asked->ended || reason == NoWinner::VotesLate);
         if (counts) asked->not_counted[place_of(reason)].insert(node);

@@ -41,7 +41,9 @@ std::optional<Goal> Goal::of(const Claim& claim, const sim::World& world) {
     const NodeId node = committed != nullptr ? committed->node : known->node;
     const raft::Index index = committed != nullptr ? committed->index : known->index;
     const raft::Entry& entry = sim::log_of(world.servers[node]).at(index);
-    return Goal(claim, {entry.client, entry.request, entry.term, index});
+    Goal goal(claim, {entry.client, entry.request, entry.term, index});
+    goal.by_index_ = world.config.options.switched_off.contains(raft::Rule::AppendRequestOnce);
+    return goal;
 }
 
 void Goal::begin(const sim::World& world) {
@@ -54,7 +56,7 @@ void Goal::begin(const sim::World& world) {
 bool Goal::is_meant(const raft::Entry& entry, raft::Index index) const {
     if (request_.term != 0 && entry.term != request_.term) return false;
     if (entry.client != request_.client || entry.request != request_.number) return false;
-    return entry.client != 0 || index == request_.index;
+    return (entry.client != 0 && !by_index_) || index == request_.index;
 }
 
 bool Goal::committed_by_any(const sim::World& world) {

@@ -68,7 +68,8 @@ class Goal {
     std::array<raft::Index, raft::kMaxNodes> searched_of_{}; // the same for each node's log
     sim::EntryId found_;                                     // the entry, once it is committed
     NodeId receiver_ = raft::kNobody;                        // of a message that is not lost
-    bool has_led_ = false;                                   // Leads: the node came to lead since the trial counts
+    bool by_index_ = false; // a leader may append the same request again, so only its place tells the entry
+    bool has_led_ = false;  // Leads: the node came to lead since the trial counts
 };
 
 } // namespace why

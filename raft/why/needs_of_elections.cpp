@@ -369,8 +369,8 @@ std::vector<Condition> needs_of_vote(const sim::World& world, NodeId voter, Node
     const sim::RecentRequest* request = request_of(world, candidate_node, voter);
     const std::optional<raft::Rule> refused_by = request != nullptr ? request->refused_by : std::nullopt;
     const auto add = [&](raft::Rule rule, bool met, Condition condition) {
-        // If the voter has refused, only the rule by which it did matters.
-        const bool decided = refused_by && rule != *refused_by;
+        // If the voter has refused, only the rule by which it did matters, and a log that it refuses in any term.
+        const bool decided = refused_by && rule != *refused_by && (met || rule != raft::Rule::VoteOnlyIfUpToDate);
         if (off.contains(rule) || decided) return;
         condition.standing = met ? Standing::Met : Standing::Missing;
         needs.push_back(condition);

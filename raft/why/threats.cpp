@@ -8,28 +8,25 @@
 #include "raft/core/log_messages.h"
 #include "raft/core/members.h"
 #include "raft/sim/log_of.h"
+#include "raft/why/coming_entries.h"
 #include "raft/why/coming_votes.h"
 #include "raft/why/deciding_members.h"
-#include "raft/why/needs_of_members.h"
 
 namespace why {
 namespace {
 
-// The configuration by which these nodes decide, as this one sees it: the newest in its log or, after a crash, that on
-// its disk. nullopt: they are no majority.
-std::optional<raft::Configuration> deciding(const sim::Server& server, raft::NodeSet nodes) {
-    if (server.node.configuration.quorum(nodes).is_reached()) return server.node.configuration;
-    if (server.node.log == server.disk.log) return std::nullopt;
-    raft::Node restarted = server.node;
-    restarted.log = server.disk.log;
-    restarted.snapshot = server.disk.snapshot;
-    raft::find_configuration(restarted);
-    if (!restarted.configuration.quorum(nodes).is_reached()) return std::nullopt;
-    return restarted.configuration;
+// By the members that the node's log names.
+bool is_majority(const sim::Server& server, raft::NodeSet nodes) {
+    return server.node.configuration.quorum(nodes).is_reached();
 }
 
-bool is_majority(const sim::Server& server, raft::NodeSet nodes) {
-    return deciding(server, nodes).has_value();
+// What the node may find on its disk after a crash: what is there now, or after any of the writes that have begun.
+std::vector<const raft::Disk*> disks_of(const sim::World& world, const sim::Server& server) {
+    std::vector<const raft::Disk*> disks{&server.disk};
+    for (const sim::DiskWrite& write : world.writes) {
+        if (write.node == server.node.id && !write.written) disks.push_back(&write.what);
+    }
+    return disks;
 }
 
 // The last term and index of a log, by which voters compare (§5.4.1).
@@ -47,7 +44,7 @@ raft::NodeSet possible_votes(const sim::World& world, const sim::Server& candida
     votes.insert(candidate.node.id);
     for (const sim::Server& voter : world.servers) {
         const raft::Term own = crash ? voter.disk.current_term : voter.node.current_term;
-        const NodeId voted_for = crash ? voter.disk.voted_for : voter.node.voted_for;
+        const raft::NodeId voted_for = crash ? voter.disk.voted_for : voter.node.voted_for;
         const bool free = own < term || (own == term && voted_for == raft::kNobody);
         const bool grants = free && end_of(crash ? voter.disk.log : sim::log_of(voter)) <= end_of(candidate.node.log);
         const bool asked = grants && coming_request(world, candidate.node, voter.node.id);
@@ -82,9 +79,14 @@ template <class Look>
 void each_request_without(const sim::World& world, const sim::Server& server, const sim::EntryId& entry, Look look) {
     find_coming(world, [&](const raft::Message& one) {
         const auto sent = raft::entries_sent_by(one.body);
-        const bool counts = sent && one.to == server.node.id && one.term >= server.disk.current_term &&
-                            !sent->entries.empty() && sent->prev_index < entry.index;
+        const bool counts =
+            sent && one.to == server.node.id && one.term >= server.disk.current_term && !sent->entries.empty();
         if (!counts) return false;
+        const auto shows_lack = [&](const sim::Server& other) {
+            return sim::holds(sim::log_of(other), {sent->prev_index, sent->prev_term}) &&
+                   !sim::holds(sim::log_of(other), entry);
+        };
+        if (sent->prev_index >= entry.index && std::ranges::none_of(world.servers, shows_lack)) return false;
         raft::Index index = sent->prev_index;
         for (const raft::Entry& next : sent->entries) {
             if (++index == entry.index && next.term == entry.term) return false;
@@ -135,7 +137,8 @@ std::pair<Voters, Voters> voters_by_log(const sim::World& world, raft::NodeId no
     for (const sim::Server& voter : world.servers) {
         const bool votes = voter.node.id == node || end_of(sim::log_of(voter)) <= end;
         if (votes) now.nodes.insert(voter.node.id);
-        if (votes || end_of(voter.disk.log) <= end) after_crash.nodes.insert(voter.node.id);
+        const auto is_no_newer = [&](const raft::Disk* disk) { return end_of(disk->log) <= end; };
+        if (votes || std::ranges::any_of(disks_of(world, voter), is_no_newer)) after_crash.nodes.insert(voter.node.id);
     }
     return {now, after_crash};
 }
@@ -171,19 +174,21 @@ std::optional<Threat> threat_with_log(const sim::World& world, const sim::Server
     raft::Node later = server.node;
     later.log = log;
     raft::find_configuration(later);
-    if (later.configuration_index <= server.node.configuration_index || !may_stand(later)) return std::nullopt;
+    if (!may_stand(later)) return std::nullopt;
     const auto [now, after_crash] = voters_by_log(world, server.node.id, end_of(log));
     const Voters& voters = later.configuration.quorum(now.nodes).is_reached() ? now : after_crash;
     if (!later.configuration.quorum(voters.nodes).is_reached()) return std::nullopt;
     const raft::NodeSet members = later.configuration.members.and_also(later.configuration.old_members);
+    const bool changes = later.configuration_index > server.node.configuration_index;
     return Threat{.node = server.node.id,
                   .voters = voters.nodes.only(members),
                   .voters_crash = voters.crash,
-                  .members = later.configuration_index};
+                  .later = !changes,
+                  .members = changes ? later.configuration_index : 0};
 }
 
-// A node may get an entry that changes the members without this one, which stands behind it: a message on its way ends
-// there, or the next one has no room for both. A node that has the entry sends it, as it leads or may do so.
+// A node may get entries before this one without it, and with them other members or a newer log: a message on its way
+// ends there, or the next one has no room for more. A node that has the entry sends it, as it leads or may do so.
 std::optional<Threat> threat_with_other_members(const sim::World& world, const sim::Server& server,
                                                 const sim::EntryId& entry) {
     std::optional<Threat> threat;
@@ -196,7 +201,7 @@ std::optional<Threat> threat_with_other_members(const sim::World& world, const s
         const raft::Log& log = sim::log_of(sender);
         const bool sends = (sender.node.role == raft::Role::Leader || may_stand(sender.node)) &&
                            reaches(sender.node, server.node.id) && sender.node.id != server.node.id;
-        if (!sends || !log.may_have_members() || !sim::holds(log, entry)) continue;
+        if (!sends || !sim::holds(log, entry)) continue;
         for (raft::Index last = entry.index - 1; last > 0 && !threat;) {
             raft::Log first = log;
             first.remove_from(last + 1);
@@ -207,31 +212,55 @@ std::optional<Threat> threat_with_other_members(const sim::World& world, const s
     return threat;
 }
 
-// The node after a crash: what it has not written to its disk is gone.
-sim::Server restarted(const sim::Server& server) {
+// A leader that lacks the entry may still commit its joint configuration, and then appends the new members alone (§6).
+std::optional<Threat> threat_after_joint(const sim::World& world, const sim::Server& server) {
+    const raft::Node& leader = server.node;
+    if (!server.up || leader.role != raft::Role::Leader || !leader.configuration.is_joint()) return std::nullopt;
+    raft::NodeSet copies;
+    for (const sim::Server& other : world.servers) {
+        const raft::NodeId id = other.node.id;
+        const bool acknowledges = other.disk.current_term <= leader.current_term ||
+                                  leader.match_index[id] >= leader.configuration_index ||
+                                  coming_acknowledgement(world, leader, id, leader.configuration_index);
+        if (acknowledges) copies.insert(id);
+    }
+    if (!is_majority(server, copies)) return std::nullopt;
+    raft::Log log = leader.log;
+    log.append({leader.current_term, raft::command_of({leader.configuration.members, {}})});
+    return threat_with_log(world, server, log);
+}
+
+// The node when it has started from this disk.
+sim::Server restarted(const sim::Server& server, const raft::Disk& disk) {
     sim::Server after = server;
-    after.node = raft::start_from(server.disk, server.node.id, server.node.options);
+    after.disk = disk;
+    after.node = raft::start_from(disk, server.node.id, server.node.options);
     after.up = true;
     return after;
 }
 
+// `server` lacks the entry.
 std::optional<Threat> threat_by(const sim::World& world, const sim::Server& server, const sim::EntryId& entry) {
-    const bool crashes = sim::holds(sim::log_of(server), entry);
-    if (crashes) {
-        const sim::Server after = restarted(server);
-        auto threat = may_stand(after.node) ? threat_by(world, after, entry) : std::nullopt;
-        if (threat) threat->after_crash = true;
+    if (server.node.role == raft::Role::Follower && !may_stand(server.node)) return std::nullopt;
+    const Voters voters = voters_for(world, server, entry);
+    if (!is_majority(server, voters.nodes)) return std::nullopt;
+    // A candidate asks only members.
+    const raft::Configuration& configuration = server.node.configuration;
+    const raft::NodeSet asked = voters.nodes.only(configuration.members.and_also(configuration.old_members));
+    return Threat{.node = server.node.id, .voters = asked, .voters_crash = voters.crash, .later = voters.later};
+}
+
+// A crash takes the entry from a node, or the members by which it decides now.
+std::optional<Threat> threat_after_crash(const sim::World& world, const sim::Server& server,
+                                         const sim::EntryId& entry) {
+    for (const raft::Disk* disk : disks_of(world, server)) {
+        if (sim::holds(disk->log, entry) || disk->log == sim::log_of(server)) continue;
+        std::optional<Threat> threat = threat_by(world, restarted(server, *disk), entry);
+        if (!threat) continue;
+        (sim::holds(sim::log_of(server), entry) ? threat->after_crash : threat->voters_crash) = true;
         return threat;
     }
-    if (never_stands(world, server.node.id)) return std::nullopt;
-    const Voters voters = voters_for(world, server, entry);
-    const auto configuration = deciding(server, voters.nodes);
-    if (!configuration) return std::nullopt;
-    // A candidate asks only members.
-    const raft::NodeSet asked = voters.nodes.only(configuration->members.and_also(configuration->old_members));
-    // Its own crash may take away the members by which it decides now.
-    const bool crash = voters.crash || *configuration != server.node.configuration;
-    return Threat{.node = server.node.id, .voters = asked, .voters_crash = crash, .later = voters.later};
+    return std::nullopt;
 }
 
 // A node that stores the entry loses it by a request on its way, of an earlier leader, whose entries conflict.
@@ -239,14 +268,15 @@ std::optional<Threat> threat_after_conflict(const sim::World& world, const sim::
                                             const sim::EntryId& entry) {
     std::optional<Threat> threat;
     each_request_without(world, server, entry, [&](const raft::SentEntries& sent) {
-        if (threat || !sim::holds(server.disk.log, {sent.prev_index, sent.prev_term})) return;
-        sim::Server after = server;
-        raft::Log& log = after.disk.log;
-        log.remove_from(sent.prev_index + 1);
+        const raft::Log& own = sim::log_of(server);
+        if (threat || !sim::holds(own, {sent.prev_index, sent.prev_term})) return;
+        raft::Disk after = server.disk;
+        after.log = own;
+        after.log.remove_from(sent.prev_index + 1);
         for (const raft::Entry& next : sent.entries)
-            log.append(next);
-        const bool conflicts = raft::first_difference(log, server.disk.log) <= std::min(log.last_index(), entry.index);
-        if (conflicts) threat = threat_by(world, restarted(after), entry);
+            after.log.append(next);
+        const bool conflicts = raft::first_difference(after.log, own) <= std::min(after.log.last_index(), entry.index);
+        if (conflicts) threat = threat_by(world, restarted(server, after), entry);
     });
     if (threat) threat->overwritten = true;
     return threat;
@@ -257,9 +287,11 @@ std::optional<Threat> threat_after_conflict(const sim::World& world, const sim::
 std::vector<Threat> threats_to(const sim::World& world, const sim::EntryId& entry) {
     std::vector<Threat> threats;
     for (const sim::Server& server : world.servers) {
-        const bool stores = sim::holds(server.disk.log, entry);
-        auto threat = stores ? threat_after_conflict(world, server, entry) : threat_by(world, server, entry);
-        if (!threat && !stores) threat = threat_with_other_members(world, server, entry);
+        const bool has_it = sim::holds(sim::log_of(server), entry);
+        auto threat = has_it ? threat_after_conflict(world, server, entry) : threat_by(world, server, entry);
+        if (!threat) threat = threat_after_crash(world, server, entry);
+        if (!threat && !sim::holds(server.disk.log, entry)) threat = threat_with_other_members(world, server, entry);
+        if (!threat && !has_it) threat = threat_after_joint(world, server);
         if (threat) threats.push_back(*threat);
     }
     return threats;

@@ -79,6 +79,7 @@ sim::testing::RandomScenario hasty_leaders(std::uint64_t seed) {
         if (const raft::NodeId to = any(); to != node && random.chance(40))
             add(sim::Latency{{50 * kMs, 200 * kMs}, node, to});
         if (random.chance(60)) add(sim::Request{round, node, {raft::Op::Set, round}});
+        if (seed % 2 == 0 && random.chance(40)) add(sim::ChangeMembers{{any(), any(), any()}, random.chance(50)});
         add(sim::Resume{any()});
         if (const raft::NodeId crashes = any(); random.chance(20)) {
             add(sim::Kill{crashes});
@@ -91,7 +92,7 @@ sim::testing::RandomScenario hasty_leaders(std::uint64_t seed) {
 // Few runs go on to lose an entry that could be lost; many more go on to where the threat is plain to see.
 TEST(Threats, never_come_to_an_entry_that_had_none) {
     std::size_t early = 0; // entries that no node knew to be committed
-    for (std::uint64_t seed = 1; seed <= 5 * why_tests::lectures(); ++seed) {
+    for (std::uint64_t seed = 1; seed <= 10 * why_tests::lectures() && !HasFailure(); ++seed) {
         const sim::testing::RandomScenario scenario = hasty_leaders(seed);
         const sim::Line line(scenario.inputs);
         sim::Cursor cursor(scenario.config);
