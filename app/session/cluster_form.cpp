@@ -8,6 +8,7 @@
 #include "raft/file/config_json.h"
 #include "raft/file/milliseconds.h"
 #include "raft/file/typed_text.h"
+#include "raft/sim/input.h"
 #include "raft/sim/random.h"
 
 namespace app {

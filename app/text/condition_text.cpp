@@ -271,6 +271,8 @@ std::string detail_of(const why::Condition& condition, const sim::World& world, 
         if (parts.size() == counts && condition.elections.all == 0) {
             const bool by_election = condition.elections.only_asked > 0 || condition.peer != raft::kNobody;
             std::ranges::copy(hampering_conditions(world, by_election, words), std::back_inserter(parts));
+            // These may be to blame; which one is, if any, is not known.
+            if (parts.size() > counts) parts[counts] = words.fill("need.unusual", {{"text", parts[counts]}});
             if (!doubts.empty()) parts.push_back(doubt_text(doubts.front(), words));
         }
     }

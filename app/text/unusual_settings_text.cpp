@@ -6,6 +6,7 @@
 
 #include "app/text/short_text.h"
 #include "raft/core/rules.h"
+#include "raft/why/deciding_members.h"
 #include "render/short_words.h"
 
 namespace app {
@@ -169,8 +170,8 @@ std::vector<sim::TimingDoubt> doubts_in(const sim::World& world, const sim::Timi
     const bool decides = usual_clocks && !has_own_latencies(world) && world.config.pace == sim::Pace::Timed &&
                          world.config.options.switched_off.empty();
     int members = world.node_count(); // a single one waits for no other
-    for (const sim::Server& server : world.servers)
-        members = std::min(members, server.node.configuration.members.size());
+    for (const why::MembersInLogs& some : why::members_in_logs(world))
+        members = std::min(members, some.configuration.members.size());
     return decides ? sim::doubts_about(timing, members) : std::vector<sim::TimingDoubt>();
 }
 

@@ -6,6 +6,7 @@
 #include "raft/file/disks_json.h"
 #include "raft/file/json_text.h"
 #include "raft/file/timing_json.h"
+#include "raft/sim/input.h"
 
 namespace file {
 namespace {

@@ -51,11 +51,8 @@ struct Scenario {
 // The inputs of what is shown, from the beginning on.
 std::vector<sim::TimedInput> shown_inputs(const Scenario& scenario);
 
-// The versions of the format, the number under "raftarium". Format 2 says which inputs are one user action, format 3
-// also which moment was shown, format 4 which rules are added to those of Figure 2, format 5 when snapshots are taken,
-// format 6 which nodes are members, format 7 that a leader hands over, clocks, reads without an entry, sending while
-// writing, and rules of members that are off, format 8 snapshots in parts. This program reads all, and writes the
-// oldest that says the same: older programs open it, too.
+// The versions of the format, the number under "raftarium"; docs/scenario-files.md says what each added. This program
+// reads all, and writes the oldest that says the same: older programs open it, too.
 inline constexpr int kNewestFormat = 9;
 inline constexpr int kFormatOfLessons = 1;
 int format_of(const Scenario& scenario);

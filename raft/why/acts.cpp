@@ -34,7 +34,9 @@ std::vector<Act> acts_of(const sim::Line& line, const ActSearch& search, sim::Ti
     sim::each_action(line, 0, [&](std::size_t first, std::size_t size) {
         if (line[first].at < from || line[first].at >= until) return;
         for (std::size_t i = first; i < first + size; ++i) {
-            if (!search.may_be_behind(line[i].input)) return;
+            // The timing is set together with the time between snapshots.
+            const bool comes_along = i > first && std::holds_alternative<sim::SetSnapshotEvery>(line[i].input);
+            if (!comes_along && !search.may_be_behind(line[i].input)) return;
         }
         acts.push_back({first, size});
     });

@@ -217,7 +217,8 @@ struct ConditionsOf {
         };
         const auto is_slow = [&](const sim::Server& server) {
             return std::ranges::any_of(world.servers, [&](const sim::Server& other) {
-                return configuration.contains(other.node.id) && !answers_in_time(world, other.node.id, server.node.id);
+                return configuration.contains(other.node.id) && other.up && !other.paused &&
+                       !answers_in_time(world, other.node.id, server.node.id);
             });
         };
         for (const sim::Server& server : world.servers) {

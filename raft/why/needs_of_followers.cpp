@@ -113,12 +113,12 @@ std::vector<Condition> needs_to_know(const sim::World& world, NodeId node, raft:
         std::vector<Condition> needs = needs_to_commit(world, node, index);
         const bool comes = std::ranges::find(needs, Standing::Missing, &Condition::standing) == needs.end();
         committed.standing = comes ? Standing::Waits : Standing::Missing;
-        // With a rule switched off, it may have replaced an entry that a node took to be committed.
+        // With a rule switched off, a node may have it in the place of an entry that was committed.
         const sim::EntryId entry{index, sim::log_of(world.servers[node]).term_at(index)};
-        const bool replaced = std::ranges::any_of(world.servers, [&](const sim::Server& server) {
+        const bool seems_committed = std::ranges::any_of(world.servers, [&](const sim::Server& server) {
             return server.up && server.node.commit_index >= index && holds(server.node.log, entry);
         });
-        if (!replaced) needs.insert(needs.begin(), committed);
+        if (!seems_committed) needs.insert(needs.begin(), committed);
         needs.insert(needs.begin(), runs(world, node));
         const auto leader = running_leader(world);
         if (!leader || leader == node || add_if_sent_nothing(world, leader, node, needs)) return needs;

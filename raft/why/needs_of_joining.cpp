@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "raft/sim/log_of.h"
 #include "raft/why/missing_copy.h"
 #include "raft/why/needs_of_elections.h"
 #include "raft/why/needs_of_entries.h"
@@ -28,8 +29,8 @@ std::vector<Condition> needs_to_join(const sim::World& world, NodeId server, Nod
     const raft::Index first = std::max(is_off(world, raft::Rule::CommitBeforeChange) ? 0 : first_of_own_term(asked),
                                        waits_for_change ? asked.configuration_index : 0);
     if (asked.commit_index < first) {
-        std::vector<Condition> committed = needs_to_count(world, leader, first);
-        const bool missing = std::ranges::count(committed, Standing::Missing, &Condition::standing) > 0;
+        std::vector<Condition> counted = needs_to_count(world, leader, first);
+        const bool missing = std::ranges::count(counted, Standing::Missing, &Condition::standing) > 0;
         needs.push_back({.need = Need::ChangeMayBegin,
                          .standing = missing ? Standing::Missing : Standing::Waits,
                          .node = leader,
@@ -37,7 +38,7 @@ std::vector<Condition> needs_to_join(const sim::World& world, NodeId server, Nod
                                      ? server
                                      : raft::kNobody,
                          .index = first});
-        std::ranges::move(committed, std::back_inserter(needs));
+        std::ranges::move(counted, std::back_inserter(needs));
     }
     if (hands_over(asked)) {
         needs.push_back(
@@ -45,7 +46,8 @@ std::vector<Condition> needs_to_join(const sim::World& world, NodeId server, Nod
     }
     if (is_off(world, raft::Rule::CatchUpBeforeVoting)) return needs;
     // All who join at once have to catch up.
-    const raft::Index last = std::max(asked.commit_index, first);
+    const raft::Index committed = std::min(asked.commit_index, asked.log.last_index()); // a rule may be off
+    const raft::Index last = std::max(committed, first);
     const raft::NodeSet joining =
         asked.jointly ? asked.wanted.without(asked.configuration.members) : raft::NodeSet{server};
     for (const sim::Server& one : world.servers) {

@@ -31,6 +31,11 @@ std::optional<sim::Input> repair_of(const Without& one, NodeId other) {
     }
 }
 
+// For an act that heals all links.
+void leave_out_mends(Act& act) {
+    std::erase_if(act, [](const sim::Input& input) { return std::holds_alternative<sim::Mend>(input); });
+}
+
 // Repairs only as many nodes as are needed. Several cut links are repaired by one Heal.
 Act remedy_for_number(const Condition& counted) {
     Act act;
@@ -58,7 +63,7 @@ Act remedy_for_number(const Condition& counted) {
         if (!alone) act.emplace_back(mending(counted.node, one.node));
     }
     if (links < 2 && !alone) return act;
-    std::erase_if(act, [](const sim::Input& input) { return std::holds_alternative<sim::Mend>(input); });
+    leave_out_mends(act);
     act.emplace_back(sim::Heal{});
     return act;
 }
@@ -136,6 +141,7 @@ Act all_repairs(std::span<const Act> acts) {
             if (std::ranges::find(all, input) == all.end()) all.push_back(input);
         }
     }
+    if (std::ranges::count(all, sim::Input(sim::Heal{})) > 0) leave_out_mends(all);
     return count > 1 && std::ranges::find(acts, all) == acts.end() ? all : Act();
 }
 

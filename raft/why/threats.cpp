@@ -58,20 +58,22 @@ bool may_lead_its_term(const sim::World& world, const sim::Server& server) {
     return server.node.role == raft::Role::Leader || is_majority(server, possible_votes(world, server, true));
 }
 
-// The log that a request on its way would leave to the node. Another log shows what stands before its entries. nullopt:
-// none does, or nobody has ever changed the members.
-std::optional<raft::Log> log_after(const sim::World& world, const raft::SentEntries& sent) {
-    const auto shows = [&](const sim::Server& server) {
-        return sim::holds(sim::log_of(server), {sent.prev_index, sent.prev_term}) &&
-               sim::log_of(server).may_have_members();
-    };
-    const auto found = std::ranges::find_if(world.servers, shows);
-    if (found == world.servers.end()) return std::nullopt;
-    raft::Log log = sim::log_of(*found);
+// The log up to the entry before those that are sent, and then these.
+raft::Log log_with(raft::Log log, const raft::SentEntries& sent) {
     if (sent.prev_index < log.last_index()) log.remove_from(sent.prev_index + 1);
     for (const raft::Entry& entry : sent.entries)
         log.append(entry);
     return log;
+}
+
+// The log that a request on its way would leave to a node. Another log shows what stands before its entries. nullopt:
+// none does.
+std::optional<raft::Log> log_after(const sim::World& world, const raft::SentEntries& sent) {
+    const auto shows = [&](const sim::Server& server) {
+        return sim::holds(sim::log_of(server), {sent.prev_index, sent.prev_term});
+    };
+    const auto found = std::ranges::find_if(world.servers, shows);
+    return found == world.servers.end() ? std::nullopt : std::optional(log_with(sim::log_of(*found), sent));
 }
 
 // Calls `look` with the entries of each request on its way that would leave the node a log without this one.
@@ -96,8 +98,10 @@ void each_request_without(const sim::World& world, const sim::Server& server, co
     });
 }
 
-raft::Index newest_members(const raft::Log& log) {
-    return log.newest_members(0, log.last_index());
+// The newest entry that changes the members; index 0: there is none.
+sim::EntryId newest_members(const raft::Log& log) {
+    const raft::Index index = log.newest_members(0, log.last_index());
+    return {index, log.term_at(index)};
 }
 
 // The end of the best log without the entry that a request on its way would leave to the node, as long as the same
@@ -106,7 +110,7 @@ LogEnd end_after_requests(const sim::World& world, const sim::Server& server, co
     LogEnd best;
     each_request_without(world, server, entry, [&](const raft::SentEntries& sent) {
         const auto log = log_after(world, sent);
-        if (log && newest_members(*log) > server.node.configuration_index) return;
+        if (log && newest_members(*log) != newest_members(sim::log_of(server))) return;
         LogEnd end{0, sent.prev_index};
         for (const raft::Entry& next : sent.entries)
             end = {next.term, end.second + 1};
@@ -189,8 +193,8 @@ std::optional<Threat> threat_with_log(const sim::World& world, const sim::Server
 
 // A node may get entries before this one without it, and with them other members or a newer log: a message on its way
 // ends there, or the next one has no room for more. A node that has the entry sends it, as it leads or may do so.
-std::optional<Threat> threat_with_other_members(const sim::World& world, const sim::Server& server,
-                                                const sim::EntryId& entry) {
+std::optional<Threat> threat_with_more_entries(const sim::World& world, const sim::Server& server,
+                                               const sim::EntryId& entry) {
     std::optional<Threat> threat;
     each_request_without(world, server, entry, [&](const raft::SentEntries& sent) {
         const auto log = log_after(world, sent);
@@ -271,10 +275,7 @@ std::optional<Threat> threat_after_conflict(const sim::World& world, const sim::
         const raft::Log& own = sim::log_of(server);
         if (threat || !sim::holds(own, {sent.prev_index, sent.prev_term})) return;
         raft::Disk after = server.disk;
-        after.log = own;
-        after.log.remove_from(sent.prev_index + 1);
-        for (const raft::Entry& next : sent.entries)
-            after.log.append(next);
+        after.log = log_with(own, sent);
         const bool conflicts = raft::first_difference(after.log, own) <= std::min(after.log.last_index(), entry.index);
         if (conflicts) threat = threat_by(world, restarted(server, after), entry);
     });
@@ -290,7 +291,7 @@ std::vector<Threat> threats_to(const sim::World& world, const sim::EntryId& entr
         const bool has_it = sim::holds(sim::log_of(server), entry);
         auto threat = has_it ? threat_after_conflict(world, server, entry) : threat_by(world, server, entry);
         if (!threat) threat = threat_after_crash(world, server, entry);
-        if (!threat && !sim::holds(server.disk.log, entry)) threat = threat_with_other_members(world, server, entry);
+        if (!threat && !sim::holds(server.disk.log, entry)) threat = threat_with_more_entries(world, server, entry);
         if (!threat && !has_it) threat = threat_after_joint(world, server);
         if (threat) threats.push_back(*threat);
     }

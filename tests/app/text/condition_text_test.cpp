@@ -13,7 +13,8 @@ TEST(ConditionText, blames_only_settings_that_can_keep_something_from_happening)
     sim::World world = sim::make_world(config);
     sim::apply(world, sim::Loss{60, {}, {}});
     const why::Condition never{.need = why::Need::ComesByItself, .standing = why::Standing::Missing};
-    EXPECT_EQ(app::text_of(never, world, app_tests::languages().get("en").words).detail, "60 % message loss");
+    EXPECT_EQ(app::text_of(never, world, app_tests::languages().get("en").words).detail,
+              "unusual here: 60 % message loss");
 }
 
 TEST(ConditionText, names_the_reasons_of_elections_without_a_winner) {
