@@ -95,9 +95,10 @@ int explain_run(const ExplainOptions& options) {
         const bool about_old = std::holds_alternative<why::HasSteppedDown>(*claim);
         if (about_old || std::holds_alternative<why::HasLeadersLog>(*claim)) {
             return report_bad_usage(
-                "--why-not", std::string(about_old ? "asks about a leader of an old term, but there is none"
-                                                   : "asks about the log of the leader, but no other node leads") +
-                                 " at " + seconds_text(options.at) + ", expected another question or moment");
+                "--why-not",
+                std::string(about_old ? "asks about a leader of an old term, but there is none"
+                                      : "asks about the log of the leader, but no node leads a term that is not over") +
+                    " at " + seconds_text(options.at) + ", expected another question or moment");
         }
         return report_bad_usage("--why-not",
                                 "speaks of something that is not there at " + seconds_text(options.at) +

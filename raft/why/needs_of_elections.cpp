@@ -163,6 +163,15 @@ std::vector<Condition> needs_to_lead(const sim::World& world, NodeId node) {
         if (not_told && not_told->without.front().by == Hindrance::LaterTerm) needs.push_back(*not_told);
         needs.push_back(candidacy_of(world, node));
         needs.push_back(votes_of(world, server.node));
+        const auto leader = server.paused ? present_leader(world) : std::nullopt; // it has not heard of that one
+        if (leader && world.servers[*leader].node.current_term > server.node.current_term) {
+            needs.push_back({.need = Need::LeaderNotBehind,
+                             .standing = Standing::Missing,
+                             .node = *leader,
+                             .peer = node,
+                             .term = server.node.current_term,
+                             .other_term = world.servers[*leader].node.current_term});
+        }
     } else if (server.up && !server.paused) {
         const Condition candidacy = candidacy_of(world, node);
         const bool gives_up = is_timed(world) && candidacy.need != Need::ToldToStand;

@@ -158,7 +158,9 @@ std::vector<Condition> missing_later(const Claim& claim, const sim::World& now, 
         const raft::Log& after = later.servers[*leader].node.log;
         const sim::EntryId last{before.last_index(), before.last_term()};
         const bool gets_all = sim::holds(sim::log_of(later.servers[*behind]), last);
-        if (gets_all && after.last_index() > last.index && leader == running_leader(now)) {
+        const bool goes_on = reaches(later.servers[*leader].node, *behind) &&
+                             std::ranges::any_of(later.clients, [](const sim::Client& one) { return one.load.on(); });
+        if (gets_all && goes_on && after.last_index() > last.index && leader == running_leader(now)) {
             return {{.need = Need::NoNewEntries, .standing = Standing::Missing, .node = *behind, .peer = *leader}};
         }
     }

@@ -178,8 +178,9 @@ NextCandidacy next_candidacy(const sim::World& world, raft::NodeId node) {
             return next;
         }
         sim::advance(played, then, look);
+        if (next.leader != raft::kNobody && !leads(next.leader)) next.leader = raft::kNobody;
         const bool is_first = next.leader == raft::kNobody && next.votes_for == raft::kNobody;
-        if (!is_first || std::exchange(armed, server.timer_armed) == server.timer_armed) continue;
+        if (std::exchange(armed, server.timer_armed) == server.timer_armed || !is_first) continue;
         if (votes) {
             next.votes_for = heard;
         } else if (heard < played.node_count() && leads(heard)) {
