@@ -111,6 +111,7 @@ std::string_view variant_of(const why::Condition& condition) {
         case Need::PlaceIsFree: return condition.node != raft::kNobody ? "before" : "";
         case Need::HasLeader: return condition.other_term == 0 ? "" : "only_old";
         case Need::LeaderChanges: return condition.node != raft::kNobody ? "steps_down" : "";
+        case Need::WouldGetVotes: return condition.only_asks ? "only_asks" : "";
         case Need::HasCaughtUp: return condition.have.empty() ? "lacks" : "";
         case Need::ChangeMayBegin: return condition.peer != raft::kNobody ? "own" : "";
         case Need::VoteIsFree:
@@ -276,7 +277,8 @@ std::string detail_of(const why::Condition& condition, const sim::World& world, 
             if (!doubts.empty()) parts.push_back(doubt_text(doubts.front(), words));
         }
     }
-    if (condition.resolves) parts.emplace_back(words.get("need.resolves"));
+    if (condition.resolves)
+        parts.emplace_back(words.get(condition.in_vain ? "need.resolves_in_vain" : "need.resolves"));
     std::string text;
     for (const std::string& part : parts) {
         if (part.empty()) continue;
@@ -311,7 +313,7 @@ std::string title_of(const why::Condition& condition, const sim::World& world, c
                                    {"nodes", std::to_string(members)},
                                    {"time", condition.due == sim::kNever ? std::string() : seconds_text(condition.due)},
                                    {"left", left_until(condition.due, world.now)}});
-    const bool counts_some = condition.of != raft::Quorum::Of::Members && variant.empty() &&
+    const bool counts_some = condition.of != raft::Quorum::Of::Members && (variant.empty() || condition.only_asks) &&
                              (condition.need != Need::MajorityAnswered || condition.standing == Standing::Met);
     if (counts_some)
         text += words.fill("need.only_of", {{"deciders", std::string(words.get(deciders_key(condition.of)))}});

@@ -215,11 +215,13 @@ struct Condition {
     int needed = 0;                 // how many nodes must do it; 0: the condition is not about a number of nodes
     raft::NodeSet members{};        // and of which; empty: of all
     raft::Quorum::Of of{};          // in joint consensus: of which members
+    bool only_asks = false;         // WouldGetVotes: `have` only say that they would vote; it does not stand (Pre-Vote)
     bool lacks_both = false;        // in joint consensus: a majority of the other members is missing, too
     std::vector<Without> without{}; // nodes that do not do it
     Elections elections{};
     int lost_messages = 0; // of the client that waits for an answer
     bool resolves = false; // Missing, but the run goes on to a state in which it is met or no longer needed
+    bool in_vain = false;  // it resolves, but something else is missing then
     bool later = false;    // Missing only after the run has been played on for kTried (outlook.h)
     friend bool operator==(const Condition&, const Condition&) = default;
 };

@@ -330,6 +330,9 @@ std::vector<Condition> needs_of_vote(const sim::World& world, NodeId voter, Node
         const sim::Server& other = world.servers[candidate];
         const bool may_stand = other.up && (!other.paused || is_candidate(other));
         const Condition candidacy = may_stand ? candidacy_of(world, candidate) : runs(world, candidate);
+        const bool follows = may_stand && other.node.role == raft::Role::Follower;
+        if (const auto not_told = follows ? not_told_to_stand(world, candidate, false) : std::nullopt)
+            needs.push_back(*not_told);
         needs.push_back(candidacy);
         if (candidacy.standing != Standing::Met) {
             if (newer) needs.push_back(behind);

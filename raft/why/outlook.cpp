@@ -89,10 +89,11 @@ bool may_pass(const Condition& condition) {
            condition.need == Need::LeaderNotBehind || condition.need == Need::Runs;
 }
 
-// True if no node leads in the end, and the vote of this one is among those that are missing.
+// True if this node is still missed in the end: no node leads without its vote, or it alone knew of a change.
 bool is_missed(NodeId node, const Outlook& outlook) {
-    return !outlook.led && std::ranges::any_of(outlook.missing, [node](const Condition& one) {
-        return std::ranges::count(one.without, node, &Without::node) > 0;
+    return std::ranges::any_of(outlook.missing, [&](const Condition& one) {
+        if (one.need == Need::ChangeIsWanted) return one.node == node;
+        return !outlook.led && std::ranges::count(one.without, node, &Without::node) > 0;
     });
 }
 
@@ -251,8 +252,13 @@ Outlook outlook_after(const Trial& trial, const Claim& claim, const sim::World& 
     // What a node knows depends on who leads; other claims are about one node, whoever leads.
     const bool depends = std::holds_alternative<KnowsCommitted>(claim) || std::holds_alternative<IsUpToDate>(claim);
     const bool changes = depends && leader && leader != present_leader(now);
+    Needs missing = missing_later(claim, now, trial.world());
+    if (trial.course().all().won > 1 && !std::holds_alternative<Leads>(claim)) {
+        // Leaders come and go: how the election at the very end stands does not matter.
+        std::erase_if(missing, [](const Condition& one) { return one.need == Need::HasVotes; });
+    }
     return Outlook{.reached = std::nullopt,
-                   .missing = missing_later(claim, now, trial.world()),
+                   .missing = std::move(missing),
                    .new_leader = changes ? *leader : raft::kNobody,
                    .led = leader.has_value(),
                    .about = nodes_of(claim),
@@ -295,6 +301,7 @@ void settle(std::vector<Condition>& conditions, const Outlook& outlook) {
         const bool passes =
             !stays && !refuses && ((new_reason && !removed) || (may_pass(one) && !outlook.missing.empty()));
         if (is_missing(one) && passes && !stays_missing(one, outlook.missing)) resolve(one);
+        one.in_vain = one.resolves;
     }
     const bool of_any = std::ranges::find(conditions, Need::HasCandidate, &Condition::need) != conditions.end();
     const auto lacks = [](const Condition& one) { return is_missing(one) && !one.resolves; };

@@ -97,6 +97,8 @@ std::optional<Condition> votes_if_it_stood(const sim::World& world, raft::NodeId
     add_newer_logs(world, candidate, votes);
     count_members(votes, world.servers[node].node.configuration);
     const bool wins = played ? played->won : votes.have.size() >= votes.needed;
+    const bool stands = played ? played->candidate.role != raft::Role::Follower : wins;
+    votes.only_asks = asks_first && !stands;
     votes.standing = wins ? Standing::Met : Standing::Missing;
     return votes;
 }
