@@ -93,9 +93,10 @@ int explain_run(const ExplainOptions& options) {
                                     "nothing, expected another question");
         }
         if (std::holds_alternative<why::HasVote>(*claim)) {
-            return report_bad_usage("--why-not",
-                                    "asks about a server that is to join, but no leader is asked for that at " +
-                                        seconds_text(options.at) + ", expected another node or moment");
+            return report_bad_usage(
+                "--why-not",
+                "asks about a server that is to join, but no leader of a present term is asked for that at " +
+                    seconds_text(options.at) + ", expected another node or moment");
         }
         const bool about_old = std::holds_alternative<why::HasSteppedDown>(*claim);
         if (about_old || std::holds_alternative<why::HasLeadersLog>(*claim)) {

@@ -60,6 +60,13 @@ bool is_told_of_later_term(const sim::World& world, const raft::Node& leader) {
     return coming && !coming->waits_for_disk && !is_off(world, raft::Rule::StepDownOnHigherTerm);
 }
 
+// What is wrong with the links between these nodes, in either direction.
+Hindrance fault_between(const sim::World& world, NodeId one, NodeId other) {
+    const Hindrance there = hindrance_of_link(world, one, other);
+    const Hindrance back = hindrance_of_link(world, other, one);
+    return there == Hindrance::Cut || back == Hindrance::None ? there : back;
+}
+
 struct ConditionsOf {
     const sim::World& world;
 
@@ -215,6 +222,12 @@ struct ConditionsOf {
                        hindrance_between(world, server.node.id, other.node.id) == by;
             });
         };
+        const auto has_cut = [&](const sim::Server& server) {
+            return std::ranges::any_of(world.servers, [&](const sim::Server& other) {
+                return configuration.contains(other.node.id) &&
+                       fault_between(world, server.node.id, other.node.id) == Hindrance::Cut;
+            });
+        };
         const auto is_slow = [&](const sim::Server& server) {
             return std::ranges::any_of(world.servers, [&](const sim::Server& other) {
                 return configuration.contains(other.node.id) && other.up && !other.paused &&
@@ -230,19 +243,14 @@ struct ConditionsOf {
                                  : is_slow(server)                                         ? Hindrance::TooLate
                                                                                            : Hindrance::None;
             if (!configuration.contains(server.node.id)) continue; // whether it fails does not matter
-            if (by != Hindrance::None) group.without.push_back({server.node.id, by});
+            const bool is_cut_too = (!server.up || server.paused) && has_cut(server);
+            if (by != Hindrance::None)
+                group.without.push_back({server.node.id, by, is_cut_too ? Hindrance::Cut : Hindrance::None});
             if (server.up && !server.paused) group.have.insert(server.node.id);
         }
         return {group};
     }
 };
-
-// What is wrong with the links between these nodes, in either direction.
-Hindrance fault_between(const sim::World& world, NodeId one, NodeId other) {
-    const Hindrance there = hindrance_of_link(world, one, other);
-    const Hindrance back = hindrance_of_link(world, other, one);
-    return there == Hindrance::Cut || back == Hindrance::None ? there : back;
-}
 
 // The paused node that the claim is about, if the messages that wait at it are all that it needs.
 std::optional<NodeId> needs_only_to_resume(const Claim& claim, const sim::World& world) {

@@ -55,12 +55,13 @@ void Course::start(const sim::World& world) {
             const raft::NodeId id = voter.node.id;
             const sim::RecentRequest* request = request_of(world, candidate, id);
             if (election.counted.contains(id) || request == nullptr) continue;
-            const bool stays_behind = voter.node.current_term < candidate.current_term; // a rule is off
+            // With a rule off, a vote may arrive and not count.
+            const NoWinner missed =
+                world.config.options.switched_off.empty() ? NoWinner::VotesLost : NoWinner::NoAnswer;
             const NoWinner reason = !request->answered                     ? NoWinner::HearsLeader
                                     : request->refused_by                  ? reason_of_refusal(*request->refused_by)
-                                    : stays_behind                         ? NoWinner::NoAnswer
                                     : is_vote_coming(world, candidate, id) ? NoWinner::VotesLate // unless it is counted
-                                                                           : NoWinner::VotesLost;
+                                                                           : missed;
             election.not_counted[place_of(reason)].insert(id);
         }
     }

@@ -75,6 +75,9 @@ Hindrance reason_without_acknowledgement(const sim::World& world, const raft::No
     if (sends_nothing(world, leader.id, follower)) return Hindrance::NothingSent;
     if (refuses_for_ever(world, leader, follower)) return Hindrance::RefusesAll;
     if (!has_it && is_off(world, raft::Rule::AppendMissing)) return Hindrance::RuleOff;
+    // After a snapshot the leader goes on only when it has the answer.
+    const bool sends_snapshot = leader.next_index[follower] <= leader.snapshot.last_index();
+    if (sends_snapshot && sim::messages_held(world, follower) > 0) return Hindrance::Disk;
     if (!has_it) return needs_snapshot(world, leader, follower) ? Hindrance::GetsSnapshot : Hindrance::ToBeSent;
     return sim::messages_held(world, follower) > 0 ? Hindrance::Disk : Hindrance::Unknown;
 }

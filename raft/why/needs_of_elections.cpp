@@ -295,7 +295,7 @@ namespace {
 std::optional<Condition> would_refuse(const sim::World& world, NodeId candidate, NodeId voter) {
     const raft::Node& node = world.servers[candidate].node;
     const bool may_ask =
-        world.servers[candidate].up && node.role == raft::Role::Follower && !is_to_take_over(world, candidate);
+        world.servers[candidate].up && node.role == raft::Role::Follower && !told_to_stand(world, candidate);
     if (!may_ask || !is_of_leader(refusal(world, node, node.current_term, voter))) return std::nullopt;
     const auto votes = votes_if_it_stood(world, candidate);
     if (!votes) return std::nullopt;
@@ -325,7 +325,10 @@ std::vector<Condition> needs_of_vote(const sim::World& world, NodeId voter, Node
     if (const auto outside = is_not_asked(world, candidate, voter)) return {*outside};
     const auto reply = coming_reply(world, candidate_node, voter); // a vote would make the claim true
     // A candidate that has won sends no further requests, but one that is in flight will still be answered.
-    if (!reply && !coming_request(world, candidate_node, voter)) {
+    const bool has_stood = candidate_node.voted_for == candidate; // in its present term
+    if (is_candidate(world.servers[candidate]) && world.servers[candidate].paused)
+        needs.push_back(runs(world, candidate));
+    if (!has_stood || (!reply && !coming_request(world, candidate_node, voter))) {
         if (!server.up || server.paused) needs.push_back(runs(world, voter));
         const sim::Server& other = world.servers[candidate];
         const bool may_stand = other.up && (!other.paused || is_candidate(other));
@@ -377,6 +380,15 @@ std::vector<Condition> needs_of_vote(const sim::World& world, NodeId voter, Node
         asked.without = {{voter, by}};
     }
     needs.push_back(asked);
+    // To mend the link is not enough where the voter hears a leader.
+    const Hindrance ignores = refusal(world, candidate_node, candidate_node.current_term, voter);
+    if (!refused && is_of_leader(ignores) && server.up && !server.paused && needs_repair(asked.without.front().by)) {
+        needs.push_back({.need = Need::VoteIsGranted,
+                         .standing = Standing::Missing,
+                         .node = voter,
+                         .peer = candidate,
+                         .without = {{voter, ignores}}});
+    }
 
     const sim::RecentRequest* request = request_of(world, candidate_node, voter);
     const std::optional<raft::Rule> refused_by = request != nullptr ? request->refused_by : std::nullopt;

@@ -84,7 +84,8 @@ Act remedy_for(const Condition& condition, const sim::World& world) {
             for (const Without& one : condition.without) {
                 if (const auto input = repair_of(one, one.node); input && !is_cut(one)) act.push_back(*input);
             }
-            if (std::ranges::any_of(condition.without, is_cut)) act.emplace_back(sim::Heal{});
+            const auto has_cut = [](const Without& one) { return is_cut(one) || one.link == Hindrance::Cut; };
+            if (std::ranges::any_of(condition.without, has_cut)) act.emplace_back(sim::Heal{});
             return act;
         }
         case Need::Stands:
