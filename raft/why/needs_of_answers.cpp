@@ -88,7 +88,9 @@ Condition asks_leader(const sim::World& world, const sim::Client& client) {
     }
     // A node that knows no leader cannot send the client on.
     const auto leader = running_leader(world);
-    const bool asks_only_it = asked.up && !asked.paused && !leads && client.named == client.target;
+    const auto answer = coming_of<raft::ClientReply>(world, client);
+    const bool sent_on = answer && std::get<raft::ClientReply>(answer->message->body).leader != raft::kNobody;
+    const bool asks_only_it = asked.up && !asked.paused && !leads && client.named == client.target && !sent_on;
     if (asks_only_it && asked.node.leader == raft::kNobody) {
         const Without way = leader ? Without{*leader, hindrance_of_link(world, *leader, client.target)}
                                    : deaf_to_all(world, client.target);
@@ -103,7 +105,7 @@ Condition asks_leader(const sim::World& world, const sim::Client& client) {
     }
     const bool will_be_sent_on = asked.up && !asked.paused && coming_of<raft::ClientRequest>(world, client);
     // When it asks again depends on what the answer says.
-    if (will_be_sent_on || coming_of<raft::ClientReply>(world, client)) asks.due = sim::kNever;
+    if (will_be_sent_on || answer) asks.due = sim::kNever;
     return asks;
 }
 

@@ -380,9 +380,11 @@ std::vector<Condition> needs_of_vote(const sim::World& world, NodeId voter, Node
         asked.without = {{voter, by}};
     }
     needs.push_back(asked);
-    // To mend the link is not enough where the voter hears a leader.
+    // To mend the link, or to deliver the request by hand, is not enough where the voter hears a leader.
     const Hindrance ignores = refusal(world, candidate_node, candidate_node.current_term, voter);
-    if (!refused && is_of_leader(ignores) && server.up && !server.paused && needs_repair(asked.without.front().by)) {
+    const bool waits =
+        !refused && (needs_repair(asked.without.front().by) || (!is_timed(world) && asked.standing == Standing::Waits));
+    if (waits && is_of_leader(ignores) && server.up && !server.paused) {
         needs.push_back({.need = Need::VoteIsGranted,
                          .standing = Standing::Missing,
                          .node = voter,

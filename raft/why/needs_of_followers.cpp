@@ -242,7 +242,8 @@ std::vector<Condition> needs_of_log(const sim::World& world, NodeId follower, st
         // In parts it may still send an earlier one.
         const raft::SnapshotInParts* parts = sent_in_parts(leader, follower);
         const raft::Index begun = parts == nullptr ? 0 : parts->snapshot.last_index();
-        if (begun >= leader.next_index[follower]) snapshot_comes.index = begun;
+        const bool has_that = holds(node.log, sim::EntryId{begun, leader.log.term_at(begun)});
+        if (begun >= leader.next_index[follower] && !has_that) snapshot_comes.index = begun;
         // A snapshot that it lacks it gets whether or not its answers come back, unless further parts wait for them.
         const bool needs_no_answer = lacks_it && completes_snapshot(world, leader, follower);
         const Hindrance back = reason_without_progress(world, leader, follower);

@@ -118,8 +118,10 @@ Act remedy_for(const Condition& condition, const sim::World& world) {
     }
     // One message of a later term is enough.
     const bool one_is_enough = condition.need == Need::HearsOfLaterTerm;
+    std::vector<Without> without = condition.without;
+    if (one_is_enough) std::stable_partition(without.begin(), without.end(), is_cut); // those nodes run
     Act act;
-    for (const Without& one : condition.without) {
+    for (const Without& one : without) {
         if (one_is_enough && !act.empty()) break;
         const bool of_node = one_is_enough || condition.peer == one.node;
         const NodeId other = of_node ? condition.node : condition.peer;

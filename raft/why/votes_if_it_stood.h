@@ -9,7 +9,7 @@
 namespace why {
 
 // The condition Need::WouldGetVotes. Requires that the node runs and does not lead. nullopt: the rule by which a node
-// begins an election is switched off.
+// begins an election is switched off; or answers to its Pre-Vote come late, which count when it asks the next time.
 std::optional<Condition> votes_if_it_stood(const sim::World& world, raft::NodeId node);
 
 // Why the candidate has not got this vote at the end of its election, as it looks `now`; None: it has won without it.
