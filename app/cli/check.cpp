@@ -62,8 +62,8 @@ std::string verdict(const std::string& name, const CheckedRun& played, const std
         return fmt::format("{}: plays differently from {} ms on than when it was recorded, with another version\n",
                            name, file::write_milliseconds(*played.differs_at));
     }
-    return fmt::format("{}: all {} properties held, {} events\n", name, check::kPropertyIds.size(),
-                       played.world.events);
+    return fmt::format("{}: all {} properties held{}, {} events\n", name, check::kPropertyIds.size(),
+                       played.world.config.told ? " as far as the file tells" : "", played.world.events);
 }
 
 int check_files(const CheckOptions& options) {

@@ -189,7 +189,7 @@ class Conversion {
 
     // "Saved Log (-1, 0) [{<nil> 0} {101 1}]": behind which index the list begins, its term, and the entries as Go
     // prints them.
-    static void see_log(std::string_view words, Json& now) {
+    void see_log(std::string_view words, Json& now) {
         const std::size_t at = std::min(words.find("Log ("), words.find("LOG: ("));
         if (at == std::string_view::npos) return;
         const std::string_view covered = words.substr(words.find('(', at) + 1);
@@ -199,7 +199,11 @@ class Conversion {
         const std::uint64_t snapshot = std::strtoull(std::string(covered.substr(0, kMostDigits)).c_str(), nullptr, 10);
         const bool has_snapshot = !covered.starts_with('-') && snapshot > 0;
         if (has_snapshot) now["snapshot"] = snapshot;
-        if (!entries.empty() && entries[0]["term"] == 0) now["first"] = 0; // a dummy
+        // A program that begins its log with a dummy keeps one in the place of the snapshot, with the term of that.
+        const bool is_dummy = !entries.empty() &&
+                              (entries[0]["term"] == 0 || (has_dummies_ && has_snapshot && entries[0]["op"].is_null()));
+        has_dummies_ = has_dummies_ || is_dummy;
+        if (is_dummy) now["first"] = 0;
         now["log"] = std::move(entries);
     }
 
@@ -229,6 +233,7 @@ class Conversion {
     }
 
     std::size_t nodes_ = 0;
+    bool has_dummies_ = false;
     std::vector<Json> events_; // of the line that is read
     std::string text_;
 };

@@ -87,8 +87,10 @@ struct IsSo {
         const sim::RecentRequest* request = request_of(world, candidate, claim.node);
         if (counts && request != nullptr && request->answered && !request->refused_by) return true;
         const bool of_its_term = !world.config.options.switched_off.contains(raft::Rule::CountOnlyCurrentVotes);
-        return counts && ((of_its_term && candidate.votes_granted.contains(claim.node)) ||
-                          is_vote_coming(world, candidate, claim.node));
+        const bool leads = candidate.role == raft::Role::Leader;
+        const raft::NodeSet counted = leads ? server(claim.candidate).recent.election.granted : candidate.votes_granted;
+        return counts &&
+               ((of_its_term && counted.contains(claim.node)) || is_vote_coming(world, candidate, claim.node));
     }
     bool operator()(const HasLeadersLog& claim) const {
         const auto leader = newest_leader(world);

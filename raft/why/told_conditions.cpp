@@ -106,8 +106,17 @@ struct ConditionsOfTold {
         const sim::Server& one = server(claim.node);
         std::vector<Condition> needs{runs(world, claim.node)};
         if (!one.up) return needs;
+        if (one.node.role == raft::Role::Follower && !one.node.configuration.contains(claim.node)) {
+            needs.push_back({.need = Need::IsMember, .standing = Standing::Missing, .node = claim.node});
+            return needs;
+        }
         needs.push_back(stands(one));
         if (needs.back().standing == Standing::Met) needs.push_back(votes_of(one.node));
+        const auto leader = sim::leader_even_if_paused(world);
+        if (leader && !reaches(server(*leader).node, claim.node)) { // it was removed, and does not know
+            needs.push_back(
+                {.need = Need::IsSentLog, .standing = Standing::Missing, .node = claim.node, .peer = *leader});
+        }
         return needs;
     }
 
@@ -219,6 +228,15 @@ struct ConditionsOfTold {
             ++parts;
         matches.index = parts - 1;
         matches.term = log.term_at(matches.index); // 0: not told
+        if (!reaches(leader, claim.node)) {
+            matches = {.need = Need::IsSentLog, .standing = Standing::Missing, .node = claim.node, .peer = leader.id};
+        } else if (const Index covered = leader.snapshot.last_index(); parts <= covered) {
+            matches = {.need = Need::EntriesCome,
+                       .standing = Standing::Waits,
+                       .node = claim.node,
+                       .peer = leader.id,
+                       .index = covered};
+        }
         return {runs(world, claim.node),
                 {.need = Need::LeaderNotBehind,
                  .standing = leader.current_term >= term ? Standing::Met : Standing::Missing,

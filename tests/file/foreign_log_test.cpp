@@ -59,6 +59,16 @@ TEST(Dslogs, become_terms_votes_roles_and_logs) {
     EXPECT_THAT(broken_in(scenario), IsEmpty());
 }
 
+TEST(Dslogs, may_keep_their_dummy_in_the_place_of_a_snapshot) {
+    const Scenario scenario = converted(R"(001000 LEAD S0 Converting to Leader T:1
+001010 PERS S0 Saved Log (-1, 0) [{<nil> 0} {101 1} {102 1} {103 1}]
+001020 CMIT S0 CI:3
+001030 PERS S0 Saved Log (2, 1) [{<nil> 1} {103 1}]
+)");
+    EXPECT_EQ(at_end(scenario).servers[0].node.log.last_index(), 3U);
+    EXPECT_THAT(broken_in(scenario), IsEmpty());
+}
+
 TEST(Dslogs, of_several_tests_are_those_of_the_one_that_failed) {
     const auto test = [](const std::string& name, int term) {
         return "Test (3A): " + name + " ...\n001000 PERS S0 Saved State T:" + std::to_string(term) + " VF:0\n";

@@ -41,6 +41,16 @@ constexpr std::string_view kFollowers =
 { "node": "C", "role": "candidate", "term": 2, "voted_for": "C", "log": [1, 1] }
 )";
 
+TEST(ToldConditions, know_members_and_snapshots) {
+    const sim::World world = told(R"({ "node": "B", "role": "follower", "term": 1, "log": [] }
+{ "node": "C", "role": "follower", "term": 1, "log": [] }
+{ "node": "A", "role": "leader", "term": 1, "log": [1, 1, 1], "commit": 2, "members": ["A", "B"] }
+{ "node": "A", "snapshot": 2 })");
+    EXPECT_THAT(missing(why::HasLeadersLog{1}, world), testing::ElementsAre(Need::EntriesCome));
+    EXPECT_THAT(missing(why::HasLeadersLog{2}, world), testing::ElementsAre(Need::IsSentLog));
+    EXPECT_THAT(missing(why::Leads{2}, world), testing::ElementsAre(Need::Stands, Need::IsSentLog));
+}
+
 TEST(ToldConditions, name_the_rule_that_keeps_a_vote_back) {
     const sim::World voted =
         told(std::string(kFollowers) +
