@@ -295,6 +295,9 @@ std::string title_of(const why::Condition& condition, const sim::World& world, c
     const int members = condition.members.empty() ? world.node_count() : condition.members.size();
     const bool all_count = condition.of == raft::Quorum::Of::Members && members == world.node_count();
     if (variant == "none" && !all_count && words.contains(variant_key + "_of_members")) variant_key += "_of_members";
+    if (variant.empty() && condition.need == Need::MajorityAnswered && !all_count) {
+        variant_key = need_key(condition.need, "others");
+    }
     if (variant == "none" && condition.need == Need::MajorityConnected && condition.node != raft::kNobody) {
         variant_key = need_key(condition.need, "none_of");
     }
@@ -313,8 +316,8 @@ std::string title_of(const why::Condition& condition, const sim::World& world, c
                                    {"nodes", std::to_string(members)},
                                    {"time", condition.due == sim::kNever ? std::string() : seconds_text(condition.due)},
                                    {"left", left_until(condition.due, world.now)}});
-    const bool counts_some = condition.of != raft::Quorum::Of::Members && (variant.empty() || condition.only_asks) &&
-                             (condition.need != Need::MajorityAnswered || condition.standing == Standing::Met);
+    const bool counts_some = condition.needed > 0 && !all_count && condition.need != Need::MajorityAnswered &&
+                             (variant.empty() || variant == "only_asks");
     if (counts_some)
         text += words.fill("need.only_of", {{"deciders", std::string(words.get(deciders_key(condition.of)))}});
     if (condition.standing == Standing::Met && condition.of != raft::Quorum::Of::Members)

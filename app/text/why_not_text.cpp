@@ -166,7 +166,10 @@ struct ValuesOfClaim {
         const sim::Client& client = *sim::find_client(world, claim.client);
         std::string about = words.fill("ask.about_request",
                                        {{"op", command_text(client.command)}, {"time", seconds_text(client.since)}});
-        if (why::found_no_lease(world, client)) about += " · " + std::string(words.get("ask.no_lease"));
+        if (why::found_no_lease(world, client)) {
+            const bool given_up = world.servers[client.target].node.reads.lease_over;
+            about += " · " + std::string(words.get(given_up ? "ask.lease_given_up" : "ask.no_lease"));
+        }
         return {{{"client", std::to_string(claim.client)}, {"result", std::to_string(client.result)}},
                 std::move(about)};
     }

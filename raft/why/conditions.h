@@ -115,7 +115,7 @@ enum class Need : std::uint8_t {
     // with `peer`, which is that server, it is the entry that makes it a member.
     ChangeMayBegin,
     // To become a member: the leader `node` knows that `peer` has everything up to entry `index`. `have`: `peer`, if
-    // that is so.
+    // it only has to tell the leader.
     HasCaughtUp,
     // To become a member: the leader `node` still leads; else the change is forgotten.
     ChangeIsWanted,

@@ -54,7 +54,9 @@ std::vector<Condition> needs_to_join(const sim::World& world, NodeId server, Nod
         const NodeId node = one.node.id;
         if (!joining.contains(node) || asked.match_index[node] >= last) continue;
         const Hindrance by = reason_without_copy(world, asked, node, last);
-        const bool has_it = sim::holds(sim::log_of(one), {last, asked.log.term_at(last)});
+        // Where only its answers are kept away, what it lacks is not the point.
+        const bool unheard = needs_repair(by) && hindrance_to(world, leader, node) == Hindrance::None;
+        const bool has_it = unheard || sim::holds(sim::log_of(one), {last, asked.log.term_at(last)});
         needs.push_back({.need = Need::HasCaughtUp,
                          .standing = passes(by) ? Standing::Waits : Standing::Missing,
                          .node = leader,

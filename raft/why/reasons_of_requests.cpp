@@ -80,6 +80,12 @@ void ReasonCollector::add_read() {
 // With a lease the leader would have answered the read at once. It has none if no majority answers it.
 void ReasonCollector::add_end_of_lease() {
     if (!run_.config().options.additions.contains(raft::Rule::ReadByLease)) return;
+    // Nor for the rest of its term, once it has told a successor to stand.
+    const std::size_t before = reasons_.size();
+    add_newest(
+        0, [this](const Record& one) { return one.is(NodeEventKind::TellsToStand) && one.node == record_.node; },
+        [this](const Record& one) { return one.is(NodeEventKind::BecomesLeader) && one.node == record_.node; });
+    if (reasons_.size() > before) return;
     const sim::Time since = std::max(begin_of_leadership(), record_.at - past_.timing_at(record_.at).election.most);
     add_faults(since, since); // an election timeout is longer than a lease
 }
