@@ -102,6 +102,11 @@ void WhatIf::plan_searches(const sim::Run& run) {
     const auto same =
         std::search(first, line_.end(), guilty->act.begin(), guilty->act.end(),
                     [](const sim::TimedInput& timed, const sim::Input& input) { return timed.input == input; });
+    // Behind a repair it would be another fault: one that lasts.
+    const auto repair =
+        std::find_if(same, line_.end(), [](const sim::TimedInput& one) { return is_repair(one.input); });
+    const sim::Time latest = repair == line_.end() ? place_.at : repair->at - kTrialStep;
+    if (latest < after) return;
     std::vector<sim::Input> act; // at another time another node may lead, or none
     for (const sim::Input& input : guilty->act)
         act.push_back(as_taken(run.history(place_.branch), {guilty->act_at, input}));
@@ -109,7 +114,7 @@ void WhatIf::plan_searches(const sim::Run& run) {
                          .act = std::move(act),
                          .first = static_cast<std::size_t>(same - line_.begin()),
                          .size = guilty->act.size(),
-                         .helps = place_.at,
+                         .helps = latest,
                          .fails = guilty->act_at});
 }
 
