@@ -377,11 +377,13 @@ std::string hindrances_text(const why::Condition& condition, const Words& words)
         std::string reason(words.get("hindrance." + std::string(why::kHindranceNames[by])));
         if (link == why::Hindrance::Cut) reason += words.get("hindrance.and_cut");
         if (link == why::Hindrance::Lossy) reason += words.get("hindrance.and_lossy");
+        if (link == why::Hindrance::Stopped) reason += words.get("hindrance.and_stopped");
         if (newer_log) reason += words.get("hindrance.and_newer_log");
         text += words.fill("act.part", {{"title", spaced_names(nodes)}, {"detail", reason}});
     };
     for (std::size_t by = 1; by < why::kHindranceNames.size(); ++by) {
-        for (const why::Hindrance link : {why::Hindrance::None, why::Hindrance::Cut, why::Hindrance::Lossy}) {
+        for (const why::Hindrance link :
+             {why::Hindrance::None, why::Hindrance::Cut, why::Hindrance::Lossy, why::Hindrance::Stopped}) {
             add(by, link, false);
             add(by, link, true);
         }

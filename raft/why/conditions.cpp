@@ -280,6 +280,10 @@ void add_links(const sim::World& world, Condition& condition) {
         const bool may_have = one.by == Hindrance::Stopped || one.by == Hindrance::Paused ||
                               one.by == Hindrance::OtherVote || one.by == Hindrance::LaterTerm;
         if (!may_have || one.node >= world.node_count()) continue;
+        if (one.by == Hindrance::OtherVote && !world.servers[one.node].up) { // it gives none in the next term either
+            one.link = Hindrance::Stopped;
+            continue;
+        }
         const NodeId other = condition.node == one.node ? condition.peer : condition.node;
         if (other < world.node_count()) {
             one.link = fault_between(world, one.node, other);
@@ -301,8 +305,11 @@ std::vector<Condition> conditions_of(const Claim& claim, const sim::World& world
     Needs needs = std::visit(ConditionsOf{world}, claim);
     std::erase_if(needs, [&](const Condition& one) { return needs_no_majority(one, world); });
     if (is_off(world, raft::Rule::CountOnlyCurrentVotes)) count_late_votes(needs);
-    for (Condition& one : needs)
+    for (Condition& one : needs) {
+        const bool of_votes = one.need == Need::HasVotes || one.need == Need::WouldGetVotes;
+        if (of_votes && is_off(world, raft::Rule::LeadWithMajority)) one.needed = 1;
         add_links(world, one);
+    }
     return needs;
 }
 

@@ -195,7 +195,7 @@ struct Without {
     NodeId node = 0;
     Hindrance by{};
     // Cut or Lossy: it is stopped or paused, in a later term, or has voted for another node, and this is true of its
-    // link as well, or of all if no other node is meant.
+    // link as well, or of all if no other node is meant. Stopped: it has voted for another node, and is stopped.
     Hindrance link = Hindrance::None;
     bool newer_log = false; // and it would not vote for the candidate either way
     friend bool operator==(const Without&, const Without&) = default;

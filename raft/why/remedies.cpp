@@ -22,6 +22,7 @@ sim::Mend mending(NodeId one, NodeId other) {
 
 // The input that makes this node work together with the other again.
 std::optional<sim::Input> repair_of(const Without& one, NodeId other) {
+    if (one.link == Hindrance::Stopped) return sim::Restart{one.node};
     switch (one.by) {
         case Hindrance::Stopped: return sim::Restart{one.node};
         case Hindrance::Paused: return sim::Resume{one.node};
