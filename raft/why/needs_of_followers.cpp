@@ -188,7 +188,9 @@ std::vector<Condition> needs_to_know(const sim::World& world, NodeId node, raft:
         if (!kept) {
             needs.back().standing = Standing::Waits; // the next message tells it
             const raft::Index covered = world.servers[leader].node.snapshot.last_index();
-            if (world.servers[leader].node.next_index[node] <= covered) needs.back().index = covered;
+            // A node that has all that the snapshot covers learns nothing from it.
+            const sim::EntryId last{covered, world.servers[leader].node.log.term_at(covered)};
+            if (!holds(world.servers[node].node.log, last)) needs.back().index = covered;
         }
     }
     return needs;
