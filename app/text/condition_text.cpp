@@ -142,7 +142,7 @@ std::string_view variant_of(const why::Condition& condition) {
             return condition.standing != Standing::Met && condition.other_term != 0 ? "leads" : "";
         case Need::HearsFromLeader:
             if (condition.without.empty()) return condition.index != 0 ? "snapshot" : "";
-            if (condition.standing == Standing::Met) return "loses_some";
+            if (condition.standing != Standing::Missing) return "loses_some";
             if (condition.without.front().by == why::Hindrance::RuleOff) return "rule_off";
             if (condition.without.front().by == why::Hindrance::Paused) return "paused";
             return condition.without.front().by == why::Hindrance::NothingSent ? "silent" : "";
@@ -190,7 +190,7 @@ bool lists_nodes(const why::Condition& condition) {
         case Need::ToldToStand: {
             const std::string_view variant = variant_of(condition);
             return variant != "rule_off" && variant != "lost" && variant != "later_term" && variant != "too_late" &&
-                   variant != "paused";
+                   variant != "paused" && variant != "loses_some";
         }
         case Need::AsksLeader: // only if the title does not tell all
             return !condition.without.empty() && condition.without.front().link != why::Hindrance::None;
