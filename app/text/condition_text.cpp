@@ -1,8 +1,11 @@
 #include "app/text/condition_text.h"
 
 #include <algorithm>
+#include <array>
 #include <functional>
 #include <iterator>
+#include <map>
+#include <tuple>
 
 #include "app/text/rule_reason_text.h"
 #include "app/text/short_text.h"
@@ -14,6 +17,8 @@ namespace app {
 namespace {
 
 using render::Words;
+using why::Case;
+using why::Hindrance;
 using why::Need;
 using why::Standing;
 
@@ -38,22 +43,42 @@ std::string_view variant_of_term(const why::Condition& condition) {
     return condition.peer == raft::kNobody ? "over" : "old";
 }
 
-std::string_view variant_of_hindrance(const why::Condition& condition) {
-    if (condition.without.empty()) return "";
-    switch (condition.without.front().by) {
-        case why::Hindrance::Cut: return "cut";
-        case why::Hindrance::Lossy: return "lossy";
-        case why::Hindrance::Stopped: return "stopped";
-        default: return "paused";
-    }
-}
+// Conditions about one node, whose title says what hinders it.
+struct VariantByHindrance {
+    Need need;
+    Hindrance by;
+    std::string_view variant;
+};
+constexpr std::array kVariantsByHindrance = std::to_array<VariantByHindrance>({
+    {Need::Runs, Hindrance::Stopped, "stopped"},
+    {Need::Runs, Hindrance::Paused, "paused"},
+    {Need::AsksLeader, Hindrance::Stopped, "stopped"},
+    {Need::AsksLeader, Hindrance::Paused, "paused"},
+    {Need::AsksLeader, Hindrance::Cut, "cut"},
+    {Need::AsksLeader, Hindrance::Lossy, "lossy"},
+    {Need::IsAsked, Hindrance::Paused, "unread"},
+    {Need::HearsFromLeader, Hindrance::Paused, "paused"},
+    {Need::HearsFromLeader, Hindrance::NothingSent, "silent"},
+    {Need::LeaderHears, Hindrance::NotCounted, "rule_off"},
+    {Need::ToldToStand, Hindrance::LaterTerm, "later_term"},
+    {Need::ToldToStand, Hindrance::TooLate, "too_late"},
+    {Need::ToldToStand, Hindrance::Lost, "lost"},
+    {Need::RequestIsTaken, Hindrance::Refused, "refused"},
+    {Need::RequestIsTaken, Hindrance::Restarted, "forgotten"},
+    {Need::RequestIsTaken, Hindrance::ToBeSent, "to_ask_again"},
+    {Need::RequestIsTaken, Hindrance::Lossy, "lossy"},
+    {Need::RequestIsTaken, Hindrance::Lost, "lost"},
+    {Need::AnswerComes, Hindrance::Disk, "disk"},
+    {Need::AnswerComes, Hindrance::Unknown, "asked"},
+    {Need::AnswerComes, Hindrance::Lossy, "lossy"},
+    {Need::AnswerComes, Hindrance::Lost, "lost"},
+});
 
-// What the node is like that a client asked.
-std::string_view variant_of_asked(const why::Condition& condition) {
-    if (condition.index != 0) return "took_it";
-    if (!condition.without.empty()) return variant_of_hindrance(condition);
-    if (condition.standing != Standing::Missing) return variant_of_term(condition);
-    return condition.peer == raft::kNobody ? "no_member" : "astray";
+std::string_view variant_of_hindrance(Need need, Hindrance by) {
+    if (need == Need::IsAsked && gives_no_answer(by)) return "ignored";
+    const auto* const found = std::ranges::find_if(
+        kVariantsByHindrance, [&](const VariantByHindrance& one) { return one.need == need && one.by == by; });
+    return found == kVariantsByHindrance.end() ? "" : found->variant;
 }
 
 // What the elections say that came instead of what was asked for.
@@ -99,78 +124,22 @@ std::string_view variant_of(const why::Condition& condition) {
     if (counts && condition.have.empty()) return "none";
     const bool of_node = condition.need == Need::MajorityConnected || condition.need == Need::MajorityAnswered;
     if (of_node && !condition.have.contains(condition.node)) return "others";
+    if (condition.which != Case::Usual) return why::kCaseNames[static_cast<std::size_t>(condition.which)];
+    if (!condition.without.empty()) return variant_of_hindrance(condition.need, condition.without.front().by);
     switch (condition.need) {
         case Need::ComesByItself: return variant_of_elections(condition);
-        case Need::Runs: return variant_of_hindrance(condition);
-        case Need::AsksLeader: return variant_of_asked(condition);
+        case Need::AsksLeader: return variant_of_term(condition);
         case Need::LeaderHasIt:
-            if (condition.index == 0) return "leads_too"; // asked for no entry, but for a whole log
             if (condition.node != raft::kNobody) return variant_of_term(condition);
             if (condition.peer == raft::kNobody) return "nobody";
             return condition.other_term == 0 ? "" : "only_old";
-        case Need::PlaceIsFree: return condition.node != raft::kNobody ? "before" : "";
         case Need::HasLeader: return condition.other_term == 0 ? "" : "only_old";
-        case Need::LeaderChanges: return condition.node != raft::kNobody ? "steps_down" : "";
-        case Need::WouldGetVotes: return condition.only_asks ? "only_asks" : "";
-        case Need::HasCaughtUp: return condition.have.empty() ? "lacks" : "";
-        case Need::ChangeMayBegin: return condition.peer != raft::kNobody ? "own" : "";
         case Need::VoteIsFree:
             return condition.standing != Standing::Met && condition.node == condition.peer ? "itself" : "";
-        case Need::IsAsked:
-            if (condition.without.empty()) return "";
-            if (condition.without.front().by == why::Hindrance::Paused) return "unread";
-            return gives_no_answer(condition.without.front().by) ? "ignored" : "";
-        case Need::NobodyLeadsWithout:
-            if (condition.node == raft::kNobody) return "several";
-            if (condition.index != 0) return "other_members";
-            if (condition.without.empty()) return condition.term != 0 ? "leads" : "";
-            if (condition.without.size() > 1) return "all_crash";
-            if (condition.without.front().by == why::Hindrance::Lost) return "overwritten";
-            if (condition.without.front().by == why::Hindrance::UnderWay) return "later";
-            return condition.without.front().node == condition.node ? "disk" : "voters_crash";
-        case Need::VoteIsGranted:
-            if (condition.term == 0) return "would_refuse";
-            return condition.without.empty() ? "" : "will_refuse";
-        case Need::IsMember:
-            if (condition.index != 0) return "left";
-            if (condition.peer == raft::kNobody) return condition.have.empty() ? "" : "unaware";
-            return condition.have.empty() ? "not_asked" : "unknown";
         case Need::IsSentLog: return condition.peer == raft::kNobody ? "nobody" : "";
-        case Need::HasCandidate: return condition.standing != Standing::Met && condition.index == 1 ? "no_member" : "";
-        case Need::Stands:
-            if (!condition.without.empty()) return "asks_in_vain";
-            return condition.standing != Standing::Met && condition.other_term != 0 ? "leads" : "";
-        case Need::HearsFromLeader:
-            if (condition.without.empty()) return condition.index != 0 ? "snapshot" : "";
-            if (condition.standing != Standing::Missing) return "loses_some";
-            if (condition.without.front().by == why::Hindrance::RuleOff) return "rule_off";
-            if (condition.without.front().by == why::Hindrance::Paused) return "paused";
-            return condition.without.front().by == why::Hindrance::NothingSent ? "silent" : "";
-        case Need::EntriesCome:
-            if (condition.index != 0) return condition.standing == Standing::Missing ? "no_answer" : "snapshot";
-            if (condition.term != 0 && condition.standing == Standing::Waits) return "conflicts";
-            if (condition.without.empty()) return "";
-            return condition.without.front().by == why::Hindrance::Refused ? "keeps" : "rule_off";
-        case Need::ToldToStand:
-            if (condition.index != 0) return "told";
-            if (condition.without.empty()) return "";
-            if (condition.without.front().by == why::Hindrance::LaterTerm) return "later_term";
-            if (condition.without.front().by == why::Hindrance::TooLate) return "too_late";
-            return condition.without.front().by == why::Hindrance::Lost ? "lost" : "";
-        case Need::LeaderHears: return condition.without.front().by == why::Hindrance::NotCounted ? "rule_off" : "";
         case Need::IsDue: return condition.due == sim::kNever ? "by_hand" : "";
         case Need::PreviousMatches: return condition.index == 0 ? "start" : condition.term == 0 ? "no_term" : "";
-        case Need::RequestIsTaken:
-        case Need::AnswerComes:
-            if (condition.standing == Standing::Met) return "";
-            if (condition.without.empty()) return "silence";
-            if (condition.without.front().by == why::Hindrance::Refused) return "refused";
-            if (condition.without.front().by == why::Hindrance::Restarted) return "forgotten";
-            if (condition.without.front().by == why::Hindrance::ToBeSent) return "to_ask_again";
-            if (condition.without.front().by == why::Hindrance::Disk) return "disk";
-            if (condition.without.front().by == why::Hindrance::Unknown) return "asked";
-            if (condition.without.front().by == why::Hindrance::Lossy) return "lossy";
-            return condition.without.front().by == why::Hindrance::Lost ? "lost" : "";
+        case Need::AnswerComes: return "silence";
         default: return "";
     }
 }
@@ -190,10 +159,10 @@ bool lists_nodes(const why::Condition& condition) {
         case Need::ToldToStand: {
             const std::string_view variant = variant_of(condition);
             return variant != "rule_off" && variant != "lost" && variant != "later_term" && variant != "too_late" &&
-                   variant != "paused" && variant != "loses_some";
+                   variant != "paused";
         }
         case Need::AsksLeader: // only if the title does not tell all
-            return !condition.without.empty() && condition.without.front().link != why::Hindrance::None;
+            return !condition.without.empty() && condition.without.front().link != Hindrance::None;
         default: return condition.needed > 0;
     }
 }
@@ -225,7 +194,7 @@ std::string detail_of(const why::Condition& condition, const sim::World& world, 
     const std::optional<raft::Rule> rule = why::rule_of(condition.need);
     const bool certain = (!of_removal || off.empty()) && !(rule && off.contains(*rule));
     const bool has_copies = condition.need != Need::EntryRemains || !condition.have.empty();
-    const bool of_entry = condition.need != Need::LeaderHasIt || condition.index != 0;
+    const bool of_entry = condition.which != Case::LeadsToo;
     const bool is_gone = condition.need == Need::RequestIsNew && condition.later; // the copy in question
     if (condition.standing != Standing::Met && goes_back && certain && has_copies && of_entry && !is_gone &&
         words.contains(more))
@@ -243,7 +212,7 @@ std::string detail_of(const why::Condition& condition, const sim::World& world, 
         const bool restarts =
             condition.need == Need::Stands && !unless && condition.due != world.servers[condition.node].timer_due;
         const bool of_node = condition.need == Need::Stands && unless;
-        const bool votes = of_node && condition.index == 1; // for the peer
+        const bool votes = condition.which == Case::VotesForOther;
         const bool runs = !of_node || (world.servers[condition.node].up && !world.servers[condition.node].paused);
         const std::string due = need_key(condition.need, votes         ? "votes_first"
                                                          : !runs       ? "once_it_runs"
@@ -364,38 +333,32 @@ std::string need_key(Need need, std::string_view how) {
 }
 
 std::string hindrances_text(const why::Condition& condition, const Words& words) {
-    std::string text;
-    const auto add = [&](std::size_t by, why::Hindrance link, bool newer_log) {
-        raft::NodeSet nodes;
-        for (const why::Without& one : condition.without) {
-            const bool is_so =
-                one.by == static_cast<why::Hindrance>(by) && one.link == link && one.newer_log == newer_log;
-            if (is_so) nodes.insert(one.node);
-        }
-        if (nodes.empty()) return;
-        if (!text.empty()) text += " · ";
-        std::string reason(words.get("hindrance." + std::string(why::kHindranceNames[by])));
-        if (link == why::Hindrance::Cut) reason += words.get("hindrance.and_cut");
-        if (link == why::Hindrance::Lossy) reason += words.get("hindrance.and_lossy");
-        if (link == why::Hindrance::Stopped) reason += words.get("hindrance.and_stopped");
-        if (newer_log) reason += words.get("hindrance.and_newer_log");
-        text += words.fill("act.part", {{"title", spaced_names(nodes)}, {"detail", reason}});
+    const auto reason_of = [](const why::Without& one) {
+        return std::tuple(one.by, one.stopped, one.link, one.newer_log);
     };
-    for (std::size_t by = 1; by < why::kHindranceNames.size(); ++by) {
-        for (const why::Hindrance link :
-             {why::Hindrance::None, why::Hindrance::Cut, why::Hindrance::Lossy, why::Hindrance::Stopped}) {
-            add(by, link, false);
-            add(by, link, true);
-        }
+    std::map<decltype(reason_of({})), raft::NodeSet> groups;
+    for (const why::Without& one : condition.without) {
+        if (one.by != Hindrance::None) groups[reason_of(one)].insert(one.node);
+    }
+    std::string text;
+    for (const auto& [group, nodes] : groups) {
+        const auto [by, stopped, link, newer_log] = group;
+        std::string reason(words.get("hindrance." + std::string(why::kHindranceNames[static_cast<std::size_t>(by)])));
+        if (link == Hindrance::Cut) reason += words.get("hindrance.and_cut");
+        if (link == Hindrance::Lossy) reason += words.get("hindrance.and_lossy");
+        if (stopped) reason += words.get("hindrance.and_stopped");
+        if (newer_log) reason += words.get("hindrance.and_newer_log");
+        text +=
+            (text.empty() ? "" : " · ") + words.fill("act.part", {{"title", spaced_names(nodes)}, {"detail", reason}});
     }
     return text;
 }
 
 ConditionText text_of(const why::Condition& condition, const sim::World& world, const Words& words) {
     const bool by_snapshot = condition.need == Need::EntriesCome && condition.index != 0;
-    const auto rule = by_snapshot                            ? std::optional(raft::Rule::SendSnapshot)
-                      : variant_of(condition) == "conflicts" ? std::optional(raft::Rule::RemoveConflicts)
-                                                             : why::rule_of(condition.need);
+    const auto rule = by_snapshot                          ? std::optional(raft::Rule::SendSnapshot)
+                      : condition.which == Case::Conflicts ? std::optional(raft::Rule::RemoveConflicts)
+                                                           : why::rule_of(condition.need);
     return {.standing = condition.resolves ? Standing::Waits : condition.standing,
             .title = title_of(condition, world, words),
             .detail = detail_of(condition, world, words),

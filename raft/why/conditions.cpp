@@ -16,6 +16,7 @@
 #include "raft/why/needs_of_followers.h"
 #include "raft/why/needs_of_joining.h"
 #include "raft/why/needs_of_members.h"
+#include "raft/why/needs_of_votes.h"
 #include "raft/why/present_leader.h"
 #include "raft/why/threats.h"
 #include "raft/why/told_conditions.h"
@@ -25,15 +26,13 @@ namespace {
 
 using Needs = std::vector<Condition>;
 
-// What must happen before the node can lead: those crash whose disks lack the entry (kNobody: some of the voters), or
-// what is on its way to it arrives, by which it may lose the entry.
-std::vector<Without> what_comes_first(const Threat& threat) {
-    if (threat.overwritten) return {{threat.node, Hindrance::Lost}};
-    std::vector<Without> all;
-    if (threat.after_crash) all.push_back({threat.node, Hindrance::Disk});
-    if (threat.voters_crash) all.push_back({raft::kNobody, Hindrance::Disk});
-    if (threat.later && all.empty()) all.push_back({threat.node, Hindrance::UnderWay});
-    return all;
+// What must happen before the node can lead.
+Case what_comes_first(const Threat& threat) {
+    if (threat.members != 0) return Case::OtherMembers;
+    if (threat.overwritten) return Case::Overwritten;
+    if (threat.after_crash) return threat.voters_crash ? Case::AllCrash : Case::Disk;
+    if (threat.voters_crash) return Case::VotersCrash;
+    return threat.later ? Case::Later : Case::Usual;
 }
 
 // Does the receiver learn from it that this entry is committed?
@@ -96,6 +95,7 @@ struct ConditionsOf {
                              tells_commit(*brought->message, world.committed.index);
         Needs needs = is_told  ? Needs{runs(world, claim.node),
                                       {.need = Need::EntriesCome,
+                                        .which = covered_by(*brought->message) != 0 ? Case::Snapshot : Case::Usual,
                                         .standing = Standing::Waits,
                                         .node = claim.node,
                                         .peer = brought->message->from,
@@ -138,21 +138,21 @@ struct ConditionsOf {
         Needs needs;
         if (const auto instead = committed_instead(world, claim.node, claim.index)) needs.push_back(*instead);
         if (!needs.empty() && needs.front().standing == Standing::Missing) return needs; // it will be removed
-        Condition several{.need = Need::NobodyLeadsWithout, .standing = Standing::Missing};
+        Condition several{.need = Need::NobodyLeadsWithout, .which = Case::Several, .standing = Standing::Missing};
         for (const Threat& threat : threats_to(world, entry)) {
             const sim::Server& server = world.servers[threat.node];
             // A leader of an earlier term than the entry's would first have to be elected again.
             const bool leads =
                 server.up && server.node.role == raft::Role::Leader && server.node.current_term >= entry.term;
-            const bool now = what_comes_first(threat).empty() && threat.members == 0;
-            if (!leads && now) several.have.insert(threat.node);
+            const Case first = what_comes_first(threat);
+            if (!leads && first == Case::Usual) several.have.insert(threat.node);
             needs.push_back({.need = Need::NobodyLeadsWithout,
+                             .which = leads && first == Case::Usual ? Case::LeadsWithout : first,
                              .standing = Standing::Missing,
                              .node = threat.node,
                              .term = leads ? server.node.current_term : 0,
                              .index = threat.members,
-                             .have = threat.voters,
-                             .without = what_comes_first(threat)});
+                             .have = threat.voters});
         }
         if (several.have.size() < 2) return needs;
         std::erase_if(needs, [&](const Condition& one) {
@@ -281,7 +281,7 @@ void add_links(const sim::World& world, Condition& condition) {
                               one.by == Hindrance::OtherVote || one.by == Hindrance::LaterTerm;
         if (!may_have || one.node >= world.node_count()) continue;
         if (one.by == Hindrance::OtherVote && !world.servers[one.node].up) { // it gives none in the next term either
-            one.link = Hindrance::Stopped;
+            one.stopped = true;
             continue;
         }
         const NodeId other = condition.node == one.node ? condition.peer : condition.node;

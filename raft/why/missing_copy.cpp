@@ -30,14 +30,18 @@ bool stays_behind(const sim::World& world, const raft::Node& leader, raft::NodeI
            world.servers[follower].node.current_term < leader.current_term;
 }
 
+bool lacks_what_is_covered(const sim::World& world, const raft::Node& leader, raft::NodeId follower) {
+    const raft::Index covered = leader.snapshot.last_index();
+    return !holds(world.servers[follower].node.log, sim::EntryId{covered, leader.log.term_at(covered)});
+}
+
 namespace {
 
 // Does the follower lack entries that the leader has only in its snapshot, and none of them are on their way?
 bool needs_snapshot(const sim::World& world, const raft::Node& leader, raft::NodeId follower) {
-    const raft::Index covered = leader.snapshot.last_index();
-    const auto coming = coming_entry(world, leader, follower, covered);
+    const auto coming = coming_entry(world, leader, follower, leader.snapshot.last_index());
     if (coming && std::holds_alternative<raft::AppendEntries>(coming->message->body)) return false;
-    return covered != 0 && !holds(world.servers[follower].node.log, sim::EntryId{covered, leader.log.term_at(covered)});
+    return lacks_what_is_covered(world, leader, follower);
 }
 
 // Why no acknowledgement of the follower has reached the leader yet.

@@ -24,4 +24,7 @@ bool stays_behind(const sim::World& world, const raft::Node& leader, raft::NodeI
 Hindrance reason_without_copy(const sim::World& world, const raft::Node& leader, raft::NodeId follower,
                               raft::Index index);
 
+// True if the follower lacks entries that the leader has only in its snapshot.
+bool lacks_what_is_covered(const sim::World& world, const raft::Node& leader, raft::NodeId follower);
+
 } // namespace why

@@ -76,8 +76,8 @@ Condition asks_leader(const sim::World& world, const sim::Client& client) {
     asks.standing = Standing::Waits; // the client will retry, or be redirected to the leader
     // With that rule off it neither answers nor sends the client on: only a leader answers.
     const bool took_it = asked.up && !asked.paused && is_off(world, raft::Rule::AppendOnlyAsLeader);
-    asks.index = took_it ? entry_of(asked.node.log, client) : 0;
-    if (asks.index != 0) {
+    if (took_it && entry_of(asked.node.log, client) != 0) {
+        asks.which = Case::TookIt;
         asks.standing = Standing::Missing;
         return asks;
     }
@@ -98,10 +98,15 @@ Condition asks_leader(const sim::World& world, const sim::Client& client) {
         const bool hears_it = way.by == Hindrance::None || outside;
         if (!hears_it) asks.without = {{client.target, way.by}};
         if (!hears_it) asks.peer = way.node;
+        if (outside) asks.which = Case::KnowsNobody;
         if (!hears_it || outside) asks.standing = Standing::Missing;
     }
     if (const auto told = sends_astray(world, client)) {
-        return {.need = Need::AsksLeader, .standing = Standing::Missing, .node = *client.named, .peer = *told};
+        return {.need = Need::AsksLeader,
+                .which = Case::Astray,
+                .standing = Standing::Missing,
+                .node = *client.named,
+                .peer = *told};
     }
     const bool will_be_sent_on = asked.up && !asked.paused && coming_of<raft::ClientRequest>(world, client);
     // When it asks again depends on what the answer says.

@@ -1,4 +1,4 @@
-// The conditions for becoming leader and for getting a vote (§5.2, §5.4.1).
+// The conditions for becoming leader (§5.2, §5.4.1).
 #pragma once
 
 #include <vector>
@@ -15,7 +15,6 @@ std::vector<Condition> needs_of_any_leader(const sim::World& world);
 // For a claim about a node that does not run: what else is missing once it does, of a leader that it hears. `commits`:
 // and that a majority hears.
 std::vector<Condition> lacks_when_it_runs(const sim::World& world, NodeId node, bool commits);
-std::vector<Condition> needs_of_vote(const sim::World& world, NodeId voter, NodeId candidate);
 
 // Need::MajorityConnected for this node.
 Condition majority_connected(const sim::World& world, NodeId node);

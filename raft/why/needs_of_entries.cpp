@@ -283,6 +283,7 @@ std::optional<Condition> committed_instead(const sim::World& world, NodeId node,
     const raft::Index place = has_place || !taken ? index : raft::first_difference(log, *committed);
     const sim::EntryId other = same.index != 0 ? same : sim::EntryId{place, committed->term_at(place)};
     return Condition{.need = same.index != 0 ? Need::RequestIsNew : Need::PlaceIsFree,
+                     .which = same.index == 0 && place != index ? Case::Before : Case::Usual,
                      .standing = taken ? Standing::Missing : Standing::Met,
                      .node = place != index ? node : raft::kNobody,
                      .other_term = other.term,

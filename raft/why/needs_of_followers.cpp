@@ -24,7 +24,7 @@ Condition hears(const sim::World& world, NodeId node, NodeId leader) {
     if (way == Hindrance::None && sends_nothing(world, leader, node)) way = Hindrance::NothingSent;
     if (way == Hindrance::None) {
         const bool loses_some = leader != node && world.network.link(leader, node).loss_percent > 0;
-        if (loses_some) condition.without = {{node, Hindrance::Lossy}};
+        if (loses_some) condition.which = Case::LosesSome;
         return condition;
     }
     condition.standing = Standing::Missing;
@@ -176,7 +176,7 @@ std::vector<Condition> needs_to_know(const sim::World& world, NodeId node, raft:
     needs.push_back(hears(world, node, leader));
     if (is_off(world, raft::Rule::CommitWhatLeaderCommitted) && needs.back().standing == Standing::Met) {
         needs.back().standing = Standing::Missing;
-        needs.back().without = {{node, Hindrance::RuleOff}};
+        needs.back().which = Case::RuleOff;
         return needs;
     }
     const Condition accepts = leader_not_behind(world, node, leader);
@@ -187,10 +187,9 @@ std::vector<Condition> needs_to_know(const sim::World& world, NodeId node, raft:
         if (kept) needs.push_back(*kept);
         if (!kept) {
             needs.back().standing = Standing::Waits; // the next message tells it
-            const raft::Index covered = world.servers[leader].node.snapshot.last_index();
             // A node that has all that the snapshot covers learns nothing from it.
-            const sim::EntryId last{covered, world.servers[leader].node.log.term_at(covered)};
-            if (!holds(world.servers[node].node.log, last)) needs.back().index = covered;
+            if (needs.back().which == Case::Usual && lacks_what_is_covered(world, world.servers[leader].node, node))
+                needs.back().which = Case::Snapshot;
         }
     }
     return needs;
@@ -218,8 +217,11 @@ std::vector<Condition> needs_of_log(const sim::World& world, NodeId follower, st
     const raft::Node& node = world.servers[follower].node;
     const bool leads_too = node.role == raft::Role::Leader && node.current_term == leader.current_term;
     if (leads_too) { // only possible with a rule switched off
-        return {
-            {.need = Need::LeaderHasIt, .standing = Standing::Missing, .peer = follower, .term = leader.current_term}};
+        return {{.need = Need::LeaderHasIt,
+                 .which = Case::LeadsToo,
+                 .standing = Standing::Missing,
+                 .peer = follower,
+                 .term = leader.current_term}};
     }
     needs.push_back(hears(world, follower, leader.id));
     const bool arrives = needs.back().standing == Standing::Met;
@@ -229,9 +231,13 @@ std::vector<Condition> needs_of_log(const sim::World& world, NodeId follower, st
     }
     // What the follower needs next is in the leader's log no more: it gets the snapshot, until its answer arrives.
     const raft::Index covered = leader.snapshot.last_index();
-    const bool lacks_it = !holds(node.log, sim::EntryId{covered, leader.log.term_at(covered)});
-    Condition snapshot_comes{
-        .need = Need::EntriesCome, .standing = Standing::Waits, .node = follower, .peer = leader.id, .index = covered};
+    const bool lacks_it = lacks_what_is_covered(world, leader, follower);
+    Condition snapshot_comes{.need = Need::EntriesCome,
+                             .which = Case::Snapshot,
+                             .standing = Standing::Waits,
+                             .node = follower,
+                             .peer = leader.id,
+                             .index = covered};
     // It sends no snapshot if it learns before that the follower needs none.
     const auto brought = coming_entry(world, leader, follower, covered);
     const bool needs_none = (!lacks_it && coming_acknowledgement(world, leader, follower, covered)) ||
@@ -258,6 +264,7 @@ std::vector<Condition> needs_of_log(const sim::World& world, NodeId follower, st
         if (!arrives && !on_its_way) return needs;
         const bool comes = needs_no_answer || back == Hindrance::None || on_its_way;
         if (!comes) {
+            snapshot_comes.which = Case::NoAnswer;
             snapshot_comes.standing = Standing::Missing;
             snapshot_comes.without = {{follower, back}};
         }
@@ -294,10 +301,10 @@ std::vector<Condition> needs_of_log(const sim::World& world, NodeId follower, st
     const bool conflicts = next <= std::min(node.log.last_index(), leader.log.last_index());
     if (conflicts && is_off(world, raft::Rule::RemoveConflicts)) {
         needs.push_back({.need = Need::EntriesCome,
+                         .which = Case::Keeps,
                          .standing = Standing::Missing,
                          .node = follower,
-                         .peer = leader.id,
-                         .without = {{follower, Hindrance::Refused}}});
+                         .peer = leader.id});
         return needs;
     }
     if (takes_nothing) return needs;
@@ -318,11 +325,12 @@ std::vector<Condition> needs_of_log(const sim::World& world, NodeId follower, st
     if (!arrives && !content && !(coming && !coming->waits_for_disk)) return needs; // which is reason enough
     const bool ignores = !content && is_off(world, raft::Rule::AppendMissing);
     needs.push_back({.need = Need::EntriesCome,
+                     .which = ignores                 ? Case::RuleOff
+                              : conflicts && !content ? Case::Conflicts
+                                                      : Case::Usual,
                      .standing = content || ignores ? Standing::Missing : Standing::Waits,
                      .node = follower,
-                     .peer = leader.id,
-                     .term = conflicts ? node.log.term_at(next) : 0,
-                     .without = ignores ? std::vector{Without{follower, Hindrance::RuleOff}} : std::vector<Without>()});
+                     .peer = leader.id});
     return needs;
 }
 

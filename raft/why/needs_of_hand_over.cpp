@@ -26,10 +26,10 @@ std::optional<Condition> told_to_stand(const sim::World& world, NodeId node) {
     });
     if (!told) return std::nullopt;
     return Condition{.need = Need::ToldToStand,
+                     .which = hands_over_to(world, told->message->from, node) ? Case::Usual : Case::Told,
                      .standing = Standing::Waits,
                      .node = node,
-                     .peer = told->message->from,
-                     .index = hands_over_to(world, told->message->from, node) ? 0U : 1U};
+                     .peer = told->message->from};
 }
 
 std::optional<Condition> not_told_to_stand(const sim::World& world, NodeId node, bool gives_up) {

@@ -15,7 +15,7 @@ namespace {
 // Does the leader first have to go back in its log, or to send its snapshot?
 bool takes_long(const Condition& one) {
     return (one.need == Need::PreviousMatches && one.standing == Standing::Waits) ||
-           (one.need == Need::EntriesCome && one.index != 0);
+           (one.need == Need::EntriesCome && (one.which == Case::Snapshot || one.which == Case::NoAnswer));
 }
 
 } // namespace
@@ -31,12 +31,12 @@ std::vector<Condition> needs_to_join(const sim::World& world, NodeId server, Nod
     if (asked.commit_index < first) {
         std::vector<Condition> counted = needs_to_count(world, leader, first);
         const bool missing = std::ranges::count(counted, Standing::Missing, &Condition::standing) > 0;
+        const bool is_own = first == asked.configuration_index && asked.configuration.contains(server);
         needs.push_back({.need = Need::ChangeMayBegin,
+                         .which = is_own ? Case::Own : Case::Usual,
                          .standing = missing ? Standing::Missing : Standing::Waits,
                          .node = leader,
-                         .peer = first == asked.configuration_index && asked.configuration.contains(server)
-                                     ? server
-                                     : raft::kNobody,
+                         .peer = is_own ? server : raft::kNobody,
                          .index = first});
         std::ranges::move(counted, std::back_inserter(needs));
     }
@@ -58,11 +58,11 @@ std::vector<Condition> needs_to_join(const sim::World& world, NodeId server, Nod
         const bool unheard = needs_repair(by) && hindrance_to(world, leader, node) == Hindrance::None;
         const bool has_it = unheard || sim::holds(sim::log_of(one), {last, asked.log.term_at(last)});
         needs.push_back({.need = Need::HasCaughtUp,
+                         .which = has_it ? Case::Usual : Case::Lacks,
                          .standing = passes(by) ? Standing::Waits : Standing::Missing,
                          .node = leader,
                          .peer = node,
                          .index = last,
-                         .have = has_it ? raft::NodeSet{node} : raft::NodeSet(),
                          .without = {{node, by}}});
         std::ranges::copy_if(needs_of_log(world, node, leader), std::back_inserter(needs), takes_long);
     }

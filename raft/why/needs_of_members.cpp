@@ -13,20 +13,16 @@
 namespace why {
 namespace {
 
-// Those for whom the node is a member by an entry that `lacking` does not have, if it is one by the newest
-// configuration.
-raft::NodeSet that_count(const sim::World& world, NodeId node, NodeId lacking) {
-    raft::NodeSet nodes;
+// Is the node a member by the newest configuration, and by an entry that `lacking` does not have?
+bool is_member_unknown_to(const sim::World& world, NodeId node, NodeId lacking) {
     const auto leader = present_leader(world);
     const bool by_leader = leader && world.servers[*leader].node.configuration.contains(node);
-    if (!by_leader && !deciding_members(world).contains(node)) return nodes;
-    for (const sim::Server& server : world.servers) {
+    if (!by_leader && !deciding_members(world).contains(node)) return false;
+    return std::ranges::any_of(world.servers, [&](const sim::Server& server) {
         const raft::Index index = server.node.configuration_index;
-        const bool is_lacked =
-            !sim::holds(sim::log_of(world.servers[lacking]), {index, server.node.log.term_at(index)});
-        if (index != 0 && is_lacked && server.node.configuration.contains(node)) nodes.insert(server.node.id);
-    }
-    return nodes;
+        return index != 0 && server.node.configuration.contains(node) &&
+               !sim::holds(sim::log_of(world.servers[lacking]), {index, server.node.log.term_at(index)});
+    });
 }
 
 } // namespace
@@ -34,8 +30,10 @@ raft::NodeSet that_count(const sim::World& world, NodeId node, NodeId lacking) {
 std::optional<Condition> never_stands(const sim::World& world, NodeId node) {
     const sim::Server& server = world.servers[node];
     if (world.config.told || server.node.role != raft::Role::Follower || may_stand(server.node)) return std::nullopt;
-    return Condition{
-        .need = Need::IsMember, .standing = Standing::Missing, .node = node, .have = that_count(world, node, node)};
+    return Condition{.need = Need::IsMember,
+                     .which = is_member_unknown_to(world, node, node) ? Case::Unaware : Case::Usual,
+                     .standing = Standing::Missing,
+                     .node = node};
 }
 
 namespace {
@@ -75,10 +73,10 @@ bool add_if_sent_nothing(const sim::World& world, std::optional<NodeId> leader, 
 std::optional<Condition> is_not_asked(const sim::World& world, NodeId candidate, NodeId voter) {
     if (world.servers[candidate].node.configuration.contains(voter)) return std::nullopt;
     return Condition{.need = Need::IsMember,
+                     .which = is_member_unknown_to(world, voter, candidate) ? Case::Unknown : Case::NotAsked,
                      .standing = Standing::Missing,
                      .node = voter,
-                     .peer = candidate,
-                     .have = that_count(world, voter, candidate)};
+                     .peer = candidate};
 }
 
 std::optional<Condition> left_unaware(const sim::World& world, NodeId node) {
@@ -92,7 +90,8 @@ std::optional<Condition> left_unaware(const sim::World& world, NodeId node) {
     if (sim::holds(log, {newest, committed->term_at(newest)})) return std::nullopt;
     const bool knows = sim::holds(log, {removed, committed->term_at(removed)});
     const raft::Index index = knows ? newest : removed;
-    return Condition{.need = Need::IsMember, .standing = Standing::Missing, .node = node, .index = index};
+    return Condition{
+        .need = Need::IsMember, .which = Case::Left, .standing = Standing::Missing, .node = node, .index = index};
 }
 
 bool begins_with_no_op(const sim::World& world) {

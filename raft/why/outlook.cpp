@@ -25,7 +25,8 @@ bool is_missing(const Condition& condition) {
 
 // True if a vote is only missing in this term.
 bool is_of_one_term(const Without& one) {
-    return !needs_repair(one.by) && one.link == Hindrance::None && one.by != Hindrance::NewerLog && !one.newer_log;
+    return !needs_repair(one.by) && one.link == Hindrance::None && !one.stopped && one.by != Hindrance::NewerLog &&
+           !one.newer_log;
 }
 
 // The place in a log that the claim is about, if it is about one.
@@ -193,7 +194,11 @@ std::optional<Condition> end_of_leader(const Course& course, const sim::World& n
     const auto leader = running_leader(now);
     const sim::Time at = leader ? course.stepped_down(*leader) : sim::kNever;
     if (at == sim::kNever) return std::nullopt;
-    return Condition{.need = Need::LeaderChanges, .standing = Standing::Missing, .node = *leader, .due = at};
+    return Condition{.need = Need::LeaderChanges,
+                     .which = Case::StepsDown,
+                     .standing = Standing::Missing,
+                     .node = *leader,
+                     .due = at};
 }
 
 // True if the condition waits for what the present leader sends, or for the answers to that.

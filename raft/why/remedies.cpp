@@ -22,7 +22,7 @@ sim::Mend mending(NodeId one, NodeId other) {
 
 // The input that makes this node work together with the other again.
 std::optional<sim::Input> repair_of(const Without& one, NodeId other) {
-    if (one.link == Hindrance::Stopped) return sim::Restart{one.node};
+    if (one.stopped) return sim::Restart{one.node};
     switch (one.by) {
         case Hindrance::Stopped: return sim::Restart{one.node};
         case Hindrance::Paused: return sim::Resume{one.node};
@@ -106,9 +106,8 @@ Act remedy_for(const Condition& condition, const sim::World& world) {
         case Need::IsMember:
         case Need::IsSentLog: {
             const auto leader = sim::current_leader(world);
-            const bool of_vote =
-                condition.need == Need::IsMember && condition.peer != raft::kNobody; // one more does not change that
-            const bool is_one = condition.need == Need::IsMember && !condition.have.empty();
+            const bool of_vote = condition.which == Case::NotAsked; // one more does not change that
+            const bool is_one = condition.which == Case::Unaware || condition.which == Case::Unknown;
             if (!leader || of_vote || is_one) return {};
             const raft::Node& node = world.servers[*leader].node;
             sim::ChangeMembers change{node.wanted.empty() ? node.configuration.members : node.wanted};

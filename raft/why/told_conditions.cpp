@@ -232,6 +232,7 @@ struct ConditionsOfTold {
             matches = {.need = Need::IsSentLog, .standing = Standing::Missing, .node = claim.node, .peer = leader.id};
         } else if (const Index covered = leader.snapshot.last_index(); parts <= covered) {
             matches = {.need = Need::EntriesCome,
+                       .which = Case::Snapshot,
                        .standing = Standing::Waits,
                        .node = claim.node,
                        .peer = leader.id,

@@ -98,8 +98,10 @@ std::optional<Condition> votes_if_it_stood(const sim::World& world, raft::NodeId
     count_members(votes, world.servers[node].node.configuration);
     const bool wins = played ? played->won : votes.have.size() >= votes.needed;
     const bool stands = played ? played->candidate.role != raft::Role::Follower : wins;
-    votes.only_asks = asks_first && !stands;
-    if (votes.only_asks && std::ranges::count(votes.without, Hindrance::TooLate, &Without::by) > 0) return std::nullopt;
+    if (asks_first && !stands) {
+        if (std::ranges::count(votes.without, Hindrance::TooLate, &Without::by) > 0) return std::nullopt;
+        votes.which = Case::OnlyAsks;
+    }
     votes.standing = wins ? Standing::Met : Standing::Missing;
     return votes;
 }

@@ -72,7 +72,7 @@ TEST(Hindered, a_rule_that_is_off_is_named) {
     sim::Run learns_nothing(three_nodes({raft::Rule::CommitWhatLeaderCommitted}), inputs);
     const Condition told =
         copy_of(missing(learns_nothing, 300 * kMs, why::KnowsCommitted{1, 1}), Need::HearsFromLeader);
-    EXPECT_EQ(told.without, (std::vector<why::Without>{{1, why::Hindrance::RuleOff}}));
+    EXPECT_EQ(told.which, why::Case::RuleOff);
 }
 
 // Node 2 was removed and knows no leader, and the client asks no other.
@@ -132,7 +132,7 @@ TEST(Hindered, a_follower_that_takes_a_request_itself_does_not_answer_it) {
                  {{10 * kMs, sim::FireTimer{0}}, {100 * kMs, sim::Request{1, 1, {raft::Op::Set, 5}}}});
     const Condition asks = copy_of(missing(run, 130 * kMs, why::IsAnswered{1}), Need::AsksLeader);
     EXPECT_EQ(asks.node, 1);
-    EXPECT_EQ(asks.index, 1U) << "its own entry";
+    EXPECT_EQ(asks.which, why::Case::TookIt) << "its own entry";
 }
 
 // Node 3 is no member. It has heard of node 0 when it was to become one, and of no other leader since.

@@ -110,7 +110,7 @@ std::string objection_to_election(const Condition& said, const Moment& moment) {
 
 // Could the node lead with these votes if the others fail? They elect it without its rivals and old messages.
 std::string objection_to_threat(const Condition& said, const Moment& moment) {
-    const bool at_once = said.node != raft::kNobody && said.without.empty() && said.index == 0 && said.term == 0;
+    const bool at_once = said.which == why::Case::Usual;
     const raft::RuleSet additions = moment.now().config.options.additions;
     const bool any_may_stand =
         !additions.contains(raft::Rule::StandOnlyWithPreVotes) && !additions.contains(raft::Rule::DisregardCandidates);

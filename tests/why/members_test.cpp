@@ -53,8 +53,8 @@ TEST(MembersAnswers, do_not_deny_that_a_node_is_a_member_which_does_not_know_it)
     const auto needs = [&](const why::Claim& claim) {
         return copy_of(why::conditions_of(claim, run.at(400 * kMs)), Need::IsMember);
     };
-    EXPECT_EQ(needs(why::Leads{kD}).have, (raft::NodeSet{kA, kB, kC}));
-    EXPECT_EQ(needs(why::Leads{kE}).have, raft::NodeSet()) << "it is none";
+    EXPECT_EQ(needs(why::Leads{kD}).which, why::Case::Unaware);
+    EXPECT_EQ(needs(why::Leads{kE}).which, why::Case::Usual) << "it is none";
 }
 
 TEST(MembersAnswers, say_what_a_server_that_joins_still_lacks) {
@@ -232,7 +232,7 @@ TEST(MembersAnswers, name_more_than_an_entry_that_is_on_its_way) {
     while (!run.at(at).servers[kA].node.configuration.contains(kD))
         at += kMs;
     std::vector<why::Condition> conditions = why::conditions_of(why::Leads{kD}, run.at(at));
-    ASSERT_FALSE(copy_of(conditions, Need::IsMember).have.empty());
+    ASSERT_EQ(copy_of(conditions, Need::IsMember).which, why::Case::Unaware);
     why::settle(conditions, *why::outlook_of(run, {0, at}, why::Leads{kD}, 1'000'000));
     EXPECT_TRUE(copy_of(conditions, Need::IsMember).resolves);
     EXPECT_EQ(copy_of(conditions, Need::Stands).standing, Standing::Missing);
