@@ -10,13 +10,15 @@ namespace {
 
 constexpr std::string_view kBlanks = " \t\r\n";
 
-// Comments, and what surrounds code in Markdown.
-bool says_nothing(std::string_view line) {
-    const std::size_t first = line.find_first_not_of(" \t\r");
-    if (first == std::string_view::npos) return true;
-    // Nearly all lines are events.
-    if (line[first] == '{') return false;
-    return line[first] == '#' || line.substr(first).starts_with("//") || is_fence(line);
+// The length of the comment that begins the text, or of the line that surrounds code in Markdown; 0: there is none.
+std::size_t length_of_comment(std::string_view text) {
+    if (text.starts_with('{')) return 0; // nearly all lines are events
+    if (text.starts_with("/*")) {
+        const std::size_t end = text.find("*/", 2);
+        return end == std::string_view::npos ? 0 : end + 2;
+    }
+    const std::string_view line = text.substr(0, text.find('\n'));
+    return line.starts_with('#') || line.starts_with("//") || is_fence(line) ? line.size() : 0;
 }
 
 // Where the element at the start of the text ends: behind its last bracket, or before the comma or bracket after it.
@@ -86,11 +88,9 @@ bool begins_list(std::string_view text) {
 EventTexts::EventTexts(std::string_view text)
     : rest_(text),
       has_last_end_(text.empty() || std::string_view("\n\r}").find(text.back()) != std::string_view::npos) {
-    while (!rest_.empty() && says_nothing(rest_.substr(0, rest_.find('\n'))))
-        skip(std::min(rest_.find('\n'), rest_.size() - 1) + 1);
-    const std::size_t first = std::min(rest_.find_first_not_of(kBlanks), rest_.size());
-    is_list_ = begins_list(rest_.substr(first));
-    if (is_list_) skip(first + 1);
+    skip_comments();
+    is_list_ = begins_list(rest_);
+    if (is_list_) skip(1);
 }
 
 EventText EventTexts::next() {
@@ -98,20 +98,18 @@ EventText EventTexts::next() {
 }
 
 EventText EventTexts::next_line() {
-    while (!rest_.empty()) {
-        const std::size_t first = std::min(rest_.find_first_not_of(" \t"), rest_.size());
-        const std::size_t end = first + end_of_lines(rest_.substr(first));
-        const std::string_view lines = rest_.substr(0, end);
-        const TextPlace begin{.line = place_.line, .column = place_.column + first};
-        rest_.remove_prefix(std::min(end + 1, rest_.size()));
-        place_ = {.line = begin.line + 1 + static_cast<std::size_t>(std::ranges::count(lines, '\n'))};
-        if (!says_nothing(lines)) return {lines.substr(first, lines.find_last_not_of(kBlanks) + 1 - first), begin};
-    }
-    return {{}, place_};
+    skip_comments();
+    const std::size_t end = end_of_lines(rest_);
+    const std::string_view lines = rest_.substr(0, end);
+    const TextPlace begin = place_;
+    if (lines.empty()) return {{}, place_};
+    rest_.remove_prefix(std::min(end + 1, rest_.size()));
+    place_ = {.line = begin.line + 1 + static_cast<std::size_t>(std::ranges::count(lines, '\n'))};
+    return {lines.substr(0, lines.find_last_not_of(kBlanks) + 1), begin};
 }
 
 EventText EventTexts::next_element() {
-    skip(std::min(rest_.find_first_not_of(kBlanks), rest_.size()));
+    skip_comments();
     if (rest_.starts_with(']')) {
         skip(1);
         is_list_ = false; // nothing may follow but lines that say nothing
@@ -123,9 +121,16 @@ EventText EventTexts::next_element() {
     }
     const EventText element{rest_.substr(0, end_of_element(rest_)), place_};
     skip(element.text.size());
-    skip(std::min(rest_.find_first_not_of(kBlanks), rest_.size()));
+    skip_comments();
     if (rest_.starts_with(',')) skip(1);
     return element;
+}
+
+void EventTexts::skip_comments() {
+    for (std::size_t comment = 1; comment > 0; skip(comment)) {
+        skip(std::min(rest_.find_first_not_of(kBlanks), rest_.size()));
+        comment = length_of_comment(rest_);
+    }
 }
 
 void EventTexts::skip(std::size_t count) {

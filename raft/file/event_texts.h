@@ -25,6 +25,7 @@ class EventTexts {
   private:
     EventText next_line();
     EventText next_element();
+    void skip_comments(); // and blanks
     void skip(std::size_t count);
 
     std::string_view rest_;

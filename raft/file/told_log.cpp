@@ -85,7 +85,7 @@ void fill_up_to(raft::Index last, raft::Log& log, const Field& field, ToldCost& 
 
 void read_told_log(const Field& field, raft::Index first, raft::Index covered, raft::Log& log, ToldCost& cost) {
     raft::Index last = 0;
-    if (std::holds_alternative<JsonNumber>(field.value()->value)) {
+    if (number_in(*field.value())) {
         last = field.natural(0, sim::kLargestTerm);
         fill_up_to(last, log, field, cost);
     } else {

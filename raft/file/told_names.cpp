@@ -8,11 +8,15 @@
 namespace file {
 namespace {
 
-// Names are told as texts or as numbers, and 3 is "3".
+// Names are told as texts or as numbers, and 3 is "3" and 3.0.
 std::optional<std::string> name_in(const JsonValue& value) {
     if (const auto* text = std::get_if<std::string>(&value.value)) return *text;
-    if (const auto* number = std::get_if<JsonNumber>(&value.value)) return number->text;
-    return std::nullopt;
+    const auto* number = std::get_if<JsonNumber>(&value.value);
+    if (number == nullptr) return std::nullopt;
+    constexpr std::size_t kMostDigits = 20;
+    const auto whole = scaled_integer(number->text, 0, kMostDigits);
+    const auto* digits = std::get_if<std::string>(&whole);
+    return digits != nullptr ? *digits : number->text;
 }
 
 constexpr const char* kRemedy = "; the first line may name them: \"nodes\": [1, 2, 3]";

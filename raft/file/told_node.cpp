@@ -276,7 +276,7 @@ void ToldNode::see_log(const Fields& line, ToldCluster& cluster) {
     cluster.logs.insert(node_.id);
     const Field list = line["log"];
     raft::Index first = line["first"].present() ? read_index(line["first"]) : covered_ + 1;
-    const bool is_number = std::holds_alternative<JsonNumber>(list.value()->value);
+    const bool is_number = number_in(*list.value()).has_value();
     if (first == 0 && !is_number) {
         if (!line["snapshot"].present()) {
             const raft::Index commit = line["commit"].present() ? read_index(line["commit"]) : 0;

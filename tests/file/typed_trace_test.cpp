@@ -35,6 +35,8 @@ TEST(TypedTrace, may_have_comments_commas_and_a_fence) {
     expect_the_same("// of Monday\n\n" + lines(kFirst, kSecond, kThird));
     expect_the_same("```\n" + lines(kFirst, kSecond, kThird, "\n# then\n") + "\n```");
     expect_the_same(lines(kFirst, kSecond, kThird, ",\n"));
+    expect_the_same("/* of\nMonday */\n" + lines(kFirst, kSecond, kThird, "\n/* then */\n"));
+    expect_the_same("[ // events\n" + lines(kFirst, kSecond, kThird, " /* next */, # one\n") + "]");
 }
 
 TEST(TypedTrace, may_have_the_line_ends_of_an_old_mac) {
@@ -45,6 +47,13 @@ TEST(TypedTrace, may_spell_names_and_numbers_in_other_ways) {
     expect_the_same(lines(kFirst, R"({ "at": "5.0", "node": "n1", "role": " Leader ", "term": 1.0 })", kThird));
     expect_the_same(
         lines(kFirst, R"({ "at": 5, "node": "n1", "role": "leader", "term": "1", "commit": null })", kThird));
+}
+
+TEST(TypedTrace, may_write_nodes_and_indexes_as_other_kinds_of_numbers) {
+    const std::string first = R"({ "event": "cluster", "nodes": [0, 1] })"
+                              "\n";
+    EXPECT_EQ(at_end(read_told(first + R"({ "node": 1.0, "term": 1, "voted_for": 0.0, "log": "2" })")).servers[1].node,
+              at_end(read_told(first + R"({ "node": 1, "term": 1, "voted_for": 0, "log": 2 })")).servers[1].node);
 }
 
 TEST(TypedTrace, may_write_the_names_of_events_in_any_letters) {

@@ -77,7 +77,8 @@ bool add_filter(sd_bus_message* message, const FileDialogRequest& question) {
     const char* const kind = question.kind.c_str();
     // In the filters, 0 marks a pattern for file names.
     if (question.dialog == Dialog::Open) {
-        return add_option(message, "filters", kType, 2, kind, 2, 0U, "*.json", 0U, "*.jsonl", "*", 1, 0U, "*");
+        return add_option(message, "filters", kType, 2, kind, 6, 0U, "*.json", 0U, "*.jsonl", 0U, "*.ndjson", 0U,
+                          "*.log", 0U, "*.out", 0U, "*.txt", "*", 1, 0U, "*");
     }
     if (question.dialog == Dialog::Save) return add_option(message, "filters", kType, 1, kind, 1, 0U, "*.json");
     return add_option(message, "filters", kType, 1, kind, 2, 0U, "*.png", 0U, "*.svg");

@@ -81,7 +81,7 @@ async function upload(file) {
 // The program waits for an answer. Older browsers do not report a dialog that was closed without a choice, but while it is
 // open, the user can neither press nor type in the page.
 function choose() {
-  const input = Object.assign(document.createElement("input"), { type: "file", accept: ".json,.jsonl" });
+  const input = Object.assign(document.createElement("input"), { type: "file", accept: ".json,.jsonl,.ndjson,.log,.out,.txt" });
   const acts = new AbortController();
   let waits = true;
   const answer = (path) => {

@@ -8,6 +8,7 @@
 #include "app/ui/shared/buttons.h"
 #include "app/ui/shared/dialog_window.h"
 #include "app/ui/shared/wrapped_text.h"
+#include "raft/file/typed_text.h"
 
 namespace app {
 namespace {
@@ -24,12 +25,13 @@ bool is_export(Dialog dialog) {
 }
 
 bool is_listed(const std::filesystem::path& path, Dialog dialog) {
-    const auto ending = path.extension();
+    const std::string ending = file::plain_name(path.extension().string());
     if (is_export(dialog)) return ending == ".png" || ending == ".svg";
-    return ending == ".json" || (dialog == Dialog::Open && ending == ".jsonl"); // events of a run
+    constexpr std::array<std::string_view, 5> kOfLogs{".jsonl", ".ndjson", ".log", ".out", ".txt"};
+    return ending == ".json" || (dialog == Dialog::Open && std::ranges::count(kOfLogs, ending) > 0);
 }
 
-// Adds the extension .json, because the dialog for opening lists only such files.
+// Adds the extension .json, so that the dialog for opening lists the file.
 std::string with_extension(Dialog dialog, const std::string& path) {
     const bool complete = dialog != Dialog::Save || path.empty() || std::filesystem::path(path).extension() == ".json";
     return complete ? path : path + ".json";

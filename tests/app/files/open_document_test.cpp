@@ -145,11 +145,13 @@ TEST(Files, open_dialog_lists_the_folder) {
     Interface ui;
     ui.pause_at(600 * kMs);
     ui.program().apply(app::SaveScenario{(ui.folder() / "first.json").string()});
-    std::ofstream(ui.folder() / "notes.txt") << "not a scenario";
+    std::ofstream(ui.folder() / "slides.pdf") << "not a scenario";
+    std::ofstream(ui.folder() / "test.LOG") << "000100 TERM S1 Converting to Candidate T:1";
     ui.key(ImGuiKey_O, ImGuiMod_Ctrl);
     ui.frames(5);
     EXPECT_FALSE(ui.enabled("accept"));
-    EXPECT_FALSE(ui.exists("file_notes.txt"));
+    EXPECT_FALSE(ui.exists("file_slides.pdf"));
+    EXPECT_TRUE(ui.exists("file_test.LOG"));
     ui.click("file_first.json");
     ui.click("accept");
     EXPECT_EQ(ui.view_state().dialog, app::Dialog::None);
