@@ -43,6 +43,7 @@ constexpr Theme kLight{
                {rgb(0xC07386), rgb(0x14191F), rgb(0x9E4A5E)},
                {rgb(0x783446), rgb(0xFFFFFF), rgb(0x783446)},
                {rgb(0x789A14), rgb(0x14191F), rgb(0x56700A)}}},
+    .no_term = {rgb(0x57636F), rgb(0xFFFFFF), rgb(0x57636F)},
 };
 
 constexpr Theme kDark{
@@ -77,6 +78,7 @@ constexpr Theme kDark{
                {rgb(0xD29696), rgb(0x14191F), rgb(0xD29696)},
                {rgb(0x9A5E6D), rgb(0xFFFFFF), rgb(0xDFA3AF)},
                {rgb(0x8FBC32), rgb(0x14191F), rgb(0x8FBC32)}}},
+    .no_term = {rgb(0xA3AFBC), rgb(0x14191F), rgb(0xA3AFBC)},
 };
 
 } // namespace
@@ -89,8 +91,7 @@ const Theme& dark_theme() {
 }
 
 const TermColors& term_colors(const Theme& theme, raft::Term term) {
-    constexpr std::size_t kUnknown = 1; // of term 0, in a run that another program recorded
-    return theme.terms[term == 0 ? kUnknown : (term - 1) % theme.terms.size()];
+    return term == 0 ? theme.no_term : theme.terms[(term - 1) % theme.terms.size()];
 }
 
 Color pale(const Theme& theme, const TermColors& term) {

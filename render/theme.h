@@ -50,6 +50,7 @@ struct Theme {
     // Of terms 1, 2, …; after the last, the first follows. Dark ones with light text alternate with light ones with
     // dark text, and each pair differs for colour-blind people, too.
     std::array<TermColors, 6> terms;
+    TermColors no_term; // grey, for a term that is not known
 };
 
 const Theme& light_theme();

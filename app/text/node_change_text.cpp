@@ -57,8 +57,8 @@ std::vector<FactLine> node_change_lines(const why::Change& change, const Words& 
     const raft::Index same = raft::first_difference(before.log, after.log) - 1;
     if (replaced && same < before.log.last_index()) {
         lines.push_back({"log[]", "− " + entry_range(same + 1, before.log.last_index(), words)});
-    } else if (!replaced && before.log != after.log) {
-        lines.push_back({"log[]", change_of_log(before.log, after.log, words)});
+    } else if (std::string text = change_of_log(before.log, after.log, words); !replaced && !text.empty()) {
+        lines.push_back({"log[]", std::move(text)});
     }
     number("commitIndex", before.commit_index, after.commit_index);
     number("lastApplied", before.last_applied, after.last_applied);

@@ -52,4 +52,18 @@ class CommittedLog {
     std::vector<By> by_; // sorted by `from`
 };
 
+inline raft::Entry entry_or_none(const raft::Log& log, raft::Index index) {
+    return index <= log.last_index() ? log.at(index) : raft::Entry{};
+}
+
+// The number of leading entries that equal the committed ones. The first `known` are known to be equal.
+inline raft::Index count_as_committed(const raft::Log& log, const CommittedLog& committed, raft::Index known) {
+    const raft::Index both = std::min(log.last_index(), committed.size());
+    known =
+        std::max<raft::Index>(known, std::min<raft::Index>(both, log.equal_at_start())); // nothing was told of those
+    while (known < both && raft::may_be_same(log.at(known + 1), committed.at(known + 1)))
+        ++known;
+    return known;
+}
+
 } // namespace check

@@ -17,26 +17,6 @@ using raft::may_be_same;
 using raft::Node;
 using raft::Role;
 
-Entry entry_or_none(const Log& log, Index index) {
-    return index <= log.last_index() ? log.at(index) : Entry{};
-}
-
-// The same for any node of the world. In a run that another program recorded, the node's log may be unknown.
-Entry entry_or_none(const sim::World& world, NodeId node, const Log& log, Index index) {
-    const sim::Told& told = world.config.told;
-    const bool is_known = index <= log.last_index() || !told || told->logs.contains(node);
-    return is_known ? entry_or_none(log, index) : raft::kUntoldEntry;
-}
-
-// The number of leading entries that equal the committed ones. The first `known` are known to be equal.
-Index count_as_committed(const Log& log, const CommittedLog& committed, Index known) {
-    const Index both = std::min(log.last_index(), committed.size());
-    known = std::max<Index>(known, std::min<Index>(both, log.equal_at_start())); // nothing was told of those
-    while (known < both && may_be_same(log.at(known + 1), committed.at(known + 1)))
-        ++known;
-    return known;
-}
-
 // The index of the first entry that was removed or replaced; 0: none. The logs are equal before `from`.
 Index first_overwritten(const Log& before, const Log& after, Index from) {
     for (Index index = from; index <= before.last_index(); ++index) {
@@ -272,6 +252,7 @@ void Monitor::check_log(const After& after, const Node& node, NodeState& previou
         check_entry(after, node, index);
     previous.as_committed = std::min(previous.as_committed, changed - 1);
     previous.log = node.log;
+    if (leads_on && after.world.config.told) check_late_log(after, node, previous);
 }
 
 // Checks Log Matching by induction: entries with the same index and term must be equal, and so must the terms of the
@@ -333,90 +314,20 @@ void Monitor::check_majority(const After& after, NodeId id) {
                    .found = entry_or_none(after.world.servers[id].disk.log, missing)});
 }
 
-void Monitor::check_election(const After& after, const Node& node, NodeState& previous) {
-    const auto place = std::ranges::upper_bound(leaders_, node.current_term, {}, &Elected::term);
-    if (place != leaders_.begin()) {
-        const Elected& before = *std::prev(place);
-        if (before.term == node.current_term && before.node != node.id) {
-            report(after, {.property = Property::ElectionSafety,
-                           .node = node.id,
-                           .other = before.node,
-                           .term = node.current_term});
-        }
-    }
-    leaders_.insert(place, {node.current_term, node.id, node.log});
-    check_votes(after, node);
-    compare_with_committed(after, node, previous);
-    forget_old_terms(after.world);
-}
-
-void Monitor::check_votes(const After& after, const Node& leader) {
-    Violation minority{.property = Property::ElectedByMajority, .node = leader.id, .term = leader.current_term};
-    if (const sim::Told& told = after.world.config.told) {
-        const sim::ToldMinority* found = told->minority_of(leader);
-        if (found != nullptr) minority.votes = found->votes;
-        return found != nullptr ? report(after, minority) : void();
-    }
-    // A candidate votes for itself without sending a message.
-    const raft::Disk& disk = after.world.servers[leader.id].disk;
-    const bool voted = disk.current_term == leader.current_term && disk.voted_for == leader.id;
-    if (voted) votes_.cast(leader.current_term, leader.id, leader.id);
-    const raft::NodeSet voters = votes_.voters(leader.current_term, leader.id);
-    if (!leader.configuration.quorum(voters).is_reached()) report(after, minority);
-}
-
-void Monitor::compare_with_committed(const After& after, const Node& node, NodeState& previous) {
-    previous.as_committed = count_as_committed(node.log, committed_, previous.as_committed);
-    for (Index index = previous.as_committed + 1; index <= committed_.size(); ++index) {
-        const Entry found = entry_or_none(after.world, node.id, node.log, index);
-        const CommittedLog::By by = committed_.by(index);
-        if (by.in_term >= node.current_term || may_be_same(found, committed_.at(index))) continue;
-        return report(after, {.property = Property::LeaderCompleteness,
-                              .node = node.id,
-                              .other = by.node,
-                              .term = node.current_term,
-                              .index = index,
-                              .expected = committed_.at(index),
-                              .found = found});
-    }
-}
-
-// No leader can be elected in terms below those of all nodes and disks, even after a crash.
-void Monitor::forget_old_terms(const sim::World& world) {
-    raft::Term lowest = world.servers.front().disk.current_term;
-    for (const sim::Server& server : world.servers)
-        lowest = std::min({lowest, server.node.current_term, server.disk.current_term});
-    votes_.forget_below(lowest);
-    committed_.forget_below(lowest);
-    leaders_.erase(leaders_.begin(), std::ranges::lower_bound(leaders_, lowest, {}, &Elected::term));
-}
-
 void Monitor::add_committed(const Entry& entry, const Node& node) {
     committed_.append(entry, node.current_term, node.id);
     if (entry.command.op == raft::Op::Members) members_ = configuration_of(entry.command);
 }
 
-// Adds newly committed entries. A leader of a higher term may have been elected already, without the committing node
-// knowing it, so its log is compared too.
+// Adds newly committed entries.
 void Monitor::check_commit(const After& after, const Node& node) {
     const Index last = std::min(node.commit_index, node.log.last_index());
     if (last <= committed_.size()) return;
     committed_.skip(std::min<std::size_t>(last, node.log.equal_at_start()));
     if (node.role == Role::Leader) counted_ = node.configuration;
     for (Index index = committed_.size() + 1; index <= last; ++index) {
-        const Entry& entry = node.log.at(index);
-        add_committed(entry, node);
-        for (auto leader = leaders_.rbegin(); leader != leaders_.rend() && leader->term > node.current_term; ++leader) {
-            const Entry found = entry_or_none(after.world, leader->node, leader->log, index);
-            if (may_be_same(found, entry)) continue;
-            report(after, {.property = Property::LeaderCompleteness,
-                           .node = leader->node,
-                           .other = node.id,
-                           .term = leader->term,
-                           .index = index,
-                           .expected = entry,
-                           .found = found});
-        }
+        add_committed(node.log.at(index), node);
+        check_later_leaders(after, node, index);
     }
     check_majority(after, node.id);
 }

@@ -69,15 +69,19 @@ class Monitor {
     void check_log(const After& after, const raft::Node& node, NodeState& previous);
     void check_entry(const After& after, const raft::Node& node, raft::Index index);
     void check_disk(const After& after, const sim::Server& server, NodeState& previous);
-    void check_election(const After& after, const raft::Node& node, NodeState& previous);
-    void check_votes(const After& after, const raft::Node& leader);
     void check_commit(const After& after, const raft::Node& node);
     void check_applied(const After& after, const raft::Node& node, const NodeState& previous);
     void check_majority(const After& after, NodeId id);
-    void compare_with_committed(const After& after, const raft::Node& node, NodeState& previous);
-    void forget_old_terms(const sim::World& world);
     void assign_event(const sim::TraceEvent& event);
     void report(const After& after, Violation violation);
+
+    // invariants_of_leaders.cpp
+    void check_election(const After& after, const raft::Node& node, NodeState& previous);
+    void check_votes(const After& after, const raft::Node& leader);
+    void compare_with_committed(const After& after, const raft::Node& node, NodeState& previous);
+    void forget_old_terms(const sim::World& world);
+    void check_late_log(const After& after, const raft::Node& node, NodeState& previous);
+    void check_later_leaders(const After& after, const raft::Node& node, raft::Index index);
 
     std::vector<NodeState> states_;
     Votes votes_;

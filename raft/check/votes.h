@@ -56,7 +56,8 @@ class Votes {
 struct Elected {
     raft::Term term = 0;
     raft::NodeId node = raft::kNobody;
-    raft::Log log; // when it was elected
+    raft::Log log;         // when it was elected
+    bool log_known = true; // in a run that another program recorded it may not be
 };
 
 } // namespace check

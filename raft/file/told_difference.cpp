@@ -52,6 +52,11 @@ class Differences {
         while (first <= both && raft::may_be_same(before.at(first), now.at(first)))
             ++first;
         if (first <= before.last_index()) add(NodeEventKind::RemovesConflict).index = first;
+        // A leader makes only entries of its own term. Others it had before its log was first told.
+        const auto is_older = [&](raft::Term term) { return term != 0 && term < now_.current_term; };
+        const bool had_them = before.last_index() == 0 && before_.role == raft::Role::Leader;
+        while (had_them && first <= now.last_index() && is_older(now.term_at(first)))
+            ++first;
         if (first > now.last_index()) return;
         // A leader takes requests one by one; what is told of many at once is no list of them.
         constexpr raft::Index kSingly = 10;

@@ -65,6 +65,7 @@ ToldReader::ToldReader(const Fields& first, bool tells_applied) {
     for (raft::NodeId node = 0; node < options.nodes; ++node)
         nodes_.emplace_back(raft::start_from({}, node, options));
     run_.known_from.fill(sim::kNever);
+    run_.log_known_from.fill(sim::kNever);
 }
 
 // A line without a time happens a millisecond after the one before it. At 0 nothing was told yet.
@@ -178,6 +179,7 @@ void ToldReader::take_deed(const std::string& kind, const Fields& line) {
     const raft::Node before = node.node();
     std::vector<sim::ToldStep::Deed> deeds = node.take(line, deed, nodes_, cluster_);
     run_.known_from.at(id) = std::min(run_.known_from.at(id), now_);
+    if (cluster_.logs.contains(id)) run_.log_known_from.at(id) = std::min(run_.log_known_from.at(id), now_);
     if (deeds.empty() && node.node() == before) return;
     add_step(id, line, std::move(deeds));
 }
@@ -219,7 +221,6 @@ std::shared_ptr<const sim::ToldRun> ToldReader::finish(std::string text) {
     guess_actions();
     run_.text = std::move(text);
     run_.names = cluster_.names.all();
-    run_.logs = cluster_.logs;
     run_.whole = messages_.take_whole();
     const raft::NodeSet all = raft::NodeSet::first(static_cast<int>(nodes_.size()));
     if (cluster_.tells_applied) cluster_.details.at(static_cast<std::size_t>(sim::Detail::Applied)) = all;

@@ -94,10 +94,10 @@ struct ToldRun {
     // What happened to processes and links, by the numbers of those events.
     std::vector<std::pair<std::uint64_t, Input>> acts;
     std::vector<std::string> names; // what the nodes are called there, in order
-    raft::NodeSet logs;             // of these nodes it tells the logs
     // From when on something was told of each node's role and term; kNever: nothing is.
     std::array<Time, raft::kMaxNodes> known_from{};
-    std::vector<ToldMinority> minorities; // in order of term
+    std::array<Time, raft::kMaxNodes> log_known_from{}; // the same for its log
+    std::vector<ToldMinority> minorities;               // in order of term
     DetailsTold details{};
     std::vector<bool> whole; // of which messages, by their numbers from 1 on, it tells all fields
     std::string text;        // in its own words: one JSON object a line
@@ -139,8 +139,9 @@ inline raft::Index untold_at_start(const raft::Log& log) {
     return count;
 }
 
+// Until a line speaks of a log, it need not be empty.
 inline bool is_log_known(const World& world, NodeId node) {
-    return !world.config.told || world.config.told->logs.contains(node);
+    return !world.config.told || world.config.told->log_known_from.at(node) <= world.now;
 }
 
 // Are all fields of this message known?

@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "raft/core/letters.h"
+#include "raft/sim/commitment.h"
 #include "raft/sim/log_of.h"
 #include "raft/sim/told_run.h"
 #include "raft/why/log_place.h"
@@ -15,13 +16,27 @@ namespace {
 
 using raft::Index;
 
+// Another entry that is committed in the place of this one. Where a log is not told, its terms are 0.
+std::optional<Condition> taken_by(const sim::World& world, NodeId node, Index index) {
+    const auto instead = committed_instead(world, node, index);
+    return instead && instead->other_term != 0 ? instead : std::nullopt;
+}
+
 struct IsToldEnough {
     const sim::World& world;
 
     bool is_state(NodeId node) const { return sim::is_state_known(world, node); }
     bool is_entry(NodeId node, Index index) const {
+        const auto tells_committed = [&](const sim::Server& one) {
+            return index <= std::min(one.node.commit_index, one.node.log.last_index()) &&
+                   one.node.log.term_at(index) != 0;
+        };
+        // Where its place is committed, somebody must tell with which entry.
+        const bool is_open = index <= world.committed.index && std::ranges::none_of(world.servers, tells_committed) &&
+                             sim::Commitments(world).of(node, index) == sim::Commitment::No &&
+                             !taken_by(world, node, index);
         return sim::is_log_known(world, node) && sim::is_known(world, sim::Detail::Commit) &&
-               sim::log_of(world.servers[node]).term_at(index) != 0;
+               sim::log_of(world.servers[node]).term_at(index) != 0 && !is_open;
     }
 
     bool operator()(const Committed& claim) const { return is_entry(claim.node, claim.index); }
@@ -63,12 +78,6 @@ struct ConditionsOfTold {
     const sim::World& world;
 
     const sim::Server& server(NodeId node) const { return world.servers[node]; }
-
-    // Another entry that is committed in the place of this one. Where a log is not told, its terms are 0.
-    std::optional<Condition> taken_by(NodeId node, Index index) const {
-        const auto instead = committed_instead(world, node, index);
-        return instead && instead->other_term != 0 ? instead : std::nullopt;
-    }
 
     // Why the voter has not voted for the candidate, as far as terms, votes and logs tell.
     Hindrance refusal(const raft::Node& candidate, const sim::Server& voter) const {
@@ -156,14 +165,15 @@ struct ConditionsOfTold {
     // A majority's logs must have the entry, and its leader may only count copies of an entry of its own term (§5.4.2).
     std::vector<Condition> operator()(const Committed& claim) const {
         const Index index = claim.index;
-        if (const auto taken = taken_by(claim.node, index)) return {*taken};
+        if (const auto taken = taken_by(world, claim.node, index)) return {*taken};
         const raft::Term term = sim::log_of(server(claim.node)).term_at(index);
         const auto leader = sim::leader_even_if_paused(world);
         Condition led{.need = Need::LeaderHasIt, .standing = Standing::Missing, .index = index};
         Condition held{.need = Need::HeldByMajority, .index = index};
         for (const sim::Server& one : world.servers) {
             const NodeId node = one.node.id;
-            const bool is_told = sim::is_state_known(world, node) && sim::is_log_known(world, node);
+            const bool has_no_term = sim::holds(sim::log_of(one), {index, 0});
+            const bool is_told = sim::is_state_known(world, node) && sim::is_log_known(world, node) && !has_no_term;
             if (sim::holds(sim::log_of(one), {index, term})) {
                 held.have.insert(node);
             } else if (const Hindrance by = leader ? hindrance_between(world, *leader, node) : Hindrance::None;
@@ -211,7 +221,8 @@ struct ConditionsOfTold {
         }
         if (!known.have.empty()) return {runs(world, claim.node), known};
         known.standing = Standing::Missing;
-        if (const auto taken = taken_by(claim.node, claim.index)) return {runs(world, claim.node), *taken, known};
+        if (const auto taken = taken_by(world, claim.node, claim.index))
+            return {runs(world, claim.node), *taken, known};
         return {runs(world, claim.node), known};
     }
 

@@ -51,6 +51,13 @@ TEST(ToldConditions, know_members_and_snapshots) {
     EXPECT_THAT(missing(why::Leads{2}, world), testing::ElementsAre(Need::Stands, Need::IsSentLog));
 }
 
+TEST(ToldConditions, know_what_is_committed_though_a_log_does_not_tell_its_terms) {
+    const sim::World world = told(R"({ "node": "A", "role": "follower", "term": 1, "log": [1] }
+{ "node": "B", "role": "leader", "term": 1, "log": [1, 1], "commit": 2 }
+{ "node": "C", "role": "follower", "term": 1, "first": 2, "log": [1] })");
+    EXPECT_TRUE(why::is_true(why::Committed{0, 1}, world));
+}
+
 TEST(ToldConditions, name_the_rule_that_keeps_a_vote_back) {
     const sim::World voted =
         told(std::string(kFollowers) +
