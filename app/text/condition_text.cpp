@@ -317,6 +317,30 @@ std::vector<sim::Target> things_of(const why::Condition& condition) {
     return things;
 }
 
+// "B D"; or, if the reason lies between nodes, their links: "A B – C D E".
+std::string names_of(std::vector<why::Without> group, const Words& words) {
+    raft::NodeSet nodes;
+    std::string text;
+    for (const why::Without& one : group) {
+        if (one.others.empty()) nodes.insert(one.node);
+    }
+    for (const why::Without& one : group) {
+        const raft::NodeSet others = one.others;
+        if (others.empty()) continue;
+        raft::NodeSet alike;
+        for (const why::Without& each : group) {
+            if (each.others == others) alike.insert(each.node);
+        }
+        for (why::Without& each : group) { // each link is named once
+            if (alike.contains(each.node)) each.others = {};
+            if (others.contains(each.node)) each.others = each.others.without(alike);
+        }
+        text += std::string(text.empty() ? "" : words.get("act.comma")) + spaced_names(alike) + " – " +
+                spaced_names(others);
+    }
+    return nodes.empty() ? text : spaced_names(nodes) + std::string(text.empty() ? "" : words.get("act.comma")) + text;
+}
+
 } // namespace
 
 std::string_view deciders_key(raft::Quorum::Of of) {
@@ -336,9 +360,9 @@ std::string hindrances_text(const why::Condition& condition, const Words& words)
     const auto reason_of = [](const why::Without& one) {
         return std::tuple(one.by, one.stopped, one.link, one.newer_log);
     };
-    std::map<decltype(reason_of({})), raft::NodeSet> groups;
+    std::map<decltype(reason_of({})), std::vector<why::Without>> groups;
     for (const why::Without& one : condition.without) {
-        if (one.by != Hindrance::None) groups[reason_of(one)].insert(one.node);
+        if (one.by != Hindrance::None) groups[reason_of(one)].push_back(one);
     }
     std::string text;
     for (const auto& [group, nodes] : groups) {
@@ -348,8 +372,8 @@ std::string hindrances_text(const why::Condition& condition, const Words& words)
         if (link == Hindrance::Lossy) reason += words.get("hindrance.and_lossy");
         if (stopped) reason += words.get("hindrance.and_stopped");
         if (newer_log) reason += words.get("hindrance.and_newer_log");
-        text +=
-            (text.empty() ? "" : " · ") + words.fill("act.part", {{"title", spaced_names(nodes)}, {"detail", reason}});
+        text += (text.empty() ? "" : " · ") +
+                words.fill("act.part", {{"title", names_of(nodes, words)}, {"detail", reason}});
     }
     return text;
 }

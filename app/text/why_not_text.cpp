@@ -8,10 +8,12 @@
 #include "app/text/rule_reason_text.h"
 #include "app/text/short_text.h"
 #include "app/text/unusual_settings_text.h"
+#include "raft/core/letters.h"
 #include "raft/core/message_fields.h"
 #include "raft/sim/commitment.h"
 #include "raft/sim/log_of.h"
 #include "raft/why/deciding_members.h"
+#include "raft/why/failures.h"
 #include "raft/why/needs_of_reads.h"
 #include "raft/why/present_leader.h"
 #include "raft/why/retry.h"
@@ -108,6 +110,9 @@ struct ValuesOfClaim {
         if (why::would_append_again(world, node, index)) about += " · " + std::string(words.get("ask.asks_again"));
         std::string op = command_text(entry.command);
         if (entry.command.op == raft::Op::Members) op = words.fill("ask.configuration", {{"members", op}});
+        const bool is_blank =
+            entry.command == raft::kUntoldEntry.command || entry.command == raft::command_of_letters("–");
+        if (is_blank) op = words.fill("ask.entry", {{"index", std::to_string(index)}});
         return {{{"op", std::move(op)}, {"node", name(node)}}, std::move(about)};
     }
     ClaimValues operator()(const why::Committed& claim) const { return of_entry(claim.node, claim.index); }

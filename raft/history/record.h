@@ -61,6 +61,10 @@ struct Record {
     bool is(std::uint8_t flag) const { return (flags & flag) != 0; }
     bool is(raft::NodeEventKind deed) const { return kind == Kind::Deed && what == static_cast<std::uint8_t>(deed); }
     bool is(MessageEvent::Kind way) const { return kind == Kind::Message && what == static_cast<std::uint8_t>(way); }
+    template <class Act>
+    bool is_taken() const {
+        return kind == Kind::Taken && what == Input(Act{}).index();
+    }
     raft::Role role() const { return static_cast<raft::Role>(state & kRole); }
     bool up() const { return (state & kUp) != 0; }
     bool paused() const { return (state & kPaused) != 0; }

@@ -1,16 +1,14 @@
 #include "raft/why/claim.h"
 
 #include <algorithm>
-#include <bit>
 
 #include "raft/sim/commitment.h"
 #include "raft/sim/log_of.h"
 #include "raft/why/coming_votes.h"
-#include "raft/why/deciding_members.h"
+#include "raft/why/failures.h"
 #include "raft/why/hindrance.h"
 #include "raft/why/log_place.h"
 #include "raft/why/missing_vote.h"
-#include "raft/why/needs_of_members.h"
 #include "raft/why/present_leader.h"
 #include "raft/why/threats.h"
 #include "raft/why/told_conditions.h"
@@ -181,23 +179,6 @@ Claim claim_named(std::size_t which, const ClaimParts& parts) {
         case 11: return SurvivesFailure{};
         default: return HasVote{parts.node};
     }
-}
-
-int failures_survived(const sim::World& world) {
-    const int nodes = world.node_count();
-    const auto voters = possible_voters(world);
-    const auto may_lead = [&](NodeId node) { return !never_stands(world, node); };
-    int most = nodes; // one less than the fewest failures after which no node can be elected
-    for (unsigned bits = 0; bits < 1U << nodes; ++bits) {
-        const raft::NodeSet failed(static_cast<std::uint16_t>(bits));
-        bool elects = false;
-        for (NodeId node = 0; node < nodes && !elects; ++node) {
-            elects = !failed.contains(node) && may_lead(node) &&
-                     world.servers[node].node.configuration.quorum(voters[node].without(failed)).is_reached();
-        }
-        if (!elects) most = std::min(most, failed.size() - 1);
-    }
-    return most;
 }
 
 bool makes_sense(const Claim& claim, const sim::World& world) {

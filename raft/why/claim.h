@@ -112,10 +112,6 @@ bool makes_sense(const Claim& claim, const sim::World& world);
 // True if the claim is true. Requires makes_sense.
 bool is_true(const Claim& claim, const sim::World& world);
 
-// How many more nodes may stop, whichever they are, so that the others can still elect a leader and commit; -1: they
-// cannot even now.
-int failures_survived(const sim::World& world);
-
 // Claims about a thing that the user may wonder about, the most likely first: false ones, and those whose answer is of
 // interest either way. `about` nullopt: about the cluster.
 std::vector<Claim> false_claims(const std::optional<sim::Target>& about, const sim::World& world);

@@ -7,7 +7,7 @@
 
 #include "raft/sim/log_of.h"
 #include "raft/why/coming_entries.h"
-#include "raft/why/deciding_members.h"
+#include "raft/why/failures.h"
 #include "raft/why/log_place.h"
 #include "raft/why/missing_copy.h"
 #include "raft/why/needs_of_answers.h"
@@ -57,13 +57,6 @@ bool is_told_of_later_term(const sim::World& world, const raft::Node& leader) {
         return one.to == leader.id && one.term > leader.current_term && !ignored;
     });
     return coming && !coming->waits_for_disk && !is_off(world, raft::Rule::StepDownOnHigherTerm);
-}
-
-// What is wrong with the links between these nodes, in either direction.
-Hindrance fault_between(const sim::World& world, NodeId one, NodeId other) {
-    const Hindrance there = hindrance_of_link(world, one, other);
-    const Hindrance back = hindrance_of_link(world, other, one);
-    return there == Hindrance::Cut || back == Hindrance::None ? there : back;
 }
 
 struct ConditionsOf {
@@ -208,48 +201,7 @@ struct ConditionsOf {
 
     Needs operator()(const HasVote& claim) const { return needs_to_join(world, claim.node, *present_leader(world)); }
 
-    Needs operator()(const SurvivesFailure&) const {
-        Condition group{.need = failures_survived(world) < 0 ? Need::AnyMajority : Need::MoreThanMajority,
-                        .standing = Standing::Missing};
-        raft::Configuration configuration = deciding_members(world); // with all whom any node counts
-        for (const MembersInLogs& some : members_in_logs(world)) {
-            configuration.members =
-                configuration.members.and_also(some.configuration.members).and_also(some.configuration.old_members);
-        }
-        const auto has_link = [&](const sim::Server& server, Hindrance by) {
-            return std::ranges::any_of(world.servers, [&](const sim::Server& other) {
-                return configuration.contains(other.node.id) && other.up && !other.paused &&
-                       hindrance_between(world, server.node.id, other.node.id) == by;
-            });
-        };
-        const auto has_cut = [&](const sim::Server& server) {
-            return std::ranges::any_of(world.servers, [&](const sim::Server& other) {
-                return configuration.contains(other.node.id) &&
-                       fault_between(world, server.node.id, other.node.id) == Hindrance::Cut;
-            });
-        };
-        const auto is_slow = [&](const sim::Server& server) {
-            return std::ranges::any_of(world.servers, [&](const sim::Server& other) {
-                return configuration.contains(other.node.id) && other.up && !other.paused &&
-                       !answers_in_time(world, other.node.id, server.node.id);
-            });
-        };
-        for (const sim::Server& server : world.servers) {
-            const Hindrance by = !server.up                                                ? Hindrance::Stopped
-                                 : server.paused                                           ? Hindrance::Paused
-                                 : has_link(server, Hindrance::Cut)                        ? Hindrance::Cut
-                                 : has_link(server, Hindrance::Lossy)                      ? Hindrance::Lossy
-                                 : !answers_in_time(world, server.node.id, server.node.id) ? Hindrance::SlowDisk
-                                 : is_slow(server)                                         ? Hindrance::TooLate
-                                                                                           : Hindrance::None;
-            if (!configuration.contains(server.node.id)) continue; // whether it fails does not matter
-            const bool is_cut_too = (!server.up || server.paused) && has_cut(server);
-            if (by != Hindrance::None)
-                group.without.push_back({server.node.id, by, is_cut_too ? Hindrance::Cut : Hindrance::None});
-            if (server.up && !server.paused) group.have.insert(server.node.id);
-        }
-        return {group};
-    }
+    Needs operator()(const SurvivesFailure&) const { return {need_to_survive(world)}; }
 };
 
 // The paused node that the claim is about, if the messages that wait at it are all that it needs.

@@ -29,6 +29,7 @@ struct Without {
     Hindrance link = Hindrance::None;
     bool newer_log = false; // and it would not vote for the candidate either way
     bool stopped = false;   // it has voted for another node, and is stopped
+    raft::NodeSet others{}; // where no single other node is meant: those to which its links are like that
     friend bool operator==(const Without&, const Without&) = default;
 };
 

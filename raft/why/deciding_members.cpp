@@ -33,15 +33,25 @@ bool answers_in_time(const sim::World& world, raft::NodeId candidate, raft::Node
     return fastest(candidate, voter) + fastest(voter, candidate) + 2 * timing.disk <= waits;
 }
 
-std::array<raft::NodeSet, raft::kMaxNodes> possible_voters(const sim::World& world) {
+std::array<raft::NodeSet, raft::kMaxNodes> reached_voters(const sim::World& world) {
     std::array<raft::NodeSet, raft::kMaxNodes> voters{};
     for (raft::NodeId node = 0; node < world.node_count(); ++node) {
         for (raft::NodeId voter = 0; voter < world.node_count(); ++voter) {
             const bool linked = hindrance_between(world, node, voter) == Hindrance::None &&
                                 hindrance_to(world, voter, node) == Hindrance::None &&
                                 answers_in_time(world, node, voter);
-            const bool votes = !more_up_to_date(sim::log_of(world.servers[voter]), sim::log_of(world.servers[node]));
-            if (linked && votes) voters[node].insert(voter);
+            if (linked) voters[node].insert(voter);
+        }
+    }
+    return voters;
+}
+
+std::array<raft::NodeSet, raft::kMaxNodes> possible_voters(const sim::World& world) {
+    auto voters = reached_voters(world);
+    for (const sim::Server& candidate : world.servers) {
+        for (const sim::Server& voter : world.servers) {
+            if (more_up_to_date(sim::log_of(voter), sim::log_of(candidate)))
+                voters[candidate.node.id].remove(voter.node.id);
         }
     }
     return voters;

@@ -27,5 +27,7 @@ bool answers_in_time(const sim::World& world, raft::NodeId candidate, raft::Node
 
 // By node, those that would vote for it: both exchange messages, and the voter's log is not newer.
 std::array<raft::NodeSet, raft::kMaxNodes> possible_voters(const sim::World& world);
+// The same, whatever their logs are like.
+std::array<raft::NodeSet, raft::kMaxNodes> reached_voters(const sim::World& world);
 
 } // namespace why

@@ -88,6 +88,13 @@ inline Hindrance hindrance_of_link(const sim::World& world, raft::NodeId from, r
     return link.loss_percent == kAll ? Hindrance::Lossy : Hindrance::None;
 }
 
+// What is wrong with the links between these nodes, in either direction.
+inline Hindrance fault_between(const sim::World& world, raft::NodeId one, raft::NodeId other) {
+    const Hindrance there = hindrance_of_link(world, one, other);
+    const Hindrance back = hindrance_of_link(world, other, one);
+    return there == Hindrance::Cut || back == Hindrance::None ? there : back;
+}
+
 // What prevents messages from one node to another.
 inline Hindrance hindrance_to(const sim::World& world, raft::NodeId from, raft::NodeId to) {
     const sim::Server& server = world.servers[to];

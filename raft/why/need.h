@@ -204,6 +204,8 @@ enum class Case : std::uint8_t {
     Disk,         // after a crash, because the entry is not on its disk
     VotersCrash,  // after a crash of voters on whose disks the entry is not
     AllCrash,     // after both
+    // MoreThanMajority, AnyMajority
+    ByLogs, // nodes and links alone would allow more: some voters have logs that are more up to date
     // LeaderChanges
     StepsDown, // the present leader `node` does, at `due`
     // IsMember
@@ -220,7 +222,7 @@ enum class Case : std::uint8_t {
 };
 
 // Stable names in the order of Case: translations use them.
-inline constexpr std::array<std::string_view, 35> kCaseNames{"",
+inline constexpr std::array<std::string_view, 36> kCaseNames{"",
                                                              "rule_off",
                                                              "snapshot",
                                                              "leads_too",
@@ -247,6 +249,7 @@ inline constexpr std::array<std::string_view, 35> kCaseNames{"",
                                                              "disk",
                                                              "voters_crash",
                                                              "all_crash",
+                                                             "by_logs",
                                                              "steps_down",
                                                              "left",
                                                              "unaware",

@@ -58,6 +58,15 @@ std::optional<Condition> kept_back(const sim::World& world, const raft::Node& le
                      .without = {{follower, by}}};
 }
 
+// Adds that the node is no member, and what would still keep the leader's messages away if it were one. Returns whether
+// it is none.
+bool add_if_outside(const sim::World& world, std::optional<NodeId> leader, NodeId node, std::vector<Condition>& needs) {
+    if (!add_if_sent_nothing(world, leader, node, needs)) return false;
+    if (leader && hindrance_of_link(world, *leader, node) != Hindrance::None)
+        needs.push_back(hears(world, node, *leader));
+    return true;
+}
+
 // Adds that this leader runs; if it does not, or there is none, also what it takes to elect one. Returns true if it
 // does and sends the node its log.
 bool add_leader(const sim::World& world, std::vector<Condition>& needs, std::optional<NodeId> leader, NodeId node) {
@@ -72,7 +81,7 @@ bool add_leader(const sim::World& world, std::vector<Condition>& needs, std::opt
     }
     needs.push_back(condition);
     if (!leads) std::ranges::copy(needs_of_any_leader(world), std::back_inserter(needs));
-    return !add_if_sent_nothing(world, leads ? leader : std::nullopt, node, needs) && leads;
+    return !add_if_outside(world, leads ? leader : std::nullopt, node, needs) && leads;
 }
 
 // The leader from which the node learns what is committed: the present one, or one whose term is over for most, but
@@ -121,7 +130,7 @@ std::vector<Condition> needs_to_know(const sim::World& world, NodeId node, raft:
         if (!seems_committed) needs.insert(needs.begin(), committed);
         needs.insert(needs.begin(), runs(world, node));
         const auto leader = running_leader(world);
-        if (!leader || leader == node || add_if_sent_nothing(world, leader, node, needs)) return needs;
+        if (!leader || leader == node || add_if_outside(world, leader, node, needs)) return needs;
         const Condition heard = hears(world, node, *leader); // to learn it afterwards
         if (heard.standing == Standing::Missing) needs.push_back(heard);
         return needs;
@@ -148,7 +157,7 @@ std::vector<Condition> needs_to_know(const sim::World& world, NodeId node, raft:
     }
     const auto teller = teller_of(world, node, entry);
     if (!add_leader(world, needs, teller, node)) {
-        if (committed.have.empty() && needs.back().need != Need::IsSentLog)
+        if (committed.have.empty() && std::ranges::count(needs, Need::IsSentLog, &Condition::need) == 0)
             add_carried_by_next(world, entry.term, needs);
         return needs;
     }
@@ -207,12 +216,7 @@ std::vector<Condition> needs_of_log(const sim::World& world, NodeId follower, st
             return needs;
         }
     }
-    if (!add_leader(world, needs, of_leader, follower)) {
-        const bool cut = of_leader && needs.back().need == Need::IsSentLog &&
-                         hindrance_of_link(world, *of_leader, follower) != Hindrance::None;
-        if (cut) needs.push_back(hears(world, follower, *of_leader));
-        return needs;
-    }
+    if (!add_leader(world, needs, of_leader, follower)) return needs;
     const raft::Node& leader = world.servers[*of_leader].node;
     const raft::Node& node = world.servers[follower].node;
     const bool leads_too = node.role == raft::Role::Leader && node.current_term == leader.current_term;

@@ -19,10 +19,6 @@ namespace {
 // Of more, only the newest are followed.
 constexpr std::size_t kMostEntries = 3;
 
-bool is_restart(const Record& record) {
-    return record.kind == Record::Kind::Taken && record.what == sim::Input(sim::Restart{}).index();
-}
-
 bool commits(const Record& record, raft::NodeId node, raft::Index index) {
     const bool deed = record.is(NodeEventKind::Commits) || record.is(NodeEventKind::LearnsCommit) ||
                       record.is(NodeEventKind::InstallsSnapshot);
@@ -80,7 +76,9 @@ void ReasonCollector::add_forgetting(raft::Index index) {
     const std::uint64_t stop = last_stop(past_, number_, record_.node);
     past_.back_from(stop, [&](const sim::RecordedEvent& before) {
         const bool knew = commits(before.record, record_.node, index);
-        if (knew) add_newest(0, [this](const Record& one) { return is_restart(one) && one.node == record_.node; });
+        if (knew)
+            add_newest(0,
+                       [this](const Record& one) { return one.is_taken<sim::Restart>() && one.node == record_.node; });
         return knew;
     });
 }

@@ -1,5 +1,7 @@
 #include "raft/why/reasons.h"
 
+#include <algorithm>
+
 #include "raft/why/event_behind.h"
 #include "raft/why/invitation.h"
 #include "raft/why/lacked_entry.h"
@@ -34,6 +36,19 @@ std::uint64_t write_behind(const Past& past, const sim::RecordedEvent& sending) 
         return write != 0;
     });
     return write;
+}
+
+// Adds the acts by which the message came later.
+void add_delays(const Past& past, const sim::RecordedEvent& delivery, ReasonCollector& collector) {
+    const sim::MessageId message = delivery.page.message_of(delivery.record);
+    const std::optional<sim::RecordedEvent> sending = past.find(delivery.cause());
+    if (!sending) return;
+    const auto& marks = past.history().outline().marks();
+    auto mark = std::ranges::lower_bound(marks, sending->number(), {}, &sim::Mark::number);
+    for (; mark != marks.end() && mark->number < delivery.number(); ++mark) {
+        const auto* delay = std::get_if<sim::Delay>(&mark->input);
+        if (delay != nullptr && delay->message == message) collector.add(mark->number);
+    }
 }
 
 // A leader steps down when the entry is committed that removed it, whatever else is committed then.
@@ -81,6 +96,7 @@ std::vector<Reason> reasons_for(const sim::Run& run, sim::BranchId branch, const
     const bool unread = refuses_for_term(record) || adopts_term(record) || record.is(sim::MessageEvent::Kind::Lost);
     collector.add(behind, removed ? own.about : unread ? kNoEntry : entry_behind(event).value_or(about));
     if (sent && deed && deed->record.at < record.at) collector.add(write_behind(past, event), kNoEntry);
+    if (record.is(sim::MessageEvent::Kind::Delivered)) add_delays(past, event, collector);
     if (replaced) collector.add(own.number, own.about);
     if (answers && sends_waiting_client_on(past, *deed)) {
         collector.add(waiting_read_of(past, event, record.node, record.client));

@@ -55,8 +55,7 @@ void ReasonCollector::add_refusal() {
         const Heard heard = last_heard(past_, node, number_);
         std::uint64_t restarted = 0;
         past_.back_from(number_, [&](const sim::RecordedEvent& before) {
-            const bool restarts = before.record.kind == Record::Kind::Taken && before.record.node == node &&
-                                  std::holds_alternative<sim::Restart>(before.page.input_of(before.record));
+            const bool restarts = before.record.is_taken<sim::Restart>() && before.record.node == node;
             if (restarts) restarted = before.number();
             return restarts || before.number() <= heard.taken;
         });

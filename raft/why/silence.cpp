@@ -323,8 +323,7 @@ std::uint64_t loss_of_leader(const Past& past, raft::NodeId node, std::uint64_t 
     past.back_from(before, [&](const sim::RecordedEvent& event) {
         const Record& one = event.record;
         if (one.node != node) return false;
-        const bool restarts =
-            one.kind == Record::Kind::Taken && std::holds_alternative<sim::Restart>(event.page.input_of(one));
+        const bool restarts = one.is_taken<sim::Restart>();
         const bool forgets = one.is(NodeEventKind::StepsDown) || one.is(NodeEventKind::AdoptsTerm) ||
                              one.is(NodeEventKind::StartsElection) || one.is(NodeEventKind::AsksForPreVotes);
         knew = one.is(NodeEventKind::BecomesLeader) ||

@@ -5,6 +5,7 @@
 #include <array>
 #include <map>
 
+#include "raft/why/failures.h"
 #include "raft/why/outlook.h"
 #include "raft/why/what_if.h"
 #include "tests/why/all_claims.h"
