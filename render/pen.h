@@ -36,4 +36,7 @@ inline Point between(Point a, Point b, float t) {
 // The unit vector from a to b; to the right if they are equal.
 Point direction(Point a, Point b);
 
+// The sign of a snapshot: a pile of three cards that fills the box. `ground`: of the cards below the top one.
+void pile(Scene& scene, Rect box, Color color, Color ground);
+
 } // namespace render

@@ -96,6 +96,7 @@ Scene timeline_scene(const Timeline& timeline, const View& view, Rect area, sim:
     draw_shade(canvas);
     const std::vector<Rect> words = draw_marks(canvas);
     draw_commits(canvas);
+    draw_snapshots(canvas);
     draw_occurrences(canvas, wish.occurrences);
     draw_causes(canvas, wish.causes);
     draw_playhead(canvas, words);

@@ -2,21 +2,13 @@
 
 #include <algorithm>
 
+#include "raft/sim/groups.h"
+
 namespace app {
 namespace {
 
 raft::NodeId as_node(int number) {
     return static_cast<raft::NodeId>(number);
-}
-
-// Separates `size` nodes, counted from `first` around the circle, from all others.
-sim::Partition group_from(raft::NodeId first, int size, int nodes) {
-    sim::Partition partition;
-    for (int i = 0; i < nodes; ++i) {
-        const auto node = static_cast<std::size_t>((first + i) % nodes);
-        partition.group[node] = i < size ? 0 : 1;
-    }
-    return partition;
 }
 
 } // namespace
@@ -60,11 +52,13 @@ std::vector<PartitionPreset> partition_presets(const sim::World& world) {
     const int nodes = world.node_count();
     if (nodes < 2) return {};
     const std::optional<raft::NodeId> leader = sim::leader_even_if_paused(world);
-    const int minority = nodes - raft::majority_of(nodes);
+    const raft::Configuration configuration = sim::configuration_of(world);
+    const raft::NodeSet members = configuration.members;
+    const int minority = members.size() - raft::majority_of(members.size());
     // The group begins so many nodes behind the leader.
     const auto group = [&](int behind, int size) -> std::optional<sim::Partition> {
-        if (!leader) return std::nullopt;
-        return group_from(as_node((*leader + behind) % nodes), size, nodes);
+        if (!leader || configuration.is_joint() || !members.contains(*leader)) return std::nullopt;
+        return sim::members_apart(members, as_node((*leader + behind) % nodes), size, nodes);
     };
 
     std::vector<PartitionPreset> presets;

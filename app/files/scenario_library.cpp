@@ -10,7 +10,7 @@ namespace app {
 namespace {
 
 // The order of the menu: the story first, then as a course would use them. Other files follow, sorted by name.
-constexpr std::array<std::string_view, 31> kOrder{"story",
+constexpr std::array<std::string_view, 32> kOrder{"story",
                                                   "first-election",
                                                   "replication",
                                                   "leader-crash",
@@ -40,7 +40,8 @@ constexpr std::array<std::string_view, 31> kOrder{"story",
                                                   "snapshots",
                                                   "members",
                                                   "hand-over",
-                                                  "stale-read"};
+                                                  "stale-read",
+                                                  "send-while-writing"};
 
 std::ptrdiff_t place_of(const LibraryScenario& scenario) {
     return std::ranges::find(kOrder, scenario.id) - kOrder.begin();

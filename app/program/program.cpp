@@ -25,6 +25,7 @@ std::string reason_key(sim::SetPiece piece) {
         case sim::SetPiece::KillAfterFirstCopy: return "faults.why_kill_after_copy";
         case sim::SetPiece::DropInFlight: return "faults.why_drop_in_flight";
         case sim::SetPiece::TwoChanges: return "faults.why_two_changes";
+        case sim::SetPiece::TwoAtOnce: return "faults.why_two_at_once";
     }
     return {};
 }

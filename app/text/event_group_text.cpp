@@ -42,6 +42,18 @@ Keys keys_of(sim::SimilarStep alike) {
     return {};
 }
 
+// Nodes that ask who would vote for them and cannot reach a majority.
+std::string hopeless_pre_votes_text(const Alikes& alike, const Words& words) {
+    raft::NodeSet nodes;
+    for (const sim::Highlight& one : alike) {
+        if (one.asks) nodes.insert(one.node);
+    }
+    const auto times = std::ranges::count(alike, true, &sim::Highlight::asks);
+    if (times == 0) return std::string(words.get("alike.votes_in_vain"));
+    return words.fill(times == 1 ? "alike.asks_in_vain_once" : "alike.asks_in_vain",
+                      {{"nodes", listed_names(nodes, words)}, {"count", std::to_string(times)}});
+}
+
 // Elections that no candidate can win: the candidates, the number of elections, and their terms.
 std::string hopeless_elections_text(const Alikes& alike, const Words& words) {
     raft::NodeSet nodes;
@@ -54,7 +66,7 @@ std::string hopeless_elections_text(const Alikes& alike, const Words& words) {
         first = ++times == 1 ? one.term : std::min(first, one.term);
         last = std::max(last, one.term);
     }
-    if (times == 0) return std::string(words.get("alike.votes_in_vain"));
+    if (times == 0) return hopeless_pre_votes_text(alike, words);
     const std::string_view key = times == 1      ? "alike.in_vain_once"
                                  : first == last ? "alike.in_vain_term"
                                                  : "alike.in_vain";

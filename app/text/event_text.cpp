@@ -118,6 +118,9 @@ void describe_node_event(Sentence& sentence, const sim::Page& page, const sim::R
     if (event.kind == NodeEventKind::StartsElection && value_of(event.by, Fact::Votes)) {
         sentence.citation = std::string(words.get("box.candidates")) + " · §5.2";
     }
+    if (event.kind == NodeEventKind::InstallsSnapshot && event.by.rule == raft::Rule::KeepLogBehindSnapshot) {
+        sentence.citation = std::string(words.get("box.install_snapshot")) + " 7, 8 · §7"; // what follows if 6 does not
+    }
     sentence.detail = judgement_text(event.by, page.stores_of(record), nodes, words);
     if (event.refused_by) {
         sentence.detail = words.get(refusal_key(*event.refused_by));

@@ -22,6 +22,15 @@ std::string op_of(const sim::Page& page, const sim::Record& record) {
     return entry.term == 0 ? std::string() : command_text(entry.command);
 }
 
+// Several answers may arrive at one moment. That a leader could not commit after the first is no longer true then.
+bool is_overtaken(const sim::History& history, const sim::Record& record) {
+    if (!record.is(raft::NodeEventKind::KeepsUncommitted)) return false;
+    return std::ranges::any_of(history.events(record.at, record.at), [&](const sim::RecordedEvent& event) {
+        const sim::Record& other = event.record;
+        return other.is(raft::NodeEventKind::Commits) && other.node == record.node && other.last >= record.last;
+    });
+}
+
 } // namespace
 
 MomentText text_of_moment(const sim::History& history, sim::Time at, bool minor_ones, const render::Words& words) {
@@ -42,7 +51,7 @@ MomentText text_of_moment(const sim::History& history, sim::Time at, bool minor_
                               .same_action = record.is(sim::Record::kSameAction)});
             continue;
         }
-        if (!listed) continue;
+        if (!listed || is_overtaken(history, record)) continue;
         const int weight = weight_of(page, record);
         if (weight > most) text.op = op_of(page, record);
         most = std::max(most, weight);
@@ -58,7 +67,7 @@ MomentText text_of_moment(const sim::History& history, sim::Time at, bool minor_
     for (std::size_t i = 0; i < all.size(); ++i) {
         if (says_most[i]) {
             text.said.push_back(std::move(all[i]));
-        } else {
+        } else if (std::ranges::count(text.also, all[i].title) == 0) {
             text.also.push_back(std::move(all[i].title));
         }
     }

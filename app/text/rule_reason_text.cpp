@@ -179,7 +179,10 @@ std::string citation_of(raft::Rule rule, const Words& words) {
     const raft::RuleInfo& info = raft::info(rule);
     std::string text(words.get(box_key(info.box)));
     if (info.number != 0) text += " " + std::to_string(info.number);
-    return text + " · §" + std::string(info.section);
+    const bool of_thesis = info.box == raft::Box::Members || info.box == raft::Box::HandOver;
+    return text + " · " +
+           (of_thesis ? words.fill("box.section_of_thesis", {{"section", info.section}})
+                      : "§" + std::string(info.section));
 }
 
 // For a rule that is off and whose violation had no effect.

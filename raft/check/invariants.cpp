@@ -1,6 +1,7 @@
 #include "raft/check/invariants.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "raft/check/explains.h"
 #include "raft/core/letters.h"
@@ -186,6 +187,7 @@ bool Monitor::check_node(const After& after, NodeId id) {
     if (node.role == Role::Leader && !led_before) check_election(after, node, previous);
     if (node.commit_index > previous.commit_index) check_commit(after, node);
     if (node.last_applied > previous.last_applied) check_applied(after, node, previous);
+    if (node.snapshot.last_index() > previous.snapshot.last_index()) check_snapshot(after, node, previous);
     previous.role = node.role;
     previous.term = node.current_term;
     previous.voted_for = node.voted_for;
@@ -346,6 +348,20 @@ void Monitor::check_applied(const After& after, const Node& node, const NodeStat
                        .expected = committed_.at(index),
                        .found = entry});
     }
+}
+
+// Whether a node took its snapshot or was sent it, the state is as if it had applied the entries (§7). Without all
+// rules logs may change below a snapshot; and the commands of another program cannot be applied.
+void Monitor::check_snapshot(const After& after, const Node& node, NodeState& previous) {
+    const raft::Snapshot before = std::exchange(previous.snapshot, node.snapshot);
+    if (after.world.config.told || !node.options.switched_off.empty()) return;
+    const Index last = node.snapshot.last_index();
+    raft::StateMachine machine = before ? before.machine() : raft::StateMachine();
+    for (Index index = before.last_index() + 1; index <= last; ++index)
+        raft::apply(machine, node.snapshot.covered().at(index));
+    if (machine == node.snapshot.machine() && (node.last_applied != last || machine == node.machine)) return;
+    report(after,
+           {.property = Property::StateMachineSafety, .node = node.id, .term = node.current_term, .index = last});
 }
 
 void Monitor::report(const After& after, Violation violation) {

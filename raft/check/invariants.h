@@ -40,6 +40,7 @@ class Monitor {
     struct NodeState {
         raft::Log log;
         raft::Log disk;
+        raft::Snapshot snapshot; // the newest that was checked
         raft::Term term = 0;
         raft::Index commit_index = 0;
         raft::Index last_applied = 0;
@@ -71,6 +72,7 @@ class Monitor {
     void check_disk(const After& after, const sim::Server& server, NodeState& previous);
     void check_commit(const After& after, const raft::Node& node);
     void check_applied(const After& after, const raft::Node& node, const NodeState& previous);
+    void check_snapshot(const After& after, const raft::Node& node, NodeState& previous);
     void check_majority(const After& after, NodeId id);
     void assign_event(const sim::TraceEvent& event);
     void report(const After& after, Violation violation);

@@ -147,7 +147,9 @@ void Highlights::take(const World& world, const Page& page, const Record& record
     highlight.alike = SimilarStep::Nothing;
     if (!is_deed) return;
     const auto deed = static_cast<NodeEventKind>(record.what);
-    const bool without_majority = is_of_election(deed) && !cluster_.reaches_majority(record.node);
+    const bool gives_up_lead =
+        record.rule == raft::Rule::StepDownUnheard || record.rule == raft::Rule::StepDownWhenRemoved;
+    const bool without_majority = is_of_election(deed) && !gives_up_lead && !cluster_.reaches_majority(record.node);
     highlight.alike = without_majority ? SimilarStep::ElectionWithoutMajority : alike_of(deed);
 }
 
@@ -200,6 +202,7 @@ void Highlights::take_node_event(const Page& page, const Record& record) {
             if (cluster_.reaches_majority(record.node))
                 moment_.summary.stood = std::max(moment_.summary.stood, record.term);
             return;
+        case NodeEventKind::AsksForPreVotes: moment_.highlight.asks = true; return;
         case NodeEventKind::BecomesLeader: {
             // In joint consensus the event counts only the votes of one of the two majorities.
             const auto votes =

@@ -59,6 +59,7 @@ struct Highlight {
     SimilarStep alike = SimilarStep::Nothing;
     std::uint8_t kinds = 0; // a bit for each EventKind
     bool stands = false;    // a node starts an election
+    bool asks = false;      // a node asks who would vote for it (Pre-Vote)
     bool wins = false;      // a node wins an election
 
     bool is(EventKind kind) const { return (kinds >> static_cast<unsigned>(kind) & 1U) != 0; }

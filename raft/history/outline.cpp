@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <utility>
 #include <variant>
 
 #include "raft/sim/world.h"
@@ -28,23 +29,38 @@ std::uint16_t Traffic::OfNode::*counter_of(const raft::Body& body) {
 }
 
 // A stopped node shows what is on its disk.
-RoleSpan span_of(const Server& server, Time from) {
+RoleSpan span_of(const Server& server, const raft::Configuration& members, Time from) {
     return {.from = from,
             .term = server.node.current_term,
             .role = server.up ? server.node.role : raft::Role::Follower,
             .up = server.up,
-            .paused = server.paused};
+            .paused = server.paused,
+            .member = members.contains(server.node.id)};
 }
 
 bool is_same_state(const RoleSpan& a, const RoleSpan& b) {
-    return a.term == b.term && a.role == b.role && a.up == b.up && a.paused == b.paused;
+    return a.term == b.term && a.role == b.role && a.up == b.up && a.paused == b.paused && a.member == b.member;
+}
+
+// Can another configuration be in force after this event?
+bool may_change_members(const TraceEvent& event) {
+    const auto* acted = std::get_if<NodeActed>(&event.what);
+    if (acted == nullptr) return std::holds_alternative<InputTaken>(event.what);
+    switch (acted->event.kind) {
+        case raft::NodeEventKind::AppendsRequest: return acted->event.entry.command.op == raft::Op::Members;
+        case raft::NodeEventKind::UsesMembers:
+        case raft::NodeEventKind::BecomesLeader:
+        case raft::NodeEventKind::StepsDown: return true;
+        default: return false;
+    }
 }
 
 } // namespace
 
-Outline::Outline(const World& start) : pace_(start.config.pace) {
+Outline::Outline(const World& start)
+    : snapshots_(start.servers.size()), members_(configuration_of(start)), pace_(start.config.pace) {
     for (const Server& server : start.servers)
-        lanes_.emplace_back().push_back(span_of(server, start.now));
+        lanes_.emplace_back().push_back(span_of(server, members_, start.now));
     timings_.push_back({start.now, start.config.timing});
     note_groups(groups_of(start), start.now);
 }
@@ -52,7 +68,8 @@ Outline::Outline(const World& start) : pace_(start.config.pace) {
 void Outline::take(const World& world, const TraceEvent& event) {
     if (const auto* message = std::get_if<MessageEvent>(&event.what)) return note_message(world, *message);
     if (const auto* taken = std::get_if<InputTaken>(&event.what)) note_input(world, event, *taken);
-    if (event.node < lanes_.size()) note_state(world, event);
+    if (may_change_members(event)) note_members(world);
+    if (event.node < lanes_.size()) note_state(world, event.node);
     const auto* acted = std::get_if<NodeActed>(&event.what);
     if (acted == nullptr) return;
     const auto add = [&](Mark::Kind kind) {
@@ -68,17 +85,26 @@ void Outline::take(const World& world, const TraceEvent& event) {
             add(Mark::Kind::Leader);
             return note_win({marks_.back().term, event.at});
         case raft::NodeEventKind::Commits: return note_commit(event, acted->event);
+        case raft::NodeEventKind::TakesSnapshot:
+        case raft::NodeEventKind::InstallsSnapshot: return snapshots_[event.node].push_back(event.at);
         default: return;
     }
 }
 
-void Outline::note_state(const World& world, const TraceEvent& event) {
-    SharedList<RoleSpan>& lane = lanes_[event.node];
-    const RoleSpan next = span_of(world.servers[event.node], event.at);
+void Outline::note_members(const World& world) {
+    const raft::Configuration members = configuration_of(world);
+    if (std::exchange(members_, members) == members) return;
+    for (const Server& server : world.servers)
+        note_state(world, server.node.id);
+}
+
+void Outline::note_state(const World& world, NodeId node) {
+    SharedList<RoleSpan>& lane = lanes_[node];
+    const RoleSpan next = span_of(world.servers[node], members_, world.now);
     if (is_same_state(lane.back(), next)) return;
     // A state that ends in the moment in which it began would not be seen.
-    if (lane.back().from == event.at && lane.size() > 1) lane.pop_back();
-    lane.change_back().to = event.at;
+    if (lane.back().from == world.now && lane.size() > 1) lane.pop_back();
+    lane.change_back().to = world.now;
     lane.push_back(next);
 }
 

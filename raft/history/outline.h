@@ -24,6 +24,7 @@ struct RoleSpan {
     raft::Role role = raft::Role::Follower;
     bool up = true;
     bool paused = false;
+    bool member = true; // by the configuration in force (world.h)
 };
 
 // A partition between two nodes whose lanes are neighbours: while it lasts no message gets from one to the other.
@@ -88,6 +89,8 @@ class Outline {
     const SharedList<Mark>& marks() const { return marks_; }
     const SharedList<Wall>& walls() const { return walls_; }
     const SharedList<CommitBurst>& commits() const { return commits_; }
+    // When the node took or installed one.
+    const SharedList<Time>& snapshots(NodeId node) const { return snapshots_[node]; }
     const SharedList<Traffic>& traffic() const { return traffic_; }
 
     // The timing in force at a moment. Single links may have latencies of their own.
@@ -111,7 +114,8 @@ class Outline {
         Time at = 0;
     };
 
-    void note_state(const World& world, const TraceEvent& event);
+    void note_members(const World& world);
+    void note_state(const World& world, NodeId node);
     void note_input(const World& world, const TraceEvent& event, const InputTaken& taken);
     void note_groups(const Groups& groups, Time at);
     void note_win(const Win& win);
@@ -120,12 +124,14 @@ class Outline {
     std::uint64_t messages_before(Time t) const;
 
     std::vector<SharedList<RoleSpan>> lanes_; // one for each node
+    std::vector<SharedList<Time>> snapshots_; // the same
     SharedList<Mark> marks_;
     SharedList<Wall> walls_;
     SharedList<CommitBurst> commits_;
     SharedList<Traffic> traffic_;
     SharedList<TimingInForce> timings_;
     SharedList<Win> wins_; // by term, the first of each
+    raft::Configuration members_;
     Groups groups_;
     Pace pace_;
     Time traffic_ends_ = 0;

@@ -29,4 +29,13 @@ Groups groups_of(const Cuts& cuts, int nodes) {
     return groups;
 }
 
+Partition members_apart(raft::NodeSet members, raft::NodeId first, int count, int nodes) {
+    Partition partition;
+    for (int i = 0; i < nodes; ++i) {
+        const auto node = static_cast<raft::NodeId>((first + i) % nodes);
+        partition.group[node] = members.contains(node) && count-- > 0 ? 0 : 1;
+    }
+    return partition;
+}
+
 } // namespace sim

@@ -6,6 +6,7 @@
 #include <cstdint>
 
 #include "raft/core/types.h"
+#include "raft/sim/input.h"
 
 namespace sim {
 
@@ -20,5 +21,8 @@ struct Groups {
 };
 
 Groups groups_of(const Cuts& cuts, int nodes);
+
+// Separates so many members from all other nodes: those that follow `first` around the circle, beginning with it.
+Partition members_apart(raft::NodeSet members, raft::NodeId first, int count, int nodes);
 
 } // namespace sim

@@ -4,8 +4,10 @@
 #include <functional>
 #include <utility>
 
+#include "raft/core/reads.h"
 #include "raft/sim/choices.h"
 #include "raft/sim/free_client.h"
+#include "raft/sim/groups.h"
 
 namespace sim {
 namespace {
@@ -280,6 +282,28 @@ Found two_changes(const World& world) {
     return std::nullopt;
 }
 
+// Of an even number of members, no minority becomes a majority by that.
+Found two_at_once(const World& world) {
+    const auto leader = current_leader(world);
+    if (!leader) return std::nullopt;
+    const raft::Node& node = world.servers[*leader].node;
+    const raft::NodeSet members = node.configuration.members;
+    const bool is_settled = node.wanted.empty() && !node.configuration.is_joint() &&
+                            node.configuration_index <= node.commit_index && !hands_over(node);
+    const bool fits = members.contains(*leader) && members.size() >= 3 && members.size() % 2 == 1;
+    if (!is_settled || !fits || !has_committed_own_entry(node)) return std::nullopt;
+    const Partition apart = members_apart(members, *leader, members.size() / 2, world.node_count());
+    const Partition stay = members_apart(members, *leader, members.size() - 2, world.node_count());
+    ChangeMembers change;
+    for (NodeId id = 0; id < world.node_count(); ++id) {
+        if (stay.group[id] == 0) change.members.insert(id);
+    }
+    Rehearsal rehearsal(world);
+    rehearsal.act(apart);
+    rehearsal.act(change);
+    return rehearsal.take_inputs();
+}
+
 // --- everything under way -------------------------------------------------------------------------------------------
 
 Found drop_in_flight(const World& world) {
@@ -303,6 +327,7 @@ Found inputs_for(SetPiece piece, const World& world) {
         case SetPiece::KillAfterFirstCopy: return kill_after_first_copy(world);
         case SetPiece::DropInFlight: return drop_in_flight(world);
         case SetPiece::TwoChanges: return two_changes(world);
+        case SetPiece::TwoAtOnce: return two_at_once(world);
     }
     return std::nullopt;
 }

@@ -15,6 +15,7 @@ enum class SetPiece : std::uint8_t {
     KillAfterFirstCopy, // the leader crashes when just one other server has its newest entry (§5.3)
     DropInFlight,       // every message under way is lost
     TwoChanges,         // two leaders each change the members, and neither knows of the other's change (§6)
+    TwoAtOnce, // a leader in the minority is to remove two servers, after which that would be a majority (thesis 4.1)
 };
 
 // The inputs, in order; nothing where it cannot be done now. A leader that stands in the way of a split vote is killed;

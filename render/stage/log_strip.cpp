@@ -167,7 +167,15 @@ void draw_words(const Strip& strip) {
             canvas, {x, y}, std::move(text),
             {remark_size(canvas), Weight::SemiBold, align, pointed ? canvas.theme.text : canvas.theme.muted_text});
     };
-    if (strip.window.earlier() > 0) word(strip.whole.x, earlier_entries(canvas, strip.window.earlier()), Align::Left);
+    if (strip.window.earlier() > 0 && strip.snapshot()) { // its sign stands in the place of the dots
+        const float width = canvas.em(0.8F);
+        const Rect sign{strip.whole.x, strip.whole.center().y - width / 2, width, width};
+        pile(canvas.scene, sign, term_colors(canvas.theme, strip.snapshot().last_term()).fill, canvas.theme.surface);
+        const raft::Index between = strip.window.earlier() - strip.snapshot().last_index();
+        if (between > 0) word(sign.right() + canvas.em(0.1F), "+" + std::to_string(between), Align::Left);
+    } else if (strip.window.earlier() > 0) {
+        word(strip.whole.x, earlier_entries(canvas, strip.window.earlier()), Align::Left);
+    }
     if (strip.window.later > 0) word(strip.whole.right(), later_entries(canvas, strip.window.later), Align::Right);
 }
 
@@ -265,6 +273,7 @@ void draw_empty(const StageCanvas& canvas, raft::NodeId node) {
 void draw_log(const StageCanvas& stage, raft::NodeId node, const LogLayout& layout) {
     const StageCanvas canvas = stage.for_thing(NodeTarget{node});
     if (canvas.places.lines.strip <= 0) return;
+    draw_joint_votes(canvas, node);
     if (layout.windows[node].shown == 0) return draw_empty(canvas, node);
     const Strip strip = strip_of(canvas, node, layout);
     if (canvas.is_highlighted(node, NodePart::Log))

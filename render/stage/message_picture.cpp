@@ -40,7 +40,7 @@ MessageLook look_of_message(const StageCanvas& canvas, const sim::InFlight& in_f
     } else if (const auto* appended = std::get_if<raft::AppendEntriesReply>(&message.body)) {
         look = {canvas.em(0.44F), look.colors, true, appended->success};
     } else if (std::holds_alternative<raft::InstallSnapshot>(message.body)) {
-        look.radius = canvas.em(0.7F);
+        look.radius = canvas.em(0.95F);
     } else if (const auto* installed = std::get_if<raft::InstallSnapshotReply>(&message.body)) {
         look = {canvas.em(0.44F), look.colors, true, installed->match_index != 0 || installed->next_part != 0};
     } else if (const auto* vote = std::get_if<raft::RequestVoteReply>(&message.body)) {
@@ -105,14 +105,20 @@ void draw_dot(const StageCanvas& canvas, const MessagePlace& place, const Messag
                                                 kNone,
                                                 {faded(canvas.theme.text, selected ? 1 : 0.55F), canvas.em(0.12F)}});
     }
-    draw_trail(canvas, place, look);
+    draw_trail(canvas, place, {std::min(look.radius, canvas.em(0.56F)), look.colors, look.hollow});
     const Color color = faded(look.colors.line, opacity);
     if (look.hollow) {
         canvas.scene.shapes.emplace_back(
             Circle{place.at, look.radius, faded(canvas.theme.surface, opacity), {color, canvas.em(0.13F)}});
         draw_sign(canvas, place.at, look.radius, look.positive, faded(look.colors.text, opacity));
     } else {
-        canvas.scene.shapes.emplace_back(Circle{place.at, look.radius, color, {}});
+        if (std::holds_alternative<raft::InstallSnapshot>(place.message->message.body)) {
+            const Point half{0.9F * look.radius, 0.75F * look.radius};
+            pile(canvas.scene, {place.at.x - half.x, place.at.y - half.y, 2 * half.x, 2 * half.y}, color,
+                 faded(canvas.theme.surface, opacity));
+        } else {
+            canvas.scene.shapes.emplace_back(Circle{place.at, look.radius, color, {}});
+        }
         if (place.message->duplicate) {
             // Mark the second copy of a duplicated message with an inner ring.
             canvas.scene.shapes.emplace_back(

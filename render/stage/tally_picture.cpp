@@ -8,6 +8,7 @@
 #include "raft/sim/told_run.h"
 #include "render/motion.h"
 #include "render/pen.h"
+#include "render/stage/role_looks.h"
 #include "render/stage/words.h"
 #include "render/text_measure.h"
 #include "render/text_sizes.h"
@@ -40,10 +41,9 @@ raft::Quorum stored_by(const raft::Node& leader, raft::Index index) {
 }
 
 // Both majorities of joint consensus, the old members first.
-std::array<raft::Quorum, 2> stored_by_both(const raft::Node& leader, raft::Index index) {
-    const raft::NodeSet copies = raft::copies_of(leader, index);
-    std::array both{raft::Configuration{leader.configuration.old_members, {}}.quorum(copies),
-                    raft::Configuration{leader.configuration.members, {}}.quorum(copies)};
+std::array<raft::Quorum, 2> both_quorums(const raft::Configuration& joint, raft::NodeSet agree) {
+    std::array both{raft::Configuration{joint.old_members, {}}.quorum(agree),
+                    raft::Configuration{joint.members, {}}.quorum(agree)};
     both[0].of = raft::Quorum::Of::OldMembers;
     both[1].of = raft::Quorum::Of::NewMembers;
     return both;
@@ -65,7 +65,7 @@ struct Dots {
     Rect area() const { return {first.x - pitch / 2, first.y - pitch / 2, pitch * static_cast<float>(count), pitch}; }
 };
 
-void draw_dots(const StageCanvas& canvas, const Dots& dots, int stored) {
+void draw_dots(const StageCanvas& canvas, const Dots& dots, int stored, Color color) {
     const Theme& theme = canvas.theme;
     if (canvas.space.is_crossed(dots.area())) {
         canvas.scene.shapes.emplace_back(
@@ -76,8 +76,8 @@ void draw_dots(const StageCanvas& canvas, const Dots& dots, int stored) {
         const bool full = i < stored;
         canvas.scene.shapes.emplace_back(Circle{.center = dots.first + Point{dots.pitch * static_cast<float>(i), 0},
                                                 .radius = kRadius * dots.pitch,
-                                                .fill = full ? theme.leader : kNone,
-                                                .stroke = {full ? theme.leader : theme.muted_text, line}});
+                                                .fill = full ? color : kNone,
+                                                .stroke = {full ? color : theme.muted_text, line}});
     }
     const float majority = static_cast<float>(raft::majority_of(dots.count)) - 0.5F;
     const Point mark = dots.first + Point{dots.pitch * majority, 0};
@@ -87,8 +87,10 @@ void draw_dots(const StageCanvas& canvas, const Dots& dots, int stored) {
 
 // In joint consensus one row of dots for the old members and one for the new ones, so that a class sees which majority
 // is still missing. False if there is no room for them: the lower row reaches below the label.
-bool draw_two_tallies(const StageCanvas& canvas, raft::NodeId node, raft::Index index, Rect box) {
-    const std::array both = stored_by_both(canvas.world.servers[node].node, index);
+bool draw_two_tallies(const StageCanvas& canvas, raft::NodeId node, raft::NodeSet agree, Rect box) {
+    const sim::Server& server = canvas.world.servers[node];
+    const std::array both = both_quorums(server.node.configuration, agree);
+    const LookColors colors = colors_of(canvas.theme, look_of(server));
     const Rect& label = canvas.place(node).label;
     const float pitch = canvas.em(kRowPitch);
     const float size = crisp_size(remark_size(canvas));
@@ -110,10 +112,10 @@ bool draw_two_tallies(const StageCanvas& canvas, raft::NodeId node, raft::Index 
     canvas.space.take(area);
     float y = top;
     for (const raft::Quorum& stored : both) {
-        draw_dots(canvas, {{left + pitch / 2, y}, pitch, stored.members}, static_cast<int>(stored.agree));
+        draw_dots(canvas, {{left + pitch / 2, y}, pitch, stored.members}, static_cast<int>(stored.agree), colors.line);
         write_clear(canvas, {left + dots + beside, y + 0.5F * kCapHeight * size}, copies_text(canvas, stored),
                     {remark_size(canvas), Weight::SemiBold, Align::Left,
-                     stored.is_reached() ? canvas.theme.leader_text : canvas.theme.text});
+                     stored.is_reached() ? colors.text : canvas.theme.text});
         y += canvas.em(kRowStep);
     }
     return true;
@@ -135,6 +137,14 @@ std::string copies_of_newest(const StageCanvas& canvas, raft::NodeId node) {
     return copies_text(canvas, stored_by(leader, leader.log.last_index()));
 }
 
+void draw_joint_votes(const StageCanvas& canvas, raft::NodeId node) {
+    const sim::Server& server = canvas.world.servers[node];
+    const bool counts = look_of(server) == Look::Candidate && canvas.view.shows.roles &&
+                        sim::is_known(canvas.world, sim::Detail::Votes, node);
+    if (!counts || !server.node.configuration.is_joint() || tally_for_position(canvas.places)) return;
+    draw_two_tallies(canvas, node, server.node.votes_granted, canvas.place(node).label);
+}
+
 void draw_tally(const StageCanvas& canvas, raft::NodeId node, raft::Index index, Rect box, bool first) {
     const sim::Server& server = canvas.world.servers[node];
     const raft::Quorum stored = stored_by(server.node, index);
@@ -154,7 +164,7 @@ void draw_tally(const StageCanvas& canvas, raft::NodeId node, raft::Index index,
     // Several tallies stand below their entries and must not touch each other. One alone has the whole line. Joint
     // consensus needs it for one entry: the first, which is committed next.
     const bool joint = server.node.configuration.is_joint() && !low;
-    if (joint && (!first || draw_two_tallies(canvas, node, index, box))) return;
+    if (joint && (!first || draw_two_tallies(canvas, node, raft::copies_of(server.node, index), box))) return;
     const bool alone = first && (joint || index == server.node.log.last_index()) && !low;
     const float room = alone ? label.width - width - beside : box.width;
     const float pitch = std::min(canvas.em(kPitch), room / static_cast<float>(nodes));
@@ -165,7 +175,7 @@ void draw_tally(const StageCanvas& canvas, raft::NodeId node, raft::Index index,
     const float all = pitch * static_cast<float>(nodes);
     float left = box.center().x - all / 2;
     if (alone) left = std::clamp(left, label.x, std::max(label.x, label.right() - all));
-    draw_dots(canvas, {{left + pitch / 2, y}, pitch, nodes}, static_cast<int>(stored.agree));
+    draw_dots(canvas, {{left + pitch / 2, y}, pitch, nodes}, static_cast<int>(stored.agree), canvas.theme.leader);
     if (!first || low) return;
     if (alone && left + all + beside + width <= label.right()) {
         write_clear(canvas, {left + all + beside, baseline}, text, ink);

@@ -21,6 +21,10 @@ bool has_tally(const StageCanvas& canvas, raft::NodeId node, raft::Index index);
 // "2 of 5": how many nodes store the leader's newest entry; empty if it has no tally.
 std::string copies_of_newest(const StageCanvas& canvas, raft::NodeId node);
 
+// The votes of a candidate in joint consensus, in the place of a tally, if there is room: those in its circle are
+// small.
+void draw_joint_votes(const StageCanvas& canvas, raft::NodeId node);
+
 // For an entry that has a tally. `box`: of the entry. `first`: no entry that is shown before it has one.
 void draw_tally(const StageCanvas& canvas, raft::NodeId node, raft::Index index, Rect box, bool first);
 

@@ -38,6 +38,10 @@ void draw_band(const TimelineCanvas& canvas, const sim::RoleSpan& span, float le
                                              .hatched = true});
         return;
     }
+    if (look == Look::Follower && !span.member && !span.paused) {
+        canvas.scene.shapes.emplace_back(Line{{left, y}, {right, y}, {color, thick, thick, 2 * thick}});
+        return;
+    }
     if (span.paused) {
         canvas.scene.shapes.emplace_back(
             Line{{left, y}, {right, y}, {color, thick, canvas.em(0.45F), canvas.em(0.35F)}});
@@ -55,7 +59,7 @@ struct Piece {
 };
 
 bool looks_alike(const sim::RoleSpan& a, const sim::RoleSpan& b) {
-    return look_of(a.role, a.up) == look_of(b.role, b.up) && a.paused == b.paused;
+    return look_of(a.role, a.up) == look_of(b.role, b.up) && a.paused == b.paused && a.member == b.member;
 }
 
 // Joins a part to a piece that is too narrow to be visible. The piece gets the look of the longer part, but a stopped

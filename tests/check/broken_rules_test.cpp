@@ -8,6 +8,7 @@
 #include <string>
 
 #include "raft/sim/cursor.h"
+#include "raft/sim/set_pieces.h"
 #include "tests/check/hand.h"
 #include "tests/check/schedule_run.h"
 
@@ -234,6 +235,29 @@ void play_two_changes(Hand& hand) {
     hand.elect(B, "AB");
     hand.elect(C, "CDE");
     ASSERT_TRUE(hand.leads(C));
+}
+
+TEST(TwoAtOnce, the_set_piece_loses_a_committed_entry_only_without_change_one_at_a_time) {
+    for (const int nodes : {3, 5, 7, 9}) {
+        for (const bool off : {false, true}) {
+            sim::Config config;
+            config.options.nodes = static_cast<std::uint8_t>(nodes);
+            if (off) config.options.switched_off.insert(raft::Rule::ChangeOneAtATime);
+            sim::World world = sim::make_world(config);
+            Monitor monitor(world);
+            sim::apply(world, sim::FireTimer{0}, sim::Listener(monitor));
+            sim::apply(world, sim::Request{1, std::nullopt, {raft::Op::Set, 5}}, sim::Listener(monitor));
+            sim::advance(world, sim::kSecond, sim::Listener(monitor));
+            const auto inputs = sim::inputs_for(sim::SetPiece::TwoAtOnce, world);
+            ASSERT_TRUE(inputs);
+            for (const sim::Input& input : *inputs)
+                sim::apply(world, input, sim::Listener(monitor));
+            sim::advance(world, 4 * sim::kSecond, sim::Listener(monitor));
+            EXPECT_EQ(std::ranges::count(monitor.violations(), Property::LeaderCompleteness, &Violation::property) > 0,
+                      off)
+                << nodes;
+        }
+    }
 }
 
 TEST(TwoChanges, all_rules_in_force_have_one_leader_in_a_term) {

@@ -9,6 +9,20 @@
 namespace check::testing {
 namespace {
 
+TEST(StateAfterSnapshot, is_as_if_the_entries_had_been_applied) {
+    for (const std::int64_t value : {5, 6}) {
+        Tampered cluster(1);
+        cluster.lead(A, 1);
+        cluster.append(A, set(1, 5));
+        cluster.change(A, [&](raft::Node& node) {
+            node.commit_index = node.last_applied = 1;
+            raft::apply(node.machine, set(1, value));
+            node.snapshot = raft::Snapshot(node.log, 1, node.machine);
+        });
+        EXPECT_EQ(cluster.of(Property::StateMachineSafety).size(), value == 5 ? 0U : 1U);
+    }
+}
+
 TEST(OneVotePerTerm, second_vote_is_seen) {
     Tampered cluster;
     cluster.vote(C, 2, A);

@@ -55,6 +55,37 @@ TEST(Members, join_after_they_have_caught_up) {
     EXPECT_EQ(cluster.node(D).machine.value, 5);
 }
 
+TEST(Members, the_copy_of_a_learner_is_not_counted) {
+    Cluster cluster(5, Replicate::Heartbeat, {}, {}, 0, NodeSet{A, B, C});
+    cluster.elect(A);
+    cluster.change_members(A, NodeSet{A, B, C, D, E});
+    cluster.request(A, kClient, 1, {Op::Set, 5});
+    for (int i = 0; i < 5; ++i) {
+        cluster.fire(A);
+        cluster.deliver_all([](const Message& message) { return message.to == B || message.to == C; });
+    }
+    ASSERT_EQ(cluster.node(A).match_index[D], cluster.node(A).log.last_index());
+    ASSERT_EQ(cluster.node(A).match_index[E], cluster.node(A).log.last_index());
+    EXPECT_EQ(cluster.node(A).commit_index, 0U);
+}
+
+TEST(Members, the_vote_of_a_removed_server_is_not_counted) {
+    Cluster cluster(5);
+    cluster.elect(A);
+    cluster.change_members(A, NodeSet{A, B, C});
+    beat(cluster, 8);
+    cluster.fire(B);
+    const Term term = cluster.node(B).current_term;
+    const auto vote_of = [&](NodeId voter) {
+        cluster.receive({.from = voter, .to = B, .term = term, .body = RequestVoteReply{.vote_granted = true}});
+    };
+    vote_of(D);
+    vote_of(E);
+    EXPECT_EQ(cluster.node(B).role, Role::Candidate);
+    vote_of(C);
+    EXPECT_EQ(cluster.node(B).role, Role::Leader);
+}
+
 TEST(Members, change_all_at_once_by_joint_consensus) {
     Cluster cluster(5, Replicate::Heartbeat, {}, {}, 0, NodeSet{A, B, C});
     cluster.elect(A);

@@ -88,8 +88,12 @@ void expect_logs(const Scene& scene, const Places& places, const sim::World& wor
         const auto counted = [&](const char* key, raft::Index count) {
             return count == 0 || shows_text(scene, view.words->fill(key, {{"count", std::to_string(count)}}));
         };
-        const bool begins = *shown.begin() == std::max<raft::Index>(1, snapshot_of(world.servers[i]).last_index());
-        EXPECT_TRUE(begins || counted("stage.more_entries", *shown.begin() - 1)) << "older entries are not counted";
+        const raft::Index covered = snapshot_of(world.servers[i]).last_index();
+        const bool begins = *shown.begin() <= covered + 1;
+        const raft::Index hidden = *shown.begin() - 1 - covered;
+        EXPECT_TRUE(begins || (covered > 0 ? shows_text(scene, "+" + std::to_string(hidden))
+                                           : counted("stage.more_entries", hidden)))
+            << "older entries are not counted";
         EXPECT_TRUE(counted("stage.later_entries", last - *shown.rbegin())) << "newer entries are not counted";
     }
 }

@@ -188,8 +188,8 @@ TEST(TwoChanges, need_an_entry_of_the_leaders_term) {
 TEST(SetPieces, looking_changes_nothing) {
     const World world = settled(5);
     const World before = world;
-    for (const SetPiece piece :
-         {SetPiece::SplitVote, SetPiece::KillAfterFirstCopy, SetPiece::DropInFlight, SetPiece::TwoChanges})
+    for (const SetPiece piece : {SetPiece::SplitVote, SetPiece::KillAfterFirstCopy, SetPiece::DropInFlight,
+                                 SetPiece::TwoChanges, SetPiece::TwoAtOnce})
         inputs_for(piece, world);
     EXPECT_EQ(world, before);
 }

@@ -374,5 +374,24 @@ TEST(SlowDisk, random_runs_advance_and_listen_alike) {
     }
 }
 
+TEST(SlowDisk, a_crash_while_a_snapshot_is_written_loses_nothing) {
+    Config config;
+    config.options.nodes = 3;
+    config.timing.disk = 20 * kMillisecond;
+    World world = make_world(config);
+    apply(world, FireTimer{0});
+    advance(world, 200 * kMillisecond);
+    apply(world, Request{1, std::nullopt, {raft::Op::Set, 5}});
+    advance(world, 600 * kMillisecond);
+    apply(world, TakeSnapshot{1});
+    ASSERT_EQ(world.servers[1].node.snapshot.last_index(), 1U);
+    apply(world, Kill{1});
+    EXPECT_FALSE(world.servers[1].disk.snapshot);
+    EXPECT_EQ(world.servers[1].disk.log.last_index(), 1U);
+    apply(world, Restart{1});
+    advance(world, 900 * kMillisecond);
+    EXPECT_EQ(world.servers[1].node.machine.value, 5);
+}
+
 } // namespace
 } // namespace sim::testing

@@ -61,9 +61,10 @@ void processes(const Style& style, const sim::World& world, Actions& actions) {
 }
 
 void set_pieces(const Style& style, Actions& actions) {
-    constexpr std::array<std::pair<sim::SetPiece, std::string_view>, 4> kPieces{
+    constexpr std::array<std::pair<sim::SetPiece, std::string_view>, 5> kPieces{
         {{sim::SetPiece::SplitVote, "split_vote"},
          {sim::SetPiece::KillAfterFirstCopy, "kill_after_copy"},
+         {sim::SetPiece::TwoAtOnce, "two_at_once"},
          {sim::SetPiece::TwoChanges, "two_changes"},
          {sim::SetPiece::DropInFlight, "drop_in_flight"}}};
     for (const auto& [piece, id] : kPieces) {

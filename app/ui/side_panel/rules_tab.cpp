@@ -163,6 +163,7 @@ bool applies(raft::Rule rule, const raft::Options& options, const RulesData& rul
         return options.additions.contains(rule) || (rule == raft::Rule::DisregardCandidates && asks_first);
     }
     const raft::Box box = raft::info(rule).box;
+    if (box == raft::Box::Members && !options.first_members.empty()) return true;
     if (box == raft::Box::Members || box == raft::Box::HandOver) {
         return std::ranges::any_of(raft::kAllRules, [&](const raft::RuleInfo& one) {
             const sim::RuleUse use = rules.use(one.rule);
