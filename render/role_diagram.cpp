@@ -154,6 +154,21 @@ void write_on_ground(const Diagram& diagram, const Transition& transition, const
           {diagram.em(kRemark), weight, place.align, color});
 }
 
+// The words of Figure 4 give way to the real reason of a move by a rule that the figure lacks.
+Transition as_taken(Transition transition, const sim::RoleMove& move) {
+    if (!move.by) return transition;
+    const bool stands = move.to == sim::RoleState::Candidate;
+    const auto with = [&](std::string_view key) { return Transition{transition.from, transition.to, key}; };
+    switch (*move.by) {
+        case raft::Rule::StepDownUnheard: return with("roles.unheard");
+        case raft::Rule::StepDownWhenRemoved: return with("roles.removed");
+        case raft::Rule::StandWhenTold: return with("roles.told");
+        case raft::Rule::StandOnlyWithPreVotes: return with(stands ? "roles.pre_votes" : "roles.stands");
+        case raft::Rule::StartElectionOnTimeout: return stands ? transition : with("roles.stands"); // it asks first
+        default: return transition;
+    }
+}
+
 void draw_transition(const Diagram& diagram, const Transition& transition, std::vector<Point> way,
                      const WordsPlace& words) {
     const bool lit = diagram.is_highlighted(transition.from, transition.to);
@@ -165,7 +180,7 @@ void draw_transition(const Diagram& diagram, const Transition& transition, std::
     way.back() = tip - direction(before, tip) * (head * 0.8F);
     diagram.scene.shapes.emplace_back(Polyline{std::move(way), stroke});
     arrow_head(diagram.scene, before, tip, head, color);
-    write_on_ground(diagram, transition, words, lit, color);
+    write_on_ground(diagram, lit ? as_taken(transition, *diagram.lit()) : transition, words, lit, color);
 }
 
 // Draws the transitions towards leader, above the states.

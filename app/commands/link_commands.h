@@ -28,7 +28,7 @@ sim::Input toggled_one_way(const sim::World& world, raft::NodeId from, raft::Nod
 // The leader in a minority, the leader alone, followers in a minority, each node alone.
 struct PartitionPreset {
     std::string id;                          // "leader_in_minority": the key of its words is faults.ID
-    std::optional<sim::Partition> partition; // empty: it needs a leader, and there is none
+    std::optional<sim::Partition> partition; // empty: it needs a leader among one set of members
 };
 std::vector<PartitionPreset> partition_presets(const sim::World& world);
 

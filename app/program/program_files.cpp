@@ -11,26 +11,16 @@
 #include "raft/core/overloaded.h"
 #include "raft/file/foreign_log.h"
 #include "raft/file/scenario_json.h"
-#include "raft/sim/cursor.h"
+#include "raft/why/rule_effect.h"
 #include "raft/why/what_if.h"
 #include "render/motion.h"
 
 namespace app {
 namespace {
 
-// Says when the rule first makes a difference, or that it makes none up to `until`. `without`: a run in which it is
-// switched off.
-Notice effect_of_rule(raft::Rule rule, const file::Scenario& without, sim::Time until) {
-    constexpr std::uint64_t kMostEvents = 500'000; // so that the window does not stand still
-    std::optional<sim::Time> first;
-    const auto look = [&](const sim::World&, const sim::TraceEvent& event) {
-        const auto* acted = std::get_if<sim::NodeActed>(&event.what);
-        if (!first && acted != nullptr && acted->event.ignored.contains(rule)) first = event.at;
-    };
-    sim::Cursor cursor(without.config);
-    cursor.play_some(sim::Line(without.inputs), until, kMostEvents, sim::Listener(look));
-    return {.key = first ? "rules.matters_at" : "rules.matters_not",
-            .values = {{"time", seconds_text(first.value_or(cursor.now()))}}};
+Notice notice_of(const why::RuleEffect& effect) {
+    return {.key = effect.matters ? "rules.matters_at" : "rules.matters_not",
+            .values = {{"time", seconds_text(effect.at)}}};
 }
 
 } // namespace
@@ -169,7 +159,7 @@ void Program::begin(const PlayAgainWith& change) {
     off.insert(change.rule);
     const sim::Time last_input = again.inputs.empty() ? 0 : again.inputs.back().at;
     const sim::Time until = std::max(document_.session().now(), last_input + why::kTried);
-    const Notice effect = effect_of_rule(change.rule, again, until);
+    const Notice effect = notice_of(why::effect_of_rule(change.rule, again.config, sim::Line(again.inputs), until));
     if (shown.config.options.switched_off.contains(change.rule)) off.erase(change.rule);
     open(again, "");
     if (!view_state_.notice) say(view_state_, effect);

@@ -30,12 +30,11 @@ std::string key_named(std::string_view name) {
 }
 
 // The key of the event's title. Some events have variants.
-std::string key_of(const raft::NodeEvent& event, int nodes, const Words& words) {
+std::string key_of(const raft::NodeEvent& event, const Words& words) {
     std::string usual = event_key(event.kind);
     const bool several = event.first < event.index;
     switch (event.kind) {
         case NodeEventKind::GrantsVote: return event.again ? "event.grants_vote_again" : usual;
-        case NodeEventKind::SendsHeartbeat: return nodes == 1 ? "event.sends_heartbeat_alone" : usual;
         case NodeEventKind::RecognisesRetry: return is_passed(event.by) ? "event.recognises_old_request" : usual;
         case NodeEventKind::RedirectsClient: return event.peer == raft::kNobody ? "event.knows_no_leader" : usual;
         case NodeEventKind::AcceptsHeartbeat: return has_all_entries(event) ? "event.has_the_entries" : usual;
@@ -56,6 +55,12 @@ std::string key_of(const raft::NodeEvent& event, int nodes, const Words& words) 
         }
         default: return usual;
     }
+}
+
+std::string key_of_heartbeat(const sim::Record& record, int nodes) {
+    if (nodes == 1) return "event.sends_heartbeat_alone";
+    if (record.is(sim::Record::kAlone)) return "event.sends_heartbeat_to_nobody";
+    return record.waits() ? "event.sends_heartbeat_later" : "event.sends_heartbeat";
 }
 
 // While a slow disk delays the step: the key that says which effect of the event is still missing.
@@ -88,15 +93,15 @@ void describe_node_event(Sentence& sentence, const sim::Page& page, const sim::R
     const raft::NodeEvent event = event_of(page, record);
     const bool has_command = event.entry.term != 0 || event.entry.command.op == raft::Op::Other;
     sentence.tone = sim::importance_of(event.kind).tone;
-    const bool waits = event.kind == NodeEventKind::SendsHeartbeat && nodes > 1 && record.waits();
-    sentence.title = words.fill(waits ? "event.sends_heartbeat_later" : key_of(event, nodes, words),
-                                {{"node", node_name(sentence.node, words)},
-                                 {"peer", node_name(event.peer, words)},
-                                 {"term", std::to_string(event.term)},
-                                 {"index", std::to_string(event.index)},
-                                 {"first", std::to_string(event.first)},
-                                 {"op", has_command ? command_text(event.entry.command) : std::string()},
-                                 {"result", std::to_string(event.result)}});
+    sentence.title =
+        words.fill(event.kind == NodeEventKind::SendsHeartbeat ? key_of_heartbeat(record, nodes) : key_of(event, words),
+                   {{"node", node_name(sentence.node, words)},
+                    {"peer", node_name(event.peer, words)},
+                    {"term", std::to_string(event.term)},
+                    {"index", std::to_string(event.index)},
+                    {"first", std::to_string(event.first)},
+                    {"op", has_command ? command_text(event.entry.command) : std::string()},
+                    {"result", std::to_string(event.result)}});
     if (!record.says_why() && !event.refused_by) {
         sentence.detail = words.get("why.not_told");
         return;

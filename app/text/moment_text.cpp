@@ -76,6 +76,12 @@ MomentText text_of_moment(const sim::History& history, sim::Time at, bool minor_
         const auto place = std::ranges::upper_bound(text.said, act.number, {}, &Sentence::number);
         text.said.insert(place, std::move(act));
     }
+    const sim::Highlights& highlights = history.highlights();
+    if (const std::size_t after = highlights.first_after(at); after > 0) {
+        const sim::Highlight& last = highlights.all()[after - 1];
+        if (last.at == at && last.forgets_change != raft::kNobody)
+            text.also.push_back(words.fill("event.forgets_change", {{"node", node_name(last.forgets_change, words)}}));
+    }
     return text;
 }
 

@@ -86,7 +86,13 @@ Observation observe_applied_entry(const sim::World& world, const Words& words) {
     const auto applied = why::applied_entry(world);
     if (!applied) return complete_text(std::string(words.get("safety.see.nothing_applied")));
     if (applied->nodes.empty()) return {};
-    return {words.fill(applied->nodes.size() == 1 ? "safety.see.applied_by_one" : "safety.see.applied",
+    // A node may have been sent a snapshot instead.
+    const bool covered = std::ranges::any_of(world.servers, [&](const sim::Server& server) {
+        return applied->nodes.contains(server.node.id) && server.node.snapshot.last_index() >= applied->index;
+    });
+    return {words.fill(covered                      ? "safety.see.applied_compacted"
+                       : applied->nodes.size() == 1 ? "safety.see.applied_by_one"
+                                                    : "safety.see.applied",
                        {{"index", std::to_string(applied->index)},
                         {"op", command_text(applied->entry.command)},
                         {"holders", listed_names(applied->nodes, words)}})};

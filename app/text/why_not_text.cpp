@@ -122,7 +122,11 @@ struct ValuesOfClaim {
         if (!why::is_true(claim, world)) values.about += " · " + std::string(words.get("ask.safe.assumes"));
         return values;
     }
-    ClaimValues operator()(const why::HasSteppedDown& claim) const { return {{{"node", name(claim.node)}}, {}}; }
+    ClaimValues operator()(const why::HasSteppedDown& claim) const {
+        const bool ignores =
+            !why::is_true(claim, world) && world.config.options.additions.contains(raft::Rule::DisregardCandidates);
+        return {{{"node", name(claim.node)}}, ignores ? std::string(words.get("ask.about_ignoring")) : std::string()};
+    }
     ClaimValues operator()(const why::HasVote& claim) const {
         const bool catches_up =
             !why::is_true(claim, world) && !world.config.options.switched_off.contains(raft::Rule::CatchUpBeforeVoting);
@@ -155,10 +159,16 @@ struct ValuesOfClaim {
                 {}};
     }
     ClaimValues operator()(const why::VotesFor& claim) const {
+        const raft::Node& voter = world.servers[claim.node].node;
+        const bool did =
+            voter.voted_for == claim.candidate && voter.current_term < world.servers[claim.candidate].node.current_term;
+        std::string about = words.fill("ask.about_earlier_vote", {{"node", name(claim.node)},
+                                                                  {"peer", name(claim.candidate)},
+                                                                  {"term", std::to_string(voter.current_term)}});
         return {{{"node", name(claim.node)},
                  {"peer", name(claim.candidate)},
                  {"term", std::to_string(world.servers[claim.candidate].node.current_term)}},
-                {}};
+                did ? std::move(about) : std::string()};
     }
     ClaimValues operator()(const why::HasLeadersLog& claim) const { return {{{"node", name(claim.node)}}, {}}; }
     ClaimValues operator()(const why::IsUpToDate& claim) const {

@@ -75,6 +75,10 @@ void number_messages(Node& node, const Event& event, Effects& out) {
 
 } // namespace
 
+bool trusts_lease(const Node& leader) {
+    return !leader.reads.lease_over && has_committed_own_entry(leader);
+}
+
 bool has_committed_own_entry(const Node& leader) {
     return committed_term(leader) == leader.current_term;
 }
@@ -91,8 +95,7 @@ bool take_read(Node& node, const Received& event, const ClientRequest& request, 
     if (node.role != Role::Leader || request.command.op != Op::Get || hands_over(node)) return false;
     const RuleSet additions = node.options.additions;
     if (additions.contains(Rule::ReadByLease) &&
-        out.judge(Rule::ReadByLease, event.lease && !node.reads.lease_over && has_committed_own_entry(node),
-                  {{Fact::CurrentTerm, node.current_term}})) {
+        out.judge(Rule::ReadByLease, event.lease && trusts_lease(node), {{Fact::CurrentTerm, node.current_term}})) {
         answer_read(node, {.client = request.client, .request = request.request}, out);
         return true;
     }

@@ -30,4 +30,8 @@ NodeSet heard_since(const Node& leader, Round round);
 // Has the leader committed an entry of its own term? Else it may not know all that is committed (§8).
 bool has_committed_own_entry(const Node& leader);
 
+// True if the leader may answer by its lease while that lasts: it has told no successor to stand, and knows all that is
+// committed.
+bool trusts_lease(const Node& leader);
+
 } // namespace raft

@@ -182,6 +182,7 @@ void Highlights::update_cluster(const World& world, const Page& page, const Reco
         if (shown_role(before) != shown_role(record.state)) moment_.highlight.kinds |= bit_of(EventKind::RoleChange);
         cluster_.set_node(record.node, record.state, record.term);
         cluster_.set_configuration(world.servers[record.node].node);
+        if (!world.config.told) follow_change(world.servers[record.node].node, record.up());
     }
     if (record.kind != Record::Kind::Taken) return;
     const bool asks = std::holds_alternative<Load>(page.input_of(record));
@@ -189,6 +190,16 @@ void Highlights::update_cluster(const World& world, const Page& page, const Reco
     const Groups before = cluster_.groups();
     cluster_.set_cuts(page.cuts_of(record));
     if (before != cluster_.groups()) moment_.summary.groups_changed = true;
+}
+
+void Highlights::follow_change(const raft::Node& node, bool up) {
+    const bool leads = up && node.role == raft::Role::Leader;
+    if (!leads && changing_.contains(node.id)) moment_.highlight.forgets_change = node.id;
+    if (leads && !node.wanted.empty()) {
+        changing_.insert(node.id);
+    } else {
+        changing_.remove(node.id);
+    }
 }
 
 void Highlights::take_node_event(const Page& page, const Record& record) {
@@ -225,7 +236,8 @@ void Highlights::close() {
     Highlight next = moment_.highlight;
     next.at = moment_.at;
     next.committed = static_cast<std::uint32_t>(committed_);
-    if (moment_.nodes.size() != 1 || moment_.other_events || moment_.repeated) next.alike = SimilarStep::Nothing;
+    if (moment_.nodes.size() != 1 || moment_.other_events || moment_.repeated || next.forgets_change != raft::kNobody)
+        next.alike = SimilarStep::Nothing;
     if (moment_.only_load) next.alike = SimilarStep::LoadReplication;
     next.row = continues_row(next) ? all_.back().row : static_cast<std::uint32_t>(all_.size());
     all_.push_back(next);

@@ -56,6 +56,8 @@ struct Highlight {
     std::uint32_t committed = 0; // highest index that any node knew to be committed, after the event
     raft::NodeId node = raft::kNobody;
     raft::NodeId peer = raft::kNobody;
+    raft::NodeId forgets_change =
+        raft::kNobody; // a leader that ends before it has begun all changes of members that it was asked for
     SimilarStep alike = SimilarStep::Nothing;
     std::uint8_t kinds = 0; // a bit for each EventKind
     bool stands = false;    // a node starts an election
@@ -111,6 +113,7 @@ class Highlights {
     bool is_routine(const Record& record) const;
     bool serves_load(const Page& page, const Record& record) const;
     void update_cluster(const World& world, const Page& page, const Record& record);
+    void follow_change(const raft::Node& node, bool up);
     void take_node_event(const Page& page, const Record& record);
     bool continues_row(const Highlight& next) const;
 
@@ -120,6 +123,7 @@ class Highlights {
     LeadershipPeriods periods_;
     raft::Index committed_ = 0;
     std::set<raft::ClientId> loads_; // clients whose newest request belongs to a steady load
+    raft::NodeSet changing_;         // leaders that have changes of members before them
     Moment moment_;
 };
 

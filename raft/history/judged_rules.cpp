@@ -17,8 +17,13 @@ RuleSet passed_before(NodeEventKind deed, Rule by) {
         case NodeEventKind::GrantsPreVote: return RuleSet{Rule::VoteOnlyInCurrentTerm};
         case NodeEventKind::RefusesPreVote:
             return by == Rule::VoteOnlyInCurrentTerm ? RuleSet() : RuleSet{Rule::VoteOnlyInCurrentTerm};
-        case NodeEventKind::RefusesRequest:
         case NodeEventKind::AppendsRequest:
+            if (by == Rule::CatchUpBeforeVoting)
+                return RuleSet{Rule::AppendOnlyAsLeader, Rule::CommitBeforeChange, Rule::ChangeOneAtATime};
+            if (by == Rule::ChangeOneAtATime || by == Rule::EndJointConsensus)
+                return RuleSet{Rule::AppendOnlyAsLeader, Rule::CommitBeforeChange};
+            return RuleSet{Rule::AppendOnlyAsLeader};
+        case NodeEventKind::RefusesRequest:
         case NodeEventKind::RecognisesRetry: return RuleSet{Rule::AppendOnlyAsLeader};
         case NodeEventKind::RemovesConflict:
         case NodeEventKind::AppendsEntries:

@@ -66,6 +66,13 @@ std::uint64_t* write_entry(const raft::Node& node, const raft::NodeEvent& event,
     return word;
 }
 
+// In a run that another program recorded, it is not known to whom a leader sends.
+bool is_alone(const World& world, NodeId leader) {
+    return !world.config.told && std::ranges::none_of(world.servers, [&](const Server& other) {
+        return other.node.id != leader && reaches(world.servers[leader].node, other.node.id);
+    });
+}
+
 } // namespace
 
 std::uint8_t state_of(const Server& server) {
@@ -138,6 +145,8 @@ void Page::write_deed(const World& world, const raft::NodeEvent& event, Record& 
     record.first = event.first != 0 ? event.first : event.index;
     record.rule = event.by.rule;
     if (event.by.held) record.flags |= Record::kHeld;
+    if (event.kind == raft::NodeEventKind::SendsHeartbeat && is_alone(world, record.node))
+        record.flags |= Record::kAlone;
     if (event.again) record.state |= Record::kAgain;
     std::uint64_t* const words = words_.room_for(kMostWords);
     std::uint64_t* word = words;

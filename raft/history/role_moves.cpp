@@ -23,7 +23,13 @@ void RoleMoves::take(const Page& page, const Record& record) {
 void RoleMoves::move(const Page& page, const Record& record, RoleState to) {
     auto& moves = moves_[record.node];
     const RoleState from = moves.empty() ? RoleState::Follower : moves.back().to;
-    moves.push_back({.at = record.at, .number = page.number_of(record), .term = record.term, .from = from, .to = to});
+    const bool by_rule = record.kind == Record::Kind::Deed && record.says_why();
+    moves.push_back({.at = record.at,
+                     .number = page.number_of(record),
+                     .term = record.term,
+                     .from = from,
+                     .to = to,
+                     .by = by_rule ? std::optional(record.rule) : std::nullopt});
 }
 
 const RoleMove* RoleMoves::last(raft::NodeId node, Time at) const {

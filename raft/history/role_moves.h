@@ -4,6 +4,7 @@
 
 #include <array>
 #include <cstdint>
+#include <optional>
 
 #include "raft/core/types.h"
 #include "raft/history/record.h"
@@ -20,6 +21,7 @@ struct RoleMove {
     raft::Term term = 0;      // after the change
     RoleState from = RoleState::Follower;
     RoleState to = RoleState::Follower; // same as `from` if a candidate starts another election
+    std::optional<raft::Rule> by = {};  // that decided it, if any is known
 
     friend bool operator==(const RoleMove&, const RoleMove&) = default;
 };

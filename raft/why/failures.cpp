@@ -25,6 +25,17 @@ int failures_survived_with(const sim::World& world, const std::array<raft::NodeS
     return most;
 }
 
+// A node that goes by other members than those in force is meant to be refused, so its voters stay as they are.
+std::array<raft::NodeSet, raft::kMaxNodes> voters_whatever_their_logs(const sim::World& world) {
+    auto voters = possible_voters(world);
+    const auto reached = reached_voters(world);
+    const raft::Configuration deciding = deciding_members(world);
+    for (const sim::Server& server : world.servers) {
+        if (server.node.configuration == deciding) voters[server.node.id] = reached[server.node.id];
+    }
+    return voters;
+}
+
 // All that are members for some node.
 raft::NodeSet counted_by_any(const sim::World& world) {
     const raft::Configuration deciding = deciding_members(world);
@@ -70,7 +81,7 @@ int failures_survived(const sim::World& world) {
 
 Condition need_to_survive(const sim::World& world) {
     const int survived = failures_survived(world);
-    const bool by_logs = failures_survived_with(world, reached_voters(world)) > survived;
+    const bool by_logs = failures_survived_with(world, voters_whatever_their_logs(world)) > survived;
     Condition group{.need = survived < 0 ? Need::AnyMajority : Need::MoreThanMajority,
                     .which = by_logs ? Case::ByLogs : Case::Usual,
                     .standing = Standing::Missing};

@@ -79,7 +79,7 @@ Hindrance reason_without_vote(const sim::World& world, const raft::Node& candida
             const bool in_time = copy && !is_too_late(world.servers[candidate.id], copy->due);
             return in_time ? Hindrance::UnderWay : Hindrance::TooLate;
         }
-        return way_of(*reply, Hindrance::Disk);
+        return way_of(*reply, world.servers[voter].paused ? Hindrance::Paused : Hindrance::Disk);
     }
     if (!world.servers[voter].up) return by == Hindrance::OtherVote ? by : Hindrance::Stopped;
     if (world.servers[voter].paused && is_of_leader(by)) return Hindrance::Paused; // it may be over when it goes on

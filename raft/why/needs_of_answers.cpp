@@ -244,7 +244,12 @@ std::vector<Condition> needs_to_answer(const sim::World& world, const sim::Clien
     if (client.state != sim::Client::State::Waiting) return {end_of(world, client)};
     // An answer on its way counts, whatever has become of the node that sent it.
     const auto answer = coming_of<raft::ClientReply>(world, client);
-    if (answer && outcome_of(*answer) == raft::Outcome::Done) return {answer_comes(world, client)};
+    if (answer && outcome_of(*answer) == raft::Outcome::Done) {
+        const NodeId from = answer->message->from;
+        if (answer->waits_for_disk && world.servers[from].paused)
+            return {runs(world, from), answer_comes(world, client)};
+        return {answer_comes(world, client)};
+    }
     std::vector<Condition> needs{asks_leader(world, client)};
     if (needs.back().standing != Standing::Met) return needs_without_leader(world, client, std::move(needs.back()));
     const raft::Node& leader = world.servers[client.target].node;

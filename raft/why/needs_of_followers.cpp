@@ -114,6 +114,19 @@ std::optional<NodeId> is_being_told(const sim::World& world, NodeId node, const 
     return coming && !coming->waits_for_disk && !coming->is_there ? std::optional(coming->message->from) : std::nullopt;
 }
 
+// What a leader has sent arrives, though it is paused by now or its link loses all. That is enough if the follower
+// takes it before its timer runs out.
+bool has_sent_all_before_fault(const sim::World& world, NodeId leader, NodeId follower) {
+    const sim::Server& sender = world.servers[leader];
+    const sim::Server& receiver = world.servers[follower];
+    if (!sender.paused && hindrance_of_link(world, leader, follower) == Hindrance::None) return false;
+    const raft::Log& log = sender.node.log;
+    const auto coming = sender.paused ? coming_entry(world, sender.node, follower, log.last_index())
+                                      : coming_copy(world, receiver, {log.last_index(), log.last_term()});
+    return coming && !coming->waits_for_disk && coming->message->from == leader &&
+           (coming->is_there || coming->due <= receiver.timer_due);
+}
+
 } // namespace
 
 std::vector<Condition> needs_to_know(const sim::World& world, NodeId node, raft::Index index) {
@@ -206,15 +219,9 @@ std::vector<Condition> needs_to_know(const sim::World& world, NodeId node, raft:
 
 std::vector<Condition> needs_of_log(const sim::World& world, NodeId follower, std::optional<NodeId> of_leader) {
     std::vector<Condition> needs{runs(world, follower)};
-    // What a leader has sent arrives, whatever has become of it since.
-    if (of_leader && world.servers[*of_leader].paused) {
-        const raft::Node& paused = world.servers[*of_leader].node;
-        const auto coming = coming_entry(world, paused, follower, paused.log.last_index());
-        if (coming && !coming->waits_for_disk) {
-            needs.push_back(
-                {.need = Need::EntriesCome, .standing = Standing::Waits, .node = follower, .peer = *of_leader});
-            return needs;
-        }
+    if (of_leader && has_sent_all_before_fault(world, *of_leader, follower)) {
+        needs.push_back({.need = Need::EntriesCome, .standing = Standing::Waits, .node = follower, .peer = *of_leader});
+        return needs;
     }
     if (!add_leader(world, needs, of_leader, follower)) return needs;
     const raft::Node& leader = world.servers[*of_leader].node;

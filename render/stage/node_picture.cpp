@@ -5,6 +5,7 @@
 #include <numbers>
 #include <string>
 
+#include "raft/core/members.h"
 #include "raft/sim/told_run.h"
 #include "render/color.h"
 #include "render/motion.h"
@@ -80,6 +81,15 @@ bool is_member(const sim::World& world, raft::NodeId node) {
 bool is_learner(const sim::World& world, raft::NodeId node) {
     const auto leader = sim::current_leader(world);
     return !is_member(world, node) && leader && world.servers[*leader].node.wanted.contains(node);
+}
+
+// Does the leader leave the server out by an entry that is not committed, and may yet be lost?
+bool is_being_removed(const sim::World& world, raft::NodeId node) {
+    const auto leader = sim::current_leader(world);
+    if (!leader || world.config.told) return false;
+    const raft::Node& its = world.servers[*leader].node;
+    return its.configuration_index > std::max(world.committed.index, its.snapshot.last_index()) &&
+           raft::configuration_at(its, its.configuration_index - 1).configuration.contains(node);
 }
 
 // Is the server no part of the cluster, and not about to be?
@@ -208,7 +218,8 @@ std::string_view role_word(const sim::World& world, raft::NodeId node) {
     const Look look = look_of(server);
     if (look == Look::Leader && hands_over(server.node)) return "role.hands_over";
     if (look != Look::Follower || is_member(world, node)) return word_of(look);
-    return is_learner(world, node) ? "role.learner" : "role.no_member";
+    if (is_learner(world, node)) return "role.learner";
+    return is_being_removed(world, node) ? "role.leaves" : "role.no_member";
 }
 
 void draw_node(const StageCanvas& stage, raft::NodeId node) {

@@ -88,6 +88,7 @@ TEST(Outline, of_random_runs_and_their_futures_has_the_state_of_each_node_at_eac
             const Place place{random.chance(50) ? other : 0, random.between(0, kScenarioLength)};
             SCOPED_TRACE(::testing::Message() << "seed " << seed << " at " << place.at << " of " << place.branch);
             const Outline& outline = run.history(place.branch).outline();
+            const raft::Configuration members = configuration_of(run.at(place));
             for (const Server& server : run.at(place).servers) {
                 const auto& lane = outline.lane(server.node.id);
                 const auto after = std::ranges::upper_bound(lane, place.at, {}, &RoleSpan::from);
@@ -96,6 +97,7 @@ TEST(Outline, of_random_runs_and_their_futures_has_the_state_of_each_node_at_eac
                 ASSERT_EQ(span.term, server.node.current_term);
                 ASSERT_EQ(span.up, server.up);
                 ASSERT_EQ(span.paused, server.paused);
+                ASSERT_EQ(span.member, members.contains(server.node.id));
                 ASSERT_TRUE(!server.up || span.role == server.node.role);
             }
         }

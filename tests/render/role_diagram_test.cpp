@@ -81,6 +81,25 @@ bool has_trail(const Scene& scene, const Theme& theme) {
 }
 
 // At its very moment a node is there already, with a sign of where it came from.
+TEST(RoleDiagram, does_not_blame_a_higher_term_if_an_unheard_leader_steps_down) {
+    sim::Config config;
+    config.options.additions = {raft::Rule::StepDownUnheard, raft::Rule::StandOnlyWithPreVotes};
+    sim::Run run(config, {{0, sim::FireTimer{0}}, {render_tests::ms(100), sim::Isolate{0}}});
+    run.at(sim::kSecond);
+    const View view = render_tests::view();
+    RoleDiagramOptions wish = wish_for(run, sim::kSecond, 480, view.font_size);
+    wish.lit = 0;
+    const Scene scene = role_diagram(run.at(sim::kSecond), view, wish);
+    const auto says = [&](std::string_view words) {
+        return std::ranges::any_of(scene.shapes, [&](const Shape& shape) {
+            const auto* text = std::get_if<Text>(&shape);
+            return text != nullptr && text->text == words;
+        });
+    };
+    EXPECT_TRUE(says("no majority answers"));
+    EXPECT_FALSE(says("higher term"));
+}
+
 TEST(RoleDiagram, moves_a_node_by_simulated_time_and_not_at_all_with_reduced_motion) {
     sim::Run run = render_tests::led_by_c();
     run.at(render_tests::ms(400));

@@ -11,6 +11,7 @@
 #include "app/ui/shared/fact_table.h"
 #include "app/ui/shared/role_label.h"
 #include "app/ui/shared/wrapped_text.h"
+#include "raft/core/reads.h"
 #include "raft/core/replication.h"
 #include "raft/sim/commitment.h"
 #include "raft/sim/lease.h"
@@ -57,10 +58,15 @@ void name_and_role(const Style& style, const sim::World& world, raft::NodeId nod
 }
 
 std::vector<FactLine> disk_lines(const Style& style, const raft::Disk& disk) {
-    return {{"currentTerm", std::to_string(disk.current_term)},
-            {"votedFor", node_name(disk.voted_for, style.words)},
-            {"log[]", style.words.fill("node.entries",
-                                       {{"count", std::to_string(sim::count_entries(disk.log, disk.snapshot))}})}};
+    std::vector<FactLine> lines{
+        {"currentTerm", std::to_string(disk.current_term)},
+        {"votedFor", node_name(disk.voted_for, style.words)},
+        {"log[]",
+         style.words.fill("node.entries", {{"count", std::to_string(sim::count_entries(disk.log, disk.snapshot))}})}};
+    if (disk.snapshot)
+        lines.insert(lines.end() - 1,
+                     {std::string(style.word("facts.snapshot")), render::covered_text(disk.snapshot.last_index())});
+    return lines;
 }
 
 // If another program recorded the run, some values may be unknown: leave them out.
@@ -128,7 +134,7 @@ void volatile_state(const Style& style, const sim::World& world, const sim::Serv
     if (server.clock != 100) {
         lines.push_back({std::string(style.word("node.clock")), std::to_string(server.clock) + " %"});
     }
-    if (node.role == raft::Role::Leader && sim::has_lease(world, node.id)) {
+    if (node.role == raft::Role::Leader && sim::has_lease(world, node.id) && raft::trusts_lease(node)) {
         lines.push_back({std::string(style.word("node.lease")),
                          render::milliseconds(sim::end_of_lease(world, node.id) - world.now)});
     }

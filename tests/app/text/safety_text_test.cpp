@@ -230,6 +230,8 @@ const std::map<std::string, Truth>& truths() {
          [](const Seen& seen, const Values& values) {
              return is_applied(seen, values) && nodes_in(values.text("holders")).size() >= 2;
          }},
+        {"safety.see.applied_compacted",
+         [](const Seen& seen, const Values& values) { return is_applied(seen, values); }},
         {"safety.see.applied_by_one",
          [](const Seen& seen, const Values& values) {
              const raft::NodeId one = nodes_in(values.text("holders")).front();

@@ -1,0 +1,72 @@
+// The rows of the event list in situations that are easily told wrong.
+#include <gmock/gmock.h>
+
+#include "app/text/event_group_text.h"
+#include "app/text/moment_text.h"
+#include "raft/history/run.h"
+#include "tests/app/interface.h"
+
+namespace {
+
+using testing::Contains;
+using testing::HasSubstr;
+using testing::Not;
+
+// All lines of all rows of a run of three nodes in which A leads at first.
+std::vector<std::string> lines_of_rows(const std::string& keys, const std::string& inputs) {
+    const auto read = file::read_scenario(R"({"raftarium": 9, "nodes": 3, )" + keys +
+                                          R"(, "inputs": [{"at": 10, "do": "timeout", "node": "A"}, )" + inputs + "]}");
+    const auto& scenario = std::get<file::Scenario>(read);
+    constexpr sim::Time kEnd = 2 * sim::kSecond;
+    sim::Run run(scenario.config, scenario.inputs);
+    run.at(kEnd);
+    const sim::History& history = run.history(0);
+    const render::Words& words = app_tests::languages().get("en").words;
+    std::vector<std::string> lines;
+    for (const sim::EventRow& row : sim::rows_around(history.highlights(), kEnd, 1000, 0, {}).rows) {
+        if (row.count == 0) continue;
+        const app::MomentText text = app::text_of_moment(history, row.from, false, words);
+        if (row.count > 1) {
+            lines.push_back(app::sentence_of_group(history.highlights(), row, text, words).title);
+            continue;
+        }
+        for (const app::Sentence& sentence : text.said)
+            lines.push_back(sentence.title);
+        lines.insert(lines.end(), text.also.begin(), text.also.end());
+    }
+    return lines;
+}
+
+TEST(EventRows, tell_that_an_unheard_leader_steps_down_and_then_only_asks) {
+    const auto lines = lines_of_rows(R"("additions": ["stand_only_with_pre_votes", "step_down_unheard"])",
+                                     R"({"at": 200, "do": "isolate", "node": "A"})");
+    EXPECT_THAT(lines, Contains("A becomes a follower"));
+    EXPECT_THAT(lines, Contains(HasSubstr("A asked for pre-votes")));
+    EXPECT_THAT(lines, Not(Contains(HasSubstr("RequestVote"))));
+}
+
+TEST(EventRows, tell_of_a_forgotten_change_only_if_it_was_not_appended) {
+    const std::string change =
+        R"({"at": 200, "do": "members", "members": "ABC"}, {"at": 900, "do": "timeout", "node": "B"})";
+    EXPECT_THAT(lines_of_rows(R"("members": "AB")", R"({"at": 100, "do": "kill", "node": "C"}, )" + change),
+                Contains(HasSubstr("A forgets the changes")));
+    EXPECT_THAT(lines_of_rows(R"("members": "AB")", change), Not(Contains(HasSubstr("forgets"))));
+}
+
+TEST(EventRows, do_not_doubt_an_entry_that_is_committed_at_the_same_moment) {
+    const auto lines = lines_of_rows(R"("timing": {"latency_ms": [10, 10]})",
+                                     R"({"at": 200, "do": "members", "members": "AC", "one_at_a_time": false})");
+    EXPECT_EQ(std::ranges::count(lines, "A cannot yet conclude that entry 2 is committed"), 1) << "when it appends it";
+}
+
+TEST(EventRows, do_not_let_the_only_member_send_heartbeats) {
+    sim::Config config;
+    config.options.first_members = raft::NodeSet{0};
+    sim::Run run(config, {{0, sim::FireTimer{0}}});
+    run.at(config.timing.heartbeat);
+    const auto text =
+        app::text_of_moment(run.history(0), config.timing.heartbeat, true, app_tests::languages().get("en").words);
+    EXPECT_THAT(text.said.at(0).title, HasSubstr("there is no other member"));
+}
+
+} // namespace
