@@ -20,9 +20,7 @@ bool all_digits(std::string_view text) {
 TypedNumber read_number(std::string_view typed) {
     std::string text = file::plain_text(typed);
     if (text.starts_with('+') && !text.starts_with("+-")) text.erase(0, 1);
-    const std::size_t point = text.find('.'); // 7.0 is 7
-    if (point != 0 && point != std::string::npos && text.find_first_not_of('0', point + 1) == std::string::npos)
-        text.resize(point);
+    if (text.size() > 2 && text.ends_with(".0")) text.resize(text.size() - 2); // but 1.000 may be a thousand
     if (text.empty() || text == "-") return {.problem = NumberProblem::Missing};
     if (!all_digits(std::string_view(text).substr(text.starts_with('-') ? 1 : 0))) {
         return {.problem = NumberProblem::NotANumber};

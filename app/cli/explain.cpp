@@ -98,6 +98,12 @@ int explain_run(const ExplainOptions& options) {
                 "asks about a server that is to join, but no leader of a present term is asked for that at " +
                     seconds_text(options.at) + ", expected another node or moment");
         }
+        if (std::holds_alternative<why::Arrives>(*claim)) {
+            return report_bad_usage("--why-not", "asks about a message that is not on its way at " +
+                                                     seconds_text(options.at) +
+                                                     " (it has arrived, is lost, or is not sent yet), expected one "
+                                                     "that `run --state` lists under messages");
+        }
         const bool about_old = std::holds_alternative<why::HasSteppedDown>(*claim);
         if (about_old || std::holds_alternative<why::HasLeadersLog>(*claim)) {
             return report_bad_usage(

@@ -185,8 +185,8 @@ std::string detail_of(const why::Condition& condition, const sim::World& world, 
         parts.push_back(hindrances_text(condition, words));
     const std::string more = need_key(condition.need, "more");
     const bool goes_back = condition.need != Need::PreviousMatches || condition.standing == Standing::Waits;
-    const bool unless =
-        (condition.need == Need::Stands || condition.need == Need::HasCandidate) && condition.peer != raft::kNobody;
+    const bool unless = (condition.need == Need::Stands || condition.need == Need::HasCandidate) &&
+                        condition.peer != raft::kNobody && condition.which != Case::Overtaken;
     // Without a rule, two entries may be committed in one place, and one that should be removed may stay.
     const bool of_removal = condition.need == Need::PlaceIsFree || condition.need == Need::ConflictComes ||
                             condition.need == Need::RequestIsNew;
@@ -379,7 +379,8 @@ std::string hindrances_text(const why::Condition& condition, const Words& words)
 }
 
 ConditionText text_of(const why::Condition& condition, const sim::World& world, const Words& words) {
-    const bool by_snapshot = condition.need == Need::EntriesCome && condition.index != 0;
+    const bool by_snapshot =
+        condition.need == Need::EntriesCome && (condition.which == Case::Snapshot || condition.which == Case::NoAnswer);
     const auto rule = by_snapshot                          ? std::optional(raft::Rule::SendSnapshot)
                       : condition.which == Case::Conflicts ? std::optional(raft::Rule::RemoveConflicts)
                                                            : why::rule_of(condition.need);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 
 #include "app/text/act_text.h"
 #include "app/text/short_text.h"
@@ -31,6 +32,28 @@ bool is_overtaken(const sim::History& history, const sim::Record& record) {
     });
 }
 
+// True for what must be seen although the same node does something more important at that moment.
+bool has_own_line(const sim::Page& page, const sim::Record& record) {
+    using raft::NodeEventKind;
+    if (record.is(NodeEventKind::AppendsRequest)) return page.deed_of(record).entry.command.op == raft::Op::Members;
+    return record.is(NodeEventKind::BacksUp) ||
+           (record.is(NodeEventKind::StepsDown) && record.rule == raft::Rule::StepDownWhenRemoved);
+}
+
+// That a leader forgets a change of members is no event of its own.
+std::optional<Sentence> forgotten_change(const sim::Highlights& highlights, sim::Time at, const render::Words& words) {
+    const std::size_t after = highlights.first_after(at);
+    if (after == 0) return std::nullopt;
+    const sim::Highlight& last = highlights.all()[after - 1];
+    if (last.at != at || last.forgets_change == raft::kNobody) return std::nullopt;
+    return Sentence{.at = at,
+                    .number = last.number,
+                    .tone = sim::Tone::Trouble,
+                    .title = words.fill("event.forgets_change", {{"node", node_name(last.forgets_change, words)}}),
+                    .detail = {},
+                    .citation = {}};
+}
+
 } // namespace
 
 MomentText text_of_moment(const sim::History& history, sim::Time at, bool minor_ones, const render::Words& words) {
@@ -57,7 +80,7 @@ MomentText text_of_moment(const sim::History& history, sim::Time at, bool minor_
         most = std::max(most, weight);
         const std::size_t place = all.size();
         all.push_back(sentence_of(page, record, nodes, words));
-        says_most.push_back(record.node >= raft::kMaxNodes);
+        says_most.push_back(record.node >= raft::kMaxNodes || has_own_line(page, record));
         if (record.node >= raft::kMaxNodes) continue;
         MostImportant& important = by_node[record.node];
         if (weight >= important.weight) important = {place, weight};
@@ -76,12 +99,7 @@ MomentText text_of_moment(const sim::History& history, sim::Time at, bool minor_
         const auto place = std::ranges::upper_bound(text.said, act.number, {}, &Sentence::number);
         text.said.insert(place, std::move(act));
     }
-    const sim::Highlights& highlights = history.highlights();
-    if (const std::size_t after = highlights.first_after(at); after > 0) {
-        const sim::Highlight& last = highlights.all()[after - 1];
-        if (last.at == at && last.forgets_change != raft::kNobody)
-            text.also.push_back(words.fill("event.forgets_change", {{"node", node_name(last.forgets_change, words)}}));
-    }
+    if (auto forgotten = forgotten_change(history.highlights(), at, words)) text.said.push_back(std::move(*forgotten));
     return text;
 }
 

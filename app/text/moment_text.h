@@ -10,7 +10,7 @@
 namespace app {
 
 struct MomentText {
-    std::vector<Sentence> said;    // one for each node, client and input, in order
+    std::vector<Sentence> said;    // in order; mostly one for each node, client and input
     std::vector<std::string> also; // titles of the less important events of the same nodes
     std::string op;         // the command of the entry in the most important event, such as "SET 5"; may be empty
     bool has_input = false; // the user did something

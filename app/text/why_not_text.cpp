@@ -14,6 +14,7 @@
 #include "raft/sim/log_of.h"
 #include "raft/why/deciding_members.h"
 #include "raft/why/failures.h"
+#include "raft/why/missing_copy.h"
 #include "raft/why/needs_of_reads.h"
 #include "raft/why/present_leader.h"
 #include "raft/why/retry.h"
@@ -160,8 +161,9 @@ struct ValuesOfClaim {
     }
     ClaimValues operator()(const why::VotesFor& claim) const {
         const raft::Node& voter = world.servers[claim.node].node;
-        const bool did =
-            voter.voted_for == claim.candidate && voter.current_term < world.servers[claim.candidate].node.current_term;
+        const bool did = !why::is_true(claim, world) && !why::is_off(world, raft::Rule::StepDownOnHigherTerm) &&
+                         voter.voted_for == claim.candidate &&
+                         voter.current_term < world.servers[claim.candidate].node.current_term;
         std::string about = words.fill("ask.about_earlier_vote", {{"node", name(claim.node)},
                                                                   {"peer", name(claim.candidate)},
                                                                   {"term", std::to_string(voter.current_term)}});

@@ -175,7 +175,7 @@ bool Monitor::check_node(const After& after, NodeId id) {
     const bool same_disk = is_one_memory(server.disk.log, previous.disk);
     if (same_log && same_disk && node.role == previous.role && node.current_term == previous.term &&
         node.voted_for == previous.voted_for && node.commit_index == previous.commit_index &&
-        node.last_applied == previous.last_applied) {
+        node.last_applied == previous.last_applied && node.snapshot.last_index() <= previous.snapshot.last_index()) {
         return false;
     }
 
@@ -254,7 +254,6 @@ void Monitor::check_log(const After& after, const Node& node, NodeState& previou
         check_entry(after, node, index);
     previous.as_committed = std::min(previous.as_committed, changed - 1);
     previous.log = node.log;
-    if (leads_on && after.world.config.told) check_late_log(after, node, previous);
 }
 
 // Checks Log Matching by induction: entries with the same index and term must be equal, and so must the terms of the

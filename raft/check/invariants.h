@@ -82,7 +82,6 @@ class Monitor {
     void check_votes(const After& after, const raft::Node& leader);
     void compare_with_committed(const After& after, const raft::Node& node, NodeState& previous);
     void forget_old_terms(const sim::World& world);
-    void check_late_log(const After& after, const raft::Node& node, NodeState& previous);
     void check_later_leaders(const After& after, const raft::Node& node, raft::Index index);
 
     std::vector<NodeState> states_;

@@ -80,16 +80,6 @@ void Monitor::forget_old_terms(const sim::World& world) {
     leaders_.erase(leaders_.begin(), std::ranges::lower_bound(leaders_, lowest, {}, &Elected::term));
 }
 
-// In a run that another program recorded, the log of a leader may first be told after its election.
-void Monitor::check_late_log(const After& after, const Node& node, NodeState& previous) {
-    const auto elected = std::ranges::find_if(leaders_, [&](const Elected& one) {
-        return one.term == node.current_term && one.node == node.id && !one.log_known;
-    });
-    if (elected == leaders_.end() || !sim::is_log_known(after.world, node.id)) return;
-    *elected = {node.current_term, node.id, node.log};
-    compare_with_committed(after, node, previous);
-}
-
 // A leader of a higher term may have been elected already, without the node knowing it that commits this entry.
 void Monitor::check_later_leaders(const After& after, const Node& node, Index index) {
     const Entry& entry = node.log.at(index);

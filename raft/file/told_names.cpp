@@ -8,15 +8,19 @@
 namespace file {
 namespace {
 
-// Names are told as texts or as numbers, and 3 is "3" and 3.0.
+// Names are told as texts or as numbers, and 3 is "3".
 std::optional<std::string> name_in(const JsonValue& value) {
     if (const auto* text = std::get_if<std::string>(&value.value)) return *text;
-    const auto* number = std::get_if<JsonNumber>(&value.value);
-    if (number == nullptr) return std::nullopt;
+    if (const auto* number = std::get_if<JsonNumber>(&value.value)) return number->text;
+    return std::nullopt;
+}
+
+// "3" for 3.0, and any other name as it is.
+std::string as_whole_number(const std::string& name) {
     constexpr std::size_t kMostDigits = 20;
-    const auto whole = scaled_integer(number->text, 0, kMostDigits);
+    const auto whole = scaled_integer(name, 0, kMostDigits);
     const auto* digits = std::get_if<std::string>(&whole);
-    return digits != nullptr ? *digits : number->text;
+    return digits != nullptr ? *digits : name;
 }
 
 constexpr const char* kRemedy = "; the first line may name them: \"nodes\": [1, 2, 3]";
@@ -51,7 +55,9 @@ void ToldNames::read(const Field& nodes) {
 
 std::optional<raft::NodeId> ToldNames::find(const JsonValue& value) const {
     const auto name = name_in(value);
-    const auto found = name ? std::ranges::find(names_, *name) : names_.end();
+    if (!name) return std::nullopt;
+    auto found = std::ranges::find(names_, *name);
+    if (found == names_.end()) found = std::ranges::find(names_, as_whole_number(*name), as_whole_number);
     if (found == names_.end()) return std::nullopt;
     return static_cast<raft::NodeId>(found - names_.begin());
 }
@@ -74,8 +80,9 @@ raft::NodeId ToldNames::node_or_nobody(const Field& field) const {
     if (field.present() && !find(*field.value())) {
         const JsonValue& value = *field.value();
         const auto name = name_in(value);
-        const bool is_nobody = std::holds_alternative<std::nullptr_t>(value.value) ||
-                               (name && (*name == "-1" || *name == "0" || name->empty()));
+        const bool is_nobody =
+            std::holds_alternative<std::nullptr_t>(value.value) ||
+            (name && (as_whole_number(*name) == "-1" || as_whole_number(*name) == "0" || name->empty()));
         if (is_nobody) return raft::kNobody;
     }
     return node(field);

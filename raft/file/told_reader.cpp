@@ -179,9 +179,29 @@ void ToldReader::take_deed(const std::string& kind, const Fields& line) {
     const raft::Node before = node.node();
     std::vector<sim::ToldStep::Deed> deeds = node.take(line, deed, nodes_, cluster_);
     run_.known_from.at(id) = std::min(run_.known_from.at(id), now_);
-    if (cluster_.logs.contains(id)) run_.log_known_from.at(id) = std::min(run_.log_known_from.at(id), now_);
+    if (cluster_.logs.contains(id) && run_.log_known_from.at(id) == sim::kNever) take_first_log(node.node());
     if (deeds.empty() && node.node() == before) return;
     add_step(id, line, std::move(deeds));
+}
+
+// A leader appends only entries of its own term. So if it first tells its log now, it has had the others since its
+// election.
+void ToldReader::take_first_log(const raft::Node& node) {
+    run_.log_known_from.at(node.id) = now_;
+    if (node.role != raft::Role::Leader) return;
+    raft::Log older = node.log;
+    raft::Index own = older.last_index() + 1;
+    while (own > 1 && older.term_at(own - 1) >= node.current_term)
+        --own;
+    if (own <= older.last_index()) older.remove_from(own);
+    for (auto event = run_.events.rbegin(); event != run_.events.rend(); ++event) {
+        const auto* step = std::get_if<sim::ToldStep>(&event->what);
+        if (step == nullptr || event->node != node.id) continue;
+        raft::Node& then = run_.states[step->after];
+        if (then.role != raft::Role::Leader || then.current_term != node.current_term) return;
+        then.log = older;
+        run_.log_known_from.at(node.id) = event->at;
+    }
 }
 
 void ToldReader::add_step(raft::NodeId id, const Fields& line, std::vector<sim::ToldStep::Deed> deeds) {

@@ -41,6 +41,7 @@ class ToldReader {
     void take_act(const sim::Input& act, const Fields& line);
     void take_deed(const std::string& kind, const Fields& line);
     void add(raft::NodeId node, const Fields& line, auto what);
+    void take_first_log(const raft::Node& node);
     void add_step(raft::NodeId node, const Fields& line, std::vector<sim::ToldStep::Deed> deeds);
     void guess_actions();
     bool tells_values() const;

@@ -195,7 +195,7 @@ void Highlights::update_cluster(const World& world, const Page& page, const Reco
 void Highlights::follow_change(const raft::Node& node, bool up) {
     const bool leads = up && node.role == raft::Role::Leader;
     if (!leads && changing_.contains(node.id)) moment_.highlight.forgets_change = node.id;
-    if (leads && !node.wanted.empty()) {
+    if (leads && !node.wanted.empty() && node.wanted != node.configuration.members) {
         changing_.insert(node.id);
     } else {
         changing_.remove(node.id);

@@ -28,7 +28,9 @@ Condition candidacy_of(const sim::World& world, NodeId node) {
     const bool asks_in_vain = asks_first && (by >= world.node_count() || asks_for_pre_votes(server.node));
     if (!next.at && asks_in_vain) { // a majority would not vote for it
         condition.standing = Standing::Missing;
-        condition.which = Case::AsksInVain;
+        const bool overtaken = next.overtaken_by != raft::kNobody && next.refusers.empty();
+        condition.which = overtaken ? Case::Overtaken : Case::AsksInVain;
+        if (overtaken) condition.peer = next.overtaken_by;
         return condition;
     }
     if (next.at || by >= world.node_count()) return condition;

@@ -134,9 +134,10 @@ struct ConditionsOf {
         Condition several{.need = Need::NobodyLeadsWithout, .which = Case::Several, .standing = Standing::Missing};
         for (const Threat& threat : threats_to(world, entry)) {
             const sim::Server& server = world.servers[threat.node];
-            // A leader of an earlier term than the entry's would first have to be elected again.
-            const bool leads =
-                server.up && server.node.role == raft::Role::Leader && server.node.current_term >= entry.term;
+            // A leader of an earlier term than the entry's, or of one that is over, would first have to be elected
+            // again.
+            const bool leads = server.up && server.node.role == raft::Role::Leader &&
+                               server.node.current_term >= entry.term && later_term(world, threat.node) == 0;
             const Case first = what_comes_first(threat);
             if (!leads && first == Case::Usual) several.have.insert(threat.node);
             needs.push_back({.need = Need::NobodyLeadsWithout,

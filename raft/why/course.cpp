@@ -2,8 +2,10 @@
 
 #include <algorithm>
 
+#include "raft/sim/log_of.h"
 #include "raft/why/coming_votes.h"
 #include "raft/why/log_place.h"
+#include "raft/why/missing_copy.h"
 #include "raft/why/missing_vote.h"
 
 namespace why {
@@ -11,9 +13,12 @@ namespace {
 
 using raft::NodeEventKind;
 
-NoWinner reason_of_refusal(raft::Rule rule) {
+// A vote that is given already would not have been the candidate's anyway if the voter's log is more up to date.
+NoWinner reason_of_refusal(const sim::World& world, raft::Rule rule, raft::NodeId candidate, raft::NodeId voter) {
     if (rule == raft::Rule::VoteOnlyInCurrentTerm) return NoWinner::LaterTerm;
-    return rule == raft::Rule::VoteOncePerTerm ? NoWinner::VotesSplit : NoWinner::NewerLog;
+    const bool newer = !is_off(world, raft::Rule::VoteOnlyIfUpToDate) &&
+                       more_up_to_date(world.servers[voter].node.log, sim::log_of(world.servers[candidate]));
+    return rule == raft::Rule::VoteOncePerTerm && !newer ? NoWinner::VotesSplit : NoWinner::NewerLog;
 }
 
 // The first reason without which these nodes would have decided for the candidate.
@@ -58,8 +63,9 @@ void Course::start(const sim::World& world) {
             // With a rule off, a vote may arrive and not count.
             const NoWinner missed =
                 world.config.options.switched_off.empty() ? NoWinner::VotesLost : NoWinner::NoAnswer;
-            const NoWinner reason = !request->answered                     ? NoWinner::HearsLeader
-                                    : request->refused_by                  ? reason_of_refusal(*request->refused_by)
+            const NoWinner reason = !request->answered ? NoWinner::HearsLeader
+                                    : request->refused_by
+                                        ? reason_of_refusal(world, *request->refused_by, candidate.id, id)
                                     : is_vote_coming(world, candidate, id) ? NoWinner::VotesLate // unless it is counted
                                                                            : missed;
             election.not_counted[place_of(reason)].insert(id);
@@ -123,7 +129,7 @@ void Course::take(raft::NodeId node, const raft::NodeEvent& event, const sim::Wo
             answers(of_term ? NoWinner::VotesLate : NoWinner::NoAnswer);
             break;
         }
-        case NodeEventKind::RefusesVote: answers(reason_of_refusal(event.by.rule)); break;
+        case NodeEventKind::RefusesVote: answers(reason_of_refusal(world, event.by.rule, event.peer, node)); break;
         case NodeEventKind::DisregardsCandidate: // whatever the term of the request, of which it does not speak
             if (Election* asked = newest_of(event.peer))
                 asked->not_counted[place_of(NoWinner::HearsLeader)].insert(node);

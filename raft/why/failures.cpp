@@ -62,8 +62,9 @@ Without fault_of(const sim::World& world, raft::NodeSet members, const sim::Serv
                 cut.empty() ? Hindrance::None : Hindrance::Cut};
     }
     for (const Hindrance by : {Hindrance::Cut, Hindrance::Lossy}) {
-        const raft::NodeSet others =
-            those([&](const sim::Server& other) { return hindrance_between(world, node, other.node.id) == by; });
+        const raft::NodeSet others = those([&](const sim::Server& other) {
+            return other.up && !other.paused && fault_between(world, node, other.node.id) == by;
+        });
         if (!others.empty()) return {.node = node, .by = by, .others = others};
     }
     if (!answers_in_time(world, node, node)) return {node, Hindrance::SlowDisk};

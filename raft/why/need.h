@@ -164,12 +164,11 @@ inline constexpr std::array<std::string_view, 57> kNeedNames{"runs",
                                                              "comes_by_itself"};
 static_assert(kNeedNames.size() == static_cast<std::size_t>(Need::ComesByItself) + 1);
 
-// Which of several things a condition says, if it is not the usual one of its Need. Whoever makes the condition knows
-// that; nobody has to guess it from the other fields.
+// Which of several things a condition says, where its nodes, terms and hindrances do not tell.
 enum class Case : std::uint8_t {
     Usual,
     RuleOff,  // HearsFromLeader, EntriesCome: `node` gets the message, and the rule that acts on it is switched off
-    Snapshot, // HearsFromLeader, EntriesCome: the next message is a snapshot up to entry `index`
+    Snapshot, // HearsFromLeader, EntriesCome: the next message is a snapshot; of EntriesCome: up to entry `index`
     // LeaderHasIt
     LeadsToo, // asked about a whole log: `peer` leads `term` as well, because a rule is switched off
     // PlaceIsFree
@@ -179,6 +178,7 @@ enum class Case : std::uint8_t {
     // Stands
     Leads,         // `node` leads already
     AsksInVain,    // it asks first who would vote for it, and no majority would (Pre-Vote)
+    Overtaken,     // while it asks, it votes for `peer`
     VotesForOther, // its timer starts anew because it votes for `peer`
     // HasCandidate
     NoMember, // no member is one; a server that does not know of its removal may be
@@ -222,42 +222,15 @@ enum class Case : std::uint8_t {
 };
 
 // Stable names in the order of Case: translations use them.
-inline constexpr std::array<std::string_view, 36> kCaseNames{"",
-                                                             "rule_off",
-                                                             "snapshot",
-                                                             "leads_too",
-                                                             "before",
-                                                             "loses_some",
-                                                             "leads",
-                                                             "asks_in_vain",
-                                                             "votes_for_other",
-                                                             "no_member",
-                                                             "only_asks",
-                                                             "would_refuse",
-                                                             "will_refuse",
-                                                             "conflicts",
-                                                             "keeps",
-                                                             "no_answer",
-                                                             "took_it",
-                                                             "astray",
-                                                             "knows_nobody",
-                                                             "several",
-                                                             "leads_without",
-                                                             "other_members",
-                                                             "later",
-                                                             "overwritten",
-                                                             "disk",
-                                                             "voters_crash",
-                                                             "all_crash",
-                                                             "by_logs",
-                                                             "steps_down",
-                                                             "left",
-                                                             "unaware",
-                                                             "not_asked",
-                                                             "unknown",
-                                                             "told",
-                                                             "own",
-                                                             "lacks"};
+inline constexpr std::array<std::string_view, 37> kCaseNames{
+    "",           "rule_off",      "snapshot",      "leads_too",   "before",
+    "loses_some", "leads",         "asks_in_vain",  "overtaken",   "votes_for_other",
+    "no_member",  "only_asks",     "would_refuse",  "will_refuse", "conflicts",
+    "keeps",      "no_answer",     "took_it",       "astray",      "knows_nobody",
+    "several",    "leads_without", "other_members", "later",       "overwritten",
+    "disk",       "voters_crash",  "all_crash",     "by_logs",     "steps_down",
+    "left",       "unaware",       "not_asked",     "unknown",     "told",
+    "own",        "lacks"};
 static_assert(kCaseNames.size() == static_cast<std::size_t>(Case::Lacks) + 1);
 
 } // namespace why

@@ -201,11 +201,11 @@ std::optional<Condition> end_of_leader(const Course& course, const sim::World& n
                      .due = at};
 }
 
-// True if the condition waits for what the present leader sends, or for the answers to that.
+// True if the condition waits for what the present leader sends or takes, or for the answers to that.
 bool waits_for_leader(const Condition& one) {
     const bool sends = one.need == Need::EntriesCome || one.need == Need::PreviousMatches ||
                        one.need == Need::HearsFromLeader || one.need == Need::StoredByMajority ||
-                       one.need == Need::MajorityAnswered;
+                       one.need == Need::MajorityAnswered || one.need == Need::RequestIsTaken;
     return sends && one.standing == Standing::Waits;
 }
 
@@ -284,6 +284,7 @@ void settle(std::vector<Condition>& conditions, const Outlook& outlook) {
         // What the present leader would send does not come.
         const auto first = std::ranges::find_if(conditions, waits_for_leader);
         if (first == conditions.end() || outlook.new_leader == raft::kNobody) return;
+        first->resolves = true;
         conditions.erase(std::next(first), conditions.end());
         if (outlook.deposed) conditions.emplace_back(*outlook.deposed).standing = Standing::Waits;
         conditions.push_back({.need = Need::LeaderChanges, .standing = Standing::Waits, .peer = outlook.new_leader});

@@ -173,11 +173,16 @@ NextCandidacy next_candidacy(const sim::World& world, raft::NodeId node) {
     while (server.node.role == raft::Role::Follower) {
         const sim::Time then = sim::next_due(played);
         if (then == sim::kNever || then > until) {
-            if (asked) next = {};
+            if (asked) next = {.at = std::nullopt, .overtaken_by = next.overtaken_by};
             next.refusers = refusals.of[node];
             return next;
         }
+        const bool asks = asks_for_pre_votes(server.node);
+        const raft::Term term = server.node.current_term;
         sim::advance(played, then, look);
+        if (asks && server.node.current_term > term && server.node.voted_for != node &&
+            next.overtaken_by == raft::kNobody)
+            next.overtaken_by = server.node.voted_for;
         if (next.leader != raft::kNobody && !leads(next.leader)) next.leader = raft::kNobody;
         const bool is_first = next.leader == raft::kNobody && next.votes_for == raft::kNobody;
         if (std::exchange(armed, server.timer_armed) == server.timer_armed || !is_first) continue;

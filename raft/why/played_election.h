@@ -42,10 +42,11 @@ std::optional<FirstCandidate> first_to_stand(const sim::World& world);
 // When the node next becomes a candidate by itself, and otherwise who kept it from that.
 struct NextCandidacy {
     std::optional<sim::Time> at;
-    raft::NodeId leader = raft::kNobody;    // from which it hears before its timer runs out, which starts it anew
-    raft::NodeId votes_for = raft::kNobody; // the same for a candidate that gets its vote
-    raft::NodeId told_by = raft::kNobody;   // the leader that hands over to it, and for which it does not wait
-    raft::NodeSet refusers = {};            // in its Pre-Votes until then
+    raft::NodeId leader = raft::kNobody;       // from which it hears before its timer runs out, which starts it anew
+    raft::NodeId votes_for = raft::kNobody;    // the same for a candidate that gets its vote
+    raft::NodeId told_by = raft::kNobody;      // the leader that hands over to it, and for which it does not wait
+    raft::NodeId overtaken_by = raft::kNobody; // gets its vote while it first asks who would vote for it
+    raft::NodeSet refusers = {};               // in its Pre-Votes until then
 };
 
 // Plays on until its timer has had the time to run out. Requires a running follower, and that time passes by itself.

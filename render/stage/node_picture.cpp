@@ -83,13 +83,16 @@ bool is_learner(const sim::World& world, raft::NodeId node) {
     return !is_member(world, node) && leader && world.servers[*leader].node.wanted.contains(node);
 }
 
-// Does the leader leave the server out by an entry that is not committed, and may yet be lost?
+// Is the server left out by an entry that is not committed, and may yet be lost?
 bool is_being_removed(const sim::World& world, raft::NodeId node) {
-    const auto leader = sim::current_leader(world);
-    if (!leader || world.config.told) return false;
-    const raft::Node& its = world.servers[*leader].node;
-    return its.configuration_index > std::max(world.committed.index, its.snapshot.last_index()) &&
-           raft::configuration_at(its, its.configuration_index - 1).configuration.contains(node);
+    if (world.config.told) return false;
+    const raft::Configuration in_force = sim::configuration_of(world);
+    return std::ranges::any_of(world.servers, [&](const sim::Server& server) {
+        const raft::Node& its = server.node;
+        const raft::Index committed = std::max(world.committed.index, its.snapshot.last_index());
+        return its.configuration == in_force && its.configuration_index > committed &&
+               raft::configuration_at(its, committed).configuration.contains(node);
+    });
 }
 
 // Is the server no part of the cluster, and not about to be?

@@ -86,14 +86,16 @@ TEST(ToldLog, null_is_an_empty_list) {
 }
 
 TEST(ToldLog, is_not_taken_to_be_empty_before_it_is_told) {
-    const std::string elected = R"({ "node": "A", "role": "leader", "term": 1, "log": [1], "commit": 1 }
-{ "node": "C", "role": "leader", "term": 2 }
-)";
-    const Scenario complete = read_told(of_three(elected + R"({ "node": "C", "log": [1, 2] })"));
-    EXPECT_THAT(broken_in(complete), testing::IsEmpty());
-    EXPECT_EQ(std::ranges::count(events_in(complete), "C appends_request"), 1);
-    EXPECT_THAT(broken_in(read_told(of_three(elected + R"({ "node": "C", "log": [2] })"))),
-                testing::ElementsAre(testing::StartsWith("leader_completeness")));
+    const auto told = [](const std::string& log) {
+        return read_told(of_three(R"({ "at": 1, "node": "A", "role": "leader", "term": 1, "log": [1], "commit": 1 }
+{ "at": 5, "node": "C", "role": "leader", "term": 2 }
+{ "at": 5, "node": "C", "log": )" +
+                                  log + "}"));
+    };
+    EXPECT_THAT(broken_in(told("[1, 2]")), testing::IsEmpty());
+    EXPECT_EQ(std::ranges::count(events_in(told("[1, 2]")), "C appends_request"), 1);
+    for (const char* lacking : {"[2]", "[]"})
+        EXPECT_THAT(broken_in(told(lacking)), testing::ElementsAre(testing::StartsWith("leader_completeness")));
 }
 
 } // namespace

@@ -21,6 +21,7 @@ struct Counts {
     std::uint64_t elections = 0;
     std::uint64_t leaders = 0;
     std::uint64_t inputs = 0;
+    std::uint64_t snapshots = 0;
 
     friend bool operator==(const Counts&, const Counts&) = default;
 };
@@ -32,6 +33,8 @@ Counts count_events(const History& history) {
         if (record.kind == Record::Kind::Taken) ++counts.inputs;
         if (record.is(raft::NodeEventKind::StartsElection)) ++counts.elections;
         if (record.is(raft::NodeEventKind::BecomesLeader)) ++counts.leaders;
+        if (record.is(raft::NodeEventKind::TakesSnapshot) || record.is(raft::NodeEventKind::InstallsSnapshot))
+            ++counts.snapshots;
         if (record.is(raft::NodeEventKind::Commits)) counts.committed[record.node] += record.last - record.first + 1;
         if (record.is(MessageEvent::Kind::Sent)) {
             const NodeId node = record.node < nodes ? record.node : record.peer;
@@ -54,6 +57,8 @@ Counts count_outline(const Outline& outline) {
         counts.elections += mark.kind == Mark::Kind::NewTerm;
         counts.leaders += mark.kind == Mark::Kind::Leader;
     }
+    for (NodeId node = 0; node < outline.node_count(); ++node)
+        counts.snapshots += outline.snapshots(node).size();
     for (const CommitBurst& burst : outline.commits())
         add(counts.committed, burst.node, burst.entries);
     for (const Traffic& piece : outline.traffic()) {

@@ -80,7 +80,6 @@ bool has_trail(const Scene& scene, const Theme& theme) {
     });
 }
 
-// At its very moment a node is there already, with a sign of where it came from.
 TEST(RoleDiagram, does_not_blame_a_higher_term_if_an_unheard_leader_steps_down) {
     sim::Config config;
     config.options.additions = {raft::Rule::StepDownUnheard, raft::Rule::StandOnlyWithPreVotes};
@@ -100,6 +99,7 @@ TEST(RoleDiagram, does_not_blame_a_higher_term_if_an_unheard_leader_steps_down) 
     EXPECT_FALSE(says("higher term"));
 }
 
+// At its very moment a node is there already, with a sign of where it came from.
 TEST(RoleDiagram, moves_a_node_by_simulated_time_and_not_at_all_with_reduced_motion) {
     sim::Run run = render_tests::led_by_c();
     run.at(render_tests::ms(400));

@@ -120,7 +120,7 @@ void volatile_state(const Style& style, const sim::World& world, const sim::Serv
     }
     // Each node follows the newest members in its log. Where all nodes are members there is nothing to tell.
     const raft::Configuration all{raft::NodeSet::first(world.node_count()), {}};
-    if (node.configuration != all) {
+    if (node.configuration != all || sim::configuration_of(world) != all) {
         lines.push_back({std::string(style.word("facts.members")), command_text(command_of(node.configuration))});
     }
     if (server.timer_due != sim::kNever && !server.paused) {
@@ -161,12 +161,18 @@ std::string names_or_none(raft::NodeSet nodes) {
 
 void votes(const Style& style, const sim::World& world, const raft::Node& node) {
     heading(style, "node.votes");
-    const int members = node.configuration.quorum({}).members;
     std::vector<FactLine> lines{{std::string(style.word("node.granted")), names_or_none(node.votes_granted)},
-                                {std::string(style.word("node.refused")), names_or_none(node.votes_refused)},
-                                {std::string(style.word("node.needed")),
-                                 style.words.fill("node.of", {{"count", std::to_string(raft::majority_of(members))},
-                                                              {"nodes", std::to_string(members)}})}};
+                                {std::string(style.word("node.refused")), names_or_none(node.votes_refused)}};
+    for (const raft::NodeSet members : {node.configuration.old_members, node.configuration.members}) {
+        if (members.empty()) continue;
+        const bool are_all = members.size() == world.node_count() && !node.configuration.is_joint();
+        lines.push_back(
+            {std::string(style.word("node.needed")),
+             style.words.fill(are_all ? "node.of" : "node.of_members",
+                              {{"count", std::to_string(raft::majority_of(members.size()))},
+                               {"nodes", are_all ? std::to_string(members.size()) : spaced_names(members)}})});
+    }
+    fact_table(style, lines);
     std::vector<why::Condition> needs;
     const why::Claim leads = why::Leads{node.id};
     if (!world.config.told) {
@@ -176,9 +182,10 @@ void votes(const Style& style, const sim::World& world, const raft::Node& node) 
     }
     for (const why::Condition& need : needs) {
         const bool lacks = need.need == why::Need::HasVotes && !need.without.empty();
-        if (lacks) lines.push_back({std::string(style.word("node.others")), hindrances_text(need, style.words)});
+        if (!lacks) continue;
+        const TextStyle text_style(style, kSmall);
+        text_wrapped(hindrances_text(need, style.words), style.theme.muted_text);
     }
-    fact_table(style, lines);
 }
 
 // The nodes that store the newest entry that the leader knows to be committed.
@@ -236,17 +243,20 @@ struct LogColumns {
     bool folded = false;
 };
 
-LogColumns columns_of_log(const Style& style) {
+LogColumns columns_of_log(const Style& style, const sim::World& world, const raft::Log& log) {
     float state = 0;
     for (const char* key :
          {"node.applied", "node.committed", "node.committed_unknown", "node.uncommitted", "node.covered"})
         state = std::max(state, text_width(style.word(key)));
+    const raft::NodeSet all = raft::NodeSet::first(world.node_count());
+    const float command =
+        log.may_have_members() ? text_width(command_text(command_of(raft::Configuration{all, all}))) : 0;
     const TextStyle text_style(style, kSmall);
     const float number =
         std::max({text_width(style.word("facts.index")), text_width(style.word("facts.term")), text_width("0000")});
     const float gaps = ImGui::GetStyle().CellPadding.x * 8;
     const float room = ImGui::GetContentRegionAvail().x - 2 * number - gaps;
-    return {.number = number, .state = state, .folded = room < state + style.em * 5};
+    return {.number = number, .state = state, .folded = room < state + std::max(command, style.em * 5)};
 }
 
 void log_row(const Style& style, const sim::World& world, raft::NodeId node, const sim::Commitments& commitments,
@@ -256,7 +266,8 @@ void log_row(const Style& style, const sim::World& world, raft::NodeId node, con
     ImGui::TableNextRow();
     cell(std::to_string(index), style.theme.muted_text);
     cell(entry.term == 0 ? "?" : std::to_string(entry.term), render::term_colors(style.theme, entry.term).ink);
-    cell(command_text(entry.command), style.theme.text);
+    ImGui::TableNextColumn();
+    text(shortened(command_text(entry.command), ImGui::GetContentRegionAvail().x), style.theme.text);
     if (!folded) return cell(std::string(style.word(state.key)), state.color);
     const TextStyle text_style(style, kSmall);
     text(style.word(state.key), state.color);
@@ -283,7 +294,7 @@ void log_table(const Style& style, const sim::World& world, const sim::Server& s
         text_wrapped(style.word(world.config.told ? "node.log_not_told" : "node.log_empty"), style.theme.muted_text);
         return;
     }
-    const LogColumns columns = columns_of_log(style);
+    const LogColumns columns = columns_of_log(style, world, log);
     constexpr ImGuiTableFlags kLogTable = ImGuiTableFlags_SizingFixedFit | ImGuiTableFlags_BordersInnerH;
     if (!ImGui::BeginTable("###log", columns.folded ? 3 : 4, kLogTable)) return;
     for (int i = 0; i < 2; ++i)

@@ -25,7 +25,7 @@ TEST(TypedNumber, is_refused_instead_of_corrected) {
     for (const char* typed : {"9223372036854775808", "-9223372036854775809", "99999999999999999999999999"})
         EXPECT_EQ(read_number(typed).problem, NumberProblem::TooLarge) << typed;
     EXPECT_EQ(read_number("-7.0").value, -7);
-    for (const char* typed : {".0", "abc", "5x", "1.5", "1e3", "--5", "+-5", "5 6", "0x10"})
+    for (const char* typed : {".0", "1.000", "abc", "5x", "1.5", "1e3", "--5", "+-5", "5 6", "0x10"})
         EXPECT_EQ(read_number(typed).problem, NumberProblem::NotANumber) << typed;
     for (const char* typed : {"", "  ", "-", "+"})
         EXPECT_EQ(read_number(typed).problem, NumberProblem::Missing) << typed;

@@ -51,12 +51,24 @@ TEST(EventRows, tell_of_a_forgotten_change_only_if_it_was_not_appended) {
     EXPECT_THAT(lines_of_rows(R"("members": "AB")", R"({"at": 100, "do": "kill", "node": "C"}, )" + change),
                 Contains(HasSubstr("A forgets the changes")));
     EXPECT_THAT(lines_of_rows(R"("members": "AB")", change), Not(Contains(HasSubstr("forgets"))));
+    const std::string joint = R"({"at": 100, "do": "request", "client": 1, "to": "A", "op": "SET 1"},
+        {"at": 300, "do": "members", "members": "AB", "one_at_a_time": false}, {"at": 301, "do": "kill", "node": "A"})";
+    EXPECT_THAT(lines_of_rows(R"("seed": 1)", joint), Not(Contains(HasSubstr("forgets"))));
 }
 
 TEST(EventRows, do_not_doubt_an_entry_that_is_committed_at_the_same_moment) {
     const auto lines = lines_of_rows(R"("timing": {"latency_ms": [10, 10]})",
                                      R"({"at": 200, "do": "members", "members": "AC", "one_at_a_time": false})");
     EXPECT_EQ(std::ranges::count(lines, "A cannot yet conclude that entry 2 is committed"), 1) << "when it appends it";
+}
+
+TEST(EventRows, show_that_a_removed_leader_steps_down_when_it_commits) {
+    sim::Run run(sim::Config{},
+                 {{0, sim::FireTimer{0}}, {100 * sim::kMillisecond, sim::ChangeMembers{raft::NodeSet{1, 2, 3, 4}}}});
+    run.at(sim::kSecond);
+    const sim::Time at = run.history(0).roles().last(0, sim::kSecond)->at;
+    const auto text = app::text_of_moment(run.history(0), at, false, app_tests::languages().get("en").words);
+    EXPECT_THAT(text.said, Contains(testing::Field(&app::Sentence::title, "A becomes a follower")));
 }
 
 TEST(EventRows, do_not_let_the_only_member_send_heartbeats) {
