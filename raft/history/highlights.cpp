@@ -236,8 +236,9 @@ void Highlights::close() {
     Highlight next = moment_.highlight;
     next.at = moment_.at;
     next.committed = static_cast<std::uint32_t>(committed_);
-    if (moment_.nodes.size() != 1 || moment_.other_events || moment_.repeated || next.forgets_change != raft::kNobody)
+    if (moment_.nodes.size() != 1 || moment_.other_events || moment_.repeated || next.forgets_change != raft::kNobody) {
         next.alike = SimilarStep::Nothing;
+    }
     if (moment_.only_load) next.alike = SimilarStep::LoadReplication;
     next.row = continues_row(next) ? all_.back().row : static_cast<std::uint32_t>(all_.size());
     all_.push_back(next);

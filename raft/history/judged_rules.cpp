@@ -18,10 +18,12 @@ RuleSet passed_before(NodeEventKind deed, Rule by) {
         case NodeEventKind::RefusesPreVote:
             return by == Rule::VoteOnlyInCurrentTerm ? RuleSet() : RuleSet{Rule::VoteOnlyInCurrentTerm};
         case NodeEventKind::AppendsRequest:
-            if (by == Rule::CatchUpBeforeVoting)
+            if (by == Rule::CatchUpBeforeVoting) {
                 return RuleSet{Rule::AppendOnlyAsLeader, Rule::CommitBeforeChange, Rule::ChangeOneAtATime};
-            if (by == Rule::ChangeOneAtATime || by == Rule::EndJointConsensus)
+            }
+            if (by == Rule::ChangeOneAtATime || by == Rule::EndJointConsensus) {
                 return RuleSet{Rule::AppendOnlyAsLeader, Rule::CommitBeforeChange};
+            }
             return RuleSet{Rule::AppendOnlyAsLeader};
         case NodeEventKind::RefusesRequest:
         case NodeEventKind::RecognisesRetry: return RuleSet{Rule::AppendOnlyAsLeader};

@@ -145,8 +145,9 @@ void Page::write_deed(const World& world, const raft::NodeEvent& event, Record& 
     record.first = event.first != 0 ? event.first : event.index;
     record.rule = event.by.rule;
     if (event.by.held) record.flags |= Record::kHeld;
-    if (event.kind == raft::NodeEventKind::SendsHeartbeat && is_alone(world, record.node))
+    if (event.kind == raft::NodeEventKind::SendsHeartbeat && is_alone(world, record.node)) {
         record.flags |= Record::kAlone;
+    }
     if (event.again) record.state |= Record::kAgain;
     std::uint64_t* const words = words_.room_for(kMostWords);
     std::uint64_t* word = words;

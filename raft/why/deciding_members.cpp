@@ -50,8 +50,9 @@ std::array<raft::NodeSet, raft::kMaxNodes> possible_voters(const sim::World& wor
     auto voters = reached_voters(world);
     for (const sim::Server& candidate : world.servers) {
         for (const sim::Server& voter : world.servers) {
-            if (more_up_to_date(sim::log_of(voter), sim::log_of(candidate)))
+            if (more_up_to_date(sim::log_of(voter), sim::log_of(candidate))) {
                 voters[candidate.node.id].remove(voter.node.id);
+            }
         }
     }
     return voters;

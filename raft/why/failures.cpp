@@ -89,8 +89,9 @@ Condition need_to_survive(const sim::World& world) {
     const raft::NodeSet members = counted_by_any(world);
     for (const sim::Server& server : world.servers) {
         if (!members.contains(server.node.id)) continue; // whether it fails does not matter
-        if (const Without fault = fault_of(world, members, server); fault.by != Hindrance::None)
+        if (const Without fault = fault_of(world, members, server); fault.by != Hindrance::None) {
             group.without.push_back(fault);
+        }
         if (server.up && !server.paused) group.have.insert(server.node.id);
     }
     return group;

@@ -246,8 +246,9 @@ std::vector<Condition> needs_to_answer(const sim::World& world, const sim::Clien
     const auto answer = coming_of<raft::ClientReply>(world, client);
     if (answer && outcome_of(*answer) == raft::Outcome::Done) {
         const NodeId from = answer->message->from;
-        if (answer->waits_for_disk && world.servers[from].paused)
+        if (answer->waits_for_disk && world.servers[from].paused) {
             return {runs(world, from), answer_comes(world, client)};
+        }
         return {answer_comes(world, client)};
     }
     std::vector<Condition> needs{asks_leader(world, client)};

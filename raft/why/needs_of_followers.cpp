@@ -62,8 +62,9 @@ std::optional<Condition> kept_back(const sim::World& world, const raft::Node& le
 // it is none.
 bool add_if_outside(const sim::World& world, std::optional<NodeId> leader, NodeId node, std::vector<Condition>& needs) {
     if (!add_if_sent_nothing(world, leader, node, needs)) return false;
-    if (leader && hindrance_of_link(world, *leader, node) != Hindrance::None)
+    if (leader && hindrance_of_link(world, *leader, node) != Hindrance::None) {
         needs.push_back(hears(world, node, *leader));
+    }
     return true;
 }
 
@@ -170,8 +171,9 @@ std::vector<Condition> needs_to_know(const sim::World& world, NodeId node, raft:
     }
     const auto teller = teller_of(world, node, entry);
     if (!add_leader(world, needs, teller, node)) {
-        if (committed.have.empty() && std::ranges::count(needs, Need::IsSentLog, &Condition::need) == 0)
+        if (committed.have.empty() && std::ranges::count(needs, Need::IsSentLog, &Condition::need) == 0) {
             add_carried_by_next(world, entry.term, needs);
+        }
         return needs;
     }
     const NodeId leader = *teller;
@@ -210,8 +212,9 @@ std::vector<Condition> needs_to_know(const sim::World& world, NodeId node, raft:
         if (!kept) {
             needs.back().standing = Standing::Waits; // the next message tells it
             // A node that has all that the snapshot covers learns nothing from it.
-            if (needs.back().which == Case::Usual && lacks_what_is_covered(world, world.servers[leader].node, node))
+            if (needs.back().which == Case::Usual && lacks_what_is_covered(world, world.servers[leader].node, node)) {
                 needs.back().which = Case::Snapshot;
+            }
         }
     }
     return needs;

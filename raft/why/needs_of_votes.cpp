@@ -54,16 +54,18 @@ std::vector<Condition> needs_of_vote(const sim::World& world, NodeId voter, Node
     const auto reply = coming_reply(world, candidate_node, voter); // a vote would make the claim true
     // A candidate that has won sends no further requests, but one that is in flight will still be answered.
     const bool has_stood = candidate_node.voted_for == candidate; // in its present term
-    if (is_candidate(world.servers[candidate]) && world.servers[candidate].paused)
+    if (is_candidate(world.servers[candidate]) && world.servers[candidate].paused) {
         needs.push_back(runs(world, candidate));
+    }
     if (!has_stood || (!reply && !coming_request(world, candidate_node, voter))) {
         if (!server.up || server.paused) needs.push_back(runs(world, voter));
         const sim::Server& other = world.servers[candidate];
         const bool may_stand = other.up && (!other.paused || is_candidate(other));
         const Condition candidacy = may_stand ? candidacy_of(world, candidate) : runs(world, candidate);
         const bool follows = may_stand && other.node.role == raft::Role::Follower;
-        if (const auto not_told = follows ? not_told_to_stand(world, candidate, false) : std::nullopt)
+        if (const auto not_told = follows ? not_told_to_stand(world, candidate, false) : std::nullopt) {
             needs.push_back(*not_told);
+        }
         needs.push_back(candidacy);
         if (candidacy.standing != Standing::Met) {
             if (newer) needs.push_back(behind);

@@ -181,8 +181,9 @@ NextCandidacy next_candidacy(const sim::World& world, raft::NodeId node) {
         const raft::Term term = server.node.current_term;
         sim::advance(played, then, look);
         if (asks && server.node.current_term > term && server.node.voted_for != node &&
-            next.overtaken_by == raft::kNobody)
+            next.overtaken_by == raft::kNobody) {
             next.overtaken_by = server.node.voted_for;
+        }
         if (next.leader != raft::kNobody && !leads(next.leader)) next.leader = raft::kNobody;
         const bool is_first = next.leader == raft::kNobody && next.votes_for == raft::kNobody;
         if (std::exchange(armed, server.timer_armed) == server.timer_armed || !is_first) continue;

@@ -76,9 +76,10 @@ void ReasonCollector::add_forgetting(raft::Index index) {
     const std::uint64_t stop = last_stop(past_, number_, record_.node);
     past_.back_from(stop, [&](const sim::RecordedEvent& before) {
         const bool knew = commits(before.record, record_.node, index);
-        if (knew)
+        if (knew) {
             add_newest(0,
                        [this](const Record& one) { return one.is_taken<sim::Restart>() && one.node == record_.node; });
+        }
         return knew;
     });
 }

@@ -221,8 +221,9 @@ struct ConditionsOfTold {
         }
         if (!known.have.empty()) return {runs(world, claim.node), known};
         known.standing = Standing::Missing;
-        if (const auto taken = taken_by(world, claim.node, claim.index))
+        if (const auto taken = taken_by(world, claim.node, claim.index)) {
             return {runs(world, claim.node), *taken, known};
+        }
         return {runs(world, claim.node), known};
     }
 

@@ -72,9 +72,10 @@ class WordsOf {
     MessageWords operator()(const raft::InstallSnapshot& request) const {
         const std::string covered = covered_text(request.snapshot.last_index());
         std::string text = words_.fill("message.snapshot", {{"entries", covered}});
-        if (request.parts == 1 && !world_.config.told)
+        if (request.parts == 1 && !world_.config.told) {
             text =
                 joined(text, words_.fill("message.value", {{"value", short_number(request.snapshot.machine().value)}}));
+        }
         if (request.parts > 1) {
             text = joined(text, words_.fill("message.part", {{"part", std::to_string(request.part)},
                                                              {"parts", std::to_string(request.parts)}}));

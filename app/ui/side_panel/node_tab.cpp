@@ -63,9 +63,10 @@ std::vector<FactLine> disk_lines(const Style& style, const raft::Disk& disk) {
         {"votedFor", node_name(disk.voted_for, style.words)},
         {"log[]",
          style.words.fill("node.entries", {{"count", std::to_string(sim::count_entries(disk.log, disk.snapshot))}})}};
-    if (disk.snapshot)
+    if (disk.snapshot) {
         lines.insert(lines.end() - 1,
                      {std::string(style.word("facts.snapshot")), render::covered_text(disk.snapshot.last_index())});
+    }
     return lines;
 }
 
