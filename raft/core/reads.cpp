@@ -13,6 +13,12 @@ bool goes_to_follower(const Message& message) {
     return std::holds_alternative<AppendEntries>(message.body) || std::holds_alternative<InstallSnapshot>(message.body);
 }
 
+bool refuses_term(const Message& reply) {
+    if (const auto* entries = std::get_if<AppendEntriesReply>(&reply.body)) return entries->refuses_term();
+    const auto& snapshot = std::get<InstallSnapshotReply>(reply.body);
+    return snapshot.match_index == 0 && snapshot.next_part == 0;
+}
+
 void tell_read(const Node& node, NodeEventKind kind, const WaitingRead& read, Effects& out) {
     const Entry asked{node.current_term, {Op::Get, 0}, read.client, read.request};
     out.tell_entry(kind, node.current_term, 0, asked, kind == NodeEventKind::AnswersRead ? node.machine.value : 0);
@@ -114,6 +120,9 @@ bool take_read(Node& node, const Received& event, const ClientRequest& request, 
 
 void count_answer(Node& leader, const Message& reply) {
     if (leader.role != Role::Leader) return; // one that led may count replies where that rule is switched off
+    // The rounds begin anew in each term. A refusal of an earlier term's message carries this term, but repeats a round
+    // of that one.
+    if (refuses_term(reply)) return;
     Round& newest = leader.reads.answered[reply.from];
     newest = std::max(newest, reply.round);
 }

@@ -49,6 +49,15 @@ TEST(ReadByAsking, majority_that_answers_the_next_heartbeat_is_enough_and_no_ent
     EXPECT_FALSE(out.persist);
 }
 
+TEST(ReadByAsking, refusal_of_a_message_of_an_earlier_term_confirms_no_round) {
+    for (const Body& refusal : {Body(AppendEntriesReply{}), Body(InstallSnapshotReply{})}) {
+        Node node = leader_with(kAsking);
+        for (const NodeId peer : {B, C})
+            checked_step(node, Received{Message{.from = peer, .to = node.id, .round = 99, .term = 3, .body = refusal}});
+        EXPECT_FALSE(answers(ask(node, 1, {Op::Get, 0})));
+    }
+}
+
 TEST(ReadByAsking, where_entries_go_out_at_once_the_leader_asks_at_once) {
     Node node = leader_with(kAsking);
     node.options.replicate = Replicate::AtOnce;
