@@ -212,13 +212,18 @@ std::string term_of(const Table& table, raft::NodeId node) {
     return std::to_string(server.up ? server.node.current_term : server.disk.current_term);
 }
 
+// True if there is a leader that sends its log to the node.
+bool is_follower(const Table& table, raft::NodeId node) {
+    return table.leader && table.leader != node && reaches(table.server(*table.leader).node, node);
+}
+
 std::string match_of(const Table& table, raft::NodeId node) {
-    if (!table.leader || table.leader == node) return {};
+    if (!is_follower(table, node)) return {};
     return std::to_string(table.server(*table.leader).node.match_index[node]);
 }
 
 std::string next_of(const Table& table, raft::NodeId node) {
-    if (!table.leader || table.leader == node) return {};
+    if (!is_follower(table, node)) return {};
     if (!sim::is_known(table.canvas.world, sim::Detail::Next)) return "–";
     return std::to_string(table.server(*table.leader).node.next_index[node]);
 }
@@ -328,7 +333,7 @@ LogTable log_table(const sim::World& world, const View& view, const LogTableOpti
         draw_entries(table, static_cast<raft::NodeId>(node));
     for (std::size_t node = 0; node < world.servers.size(); ++node) {
         const auto follower = static_cast<raft::NodeId>(node);
-        const bool follows = table.whole && table.leader && follower != *table.leader;
+        const bool follows = table.whole && is_follower(table, follower);
         if (follows) draw_progress(table, world.servers[*table.leader].node, follower);
     }
     draw_staircase(table);

@@ -56,15 +56,21 @@ Point direction(Point a, Point b) {
     return (b - a) * (1 / length);
 }
 
-void pile(Scene& scene, Rect box, Color color, Color ground) {
-    const float step = 0.19F * box.height;
+Rect pile(Scene& scene, Rect box, const Cards& cards, Color color, Color ground) {
+    const float step = cards.step;
     const Rect top{box.x, box.y + 2 * step, box.width - 2 * step, box.height - 2 * step};
     for (const float up : {2 * step, step, 0.0F}) {
         scene.shapes.emplace_back(Box{.rect = {top.x + up, top.y - up, top.width, top.height},
-                                      .rounding = 0.8F * step,
+                                      .rounding = cards.rounding,
                                       .fill = up == 0 ? color : ground,
-                                      .stroke = {color, 0.4F * step}});
+                                      .stroke = {color, cards.line}});
     }
+    return top;
+}
+
+void pile(Scene& scene, Rect box, Color color, Color ground) {
+    const float step = 0.19F * box.height;
+    pile(scene, box, {.step = step, .rounding = 0.8F * step, .line = 0.4F * step}, color, ground);
 }
 
 } // namespace render

@@ -80,8 +80,7 @@ WhyReport why_report(const Session& session, const std::optional<why::Claim>& as
     for (const check::Violation* broken : session.history().first_violations()) {
         if (broken->at > session.now()) continue;
         const bool of_figure3 = static_cast<std::size_t>(broken->property) < check::kFigure3;
-        const int nodes = session.world().node_count();
-        std::string what = of_figure3 ? std::string() : told_violation_text(*broken, nodes, language.words);
+        std::string what = of_figure3 ? std::string() : told_violation_text(*broken, language.words);
         if (of_figure3) {
             const ContradictionText sides = text_of(*broken, language.words);
             what = sides.first + " · " + sides.second;

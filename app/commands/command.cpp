@@ -116,7 +116,8 @@ template <auto kAct>
 Outcome to_processes(const CommandState& state) {
     return to_nodes(state, kAct, [](const sim::World& world, raft::NodeSet nodes) {
         if (nodes.size() > 1) return "keys.why_none_of_them";
-        return world.servers[nodes_in(nodes).front()].up ? "keys.why_paused" : "keys.why_stopped";
+        const sim::Server& server = world.servers[nodes_in(nodes).front()];
+        return !server.up ? "keys.why_stopped" : server.paused ? "keys.why_paused" : "keys.why_no_timer";
     });
 }
 
@@ -124,7 +125,7 @@ Outcome take_snapshots_of(const CommandState& state) {
     return to_nodes(state, to_each<sim::TakeSnapshot>, [](const sim::World& world, raft::NodeSet nodes) {
         if (nodes.size() > 1) return "keys.why_none_of_them";
         const sim::Server& server = world.servers[nodes_in(nodes).front()];
-        return !server.up ? "keys.why_stopped" : server.paused ? "keys.why_paused" : "keys.why_no_snapshot";
+        return !server.up ? "keys.why_stopped" : server.paused ? "keys.why_paused_snapshot" : "keys.why_no_snapshot";
     });
 }
 

@@ -35,6 +35,14 @@ Inputs first_that_changes(const Inputs& one, const Inputs& other) {
     return one.empty() ? other : one;
 }
 
+// The members when the leader has made all changes that it was asked for.
+raft::NodeSet members_to_be(const sim::World& world) {
+    const auto leader = sim::current_leader(world);
+    if (!leader) return sim::configuration_of(world).members;
+    const raft::Node& node = world.servers[*leader].node;
+    return node.wanted.empty() ? node.configuration.members : node.wanted;
+}
+
 } // namespace
 
 std::vector<raft::NodeId> nodes_in(raft::NodeSet nodes) {
@@ -82,13 +90,15 @@ Inputs pause_or_resume(const sim::World& world, raft::NodeSet nodes) {
     return first_that_changes(to_each<sim::Pause>(world, nodes), to_each<sim::Resume>(world, nodes));
 }
 
+bool would_leave(const sim::World& world, raft::NodeSet nodes) {
+    return !members_to_be(world).only(nodes).empty();
+}
+
 Inputs join_or_leave(const sim::World& world, raft::NodeSet nodes) {
-    const auto leader = sim::current_leader(world);
-    if (!leader) return {};
-    const raft::Node& node = world.servers[*leader].node;
-    const raft::NodeSet members = node.wanted.empty() ? node.configuration.members : node.wanted;
-    const bool leave = !members.only(nodes).empty();
-    return make_only_members(world, leave ? members.without(nodes) : members.and_also(nodes), false);
+    if (!sim::current_leader(world)) return {};
+    const raft::NodeSet members = members_to_be(world);
+    return make_only_members(world, would_leave(world, nodes) ? members.without(nodes) : members.and_also(nodes),
+                             false);
 }
 
 Inputs make_only_members(const sim::World& world, raft::NodeSet nodes, bool jointly) {

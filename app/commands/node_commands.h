@@ -34,7 +34,9 @@ Inputs reunite(const sim::World& world, raft::NodeSet nodes);
 // The first of the two that changes something.
 Inputs kill_or_restart(const sim::World& world, raft::NodeSet nodes);
 Inputs pause_or_resume(const sim::World& world, raft::NodeSet nodes);
-// The leader is asked for other members: without these nodes if one of them is a member, else with them too.
+// True if one of these nodes is a member that is to stay, or is about to join.
+bool would_leave(const sim::World& world, raft::NodeSet nodes);
+// The leader is asked for other members: without these nodes if they would_leave(), else with them too.
 Inputs join_or_leave(const sim::World& world, raft::NodeSet nodes);
 // Only these nodes are to be members; jointly: all at once, by joint consensus.
 Inputs make_only_members(const sim::World& world, raft::NodeSet nodes, bool jointly);

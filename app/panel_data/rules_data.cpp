@@ -12,9 +12,12 @@ std::optional<RulesData::Newest> newest_say(const sim::History& history, const R
                                             const render::Words& words) {
     std::optional<RulesData::Newest> newest;
     const sim::World& world = history.newest_world();
-    sim::RuleReader reader(world.config);
-    for (const auto& [page, record] : history.events(at, at)) {
+    const sim::History::Keyframe& keyframe = history.keyframe_before(std::max<sim::Time>(0, at - 1));
+    sim::RuleReader reader = keyframe.derived.rule_reader;
+    const sim::EventRange events(history, keyframe.page.first_number(), history.first_event_at(at + 1));
+    for (const auto& [page, record] : events) {
         const sim::JudgedRules judged = reader.read(page, record);
+        if (record.at != at) continue;
         if (!judged.all().contains(*view.unfolded) || record.node != view.node.value_or(record.node)) continue;
         newest = RulesData::Newest{.said = sentence_of(page, record, world.node_count(), words),
                                    .ignored = judged.ignored.contains(*view.unfolded),

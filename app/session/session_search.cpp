@@ -27,7 +27,10 @@ Notice in_vain(const SearchTarget& target, std::string_view where, sim::Time wit
         what = "message";
         node = raft::name_of(message->node);
     }
-    if (std::holds_alternative<RuleApplied>(target)) what = "rule";
+    if (const auto* applied = std::get_if<RuleApplied>(&target)) {
+        what = applied->node ? "rule_at_node" : "rule";
+        if (applied->node) node = raft::name_of(*applied->node);
+    }
     if (std::holds_alternative<BrokenProperty>(target)) what = "property";
     return {.key = "sought." + std::string(where) + "_" + what,
             .values = {{"time", seconds_text(within, 0)}, {"node", node}}};

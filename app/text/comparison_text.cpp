@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "app/text/short_text.h"
+#include "raft/core/reads.h"
 #include "raft/sim/commitment.h"
 #include "raft/sim/log_of.h"
 #include "render/short_words.h"
@@ -87,10 +88,23 @@ void match_requests(const std::map<RequestId, Places>& here, std::map<RequestId,
     there.merge(others);
 }
 
-// The key of the text that says why no log contains the request.
+// Before the logs of the two worlds differ, all entries are committed.
+bool is_committed(const RequestId& request, const sim::World& world) {
+    const raft::Log* log = sim::Commitments(world).log();
+    for (raft::Index index = log == nullptr ? 0 : world.committed.index; index > 0; --index) {
+        const raft::Entry& entry = log->at(index);
+        if (entry.client != request.client || entry.request > request.request) continue;
+        return entry.request == request.request && entry.command == request.command;
+    }
+    return false;
+}
+
+// The key of the text that says why the request is not among the entries that may differ.
 std::string_view absence_of(const RequestId& request, const sim::World& world) {
+    if (request.client == 0) return "compared.no_such_entry"; // a leader appends it on its own
     const sim::Client* client = sim::find_client(world, request.client);
     if (client == nullptr) return "compared.not_asked";
+    if (is_committed(request, world)) return "compared.committed_before";
     bool done = false;
     bool asked = std::ranges::count(client->next.requests(), request.command, &sim::Request::command) > 0;
     const auto check = [&](const raft::Command& command, sim::Client::State state) {
@@ -101,7 +115,10 @@ std::string_view absence_of(const RequestId& request, const sim::World& world) {
     for (const sim::Client::Past& past : client->recent.past) {
         if (past.request > 0) check(past.command, past.state);
     }
-    return asked ? "compared.in_no_log" : done ? "compared.not_again" : "compared.not_asked";
+    if (asked) return "compared.in_no_log";
+    if (!done) return "compared.not_asked";
+    const bool is_read = request.command.op == raft::Op::Get && raft::reads_without_entries(world.config.options);
+    return is_read && client->request >= request.request ? "compared.without_entry" : "compared.not_again";
 }
 
 std::string place_text(const RequestId& request, const std::map<RequestId, Places>& requests, const sim::World& world,

@@ -61,6 +61,7 @@ constexpr std::array kVariantsByHindrance = std::to_array<VariantByHindrance>({
     {Need::HearsFromLeader, Hindrance::NothingSent, "silent"},
     {Need::LeaderHears, Hindrance::NotCounted, "rule_off"},
     {Need::ToldToStand, Hindrance::LaterTerm, "later_term"},
+    {Need::ToldToStand, Hindrance::EarlierTerm, "earlier_term"},
     {Need::ToldToStand, Hindrance::TooLate, "too_late"},
     {Need::ToldToStand, Hindrance::Lost, "lost"},
     {Need::RequestIsTaken, Hindrance::Refused, "refused"},
@@ -84,10 +85,9 @@ std::string_view variant_of_hindrance(Need need, Hindrance by) {
 // What the elections say that came instead of what was asked for.
 std::string_view variant_of_elections(const why::Condition& condition) {
     const why::Elections& elections = condition.elections;
-    if (condition.peer != raft::kNobody) return elections.all > 0 ? "no_vote" : "never_asks";
-    if (condition.node != raft::kNobody) {
-        return elections.all == 0 ? "never_stands" : elections.won == 0 ? "never_wins" : "";
-    }
+    const bool stands = elections.all > 0 || elections.open;
+    if (condition.peer != raft::kNobody) return stands ? "no_vote" : "never_asks";
+    if (condition.node != raft::kNobody) return !stands ? "never_stands" : elections.won == 0 ? "never_wins" : "";
     if (elections.won > 2) return elections.winners == 1 ? "leader_returns" : "leader_changes";
     return elections.all > 0 && elections.won == 0 ? "nobody_wins" : "";
 }
@@ -158,8 +158,8 @@ bool lists_nodes(const why::Condition& condition) {
         case Need::VoteIsGranted:
         case Need::ToldToStand: {
             const std::string_view variant = variant_of(condition);
-            return variant != "rule_off" && variant != "lost" && variant != "later_term" && variant != "too_late" &&
-                   variant != "paused";
+            return variant != "rule_off" && variant != "lost" && variant != "later_term" && variant != "earlier_term" &&
+                   variant != "too_late" && variant != "paused";
         }
         case Need::AsksLeader: // only if the title does not tell all
             return !condition.without.empty() && condition.without.front().link != Hindrance::None;
@@ -265,7 +265,11 @@ std::string title_of(const why::Condition& condition, const sim::World& world, c
     const bool all_count = condition.of == raft::Quorum::Of::Members && members == world.node_count();
     if (variant == "none" && !all_count && words.contains(variant_key + "_of_members")) variant_key += "_of_members";
     if (variant.empty() && condition.need == Need::MajorityAnswered && !all_count) {
-        variant_key = need_key(condition.need, "others");
+        variant_key = need_key(condition.need, "of_members");
+    }
+    if (variant.empty() && condition.need == Need::MajorityConnected) {
+        const sim::Server& server = world.servers[condition.node];
+        if (!server.up || server.paused) variant_key = need_key(condition.need, "when_it_runs");
     }
     if (variant == "none" && condition.need == Need::MajorityConnected && condition.node != raft::kNobody) {
         variant_key = need_key(condition.need, "none_of");

@@ -102,6 +102,8 @@ Sentence sentence_of_group(const sim::Highlights& highlights, const sim::EventRo
     if (one.alike == sim::SimilarStep::ElectionWithoutMajority) {
         sentence.title = hopeless_elections_text(alike, words);
         sentence.node = raft::kNobody;
+        sentence.citation.clear(); // its steps go by several rules
+        sentence.rule.reset();
         return sentence;
     }
     // These events are grouped by the peer, not by the node.

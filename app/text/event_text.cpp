@@ -57,17 +57,21 @@ std::string key_of(const raft::NodeEvent& event, const Words& words) {
     }
 }
 
-std::string key_of_heartbeat(const sim::Record& record, int nodes) {
+// The key of an event in which a leader sends; empty for other events.
+std::string key_of_sending(const sim::Record& record, int nodes) {
+    if (record.is(sim::Record::kInParts)) return "event.sends_snapshot_part";
+    if (!record.is(NodeEventKind::SendsHeartbeat)) return {};
     if (nodes == 1) return "event.sends_heartbeat_alone";
     if (record.is(sim::Record::kAlone)) return "event.sends_heartbeat_to_nobody";
-    return record.waits() ? "event.sends_heartbeat_later" : "event.sends_heartbeat";
+    if (record.waits()) return "event.sends_heartbeat_later";
+    return record.is(sim::Record::kSnapshot) ? "event.sends_heartbeat_or_snapshot" : "event.sends_heartbeat";
 }
 
 // While a slow disk delays the step: the key that says which effect of the event is still missing.
-std::string_view waiting_key(NodeEventKind kind, int nodes) {
-    const raft::NodeEventInfo info = raft::info(kind);
-    if (nodes == 1 && kind == NodeEventKind::BecomesLeader) return ""; // it has nobody to whom it could send
-    if (info.is(raft::NodeEventInfo::Persists)) return "why.not_on_disk";
+std::string_view waiting_key(const raft::NodeEvent& event, const sim::Record& record) {
+    if (!record.waits() || record.is(sim::Record::kAlone)) return "";
+    const raft::NodeEventInfo info = raft::info(event.kind);
+    if (info.is(raft::NodeEventInfo::Persists) && !event.again) return "why.not_on_disk";
     return info.is(raft::NodeEventInfo::SendsMessage) ? "why.not_sent" : "";
 }
 
@@ -83,7 +87,8 @@ raft::NodeEvent event_of(const sim::Page& page, const sim::Record& record) {
 
 // Joint consensus begins when all new servers have caught up; the judgement names only one of them.
 bool is_of_several_new_servers(const raft::NodeEvent& event) {
-    if (event.by.rule != raft::Rule::CatchUpBeforeVoting || event.entry.command.op != raft::Op::Members) return false;
+    const bool caught_up = event.by.rule == raft::Rule::CatchUpBeforeVoting && event.by.held;
+    if (!caught_up || event.entry.command.op != raft::Op::Members) return false;
     const raft::Configuration configuration = raft::configuration_of(event.entry.command);
     return configuration.is_joint() && configuration.members.without(configuration.old_members).size() > 1;
 }
@@ -93,15 +98,15 @@ void describe_node_event(Sentence& sentence, const sim::Page& page, const sim::R
     const raft::NodeEvent event = event_of(page, record);
     const bool has_command = event.entry.term != 0 || event.entry.command.op == raft::Op::Other;
     sentence.tone = sim::importance_of(event.kind).tone;
-    sentence.title =
-        words.fill(event.kind == NodeEventKind::SendsHeartbeat ? key_of_heartbeat(record, nodes) : key_of(event, words),
-                   {{"node", node_name(sentence.node, words)},
-                    {"peer", node_name(event.peer, words)},
-                    {"term", std::to_string(event.term)},
-                    {"index", std::to_string(event.index)},
-                    {"first", std::to_string(event.first)},
-                    {"op", has_command ? command_text(event.entry.command) : std::string()},
-                    {"result", std::to_string(event.result)}});
+    const std::string sending = key_of_sending(record, nodes);
+    sentence.title = words.fill(sending.empty() ? key_of(event, words) : sending,
+                                {{"node", node_name(sentence.node, words)},
+                                 {"peer", node_name(event.peer, words)},
+                                 {"term", std::to_string(event.term)},
+                                 {"index", std::to_string(event.index)},
+                                 {"first", std::to_string(event.first)},
+                                 {"op", has_command ? command_text(event.entry.command) : std::string()},
+                                 {"result", std::to_string(event.result)}});
     if (!record.says_why() && !event.refused_by) {
         sentence.detail = words.get("why.not_told");
         return;
@@ -136,7 +141,7 @@ void describe_node_event(Sentence& sentence, const sim::Page& page, const sim::R
                                      {{"index", std::to_string(value_of(event.by, Fact::CommitIndex).value_or(0))}});
     }
     sentence.detail += ignored_text(event.ignored, words);
-    const std::string_view waiting = record.waits() ? waiting_key(event.kind, nodes) : "";
+    const std::string_view waiting = waiting_key(event, record);
     if (!waiting.empty()) sentence.detail += words.get(waiting);
 }
 
@@ -213,10 +218,13 @@ std::string lost_text(const sim::Undone& undone, const Words& words) {
 void describe_client(Sentence& sentence, const sim::ClientEvent& event, const Words& words) {
     const bool answered = event.kind < sim::ClientEvent::Kind::Failed;
     sentence.tone = answered ? sim::Tone::Client : sim::Tone::Trouble;
-    sentence.title = words.fill(key_named(name_of(event.kind)), {{"client", std::to_string(event.client)},
-                                                                 {"node", node_name(event.node, words)},
-                                                                 {"op", command_text(event.command)},
-                                                                 {"result", std::to_string(event.result)}});
+    // A read changes nothing, and may not need an entry.
+    const bool unread = event.kind == sim::ClientEvent::Kind::Unknown && event.command.op == raft::Op::Get;
+    const std::string key = unread ? "event.client_unknown_read" : key_named(name_of(event.kind));
+    sentence.title = words.fill(key, {{"client", std::to_string(event.client)},
+                                      {"node", node_name(event.node, words)},
+                                      {"op", command_text(event.command)},
+                                      {"result", std::to_string(event.result)}});
 }
 
 // The same colours as on the timeline.

@@ -35,7 +35,7 @@ std::string win_text(std::string_view key, const Win& win, const Words& words) {
 Observation observe_election(const sim::World& world, const Win& win, const Words& words) {
     const bool now = why::leads(world, win);
     if (win.voters.empty()) return {win_text("safety.see.elected", win, words)};
-    if (win.voters.size() == 1) { // possible only if a rule is off
+    if (win.voters.size() == 1) { // few members, or a rule is off
         return {win_text(now ? "safety.see.leads_by_one" : "safety.see.led_by_one", win, words)};
     }
     return {win_text(now ? "safety.see.leads" : "safety.see.led", win, words)};
@@ -150,10 +150,10 @@ std::string why_it_holds(Property property, const sim::World& world, const Win* 
         if (!text.empty()) text += words.get("safety.then");
         text += more;
     };
-    if (!off.empty()) {
+    if (off.empty()) {
+        if (!observation.complete) add(words.get(key_of(property, "because")));
+    } else if (world.node_count() > 1) { // a single node cannot contradict another
         add(words.fill("safety.unguarded", {{"rules", names_of_rules(off, words)}}));
-    } else if (!observation.complete) {
-        add(words.get(key_of(property, "because")));
     }
     return text;
 }
@@ -199,13 +199,12 @@ std::string text_of(const why::ClientsVerdict& verdict, const Words& words) {
                                                      {"result", std::to_string(misfit.result)}});
 }
 
-std::string told_violation_text(const check::Violation& violation, int nodes, const Words& words) {
+std::string told_violation_text(const check::Violation& violation, const Words& words) {
     return words.fill("safety." + std::string(check::id_of(violation)) + ".told",
                       {{"node", node_name(violation.node, words)},
                        {"other", node_name(violation.other, words)},
                        {"term", std::to_string(violation.term)},
-                       {"votes", std::to_string(violation.votes)},
-                       {"nodes", std::to_string(nodes)}});
+                       {"votes", std::to_string(violation.votes)}});
 }
 
 } // namespace app

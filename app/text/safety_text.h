@@ -27,6 +27,6 @@ ContradictionText text_of(const check::Violation& violation, const render::Words
 std::string text_of(const why::ClientsVerdict& verdict, const render::Words& words);
 
 // What was broken in a run of another program, of the properties that Figure 3 has not. `nodes`: of the cluster.
-std::string told_violation_text(const check::Violation& violation, int nodes, const render::Words& words);
+std::string told_violation_text(const check::Violation& violation, const render::Words& words);
 
 } // namespace app

@@ -27,7 +27,7 @@ std::string log_text(const sim::Server& server, const render::Words& words) {
 } // namespace
 
 std::string spoken_timer(const sim::Server& server, sim::Time now, const render::Words& words) {
-    if (!server.up || server.timer_due == sim::kNever || server.timer_due < now) return {};
+    if (!server.up || server.paused || server.timer_due == sim::kNever || server.timer_due < now) return {};
     const bool leads = server.node.role == raft::Role::Leader;
     const std::string ms = std::to_string((server.timer_due - now) / sim::kMillisecond);
     return ", " + words.fill(leads ? "stage.heartbeat_in" : "stage.election_in", {{"ms", ms}});

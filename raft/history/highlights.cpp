@@ -19,6 +19,11 @@ constexpr std::uint8_t shown_role(std::uint8_t state) {
     return (state & Record::kUp) == 0 ? 0 : static_cast<std::uint8_t>(state & (Record::kUp | Record::kRole));
 }
 
+bool leads(std::uint8_t state) {
+    const Record node{.state = state};
+    return node.up() && node.role() == raft::Role::Leader;
+}
+
 bool is_of_election(NodeEventKind deed) {
     switch (deed) {
         case NodeEventKind::StartsElection:
@@ -117,7 +122,7 @@ void Highlights::take(const World& world, const Page& page, const Record& record
     }
     const bool is_deed = record.kind == Record::Kind::Deed;
     if (is_deed || record.kind == Record::Kind::Taken) update_cluster(world, page, record);
-    if (is_deed) take_node_event(page, record);
+    if (is_deed) take_node_event(world, page, record);
     if (record.kind == Record::Kind::Client) {
         if (record.is(Record::kOfLoad)) {
             loads_.insert(record.client);
@@ -147,9 +152,9 @@ void Highlights::take(const World& world, const Page& page, const Record& record
     highlight.alike = SimilarStep::Nothing;
     if (!is_deed) return;
     const auto deed = static_cast<NodeEventKind>(record.what);
-    const bool gives_up_lead =
-        record.rule == raft::Rule::StepDownUnheard || record.rule == raft::Rule::StepDownWhenRemoved;
-    const bool without_majority = is_of_election(deed) && !gives_up_lead && !cluster_.reaches_majority(record.node);
+    const bool by_leader = record.peer < raft::kMaxNodes && leads(cluster_.state(record.peer));
+    const bool follows = by_leader && (deed == NodeEventKind::AdoptsTerm || deed == NodeEventKind::StepsDown);
+    const bool without_majority = is_of_election(deed) && !follows && !cluster_.reaches_majority(record.node);
     highlight.alike = without_majority ? SimilarStep::ElectionWithoutMajority : alike_of(deed);
 }
 
@@ -179,39 +184,52 @@ bool Highlights::serves_load(const Page& page, const Record& record) const {
 void Highlights::update_cluster(const World& world, const Page& page, const Record& record) {
     if (record.node < raft::kMaxNodes) {
         const std::uint8_t before = cluster_.state(record.node);
-        if (shown_role(before) != shown_role(record.state)) moment_.highlight.kinds |= bit_of(EventKind::RoleChange);
+        if (shown_role(before) != shown_role(record.state)) {
+            moment_.highlight.kinds |= bit_of(EventKind::RoleChange);
+            if (leads(before)) moment_.leader_ends = true;
+        }
         cluster_.set_node(record.node, record.state, record.term);
         cluster_.set_configuration(world.servers[record.node].node);
-        if (!world.config.told) follow_change(world.servers[record.node].node, record.up());
+        if (!world.config.told) follow_change(world.servers[record.node].node, leads(record.state));
     }
     if (record.kind != Record::Kind::Taken) return;
     const bool asks = std::holds_alternative<Load>(page.input_of(record));
     if (!asks && !is_minor(page, record)) moment_.highlight.kinds |= bit_of(EventKind::Fault);
     const Groups before = cluster_.groups();
-    cluster_.set_cuts(page.cuts_of(record));
+    cluster_.set_links(world);
     if (before != cluster_.groups()) moment_.summary.groups_changed = true;
 }
 
-void Highlights::follow_change(const raft::Node& node, bool up) {
-    const bool leads = up && node.role == raft::Role::Leader;
-    if (!leads && changing_.contains(node.id)) moment_.highlight.forgets_change = node.id;
-    if (leads && !node.wanted.empty() && node.wanted != node.configuration.members) {
+void Highlights::follow_change(const raft::Node& node, bool leading) {
+    if (!leading && changing_.contains(node.id)) moment_.highlight.forgets_change = node.id;
+    if (leading && !node.wanted.empty() && node.wanted != node.configuration.members) {
         changing_.insert(node.id);
     } else {
         changing_.remove(node.id);
     }
 }
 
-void Highlights::take_node_event(const Page& page, const Record& record) {
+// Such a candidate is rarely elected, and often the leader leads on: its election begins no period.
+bool Highlights::stands_beside_leader(const World& world, const Record& record) const {
+    const Leadership led = cluster_.leadership();
+    if (led.leader == raft::kNobody || led.paused || !led.reaches) return false;
+    if (!world.servers[led.leader].node.configuration.contains(record.node)) return true;
+    return world.config.options.additions.contains(raft::Rule::DisregardCandidates) &&
+           world.servers[record.node].recent.told_in != record.term;
+}
+
+void Highlights::take_node_event(const World& world, const Page& page, const Record& record) {
     switch (static_cast<NodeEventKind>(record.what)) {
         case NodeEventKind::SendsHeartbeat:
+            if (record.is(Record::kAlone)) return;
             if (rounds_.empty() || rounds_.back() != record.at) rounds_.push_back(record.at);
             return;
         case NodeEventKind::StartsElection:
             moment_.highlight.kinds |= bit_of(EventKind::Election);
             moment_.highlight.stands = true;
-            if (cluster_.reaches_majority(record.node))
+            if (cluster_.reaches_majority(record.node) && !stands_beside_leader(world, record)) {
                 moment_.summary.stood = std::max(moment_.summary.stood, record.term);
+            }
             return;
         case NodeEventKind::AsksForPreVotes: moment_.highlight.asks = true; return;
         case NodeEventKind::BecomesLeader: {
@@ -236,7 +254,7 @@ void Highlights::close() {
     Highlight next = moment_.highlight;
     next.at = moment_.at;
     next.committed = static_cast<std::uint32_t>(committed_);
-    if (moment_.nodes.size() != 1 || moment_.other_events || moment_.repeated || next.forgets_change != raft::kNobody) {
+    if (moment_.nodes.size() != 1 || moment_.other_events || moment_.repeated || moment_.leader_ends) {
         next.alike = SimilarStep::Nothing;
     }
     if (moment_.only_load) next.alike = SimilarStep::LoadReplication;

@@ -56,8 +56,8 @@ struct Highlight {
     std::uint32_t committed = 0; // highest index that any node knew to be committed, after the event
     raft::NodeId node = raft::kNobody;
     raft::NodeId peer = raft::kNobody;
-    raft::NodeId forgets_change =
-        raft::kNobody; // a leader that ends before it has begun all changes of members that it was asked for
+    // A leader that ends before it has begun all changes of members that it was asked for.
+    raft::NodeId forgets_change = raft::kNobody;
     SimilarStep alike = SimilarStep::Nothing;
     std::uint8_t kinds = 0; // a bit for each EventKind
     bool stands = false;    // a node starts an election
@@ -104,6 +104,7 @@ class Highlights {
         raft::NodeSet nodes;       // nodes with an event that is worth a row
         bool other_events = false; // also an event of a client, or an input
         bool repeated = false;     // the most important event repeats an earlier one
+        bool leader_ends = false;  // a leader steps down or stops: never hidden in a row with other moments
         bool only_load = true;     // all events replicate requests of a steady load
         MomentSummary summary;
     };
@@ -113,8 +114,9 @@ class Highlights {
     bool is_routine(const Record& record) const;
     bool serves_load(const Page& page, const Record& record) const;
     void update_cluster(const World& world, const Page& page, const Record& record);
-    void follow_change(const raft::Node& node, bool up);
-    void take_node_event(const Page& page, const Record& record);
+    void follow_change(const raft::Node& node, bool leading);
+    bool stands_beside_leader(const World& world, const Record& record) const;
+    void take_node_event(const World& world, const Page& page, const Record& record);
     bool continues_row(const Highlight& next) const;
 
     SharedList<Highlight> all_;

@@ -52,12 +52,25 @@ JudgedRules RuleReader::read(const Page& page, const Record& record) {
     if (record.kind != Record::Kind::Deed || !record.says_why()) return {};
     const std::uint64_t cause = record.cause_back == 0 ? 0 : page.number_of(record) - record.cause_back;
     const RuleSet ignored = record.is(Record::kIgnored) ? page.deed_of(record).ignored : RuleSet();
-    return read(record.node, cause, static_cast<NodeEventKind>(record.what), record.rule, record.is(Record::kHeld),
-                ignored);
+    const auto kind = static_cast<NodeEventKind>(record.what);
+    return read(record.node, cause,
+                Deed{kind, record.term, record.peer, record.rule, record.is(Record::kHeld), ignored});
 }
 
-JudgedRules RuleReader::read(raft::NodeId node, std::uint64_t cause, NodeEventKind deed, Rule by, bool held,
-                             RuleSet ignored) {
+bool RuleReader::answers_successor(raft::NodeId node, const Deed& deed) {
+    if (deed.kind == NodeEventKind::StartsElection && deed.by == Rule::StandWhenTold) {
+        successor_ = node;
+        successors_term_ = deed.term;
+    }
+    const bool answers = deed.kind == NodeEventKind::GrantsVote || deed.kind == NodeEventKind::RefusesVote;
+    return disregards_candidates_ && answers && deed.peer == successor_ && deed.term == successors_term_;
+}
+
+JudgedRules RuleReader::read(raft::NodeId node, std::uint64_t cause, const Deed& deed) {
+    // The leader only takes note of a wish: there is no request, and no entry yet.
+    if (deed.kind == NodeEventKind::ChangesMembers || deed.kind == NodeEventKind::HandsOver) return {};
+    const Rule by = deed.by;
+    const RuleSet ignored = deed.ignored;
     if (node != node_ || cause != cause_) {
         node_ = node;
         cause_ = cause;
@@ -65,8 +78,8 @@ JudgedRules RuleReader::read(raft::NodeId node, std::uint64_t cause, NodeEventKi
     }
     JudgedRules judged{.held = {}, .failed = {}, .ignored = ignored};
     // A node that adopts a term and steps down judges the rule only once for both events.
-    const bool returned_before = deed == NodeEventKind::StepsDown && returned_.contains(by);
-    if (!returned_before) (held ? judged.held : judged.failed).insert(by);
+    const bool returned_before = deed.kind == NodeEventKind::StepsDown && returned_.contains(by);
+    if (!returned_before) (deed.held ? judged.held : judged.failed).insert(by);
     for (const raft::RuleInfo& rule : raft::kSwitchableRules) {
         if (ignored.empty()) break;
         if (!ignored.contains(rule.rule) || rule.rule == by) continue;
@@ -75,7 +88,8 @@ JudgedRules RuleReader::read(raft::NodeId node, std::uint64_t cause, NodeEventKi
     }
     returned_.insert_all(judged.all());
     if (!engine_) return judged;
-    const RuleSet passed = passed_before(deed, by).without(returned_);
+    if (answers_successor(node, deed)) judged.held.insert(Rule::AnswerSuccessor);
+    const RuleSet passed = passed_before(deed.kind, by).without(returned_);
     judged.held.insert_all(passed);
     returned_.insert_all(passed);
     return judged;

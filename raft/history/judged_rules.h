@@ -30,23 +30,40 @@ class RuleReader {
   public:
     RuleReader() = default;
     // In a run that another program recorded, only the rule that an event names is known to be applied.
-    explicit RuleReader(const Config& config) : engine_(!config.told) {}
+    explicit RuleReader(const Config& config)
+        : engine_(!config.told),
+          disregards_candidates_(config.options.additions.contains(raft::Rule::DisregardCandidates)) {}
 
     // `cause`: the number of the event that started the node's step.
     JudgedRules read(raft::NodeId node, std::uint64_t cause, const NodeActed& acted) {
         if (!acted.says_why) return {};
-        const raft::NodeEvent& deed = acted.event;
-        return read(node, cause, deed.kind, deed.by.rule, deed.by.held, deed.ignored);
+        const raft::NodeEvent& event = acted.event;
+        return read(node, cause, Deed{event.kind, event.term, event.peer, event.by.rule, event.by.held, event.ignored});
     }
 
     // Empty if the record is not a node event.
     JudgedRules read(const Page& page, const Record& record);
 
   private:
-    JudgedRules read(raft::NodeId node, std::uint64_t cause, raft::NodeEventKind deed, raft::Rule by, bool held,
-                     raft::RuleSet ignored);
+    // What both a raft::NodeEvent and a Record tell.
+    struct Deed {
+        raft::NodeEventKind kind;
+        raft::Term term;
+        raft::NodeId peer;
+        raft::Rule by;
+        bool held;
+        raft::RuleSet ignored;
+    };
+
+    JudgedRules read(raft::NodeId node, std::uint64_t cause, const Deed& deed);
+    bool answers_successor(raft::NodeId node, const Deed& deed);
 
     bool engine_ = true;
+    bool disregards_candidates_ = false;
+
+    // The last node that stood because the leader told it to, and its term.
+    raft::NodeId successor_ = raft::kNobody;
+    raft::Term successors_term_ = 0;
 
     // The current step, and the rules that were already returned for it.
     raft::NodeId node_ = raft::kNobody;

@@ -9,16 +9,21 @@
 namespace sim {
 
 ClusterSummary::ClusterSummary(const World& world) : count_(world.node_count()) {
-    set_cuts(cuts_of(world));
+    set_links(world);
     for (const Server& server : world.servers) {
         set_node(server.node.id, state_of(server), server.node.current_term);
         set_configuration(server.node);
     }
 }
 
-void ClusterSummary::set_cuts(const Cuts& cuts) {
-    cuts_ = cuts;
-    groups_ = groups_of(cuts, count_);
+void ClusterSummary::set_links(const World& world) {
+    cuts_ = dead_ = cuts_of(world);
+    groups_ = groups_of(cuts_, count_);
+    for (raft::NodeId from = 0; from < count_; ++from) {
+        for (raft::NodeId to = 0; to < count_; ++to) {
+            if (from != to && world.network.link(from, to).loss_percent == 100) dead_.at(from)[to] = true;
+        }
+    }
 }
 
 bool ClusterSummary::has_cuts() const {
@@ -40,11 +45,18 @@ Leadership ClusterSummary::leadership() const {
     return found;
 }
 
+bool ClusterSummary::has_candidate(raft::Term term) const {
+    return std::ranges::any_of(nodes_, [term](const Node& one) {
+        const Record node{.state = one.state};
+        return one.term == term && node.up() && node.role() == raft::Role::Candidate;
+    });
+}
+
 bool ClusterSummary::reaches_majority(raft::NodeId node) const {
     raft::NodeSet reached;
     for (raft::NodeId id = 0; id < count_; ++id) {
         const Record other{.state = nodes_.at(id).state};
-        const bool linked = !cuts_.at(node)[id] && !cuts_.at(id)[node];
+        const bool linked = !dead_.at(node)[id] && !dead_.at(id)[node];
         if (other.up() && !other.paused() && linked) reached.insert(id);
     }
     return configurations_.at(node).quorum(reached).is_reached();
@@ -97,6 +109,8 @@ void LeadershipPeriods::take(const MomentSummary& moment, const ClusterSummary& 
     } else if (moment.groups_changed) {
         add(moment, after);
         all_.change_back().groups_changed = true;
+    } else if (all_.back().election != 0 && !moment.win && !after.has_candidate(all_.back().election)) {
+        add(moment, after); // its last candidate has given up or stopped
     } else if (all_.back().election == 0 && all_.back().led != after.leadership()) {
         add(moment, after);
         if (moment.committed_after > moment.committed && !moment.win) { // what a leader commits last is in its period

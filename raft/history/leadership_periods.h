@@ -33,7 +33,7 @@ class ClusterSummary {
 
     // `state`: as in Record::state.
     void set_node(raft::NodeId node, std::uint8_t state, raft::Term term) { nodes_.at(node) = {state, term}; }
-    void set_cuts(const Cuts& cuts);
+    void set_links(const World& world);
     void set_configuration(const raft::Node& node) { configurations_.at(node.id) = node.configuration; }
 
     std::uint8_t state(raft::NodeId node) const { return nodes_.at(node).state; }
@@ -42,6 +42,8 @@ class ClusterSummary {
     bool has_cuts() const;
     raft::Term newest_term() const;
     Leadership leadership() const;
+    // True if a running node is a candidate in that term. A paused one counts.
+    bool has_candidate(raft::Term term) const;
     // True if the node and the running nodes with which it can exchange messages in both directions are a majority
     // of the members that its own log names.
     bool reaches_majority(raft::NodeId node) const;
@@ -55,6 +57,7 @@ class ClusterSummary {
     int count_ = 0;
     std::array<raft::Configuration, raft::kMaxNodes> configurations_{}; // by node
     Cuts cuts_{};
+    Cuts dead_{}; // cut, or losing all messages
     Groups groups_;
 };
 

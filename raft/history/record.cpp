@@ -67,10 +67,17 @@ std::uint64_t* write_entry(const raft::Node& node, const raft::NodeEvent& event,
 }
 
 // In a run that another program recorded, it is not known to whom a leader sends.
-bool is_alone(const World& world, NodeId leader) {
-    return !world.config.told && std::ranges::none_of(world.servers, [&](const Server& other) {
-        return other.node.id != leader && reaches(world.servers[leader].node, other.node.id);
-    });
+// The flags that say what a leader sends, which its event does not.
+std::uint8_t flags_of_sending(const raft::Node& leader, raft::NodeEventKind deed) {
+    if (deed == raft::NodeEventKind::SendsSnapshot) return leader.options.snapshot_parts > 1 ? Record::kInParts : 0;
+    if (deed != raft::NodeEventKind::SendsHeartbeat && deed != raft::NodeEventKind::BecomesLeader) return 0;
+    bool alone = true;
+    for (NodeId peer = 0; peer < leader.options.nodes; ++peer) {
+        if (peer == leader.id || !reaches(leader, peer)) continue;
+        if (leader.snapshot && leader.next_index[peer] <= leader.snapshot.last_index()) return Record::kSnapshot;
+        alone = false;
+    }
+    return alone ? Record::kAlone : 0;
 }
 
 } // namespace
@@ -145,9 +152,7 @@ void Page::write_deed(const World& world, const raft::NodeEvent& event, Record& 
     record.first = event.first != 0 ? event.first : event.index;
     record.rule = event.by.rule;
     if (event.by.held) record.flags |= Record::kHeld;
-    if (event.kind == raft::NodeEventKind::SendsHeartbeat && is_alone(world, record.node)) {
-        record.flags |= Record::kAlone;
-    }
+    if (!world.config.told) record.flags |= flags_of_sending(world.servers[record.node].node, event.kind);
     if (event.again) record.state |= Record::kAgain;
     std::uint64_t* const words = words_.room_for(kMostWords);
     std::uint64_t* word = words;

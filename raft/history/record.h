@@ -44,7 +44,9 @@ struct Record {
     static constexpr std::uint8_t kSameAction = 1;  // Taken: part of the same user action as the one before
     static constexpr std::uint8_t kLost = 2;        // Message: it will be lost, or is
     static constexpr std::uint8_t kSecond = 4;      // Message: the network's second copy
-    static constexpr std::uint8_t kAlone = 4;       // Deed: a heartbeat is due, and the leader has nobody to send it to
+    static constexpr std::uint8_t kAlone = 4;       // Deed: a leader has nobody to send its heartbeat to
+    static constexpr std::uint8_t kSnapshot = 8;    // Deed: a follower gets a snapshot instead of the heartbeat
+    static constexpr std::uint8_t kInParts = 16;    // Deed: one part of a snapshot is sent
     static constexpr std::uint8_t kPositive = 8;    // Message: a reply that grants, accepts, or answers
     static constexpr std::uint8_t kByHand = 16;     // Timer: the user let it fire; Taken: time stands still
     static constexpr std::uint8_t kFromClient = 32; // Message: it was sent by a client

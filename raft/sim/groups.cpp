@@ -29,12 +29,20 @@ Groups groups_of(const Cuts& cuts, int nodes) {
     return groups;
 }
 
-Partition members_apart(raft::NodeSet members, raft::NodeId first, int count, int nodes) {
-    Partition partition;
-    for (int i = 0; i < nodes; ++i) {
-        const auto node = static_cast<raft::NodeId>((first + i) % nodes);
-        partition.group[node] = members.contains(node) && count-- > 0 ? 0 : 1;
+raft::NodeSet members_from(raft::NodeSet members, raft::NodeId first, int count) {
+    raft::NodeSet found;
+    for (int i = 0; i < raft::kMaxNodes && found.size() < count; ++i) {
+        const auto node = static_cast<raft::NodeId>((first + i) % raft::kMaxNodes);
+        if (members.contains(node)) found.insert(node);
     }
+    return found;
+}
+
+Partition members_apart(raft::NodeSet members, raft::NodeId first, int count, int nodes) {
+    const raft::NodeSet apart = members_from(members, first, count);
+    Partition partition;
+    for (raft::NodeId node = 0; node < nodes; ++node)
+        partition.group[node] = apart.contains(node) ? 0 : 1;
     return partition;
 }
 

@@ -22,7 +22,9 @@ struct Groups {
 
 Groups groups_of(const Cuts& cuts, int nodes);
 
-// Separates so many members from all other nodes: those that follow `first` around the circle, beginning with it.
+// So many of the members: those that follow `first` around the circle, beginning with it.
+raft::NodeSet members_from(raft::NodeSet members, raft::NodeId first, int count);
+// Separates those from all other nodes.
 Partition members_apart(raft::NodeSet members, raft::NodeId first, int count, int nodes);
 
 } // namespace sim

@@ -75,6 +75,12 @@ std::vector<NodeId> running(const World& world) {
 
 // --- a split vote ---------------------------------------------------------------------------------------------------
 
+std::vector<NodeId> running_members(const World& world) {
+    std::vector<NodeId> nodes = running(world);
+    std::erase_if(nodes, [members = configuration_of(world)](NodeId node) { return !members.contains(node); });
+    return nodes;
+}
+
 bool has_later_term(const World& world, raft::Term term) {
     return std::ranges::any_of(world.servers,
                                [&](const Server& server) { return server.up && server.node.current_term > term; });
@@ -89,8 +95,10 @@ bool has_candidate(const World& world, raft::Term term) {
 
 // How many may still vote in that term, those that hear of it later included.
 int votes_left(const World& world, raft::Term term) {
+    const raft::NodeSet members = configuration_of(world).members;
     return static_cast<int>(std::ranges::count_if(world.servers, [&](const Server& server) {
         const raft::Node& node = server.node;
+        if (!members.contains(node.id)) return false;
         return node.current_term < term || (node.current_term == term && node.voted_for == raft::kNobody);
     }));
 }
@@ -117,7 +125,7 @@ bool ends_without_leader(World world, raft::Term term) {
 // With so many candidates: those with the most up-to-date logs stand, so that no vote is refused for a log (§5.4.1),
 // and the others' votes are divided among them.
 Found split_among(Rehearsal rehearsal, std::size_t candidates) {
-    std::vector<NodeId> voters = running(rehearsal.world());
+    std::vector<NodeId> voters = running_members(rehearsal.world());
     const auto rank = [&](NodeId id) {
         const raft::Node& node = rehearsal.node(id);
         return std::pair(node.log.last_term(), node.log.last_index());
@@ -130,8 +138,9 @@ Found split_among(Rehearsal rehearsal, std::size_t candidates) {
     for (std::size_t i = 0; i < candidates; ++i)
         rehearsal.act(FireTimer{voters[i]});
     const raft::Term term = rehearsal.node(voters.front()).current_term;
-    for (std::size_t i = 1; i < candidates; ++i) {
-        if (rehearsal.node(voters[i]).current_term != term) return std::nullopt;
+    for (std::size_t i = 0; i < candidates; ++i) {
+        const raft::Node& node = rehearsal.node(voters[i]);
+        if (node.role != raft::Role::Candidate || node.current_term != term) return std::nullopt;
     }
     if (has_later_term(rehearsal.world(), term)) return std::nullopt;
     const bool by_hand = rehearsal.world().config.pace == Pace::ByHand;
@@ -158,7 +167,7 @@ Found split_vote(const World& world) {
     const auto majority = static_cast<std::size_t>(raft::majority_of(configuration_of(world).members.size()));
     Rehearsal rehearsal(world);
     for (;;) {
-        const std::size_t voters = running(rehearsal.world()).size();
+        const std::size_t voters = running_members(rehearsal.world()).size();
         if (voters < std::max<std::size_t>(majority, 2)) return std::nullopt; // there is no majority to be split
         for (std::size_t candidates = 2; candidates <= voters; ++candidates) {
             if (Found found = split_among(rehearsal, candidates)) return found;
@@ -293,11 +302,7 @@ Found two_at_once(const World& world) {
     const bool fits = members.contains(*leader) && members.size() >= 3 && members.size() % 2 == 1;
     if (!is_settled || !fits || !has_committed_own_entry(node)) return std::nullopt;
     const Partition apart = members_apart(members, *leader, members.size() / 2, world.node_count());
-    const Partition stay = members_apart(members, *leader, members.size() - 2, world.node_count());
-    ChangeMembers change;
-    for (NodeId id = 0; id < world.node_count(); ++id) {
-        if (stay.group[id] == 0) change.members.insert(id);
-    }
+    const ChangeMembers change{members_from(members, *leader, members.size() - 2)};
     Rehearsal rehearsal(world);
     rehearsal.act(apart);
     rehearsal.act(change);

@@ -81,7 +81,11 @@ bool has_timer(const Server& server) {
 }
 
 raft::Configuration configuration_of(const World& world) {
-    if (const auto leader = current_leader(world)) return world.servers[*leader].node.configuration;
+    if (const auto leader = current_leader(world)) {
+        const raft::Node& node = world.servers[*leader].node;
+        const bool is_replaced = world.committed.term > node.current_term; // it may have missed a change
+        if (!is_replaced || world.config.told) return node.configuration;
+    }
     const auto newest = std::ranges::max_element(world.servers, {}, [](const Server& server) {
         return std::tuple(server.up, server.node.log.last_term(), server.node.log.last_index());
     });

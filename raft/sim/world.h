@@ -117,8 +117,8 @@ bool changes(const World& world, const Input& input);
 // Does the server have a timer? A follower that is no member has none: it may not stand.
 bool has_timer(const Server& server);
 
-// Who decides, as the cluster's leader sees it; without a leader as the running node does whose log is most up to date.
-// Where a trace states no members, all its nodes are members.
+// Who decides, as the cluster's leader sees it. Without a leader, or if a later one has committed something: as the
+// running node does whose log is most up to date. Where a trace states no members, all its nodes are members.
 raft::Configuration configuration_of(const World& world);
 
 // The running leader of the highest term.

@@ -55,7 +55,7 @@ struct MakesSense {
         const auto leader = is_node(claim.node) ? present_leader(world) : std::nullopt;
         if (!leader) return false;
         const raft::Node& node = world.servers[*leader].node;
-        return node.configuration.members.contains(claim.node) || node.wanted.contains(claim.node);
+        return reaches(node, claim.node);
     }
     // Without all rules a majority may neither be needed nor be enough.
     bool operator()(const SurvivesFailure&) const { return world.config.options.switched_off.empty(); }
@@ -125,7 +125,7 @@ struct IsSo {
     }
     bool operator()(const SurvivesFailure&) const { return failures_survived(world) > 0; }
     bool operator()(const HasVote& claim) const {
-        return server(*present_leader(world)).node.configuration.members.contains(claim.node);
+        return server(*present_leader(world)).node.configuration.contains(claim.node);
     }
 };
 

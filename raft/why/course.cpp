@@ -191,7 +191,9 @@ Elections Course::all() const {
 Elections Course::of(raft::NodeId candidate) const {
     Elections its{.only_asked = only_asked_[candidate]};
     for (const Election& one : elections_) {
-        if (one.candidate != candidate || !one.ended) continue;
+        if (one.candidate != candidate) continue;
+        its.open = !one.ended;
+        if (its.open) continue;
         ++its.all;
         if (one.won) {
             ++its.won;
@@ -205,7 +207,9 @@ Elections Course::of(raft::NodeId candidate) const {
 Elections Course::between(raft::NodeId candidate, raft::NodeId voter) const {
     Elections its{.only_asked = only_asked_[candidate]};
     for (const Election& one : elections_) {
-        if (one.candidate != candidate || !one.ended) continue;
+        if (one.candidate != candidate) continue;
+        its.open = !one.ended;
+        if (its.open) continue;
         ++its.all;
         if (one.counted.contains(voter)) {
             ++its.won;

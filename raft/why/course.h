@@ -35,13 +35,13 @@ constexpr std::size_t place_of(NoWinner reason) {
     return static_cast<std::size_t>(reason);
 }
 
-// Elections that have ended.
 struct Elections {
-    int all = 0;
+    int all = 0; // that have ended
     int won = 0;
     int winners = 0;    // so many nodes won them
     int only_asked = 0; // a node asked who would vote for it, and did not stand (Pre-Vote)
     std::array<int, kNoWinnerNames.size()> without{}; // by NoWinner
+    bool open = false;                                // one more has not ended; only for a single candidate
 
     friend bool operator==(const Elections&, const Elections&) = default;
 };

@@ -22,6 +22,7 @@ raft::Index newest_committed_change(const sim::World& world) {
 } // namespace
 
 bool answers_in_time(const sim::World& world, raft::NodeId candidate, raft::NodeId voter) {
+    if (world.config.pace == sim::Pace::ByHand) return true; // no timer runs out by itself
     const sim::Timing& timing = world.config.timing;
     const auto fastest = [&](raft::NodeId from, raft::NodeId to) {
         const sim::Range* own = world.network.latency(from, to);

@@ -49,13 +49,25 @@ NodeSet Win::overlap() const {
 
 Win win_of(const sim::Run& run, sim::BranchId branch, const sim::RoleMoves::Win& won) {
     Win win{.at = won.at, .term = won.term, .leader = won.node, .voters = {}, .log = {}, .committed = {}, .stored = {}};
-    if (won.at > 0) {
-        add_state_before(sim::replay(run, {branch, won.at - 1}).world(), win);
-    } else {
-        add_state_before(sim::make_world(run.config()), win);
-    }
-    const sim::World then = sim::replay(run, {branch, won.at}).world();
-    if (leads(then, win)) win.voters = then.servers[win.leader].recent.election.granted;
+    // Much may happen at one time, so the world is kept at each event up to the step in which the node wins.
+    sim::Cursor cursor = sim::replay_before(run, {branch, won.at});
+    sim::World before = cursor.world();
+    bool has_won = false;
+    const auto keep = [&](const sim::World& world, const sim::TraceEvent& event) {
+        if (const auto* acted = std::get_if<sim::NodeActed>(&event.what)) {
+            const bool wins = acted->event.kind == raft::NodeEventKind::BecomesLeader;
+            has_won = has_won || (wins && event.node == won.node && acted->event.term == won.term);
+        } else if (!has_won && !world.config.told) {
+            before = world;
+        }
+    };
+    cursor.play(run.line(branch), won.at, sim::Listener(keep));
+    add_state_before(before, win);
+    const sim::World& then = cursor.world();
+    if (!leads(then, win)) return win;
+    win.voters = then.servers[win.leader].recent.election.granted;
+    // A candidate that is no member votes for itself, but that vote does not count (thesis, 4.2.2).
+    if (!then.servers[win.leader].node.configuration.contains(win.leader)) win.voters.remove(win.leader);
     return win;
 }
 

@@ -46,7 +46,9 @@ std::optional<Goal> Goal::of(const Claim& claim, const sim::World& world) {
     return goal;
 }
 
-void Goal::begin(const sim::World& world) {
+void Goal::begin(const sim::World& world, bool same_past) {
+    // Then it has the very entry, which may repeat the request of an earlier one.
+    if (same_past && std::holds_alternative<IsUpToDate>(claim_)) by_index_ = true;
     // For claims about a node's knowledge, the entry may have been committed long ago.
     searched_until_ = is_about_knowledge() ? 0 : world.committed.index;
     for (const sim::Server& server : world.servers)
@@ -141,7 +143,7 @@ bool Goal::reached(const sim::World& world) {
     if (const auto* claim = std::get_if<HasVote>(&claim_)) {
         const auto leader = present_leader(world);
         const raft::Configuration its = leader ? world.servers[*leader].node.configuration : deciding_members(world);
-        return its.members.contains(claim->node);
+        return its.contains(claim->node);
     }
     if (std::holds_alternative<IsSafe>(claim_)) return threats_to(world, {request_.index, request_.term}).empty();
     if (std::holds_alternative<HasSteppedDown>(claim_)) return is_true(claim_, world); // it knows the later term then

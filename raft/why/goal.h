@@ -20,8 +20,9 @@ class Goal {
                !std::holds_alternative<IsSafe>(claim_);
     }
 
-    // Starts at this world. Entries that are already committed in it do not count.
-    void begin(const sim::World& world);
+    // Starts at this world. Entries that are already committed in it do not count. `same_past`: up to the time in
+    // question this future is the run that was asked about.
+    void begin(const sim::World& world, bool same_past);
     // Takes note of an event: a node may lead for a moment only.
     void take(const sim::TraceEvent& event);
 

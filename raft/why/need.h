@@ -178,7 +178,7 @@ enum class Case : std::uint8_t {
     // Stands
     Leads,         // `node` leads already
     AsksInVain,    // it asks first who would vote for it, and no majority would (Pre-Vote)
-    Overtaken,     // while it asks, it votes for `peer`
+    Overtaken,     // while it asks, it votes for `peer`. HasLeader: a running node leads, but not the newest term
     VotesForOther, // its timer starts anew because it votes for `peer`
     // HasCandidate
     NoMember, // no member is one; a server that does not know of its removal may be

@@ -35,6 +35,11 @@ std::optional<Coming> coming_of(const sim::World& world, const sim::Client& clie
     return find_coming(world, [&](const raft::Message& message) { return belongs_to<Body>(message, client); });
 }
 
+// When the client asks again; kNever: it gives up instead.
+sim::Time next_try(const sim::Client& client) {
+    return !client.pausing && client.tries >= sim::kMostTries ? sim::kNever : client.retry_at;
+}
+
 raft::Outcome outcome_of(const Coming& answer) {
     return std::get<raft::ClientReply>(answer.message->body).outcome;
 }
@@ -69,7 +74,7 @@ Without deaf_to_all(const sim::World& world, NodeId node) {
 Condition asks_leader(const sim::World& world, const sim::Client& client) {
     const sim::Server& asked = world.servers[client.target];
     Condition asks{
-        .need = Need::AsksLeader, .node = client.target, .term = asked.node.current_term, .due = client.retry_at};
+        .need = Need::AsksLeader, .node = client.target, .term = asked.node.current_term, .due = next_try(client)};
     const bool leads = asked.up && asked.node.role == raft::Role::Leader;
     if (leads) add_later_term(world, asks);
     if (leads && !asked.paused) return asks;
@@ -116,7 +121,7 @@ Condition asks_leader(const sim::World& world, const sim::Client& client) {
 
 Condition answer_comes(const sim::World& world, const sim::Client& client) {
     Condition comes{
-        .need = Need::AnswerComes, .standing = Standing::Waits, .node = client.target, .due = client.retry_at};
+        .need = Need::AnswerComes, .standing = Standing::Waits, .node = client.target, .due = next_try(client)};
     if (const auto answer = coming_of<raft::ClientReply>(world, client)) {
         comes.node = answer->message->from; // the client may have asked another node since
         comes.due = answer->waits_for_disk ? sim::kNever : answer->due;
@@ -143,7 +148,7 @@ Condition answer_comes(const sim::World& world, const sim::Client& client) {
 
 // Whether this leader has the request, which is in no entry of its log.
 Condition gets_request(const sim::World& world, const sim::Client& client, NodeId leader) {
-    Condition taken{.need = Need::RequestIsTaken, .standing = Standing::Waits, .node = leader, .due = client.retry_at};
+    Condition taken{.need = Need::RequestIsTaken, .standing = Standing::Waits, .node = leader, .due = next_try(client)};
     const auto by = [&](Hindrance hindrance) {
         taken.without = {{leader, hindrance}};
         return taken;

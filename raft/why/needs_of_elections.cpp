@@ -75,10 +75,17 @@ Condition most_that_talk(const sim::World& world) {
         if (!best || rank(talks) > rank(*best)) best = std::move(talks);
     }
     if (best) return *best;
+    const raft::Configuration members = deciding_members(world);
     Condition none{.need = Need::MajorityConnected, .standing = Standing::Missing};
-    for (const sim::Server& server : world.servers)
-        none.without.push_back({server.node.id, server.up ? Hindrance::Paused : Hindrance::Stopped});
-    count_members(none, deciding_members(world));
+    for (const sim::Server& server : world.servers) {
+        const NodeId node = server.node.id;
+        if (!server.up || server.paused) {
+            none.without.push_back({node, server.up ? Hindrance::Paused : Hindrance::Stopped});
+        } else if (members.contains(node)) { // but it does not know that
+            return connected_to(world, node, members);
+        }
+    }
+    count_members(none, members);
     return none;
 }
 
@@ -96,7 +103,7 @@ namespace {
 // If the node, which does not run, ran again now: would the leader's messages keep it from standing?
 bool would_hear(const sim::World& world, NodeId leader, NodeId node) {
     if (hindrance_of_link(world, leader, node) != Hindrance::None) return false;
-    if (!is_timed(world)) return true;
+    if (!is_timed(world)) return world.servers[node].node.current_term <= world.servers[leader].node.current_term;
     sim::World played = world;
     sim::apply(played, world.servers[node].up ? sim::Input(sim::Resume{node}) : sim::Input(sim::Restart{node}));
     const NextCandidacy next = next_candidacy(played, node);
@@ -235,7 +242,7 @@ std::vector<Condition> lacks_when_it_runs(const sim::World& world, NodeId node, 
                          .standing = Standing::Missing,
                          .node = node,
                          .peer = *leader,
-                         .without = {{node, hindrance_to(world, *leader, node)}}});
+                         .without = {{node, hindrance_of_link(world, *leader, node)}}});
     }
     add_if_sent_nothing(world, leader, node, lacks);
     Condition talks = leader ? majority_connected(world, *leader) : most_that_talk(world);

@@ -79,6 +79,7 @@ bool add_leader(const sim::World& world, std::vector<Condition>& needs, std::opt
         condition.other_term = later_term(world, *leader);
     } else {
         add_old_leader(world, condition);
+        if (condition.other_term == 0 && sim::current_leader(world)) condition.which = Case::Overtaken;
     }
     needs.push_back(condition);
     if (!leads) std::ranges::copy(needs_of_any_leader(world), std::back_inserter(needs));

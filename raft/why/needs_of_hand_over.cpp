@@ -5,6 +5,16 @@
 #include "raft/why/coming.h"
 
 namespace why {
+namespace {
+
+bool is_told(const sim::World& world, NodeId node) {
+    const auto tells = [node](const raft::Message& one) {
+        return one.to == node && std::holds_alternative<raft::TimeoutNow>(one.body);
+    };
+    return find_coming(world, tells).has_value();
+}
+
+} // namespace
 
 bool hands_over_to(const sim::World& world, NodeId leader, NodeId node) {
     const sim::Server& server = world.servers[leader];
@@ -40,7 +50,9 @@ std::optional<Condition> not_told_to_stand(const sim::World& world, NodeId node,
         const bool later = world.servers[node].node.current_term > leader.current_term; // it takes no notice
         const bool tells = told_to_stand(world, node).has_value();
         if (tells && !gives_up) continue;
+        const bool too_early = world.servers[node].node.current_term < leader.current_term && is_told(world, node);
         const Hindrance by = later                      ? Hindrance::LaterTerm
+                             : too_early                ? Hindrance::EarlierTerm
                              : tells                    ? Hindrance::TooLate
                              : leader.handing_over.told ? Hindrance::Lost
                                                         : hindrance_between(world, leader.id, node);

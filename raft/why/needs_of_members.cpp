@@ -56,6 +56,8 @@ bool is_sent_nothing(const sim::World& world, std::optional<NodeId> leader, Node
     if (world.config.told || leader == node) return false;
     if (leader && gets_the_rest(world, *leader, node)) return false;
     if (leader) return !reaches(world.servers[*leader].node, node);
+    const auto paused = present_leader(world); // it may resume
+    if (paused && world.servers[*paused].paused && reaches(world.servers[*paused].node, node)) return false;
     const auto counts_it = [node](const MembersInLogs& some) { // or it may be the next leader itself
         return some.configuration.contains(node) || some.nodes.contains(node);
     };

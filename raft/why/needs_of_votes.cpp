@@ -102,7 +102,7 @@ std::vector<Condition> needs_of_vote(const sim::World& world, NodeId voter, Node
         // A vote that comes too late to count is given all the same.
         bool comes = passes(by) || by == Hindrance::TooLate;
         if (comes && !answer && is_timed(world) && additions.contains(raft::Rule::DisregardCandidates)) {
-            const Hindrance by_now = refusal(world, candidate_node, candidate_node.current_term, voter);
+            const Hindrance by_now = known_leader(world, candidate_node, voter);
             by = is_of_leader(by_now) ? by_now : Hindrance::LeaderComes;
             comes = false;
         }

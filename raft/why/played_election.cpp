@@ -5,6 +5,7 @@
 #include <utility>
 #include <variant>
 
+#include "raft/sim/silence.h"
 #include "raft/why/coming_votes.h"
 #include "raft/why/missing_vote.h"
 #include "raft/why/needs_of_members.h"
@@ -19,7 +20,8 @@ sim::Time until_it_shows(const sim::Server& server, const sim::World& world) {
     const sim::Time two_timeouts = world.now + 2 * world.config.timing.election.most;
     const bool waits = server.up && !server.paused && server.timer == raft::Timer::Election;
     if (!waits || server.timer_due == sim::kNever) return two_timeouts;
-    return std::max(two_timeouts, server.timer_due + world.config.timing.election.most); // it may ask first
+    const sim::Time asking = sim::until_clock(server, world.config.timing.election.most); // it may ask first
+    return std::max(two_timeouts, server.timer_due + asking);
 }
 
 // Who refuses whom in Pre-Vote: by now, and as a listener of the run.
@@ -66,6 +68,10 @@ PlayedElection finish(PlayedElection played, raft::NodeId node) {
         const sim::Time next = sim::next_due(played.world);
         if (next == sim::kNever || next >= std::min(until, server.timer_due)) break;
         sim::advance(played.world, next, count);
+        if (server.node.role == raft::Role::Candidate && server.node.current_term != term) { // it was told to stand
+            played.refusals.clear();
+            return finish(std::move(played), node);
+        }
         if (server.node.votes_granted.contains(node)) played.votes.insert(node); // since it is on its disk
     }
     played.won = played.won || server.node.role == raft::Role::Leader;

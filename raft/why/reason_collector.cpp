@@ -164,6 +164,13 @@ void ReasonCollector::add_snapshot_setting() {
     }
 }
 
+// Adds how the entry that removes this leader came to be, and to be committed.
+void ReasonCollector::add_removal() {
+    const raft::Index entry = value_of(deed_.by, raft::Fact::EntryIndex).value_or(0);
+    add_commit(record_.node, entry);
+    add_arrival(record_.node, entry);
+}
+
 void ReasonCollector::add_reasons_of_node_event() {
     const raft::Index last = record_.last;
     const std::vector<raft::Index> entries = followed_entries();
@@ -213,7 +220,7 @@ void ReasonCollector::add_reasons_of_node_event() {
                 add_candidacy();
                 return add_term_of_sender();
             }
-            return add_arrival(record_.node, value_of(deed_.by, raft::Fact::EntryIndex).value_or(0));
+            return add_removal();
         case NodeEventKind::AdoptsTerm: add(crash_behind(past_, event_)); return add_term_of_sender();
         case NodeEventKind::HandsOver: return add_joining(record_.peer);
         case NodeEventKind::TellsToStand: return add(begin_of_hand_over());

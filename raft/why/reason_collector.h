@@ -71,6 +71,7 @@ class ReasonCollector {
                     std::function<bool(const sim::Input&)> may_be_behind = is_fault_or_timing);
     void add_delay_of_copies();
     void add_snapshot_setting();
+    void add_removal();
     bool is_by_hand() const;
     void add_election_of_sender();
     raft::NodeSet members_before() const;

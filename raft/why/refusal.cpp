@@ -14,7 +14,9 @@ bool asks_first(const sim::World& world, const raft::Node& node) {
            world.config.options.additions.contains(raft::Rule::StandOnlyWithPreVotes);
 }
 
-// Such a question is refused by all that know a leader, a candidate only where that rule is in force.
+} // namespace
+
+// A pre-vote is refused by all that know a leader, a candidate only where that rule is in force.
 Hindrance known_leader(const sim::World& world, const raft::Node& candidate, raft::NodeId voter) {
     const bool disregards = world.config.options.additions.contains(raft::Rule::DisregardCandidates);
     if (!disregards && !asks_first(world, candidate)) return Hindrance::None;
@@ -29,8 +31,6 @@ Hindrance known_leader(const sim::World& world, const raft::Node& candidate, raf
     }
     return knows_leader && !sim::is_timeout_over(world, voter) ? Hindrance::HearsLeader : Hindrance::None;
 }
-
-} // namespace
 
 Hindrance refusal(const sim::World& world, const raft::Node& candidate, raft::Term term, raft::NodeId voter) {
     const raft::Node& node = world.servers[voter].node;

@@ -10,6 +10,9 @@ namespace why {
 // Why the voter would refuse the candidate in that term, by the present state of both; None if it would vote for it.
 Hindrance refusal(const sim::World& world, const raft::Node& candidate, raft::Term term, raft::NodeId voter);
 
+// Only the reasons that are of a leader, whatever else keeps the voter from voting.
+Hindrance known_leader(const sim::World& world, const raft::Node& candidate, raft::NodeId voter);
+
 // Does the voter take no notice of the candidate, because it knows a leader?
 constexpr bool is_of_leader(Hindrance by) {
     return by == Hindrance::HearsLeader || by == Hindrance::Leads || by == Hindrance::Restarted;

@@ -15,7 +15,7 @@ Trial::Trial(const sim::Run& run, sim::BranchId branch, const Variation& variati
                  : 0),
       not_before_(not_before),
       latest_(latest) {
-    goal_.begin(cursor_.world());
+    goal_.begin(cursor_.world(), differs_from(variation, run.line(branch)) >= not_before);
 }
 
 bool Trial::look(std::uint64_t events) {

@@ -19,14 +19,9 @@ std::string snapshot_text(const sim::World& world, const raft::Snapshot& snapsho
 
 void draw_snapshot(const StageCanvas& canvas, const raft::Snapshot& snapshot, Rect box) {
     const TermColors& term = term_colors(canvas.theme, snapshot.last_term());
-    const float step = std::min(canvas.em(0.14F), 0.08F * box.height);
-    const Rect top{box.x, box.y + 2 * step, box.width - 2 * step, box.height - 2 * step};
-    for (const float up : {2 * step, step, 0.0F}) { // the pile, from below
-        canvas.scene.shapes.emplace_back(Box{.rect = {top.x + up, top.y - up, top.width, top.height},
-                                             .rounding = canvas.em(0.3F),
-                                             .fill = up == 0 ? term.fill : canvas.theme.surface,
-                                             .stroke = {term.fill, canvas.em(0.1F)}});
-    }
+    const Cards cards{
+        .step = std::min(canvas.em(0.14F), 0.08F * box.height), .rounding = canvas.em(0.3F), .line = canvas.em(0.1F)};
+    const Rect top = pile(canvas.scene, box, cards, term.fill, canvas.theme.surface);
     const std::string text = snapshot_text(canvas.world, snapshot);
     const float room = top.width - canvas.em(0.3F);
     const float wanted = canvas.em(kText * canvas.places.lines.entry_text);

@@ -6,6 +6,7 @@
 #include <array>
 
 #include "raft/history/rule_usage.h"
+#include "raft/history/run.h"
 #include "tests/sim/random_scenario.h"
 
 namespace sim {
@@ -98,6 +99,15 @@ TEST(RuleUses, count_every_rule) {
         EXPECT_EQ(uses.of(rule.rule, raft::NodeId{1}).held, 1U) << rule.id;
         EXPECT_EQ(uses.of(rule.rule, std::nullopt).last(), 5) << rule.id;
     }
+}
+
+TEST(JudgedRules, count_the_answers_to_a_successor_but_no_request_for_a_hand_over) {
+    Config config;
+    config.options.additions.insert(raft::Rule::DisregardCandidates);
+    sim::Run run(config, {{0, FireTimer{0}}, {300 * kMillisecond, HandOver{1}}});
+    run.at(kSecond);
+    EXPECT_EQ(run.history(0).rules().of(raft::Rule::AnswerSuccessor, std::nullopt).held, 4U);
+    EXPECT_EQ(run.history(0).rules().of(raft::Rule::AppendOnlyAsLeader, std::nullopt).count(), 0U);
 }
 
 } // namespace

@@ -75,7 +75,23 @@ void expect_roles(const Scene& scene, const Places& places, const sim::World& wo
 }
 
 // Those that show follow each other, and what does not show is counted.
+// A pile is three boxes of one size, each a little further to the left and down than the one before.
+int count_piles(const Scene& scene) {
+    const auto lies_on = [&](std::size_t i) {
+        const auto* below = std::get_if<Box>(&scene.shapes[i - 1]);
+        const auto* above = std::get_if<Box>(&scene.shapes[i]);
+        return below != nullptr && above != nullptr && below->rect.width == above->rect.width &&
+               above->rect.x < below->rect.x && above->rect.y > below->rect.y && above->rect.y < below->rect.bottom();
+    };
+    int piles = 0;
+    for (std::size_t i = 2; i < scene.shapes.size(); ++i)
+        piles += lies_on(i) && lies_on(i - 1) ? 1 : 0;
+    return piles;
+}
+
 void expect_logs(const Scene& scene, const Places& places, const sim::World& world, const View& view) {
+    const auto has_snapshot = [](const sim::Server& server) { return static_cast<bool>(snapshot_of(server)); };
+    EXPECT_GE(count_piles(scene), std::ranges::count_if(world.servers, has_snapshot)) << "a snapshot is not drawn";
     for (std::size_t i = 0; i < world.servers.size(); ++i) {
         const auto node = static_cast<raft::NodeId>(i);
         const raft::Index last = log_of(world.servers[i]).last_index();

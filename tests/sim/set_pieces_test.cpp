@@ -52,6 +52,24 @@ void expect_split(World world, const std::vector<Input>& inputs) {
     EXPECT_FALSE(elected) << "of " << nodes;
 }
 
+TEST(SplitVote, is_not_offered_where_nobody_would_stand) {
+    Config config;
+    config.options.additions.insert(raft::Rule::StandOnlyWithPreVotes);
+    World world = make_world(config);
+    advance(world, 900 * kMs);
+    EXPECT_FALSE(inputs_for(SetPiece::SplitVote, world));
+}
+
+TEST(SplitVote, is_among_the_members) {
+    Config config;
+    config.options.first_members = {2, 3, 4};
+    World world = make_world(config);
+    advance(world, 900 * kMs);
+    const auto inputs = inputs_for(SetPiece::SplitVote, world);
+    ASSERT_TRUE(inputs);
+    expect_split(world, *inputs);
+}
+
 TEST(SplitVote, of_a_cluster_that_is_well) {
     for (int nodes = 3; nodes <= 9; ++nodes) {
         for (std::uint64_t seed = 1; seed <= 10; ++seed) {

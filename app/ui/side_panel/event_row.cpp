@@ -94,15 +94,18 @@ void EventRowPainter::add_folds(const Style& style, const ListedEvent& event, co
         return pieces.emplace_back(
             Piece{.kind = PieceKind::Fold, .words = std::move(words), .color = muted, .press = press, .open = open});
     };
-    const auto counted = [&](std::size_t count, bool entries = false) {
-        return style.words.fill(entries ? "act.entries" : "act.parts", {{"count", std::to_string(count)}});
+    const auto counted = [&](std::string_view key, std::size_t count) {
+        return style.words.fill(key, {{"count", std::to_string(count)}});
     };
     fold(std::string(style.word("why.title")), AskWhyNot{}, false).id = "###row_why";
     if (event.rounds) fold(std::string(style.word("rounds.show")), ToggleSmallEvents{}, false);
-    if (event.folds != 0) fold(counted(event.steps, event.of_entries), FoldEvent{event.folds}, event.unfolded);
+    if (event.folds != 0) {
+        fold(counted(event.of_entries ? "act.entries" : "act.steps", event.steps), FoldEvent{event.folds},
+             event.unfolded);
+    }
     if (said.parts.empty()) return;
     const bool open = unfolded.contains(said.number);
-    fold(counted(said.parts.size()), FoldEvent{said.number}, open);
+    fold(counted("act.parts", said.parts.size()), FoldEvent{said.number}, open);
     if (!open) return;
     for (const std::string& part : said.parts)
         pieces.push_back({.kind = PieceKind::Part, .words = part, .above = 0.1F, .color = style.theme.text});

@@ -139,7 +139,8 @@ void volatile_state(const Style& style, const sim::World& world, const sim::Serv
         lines.push_back({std::string(style.word("node.lease")),
                          render::milliseconds(sim::end_of_lease(world, node.id) - world.now)});
     }
-    if (node.receiving.next_part > 1 && node.receiving.peer == node.leader) {
+    const bool needs_it = node.receiving.snapshot.last_index() > node.commit_index;
+    if (node.receiving.next_part > 1 && node.receiving.peer == node.leader && needs_it) {
         lines.push_back({std::string(style.word("node.parts")),
                          style.words.fill("node.parts_of", {{"count", std::to_string(node.receiving.next_part - 1)},
                                                             {"all", std::to_string(node.options.snapshot_parts)}})});
@@ -190,11 +191,11 @@ void votes(const Style& style, const sim::World& world, const raft::Node& node) 
 }
 
 // The nodes that store the newest entry that the leader knows to be committed.
-void nodes_with_committed(const Style& style, const sim::World& world, const raft::Node& leader) {
+void nodes_with_committed(const Style& style, const raft::Node& leader) {
     if (leader.commit_index == 0) return;
     const raft::NodeSet holders = raft::copies_of(leader, leader.commit_index);
     // the leader learned this commit index while it was a follower
-    if (!sim::configuration_of(world).quorum(holders).is_reached()) return;
+    if (!leader.configuration.quorum(holders).is_reached()) return;
     const TextStyle text_style(style, kSmall);
     text_wrapped(style.words.fill("node.carried",
                                   {{"index", std::to_string(leader.commit_index)}, {"nodes", spaced_names(holders)}}),
@@ -292,7 +293,9 @@ void log_table(const Style& style, const sim::World& world, const sim::Server& s
     const sim::Commitments commitments(world);
     if (log.last_index() == 0) {
         const TextStyle text_style(style, kSmall);
-        text_wrapped(style.word(world.config.told ? "node.log_not_told" : "node.log_empty"), style.theme.muted_text);
+        const bool is_member = sim::configuration_of(world).contains(server.node.id);
+        const std::string_view empty = is_member ? "node.log_empty" : "node.log_empty_outside";
+        text_wrapped(style.word(world.config.told ? "node.log_not_told" : empty), style.theme.muted_text);
         return;
     }
     const LogColumns columns = columns_of_log(style, world, log);
@@ -329,7 +332,7 @@ void followers_table(const Style& style, const sim::World& world, const raft::No
     header_row(style, {style.word("node.follower"), "nextIndex", "matchIndex"});
     for (int i = 0; i < world.node_count(); ++i) {
         const auto peer = static_cast<raft::NodeId>(i);
-        if (peer == leader.id) continue;
+        if (peer == leader.id || !reaches(leader, peer)) continue;
         ImGui::TableNextRow();
         cell(node_name(peer, style.words), style.theme.text);
         const bool knows_next = sim::is_known(world, sim::Detail::Next, leader.id);
@@ -348,7 +351,7 @@ void node_tab_content(const Style& style, const sim::World& world, raft::NodeId 
         if (is_leader && sim::is_known(world, sim::Detail::Match, id)) {
             heading(style, "node.followers");
             followers_table(style, world, server.node);
-            nodes_with_committed(style, world, server.node);
+            nodes_with_committed(style, server.node);
         }
     };
     name_and_role(style, world, id);

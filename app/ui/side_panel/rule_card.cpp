@@ -41,6 +41,13 @@ void previous_next_buttons(const Style& style, const PanelContext& context, raft
     explain(style, style.word("rules.next"));
 }
 
+std::string never_text(const Style& style, const PanelContext& context) {
+    if (const auto node = context.view_state.selected_node()) {
+        return style.words.fill("rules.never_at_node", {{"node", node_name(*node, style.words)}});
+    }
+    return std::string(style.word(context.world.config.told ? "rules.not_told" : "rules.never"));
+}
+
 void latest_use(const Style& style, const RulesData::Newest& newest, float room) {
     const TextStyle text_style(style, kSmall);
     const Sentence& said = newest.said;
@@ -82,10 +89,12 @@ void rule_card(const Style& style, const PanelContext& context, raft::Rule rule,
     const float top = ImGui::GetCursorScreenPos().y;
     const float left = ImGui::GetCursorScreenPos().x - em * 0.55F;
     const float room = ImGui::GetContentRegionAvail().x - em * 0.3F;
+    const bool only_pre_votes =
+        rule == raft::Rule::DisregardCandidates && !context.world.config.options.additions.contains(rule);
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {em * 0.4F, em * 0.35F});
     {
         const TextStyle text_style(style, kSmall);
-        text_wrapped(text_of(style, rule, "says"), theme.text, room);
+        text_wrapped(text_of(style, rule, only_pre_votes ? "says_of_pre_votes" : "says"), theme.text, room);
         text(citation_of(rule, style.words), theme.follower_text);
     }
     if (context.world.config.options.switched_off.contains(rule)) {
@@ -101,8 +110,7 @@ void rule_card(const Style& style, const PanelContext& context, raft::Rule rule,
     {
         const TextStyle text_style(style, kSmall);
         ImGui::AlignTextToFramePadding();
-        const std::string_view never = context.world.config.told ? "rules.not_told" : "rules.never";
-        text(!newest ? std::string(style.word(never)) : seconds_text(newest->said.at), theme.muted_text);
+        text(!newest ? never_text(style, context) : seconds_text(newest->said.at), theme.muted_text);
     }
     if (newest) latest_use(style, *newest, room);
     ImGui::Dummy({0, em * 0.05F});

@@ -162,6 +162,8 @@ bool applies(raft::Rule rule, const raft::Options& options, const RulesData& rul
         const bool asks_first = options.additions.contains(raft::Rule::StandOnlyWithPreVotes);
         return options.additions.contains(rule) || (rule == raft::Rule::DisregardCandidates && asks_first);
     }
+    if (rule == raft::Rule::AnswerSuccessor && !options.additions.contains(raft::Rule::DisregardCandidates))
+        return false;
     const raft::Box box = raft::info(rule).box;
     if (box == raft::Box::Members && !options.first_members.empty()) return true;
     if (box == raft::Box::Members || box == raft::Box::HandOver) {

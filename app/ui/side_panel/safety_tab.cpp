@@ -158,8 +158,7 @@ void other_violations(const Style& style, const PanelContext& context, Actions& 
             text("✗ " + name, style.theme.trouble_text);
         }
         ImGui::Indent(style.em * kIndent);
-        fact_button(style, id_of(broken->property, "told"),
-                    told_violation_text(*broken, context.world.node_count(), style.words),
+        fact_button(style, id_of(broken->property, "told"), told_violation_text(*broken, style.words),
                     {broken->at, broken->node, 0}, actions);
         ImGui::Unindent(style.em * kIndent);
         ImGui::Dummy({0, style.em * 0.45F});
@@ -181,7 +180,8 @@ void property_part(const Style& style, const PanelContext& context, const Safety
         contradiction_view(style, *safety.history.first_violation(property, safety.now), *contradiction, actions);
     } else if (verdict == Verdict::NotTold) {
         const TextStyle text_style(style, kSmall);
-        text_wrapped(style.word("safety.not_told"), style.theme.text);
+        const bool of_logs = property == check::Property::LeaderAppendOnly || property == check::Property::LogMatching;
+        text_wrapped(style.word(of_logs ? "safety.not_told_logs" : "safety.not_told"), style.theme.text);
     } else if (verdict == Verdict::Holds) {
         const TextStyle text_style(style, kSmall);
         text_wrapped(why_it_holds(property, context.world, data.win ? &*data.win : nullptr, style.words),

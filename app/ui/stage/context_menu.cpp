@@ -89,6 +89,13 @@ void successors_menu(const Style& style, const PanelContext& context, raft::Node
     }
 }
 
+// A change that the leader has not begun yet is taken back.
+std::string_view join_or_leave_key(const sim::World& world, raft::NodeId node) {
+    const bool is_member = sim::configuration_of(world).members.contains(node);
+    if (would_leave(world, {node})) return is_member ? "menu.leave" : "menu.stay_out";
+    return is_member ? "menu.stay" : "menu.join";
+}
+
 void node_menu(const Style& style, const PanelContext& context, raft::NodeId node, Actions& actions) {
     const sim::World& world = context.world;
     const sim::Server& server = world.servers[node];
@@ -101,7 +108,7 @@ void node_menu(const Style& style, const PanelContext& context, raft::NodeId nod
     item(Command::PauseOrResume, server.paused ? "menu.resume" : "menu.pause");
     item(Command::FireTimer, leads ? "menu.beat" : "menu.timeout");
     item(Command::TakeSnapshot, "menu.snapshot");
-    item(Command::JoinOrLeave, sim::configuration_of(world).members.contains(node) ? "menu.leave" : "menu.join");
+    item(Command::JoinOrLeave, join_or_leave_key(world, node));
     if (sim::current_leader(world) == node) {
         successors_menu(style, context, node, actions);
     } else {
@@ -146,8 +153,7 @@ void several_menu(const Style& style, const sim::World& world, raft::NodeSet nod
     item(Command::FireTimer, "timeout_all", to_each<sim::FireTimer>(world, nodes));
     item(Command::TakeSnapshot, "snapshot_all", to_each<sim::TakeSnapshot>(world, nodes));
     menu_line();
-    const bool leave = !sim::configuration_of(world).members.only(nodes).empty();
-    item(Command::JoinOrLeave, leave ? "leave_all" : "join_all", join_or_leave(world, nodes));
+    item(Command::JoinOrLeave, would_leave(world, nodes) ? "leave_all" : "join_all", join_or_leave(world, nodes));
     item(std::nullopt, "only_members", make_only_members(world, nodes, false));
     item(std::nullopt, "only_members_jointly", make_only_members(world, nodes, true));
     menu_line();

@@ -85,7 +85,7 @@ TEST(WhyReport, explains_a_message_that_was_delivered_by_hand) {
     const sim::MessageId newest = session.world().network.next_id() - 1;
     std::vector<sim::TimedInput> inputs = scenario.inputs;
     inputs.push_back({kThen + 2, sim::Deliver{newest}});
-    EXPECT_EQ(explained(inputs, kThen + 2), "AppendEntries A → E is delivered by hand");
+    EXPECT_EQ(explained(inputs, kThen + 2), "AppendEntries A → E is sent on by hand");
 }
 
 TEST(WhyReport, names_only_the_settings_that_changed) {

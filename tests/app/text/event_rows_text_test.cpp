@@ -71,6 +71,15 @@ TEST(EventRows, show_that_a_removed_leader_steps_down_when_it_commits) {
     EXPECT_THAT(text.said, Contains(testing::Field(&app::Sentence::title, "A becomes a follower")));
 }
 
+TEST(EventRows, do_not_hide_that_a_leader_without_a_majority_steps_down) {
+    const auto lines = lines_of_rows(R"("additions": ["stand_only_with_pre_votes"])",
+                                     R"({"at": 100, "do": "request", "client": 1, "to": "A", "op": "SET 1"},
+        {"at": 500, "do": "members", "members": "BC"}, {"at": 500, "do": "isolate", "node": "C"},
+        {"at": 510, "do": "hand_over", "to": "B"}, {"at": 600, "do": "timeout", "node": "B"},
+        {"at": 600, "do": "mend", "from": "B", "to": "C"})");
+    EXPECT_THAT(lines, Contains("A becomes a follower"));
+}
+
 TEST(EventRows, do_not_let_the_only_member_send_heartbeats) {
     sim::Config config;
     config.options.first_members = raft::NodeSet{0};
@@ -79,6 +88,8 @@ TEST(EventRows, do_not_let_the_only_member_send_heartbeats) {
     const auto text =
         app::text_of_moment(run.history(0), config.timing.heartbeat, true, app_tests::languages().get("en").words);
     EXPECT_THAT(text.said.at(0).title, HasSubstr("there is no other member"));
+    run.at(sim::kSecond);
+    EXPECT_EQ(run.history(0).highlights().rounds_between(0, sim::kSecond).size(), 0U);
 }
 
 } // namespace

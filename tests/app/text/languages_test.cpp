@@ -193,7 +193,7 @@ TEST(Assets, are_found_where_the_variable_says_first) {
 
 TEST(Words, of_an_input_that_ends_a_fault_say_that_it_ends) {
     const render::Words& words = words_of("en");
-    EXPECT_EQ(app::input_text(sim::Loss{0, {}, {}}, 5, words), "No messages are lost any more (everywhere)");
+    EXPECT_EQ(app::input_text(sim::Loss{0, {}, {}}, 5, words), "No more messages are lost by chance (everywhere)");
     EXPECT_EQ(app::input_text(sim::Duplicate{0}, 5, words), "Messages between nodes are no longer duplicated");
     EXPECT_EQ(app::input_text(sim::Kill{sim::kTheLeader}, 5, words).find("nobody"), std::string::npos);
 }

@@ -10,7 +10,7 @@ namespace {
 constexpr sim::Time kMs = sim::kMillisecond;
 
 std::vector<std::string> headings(const std::string& inputs, sim::Time now, const std::string& more = "") {
-    const auto read = file::read_scenario(R"({"raftarium": 1, )" + more + R"("inputs": [)" + inputs + "]}");
+    const auto read = file::read_scenario(R"({"raftarium": 9, )" + more + R"("inputs": [)" + inputs + "]}");
     app::Session session(std::get<file::Scenario>(read));
     app_tests::stand(session, now);
     const sim::Highlights& known = session.history().highlights();
@@ -53,7 +53,7 @@ TEST(Heading, a_link_that_works_one_way_brings_no_majority) {
         {"at": 200, "do": "partition", "groups": ["AB", "CDE"]},
         {"at": 250, "do": "mend", "from": "A", "to": "C", "both": false})",
                                300 * kMs, R"("timing": {"election_ms": [500, 900]}, )");
-    EXPECT_EQ(told.back(), "Some links are still cut · A leads, but no majority answers it");
+    EXPECT_EQ(told.back(), "Some links are still cut · A leads, but too few members answer it");
 }
 
 TEST(Heading, counts_the_members_that_the_log_of_the_leader_names) {
@@ -64,7 +64,8 @@ TEST(Heading, counts_the_members_that_the_log_of_the_leader_names) {
         {"at": 305, "do": "members", "members": "ABC"})",
                                306 * kMs, R"("members": "ABCD", )");
     ASSERT_GE(told.size(), 2U);
-    EXPECT_TRUE(told[told.size() - 2].ends_with("A leads, but no majority answers it")) << testing::PrintToString(told);
+    EXPECT_TRUE(told[told.size() - 2].ends_with("A leads, but too few members answer it"))
+        << testing::PrintToString(told);
     EXPECT_EQ(told.back(), "Term 1 · A leads");
 }
 
@@ -86,6 +87,27 @@ TEST(Heading, where_logs_have_entries_there_were_leaders) {
                                    app_tests::languages().get("en").words)
                   .find("yet"),
               std::string::npos);
+}
+
+TEST(Heading, of_an_election_ends_when_no_candidate_is_left) {
+    const auto told = headings(R"({"at": 100, "do": "timeout", "node": "A"},
+        {"at": 300, "do": "request", "client": 1, "to": "A", "op": "SET 5"},
+        {"at": 500, "do": "members", "members": "AB"}, {"at": 560, "do": "kill", "node": "A"})",
+                               1300 * kMs, R"("nodes": 3, "seed": 3, )");
+    EXPECT_THAT(told.back(), testing::StartsWith("No leader for"));
+}
+
+TEST(Heading, stays_with_the_leader_while_a_removed_server_stands_in_vain) {
+    const auto told = headings(R"({"at": 100, "do": "timeout", "node": "A"},
+        {"at": 200, "do": "members", "members": "ABCD"})",
+                               2000 * kMs, R"("additions": ["disregard_candidates"], )");
+    EXPECT_THAT(told.back(), testing::StartsWith("Term 1 · A leads"));
+}
+
+TEST(Heading, counts_a_link_that_loses_all_messages_as_cut) {
+    const auto told =
+        headings(R"({"at": 10, "do": "timeout", "node": "A"}, {"at": 100, "do": "loss", "percent": 100})", 150 * kMs);
+    EXPECT_THAT(told.back(), testing::EndsWith("too few members answer it"));
 }
 
 } // namespace

@@ -253,7 +253,7 @@ std::string without_reason(std::string text, Property property, const sim::World
     }
     const std::string_view unguarded = english().get("safety.unguarded");
     const std::size_t at = text.find(unguarded.substr(0, unguarded.find('{')));
-    EXPECT_EQ(at == std::string::npos, guards.empty()) << text;
+    EXPECT_EQ(at == std::string::npos, guards.empty() || world.node_count() == 1) << text;
     if (at != std::string::npos) text.resize(at);
     while (text.ends_with(' '))
         text.pop_back();

@@ -129,12 +129,25 @@ const Truths& truths_of_deeds() {
              return said.before.snapshot.last_index() < index && said.after().snapshot.last_index() == index &&
                     said.after().last_applied == index;
          }},
+        {"event.sends_heartbeat_or_snapshot",
+         [](const Said& said, const Values&) {
+             const raft::Node& leader = said.after();
+             return leader.role == Role::Leader && std::ranges::any_of(said.world.servers, [&](const sim::Server& one) {
+                        return one.node.id != leader.id &&
+                               leader.next_index[one.node.id] <= leader.snapshot.last_index();
+                    });
+         }},
         {"event.sends_snapshot",
          [](const Said& said, const Values& values) {
-             const auto& sending = said.after().sending; // in parts it may be an earlier one
+             return said.after().role == Role::Leader && said.after().options.snapshot_parts == 1 &&
+                    said.after().snapshot.last_index() == values.number("index") &&
+                    said.after().next_index[values.node("peer")] <= values.number("index");
+         }},
+        {"event.sends_snapshot_part",
+         [](const Said& said, const Values& values) {
+             const auto& sending = said.after().sending; // it may be an earlier snapshot
              const auto parts = std::ranges::find(sending, values.node("peer"), &raft::SnapshotInParts::peer);
-             const raft::Snapshot& sent = parts == sending.end() ? said.after().snapshot : parts->snapshot;
-             return said.after().role == Role::Leader && sent.last_index() == values.number("index") &&
+             return parts != sending.end() && parts->snapshot.last_index() == values.number("index") &&
                     said.after().next_index[values.node("peer")] <= values.number("index");
          }},
         {"event.receives_part",

@@ -242,7 +242,7 @@ TEST(Role, without_a_vote_is_dotted_and_outside_the_cluster_has_no_ring) {
         dotted += circle->stroke.color == theme.follower && circle->stroke.dash > 0 ? 1 : 0;
         rings += circle->stroke.color == theme.ring_track ? 1 : 0;
     }
-    EXPECT_TRUE(has_text(scene, "No vote yet"));
+    EXPECT_TRUE(has_text(scene, "Learner"));
     EXPECT_TRUE(has_text(scene, "Not a member"));
     EXPECT_EQ(dotted, 2);
     EXPECT_EQ(rings, 4);

@@ -78,7 +78,7 @@ TEST(NodePanel, tells_who_has_no_vote) {
     EXPECT_NE(said_of(ui, 2).find("Follower"), std::string::npos);
     EXPECT_NE(said_of(ui, 3).find("Not a member"), std::string::npos);
     ui.pause_at(410 * sim::kMillisecond);
-    EXPECT_NE(said_of(ui, 3).find("No vote yet"), std::string::npos) << "it is about to join";
+    EXPECT_NE(said_of(ui, 3).find("Learner"), std::string::npos) << "it is about to join";
 }
 
 } // namespace

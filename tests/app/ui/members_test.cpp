@@ -1,0 +1,52 @@
+// What the window says of servers that join, leave or stand outside.
+#include <gmock/gmock.h>
+
+#include "app/commands/node_commands.h"
+#include "app/panel_data/safety_data.h"
+#include "app/text/safety_text.h"
+#include "tests/app/interface.h"
+
+namespace {
+
+using testing::HasSubstr;
+constexpr sim::Time kMs = sim::kMillisecond;
+
+// A, B and C are the members of four nodes. A leads and has committed an entry.
+app::Session session_at(sim::Time now, const std::string& inputs) {
+    const auto read = file::read_scenario(R"({"raftarium": 9, "nodes": 4, "members": "ABC", "seed": 3, "inputs": [
+        {"at": 10, "do": "timeout", "node": "A"},
+        {"at": 100, "do": "request", "client": 1, "to": "A", "op": "SET 1"}, )" +
+                                          inputs + "]}");
+    app::Session session(std::get<file::Scenario>(read));
+    app_tests::stand(session, now * kMs);
+    return session;
+}
+
+std::string why_it_holds(check::Property property, const app::Session& session) {
+    app::SafetyCache cache;
+    const app::SafetyData& data = app::safety_data(cache, session);
+    return app::why_it_holds(property, session.world(), &*data.win, app_tests::languages().get("en").words);
+}
+
+TEST(Members, a_learner_is_offered_to_leave) {
+    const app::Session session = session_at(500, R"({"at": 300, "do": "isolate", "node": "D"},
+        {"at": 310, "do": "members", "members": "ABCD"})");
+    EXPECT_TRUE(app::would_leave(session.world(), {3}));
+    EXPECT_EQ(app::join_or_leave(session.world(), {3}), (app::Inputs{sim::ChangeMembers{{0, 1, 2}}}));
+}
+
+TEST(Members, are_not_those_of_a_leader_that_missed_a_committed_change) {
+    const app::Session session = session_at(810, R"({"at": 200, "do": "isolate", "node": "A"},
+        {"at": 250, "do": "timeout", "node": "B"}, {"at": 400, "do": "members", "members": "ABCD"},
+        {"at": 800, "do": "kill", "node": "B"})");
+    EXPECT_TRUE(sim::configuration_of(session.world()).contains(3));
+}
+
+TEST(Members, the_own_vote_of_a_leader_that_is_no_member_is_not_listed) {
+    const app::Session session = session_at(650, R"({"at": 500, "do": "members", "members": "BC"},
+        {"at": 500, "do": "isolate", "node": "A"}, {"at": 600, "do": "kill", "node": "A"},
+        {"at": 610, "do": "restart", "node": "A"}, {"at": 610, "do": "heal"}, {"at": 620, "do": "timeout", "node": "A"})");
+    EXPECT_THAT(why_it_holds(check::Property::ElectionSafety, session), HasSubstr("with the votes of B and C."));
+}
+
+} // namespace
