@@ -267,9 +267,10 @@ std::string title_of(const why::Condition& condition, const sim::World& world, c
     if (variant.empty() && condition.need == Need::MajorityAnswered && !all_count) {
         variant_key = need_key(condition.need, "of_members");
     }
-    if (variant.empty() && condition.need == Need::MajorityConnected) {
+    if ((variant.empty() || variant == "others") && condition.need == Need::MajorityConnected) {
         const sim::Server& server = world.servers[condition.node];
-        if (!server.up || server.paused) variant_key = need_key(condition.need, "when_it_runs");
+        const std::string_view if_it_ran = variant.empty() ? "when_it_runs" : "others_when_it_runs";
+        if (!server.up || server.paused) variant_key = need_key(condition.need, if_it_ran);
     }
     if (variant == "none" && condition.need == Need::MajorityConnected && condition.node != raft::kNobody) {
         variant_key = need_key(condition.need, "none_of");

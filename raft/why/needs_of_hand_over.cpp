@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "raft/why/coming.h"
+#include "raft/why/played_election.h"
 
 namespace why {
 namespace {
@@ -12,6 +13,13 @@ bool is_told(const sim::World& world, NodeId node) {
         return one.to == node && std::holds_alternative<raft::TimeoutNow>(one.body);
     };
     return find_coming(world, tells).has_value();
+}
+
+// Messages that are on their way may still do it, whatever hinders later ones.
+bool will_obey(const sim::World& world, NodeId node) {
+    const sim::Server& server = world.servers[node];
+    const bool follows = server.up && !server.paused && server.node.role == raft::Role::Follower;
+    return follows && is_timed(world) && next_candidacy(world, node).told_by != raft::kNobody;
 }
 
 } // namespace
@@ -46,7 +54,8 @@ std::optional<Condition> not_told_to_stand(const sim::World& world, NodeId node,
     for (const sim::Server& server : world.servers) {
         const raft::Node& leader = server.node;
         if (!hands_over_to(world, leader.id, node) || server.paused) continue;
-        if (world.servers[node].recent.told_in > leader.current_term) continue;         // it stood, and did not win
+        if (world.servers[node].recent.told_in > leader.current_term) continue; // it stood, and did not win
+        if (will_obey(world, node)) continue;
         const bool later = world.servers[node].node.current_term > leader.current_term; // it takes no notice
         const bool tells = told_to_stand(world, node).has_value();
         if (tells && !gives_up) continue;

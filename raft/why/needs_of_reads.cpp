@@ -22,6 +22,11 @@ std::optional<Coming> coming_in(const sim::World& world, const raft::Node& leade
 }
 
 Hindrance reason_without_answer(const sim::World& world, const raft::Node& leader, NodeId node, raft::Round round) {
+    const auto answer = find_coming(world, [&](const raft::Message& message) {
+        const bool answers = message.from == node && message.to == leader.id;
+        return answers && message.term == leader.current_term && message.round >= round;
+    });
+    if (answer && !answer->waits_for_disk) return way_of(*answer, Hindrance::Disk); // whatever has happened since
     if (const Hindrance way = hindrance_between(world, leader.id, node); way != Hindrance::None) return way;
     if (world.servers[node].node.current_term > leader.current_term) return Hindrance::LaterTerm;
     const auto coming = coming_in(world, leader, node, round);

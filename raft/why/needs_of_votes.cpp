@@ -93,7 +93,7 @@ std::vector<Condition> needs_of_vote(const sim::World& world, NodeId voter, Node
     Condition asked{.need = Need::IsAsked, .node = voter, .peer = candidate};
     const bool refused = reply || candidate_node.votes_refused.contains(voter);
     // Until the request arrives, the voter may change.
-    const auto answer = !refused && is_timed(world) ? played_reply(world, candidate_node, voter) : std::nullopt;
+    const auto taken = !refused && is_timed(world) ? played_request(world, candidate_node, voter) : std::nullopt;
     if (!refused) {
         Hindrance by = reason_without_reply(world, candidate_node, voter);
         const auto request = coming_request(world, candidate_node, voter);
@@ -101,7 +101,7 @@ std::vector<Condition> needs_of_vote(const sim::World& world, NodeId voter, Node
         if (arrives && (by == Hindrance::Cut || by == Hindrance::Lossy)) by = way_of(*request, Hindrance::SendersDisk);
         // A vote that comes too late to count is given all the same.
         bool comes = passes(by) || by == Hindrance::TooLate;
-        if (comes && !answer && is_timed(world) && additions.contains(raft::Rule::DisregardCandidates)) {
+        if (comes && taken && !taken->answered) {
             const Hindrance by_now = known_leader(world, candidate_node, voter);
             by = is_of_leader(by_now) ? by_now : Hindrance::LeaderComes;
             comes = false;
@@ -152,14 +152,14 @@ std::vector<Condition> needs_of_vote(const sim::World& world, NodeId voter, Node
     }
     add(raft::Rule::VoteOnlyIfUpToDate, !newer, behind);
     const auto missing = [](const Condition& one) { return one.standing == Standing::Missing; };
-    if (answer && !answer->vote_granted && std::ranges::none_of(needs, missing)) {
+    if (taken && taken->refused_by && std::ranges::none_of(needs, missing)) {
         needs.push_back({.need = Need::VoteIsGranted,
                          .which = Case::WillRefuse,
                          .standing = Standing::Missing,
                          .node = voter,
                          .peer = candidate,
                          .term = candidate_node.current_term,
-                         .without = {{voter, refusal_to_come(refusal_by(answer->refused_by))}}});
+                         .without = {{voter, refusal_to_come(refusal_by(taken->refused_by))}}});
     }
     if (refused && std::ranges::none_of(needs, missing)) { // the voter has changed since
         needs.push_back({.need = Need::VoteIsGranted,

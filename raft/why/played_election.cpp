@@ -203,8 +203,8 @@ NextCandidacy next_candidacy(const sim::World& world, raft::NodeId node) {
     return {.at = played.now, .told_by = told ? told_by : raft::kNobody, .refusers = refusals.of[node]};
 }
 
-std::optional<raft::RequestVoteReply> played_reply(const sim::World& world, const raft::Node& candidate,
-                                                   raft::NodeId voter) {
+std::optional<sim::RecentRequest> played_request(const sim::World& world, const raft::Node& candidate,
+                                                 raft::NodeId voter) {
     sim::World played = world;
     const auto request = coming_request(world, candidate, voter);
     if (!request) return std::nullopt;
@@ -218,9 +218,7 @@ std::optional<raft::RequestVoteReply> played_reply(const sim::World& world, cons
         if (next == sim::kNever || next > until) return std::nullopt;
         sim::advance(played, next);
     }
-    const sim::RecentRequest& taken = *request_of(played, candidate, voter);
-    if (!taken.answered) return std::nullopt;
-    return raft::RequestVoteReply{.vote_granted = !taken.refused_by, .refused_by = taken.refused_by};
+    return *request_of(played, candidate, voter);
 }
 
 } // namespace why

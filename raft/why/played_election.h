@@ -52,9 +52,9 @@ struct NextCandidacy {
 // Plays on until its timer has had the time to run out. Requires a running follower, and that time passes by itself.
 NextCandidacy next_candidacy(const sim::World& world, raft::NodeId node);
 
-// The voter's reply to a request of this candidate that is in flight, even if it comes too late to count; nullopt: none
-// comes.
-std::optional<raft::RequestVoteReply> played_reply(const sim::World& world, const raft::Node& candidate,
-                                                   raft::NodeId voter);
+// What the voter makes of a request of this candidate that is on its way, even if its answer comes too late to count;
+// nullopt: none arrives.
+std::optional<sim::RecentRequest> played_request(const sim::World& world, const raft::Node& candidate,
+                                                 raft::NodeId voter);
 
 } // namespace why
