@@ -8,8 +8,9 @@ std::vector<ClientCommand> client_commands(const render::Words& words, const Vie
                                            const sim::World& world, const sim::Client& client) {
     const bool may_ask = sim::changes(world, sim::Retry{client.id});
     std::vector<ClientCommand> acts;
-    acts.push_back(
-        {imgui_label(words, "menu.retry", "retry"), {}, words.get(may_ask ? "help.retry" : "help.retry_idle")});
+    const bool is_next = may_ask && client.state != sim::Client::State::Waiting; // of its steady load
+    const std::string_view help = is_next ? "help.next_of_load" : may_ask ? "help.retry" : "help.retry_idle";
+    acts.push_back({imgui_label(words, is_next ? "menu.next_of_load" : "menu.retry", "retry"), {}, words.get(help)});
     if (may_ask) acts.back().actions = {ApplyInputs{sim::Retry{client.id}}};
     if (client.request > 0) {
         const std::string command = command_text(client.command);

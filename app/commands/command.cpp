@@ -117,7 +117,7 @@ Outcome to_processes(const CommandState& state) {
     return to_nodes(state, kAct, [](const sim::World& world, raft::NodeSet nodes) {
         if (nodes.size() > 1) return "keys.why_none_of_them";
         const sim::Server& server = world.servers[nodes_in(nodes).front()];
-        return !server.up ? "keys.why_stopped" : server.paused ? "keys.why_paused" : "keys.why_no_timer";
+        return !server.up ? "keys.why_stopped" : sim::has_timer(server) ? "keys.why_paused" : "keys.why_no_timer";
     });
 }
 
@@ -130,7 +130,8 @@ Outcome take_snapshots_of(const CommandState& state) {
 }
 
 Outcome join_or_leave_cluster(const CommandState& state) {
-    return to_nodes(state, join_or_leave, [](const sim::World& world, raft::NodeSet) {
+    return to_nodes(state, join_or_leave, [](const sim::World& world, raft::NodeSet nodes) {
+        if (has_leaving_leader(world, nodes)) return "keys.why_leader_leaves";
         return sim::current_leader(world) ? "keys.why_last_member" : "keys.why_no_leader";
     });
 }

@@ -219,7 +219,7 @@ void describe_client(Sentence& sentence, const sim::ClientEvent& event, const Wo
     const bool answered = event.kind < sim::ClientEvent::Kind::Failed;
     sentence.tone = answered ? sim::Tone::Client : sim::Tone::Trouble;
     // A read changes nothing, and may not need an entry.
-    const bool unread = event.kind == sim::ClientEvent::Kind::Unknown && event.command.op == raft::Op::Get;
+    const bool unread = !answered && event.command.op == raft::Op::Get;
     const std::string key = unread ? "event.client_unknown_read" : key_named(name_of(event.kind));
     sentence.title = words.fill(key, {{"client", std::to_string(event.client)},
                                       {"node", node_name(event.node, words)},

@@ -56,7 +56,6 @@ std::string_view variant_of(const raft::Judgement& judgement) {
             if (is(Fact::PrevIndex, 0)) return ".start";
             return value_of(judgement, Fact::FoundTerm) == value_of(judgement, Fact::PrevTerm) ? "" : ".unmatched";
         case raft::Rule::BackUpOnMismatch: return is(Fact::LastIndex, 0) ? ".empty" : "";
-        case raft::Rule::SendWhileWriting: return is(Fact::MatchIndex, 0) ? ".none" : "";
         case raft::Rule::TakeSnapshot: return is(Fact::SnapshotIndex, 0) ? ".first" : "";
         case raft::Rule::ChangeOneAtATime: return is(Fact::EntryIndex, 0) ? ".first" : "";
         case raft::Rule::TellOnlyWhenUpToDate: return is(Fact::LastIndex, 0) ? ".none" : "";
@@ -135,6 +134,12 @@ bool is_passed(const raft::Judgement& judgement) {
 
 std::string rule_key(raft::Rule rule) {
     return "rule." + std::string(raft::info(rule).id);
+}
+
+std::string rule_key(raft::Rule rule, const raft::Options& options) {
+    const bool only_pre_votes = rule == raft::Rule::DisregardCandidates && !options.additions.contains(rule) &&
+                                options.additions.contains(raft::Rule::StandOnlyWithPreVotes);
+    return only_pre_votes ? "rule.disregard_pre_votes" : rule_key(rule);
 }
 
 std::string judgement_key(raft::Rule rule, bool held) {

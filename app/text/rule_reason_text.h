@@ -40,6 +40,8 @@ std::string citation_of(raft::Rule rule, const render::Words& words);
 
 // Keys that the functions above use. Tests check that every language has them.
 std::string rule_key(raft::Rule rule);
+// The same for a rule as this cluster has it: with Pre-Vote alone, one rule is only about pre-votes.
+std::string rule_key(raft::Rule rule, const raft::Options& options);
 std::string judgement_key(raft::Rule rule, bool held);
 
 } // namespace app

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "raft/why/candidacy.h"
 #include "raft/why/coming.h"
 #include "raft/why/played_election.h"
 

@@ -20,10 +20,6 @@ constexpr std::array<RuleLesson, 5> kLessons{{{raft::Rule::VoteOncePerTerm, "wha
                                               {raft::Rule::ChangeOneAtATime, "why-one-at-a-time", 0},
                                               {raft::Rule::CommitBeforeChange, "why-one-at-a-time", 2}}};
 
-std::string text_of(const Style& style, raft::Rule rule, std::string_view part) {
-    return std::string(style.word(rule_key(rule) + "." + std::string(part)));
-}
-
 // Buttons that go to the previous and to the next time when the rule was applied. The next one may not be known yet:
 // the run then plays on.
 void previous_next_buttons(const Style& style, const PanelContext& context, raft::Rule rule, const sim::RuleUse& use,
@@ -89,12 +85,11 @@ void rule_card(const Style& style, const PanelContext& context, raft::Rule rule,
     const float top = ImGui::GetCursorScreenPos().y;
     const float left = ImGui::GetCursorScreenPos().x - em * 0.55F;
     const float room = ImGui::GetContentRegionAvail().x - em * 0.3F;
-    const bool only_pre_votes =
-        rule == raft::Rule::DisregardCandidates && !context.world.config.options.additions.contains(rule);
+    const std::string key = rule_key(rule, context.world.config.options);
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {em * 0.4F, em * 0.35F});
     {
         const TextStyle text_style(style, kSmall);
-        text_wrapped(text_of(style, rule, only_pre_votes ? "says_of_pre_votes" : "says"), theme.text, room);
+        text_wrapped(style.word(key + ".says"), theme.text, room);
         text(citation_of(rule, style.words), theme.follower_text);
     }
     if (context.world.config.options.switched_off.contains(rule)) {
@@ -116,7 +111,8 @@ void rule_card(const Style& style, const PanelContext& context, raft::Rule rule,
     ImGui::Dummy({0, em * 0.05F});
     {
         const TextStyle text_style(style, kSmall);
-        text_wrapped(std::string(style.word("rules.without")) + text_of(style, rule, "without"), theme.text, room);
+        text_wrapped(std::string(style.word("rules.without")) + std::string(style.word(key + ".without")), theme.text,
+                     room);
     }
     play_again_button(style, context.world.config, rule, actions);
     lesson_button(style, context, rule, actions);

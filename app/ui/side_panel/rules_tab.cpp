@@ -127,7 +127,7 @@ Row rule_row(const Style& style, const PanelContext& context, raft::Rule rule, c
     const bool open = context.view_state.rule == rule;
     const TextStyle text_style(style, kSmall, highlighted || open ? render::Weight::SemiBold : render::Weight::Regular);
     const float width = ImGui::GetContentRegionAvail().x;
-    std::string name(style.word(rule_key(rule)));
+    std::string name(style.word(rule_key(rule, context.world.config.options)));
     if (off) name += " · " + std::string(style.word("rules.off"));
     const float room = width - em * (kTextX + 2 * kNumber + 0.6F);
     const float above = above_words(style, kAbove * em);

@@ -91,9 +91,11 @@ void successors_menu(const Style& style, const PanelContext& context, raft::Node
 
 // A change that the leader has not begun yet is taken back.
 std::string_view join_or_leave_key(const sim::World& world, raft::NodeId node) {
-    const bool is_member = sim::configuration_of(world).members.contains(node);
+    const auto leader = sim::current_leader(world); // it is asked, even if its term is over
+    const raft::Configuration its = leader ? world.servers[*leader].node.configuration : sim::configuration_of(world);
+    const bool is_member = its.members.contains(node);
     if (would_leave(world, {node})) return is_member ? "menu.leave" : "menu.stay_out";
-    return is_member ? "menu.stay" : "menu.join";
+    return is_member ? "menu.stay" : its.contains(node) ? "menu.join_again" : "menu.join";
 }
 
 void node_menu(const Style& style, const PanelContext& context, raft::NodeId node, Actions& actions) {

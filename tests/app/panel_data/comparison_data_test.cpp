@@ -269,7 +269,7 @@ TEST(ComparedRows, agree_with_both_worlds) {
     const auto early = app::compared(asked, not_asked, words());
     found = row(early, "SET 8");
     ASSERT_NE(found, nullptr);
-    EXPECT_EQ(found->here, "in no log");
+    EXPECT_EQ(found->here, "this request is in no log");
     EXPECT_EQ(found->there, "not requested");
 }
 

@@ -178,13 +178,8 @@ bool has_last_covered(const Said& said, const Values& values) {
 }
 
 void add_snapshots(Truths& truths) {
-    truths["why.send_while_writing.held"] = [](const Said& said, const Values& values) {
-        const raft::Index stored = values.number("match_index");
-        return said.after().match_index[said.node] == stored &&
-               said.world.servers[said.node].disk.log.last_index() == stored;
-    };
-    truths["why.send_while_writing.held.none"] = [](const Said& said, const Values&) {
-        return said.after().match_index[said.node] == 0;
+    truths["why.send_while_writing.held"] = [](const Said& said, const Values&) {
+        return said.after().match_index[said.node] <= said.world.servers[said.node].disk.log.last_index();
     };
     truths["why.take_snapshot.held"] = [](const Said& said, const Values& values) {
         return said.before.snapshot.last_index() == values.number("snapshot_index") &&

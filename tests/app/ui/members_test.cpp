@@ -35,6 +35,11 @@ TEST(Members, a_learner_is_offered_to_leave) {
     EXPECT_EQ(app::join_or_leave(session.world(), {3}), (app::Inputs{sim::ChangeMembers{{0, 1, 2}}}));
 }
 
+TEST(Members, a_leader_that_removes_itself_is_not_offered_to_join) {
+    const app::Session session = session_at(305, R"({"at": 300, "do": "members", "members": "BC"})");
+    EXPECT_TRUE(app::join_or_leave(session.world(), {0}).empty());
+}
+
 TEST(Members, are_not_those_of_a_leader_that_missed_a_committed_change) {
     const app::Session session = session_at(810, R"({"at": 200, "do": "isolate", "node": "A"},
         {"at": 250, "do": "timeout", "node": "B"}, {"at": 400, "do": "members", "members": "ABCD"},
