@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 
-#include "app/text/rule_reason_text.h"
 #include "app/text/safety_text.h"
 #include "app/text/short_text.h"
 
@@ -34,8 +33,7 @@ void add_text(std::string& text, std::string_view key, const std::vector<Sentenc
 void add_text(std::string& text, const ExplainedEvent& event, const Words& words) {
     add_line(text, event.said.title);
     add_line(text, event.said.detail, "  ");
-    if (event.said.rule)
-        add_line(text, words.fill("why.rule", {{"rule", words.get(rule_key(*event.said.rule))}}), "  ");
+    add_line(text, event.rule, "  ");
     add_line(text, event.said.citation, "  ");
     add_line(text, seconds_text(event.said.at), "  ");
     if (!event.changes.empty()) {

@@ -130,8 +130,8 @@ Outcome take_snapshots_of(const CommandState& state) {
 }
 
 Outcome join_or_leave_cluster(const CommandState& state) {
-    return to_nodes(state, join_or_leave, [](const sim::World& world, raft::NodeSet nodes) {
-        if (has_leaving_leader(world, nodes)) return "keys.why_leader_leaves";
+    return to_nodes(state, join_or_leave, [](const sim::World& world, raft::NodeSet) {
+        if (has_leaving_leader(world)) return "keys.why_leader_leaves";
         return sim::current_leader(world) ? "keys.why_last_member" : "keys.why_no_leader";
     });
 }

@@ -52,7 +52,8 @@ std::vector<PartitionPreset> partition_presets(const sim::World& world) {
     const int nodes = world.node_count();
     if (nodes < 2) return {};
     const std::optional<raft::NodeId> leader = sim::leader_even_if_paused(world);
-    const raft::Configuration configuration = sim::configuration_of(world);
+    const raft::Configuration configuration =
+        leader ? world.servers[*leader].node.configuration : sim::configuration_of(world);
     const raft::NodeSet members = configuration.members;
     const int minority = members.size() - raft::majority_of(members.size());
     // The group begins so many nodes behind the leader.

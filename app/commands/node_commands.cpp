@@ -90,9 +90,9 @@ Inputs pause_or_resume(const sim::World& world, raft::NodeSet nodes) {
     return first_that_changes(to_each<sim::Pause>(world, nodes), to_each<sim::Resume>(world, nodes));
 }
 
-bool has_leaving_leader(const sim::World& world, raft::NodeSet nodes) {
+bool has_leaving_leader(const sim::World& world) {
     const auto leader = sim::current_leader(world);
-    return leader && nodes.contains(*leader) && !world.servers[*leader].node.configuration.members.contains(*leader);
+    return leader && !world.servers[*leader].node.configuration.members.contains(*leader);
 }
 
 bool would_leave(const sim::World& world, raft::NodeSet nodes) {
@@ -100,7 +100,7 @@ bool would_leave(const sim::World& world, raft::NodeSet nodes) {
 }
 
 Inputs join_or_leave(const sim::World& world, raft::NodeSet nodes) {
-    if (!sim::current_leader(world) || has_leaving_leader(world, nodes)) return {};
+    if (!sim::current_leader(world) || has_leaving_leader(world)) return {};
     const raft::NodeSet members = members_to_be(world);
     return make_only_members(world, would_leave(world, nodes) ? members.without(nodes) : members.and_also(nodes),
                              false);

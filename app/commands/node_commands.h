@@ -34,8 +34,8 @@ Inputs reunite(const sim::World& world, raft::NodeSet nodes);
 // The first of the two that changes something.
 Inputs kill_or_restart(const sim::World& world, raft::NodeSet nodes);
 Inputs pause_or_resume(const sim::World& world, raft::NodeSet nodes);
-// True if the leader is among them and has begun to remove itself: it steps down before it could join again.
-bool has_leaving_leader(const sim::World& world, raft::NodeSet nodes);
+// True if the leader is being removed: it steps down before it could begin another change.
+bool has_leaving_leader(const sim::World& world);
 // True if one of these nodes is a member that is to stay, or is about to join.
 bool would_leave(const sim::World& world, raft::NodeSet nodes);
 // The leader is asked for other members: without these nodes if they would_leave(), else with them too.

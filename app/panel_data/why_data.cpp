@@ -75,6 +75,8 @@ ExplainedEvent tell_event(const Session& session, const Sentence& said, const re
     const why::EventAt event{{session.place().branch, said.at}, said.number};
     const sim::Time earliest = session.playing() ? event.place.at - kCausesWithin : 0;
     ExplainedEvent told{.said = said};
+    if (said.rule)
+        told.rule = words.fill("why.rule", {{"rule", words.get(rule_key(*said.rule, run.config().options))}});
     const raft::RuleSet against = why::rules_against_count(session.history(), session.history().event(said.number));
     told.said.detail += ignored_text(against, words);
     CausePath path;

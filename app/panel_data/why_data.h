@@ -19,6 +19,7 @@ namespace app {
 // What happened, with what led to it and what came of it.
 struct ExplainedEvent {
     Sentence said;
+    std::string rule;              // "Rule: …"; empty: none decided
     std::vector<FactLine> changes; // of the node
     std::vector<Sentence> causes;  // the newest first
     std::vector<Sentence> effects;

@@ -106,17 +106,20 @@ std::string_view absence_of(const RequestId& request, const sim::World& world) {
     if (client == nullptr) return "compared.not_asked";
     if (is_committed(request, world)) return "compared.committed_before";
     bool done = false;
-    bool read = false; // this very request
+    bool is_done = false; // this very request
     bool asked = std::ranges::count(client->next.requests(), request.command, &sim::Request::command) > 0;
     const auto check = [&](raft::RequestNumber number, const raft::Command& command, sim::Client::State state) {
         if (number == 0 || command != request.command) return;
         (state == sim::Client::State::Done ? done : asked) = true;
-        read = read || (number == request.request && state == sim::Client::State::Done && command.op == raft::Op::Get);
+        is_done = is_done || (number == request.request && state == sim::Client::State::Done);
     };
     check(client->request, client->command, client->state);
     for (const sim::Client::Past& past : client->recent.past)
         check(past.request, past.command, past.state);
-    if (read && raft::reads_without_entries(world.config.options)) return "compared.without_entry";
+    if (request.command.op == raft::Op::Get && raft::reads_without_entries(world.config.options) && done) {
+        return is_done ? "compared.without_entry"
+                       : "compared.in_no_log"; // under another number, it may be another read
+    }
     const bool forgotten = request.request < client->recent.past.back().request;
     return asked || forgotten ? "compared.in_no_log" : done ? "compared.not_again" : "compared.not_asked";
 }

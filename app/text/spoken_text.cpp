@@ -4,6 +4,7 @@
 
 #include "app/text/thing_text.h"
 #include "raft/sim/log_of.h"
+#include "raft/sim/next_heartbeat.h"
 #include "raft/sim/told_run.h"
 #include "render/short_words.h"
 
@@ -30,7 +31,8 @@ std::string spoken_timer(const sim::Server& server, sim::Time now, const render:
     if (!server.up || server.paused || server.timer_due == sim::kNever || server.timer_due < now) return {};
     const bool leads = server.node.role == raft::Role::Leader;
     const std::string ms = std::to_string((server.timer_due - now) / sim::kMillisecond);
-    return ", " + words.fill(leads ? "stage.heartbeat_in" : "stage.election_in", {{"ms", ms}});
+    const std::string_view beat = sim::would_send_heartbeat(server.node) ? "stage.heartbeat_in" : "stage.timer_in";
+    return ", " + words.fill(leads ? beat : "stage.election_in", {{"ms", ms}});
 }
 
 std::string spoken_text(const render::Target& target, const sim::World& world, const render::Words& words) {

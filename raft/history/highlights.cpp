@@ -237,8 +237,7 @@ void Highlights::take_node_event(const World& world, const Page& page, const Rec
             const auto votes =
                 cluster_.is_joint(record.node) ? std::nullopt : value_of(page.deed_of(record).by, raft::Fact::Votes);
             moment_.highlight.wins = true;
-            moment_.summary.win =
-                LeadershipPeriod::Win{record.at, record.term, record.node, static_cast<int>(votes.value_or(0))};
+            moment_.summary.wins.push_back({record.at, record.term, record.node, static_cast<int>(votes.value_or(0))});
             return;
         }
         case NodeEventKind::Commits: moment_.highlight.kinds |= bit_of(EventKind::Commit); [[fallthrough]];

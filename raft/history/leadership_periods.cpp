@@ -90,9 +90,9 @@ void LeadershipPeriods::add(const MomentSummary& moment, const ClusterSummary& a
 }
 
 void LeadershipPeriods::take(const MomentSummary& moment, const ClusterSummary& after) {
-    if (moment.led.leader != raft::kNobody && after.leadership().leader == raft::kNobody) {
-        lost_leader_.push_back(moment.at);
-    }
+    const bool is_won = !moment.wins.empty();
+    const bool was_led = moment.led.leader != raft::kNobody || is_won;
+    if (was_led && after.leadership().leader == raft::kNobody) lost_leader_.push_back(moment.at);
     // An election ends with the moment at which it is won.
     if (const LeadershipPeriod& last = all_.back(); !last.wins.empty()) {
         all_.push_back({.begins = last.wins.back().at + 1,
@@ -109,24 +109,29 @@ void LeadershipPeriods::take(const MomentSummary& moment, const ClusterSummary& 
     } else if (moment.groups_changed) {
         add(moment, after);
         all_.change_back().groups_changed = true;
-    } else if (all_.back().election != 0 && !moment.win && !after.has_candidate(all_.back().election)) {
+    } else if (all_.back().election != 0 && !is_won && !after.has_candidate(all_.back().election)) {
         add(moment, after); // its last candidate has given up or stopped
     } else if (all_.back().election == 0 && all_.back().led != after.leadership()) {
         add(moment, after);
-        if (moment.committed_after > moment.committed && !moment.win) { // what a leader commits last is in its period
+        if (moment.committed_after > moment.committed && !is_won) { // what a leader commits last is in its period
             all_.change_back().begins = moment.at + 1;
             all_.change_back().committed = moment.committed_after;
         }
     }
-    if (!moment.win) return;
+    for (const LeadershipPeriod::Win& win : moment.wins)
+        add_win(win, moment, after);
+}
+
+void LeadershipPeriods::add_win(const LeadershipPeriod::Win& win, const MomentSummary& moment,
+                                const ClusterSummary& after) {
     for (std::size_t i = all_.size(); i-- > 0;) {
-        if (all_[i].election == moment.win->term) return all_.change(i).wins.push_back(*moment.win);
+        if (all_[i].election == win.term) return all_.change(i).wins.push_back(win);
     }
-    // The winner became a candidate while it could not reach a majority, which did not begin an election period.
-    if (all_.back().begins != moment.at) add(moment, after);
+    // The winner became a candidate while it was not expected to win, which did not begin an election period.
+    if (all_.back().begins != moment.at || all_.back().election != 0) add(moment, after);
     LeadershipPeriod& won = all_.change_back();
-    won.election = won.newest = moment.win->term;
-    won.wins.push_back(*moment.win);
+    won.election = won.newest = win.term;
+    won.wins.push_back(win);
 }
 
 } // namespace sim

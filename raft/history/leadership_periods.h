@@ -5,7 +5,6 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
-#include <optional>
 #include <vector>
 
 #include "raft/core/types.h"
@@ -88,7 +87,7 @@ struct MomentSummary {
     Leadership led;            // before the moment
     raft::Index committed = 0; // before the moment
     raft::Index committed_after = 0;
-    std::optional<LeadershipPeriod::Win> win = std::nullopt;
+    std::vector<LeadershipPeriod::Win> wins = {};
 };
 
 class LeadershipPeriods {
@@ -107,6 +106,7 @@ class LeadershipPeriods {
 
   private:
     void add(const MomentSummary& moment, const ClusterSummary& after);
+    void add_win(const LeadershipPeriod::Win& win, const MomentSummary& moment, const ClusterSummary& after);
 
     SharedList<LeadershipPeriod> all_;
     SharedList<Time> lost_leader_; // the times at which the last remaining leader stopped leading

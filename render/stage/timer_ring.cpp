@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "raft/sim/next_heartbeat.h"
 #include "render/color.h"
 #include "render/stage/role_looks.h"
 
@@ -55,7 +56,8 @@ std::string timer_words(const StageCanvas& canvas, raft::NodeId node) {
         return std::string(words.get(heartbeat ? "stage.heartbeat_by_hand" : "stage.election_by_hand"));
     }
     const sim::Time ms = (time_left(canvas, server) + sim::kMillisecond / 2) / sim::kMillisecond;
-    return words.fill(heartbeat ? "stage.heartbeat_in" : "stage.election_in", {{"ms", std::to_string(ms)}});
+    const std::string_view beat = sim::would_send_heartbeat(server.node) ? "stage.heartbeat_in" : "stage.timer_in";
+    return words.fill(heartbeat ? beat : "stage.election_in", {{"ms", std::to_string(ms)}});
 }
 
 } // namespace render

@@ -31,9 +31,11 @@ void partitions(const Style& style, const PanelContext& context, Actions& action
             const std::string groups = groups_text(*preset.partition, world.node_count());
             input_item(style, label, world, *preset.partition, actions, groups.c_str());
         } else {
-            const std::string_view why = !sim::leader_even_if_paused(world)        ? "faults.no_leader"
-                                         : sim::configuration_of(world).is_joint() ? "faults.members_change"
-                                                                                   : "faults.leader_outside";
+            const auto leader = sim::leader_even_if_paused(world);
+            const std::string_view why = !leader ? "faults.no_leader"
+                                         : world.servers[*leader].node.configuration.is_joint()
+                                             ? "faults.members_change"
+                                             : "faults.leader_outside";
             ImGui::MenuItem(label.c_str(), std::string(style.word(why)).c_str(), false, false);
         }
     }

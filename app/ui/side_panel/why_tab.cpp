@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "app/panel_data/why_data.h"
-#include "app/text/rule_reason_text.h"
 #include "app/text/short_text.h"
 #include "app/ui/shared/buttons.h"
 #include "app/ui/shared/evidence_row.h"
@@ -184,8 +183,7 @@ void sentences(const Style& style, const ViewState& view_state, std::string_view
 void event_view(const Style& style, const ViewState& view_state, const ExplainedEvent& event, Actions& actions) {
     title(style, event.said.title);
     remark(style, seconds_text(event.said.at) + (event.said.citation.empty() ? "" : " · ") + event.said.citation);
-    if (event.said.rule)
-        remark(style, style.words.fill("why.rule", {{"rule", style.word(rule_key(*event.said.rule))}}));
+    if (!event.rule.empty()) remark(style, event.rule);
     if (!event.said.detail.empty()) text_wrapped(event.said.detail, style.theme.text);
     if (!event.changes.empty()) {
         heading(style, style.word("why.changed"));

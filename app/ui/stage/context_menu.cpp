@@ -15,6 +15,7 @@
 #include "app/ui/shared/submenu.h"
 #include "raft/core/overloaded.h"
 #include "raft/sim/free_client.h"
+#include "raft/sim/next_heartbeat.h"
 
 namespace app {
 namespace {
@@ -108,7 +109,8 @@ void node_menu(const Style& style, const PanelContext& context, raft::NodeId nod
     const bool leads = server.up && server.node.role == raft::Role::Leader;
     item(Command::KillOrRestart, server.up ? "menu.kill" : "menu.restart");
     item(Command::PauseOrResume, server.paused ? "menu.resume" : "menu.pause");
-    item(Command::FireTimer, leads ? "menu.beat" : "menu.timeout");
+    const std::string_view beat = sim::would_send_heartbeat(server.node) ? "menu.beat" : "menu.fire_timer";
+    item(Command::FireTimer, leads ? beat : "menu.timeout");
     item(Command::TakeSnapshot, "menu.snapshot");
     item(Command::JoinOrLeave, join_or_leave_key(world, node));
     if (sim::current_leader(world) == node) {

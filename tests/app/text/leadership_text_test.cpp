@@ -104,6 +104,19 @@ TEST(Heading, stays_with_the_leader_while_a_removed_server_stands_in_vain) {
     EXPECT_THAT(told.back(), testing::StartsWith("Term 1 · A leads"));
 }
 
+TEST(Heading, knows_of_each_win_at_one_moment_and_of_a_winner_that_stops_at_once) {
+    const std::string cluster = R"("nodes": 3, "timing": {"latency_ms": [10, 10], "election_ms": [2000, 3000]}, )";
+    const auto both = headings(R"({"at": 50, "do": "latency", "from": "B", "to": "A", "ms": [40, 40]},
+        {"at": 50, "do": "latency", "from": "C", "to": "A", "ms": [40, 40]},
+        {"at": 100, "do": "timeout", "node": "A"}, {"at": 130, "do": "timeout", "node": "B"})",
+                               400 * kMs, cluster);
+    EXPECT_THAT(both, testing::Contains("Election of term 1: A wins with 2 votes"));
+    const auto stops = headings(R"({"at": 1000, "do": "timeout", "node": "A"}, {"at": 1020, "do": "kill", "node": "A"},
+        {"at": 1100, "do": "pause", "node": "B"})",
+                                1220 * kMs, cluster);
+    EXPECT_EQ(stops.back(), "No leader for 0.2 s");
+}
+
 TEST(Heading, counts_a_link_that_loses_all_messages_as_cut) {
     const auto told =
         headings(R"({"at": 10, "do": "timeout", "node": "A"}, {"at": 100, "do": "loss", "percent": 100})", 150 * kMs);
