@@ -36,12 +36,12 @@ inline Point between(Point a, Point b, float t) {
 // The unit vector from a to b; to the right if they are equal.
 Point direction(Point a, Point b);
 
-// The sign of a snapshot: a pile of three cards that fills the box. `ground`: of the cards below the top one.
 struct Cards {
     float step = 0; // by which each card is shifted against the next
     float rounding = 0;
     float line = 0;
 };
+// The sign of a snapshot: a pile of three cards that fills the box. `ground`: of the cards below the top one.
 // Returns the place of the top card.
 Rect pile(Scene& scene, Rect box, const Cards& cards, Color color, Color ground);
 // As a small sign: the cards are in proportion to the box.

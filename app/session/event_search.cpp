@@ -83,9 +83,7 @@ EventSearch::Watch EventSearch::watch_for(const SearchTarget& target, const sim:
                               return OfRows{.row = {.known = sim::Highlights(world), .unfolded = {}}, .kind = kind};
                           },
                           [](const MessageTo& message) -> Watch { return OfMessages{message.node}; },
-                          [&](const RuleApplied& by) -> Watch {
-                              return OfRules{by, sim::RuleReader(world.config)};
-                          },
+                          [](const RuleApplied& by) -> Watch { return OfRules{by}; },
                           [&](const BrokenProperty&) -> Watch { return OfSafety{check::Monitor(beginning)}; },
                           [](const lesson::Condition& condition) -> Watch {
                               OfCondition watch{condition};
@@ -111,7 +109,13 @@ EventSearch::EventSearch(const sim::Run& run, sim::Place from, Watch watch, sim:
       from_(from.at),
       latest_(latest),
       at_(from.at) {
-    if (!from_beginning) cursor_.play(sim::Line(inputs_), from.at);
+    if (auto* rules = std::get_if<OfRules>(&watch_)) { // which rules an event names can depend on earlier ones
+        rules->reader = run.history(from.branch).keyframe_before(from.at).derived.rule_reader;
+        cursor_.play(sim::Line(inputs_), from.at, sim::Listener(*rules));
+        rules->judged = false;
+    } else if (!from_beginning) {
+        cursor_.play(sim::Line(inputs_), from.at);
+    }
 }
 
 EventSearch::Found EventSearch::look(std::uint64_t events) {

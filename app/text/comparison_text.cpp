@@ -106,19 +106,19 @@ std::string_view absence_of(const RequestId& request, const sim::World& world) {
     if (client == nullptr) return "compared.not_asked";
     if (is_committed(request, world)) return "compared.committed_before";
     bool done = false;
-    bool is_done = false; // this very request
+    bool same_is_done = false; // with this number, not only with this command
     bool asked = std::ranges::count(client->next.requests(), request.command, &sim::Request::command) > 0;
     const auto check = [&](raft::RequestNumber number, const raft::Command& command, sim::Client::State state) {
         if (number == 0 || command != request.command) return;
         (state == sim::Client::State::Done ? done : asked) = true;
-        is_done = is_done || (number == request.request && state == sim::Client::State::Done);
+        same_is_done = same_is_done || (number == request.request && state == sim::Client::State::Done);
     };
     check(client->request, client->command, client->state);
     for (const sim::Client::Past& past : client->recent.past)
         check(past.request, past.command, past.state);
     if (request.command.op == raft::Op::Get && raft::reads_without_entries(world.config.options) && done) {
-        return is_done ? "compared.without_entry"
-                       : "compared.in_no_log"; // under another number, it may be another read
+        return same_is_done ? "compared.without_entry"
+                            : "compared.in_no_log"; // under another number, it may be another read
     }
     const bool forgotten = request.request < client->recent.past.back().request;
     return asked || forgotten ? "compared.in_no_log" : done ? "compared.not_again" : "compared.not_asked";

@@ -36,7 +36,8 @@ bool is_overtaken(const sim::History& history, const sim::Record& record) {
 bool has_own_line(const sim::Page& page, const sim::Record& record) {
     using raft::NodeEventKind;
     if (record.is(NodeEventKind::AppendsRequest)) return page.deed_of(record).entry.command.op == raft::Op::Members;
-    return record.is(NodeEventKind::BacksUp) ||
+    return record.is(NodeEventKind::BacksUp) || record.is(NodeEventKind::LeadsOn) ||
+           record.is(NodeEventKind::InstallsSnapshot) ||
            (record.is(NodeEventKind::StepsDown) && record.rule == raft::Rule::StepDownWhenRemoved);
 }
 

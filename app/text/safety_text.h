@@ -26,7 +26,7 @@ ContradictionText text_of(const check::Violation& violation, const render::Words
 // Whether the answers of the clients fit one order of their requests.
 std::string text_of(const why::ClientsVerdict& verdict, const render::Words& words);
 
-// What was broken in a run of another program, of the properties that Figure 3 has not. `nodes`: of the cluster.
+// What was broken in a run of another program, of the properties that Figure 3 has not.
 std::string told_violation_text(const check::Violation& violation, const render::Words& words);
 
 } // namespace app

@@ -156,7 +156,7 @@ Lines node_lines(raft::NodeId id, const sim::World& world, const Words& words) {
         add(lines, words.get("facts.state"), std::string(words.get("facts.stopped")));
         if (!is_known) return lines;
         add(lines, words.get("facts.on_disk"),
-            words.fill("facts.disk",
+            words.fill(server.disk.snapshot ? "facts.disk_with_snapshot" : "facts.disk",
                        {{"term", std::to_string(server.disk.current_term)},
                         {"count", std::to_string(sim::count_entries(server.disk.log, server.disk.snapshot))}}));
         return lines;

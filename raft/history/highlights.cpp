@@ -212,7 +212,7 @@ void Highlights::follow_change(const raft::Node& node, bool leading) {
 // Such a candidate is rarely elected, and often the leader leads on: its election begins no period.
 bool Highlights::stands_beside_leader(const World& world, const Record& record) const {
     const Leadership led = cluster_.leadership();
-    if (led.leader == raft::kNobody || led.paused || !led.reaches) return false;
+    if (world.config.told || led.leader == raft::kNobody || led.paused || !led.reaches) return false;
     if (!world.servers[led.leader].node.configuration.contains(record.node)) return true;
     return world.config.options.additions.contains(raft::Rule::DisregardCandidates) &&
            world.servers[record.node].recent.told_in != record.term;

@@ -44,7 +44,7 @@ class ClusterSummary {
     // True if a running node is a candidate in that term. A paused one counts.
     bool has_candidate(raft::Term term) const;
     // True if the node and the running nodes with which it can exchange messages in both directions are a majority
-    // of the members that its own log names.
+    // of the members that its own log names. A link that loses all messages counts as cut.
     bool reaches_majority(raft::NodeId node) const;
 
   private:

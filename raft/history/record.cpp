@@ -66,7 +66,6 @@ std::uint64_t* write_entry(const raft::Node& node, const raft::NodeEvent& event,
     return word;
 }
 
-// In a run that another program recorded, it is not known to whom a leader sends.
 // The flags that say what a leader sends, which its event does not.
 std::uint8_t flags_of_sending(const raft::Node& leader, raft::NodeEventKind deed) {
     if (deed == raft::NodeEventKind::SendsSnapshot) return leader.options.snapshot_parts > 1 ? Record::kInParts : 0;
@@ -152,6 +151,7 @@ void Page::write_deed(const World& world, const raft::NodeEvent& event, Record& 
     record.first = event.first != 0 ? event.first : event.index;
     record.rule = event.by.rule;
     if (event.by.held) record.flags |= Record::kHeld;
+    // In a run that another program recorded, it is not known to whom a leader sends.
     if (!world.config.told) record.flags |= flags_of_sending(world.servers[record.node].node, event.kind);
     if (event.again) record.state |= Record::kAgain;
     std::uint64_t* const words = words_.room_for(kMostWords);

@@ -13,6 +13,8 @@ void Play::let_stand() {
     end_leases(world_);
     world_.network.stand(now);
     for (Server& server : world_.servers) {
+        // Without a timer it still matters how long ago a node heard its leader.
+        if (server.up && !has_timer(server)) server.timer_standing.passed = now - server.timer_armed;
         if (server.timer_due == kNever || server.timer_due <= now) continue;
         server.timer_standing = {now - server.timer_armed, server.timer_due - now};
         server.timer_due = kNever;

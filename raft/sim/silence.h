@@ -16,11 +16,11 @@ inline Time until_clock(const Server& server, Time passes) {
 }
 
 // Is the shortest election timeout over since the node's timer was armed? What a follower last heard of its leader is
-// old then. By hand time stands still, and only the node's own timer, when it is fired, ends it; unless it has none.
+// old then. By hand time stands still, and only the node's own timer, when it is fired, ends it.
 inline bool is_timeout_over(const World& world, NodeId node) {
     const Server& server = world.servers[node];
     const bool by_hand = world.config.pace == Pace::ByHand;
-    const Time passed = by_hand && has_timer(server) ? server.timer_standing.passed : world.now - server.timer_armed;
+    const Time passed = by_hand ? server.timer_standing.passed : world.now - server.timer_armed;
     return by_clock(server, passed) >= world.config.timing.election.least;
 }
 

@@ -1,6 +1,7 @@
 #include "raft/why/needs_of_hand_over.h"
 
 #include <algorithm>
+#include <variant>
 
 #include "raft/why/candidacy.h"
 #include "raft/why/coming.h"
@@ -9,7 +10,7 @@
 namespace why {
 namespace {
 
-bool is_told(const sim::World& world, NodeId node) {
+bool is_timeout_now_coming(const sim::World& world, NodeId node) {
     const auto tells = [node](const raft::Message& one) {
         return one.to == node && std::holds_alternative<raft::TimeoutNow>(one.body);
     };
@@ -60,7 +61,8 @@ std::optional<Condition> not_told_to_stand(const sim::World& world, NodeId node,
         const bool later = world.servers[node].node.current_term > leader.current_term; // it takes no notice
         const bool tells = told_to_stand(world, node).has_value();
         if (tells && !gives_up) continue;
-        const bool too_early = world.servers[node].node.current_term < leader.current_term && is_told(world, node);
+        const bool too_early =
+            world.servers[node].node.current_term < leader.current_term && is_timeout_now_coming(world, node);
         const Hindrance by = later                      ? Hindrance::LaterTerm
                              : too_early                ? Hindrance::EarlierTerm
                              : tells                    ? Hindrance::TooLate

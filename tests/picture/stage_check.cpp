@@ -74,7 +74,6 @@ void expect_roles(const Scene& scene, const Places& places, const sim::World& wo
     }
 }
 
-// Those that show follow each other, and what does not show is counted.
 // A pile is three boxes of one size, each a little further to the left and down than the one before.
 int count_piles(const Scene& scene) {
     const auto lies_on = [&](std::size_t i) {
@@ -89,6 +88,7 @@ int count_piles(const Scene& scene) {
     return piles;
 }
 
+// Those that show follow each other, and what does not show is counted.
 void expect_logs(const Scene& scene, const Places& places, const sim::World& world, const View& view) {
     const auto has_snapshot = [](const sim::Server& server) { return static_cast<bool>(snapshot_of(server)); };
     EXPECT_GE(count_piles(scene), std::ranges::count_if(world.servers, has_snapshot)) << "a snapshot is not drawn";

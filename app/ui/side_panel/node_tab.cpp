@@ -98,7 +98,7 @@ void persistent_state(const Style& style, const sim::World& world, const sim::Se
     if (const sim::DiskWrite* next = sim::write_that_waits(world, server.node.id)) {
         lines.push_back(
             {std::string(style.word("node.written_next")),
-             style.words.fill("facts.disk",
+             style.words.fill(next->what.snapshot ? "facts.disk_with_snapshot" : "facts.disk",
                               {{"term", std::to_string(next->what.current_term)},
                                {"count", std::to_string(sim::count_entries(next->what.log, next->what.snapshot))}})});
     }
@@ -279,7 +279,8 @@ void log_row(const Style& style, const sim::World& world, raft::NodeId node, con
 void snapshot_row(const Style& style, const sim::World& world, const raft::Snapshot& snapshot, bool folded) {
     ImGui::TableNextRow();
     cell(render::covered_text(snapshot.last_index()), style.theme.muted_text);
-    cell(snapshot.last_term() == 0 ? "?" : std::to_string(snapshot.last_term()),
+    const std::string up_to = snapshot.last_index() > 1 ? "≤ " : ""; // it knows only the term of its last entry
+    cell(snapshot.last_term() == 0 ? "?" : up_to + std::to_string(snapshot.last_term()),
          render::term_colors(style.theme, snapshot.last_term()).ink);
     cell(render::snapshot_text(world, snapshot), style.theme.text);
     if (!folded) return cell(std::string(style.word("node.covered")), style.theme.leader_text);

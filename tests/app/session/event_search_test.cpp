@@ -36,6 +36,15 @@ bool is_so(const lesson::Condition& condition, sim::Time at) {
     return lesson::holds(condition, {run.at(at), nothing});
 }
 
+TEST(GoOn, finds_the_answer_to_a_successor_that_stands_already) {
+    app::Session session(std::get<file::Scenario>(file::read_scenario(
+        R"({"raftarium": 9, "additions": ["disregard_candidates"], "timing": {"latency_ms": [10, 10]},
+            "inputs": [{"at": 0, "do": "timeout", "node": "A"}, {"at": 300, "do": "hand_over", "to": "B"}]})")));
+    app_tests::stand(session, 315 * kMs);
+    EXPECT_FALSE(go(session, app::GoOnTo{app::RuleApplied{raft::Rule::AnswerSuccessor, std::nullopt}}));
+    EXPECT_EQ(session.now(), 320 * kMs);
+}
+
 TEST(GoOn, comes_to_each_event_of_a_kind_and_back) {
     app::Session session(story());
     session.set_playing(false);

@@ -25,7 +25,8 @@ app::Session session_at(sim::Time now, const std::string& inputs) {
 std::string why_it_holds(check::Property property, const app::Session& session) {
     app::SafetyCache cache;
     const app::SafetyData& data = app::safety_data(cache, session);
-    return app::why_it_holds(property, session.world(), &*data.win, app_tests::languages().get("en").words);
+    return app::why_it_holds(property, session.world(), data.win ? &*data.win : nullptr,
+                             app_tests::languages().get("en").words);
 }
 
 TEST(Members, a_learner_is_offered_to_leave) {
