@@ -116,8 +116,8 @@ std::string other_majority(const raft::Judgement& judgement, const Words& words)
     // The facts are of the majority that is further away. With a rule switched off it may not be reached.
     const std::uint64_t agree =
         value_of(judgement, Fact::Stored).value_or(value_of(judgement, Fact::Votes).value_or(0));
-    const std::uint64_t members = value_of(judgement, of_old ? Fact::OldMembers : Fact::NewMembers).value_or(0);
-    if (2 * agree <= members) return {};
+    const auto members = members_of(judgement);
+    if (!members || std::cmp_less(agree, raft::majority_of(members->count))) return {};
     return other_majority_text(of_old, words);
 }
 
