@@ -1,10 +1,12 @@
 # The commands and files that the README and the manual show work as they stand there.
 source "$(dirname "$0")/expectations.bash"
-[ -e "$source/README.md" ] || exit 0
 
 # So many of them each page shows at least; a page that shows none is not here.
 declare -A expected=([README.md]=2 [assets/lessons/README.md]=5 [docs/command-line.md]=10 [docs/events.md]=5
     [docs/performance.md]=5 [docs/raft.md]=2 [docs/scenario-files.md]=5)
+for page in "${!expected[@]}"; do
+    [ -s "$source/$page" ] || fail "$page is missing or empty"
+done
 
 # Which code blocks are run, by their language: the lines of `sh`, one by one, and files of `json`. All others are not:
 # pieces of files (jsonc), what is printed (text), and programs that need a reader's own (go, rust, cpp, html, js).
