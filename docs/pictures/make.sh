@@ -1,0 +1,194 @@
+#!/usr/bin/env bash
+# make.sh PROGRAM [NAME…]: takes the screenshots of the README and the manual, or only the named ones, and saves them
+# beside this script. `./dev pictures` builds the program and calls it.
+#
+# Each function picture_NAME below makes NAME.png. Most open a paused run or lesson on a virtual display, with fresh
+# settings, and press keys as a user would. Positions are pixels in a window of 1280×720, so look at the pictures after
+# a change of the layout.
+set -euo pipefail
+
+fail() { echo "make.sh: $*" >&2; exit 1; }
+
+[[ $# -ge 1 && -x $1 ]] || fail "usage: make.sh PROGRAM [NAME…]"
+program=$(realpath "$1")
+shift
+pictures=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+export RAFTARIUM_ASSETS=$pictures/../../assets
+story=$RAFTARIUM_ASSETS/scenarios/story.json
+width=1280
+height=720
+
+# --- the display and the window ---------------------------------------------------------------------------------------
+
+work=$(mktemp -d)
+server_pid=
+program_pid=
+
+stop() { [[ -z $1 ]] || { kill "$1" && wait "$1"; } 2>/dev/null || true; }
+trap 'stop "$program_pid"; stop "$server_pid"; rm -rf "$work"' EXIT
+
+# Starts a virtual display, and keeps the program away from the user's desktop, settings and recorded runs.
+start_display() {
+    local number
+    mkfifo "$work/display"
+    Xvfb -screen 0 "${width}x${height}x24" -noreset -displayfd 3 3>"$work/display" 2>/dev/null &
+    server_pid=$!
+    read -r number <"$work/display" || fail "Xvfb did not start"
+    unset WAYLAND_DISPLAY DBUS_SESSION_BUS_ADDRESS XDG_RUNTIME_DIR
+    export DISPLAY=:$number LIBGL_ALWAYS_SOFTWARE=1 HOME=$work
+    export XDG_CONFIG_HOME=$work/config XDG_STATE_HOME=$work/state XDG_CACHE_HOME=$work/cache
+}
+
+# grab FFMPEG_OUTPUT_OPTION…: reads one frame of the display.
+grab() { ffmpeg -nostdin -v error -y -f x11grab -draw_mouse 0 -probesize 32 -i "$DISPLAY" -frames:v 1 "$@"; }
+
+# Waits until three frames in a row are equal, so that no picture depends on the speed of the machine.
+settle() {
+    local frame previous='' equal=0
+    for _ in {1..100}; do
+        sleep 0.2
+        kill -0 "$program_pid" 2>/dev/null || fail "$name: the program has exited"
+        frame=$(grab -f md5 -)
+        if [[ $frame == "$previous" ]]; then equal=$((equal + 1)); else equal=0; fi
+        [[ $equal -lt 2 ]] || return 0
+        previous=$frame
+    done
+    fail "$name: the window does not stop changing"
+}
+
+# open_window SETTINGS ARGUMENT…: starts the program. SETTINGS are members of settings.json; they may be empty.
+open_window() {
+    local window
+    rm -rf "$XDG_CONFIG_HOME" "$XDG_STATE_HOME"
+    mkdir -p "$XDG_CONFIG_HOME/raftarium"
+    cat >"$XDG_CONFIG_HOME/raftarium/settings.json" <<END
+{ "language": "en", "theme": "light", "reduced_motion": true, "timeline": false, "tabs": ["events", "why"],
+  "window": { "at": [0, 0, $width, $height] }${1:+, $1} }
+END
+    xdotool mousemove 2 2
+    "$program" "${@:2}" &
+    program_pid=$!
+    window=$(timeout 60 xdotool search --sync --onlyvisible --pid "$program_pid") || fail "$name: no window opened"
+    xdotool windowmove "$window" 0 0 windowfocus "$window"
+    sleep 1 # the window is blank, and thus unchanging, until the first frame
+    settle
+}
+
+press() {
+    local key
+    for key in "$@"; do
+        xdotool key "$key"
+        settle
+    done
+}
+
+click() {
+    xdotool mousemove "$1" "$2" sleep 0.3 click 1
+    settle
+}
+
+# dismiss X Y: clicks a close button, and moves the pointer to a corner, where it opens no tooltip.
+dismiss() {
+    click "$1" "$2"
+    xdotool mousemove 2 2
+    settle
+}
+
+# Closes the line below the top bar that introduces a scenario.
+close_introduction() { dismiss 1248 64; }
+
+# compress FILE: saves FILE as the current picture, with a palette.
+compress() { pngquant --force --strip --nofs --speed 1 --output "$pictures/$name.png" 64 "$1"; }
+
+# save [X Y WIDTH HEIGHT]: saves the window, or that part of it, and closes the program.
+save() {
+    grab -vf "crop=${3:-$width}:${4:-$height}:${1:-0}:${2:-0}" -pix_fmt rgb24 "$work/screen.png"
+    compress "$work/screen.png"
+    stop "$program_pid"
+    program_pid=
+}
+
+# --- the pictures -----------------------------------------------------------------------------------------------------
+
+picture_lesson() {
+    open_window '' walkthrough --beat 73
+    save
+}
+
+picture_answer() {
+    open_window '' "$story" --at 4100
+    close_introduction
+    press w
+    save
+}
+
+picture_walkthrough() {
+    open_window '' walkthrough --beat 32
+    save
+}
+
+picture_story() {
+    open_window '' "$story" --at 951
+    save
+}
+
+picture_timeline() {
+    open_window '"timeline": true' "$story" --at 4100
+    close_introduction
+    save 0 510 "$width" 210
+}
+
+picture_interfering() {
+    open_window '' "$story" --at 1100
+    close_introduction
+    click 510 372 # the leader, C
+    save
+}
+
+picture_futures() {
+    open_window '"timeline": true' "$story" --at 3800
+    close_introduction
+    press h Right Right Right equal
+    save
+}
+
+picture_manual_mode() {
+    open_window '' "$story" --at 165
+    close_introduction
+    press m
+    dismiss 745 93 # the notice about the new future
+    press space
+    save
+}
+
+picture_slides() {
+    "$program" shot "$story" --at 2315 --present --size "${width}x$height" --out "$work/shot.png"
+    compress "$work/shot.png"
+}
+
+picture_panel() {
+    open_window '"tab": "rules", "tabs": ["events", "why", "node", "logs", "clients", "rules", "safety"]' \
+        "$story" --at 1000
+    close_introduction
+    save
+}
+
+picture_causes() {
+    open_window '' "$story" --at 1500
+    close_introduction
+    press shift+w
+    save
+}
+
+# --- main -------------------------------------------------------------------------------------------------------------
+
+mapfile -t all < <(compgen -A function picture_ | sed 's/^picture_//; s/_/-/g')
+[[ $# -gt 0 ]] || set -- "${all[@]}"
+for name in "$@"; do
+    declare -F "picture_${name//-/_}" >/dev/null || fail "there is no picture '$name', expected one of: ${all[*]}"
+done
+start_display
+for name in "$@"; do
+    "picture_${name//-/_}"
+    echo "$name.png: $(($(wc -c <"$pictures/$name.png") / 1000)) KB"
+done
