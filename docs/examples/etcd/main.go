@@ -30,7 +30,7 @@ var (
 type fields map[string]interface{}
 
 // One event, one line.
-func tell(event fields) {
+func emit(event fields) {
 	event["at"] = math.Round(now*10) / 10
 	line, err := json.Marshal(event)
 	if err != nil {
@@ -90,8 +90,8 @@ func sorted(set map[uint64]struct{}) []uint64 {
 	return list
 }
 
-// What the node is now, as far as it is not what was told last.
-func (n *node) tellState(newEntries []pb.Entry) {
+// Emits the parts of the node's state that have changed since the last call.
+func (n *node) emitState(newEntries []pb.Entry) {
 	status := n.Status()
 	state := fields{"term": status.Term, "voted_for": status.Vote, "leader": status.Lead, "commit": status.Commit,
 		"role": map[raft.StateType]string{raft.StateFollower: "follower", raft.StateCandidate: "candidate",
@@ -119,7 +119,7 @@ func (n *node) tellState(newEntries []pb.Entry) {
 	}
 	if len(changed) > 0 {
 		changed["node"] = status.ID
-		tell(changed)
+		emit(changed)
 	}
 }
 
@@ -151,7 +151,7 @@ func (c *cluster) send(m pb.Message) {
 	if event := describe(m); event != nil {
 		event["event"], event["message"] = "message_sent", c.posted
 		event["from"], event["to"], event["term"] = m.From, m.To, m.Term
-		tell(event)
+		emit(event)
 	}
 	c.post = append(c.post, letter{now + 4 + float64(rand.Intn(80))/10, c.posted, m})
 	sort.SliceStable(c.post, func(i, j int) bool { return c.post[i].due < c.post[j].due })
@@ -165,7 +165,7 @@ func (c *cluster) settle(n *node) {
 			n.storage.SetHardState(ready.HardState)
 		}
 		n.storage.Append(ready.Entries)
-		n.tellState(ready.Entries)
+		n.emitState(ready.Entries)
 		for _, message := range ready.Messages {
 			c.send(message)
 		}
@@ -178,7 +178,7 @@ func (c *cluster) settle(n *node) {
 		}
 		n.Advance(ready)
 	}
-	n.tellState(nil)
+	n.emitState(nil)
 }
 
 func (c *cluster) deliver(l letter) {
@@ -188,7 +188,7 @@ func (c *cluster) deliver(l letter) {
 		event["event"], event["lost_by"] = "message_lost", "cut"
 	}
 	if describe(l.message) != nil {
-		tell(event)
+		emit(event)
 	}
 	if !parted {
 		receiver := c.nodes[l.message.To]
@@ -234,7 +234,7 @@ func (c *cluster) partition() {
 			most = append(most, id)
 		}
 	}
-	tell(fields{"event": "partition", "groups": [][]uint64{few, most}})
+	emit(fields{"event": "partition", "groups": [][]uint64{few, most}})
 	c.nodes[leader].Propose([]byte("lost=1")) // nobody else will see it
 	c.settle(c.nodes[leader])
 }
@@ -242,7 +242,7 @@ func (c *cluster) partition() {
 func main() {
 	defer out.Flush()
 	raft.SetLogger(&raft.DefaultLogger{Logger: log.New(ioutil.Discard, "", 0)})
-	tell(fields{"event": "cluster", "name": "etcd raft 3.4: a partition, and members that change", "nodes": []int{1, 2, 3, 4, 5}})
+	emit(fields{"event": "cluster", "name": "etcd raft 3.4: a partition, and members that change", "nodes": []int{1, 2, 3, 4, 5}})
 
 	c := &cluster{}
 	for id := uint64(1); id <= nodes; id++ {
@@ -260,7 +260,7 @@ func main() {
 		700:  func() { c.propose("y=2") },
 		900:  c.partition,
 		1500: func() { c.propose("x=3") },
-		1800: func() { c.group = [nodes + 1]int{}; tell(fields{"event": "heal"}) },
+		1800: func() { c.group = [nodes + 1]int{}; emit(fields{"event": "heal"}) },
 		2100: func() { c.propose("y=4") },
 		2400: func() { c.change(pb.ConfChangeRemoveNode) },
 		2600: func() { c.propose("x=5") },
