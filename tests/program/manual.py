@@ -1,0 +1,69 @@
+"""The manual agrees with the repository: docs/lessons.md lists exactly the shipped lessons and scenarios, README.md
+counts them correctly, and every relative link, anchor and picture leads somewhere."""
+
+import collections
+import pathlib
+import re
+import sys
+import urllib.parse
+
+README = pathlib.Path("README.md")
+CATALOGUE = pathlib.Path("docs/lessons.md")
+PAGES = [README, pathlib.Path("HACKING.md"), pathlib.Path("assets/lessons/README.md"),
+         *sorted(pathlib.Path("docs").glob("*.md"))]
+
+
+def prose(page):
+    """Returns the text of a page without its code blocks."""
+    return re.sub(r"^```.*?^```", "", page.read_text(encoding="utf-8"), flags=re.MULTILINE | re.DOTALL)
+
+
+def anchors(page):
+    """Returns the anchors that GitHub gives the headings of a page. A repeated heading gets -1, -2 and so on."""
+    headings = re.findall(r"^#+ +(.*?) *$", prose(page), re.MULTILINE)
+    counts = collections.Counter(re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in headings)
+    return {f"{name}-{repeat}" if repeat else name for name, count in counts.items() for repeat in range(count)}
+
+
+def link_problems(page):
+    text = re.sub(r"`[^`]*`", "code", prose(page))
+    for target in re.findall(r"!\[\s*\]\(([^)\s]*)", text):
+        yield f"{page}: the picture {target} has no alt text"
+    for target in re.findall(r"\]\(([^)\s]*)", text):
+        url = urllib.parse.urlsplit(target)
+        if url.scheme:
+            continue
+        path = page.parent / urllib.parse.unquote(url.path) if url.path else page
+        if not path.exists():
+            yield f"{page}: the link {target} leads to no file"
+        elif url.fragment and path.suffix == ".md" and url.fragment not in anchors(path):
+            yield f"{page}: the link {target} leads to no heading"
+
+
+def catalogue_problems(kind):
+    """Compares the ids in one section of the catalogue with the files in assets/. `kind` names both."""
+    # A name with a second dot, such as walkthrough.de.json, is a translation.
+    shipped = {path.stem for path in pathlib.Path("assets", kind).glob("*.json") if "." not in path.stem}
+    section = prose(CATALOGUE).partition(f"\n## {kind.capitalize()}\n")[2].partition("\n## ")[0]
+    listed = collections.Counter(re.findall(r"^\|[^|]*\| `([^`]*)` \|", section, re.MULTILINE))
+    for name in sorted(shipped - listed.keys()):
+        yield f"{CATALOGUE}: there is no row for assets/{kind}/{name}.json"
+    for name, count in listed.items():
+        if name not in shipped:
+            yield f"{CATALOGUE}: assets/{kind}/{name}.json is listed, but does not exist"
+        elif count > 1:
+            yield f"{CATALOGUE}: assets/{kind}/{name}.json is listed {count} times"
+    if not re.search(rf"\b{len(shipped)}\s+{kind}\b", prose(README)):
+        yield f'{README}: expected it to say "{len(shipped)} {kind}"'
+
+
+def main():
+    problems = [*catalogue_problems("lessons"), *catalogue_problems("scenarios")]
+    for page in PAGES:
+        problems += link_problems(page)
+    print(*problems, f"manual: {len(problems)} problems in {len(PAGES)} pages", sep="\n")
+    return 1 if problems else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
