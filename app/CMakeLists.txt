@@ -2,7 +2,7 @@
 #   app_model     what the program knows and does: folders from actions/ to files/; no Dear ImGui
 #   app_cli       the command line; it links no panel
 #   app_ui        the panels, and the program that owns all parts
-file(GLOB_RECURSE model CONFIGURE_DEPENDS actions/*.cpp io/*.cpp history/*.cpp text/*.cpp session/*.cpp panel_data/*.cpp
+file(GLOB_RECURSE model CONFIGURE_DEPENDS actions/*.cpp io/*.cpp text/*.cpp session/*.cpp panel_data/*.cpp
   lesson/*.cpp commands/*.cpp files/*.cpp)
 file(GLOB_RECURSE ui CONFIGURE_DEPENDS ui/*.cpp program/*.cpp)
 file(GLOB platform CONFIGURE_DEPENDS platform/*.cpp)

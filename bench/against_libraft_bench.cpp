@@ -1,5 +1,5 @@
-// Ours beside canonical libraft, turn by turn in one run, so that whatever else the machine does meets both: five nodes
-// in memory, messages that take 10 ms, live timers. What counts is the processor's time.
+// Compares our engine with Canonical's libraft. The two alternate within one run, so that other load on the machine
+// affects both equally. Five nodes in memory, 10 ms latency, live timers; measured in CPU time.
 #include <benchmark/benchmark.h>
 
 #include <algorithm>
@@ -17,8 +17,8 @@ using sim::kSecond;
 constexpr int kCommits = 20'000;
 constexpr long kIdleSeconds = 2'000;
 
-// How often `work` is done in a second, turn by turn, if each turn does it so often.
-class Pace {
+// Records the rate of `work` for each turn, given that one turn performs `times` operations.
+class Throughput {
   public:
     template <class Work>
     void measure(double times, Work work) {
@@ -38,8 +38,8 @@ double median(std::vector<double> numbers) {
     return *middle;
 }
 
-// Medians, and of the ratio that of each turn's pair.
-void report(benchmark::State& state, const Pace& ours, const Pace& theirs) {
+// Reports the median rates, and the median of the per-turn ratios.
+void report(benchmark::State& state, const Throughput& ours, const Throughput& theirs) {
     std::vector<double> ratios;
     for (std::size_t turn = 0; turn < ours.turns().size(); ++turn)
         ratios.push_back(ours.turns()[turn] / theirs.turns()[turn]);
@@ -51,30 +51,30 @@ void report(benchmark::State& state, const Pace& ours, const Pace& theirs) {
 template <class Ours>
 void compare_commits(benchmark::State& state, Ours& ours) {
     bench::LibraftCluster theirs(10);
-    Pace our_pace;
-    Pace their_pace;
+    Throughput our_rate;
+    Throughput their_rate;
     for (auto _ : state) {
-        our_pace.measure(kCommits, [&] { ours.commit(kCommits); });
-        their_pace.measure(kCommits, [&] { theirs.commit(kCommits); });
+        our_rate.measure(kCommits, [&] { ours.commit(kCommits); });
+        their_rate.measure(kCommits, [&] { theirs.commit(kCommits); });
     }
-    if (!ours.sound()) state.SkipWithError("not every entry committed");
-    report(state, our_pace, their_pace);
+    if (!ours.ok()) state.SkipWithError("not every entry committed");
+    report(state, our_rate, their_rate);
 }
 
 template <class Ours>
 void compare_idle(benchmark::State& state, Ours& ours) {
     bench::LibraftCluster theirs(10);
-    Pace our_pace;
-    Pace their_pace;
+    Throughput our_rate;
+    Throughput their_rate;
     for (auto _ : state) {
-        our_pace.measure(kIdleSeconds, [&] { ours.idle(kIdleSeconds * kSecond); });
-        their_pace.measure(kIdleSeconds, [&] { theirs.idle(kIdleSeconds * 1000); });
+        our_rate.measure(kIdleSeconds, [&] { ours.idle(kIdleSeconds * kSecond); });
+        their_rate.measure(kIdleSeconds, [&] { theirs.idle(kIdleSeconds * 1000); });
     }
-    report(state, our_pace, their_pace);
+    report(state, our_rate, their_rate);
 }
 
-void commits_against_libraft(benchmark::State& state, bench::Hearing hearing) {
-    bench::Cluster ours(raft::Replicate::AtOnce, hearing);
+void commits_against_libraft(benchmark::State& state, bench::Observer observer) {
+    bench::Cluster ours(raft::Replicate::AtOnce, observer);
     compare_commits(state, ours);
 }
 
@@ -83,8 +83,8 @@ void commits_recorded(benchmark::State& state) {
     compare_commits(state, ours);
 }
 
-void idle_against_libraft(benchmark::State& state, bench::Hearing hearing) {
-    bench::Cluster ours(raft::Replicate::Heartbeat, hearing);
+void idle_against_libraft(benchmark::State& state, bench::Observer observer) {
+    bench::Cluster ours(raft::Replicate::Heartbeat, observer);
     compare_idle(state, ours);
 }
 
@@ -95,14 +95,14 @@ void idle_recorded(benchmark::State& state) {
 
 constexpr int kTurns = 25;
 
-BENCHMARK_CAPTURE(commits_against_libraft, unobserved, bench::Hearing::Nobody)->Iterations(kTurns);
-BENCHMARK_CAPTURE(commits_against_libraft, observed, bench::Hearing::Counter)->Iterations(kTurns);
+BENCHMARK_CAPTURE(commits_against_libraft, unobserved, bench::Observer::None)->Iterations(kTurns);
+BENCHMARK_CAPTURE(commits_against_libraft, observed, bench::Observer::Counter)->Iterations(kTurns);
 BENCHMARK(commits_recorded)->Name("commits_against_libraft/recorded")->Iterations(kTurns);
-BENCHMARK_CAPTURE(commits_against_libraft, monitored, bench::Hearing::Monitor)->Iterations(kTurns);
-BENCHMARK_CAPTURE(commits_against_libraft, judged, bench::Hearing::Judges)->Iterations(kTurns);
-BENCHMARK_CAPTURE(idle_against_libraft, unobserved, bench::Hearing::Nobody)->Iterations(kTurns);
-BENCHMARK_CAPTURE(idle_against_libraft, observed, bench::Hearing::Counter)->Iterations(kTurns);
+BENCHMARK_CAPTURE(commits_against_libraft, monitored, bench::Observer::Monitor)->Iterations(kTurns);
+BENCHMARK_CAPTURE(commits_against_libraft, judged, bench::Observer::Checkers)->Iterations(kTurns);
+BENCHMARK_CAPTURE(idle_against_libraft, unobserved, bench::Observer::None)->Iterations(kTurns);
+BENCHMARK_CAPTURE(idle_against_libraft, observed, bench::Observer::Counter)->Iterations(kTurns);
 BENCHMARK(idle_recorded)->Name("idle_against_libraft/recorded")->Iterations(kTurns);
-BENCHMARK_CAPTURE(idle_against_libraft, judged, bench::Hearing::Judges)->Iterations(kTurns);
+BENCHMARK_CAPTURE(idle_against_libraft, judged, bench::Observer::Checkers)->Iterations(kTurns);
 
 } // namespace

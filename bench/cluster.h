@@ -1,4 +1,5 @@
-// Five nodes in memory, messages that take 10 ms, live timers, and who listens: what the engine's speed is measured on.
+// The cluster on which the engine's speed is measured: five nodes in memory, 10 ms latency, live timers, and a choice
+// of observers.
 #pragma once
 
 #include <cstdint>
@@ -11,8 +12,8 @@
 
 namespace bench {
 
-// Judges: all that listen to a random schedule.
-enum class Hearing : std::uint8_t { Nobody, Counter, Monitor, Judges };
+// Checkers means all the observers that a random schedule has.
+enum class Observer : std::uint8_t { None, Counter, Monitor, Checkers };
 
 inline sim::Config config_of(raft::Replicate replicate) {
     sim::Config config;
@@ -30,10 +31,11 @@ inline sim::World world_with_leader(raft::Replicate replicate) {
 
 class Cluster {
   public:
-    Cluster(raft::Replicate replicate, Hearing hearing)
-        : world_(world_with_leader(replicate)), judges_(world_), hearing_(hearing) {}
+    Cluster(raft::Replicate replicate, Observer observer)
+        : world_(world_with_leader(replicate)), checkers_(world_), observer_(observer) {}
 
-    // A client asks, the leader replicates, a majority stores, the client is answered; then it asks again.
+    // Commits `count` requests in sequence: the client sends one, the leader replicates it to a majority, and the
+    // client gets its reply.
     void commit(std::int64_t count) {
         const raft::Index before = committed();
         for (std::int64_t i = 0; i < count; ++i) {
@@ -47,18 +49,18 @@ class Cluster {
     // Nothing but heartbeats.
     void idle(sim::Time time) { sim::advance(world_, world_.now + time, listener()); }
 
-    bool sound() const { return all_committed_ && judges_.monitor.violations().empty(); }
+    bool ok() const { return all_committed_ && checkers_.monitor.violations().empty(); }
     const sim::World& world() const { return world_; }
 
   private:
     raft::Index committed() const { return world_.servers[0].node.commit_index; }
 
     sim::Listener listener() {
-        switch (hearing_) {
-            case Hearing::Counter: return sim::Listener(counter_);
-            case Hearing::Monitor: return sim::Listener(judges_.monitor, raft::Telling::Events);
-            case Hearing::Judges: return sim::Listener(judges_, raft::Telling::Events);
-            case Hearing::Nobody: break;
+        switch (observer_) {
+            case Observer::Counter: return sim::Listener(counter_);
+            case Observer::Monitor: return sim::Listener(checkers_.monitor, raft::TraceLevel::Events);
+            case Observer::Checkers: return sim::Listener(checkers_, raft::TraceLevel::Events);
+            case Observer::None: break;
         }
         return {};
     }
@@ -67,34 +69,34 @@ class Cluster {
         void operator()(const sim::World&, const sim::TraceEvent&) { ++events; }
         std::uint64_t events = 0;
     };
-    struct Judges {
-        explicit Judges(const sim::World& world) : monitor(world) {}
+    struct Checkers {
+        explicit Checkers(const sim::World& world) : monitor(world) {}
         void operator()(const sim::World& world, const sim::TraceEvent& event) {
-            monitor.look(world, event);
-            history.look(event);
+            monitor.observe(world, event);
+            history.observe(event);
         }
         check::Monitor monitor;
         check::ClientHistory history;
     };
 
     sim::World world_;
-    Judges judges_;
+    Checkers checkers_;
     Counter counter_;
-    Hearing hearing_;
+    Observer observer_;
     bool all_committed_ = true;
 };
 
-// The same, with the chronicle written: a run whose inputs were planned, as a recording is played.
+// The same cluster with its history recorded. The inputs are scripted in advance, as when a recording is replayed.
 class RecordedCluster {
   public:
-    // A request takes four times the latency to be answered, and then the next one is asked.
+    // A request takes four times the latency to be answered, and then the next one is sent.
     RecordedCluster(raft::Replicate replicate, std::int64_t requests)
         : run_(config_of(replicate), plan(requests)), now_(sim::kSecond) {
         run_.at(now_);
     }
 
     void commit(std::int64_t count) {
-        now_ += count * kAnswered;
+        now_ += count * kRoundTrip;
         const sim::World& world = run_.at(now_);
         committed_ += static_cast<raft::Index>(count);
         all_committed_ = all_committed_ && world.servers[0].node.commit_index == committed_;
@@ -102,19 +104,19 @@ class RecordedCluster {
 
     void idle(sim::Time time) { run_.at(now_ += time); }
 
-    bool sound() const { return all_committed_; }
+    bool ok() const { return all_committed_; }
 
   private:
-    static constexpr sim::Time kAnswered = 40 * sim::kMillisecond;
+    static constexpr sim::Time kRoundTrip = 40 * sim::kMillisecond;
 
     static std::vector<sim::TimedInput> plan(std::int64_t requests) {
         std::vector<sim::TimedInput> inputs{{0, sim::FireTimer{0}}};
         for (std::int64_t i = 0; i < requests; ++i)
-            inputs.push_back({sim::kSecond + i * kAnswered, sim::Request{1, 0, {raft::Op::Add, 1}}});
+            inputs.push_back({sim::kSecond + i * kRoundTrip, sim::Request{1, 0, {raft::Op::Add, 1}}});
         return inputs;
     }
 
-    sim::Run run_;
+    history::Run run_;
     sim::Time now_;
     raft::Index committed_ = 0;
     bool all_committed_ = true;

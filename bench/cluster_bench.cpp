@@ -6,32 +6,32 @@
 #include <vector>
 
 #include "bench/cluster.h"
-#include "raft/core/check_node.h"
+#include "raft/step_check/step_check.h"
 
 namespace {
 
-using bench::Hearing;
+using bench::Observer;
 using sim::kMillisecond;
 using sim::kSecond;
 
-void committed_entries(benchmark::State& state, raft::Replicate replicate, Hearing hearing) {
-    bench::Cluster cluster(replicate, hearing);
+void committed_entries(benchmark::State& state, raft::Replicate replicate, Observer observer) {
+    bench::Cluster cluster(replicate, observer);
     for (auto _ : state)
         cluster.commit(1);
-    if (!cluster.sound()) state.SkipWithError("not every entry committed");
+    if (!cluster.ok()) state.SkipWithError("not every entry committed");
     state.SetItemsProcessed(state.iterations());
 }
 
-BENCHMARK_CAPTURE(committed_entries, at_once, raft::Replicate::AtOnce, Hearing::Nobody);
-BENCHMARK_CAPTURE(committed_entries, at_once_observed, raft::Replicate::AtOnce, Hearing::Counter);
-BENCHMARK_CAPTURE(committed_entries, at_once_monitored, raft::Replicate::AtOnce, Hearing::Monitor);
-BENCHMARK_CAPTURE(committed_entries, at_once_judged, raft::Replicate::AtOnce, Hearing::Judges);
-BENCHMARK_CAPTURE(committed_entries, with_heartbeat, raft::Replicate::Heartbeat, Hearing::Nobody);
-BENCHMARK_CAPTURE(committed_entries, with_heartbeat_observed, raft::Replicate::Heartbeat, Hearing::Counter);
+BENCHMARK_CAPTURE(committed_entries, at_once, raft::Replicate::AtOnce, Observer::None);
+BENCHMARK_CAPTURE(committed_entries, at_once_observed, raft::Replicate::AtOnce, Observer::Counter);
+BENCHMARK_CAPTURE(committed_entries, at_once_monitored, raft::Replicate::AtOnce, Observer::Monitor);
+BENCHMARK_CAPTURE(committed_entries, at_once_judged, raft::Replicate::AtOnce, Observer::Checkers);
+BENCHMARK_CAPTURE(committed_entries, with_heartbeat, raft::Replicate::Heartbeat, Observer::None);
+BENCHMARK_CAPTURE(committed_entries, with_heartbeat_observed, raft::Replicate::Heartbeat, Observer::Counter);
 
 // Nothing but heartbeats, every 50 ms.
-void idle_cluster(benchmark::State& state, Hearing hearing) {
-    bench::Cluster cluster(raft::Replicate::Heartbeat, hearing);
+void idle_cluster(benchmark::State& state, Observer observer) {
+    bench::Cluster cluster(raft::Replicate::Heartbeat, observer);
     constexpr std::int64_t kSeconds = 10;
     for (auto _ : state)
         cluster.idle(kSeconds * kSecond);
@@ -39,37 +39,37 @@ void idle_cluster(benchmark::State& state, Hearing hearing) {
     state.counters["simulated_s/s"] = benchmark::Counter(simulated, benchmark::Counter::kIsRate);
 }
 
-BENCHMARK_CAPTURE(idle_cluster, unobserved, Hearing::Nobody);
-BENCHMARK_CAPTURE(idle_cluster, observed, Hearing::Counter);
-BENCHMARK_CAPTURE(idle_cluster, judged, Hearing::Judges);
+BENCHMARK_CAPTURE(idle_cluster, unobserved, Observer::None);
+BENCHMARK_CAPTURE(idle_cluster, observed, Observer::Counter);
+BENCHMARK_CAPTURE(idle_cluster, judged, Observer::Checkers);
 
-// Messages on their way to a node, each with the node as it was before.
+// A sample of delivered messages, each with the state of its receiver before the delivery.
 struct Steps {
     struct Step {
         raft::Node before;
         raft::Message message;
     };
     std::vector<Step> steps;
-    double events = 0; // to which the steps led, or that led to them
+    double events = 0; // all events that occurred while the steps were collected
 
     explicit Steps(std::int64_t commits) {
         sim::World world = bench::world_with_leader(raft::Replicate::AtOnce);
-        auto keep = [&](const sim::World& now, const sim::TraceEvent& event) {
+        auto collect = [&](const sim::World& now, const sim::TraceEvent& event) {
             ++events;
-            const auto* message = std::get_if<sim::MessageEvent>(&event.what);
+            const auto* message = std::get_if<sim::MessageEvent>(&event.payload);
             if (message == nullptr || message->kind != sim::MessageEvent::Kind::Delivered) return;
             const raft::Message& arrived = message->in_flight.message;
             if (arrived.to != raft::kClientSide) steps.push_back({now.servers[arrived.to].node, arrived});
         };
         for (std::int64_t i = 0; i < commits; ++i) {
-            sim::apply(world, sim::Request{1, 0, {raft::Op::Add, 1}}, keep);
-            sim::advance(world, world.now + 50 * kMillisecond, keep);
+            sim::apply(world, sim::Request{1, 0, {raft::Op::Add, 1}}, collect);
+            sim::advance(world, world.now + 50 * kMillisecond, collect);
         }
     }
 };
 
-// What the laws of one node cost, which are looked at after every step where assertions are on.
-void laws_of_a_node(benchmark::State& state, bool checked) {
+// Measures the per-node invariant checks, which run after every step when assertions are enabled.
+void node_invariants(benchmark::State& state, bool checked) {
     const Steps all(1000);
     raft::Effects out;
     for (auto _ : state) {
@@ -79,8 +79,9 @@ void laws_of_a_node(benchmark::State& state, bool checked) {
             raft::step(node, event, out);
             if (!checked) continue;
             const raft::Node before = step.before;
-            if (!raft::check_node(before, event, node).empty()) return state.SkipWithError("a law is broken");
-            if (!raft::check_effects(before, event, node, out).empty()) return state.SkipWithError("a law is broken");
+            if (!step_check::check_node(before, event, node).empty()) return state.SkipWithError("a law is broken");
+            if (!step_check::check_effects(before, event, node, out).empty())
+                return state.SkipWithError("a law is broken");
         }
     }
     const auto turns = static_cast<double>(state.iterations());
@@ -89,8 +90,8 @@ void laws_of_a_node(benchmark::State& state, bool checked) {
     state.counters["per_event"] = benchmark::Counter(turns * all.events, inverted);
 }
 
-BENCHMARK_CAPTURE(laws_of_a_node, not_looked_at, false);
-BENCHMARK_CAPTURE(laws_of_a_node, looked_at, true);
+BENCHMARK_CAPTURE(node_invariants, not_looked_at, false);
+BENCHMARK_CAPTURE(node_invariants, looked_at, true);
 
 void measure_copies(benchmark::State& state, const sim::World& world) {
     for (auto _ : state) {
@@ -103,7 +104,7 @@ void measure_copies(benchmark::State& state, const sim::World& world) {
 
 // A world with entries in its logs, as a keyframe has it.
 void copy_world(benchmark::State& state) {
-    bench::Cluster cluster(raft::Replicate::AtOnce, Hearing::Nobody);
+    bench::Cluster cluster(raft::Replicate::AtOnce, Observer::None);
     cluster.commit(1000);
     cluster.idle(30 * kMillisecond);
     measure_copies(state, cluster.world());
@@ -111,9 +112,9 @@ void copy_world(benchmark::State& state) {
 
 BENCHMARK(copy_world);
 
-// The same while the newest entry is on its way to all.
+// The same while the newest entry is in flight to all followers.
 void copy_world_in_traffic(benchmark::State& state) {
-    bench::Cluster cluster(raft::Replicate::AtOnce, Hearing::Nobody);
+    bench::Cluster cluster(raft::Replicate::AtOnce, Observer::None);
     cluster.commit(1000);
     sim::World world = cluster.world();
     sim::apply(world, sim::Request{1, 0, {raft::Op::Add, 1}});

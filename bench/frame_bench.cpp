@@ -1,5 +1,5 @@
-// What a frame of the whole program costs without the graphics card: the run plays with an hour's recording behind it,
-// beside Dear ImGui's own demo window, turn by turn in one run.
+// Measures the CPU cost of a frame of the whole program, playing at the end of an hour's recording. It alternates with
+// Dear ImGui's demo window within one run.
 #include <benchmark/benchmark.h>
 #include <imgui.h>
 #include <imgui_internal.h>
@@ -16,9 +16,9 @@ namespace {
 
 using bench::kHour;
 
-constexpr int kFramesOfATurn = 20;
+constexpr int kFramesPerTurn = 20;
 
-// All its chapters, over the whole screen; as it comes it shows little but their names.
+// Expands all sections of the demo and fills the screen. By default it shows little more than their names.
 void open_demo() {
     ImGuiWindow* window = ImGui::FindWindowByName("Dear ImGui Demo");
     ImGui::SetWindowPos(window, {0, 0});
@@ -38,9 +38,9 @@ double median(std::vector<double> numbers) {
 template <class Work>
 double microseconds_of(Work work) {
     const std::clock_t start = std::clock();
-    for (int i = 0; i < kFramesOfATurn; ++i)
+    for (int i = 0; i < kFramesPerTurn; ++i)
         work();
-    return static_cast<double>(std::clock() - start) * 1e6 / CLOCKS_PER_SEC / kFramesOfATurn;
+    return static_cast<double>(std::clock() - start) * 1e6 / CLOCKS_PER_SEC / kFramesPerTurn;
 }
 
 void frame_beside_demo(benchmark::State& state) {

@@ -1,10 +1,10 @@
-// No cliffs: what one of many costs, for three sizes a factor of ten apart. Where nothing grows faster than the work,
-// items_per_second stays about the same from line to line (but for memory that no longer fits the processor's caches).
+// Checks for performance cliffs: the cost per item at three sizes a factor of ten apart. If the cost is linear,
+// items_per_second stays about the same from line to line, except when the data outgrows the CPU caches.
 #include <benchmark/benchmark.h>
 
 #include "bench/cluster.h"
 #include "raft/core/log.h"
-#include "raft/file/scenario.h"
+#include "raft/file/scenario/scenario.h"
 #include "raft/history/run.h"
 
 namespace {
@@ -23,7 +23,7 @@ raft::Log log_of(std::int64_t entries) {
     return log;
 }
 
-// A follower's log parts from what others have of it, near its end.
+// A follower's log diverges from the others near its end.
 void conflict_in_a_log(benchmark::State& state) {
     const raft::Log log = log_of(state.range(0));
     raft::Term term = 1;
@@ -36,18 +36,18 @@ void conflict_in_a_log(benchmark::State& state) {
     state.SetItemsProcessed(state.iterations());
 }
 
-// A hand holds so many messages back: A stands again and again.
-sim::World by_hand_with_messages(std::int64_t messages) {
+// Returns a world in manual mode with this many messages in flight, produced by repeated elections of A.
+sim::World manual_world_with_messages(std::int64_t messages) {
     sim::Config config;
-    config.pace = sim::Pace::ByHand;
+    config.time_mode = sim::TimeMode::Manual;
     sim::World world = sim::make_world(config);
     while (static_cast<std::int64_t>(world.network.in_flight_count()) < messages)
         sim::apply(world, sim::FireTimer{0});
     return world;
 }
 
-void cut_with_messages_under_way(benchmark::State& state) {
-    const sim::World world = by_hand_with_messages(state.range(0));
+void cut_with_messages_in_flight(benchmark::State& state) {
+    const sim::World world = manual_world_with_messages(state.range(0));
     for (auto _ : state) {
         state.PauseTiming();
         sim::World copy = world;
@@ -57,8 +57,8 @@ void cut_with_messages_under_way(benchmark::State& state) {
     state.SetItemsProcessed(state.iterations() * state.range(0));
 }
 
-void deliveries_by_hand(benchmark::State& state) {
-    const sim::World world = by_hand_with_messages(state.range(0));
+void manual_deliveries(benchmark::State& state) {
+    const sim::World world = manual_world_with_messages(state.range(0));
     for (auto _ : state) {
         state.PauseTiming();
         sim::World copy = world;
@@ -70,13 +70,14 @@ void deliveries_by_hand(benchmark::State& state) {
     state.SetItemsProcessed(state.iterations() * state.range(0));
 }
 
-// Latencies of up to a minute, so that as many are under way, and each new one arrives in the midst of them.
+// Latencies of up to a minute keep the given number of messages in flight, and each new one is due somewhere among
+// them.
 void messages_out_of_order(benchmark::State& state) {
     sim::Network network;
     std::uint32_t drawn = 0;
     sim::Time now = 0;
     const auto send = [&] {
-        const sim::Draw draw(1, sim::Purpose::Latency, sim::Whom::link(0, 1), now, ++drawn);
+        const sim::Draw draw(1, sim::DrawPurpose::Latency, sim::DrawSubject::link(0, 1), now, ++drawn);
         network.send({}, now, now + draw.between(1, 60 * kSecond), false, false);
     };
     for (std::int64_t i = 0; i < state.range(0); ++i)
@@ -89,7 +90,8 @@ void messages_out_of_order(benchmark::State& state) {
     state.SetItemsProcessed(state.iterations());
 }
 
-// So many clients ask, are sent on and ask again; there is no leader, since all nodes but one are stopped.
+// The given number of clients send requests, are redirected and retry. There is no leader, since all nodes but one are
+// stopped.
 void events_among_many_clients(benchmark::State& state) {
     sim::World world = sim::make_world(sim::Config{});
     for (const sim::NodeId node : {1, 2, 3, 4})
@@ -107,7 +109,7 @@ void events_among_many_clients(benchmark::State& state) {
     state.SetItemsProcessed(events);
 }
 
-// A client asks so many times a second, for a minute; its run is kept.
+// A client sends the given number of requests per second for a minute, and the run is recorded.
 void a_minute_of_load(benchmark::State& state) {
     sim::Config config;
     config.options.replicate = raft::Replicate::AtOnce;
@@ -115,60 +117,61 @@ void a_minute_of_load(benchmark::State& state) {
     const auto rate = static_cast<std::uint16_t>(state.range(0));
     const std::vector<sim::TimedInput> inputs{{kSecond, sim::Load{1, rate, {}, {raft::Op::Add, 1}}}};
     for (auto _ : state) {
-        sim::Run run(config, inputs);
+        history::Run run(config, inputs);
         benchmark::DoNotOptimize(&run.at(61 * kSecond));
     }
     state.SetItemsProcessed(state.iterations() * 60 * state.range(0));
 }
 
-// So many futures, each of which leaves the one before: who undoes an act and does another makes one more.
-file::Scenario with_futures(std::int64_t futures) {
+// Returns a chain of branches, each forking from the previous one. Every undo followed by a new action adds such a
+// branch.
+file::Scenario with_branch_chain(std::int64_t count) {
     file::Scenario scenario{.name = {}, .config = {}, .inputs = {}, .until = {}, .branches = {}, .checkpoints = {}};
-    for (std::int64_t i = 0; i < futures; ++i) {
+    for (std::int64_t i = 0; i < count; ++i) {
         const sim::Time at = i * kMillisecond;
         scenario.branches.push_back({{}, static_cast<std::size_t>(i), at, {{at, sim::Isolate{0}}}});
     }
-    scenario.shown = scenario.branches.size();
+    scenario.current_branch = scenario.branches.size();
     return scenario;
 }
 
-void read_futures_of_futures(benchmark::State& state) {
-    const std::string text = file::write_scenario(with_futures(state.range(0)));
+void read_branch_chain(benchmark::State& state) {
+    const std::string text = file::write_scenario(with_branch_chain(state.range(0)));
     for (auto _ : state)
-        benchmark::DoNotOptimize(file::shown_inputs(std::get<file::Scenario>(file::read_scenario(text))).size());
+        benchmark::DoNotOptimize(file::current_inputs(std::get<file::Scenario>(file::read_scenario(text))).size());
     state.SetItemsProcessed(state.iterations() * state.range(0));
 }
 
-// The tree is made, and the last future come to.
-void come_to_a_future_of_futures(benchmark::State& state) {
-    const file::Scenario scenario = with_futures(state.range(0));
+// Builds the tree and simulates up to its last branch.
+void simulate_branch_chain(benchmark::State& state) {
+    const file::Scenario scenario = with_branch_chain(state.range(0));
     for (auto _ : state) {
-        sim::Run run(scenario.config);
+        history::Run run(scenario.config);
         for (const file::ScenarioBranch& branch : scenario.branches)
             run.fork({*branch.parent, branch.at}, branch.inputs);
-        benchmark::DoNotOptimize(&run.at({scenario.shown, scenario.branches.back().at}));
+        benchmark::DoNotOptimize(&run.at({scenario.current_branch, scenario.branches.back().at}));
     }
     state.SetItemsProcessed(state.iterations() * state.range(0));
 }
 
-// What the window asks in each frame.
-void look_at_a_future_of_futures(benchmark::State& state) {
-    const file::Scenario scenario = with_futures(state.range(0));
-    sim::Run run(scenario.config);
+// The queries that the window makes in each frame.
+void query_branch_chain(benchmark::State& state) {
+    const file::Scenario scenario = with_branch_chain(state.range(0));
+    history::Run run(scenario.config);
     for (const file::ScenarioBranch& branch : scenario.branches)
         run.fork({*branch.parent, branch.at}, branch.inputs);
     const sim::Time at = scenario.branches.back().at;
     for (auto _ : state) {
-        benchmark::DoNotOptimize(run.line(scenario.shown).size());
-        benchmark::DoNotOptimize(run.inputs_after({scenario.shown, at / 2}));
-        run.at({scenario.shown, at});
-        benchmark::DoNotOptimize(run.history(scenario.shown).first_event_at(at - 50 * kMillisecond));
+        benchmark::DoNotOptimize(run.inputs(scenario.current_branch).size());
+        benchmark::DoNotOptimize(run.inputs_after({scenario.current_branch, at / 2}));
+        run.at({scenario.current_branch, at});
+        benchmark::DoNotOptimize(run.history(scenario.current_branch).first_event_at(at - 50 * kMillisecond));
     }
     state.SetItemsProcessed(state.iterations());
 }
 
 void entries_of_a_long_run(benchmark::State& state) {
-    bench::Cluster cluster(raft::Replicate::AtOnce, bench::Hearing::Nobody);
+    bench::Cluster cluster(raft::Replicate::AtOnce, bench::Observer::None);
     cluster.commit(state.range(0));
     for (auto _ : state)
         cluster.commit(1);
@@ -176,14 +179,14 @@ void entries_of_a_long_run(benchmark::State& state) {
 }
 
 BENCHMARK(conflict_in_a_log)->RangeMultiplier(10)->Range(1'000, 100'000);
-BENCHMARK(cut_with_messages_under_way)->RangeMultiplier(10)->Range(1'000, 100'000);
-BENCHMARK(deliveries_by_hand)->RangeMultiplier(10)->Range(1'000, 100'000);
+BENCHMARK(cut_with_messages_in_flight)->RangeMultiplier(10)->Range(1'000, 100'000);
+BENCHMARK(manual_deliveries)->RangeMultiplier(10)->Range(1'000, 100'000);
 BENCHMARK(messages_out_of_order)->RangeMultiplier(10)->Range(1'000, 100'000);
 BENCHMARK(events_among_many_clients)->Arg(10)->Arg(100)->Arg(999);
 BENCHMARK(a_minute_of_load)->Arg(10)->Arg(100)->Arg(1000);
 BENCHMARK(entries_of_a_long_run)->RangeMultiplier(10)->Range(1'000, 100'000);
-BENCHMARK(read_futures_of_futures)->RangeMultiplier(10)->Range(100, 10'000);
-BENCHMARK(come_to_a_future_of_futures)->RangeMultiplier(10)->Range(100, 10'000);
-BENCHMARK(look_at_a_future_of_futures)->RangeMultiplier(10)->Range(100, 10'000);
+BENCHMARK(read_branch_chain)->RangeMultiplier(10)->Range(100, 10'000);
+BENCHMARK(simulate_branch_chain)->RangeMultiplier(10)->Range(100, 10'000);
+BENCHMARK(query_branch_chain)->RangeMultiplier(10)->Range(100, 10'000);
 
 } // namespace

@@ -13,8 +13,8 @@ namespace bench {
 
 inline constexpr sim::Time kHour = 3600 * sim::kSecond;
 
-// Two requests a second for an hour; with faults, every 20 s a node dies and comes back, and now and then the network
-// falls apart.
+// Two requests a second for an hour. With `faults`, a node is killed and restarted every 20 s, and the network is
+// partitioned every five minutes.
 inline file::Scenario an_hour(bool faults = false) {
     file::Scenario scenario;
     for (sim::Time t = sim::kSecond; t < kHour; t += sim::kSecond / 2) {
@@ -32,7 +32,7 @@ inline file::Scenario an_hour(bool faults = false) {
 
 class Hour {
   public:
-    // Nothing where its words are not there.
+    // Returns nullopt if the catalogs cannot be loaded.
     static std::optional<app::Languages> languages() {
         auto loaded = app::Languages::load(assets());
         if (!std::holds_alternative<app::Languages>(loaded)) return std::nullopt;
@@ -65,7 +65,7 @@ class Hour {
         screen_.frame([&] { program_.frame(1.0 / 60); });
     }
 
-    // Plays to a moment; is it reached?
+    // Seeks to a time. Returns whether it was reached.
     bool go_to(sim::Time at) {
         program_.apply(app::GoTo{at});
         for (int i = 0; i < 100'000 && program_.session().now() != at; ++i)

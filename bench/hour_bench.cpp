@@ -1,4 +1,4 @@
-// What a frame costs on the processor with an hour's recording, for several views of the timeline.
+// Measures the CPU cost of a frame with an hour's recording, for several views of the timeline.
 #include <benchmark/benchmark.h>
 
 #include <algorithm>
@@ -18,12 +18,12 @@ using bench::kHour;
 using sim::kSecond;
 using sim::Time;
 
-double milliseconds_at(std::vector<double>& times, double part) {
+double percentile(std::vector<double>& times, double fraction) {
     std::ranges::sort(times);
-    return times[static_cast<std::size_t>(part * static_cast<double>(times.size() - 1))];
+    return times[static_cast<std::size_t>(fraction * static_cast<double>(times.size() - 1))];
 }
 
-// `before_frame` is told which frame comes.
+// `before_frame` receives the number of the next frame.
 void frames(benchmark::State& state, bool playing, const std::function<void(bench::Hour&)>& begin,
             const std::function<void(app::Program&, int)>& before_frame) {
     auto languages = bench::Hour::languages();
@@ -33,36 +33,37 @@ void frames(benchmark::State& state, bool playing, const std::function<void(benc
     if (!hour.go_to(kHour)) return state.SkipWithError("the hour is not over");
     begin(hour);
     hour.play(playing);
-    std::vector<double> taken;
+    std::vector<double> durations;
     for (auto _ : state) {
-        before_frame(hour.program(), static_cast<int>(taken.size()));
+        before_frame(hour.program(), static_cast<int>(durations.size()));
         const std::clock_t start = std::clock();
         hour.frame();
-        taken.push_back(static_cast<double>(std::clock() - start) * 1e3 / CLOCKS_PER_SEC);
+        durations.push_back(static_cast<double>(std::clock() - start) * 1e3 / CLOCKS_PER_SEC);
     }
-    state.counters["p50_ms"] = milliseconds_at(taken, 0.5);
-    state.counters["p99_ms"] = milliseconds_at(taken, 0.99);
-    state.counters["max_ms"] = taken.back();
+    state.counters["p50_ms"] = percentile(durations, 0.5);
+    state.counters["p99_ms"] = percentile(durations, 0.99);
+    state.counters["max_ms"] = durations.back();
     state.counters["MB"] = bench::allocated_megabytes() - before;
 }
 
 void show(app::Program& program, Time from, Time to) {
-    program.apply(app::ShowTimes{from, to});
+    program.apply(app::ShowTimeRange{from, to});
 }
 
-void nothing(app::Program&, int) {}
+void do_nothing(app::Program&, int) {}
 
 void hour_all_of_it(benchmark::State& state) {
     frames(
-        state, true, [](bench::Hour& hour) { show(hour.program(), 0, kHour + 300 * kSecond); }, nothing);
+        state, true, [](bench::Hour& hour) { show(hour.program(), 0, kHour + 300 * kSecond); }, do_nothing);
 }
 
 void hour_up_close(benchmark::State& state) {
     frames(
-        state, true, [](bench::Hour& hour) { show(hour.program(), kHour - kSecond, kHour + kSecond / 10); }, nothing);
+        state, true, [](bench::Hour& hour) { show(hour.program(), kHour - kSecond, kHour + kSecond / 10); },
+        do_nothing);
 }
 
-// Ten minutes in sight, a little further back in each frame.
+// Shows ten minutes, panning back a little in each frame.
 void hour_panned(benchmark::State& state) {
     frames(
         state, false, [](bench::Hour&) {},
@@ -93,10 +94,10 @@ void hour_zoomed(benchmark::State& state) {
         });
 }
 
-void hour_two_futures(benchmark::State& state) {
-    const auto part = [](bench::Hour& hour) {
+void hour_two_branches(benchmark::State& state) {
+    const auto diverge = [](bench::Hour& hour) {
         hour.go_to(kHour - 60 * kSecond);
-        const auto before = hour.program().session().place().branch;
+        const auto before = hour.program().session().position().branch;
         hour.program().apply(app::ApplyInputs{std::vector<sim::Input>{sim::Kill{0}}});
         hour.go_to(kHour - kSecond);
         hour.program().apply(app::Compare{before});
@@ -104,7 +105,7 @@ void hour_two_futures(benchmark::State& state) {
             hour.frame();
         show(hour.program(), 0, kHour);
     };
-    frames(state, true, part, nothing);
+    frames(state, true, diverge, do_nothing);
 }
 
 BENCHMARK(hour_all_of_it)->Iterations(300)->Unit(benchmark::kMillisecond);
@@ -112,9 +113,9 @@ BENCHMARK(hour_up_close)->Iterations(300)->Unit(benchmark::kMillisecond);
 BENCHMARK(hour_panned)->Iterations(300)->Unit(benchmark::kMillisecond);
 BENCHMARK(hour_panned_up_close)->Iterations(300)->Unit(benchmark::kMillisecond);
 BENCHMARK(hour_zoomed)->Iterations(300)->Unit(benchmark::kMillisecond);
-BENCHMARK(hour_two_futures)->Iterations(300)->Unit(benchmark::kMillisecond);
+BENCHMARK(hour_two_branches)->Iterations(300)->Unit(benchmark::kMillisecond);
 
-// A file with the hour's run is opened: read, put into a session, and shown.
+// Opens a file with the hour's run: parses it, creates a session, and draws one frame.
 void hour_opened(benchmark::State& state) {
     const std::string text = file::write_scenario(bench::an_hour(true));
     for (auto _ : state) {

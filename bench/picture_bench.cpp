@@ -1,4 +1,4 @@
-// What a frame costs without the graphics card: the stage and the timeline, laid out from a world, and painted.
+// Measures the CPU cost of laying out and painting the stage and the timeline for a world.
 #include <benchmark/benchmark.h>
 #include <imgui.h>
 
@@ -10,8 +10,8 @@
 #include "bench/screen.h"
 #include "raft/history/run.h"
 #include "render/paint/paint.h"
-#include "render/stage/node_places.h"
-#include "render/stage_layout.h"
+#include "render/stage/node_layout.h"
+#include "render/stage_scene.h"
 #include "render/timeline.h"
 #include "render/timeline_layout.h"
 
@@ -24,8 +24,8 @@ using sim::Time;
 constexpr render::Rect kStage{0, 0, 1000, 700};
 constexpr render::Rect kTimeline{0, 700, 1000, 200};
 
-// Messages under way, entries on the strips, two clients: as busy as a lesson gets.
-sim::Run busy_cluster(int nodes) {
+// Messages in flight, entries in the logs and two clients: as busy as a lesson gets.
+history::Run busy_cluster(int nodes) {
     sim::Config config;
     config.options.nodes = static_cast<std::uint8_t>(nodes);
     config.options.replicate = raft::Replicate::AtOnce;
@@ -34,14 +34,14 @@ sim::Run busy_cluster(int nodes) {
         const auto client = static_cast<raft::ClientId>(1 + (t / kMillisecond) % 2);
         inputs.push_back({t, sim::Request{client, std::nullopt, {raft::Op::Add, 1}}});
     }
-    return sim::Run(config, std::move(inputs));
+    return history::Run(config, std::move(inputs));
 }
 
 // One frame after the other, a simulated millisecond apart.
 class Film {
   public:
-    Film(int nodes, const render::Words& words)
-        : run_(busy_cluster(nodes)), view_{.theme = &render::light_theme(), .words = &words} {}
+    Film(int nodes, const render::Catalog& catalog)
+        : run_(busy_cluster(nodes)), view_{.theme = &render::light_theme(), .catalog = &catalog} {}
 
     struct Frame {
         render::Scene stage;
@@ -60,7 +60,7 @@ class Film {
     }
 
   private:
-    sim::Run run_;
+    history::Run run_;
     render::View view_;
     Time now_ = 5 * kSecond;
 };
@@ -77,9 +77,9 @@ void layout_of_a_frame(benchmark::State& state, bool painted) {
     const auto loaded = app::Languages::load(std::filesystem::path(RAFTARIUM_SOURCE_DIR) / "assets");
     const auto* languages = std::get_if<app::Languages>(&loaded);
     if (languages == nullptr) return state.SkipWithError("no words");
-    const render::Words* words = &languages->get("en").words;
+    const render::Catalog* catalog = &languages->get("en").catalog;
 
-    Film film(static_cast<int>(state.range(0)), *words);
+    Film film(static_cast<int>(state.range(0)), *catalog);
     bench::Screen screen({1000, 900});
     std::size_t shapes = 0;
     for (auto _ : state) {
@@ -93,12 +93,12 @@ void layout_of_a_frame(benchmark::State& state, bool painted) {
 BENCHMARK_CAPTURE(layout_of_a_frame, alone, false)->Arg(1)->Arg(5)->Arg(9)->Unit(benchmark::kMicrosecond);
 BENCHMARK_CAPTURE(layout_of_a_frame, and_paint, true)->Arg(1)->Arg(5)->Arg(9)->Unit(benchmark::kMicrosecond);
 
-// The search for where the nodes stand.
-void places_of_nodes(benchmark::State& state) {
+// The search for the node positions.
+void node_layout(benchmark::State& state) {
     for (auto _ : state)
-        benchmark::DoNotOptimize(render::place_nodes(static_cast<int>(state.range(0)), kStage, 16));
+        benchmark::DoNotOptimize(render::layout_nodes(static_cast<int>(state.range(0)), kStage, 16));
 }
 
-BENCHMARK(places_of_nodes)->Arg(1)->Arg(5)->Arg(9)->Unit(benchmark::kMicrosecond);
+BENCHMARK(node_layout)->Arg(1)->Arg(5)->Arg(9)->Unit(benchmark::kMicrosecond);
 
 } // namespace

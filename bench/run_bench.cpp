@@ -1,4 +1,5 @@
-// How fast a recording shows any of its moments: an hour of five nodes, three clients and a fault every few seconds.
+// Measures how fast a recording can show any of its times: an hour with five nodes, three clients and a fault every few
+// seconds.
 #include <benchmark/benchmark.h>
 
 #include <algorithm>
@@ -32,42 +33,42 @@ std::vector<sim::TimedInput> an_hour_of_inputs() {
     return inputs;
 }
 
-sim::Run an_hour() {
-    sim::Run run(sim::Config{}, an_hour_of_inputs());
+history::Run an_hour() {
+    history::Run run(sim::Config{}, an_hour_of_inputs());
     run.at(kHour);
     return run;
 }
 
-double milliseconds_at(const std::vector<double>& sorted, double part) {
-    return sorted[static_cast<std::size_t>(part * static_cast<double>(sorted.size() - 1))];
+double percentile(const std::vector<double>& sorted, double fraction) {
+    return sorted[static_cast<std::size_t>(fraction * static_cast<double>(sorted.size() - 1))];
 }
 
 void run_at_random_times(benchmark::State& state) {
     using Clock = std::chrono::steady_clock;
     const double before = bench::allocated_megabytes();
-    sim::Run run = an_hour();
+    history::Run run = an_hour();
     state.counters["MB"] = bench::allocated_megabytes() - before;
     sim::Random random(2);
-    std::vector<double> taken;
+    std::vector<double> durations;
     for (auto _ : state) {
         const Time t = random.between(0, kHour);
         const auto start = Clock::now();
         benchmark::DoNotOptimize(&run.at(t));
-        taken.push_back(std::chrono::duration<double, std::milli>(Clock::now() - start).count());
+        durations.push_back(std::chrono::duration<double, std::milli>(Clock::now() - start).count());
     }
-    std::ranges::sort(taken);
-    state.counters["p50_ms"] = milliseconds_at(taken, 0.5);
-    state.counters["p99_ms"] = milliseconds_at(taken, 0.99);
-    state.counters["max_ms"] = taken.back();
+    std::ranges::sort(durations);
+    state.counters["p50_ms"] = percentile(durations, 0.5);
+    state.counters["p99_ms"] = percentile(durations, 0.99);
+    state.counters["max_ms"] = durations.back();
     state.counters["entries"] = static_cast<double>(run.at(kHour).servers[0].node.log.last_index());
 }
 
 BENCHMARK(run_at_random_times)->Unit(benchmark::kMillisecond)->Iterations(2000);
 
-// The first time: an hour is played, and all of its history is kept.
+// The first pass: simulates an hour and records its whole history.
 void run_of_an_hour(benchmark::State& state) {
     for (auto _ : state) {
-        sim::Run run = an_hour();
+        history::Run run = an_hour();
         benchmark::DoNotOptimize(run.history(0).event_count());
     }
 }
@@ -76,7 +77,7 @@ BENCHMARK(run_of_an_hour)->Unit(benchmark::kMillisecond);
 
 // As in the window: each frame a little later, at 60 frames a second and full speed.
 void run_frame_by_frame(benchmark::State& state) {
-    sim::Run run = an_hour();
+    history::Run run = an_hour();
     Time t = kHour / 2;
     for (auto _ : state) {
         t += kSecond / 60;
@@ -89,7 +90,7 @@ BENCHMARK(run_frame_by_frame);
 
 // Back and forth around one moment, as when stepping through an election.
 void run_previous_event(benchmark::State& state) {
-    sim::Run run = an_hour();
+    history::Run run = an_hour();
     Time t = kHour / 2;
     for (auto _ : state) {
         t = run.history(0).event_before(t);

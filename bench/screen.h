@@ -1,4 +1,4 @@
-// Where benchmarks draw.
+// A drawing surface for benchmarks.
 #pragma once
 
 #include <imgui.h>

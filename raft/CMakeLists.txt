@@ -1,10 +1,11 @@
-# The engine, from the lowest folder to the highest: each may link only what stands above it here.
-foreach(folder core sim check history why file lesson)
-  file(GLOB ${folder} CONFIGURE_DEPENDS ${folder}/*.cpp)
+# The engine, from the lowest folder to the highest: each library may link only those listed before it.
+foreach(folder core step_check sim check history why file lesson)
+  file(GLOB_RECURSE ${folder} CONFIGURE_DEPENDS ${folder}/*.cpp)
 endforeach()
 
 raftarium_library(raft_core SOURCES ${core})
-raftarium_library(raft_sim SOURCES ${sim} LINKS raft_core)
+raftarium_library(raft_step_check SOURCES ${step_check} LINKS raft_core)
+raftarium_library(raft_sim SOURCES ${sim} LINKS raft_step_check)
 raftarium_library(raft_check SOURCES ${check} LINKS raft_sim)
 raftarium_library(raft_history SOURCES ${history} LINKS raft_check)
 raftarium_library(raft_why SOURCES ${why} LINKS raft_history)

@@ -36,12 +36,12 @@ struct Rect {
     friend bool operator==(const Rect&, const Rect&) = default;
 };
 
-inline Rect grown(Rect rect, float by) {
-    return {rect.x - by, rect.y - by, rect.width + 2 * by, rect.height + 2 * by};
+inline Rect grown(Rect rect, float margin) {
+    return {rect.x - margin, rect.y - margin, rect.width + 2 * margin, rect.height + 2 * margin};
 }
 
 // The smallest rectangle that contains both.
-inline Rect around(const Rect& a, const Rect& b) {
+inline Rect bounding_rect(const Rect& a, const Rect& b) {
     const float x = std::min(a.x, b.x);
     const float y = std::min(a.y, b.y);
     return {x, y, std::max(a.right(), b.right()) - x, std::max(a.bottom(), b.bottom()) - y};
@@ -54,18 +54,18 @@ inline bool overlap(const Rect& a, const Rect& b) {
 // True if the line from a to b touches the rectangle.
 inline bool line_touches(const Rect& rect, Point a, Point b) {
     // Clips the line at each side in turn (Liang and Barsky).
-    const Point along = b - a;
+    const Point delta = b - a;
     float first = 0;
     float last = 1;
-    const auto clip = [&](float speed, float room) {
-        if (speed == 0) return room >= 0;
-        const float part = room / speed;
-        if (speed < 0 && part > first) first = part;
-        if (speed > 0 && part < last) last = part;
+    const auto clip = [&](float component, float gap) {
+        if (component == 0) return gap >= 0;
+        const float t = gap / component;
+        if (component < 0 && t > first) first = t;
+        if (component > 0 && t < last) last = t;
         return first <= last;
     };
-    return clip(-along.x, a.x - rect.x) && clip(along.x, rect.right() - a.x) && clip(-along.y, a.y - rect.y) &&
-           clip(along.y, rect.bottom() - a.y);
+    return clip(-delta.x, a.x - rect.x) && clip(delta.x, rect.right() - a.x) && clip(-delta.y, a.y - rect.y) &&
+           clip(delta.y, rect.bottom() - a.y);
 }
 
 } // namespace render

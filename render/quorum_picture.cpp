@@ -2,19 +2,18 @@
 
 #include <algorithm>
 
-#include "render/pen.h"
-#include "render/short_words.h"
-#include "render/text_measure.h"
-#include "render/text_sizes.h"
+#include "render/draw.h"
+#include "render/format.h"
+#include "render/text_layout.h"
 
 namespace render {
 namespace {
 
 // In em.
-constexpr float kRow = 1.35F;
-constexpr float kWidestColumn = 2.1F;
-constexpr float kDot = 0.34F;
-constexpr float kLeastColumns = 0.45F; // least part of the width for the nodes
+constexpr float kRowHeight = 1.35F;
+constexpr float kMaxColumnWidth = 2.1F;
+constexpr float kDotRadius = 0.34F;
+constexpr float kMinColumnsFraction = 0.45F; // minimum fraction of the width for the node columns
 
 bool is_in_all(std::span<const QuorumRow> rows, raft::NodeId node) {
     return rows.size() > 1 && std::ranges::all_of(rows, [&](const QuorumRow& row) { return row.nodes.contains(node); });
@@ -23,20 +22,20 @@ bool is_in_all(std::span<const QuorumRow> rows, raft::NodeId node) {
 } // namespace
 
 float quorum_height(std::size_t rows, float em) {
-    return em * kRow * static_cast<float>(rows + 1);
+    return em * kRowHeight * static_cast<float>(rows + 1);
 }
 
 Scene quorum_picture(std::span<const QuorumRow> rows, int nodes, const View& view, Rect area) {
-    Scene scene{.area = area, .shapes = {}, .hits = {}, .pointed = {}};
+    Scene scene{.area = area, .shapes = {}, .hits = {}, .halos = {}};
     const Theme& theme = *view.theme;
     const float em = view.font_size;
-    const float size = crisp_size(em * kRemark);
-    float words = 0;
+    const float size = crisp_size(em * kSmallText);
+    float label_width = 0;
     for (const QuorumRow& row : rows)
-        words = std::max(words, text_width(row.words, size, Weight::Regular));
-    const float left = area.x + std::min(words + em, area.width * (1 - kLeastColumns));
-    const float pitch = std::min(em * kWidestColumn, (area.right() - left) / static_cast<float>(nodes));
-    const auto middle = [&](std::size_t row) { return area.y + em * kRow * (static_cast<float>(row) + 0.5F); };
+        label_width = std::max(label_width, text_width(row.label, size, Weight::Regular));
+    const float left = area.x + std::min(label_width + em, area.width * (1 - kMinColumnsFraction));
+    const float pitch = std::min(em * kMaxColumnWidth, (area.right() - left) / static_cast<float>(nodes));
+    const auto middle = [&](std::size_t row) { return area.y + em * kRowHeight * (static_cast<float>(row) + 0.5F); };
     const auto baseline = [&](std::size_t row) { return middle(row) + 0.5F * kCapHeight * size; };
 
     for (int i = 0; i < nodes; ++i) {
@@ -51,19 +50,19 @@ Scene quorum_picture(std::span<const QuorumRow> rows, int nodes, const View& vie
                                           .stroke = {theme.text, em * 0.1F}});
         }
         write(scene, {x, baseline(0)}, node_name(node),
-              {em * kRemark, common ? Weight::Bold : Weight::SemiBold, Align::Center, theme.text});
+              {em * kSmallText, common ? Weight::Bold : Weight::SemiBold, Align::Center, theme.text});
         for (std::size_t row = 0; row < rows.size(); ++row) {
             const bool is_in = rows[row].nodes.contains(node);
             scene.shapes.emplace_back(Circle{.center = {x, middle(row + 1)},
-                                             .radius = em * (is_in ? kDot : kDot * 0.75F),
+                                             .radius = em * (is_in ? kDotRadius : kDotRadius * 0.75F),
                                              .fill = is_in ? theme.text : kNone,
                                              .stroke = {theme.muted_text, is_in ? 0 : em * 0.08F}});
         }
     }
     for (std::size_t row = 0; row < rows.size(); ++row) {
-        if (text_width(rows[row].words, size, Weight::Regular) > left - area.x) continue;
-        write(scene, {area.x, baseline(row + 1)}, rows[row].words,
-              {em * kRemark, Weight::Regular, Align::Left, theme.muted_text});
+        if (text_width(rows[row].label, size, Weight::Regular) > left - area.x) continue;
+        write(scene, {area.x, baseline(row + 1)}, rows[row].label,
+              {em * kSmallText, Weight::Regular, Align::Left, theme.muted_text});
     }
     return scene;
 }

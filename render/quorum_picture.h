@@ -12,7 +12,7 @@
 namespace render {
 
 struct QuorumRow {
-    std::string words; // what these nodes have in common, such as having voted
+    std::string label; // what these nodes have in common, such as having voted
     raft::NodeSet nodes;
 };
 

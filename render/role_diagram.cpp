@@ -6,28 +6,27 @@
 #include <utility>
 #include <vector>
 
-#include "render/color.h"
-#include "render/motion.h"
-#include "render/pen.h"
-#include "render/short_words.h"
-#include "render/stage/role_looks.h"
-#include "render/text_measure.h"
-#include "render/text_sizes.h"
+#include "render/draw.h"
+#include "render/format.h"
+#include "render/stage/role_style.h"
+#include "render/text_layout.h"
+#include "render/theme.h"
+#include "render/view.h"
 
 namespace render {
 namespace {
 
 // In em.
-constexpr float kAbove = 1.75F;     // height above the states, for the transitions towards leader
-constexpr float kName = 1.5F;       // height of a state's name
-constexpr float kToken = 0.7F;      // radius of a node's token
-constexpr float kPitch = 1.62F;     // distance between tokens
-constexpr float kPadding = 0.2F;    // around the tokens
-constexpr float kStep = 1.45F;      // distance between the transitions back, below the states
-constexpr float kStopped = 1.95F;   // height of the strip of stopped processes
-constexpr float kLeastGap = 1.2F;   // between two states
-constexpr float kLeastState = 5.4F; // width that has room for the state's name
-constexpr float kLine = 0.09F;
+constexpr float kTopMargin = 1.75F;         // height above the states, for the transitions towards leader
+constexpr float kNameHeight = 1.5F;         // height of a state's name
+constexpr float kTokenRadius = 0.7F;        // radius of a node's token
+constexpr float kTokenPitch = 1.62F;        // distance between tokens
+constexpr float kPadding = 0.2F;            // around the tokens
+constexpr float kTransitionSpacing = 1.45F; // distance between the backward transitions, below the states
+constexpr float kStoppedHeight = 1.95F;     // height of the strip of stopped processes
+constexpr float kMinGap = 1.2F;             // between two states
+constexpr float kMinStateWidth = 5.4F;      // wide enough for the state's name
+constexpr float kLineWidth = 0.09F;
 
 // The layout of the three states, side by side.
 struct Columns {
@@ -38,86 +37,88 @@ struct Columns {
 };
 
 Columns columns_of(int nodes, float width, float em) {
-    const auto wide = [&](int tokens) { return em * (kPitch * static_cast<float>(tokens) + 2 * kPadding); };
+    const auto width_for = [&](int tokens) { return em * (kTokenPitch * static_cast<float>(tokens) + 2 * kPadding); };
     Columns columns;
-    while (columns.tokens < std::min(nodes, 4) && 3 * wide(columns.tokens + 1) + 2 * em * kLeastGap <= width)
+    while (columns.tokens < std::min(nodes, 4) && 3 * width_for(columns.tokens + 1) + 2 * em * kMinGap <= width)
         ++columns.tokens;
     columns.width =
-        std::min(std::max(wide(columns.tokens) + em * 0.9F, em * kLeastState), (width - 2 * em * kLeastGap) / 3);
+        std::min(std::max(width_for(columns.tokens) + em * 0.9F, em * kMinStateWidth), (width - 2 * em * kMinGap) / 3);
     columns.gap = (width - 3 * columns.width) / 2;
     columns.rows = (nodes + columns.tokens - 1) / columns.tokens;
     return columns;
 }
 
 float state_height(const Columns& columns, float em) {
-    return em * (kName + kPitch * static_cast<float>(columns.rows) + kPadding);
+    return em * (kNameHeight + kTokenPitch * static_cast<float>(columns.rows) + kPadding);
 }
 
 struct Diagram {
     const sim::World& world;
     const View& view;
     const Theme& theme;
-    const RoleDiagramOptions& wish;
+    const RoleDiagramOptions& options;
     Scene& scene;
     Columns columns;
     float size; // em
 
     float em(float count = 1) const { return count * size; }
-    Rect state(sim::RoleState state) const {
-        if (state == sim::RoleState::Stopped) {
-            const float height = em(kStopped);
-            return {wish.area.x, wish.area.bottom() - height, wish.area.width, height};
+    Rect state(history::RoleState state) const {
+        if (state == history::RoleState::Stopped) {
+            const float height = em(kStoppedHeight);
+            return {options.area.x, options.area.bottom() - height, options.area.width, height};
         }
-        const float x = wish.area.x + static_cast<float>(state) * (columns.width + columns.gap);
-        return {x, wish.area.y + em(kAbove), columns.width, state_height(columns, em())};
+        const float x = options.area.x + static_cast<float>(state) * (columns.width + columns.gap);
+        return {x, options.area.y + em(kTopMargin), columns.width, state_height(columns, em())};
     }
-    const sim::RoleMove* lit() const {
-        if (!wish.lit || !wish.moves[*wish.lit]) return nullptr;
-        return &*wish.moves[*wish.lit];
+    const history::RoleChange* highlighted_move() const {
+        if (!options.highlighted || !options.moves[*options.highlighted]) return nullptr;
+        return &*options.moves[*options.highlighted];
     }
-    bool is_highlighted(sim::RoleState from, sim::RoleState to) const {
-        const sim::RoleMove* move = lit();
+    bool is_highlighted(history::RoleState from, history::RoleState to) const {
+        const history::RoleChange* move = highlighted_move();
         return move != nullptr && move->from == from && move->to == to;
     }
 };
 
-sim::RoleState shown_state(const sim::Server& server) {
-    return static_cast<sim::RoleState>(look_of(server));
+history::RoleState displayed_state(const sim::Server& server) {
+    return static_cast<history::RoleState>(displayed_role_of(server));
 }
-static_assert(static_cast<int>(Look::Stopped) == static_cast<int>(sim::RoleState::Stopped));
+static_assert(static_cast<int>(DisplayedRole::Stopped) == static_cast<int>(history::RoleState::Stopped));
 
 // A token only moves within its state if a node with a smaller id enters or leaves it.
-Point place_of(const Diagram& diagram, raft::NodeId node, sim::RoleState at) {
+Point token_center(const Diagram& diagram, raft::NodeId node, history::RoleState at) {
     int before = 0;
     for (raft::NodeId other = 0; other < node; ++other)
-        before += shown_state(diagram.world.servers[other]) == at ? 1 : 0;
+        before += displayed_state(diagram.world.servers[other]) == at ? 1 : 0;
     const Rect state = diagram.state(at);
-    const float half = diagram.em(kPitch / 2);
-    if (at == sim::RoleState::Stopped) {
+    const float half = diagram.em(kTokenPitch / 2);
+    if (at == history::RoleState::Stopped) {
         const float first = state.x + diagram.columns.width + half;
-        return {first + diagram.em(kPitch) * static_cast<float>(before), state.center().y};
+        return {first + diagram.em(kTokenPitch) * static_cast<float>(before), state.center().y};
     }
     const auto in_row = before % diagram.columns.tokens;
     const auto rows_above = before / diagram.columns.tokens;
     const auto column = static_cast<float>(in_row);
     const auto row = static_cast<float>(rows_above);
-    const float left = state.x + (state.width - diagram.em(kPitch) * static_cast<float>(diagram.columns.tokens)) / 2;
-    return {left + half + diagram.em(kPitch) * column, state.y + diagram.em(kName) + half + diagram.em(kPitch) * row};
+    const float left =
+        state.x + (state.width - diagram.em(kTokenPitch) * static_cast<float>(diagram.columns.tokens)) / 2;
+    return {left + half + diagram.em(kTokenPitch) * column,
+            state.y + diagram.em(kNameHeight) + half + diagram.em(kTokenPitch) * row};
 }
 
-void draw_state(const Diagram& diagram, sim::RoleState state) {
-    const auto look = static_cast<Look>(state);
-    const LookColors colors = colors_of(diagram.theme, look);
-    const Rect place = diagram.state(state);
-    const bool stopped = look == Look::Stopped;
+void draw_state(const Diagram& diagram, history::RoleState state) {
+    const auto role = static_cast<DisplayedRole>(state);
+    const RoleColors colors = colors_of(diagram.theme, role);
+    const Rect rect = diagram.state(state);
+    const bool stopped = role == DisplayedRole::Stopped;
     diagram.scene.shapes.emplace_back(
-        Box{.rect = place, .rounding = diagram.em(0.5F), .fill = colors.fill, .stroke = {}});
-    const std::string_view name = diagram.view.words->get(word_of(look));
+        Box{.rect = rect, .rounding = diagram.em(0.5F), .fill = colors.fill, .stroke = {}});
+    const std::string_view name = diagram.view.catalog->get(role_key(role));
     const bool fits =
-        text_width(name, crisp_size(diagram.em(kText)), Weight::SemiBold) <= place.width - diagram.em(0.4F);
-    const float size = diagram.em(fits ? kText : kRemark);
-    const float middle = stopped ? place.center().y : place.y + diagram.em(0.85F);
-    const Point at{stopped ? place.x + diagram.em(0.6F) : place.center().x,
+        text_width(name, crisp_size(diagram.em(kNormalText)), Weight::SemiBold) <= rect.width - diagram.em(0.4F);
+    const float size = diagram.em(fits ? kNormalText : kSmallText);
+    const float middle = stopped ? rect.center().y : rect.y + diagram.em(0.85F);
+    const Point at{stopped ? rect.x + diagram.em(0.6F) : rect.center().x,
                    middle + 0.5F * kCapHeight * crisp_size(size)};
     write(diagram.scene, at, std::string(name),
           {size, Weight::SemiBold, stopped ? Align::Left : Align::Center, colors.text});
@@ -125,94 +126,97 @@ void draw_state(const Diagram& diagram, sim::RoleState state) {
 
 // A transition between two states.
 struct Transition {
-    sim::RoleState from;
-    sim::RoleState to;
+    history::RoleState from;
+    history::RoleState to;
     std::string_view key;
-    std::string_view brief = {}; // key of a shorter text if there is little room; empty: leave the text out then
+    std::string_view short_key = {}; // key of a shorter text for when space is tight; empty: omit the text in that case
 };
 
-struct WordsPlace {
-    Point at; // the middle or left end of the text, at half the height of capitals
-    float room = 0;
+struct LabelPosition {
+    Point at; // the centre or left end of the text, at half the cap height
+    float max_width = 0;
     Align align = Align::Center;
 };
 
 // Writes the text on an opaque box, so that no line crosses it.
-void write_on_ground(const Diagram& diagram, const Transition& transition, const WordsPlace& place, bool lit,
-                     Color color) {
-    const Weight weight = lit ? Weight::Bold : Weight::Regular;
-    const float size = crisp_size(diagram.em(kRemark));
+void draw_label(const Diagram& diagram, const Transition& transition, const LabelPosition& position, bool highlighted,
+                Color color) {
+    const Weight weight = highlighted ? Weight::Bold : Weight::Regular;
+    const float size = crisp_size(diagram.em(kSmallText));
     const auto width_of = [&](std::string_view text) { return text_width(text, size, weight); };
-    std::string_view text = diagram.view.words->get(transition.key);
-    if (width_of(text) > place.room && !transition.brief.empty()) text = diagram.view.words->get(transition.brief);
+    std::string_view text = diagram.view.catalog->get(transition.key);
+    if (width_of(text) > position.max_width && !transition.short_key.empty())
+        text = diagram.view.catalog->get(transition.short_key);
     const float width = width_of(text);
-    if (width > place.room) return;
-    const float left = place.align == Align::Left ? place.at.x : place.at.x - width / 2;
-    const Rect ground{left - diagram.em(0.2F), place.at.y - 0.5F * size, width + diagram.em(0.4F), size};
-    diagram.scene.shapes.emplace_back(Box{.rect = ground, .fill = diagram.theme.surface, .stroke = {}});
-    write(diagram.scene, {place.at.x, place.at.y + 0.5F * kCapHeight * size}, std::string(text),
-          {diagram.em(kRemark), weight, place.align, color});
+    if (width > position.max_width) return;
+    const float left = position.align == Align::Left ? position.at.x : position.at.x - width / 2;
+    const Rect background{left - diagram.em(0.2F), position.at.y - 0.5F * size, width + diagram.em(0.4F), size};
+    diagram.scene.shapes.emplace_back(Box{.rect = background, .fill = diagram.theme.surface, .stroke = {}});
+    write(diagram.scene, {position.at.x, position.at.y + 0.5F * kCapHeight * size}, std::string(text),
+          {diagram.em(kSmallText), weight, position.align, color});
 }
 
-// The words of Figure 4 give way to the real reason of a move by a rule that the figure lacks.
-Transition as_taken(Transition transition, const sim::RoleMove& move) {
-    if (!move.by) return transition;
-    const bool stands = move.to == sim::RoleState::Candidate;
+// If the transition was caused by a rule that Figure 4 lacks, replaces the figure's label with the actual reason.
+Transition with_actual_reason(Transition transition, const history::RoleChange& move) {
+    if (!move.rule) return transition;
+    const bool becomes_candidate = move.to == history::RoleState::Candidate;
     const auto with = [&](std::string_view key) { return Transition{transition.from, transition.to, key}; };
-    switch (*move.by) {
-        case raft::Rule::StepDownUnheard: return with("roles.unheard");
+    switch (*move.rule) {
+        case raft::Rule::CheckQuorum: return with("roles.unheard");
         case raft::Rule::StepDownWhenRemoved: return with("roles.removed");
-        case raft::Rule::StandWhenTold: return with("roles.told");
-        case raft::Rule::StandOnlyWithPreVotes: return with(stands ? "roles.pre_votes" : "roles.stands");
-        case raft::Rule::StartElectionOnTimeout: return stands ? transition : with("roles.stands"); // it asks first
+        case raft::Rule::CampaignOnTimeoutNow: return with("roles.told");
+        case raft::Rule::PreVote: return with(becomes_candidate ? "roles.pre_votes" : "roles.stands");
+        // Pre-Vote comes first
+        case raft::Rule::StartElectionOnTimeout: return becomes_candidate ? transition : with("roles.stands");
         default: return transition;
     }
 }
 
-void draw_transition(const Diagram& diagram, const Transition& transition, std::vector<Point> way,
-                     const WordsPlace& words) {
-    const bool lit = diagram.is_highlighted(transition.from, transition.to);
-    const Color color = lit ? diagram.theme.text : diagram.theme.muted_text;
-    const Stroke stroke{color, std::max(1.0F, diagram.em(lit ? 2 * kLine : kLine))};
-    const Point tip = way.back();
-    const Point before = way[way.size() - 2];
+void draw_transition(const Diagram& diagram, const Transition& transition, std::vector<Point> path,
+                     const LabelPosition& label_position) {
+    const bool highlighted = diagram.is_highlighted(transition.from, transition.to);
+    const Color color = highlighted ? diagram.theme.text : diagram.theme.muted_text;
+    const Stroke stroke{color, std::max(1.0F, diagram.em(highlighted ? 2 * kLineWidth : kLineWidth))};
+    const Point tip = path.back();
+    const Point before = path[path.size() - 2];
     const float head = diagram.em(0.55F);
-    way.back() = tip - direction(before, tip) * (head * 0.8F);
-    diagram.scene.shapes.emplace_back(Polyline{std::move(way), stroke});
+    path.back() = tip - direction(before, tip) * (head * 0.8F);
+    diagram.scene.shapes.emplace_back(Polyline{std::move(path), stroke});
     arrow_head(diagram.scene, before, tip, head, color);
-    write_on_ground(diagram, lit ? as_taken(transition, *diagram.lit()) : transition, words, lit, color);
+    draw_label(diagram, highlighted ? with_actual_reason(transition, *diagram.highlighted_move()) : transition,
+               label_position, highlighted, color);
 }
 
 // Draws the transitions towards leader, above the states.
 void draw_transitions_up(const Diagram& diagram) {
-    using enum sim::RoleState;
-    const float aside = diagram.em(0.9F);
+    using enum history::RoleState;
+    const float offset = diagram.em(0.9F);
     const auto draw = [&](const Transition& transition) {
         const Rect from = diagram.state(transition.from);
         const Rect to = diagram.state(transition.to);
         const float y = from.y - diagram.em(0.75F);
-        const float start = from.center().x + aside;
-        const float end = to.center().x - aside;
+        const float start = from.center().x + offset;
+        const float end = to.center().x - offset;
         draw_transition(diagram, transition, {{start, from.y}, {start, y}, {end, y}, {end, to.y}},
-                        {.at = {(start + end) / 2, y}, .room = end - start - diagram.em()});
+                        {.at = {(start + end) / 2, y}, .max_width = end - start - diagram.em()});
     };
     draw({Follower, Candidate, "roles.stands"});
     draw({Candidate, Leader, "roles.wins"});
 }
 
-// Draws the transitions back, below the states, the longer one lower.
+// Draws the backward transitions below the states, the longer one lower.
 void draw_transitions_back(const Diagram& diagram) {
-    using enum sim::RoleState;
+    using enum history::RoleState;
     const Rect follower = diagram.state(Follower);
     const Rect candidate = diagram.state(Candidate);
     const Rect leader = diagram.state(Leader);
     const Rect stopped = diagram.state(Stopped);
     const float bottom = follower.bottom();
     const float first = bottom + diagram.em(0.8F);
-    const float second = first + diagram.em(kStep);
+    const float second = first + diagram.em(kTransitionSpacing);
     const auto draw = [&](const Transition& transition, float start, float end, float y) {
         draw_transition(diagram, transition, {{start, bottom}, {start, y}, {end, y}, {end, bottom}},
-                        {.at = {(start + end) / 2, y}, .room = start - end - diagram.em()});
+                        {.at = {(start + end) / 2, y}, .max_width = start - end - diagram.em()});
     };
     draw({Candidate, Follower, "roles.finds_leader", "roles.finds_leader_brief"},
          candidate.center().x + diagram.em(0.7F), follower.center().x + diagram.em(0.2F), first);
@@ -224,41 +228,42 @@ void draw_transitions_back(const Diagram& diagram) {
         diagram, {Candidate, Candidate, "roles.stands_again", "roles.stands"},
         {{loop, bottom}, {loop, first}, {loop - diagram.em(1.4F), first}, {loop - diagram.em(1.4F), bottom}},
         {.at = {loop + diagram.em(0.45F), first},
-         .room = leader.center().x - loop - diagram.em(0.2F),
+         .max_width = leader.center().x - loop - diagram.em(0.2F),
          .align = Align::Left});
     const float up = follower.x + diagram.em(0.9F);
-    draw_transition(
-        diagram, {Stopped, Follower, "roles.restarts"}, {{up, stopped.y}, {up, bottom}},
-        {.at = {up + diagram.em(0.6F), stopped.y - diagram.em(0.85F)}, .room = leader.x - up, .align = Align::Left});
+    draw_transition(diagram, {Stopped, Follower, "roles.restarts"}, {{up, stopped.y}, {up, bottom}},
+                    {.at = {up + diagram.em(0.6F), stopped.y - diagram.em(0.85F)},
+                     .max_width = leader.x - up,
+                     .align = Align::Left});
 }
 
 // Draws a trail from the previous state that shortens towards the token, like that of a message.
 void draw_trail(const Diagram& diagram, raft::NodeId node, Point to) {
-    const auto& move = diagram.wish.moves[node];
+    const auto& move = diagram.options.moves[node];
     if (!move || move->from == move->to) return;
-    const float done = effect_progress(diagram.view, diagram.world.now, move->at);
-    if (done >= 1) return;
+    const float progress = effect_progress(diagram.view, diagram.world.now, move->at);
+    if (progress >= 1) return;
     const Rect state = diagram.state(move->from);
-    const Point from{move->from == sim::RoleState::Stopped ? to.x : state.center().x, state.center().y};
-    const LookColors colors = colors_of(diagram.theme, look_of(diagram.world.servers[node]));
+    const Point from{move->from == history::RoleState::Stopped ? to.x : state.center().x, state.center().y};
+    const RoleColors colors = colors_of(diagram.theme, displayed_role_of(diagram.world.servers[node]));
     constexpr int kDots = 9;
-    const Point tail = between(from, to, done);
+    const Point tail = between(from, to, progress);
     for (int i = 0; i < kDots; ++i) {
-        const float part = static_cast<float>(i) / kDots;
-        diagram.scene.shapes.emplace_back(Circle{.center = between(tail, to, part),
-                                                 .radius = diagram.em(kToken * (0.25F + 0.5F * part)),
-                                                 .fill = faded(colors.line, 0.15F + 0.3F * part),
+        const float fraction = static_cast<float>(i) / kDots;
+        diagram.scene.shapes.emplace_back(Circle{.center = between(tail, to, fraction),
+                                                 .radius = diagram.em(kTokenRadius * (0.25F + 0.5F * fraction)),
+                                                 .fill = faded(colors.line, 0.15F + 0.3F * fraction),
                                                  .stroke = {}});
     }
 }
 
-Stroke border_of(const Diagram& diagram, Look look) {
-    const Color color = colors_of(diagram.theme, look).line;
-    switch (look) {
-        case Look::Follower: return {color, diagram.em(0.11F)};
-        case Look::Candidate: return {color, diagram.em(0.17F), diagram.em(0.34F), diagram.em(0.2F)};
-        case Look::Leader: return {color, diagram.em(0.24F)};
-        case Look::Stopped: return {color, diagram.em(0.11F)};
+Stroke border_of(const Diagram& diagram, DisplayedRole role) {
+    const Color color = colors_of(diagram.theme, role).line;
+    switch (role) {
+        case DisplayedRole::Follower: return {color, diagram.em(0.11F)};
+        case DisplayedRole::Candidate: return {color, diagram.em(0.17F), diagram.em(0.34F), diagram.em(0.2F)};
+        case DisplayedRole::Leader: return {color, diagram.em(0.24F)};
+        case DisplayedRole::Stopped: return {color, diagram.em(0.11F)};
     }
     return {};
 }
@@ -266,8 +271,8 @@ Stroke border_of(const Diagram& diagram, Look look) {
 void draw_token(const Diagram& diagram, raft::NodeId node, Point center) {
     const Theme& theme = diagram.theme;
     const sim::Server& server = diagram.world.servers[node];
-    const Look look = look_of(server);
-    const float radius = diagram.em(kToken);
+    const DisplayedRole role = displayed_role_of(server);
+    const float radius = diagram.em(kTokenRadius);
     auto& shapes = diagram.scene.shapes;
     const Target target = NodeTarget{node};
     const bool selected = diagram.view.selected == target || diagram.view.selected_nodes.contains(node);
@@ -278,11 +283,12 @@ void draw_token(const Diagram& diagram, raft::NodeId node, Point center) {
                                    .stroke = {faded(theme.text, selected ? 1 : 0.55F), diagram.em(0.1F)}});
     }
     shapes.emplace_back(Circle{center, radius, theme.surface, {}});
-    shapes.emplace_back(Circle{center, radius - diagram.em(0.1F), kNone, border_of(diagram, look)});
-    const float size = crisp_size(diagram.em(kRemark));
+    shapes.emplace_back(Circle{center, radius - diagram.em(0.1F), kNone, border_of(diagram, role)});
+    const float size = crisp_size(diagram.em(kSmallText));
     write(diagram.scene, {center.x, center.y + 0.5F * kCapHeight * size}, node_name(node),
-          {diagram.em(kRemark), Weight::Bold, Align::Center, look == Look::Stopped ? theme.muted_text : theme.text});
-    if (server.paused) { // the pause sign at the lower right, as on the stage
+          {diagram.em(kSmallText), Weight::Bold, Align::Center,
+           role == DisplayedRole::Stopped ? theme.muted_text : theme.text});
+    if (server.paused) { // the pause icon at the lower right, as on the stage
         const Point at = center + Point{0.75F * radius, 0.75F * radius};
         shapes.emplace_back(Circle{at, diagram.em(0.31F), theme.text, {}});
         for (const float side : {-0.1F, 0.1F}) {
@@ -291,36 +297,37 @@ void draw_token(const Diagram& diagram, raft::NodeId node, Point center) {
                                      {theme.surface, diagram.em(0.1F)}});
         }
     }
-    diagram.scene.hits.push_back({.target = target, .a = center, .b = center, .reach = radius, .rect = {}});
+    diagram.scene.hits.push_back({.target = target, .a = center, .b = center, .radius = radius, .rect = {}});
 }
 
 } // namespace
 
 float role_diagram_height(int nodes, float width, float em) {
-    return em * (kAbove + 2 * kStep + 0.8F + kStopped) + state_height(columns_of(nodes, width, em), em);
+    return em * (kTopMargin + 2 * kTransitionSpacing + 0.8F + kStoppedHeight) +
+           state_height(columns_of(nodes, width, em), em);
 }
 
-Scene role_diagram(const sim::World& world, const View& view, const RoleDiagramOptions& wish) {
-    Scene scene{.area = wish.area, .shapes = {}, .hits = {}, .pointed = {}};
+Scene role_diagram(const sim::World& world, const View& view, const RoleDiagramOptions& options) {
+    Scene scene{.area = options.area, .shapes = {}, .hits = {}, .halos = {}};
     const Diagram diagram{.world = world,
                           .view = view,
                           .theme = *view.theme,
-                          .wish = wish,
+                          .options = options,
                           .scene = scene,
-                          .columns = columns_of(world.node_count(), wish.area.width, view.font_size),
+                          .columns = columns_of(world.node_count(), options.area.width, view.font_size),
                           .size = view.font_size};
-    for (const auto state :
-         {sim::RoleState::Follower, sim::RoleState::Candidate, sim::RoleState::Leader, sim::RoleState::Stopped})
+    for (const auto state : {history::RoleState::Follower, history::RoleState::Candidate, history::RoleState::Leader,
+                             history::RoleState::Stopped})
         draw_state(diagram, state);
-    std::vector<Point> places;
+    std::vector<Point> centers;
     for (const sim::Server& server : world.servers)
-        places.push_back(place_of(diagram, server.node.id, shown_state(server)));
-    for (std::size_t node = 0; node < places.size(); ++node)
-        draw_trail(diagram, static_cast<raft::NodeId>(node), places[node]);
+        centers.push_back(token_center(diagram, server.node.id, displayed_state(server)));
+    for (std::size_t node = 0; node < centers.size(); ++node)
+        draw_trail(diagram, static_cast<raft::NodeId>(node), centers[node]);
     draw_transitions_up(diagram);
     draw_transitions_back(diagram);
-    for (std::size_t node = 0; node < places.size(); ++node)
-        draw_token(diagram, static_cast<raft::NodeId>(node), places[node]);
+    for (std::size_t node = 0; node < centers.size(); ++node)
+        draw_token(diagram, static_cast<raft::NodeId>(node), centers[node]);
     return scene;
 }
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "render/timeline/notable.h"
+#include "render/timeline/mark_groups.h"
 #include "render/timeline_layout.h"
 
 namespace render {
@@ -17,13 +17,13 @@ class Strip {
           theme_(*view.theme),
           scene_(scene),
           strip_(strip),
-          place_(run_strip_area(scene.area, view.font_size)),
+          rect_(run_strip_area(scene.area, view.font_size)),
           em_(view.font_size) {}
 
     void draw() {
-        const float known = x_of(std::min(timeline_.known, strip_.end));
-        box(place_.x, place_.right(), 0.46F, 0.54F, theme_.border);
-        box(place_.x, known, 0.46F, 0.54F, theme_.follower);
+        const float known_x = x_of(std::min(timeline_.known_until, strip_.end));
+        box(rect_.x, rect_.right(), 0.46F, 0.54F, theme_.border);
+        box(rect_.x, known_x, 0.46F, 0.54F, theme_.follower);
         draw_leaders();
         draw_marks();
         draw_commits();
@@ -33,26 +33,26 @@ class Strip {
 
   private:
     float x_of(sim::Time at) const {
-        const double part = static_cast<double>(std::clamp<sim::Time>(at, 0, strip_.end)) /
-                            static_cast<double>(std::max<sim::Time>(strip_.end, 1));
-        return place_.x + static_cast<float>(part) * place_.width;
+        const double fraction = static_cast<double>(std::clamp<sim::Time>(at, 0, strip_.end)) /
+                                static_cast<double>(std::max<sim::Time>(strip_.end, 1));
+        return rect_.x + static_cast<float>(fraction) * rect_.width;
     }
 
     // `top` and `bottom` are fractions of the height.
     void box(float left, float right, float top, float bottom, Color color) {
         if (right <= left) return;
         scene_.shapes.emplace_back(
-            Box{.rect = {left, place_.y + top * place_.height, right - left, (bottom - top) * place_.height},
+            Box{.rect = {left, rect_.y + top * rect_.height, right - left, (bottom - top) * rect_.height},
                 .rounding = 0,
                 .fill = color,
                 .stroke = {}});
     }
 
     // Skips marks that are so close to the previous one that they would cover each other.
-    class Row {
+    class MarkSpacer {
       public:
-        bool is_free(float x, float least) {
-            if (x - last_ < least) return false;
+        bool try_place(float x, float min_gap) {
+            if (x - last_ < min_gap) return false;
             last_ = x;
             return true;
         }
@@ -63,38 +63,38 @@ class Strip {
 
     void draw_leaders() {
         for (raft::NodeId node = 0; node < timeline_.outline->node_count(); ++node) {
-            float drawn = place_.x;
-            for (const sim::RoleSpan& span : timeline_.outline->lane(node)) {
+            float drawn_until = rect_.x;
+            for (const history::RoleSpan& span : timeline_.outline->lane(node)) {
                 if (span.role != raft::Role::Leader || !span.up) continue;
-                const float left = std::max(drawn, x_of(span.from));
-                const float right = std::max(x_of(std::min(span.to, timeline_.known)), left + 0.5F);
-                if (right - drawn < 1) continue; // covered by what is drawn already
-                box(left, std::min(right, place_.right()), 0.36F, 0.64F, theme_.leader);
-                drawn = right;
+                const float left = std::max(drawn_until, x_of(span.from));
+                const float right = std::max(x_of(std::min(span.to, timeline_.known_until)), left + 0.5F);
+                if (right - drawn_until < 1) continue; // covered by what has already been drawn
+                box(left, std::min(right, rect_.right()), 0.36F, 0.64F, theme_.leader);
+                drawn_until = right;
             }
         }
     }
 
     void draw_marks() {
-        Row faults;
-        Row elections;
+        MarkSpacer faults;
+        MarkSpacer elections;
         const float width = std::max(1.5F, 0.11F * em_);
-        for (const sim::Mark& mark : timeline_.outline->marks()) {
+        for (const history::Mark& mark : timeline_.outline->marks()) {
             const float x = x_of(mark.at);
-            if (mark.kind == sim::Mark::Kind::NewTerm) {
-                if (elections.is_free(x, 1.5F * width)) box(x, x + width, 0.3F, 0.7F, theme_.candidate);
-            } else if (mark.kind == sim::Mark::Kind::ByUser && tone_of(mark.input) == InputTone::Trouble) {
-                if (faults.is_free(x, 1.5F * width)) box(x, x + width, 0, 0.24F, theme_.trouble);
+            if (mark.kind == history::Mark::Kind::NewTerm) {
+                if (elections.try_place(x, 1.5F * width)) box(x, x + width, 0.3F, 0.7F, theme_.candidate);
+            } else if (mark.kind == history::Mark::Kind::ByUser && tone_of(mark.input) == InputTone::Trouble) {
+                if (faults.try_place(x, 1.5F * width)) box(x, x + width, 0, 0.24F, theme_.trouble);
             }
         }
     }
 
     void draw_commits() {
-        Row row;
+        MarkSpacer row;
         const float width = std::max(1.0F, 0.08F * em_);
-        for (const sim::CommitBurst& one : timeline_.outline->commits()) {
-            const float x = x_of(one.from);
-            if (row.is_free(x, width)) box(x, x + width, 0.78F, 0.98F, theme_.muted_text);
+        for (const history::CommitBurst& burst : timeline_.outline->commits()) {
+            const float x = x_of(burst.from);
+            if (row.try_place(x, width)) box(x, x + width, 0.78F, 0.98F, theme_.muted_text);
         }
     }
 
@@ -102,9 +102,8 @@ class Strip {
         const float size = 0.5F * em_;
         for (const sim::Bookmark& bookmark : strip_.bookmarks) {
             const float x = x_of(bookmark.at);
-            const float top = place_.y - 0.12F * em_;
-            scene_.shapes.emplace_back(
-                Line{{x, top}, {x, place_.bottom() + 0.12F * em_}, {theme_.accent, 0.12F * em_}});
+            const float top = rect_.y - 0.12F * em_;
+            scene_.shapes.emplace_back(Line{{x, top}, {x, rect_.bottom() + 0.12F * em_}, {theme_.accent, 0.12F * em_}});
             scene_.shapes.emplace_back(Polygon{.points = {{x, top}, {x - size, top + size / 2}, {x, top + size}},
                                                .fill = theme_.accent,
                                                .stroke = {}});
@@ -112,10 +111,10 @@ class Strip {
     }
 
     void draw_window() {
-        const float least = 0.5F * em_;
-        const float left = std::min(x_of(strip_.shown_from), place_.right() - least);
-        const float right = std::max(x_of(strip_.shown_to), left + least);
-        const Rect window{left, place_.y - 0.12F * em_, right - left, place_.height + 0.24F * em_};
+        const float min_width = 0.5F * em_;
+        const float left = std::min(x_of(strip_.visible_from), rect_.right() - min_width);
+        const float right = std::max(x_of(strip_.visible_to), left + min_width);
+        const Rect window{left, rect_.y - 0.12F * em_, right - left, rect_.height + 0.24F * em_};
         scene_.shapes.emplace_back(
             Box{.rect = window, .rounding = 0.2F * em_, .fill = kNone, .stroke = {theme_.text, 0.1F * em_}});
         const float now = x_of(strip_.now);
@@ -126,7 +125,7 @@ class Strip {
     const Theme& theme_;
     Scene& scene_;
     const RunStrip& strip_;
-    Rect place_;
+    Rect rect_;
     float em_;
 };
 

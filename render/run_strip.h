@@ -12,15 +12,15 @@ namespace render {
 
 struct RunStrip {
     sim::Time end = sim::kSecond; // the time at the right end; the left end is time 0
-    sim::Time shown_from = 0;
-    sim::Time shown_to = 0;
+    sim::Time visible_from = 0;
+    sim::Time visible_to = 0;
     sim::Time now = 0;
     std::span<const sim::Bookmark> bookmarks{};
 };
 
 Scene run_strip_scene(const Timeline& timeline, const View& view, Rect area, const RunStrip& strip);
 
-// The part of that picture that corresponds to time, aligned with the lanes of a timeline of the same width.
+// The part of the strip that the time axis covers, aligned with the lanes of a timeline of the same width.
 Rect run_strip_area(Rect area, float font_size);
 
 } // namespace render

@@ -1,5 +1,4 @@
-// A picture as plain data: shapes in painting order, and areas that react to the mouse. The layouts create scenes;
-// svg.h and paint/ output them.
+// Scenes: pictures as plain data, and hit testing on them.
 #pragma once
 
 #include <cstdint>
@@ -12,6 +11,9 @@
 #include "render/geometry.h"
 
 namespace render {
+
+// A picture as plain data: shapes in painting order, and areas that react to the mouse. The layouts create scenes;
+// svg.h and paint/ output them.
 
 struct Color {
     std::uint8_t r = 0;
@@ -110,7 +112,7 @@ struct Text {
 
 using Shape = std::variant<Line, Polyline, Polygon, Circle, Arc, Box, Text>;
 
-// The things that an area can stand for.
+// The targets that a hit area can represent.
 using sim::ClientTarget;
 using sim::EntryTarget;
 using sim::LinkTarget;
@@ -124,9 +126,11 @@ struct HitArea {
     Target target;
     Point a;
     Point b;
-    float reach = 0; // the greatest distance from the line a–b; unused with a rectangle
+    float radius = 0; // the maximum distance from the line a–b; unused with a rectangle
     std::optional<Rect> rect;
-    float aim = 0; // of a disc that is hard to hit: a click this near still means it, unless it hits more than a line
+    // For a disc that is hard to hit: a click within this radius selects it, unless it directly hits something other
+    // than a line.
+    float aim_radius = 0;
 
     friend bool operator==(const HitArea&, const HitArea&) = default;
 };
@@ -135,9 +139,22 @@ struct Scene {
     Rect area;
     std::vector<Shape> shapes;
     std::vector<HitArea> hits; // in painting order: the last one that contains a point wins
-    std::vector<Rect> pointed; // the places of the halos around highlighted things, in painting order
+    std::vector<Rect> halos;   // the rectangles of the halos around highlighted targets, in painting order
 
     friend bool operator==(const Scene&, const Scene&) = default;
 };
+
+// Hit testing: finds the target under the mouse pointer or a touch.
+
+// The distance of a point from the centre of an area, or nullopt if the point is outside. `touch_size` is the width of
+// a fingertip in pixels, 0 for a mouse. Smaller areas are enlarged to that size.
+std::optional<float> distance_within(const HitArea& area, Point at, float touch_size = 0);
+
+// Orders two results of distance_within; nullopt comes last.
+bool is_nearer(std::optional<float> a, std::optional<float> b);
+
+// Returns the topmost target at a point. If there is none, or only a line, returns the nearest target that is in range
+// once it is enlarged to its aiming radius or to `touch_size`.
+std::optional<Target> hit_test(const Scene& scene, Point at, float touch_size = 0);
 
 } // namespace render

@@ -28,7 +28,7 @@ class Writer {
     Writer& attribute(std::string_view name, std::string_view value) {
         out_ += ' ';
         out_ += name;
-        out_ += "=\"" + escaped(value) + '"';
+        out_ += "=\"" + escape_xml(value) + '"';
         return *this;
     }
 
@@ -46,13 +46,13 @@ class Writer {
     // Writes at most two decimals, without trailing zeros.
     void number(float value) {
         const long long hundredths = std::llround(static_cast<double>(value) * 100);
-        const long long size = std::abs(hundredths);
+        const long long magnitude = std::abs(hundredths);
         out_ += hundredths < 0 ? "-" : "";
-        out_ += std::to_string(size / 100);
-        if (size % 100 == 0) return;
+        out_ += std::to_string(magnitude / 100);
+        if (magnitude % 100 == 0) return;
         out_ += '.';
-        out_ += static_cast<char>('0' + size % 100 / 10);
-        if (size % 10 != 0) out_ += static_cast<char>('0' + size % 10);
+        out_ += static_cast<char>('0' + magnitude % 100 / 10);
+        if (magnitude % 10 != 0) out_ += static_cast<char>('0' + magnitude % 10);
     }
 
     std::string& out() { return out_; }
@@ -64,9 +64,9 @@ class Writer {
 std::string hex(Color color) {
     constexpr std::string_view kDigits = "0123456789ABCDEF";
     std::string text = "#";
-    for (const std::uint8_t part : {color.r, color.g, color.b}) {
-        text += kDigits[part >> 4U];
-        text += kDigits[part & 15U];
+    for (const std::uint8_t channel : {color.r, color.g, color.b}) {
+        text += kDigits[channel >> 4U];
+        text += kDigits[channel & 15U];
     }
     return text;
 }
@@ -157,11 +157,11 @@ class ShapeWriter {
         const Point from = on_circle(arc.center, arc.radius, arc.from);
         const Point to = on_circle(arc.center, arc.radius, arc.to);
         std::string path = "M";
-        Writer way(path);
+        Writer path_writer(path);
         const auto add = [&](float x, float y) {
-            way.number(x);
+            path_writer.number(x);
             path += ' ';
-            way.number(y);
+            path_writer.number(y);
         };
         add(from.x, from.y);
         path += " A";
@@ -194,7 +194,7 @@ class ShapeWriter {
         }
         write_fill(svg_, text.color);
         svg_.out() += '>';
-        svg_.out() += escaped(text.text);
+        svg_.out() += escape_xml(text.text);
         svg_.out() += "</text>\n";
     }
 
@@ -221,9 +221,9 @@ class ShapeWriter {
 
 // Writes the patterns of hatched shapes, one for each colour.
 void write_patterns(std::span<const Scene> scenes, std::string& out) {
-    std::set<std::string> known;
+    std::set<std::string> written;
     const auto add = [&](bool hatched, const Stroke& stroke) {
-        if (!hatched || !known.insert(pattern_name(stroke)).second) return;
+        if (!hatched || !written.insert(pattern_name(stroke)).second) return;
         const float pitch = hatch_pitch(stroke);
         Writer svg(out);
         svg.open("pattern").attribute("id", pattern_name(stroke)).attribute("patternUnits", "userSpaceOnUse");
@@ -247,7 +247,7 @@ void write_patterns(std::span<const Scene> scenes, std::string& out) {
 
 } // namespace
 
-std::string escaped(std::string_view text) {
+std::string escape_xml(std::string_view text) {
     std::string result;
     for (const char c : text) {
         switch (c) {

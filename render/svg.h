@@ -12,7 +12,7 @@ namespace render {
 // Paints the scenes one after the other on `background`.
 std::string to_svg(std::span<const Scene> scenes, Rect size, Color background);
 
-// For text or an attribute of XML and HTML.
-std::string escaped(std::string_view text);
+// Escapes the text for use as XML or HTML content, or as an attribute value.
+std::string escape_xml(std::string_view text);
 
 } // namespace render

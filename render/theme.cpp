@@ -1,7 +1,5 @@
 #include "render/theme.h"
 
-#include "render/color.h"
-
 namespace render {
 
 namespace {
@@ -94,13 +92,13 @@ const TermColors& term_colors(const Theme& theme, raft::Term term) {
     return term == 0 ? theme.no_term : theme.terms[(term - 1) % theme.terms.size()];
 }
 
-Color pale(const Theme& theme, const TermColors& term) {
+Color pale_fill(const Theme& theme, const TermColors& term) {
     return mixed(term.fill, theme.surface, 0.28F);
 }
 
-Color fresh(const TermColors& term) {
-    const bool light_ink = luminance(term.on) > luminance(term.fill);
-    return mixed(term.fill, light_ink ? rgb(0x0B1016) : rgb(0xFFFFFF), 0.45F);
+Color just_committed_fill(const TermColors& term) {
+    const bool light_text = luminance(term.on_fill) > luminance(term.fill);
+    return mixed(term.fill, light_text ? rgb(0x0B1016) : rgb(0xFFFFFF), 0.45F);
 }
 
 } // namespace render

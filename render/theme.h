@@ -1,19 +1,59 @@
-// The colours of a theme. Roles, faults and clients also differ in shape, so nothing depends on colour alone. Signs
-// have a contrast of at least 3 : 1 to everything next to them, text of 4.5 : 1. Selected things have an outline in the
-// text colour.
+// Colour arithmetic, and the light and dark themes.
 #pragma once
 
+#include <algorithm>
 #include <array>
+#include <cmath>
+#include <cstdint>
 
 #include "render/scene.h"
 
 namespace render {
 
+// Computes colours from other colours.
+
+// The colour with its alpha multiplied by `opacity` (0 to 1).
+inline Color faded(Color color, float opacity) {
+    const float a = static_cast<float>(color.a) * std::clamp(opacity, 0.0F, 1.0F);
+    color.a = static_cast<std::uint8_t>(std::lround(a));
+    return color;
+}
+
+// Mixes `share` (0 to 1) of `color` with `background` and keeps its alpha. Unlike transparency, this looks the same on
+// screen and in SVG files.
+inline Color mixed(Color color, Color background, float share) {
+    const auto mix_channel = [share](std::uint8_t a, std::uint8_t b) {
+        return static_cast<std::uint8_t>(
+            std::lround(share * static_cast<float>(a) + (1 - share) * static_cast<float>(b)));
+    };
+    return {mix_channel(color.r, background.r), mix_channel(color.g, background.g), mix_channel(color.b, background.b),
+            color.a};
+}
+
+// Relative luminance, and the contrast ratio of two colours, from WCAG 2.1: 1 for equal colours, 21 for black on white.
+inline double luminance(Color color) {
+    const auto linear = [](std::uint8_t channel) {
+        const double value = channel / 255.0;
+        return value <= 0.04045 ? value / 12.92 : std::pow((value + 0.055) / 1.055, 2.4);
+    };
+    return 0.2126 * linear(color.r) + 0.7152 * linear(color.g) + 0.0722 * linear(color.b);
+}
+
+inline double contrast(Color a, Color b) {
+    const double luminance_a = luminance(a) + 0.05;
+    const double luminance_b = luminance(b) + 0.05;
+    return luminance_a > luminance_b ? luminance_a / luminance_b : luminance_b / luminance_a;
+}
+
+// The colours of a theme. Roles, faults and clients also differ in shape, so nothing depends on colour alone. Icons
+// have a contrast of at least 3:1 to their surroundings, and text at least 4.5:1. Selected items have an outline in the
+// text colour.
+
 // The colours of a term.
 struct TermColors {
-    Color fill; // of its entries
-    Color on;   // of text on filled entries
-    Color ink;  // of other text about the term
+    Color fill;    // of its entries
+    Color on_fill; // of text on filled entries
+    Color text;    // of other text about the term
 };
 
 struct Theme {
@@ -38,17 +78,17 @@ struct Theme {
     Color stopped_fill;
     Color client;
     Color trouble; // cuts, losses, partitions
-    Color accent;  // focus, and highlighted things
+    Color accent;  // focus and highlights
 
-    // For text about the thing with that colour: contrast of at least 4.5 : 1 on `background` and `surface`.
+    // Text variants of the colours above, with a contrast of at least 4.5:1 on `background` and `surface`.
     Color follower_text;
     Color candidate_text;
     Color leader_text;
     Color client_text;
     Color trouble_text;
 
-    // Of terms 1, 2, …; after the last, the first follows. Dark ones with light text alternate with light ones with
-    // dark text, and each pair differs for colour-blind people, too.
+    // The colours of terms 1, 2, …, repeating cyclically. Dark fills with light text alternate with light fills with
+    // dark text, and colour-blind users can distinguish each pair.
     std::array<TermColors, 6> terms;
     TermColors no_term; // grey, for a term that is not known
 };
@@ -56,14 +96,13 @@ struct Theme {
 const Theme& light_theme();
 const Theme& dark_theme();
 
-// `term` 0: it is not known.
+// A `term` of 0 means that the term is unknown.
 const TermColors& term_colors(const Theme& theme, raft::Term term);
 
 // The fill of an entry that is committed although its node does not know it yet. Use the colour `text` on it.
-Color pale(const Theme& theme, const TermColors& term);
+Color pale_fill(const Theme& theme, const TermColors& term);
 
-// A stronger fill for an entry that its node has just learned to be committed, until the animation has replaced it by
-// the ordinary fill.
-Color fresh(const TermColors& term);
+// A stronger fill for an entry that its node has just learned is committed. An animation fades it to the ordinary fill.
+Color just_committed_fill(const TermColors& term);
 
 } // namespace render

@@ -11,16 +11,16 @@ namespace render {
 
 // Valid until the history grows.
 struct Timeline {
-    const sim::Outline* outline = nullptr;
-    const sim::Operations* operations = nullptr;
-    sim::Time known = 0; // everything up to this time is known
-    sim::Time to = 0;    // the end of the visible part
-    // True if the visible part is short enough to show each message. Otherwise `messages` is empty, and the outline
-    // contains their numbers.
-    bool near = true;
+    const history::Outline* outline = nullptr;
+    const history::Operations* operations = nullptr;
+    sim::Time known_until = 0; // the run has been simulated up to this time
+    sim::Time to = 0;          // the end of the visible part
+    // True if the visible range is short enough to show each message. Otherwise `messages` is empty, and the outline
+    // provides message counts.
+    bool detailed = true;
     Messages messages;
 };
 
-Timeline timeline_of(const sim::History& history, sim::Time from, sim::Time to);
+Timeline timeline_of(const history::History& history, sim::Time from, sim::Time to);
 
 } // namespace render

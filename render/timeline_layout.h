@@ -9,11 +9,8 @@
 #include "raft/sim/time.h"
 #include "render/scene.h"
 #include "render/timeline.h"
-#include "render/timeline/alarm.h"
-#include "render/timeline/causes.h"
-#include "render/timeline/message_filter.h"
-#include "render/timeline/occurrences.h"
-#include "render/timeline/things.h"
+#include "render/timeline/canvas.h"
+#include "render/timeline/highlights.h"
 #include "render/view.h"
 
 namespace render {
@@ -23,16 +20,16 @@ struct TimelineOptions {
     MessageFilter filter{};
     std::span<const sim::Bookmark> bookmarks{};
     std::span<const Alarm> alarms{};
-    std::span<const CausePoint> causes{};      // newest first; connected by a thin line
-    std::span<const Occurrence> occurrences{}; // events to emphasise, such as those of one rule
-    std::vector<ThingPlace>* things = nullptr; // if set, receives the areas that react to the mouse
+    std::span<const CausePoint> causes{};           // newest first; connected by a thin line
+    std::span<const Occurrence> occurrences{};      // events to emphasise, such as those of one rule
+    std::vector<TimelineItemArea>* items = nullptr; // if set, receives the areas that react to the mouse
 };
 
 // `from` and `to`: the times at the left and right end of the lanes; `now`: the current time.
 Scene timeline_scene(const Timeline& timeline, const View& view, Rect area, sim::Time from, sim::Time to, sim::Time now,
-                     const TimelineOptions& wish = {});
+                     const TimelineOptions& options = {});
 
-// The time at an x coordinate of that picture, clamped to [from, to], and the part of the area that contains the lanes
+// The time at an x coordinate of the timeline, clamped to [from, to], and the part of the area that contains the lanes
 // without their names.
 sim::Time time_at(float x, Rect area, float font_size, sim::Time from, sim::Time to);
 Rect lanes_area(Rect area, float font_size);

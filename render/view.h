@@ -1,24 +1,52 @@
-// The settings that determine how a world is drawn.
+// The settings that determine how a world is drawn, including hidden clients and animations.
 #pragma once
 
 #include <optional>
+#include <span>
 #include <vector>
 
 #include "raft/core/node.h"
+#include "raft/core/types.h"
 #include "raft/sim/time.h"
-#include "render/put_away.h"
+#include "render/catalog.h"
 #include "render/scene.h"
-#include "render/text.h"
 #include "render/theme.h"
 
 namespace sim {
-struct World;
-}
+
+// Clients that the user has hidden. A hidden client reappears when it sends a new request.
+
+struct Client;
+} // namespace sim
 
 namespace render {
 
-// The visible parts of the stage. A lesson begins with few of them.
-struct Shows {
+// A hidden client, with its latest request at the time it was hidden.
+struct HiddenClient {
+    raft::ClientId client = 0;
+    raft::RequestNumber request = 0;
+
+    friend bool operator==(const HiddenClient&, const HiddenClient&) = default;
+};
+
+// A client can be hidden only if it is not waiting for a reply and has no requests scheduled.
+bool can_be_hidden(const sim::Client& client);
+
+bool is_hidden(std::span<const HiddenClient> hidden_clients, const sim::Client& client);
+
+} // namespace render
+
+namespace sim {
+
+// The settings that determine how a world is drawn.
+
+struct World;
+} // namespace sim
+
+namespace render {
+
+// Which parts of the stage are visible. A lesson begins with only a few of them.
+struct VisibleParts {
     bool roles = true; // the appearance of the three roles and their names; without it, nodes look like databases
     bool values = true;
     bool terms = true;
@@ -27,9 +55,9 @@ struct Shows {
     bool clients = true; // and the messages to and from them
     bool links = true;
     bool messages = true;
-    bool client_column = true; // keep room for clients even if there are none; otherwise the nodes are centred
+    bool client_column = true; // reserve space for clients even if there are none; otherwise the nodes are centred
 
-    friend bool operator==(const Shows&, const Shows&) = default;
+    friend bool operator==(const VisibleParts&, const VisibleParts&) = default;
 };
 
 using sim::NodePart;
@@ -39,31 +67,51 @@ using sim::PartTarget;
 struct Camera {
     raft::NodeSet from;
     raft::NodeSet to;
-    float way = 1; // progress of the movement: 0 at `from`, 1 at `to`
+    float progress = 1; // progress of the movement: 0 at `from`, 1 at `to`
 
     friend bool operator==(const Camera&, const Camera&) = default;
 };
 
 struct View {
-    const Theme* theme = nullptr; // never null in use
-    const Words* words = nullptr; // never null in use
-    float font_size = 16;         // of ordinary text, in pixels; everything scales with it
-    float enlarged = 1;           // font_size relative to the size that the program would choose by itself
-    bool presenting = false;      // no text may be smaller than the least sizes for presenting, even if it gets crowded
-    double speed = 0.05;          // simulated seconds per real second; short effects last equally long at every speed
-    double still_for = 0;         // real seconds since the simulated time last moved: short effects end meanwhile
-    bool reduced_motion = false;  // no pulses or easing; messages still move because that is information
+    const Theme* theme = nullptr;     // never null in use
+    const Catalog* catalog = nullptr; // never null in use
+    float font_size = 16;             // of ordinary text, in pixels; everything scales with it
+    float font_scale = 1;             // font_size relative to the size that the program would choose by itself
+    bool presenting = false; // no text may be smaller than the minimum sizes for presenting, even if it gets crowded
+    double speed = 0.05;     // simulated seconds per real second; short effects last equally long at every speed
+    // Real seconds since the simulated time last changed; short animations finish during this time.
+    double paused_for = 0;
+    bool reduced_motion = false; // no pulses or easing; messages still move because that is information
     std::optional<Target> selected;
     raft::NodeSet selected_nodes; // additional nodes if several are selected
     std::optional<Target> hovered;
-    std::vector<HiddenClient> put_away; // hidden clients
-    Shows shows;
-    std::vector<sim::Spot> pointed; // things to highlight; those that do not exist are ignored
-    std::vector<Target> numbered;   // things that get numbers from 1 on, for sentences next to the picture
-    bool dim_rest = false;          // dim everything else if anything is highlighted
+    std::vector<HiddenClient> hidden_clients;
+    VisibleParts visible;
+    std::vector<sim::Spot> highlighted; // items to highlight; those that do not exist are ignored
+    std::vector<Target> numbered; // items that are numbered from 1, so that text next to the picture can refer to them
+    bool dim_rest = false;        // dim everything else if anything is highlighted
     // Another world of the same cluster that is shown next to this one: dim what is the same in both.
-    const sim::World* beside = nullptr;
+    const sim::World* compared_with = nullptr;
     Camera camera;
 };
+
+// Short animations for recent events. They advance with simulated time. While playback is paused they finish in real
+// time (View::paused_for), so that a paused picture is never left in mid-animation.
+
+// The duration of short effects, in real seconds at any playback speed.
+inline constexpr double kRoleChangeDuration = 0.4;
+inline constexpr double kCommitDuration = 0.25;
+inline constexpr double kVoteLingerDuration =
+    0.25; // how long a new leader's votes stay visible before its star appears
+inline constexpr double kLongestEffect = kRoleChangeDuration;
+
+// The progress (0 to 1) of an effect that began at `since`; 1 if it is over or motion is reduced.
+//
+// At progress 0 the picture must already show the new state, with the effect added to it: lessons often stop exactly at
+// the time of an event, and must not show the old state then.
+float effect_progress(const View& view, sim::Time now, sim::Time since, double duration = kRoleChangeDuration);
+
+// Applies a cubic ease-out to the progress.
+float eased(float progress);
 
 } // namespace render

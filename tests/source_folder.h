@@ -1,4 +1,4 @@
-// Where the source and what was built from it lie: tests read the data that is shipped and their own goldens, and one
+// The paths of the source tree and the built program. Tests read the bundled data and their golden files, and one
 // starts the program.
 #pragma once
 

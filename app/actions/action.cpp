@@ -1,35 +1,46 @@
 #include "app/actions/action.h"
 
 namespace app {
-namespace {
 
-// Puts the value into `result` if it is one of the group.
-template <class... Ones>
-bool take_from(const std::any& value, Action::Any& result, const std::variant<Ones...>* /*group*/) {
-    const auto take = [&]<class One>(const One* one) {
-        if (one != nullptr) result.emplace<std::variant<Ones...>>(std::in_place_type<One>, *one);
-        return one != nullptr;
-    };
-    return (take(std::any_cast<Ones>(&value)) || ...);
+std::string text_of(const Notice& notice, const render::Catalog& catalog) {
+    std::string text(catalog.get(notice.key));
+    for (const auto& [name, value] : notice.values) {
+        const std::string placeholder = "{" + name + "}";
+        if (const auto at = text.find(placeholder); at != std::string::npos)
+            text.replace(at, placeholder.size(), value);
+    }
+    return text;
 }
 
-bool take_from(const std::any& value, Action::Any& result, const CreateSituation* /*alone*/) {
-    const auto* perform = std::any_cast<CreateSituation>(&value);
-    if (perform != nullptr) result = *perform;
-    return perform != nullptr;
+namespace {
+
+// Stores `value` in `result` if its type belongs to the group. Returns whether it did.
+template <class... Ts>
+bool extract(const std::any& value, Action::Any& result, const std::variant<Ts...>* /*group*/) {
+    const auto try_store = [&]<class T>(const T* action) {
+        if (action != nullptr) result.emplace<std::variant<Ts...>>(std::in_place_type<T>, *action);
+        return action != nullptr;
+    };
+    return (try_store(std::any_cast<Ts>(&value)) || ...);
+}
+
+bool extract(const std::any& value, Action::Any& result, const CreateSituation* /*alone*/) {
+    const auto* situation = std::any_cast<CreateSituation>(&value);
+    if (situation != nullptr) result = *situation;
+    return situation != nullptr;
 }
 
 template <class... Groups>
-Action::Any any_of(const std::any& value, const std::variant<Groups...>* /*all*/) {
+Action::Any to_variant(const std::any& value, const std::variant<Groups...>* /*all*/) {
     Action::Any result;
-    (take_from(value, result, static_cast<const Groups*>(nullptr)) || ...);
+    (extract(value, result, static_cast<const Groups*>(nullptr)) || ...);
     return result;
 }
 
 } // namespace
 
 Action::Any Action::value() const {
-    return any_of(value_, static_cast<const Any*>(nullptr));
+    return to_variant(value_, static_cast<const Any*>(nullptr));
 }
 
 } // namespace app

@@ -1,50 +1,136 @@
-// What a user can ask for. Panels read constant state and return actions. Each action is a value for the one part of
-// the program that handles it; nothing else changes the state.
+// The user's actions and the values that they carry.
 #pragma once
 
 #include <any>
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <type_traits>
 #include <utility>
 #include <variant>
 #include <vector>
 
-#include "app/actions/notice.h"
 #include "app/actions/request_form.h"
-#include "app/actions/search_target.h"
-#include "app/actions/side_tabs.h"
 #include "raft/check/property.h"
+#include "raft/core/rules.h"
+#include "raft/core/types.h"
+#include "raft/history/highlights.h"
 #include "raft/history/run.h"
+#include "raft/lesson/condition.h"
 #include "raft/sim/input.h"
-#include "raft/sim/set_pieces.h"
+#include "raft/sim/situations.h"
 #include "raft/sim/time.h"
 #include "raft/why/claim.h"
 #include "raft/why/variation.h"
-#include "render/put_away.h"
+#include "render/catalog.h"
 #include "render/scene.h"
+#include "render/view.h"
 
 namespace app {
 
-// The run and its time: to Session.
+// A message to the user, stored as a catalog key and its values so that it can be displayed in whichever language is
+// current.
+
+struct Notice {
+    bool is_error = false;
+    std::string key;
+    std::vector<std::pair<std::string, std::string>> values;
+
+    // The notice may have a button that switches to another branch.
+    enum class Offer { None, ReplacedBranch, UserBranch };
+    Offer offer = Offer::None;
+};
+
+std::string text_of(const Notice& notice, const render::Catalog& catalog);
+
+// The targets that the user can seek to, other than the next row of the event list.
+
+struct MessageTo { // a message arrives at the node
+    raft::NodeId node = 0;
+    friend bool operator==(const MessageTo&, const MessageTo&) = default;
+};
+
+// A rule of the paper is applied by this node, or by any node if `node` is empty.
+struct RuleApplied {
+    raft::Rule rule{};
+    std::optional<raft::NodeId> node;
+    friend bool operator==(const RuleApplied&, const RuleApplied&) = default;
+};
+
+struct BrokenProperty { // one of the five properties of Figure 3 is violated
+    friend bool operator==(const BrokenProperty&, const BrokenProperty&) = default;
+};
+
+using SearchTarget = std::variant<history::EventKind, MessageTo, RuleApplied, BrokenProperty, lesson::Condition>;
+
+// The tabs of the panel on the right, in their order.
+
+enum class Tab : std::uint8_t { Events, Why, Node, Logs, Clients, Rules, Safety };
+inline constexpr int kTabCount = 7;
+// In the order of Tab. These names must stay stable: files, links, control ids and catalog keys ("panel.NAME") use
+// them.
+inline constexpr std::array<std::string_view, kTabCount> kTabNames{"events",  "why",   "node",  "logs",
+                                                                   "clients", "rules", "safety"};
+constexpr std::string_view name_of(Tab tab) {
+    return kTabNames[static_cast<std::size_t>(tab)];
+}
+
+class TabSet {
+  public:
+    static constexpr TabSet all() {
+        TabSet tabs;
+        tabs.bits_ = (1U << static_cast<unsigned>(kTabCount)) - 1;
+        return tabs;
+    }
+
+    constexpr void insert(Tab tab) { bits_ |= bit_of(tab); }
+    constexpr bool contains(Tab tab) const { return (bits_ & bit_of(tab)) != 0; }
+    constexpr bool empty() const { return bits_ == 0; }
+
+    // Returns the next tab in the set, or nullopt after the last.
+    constexpr std::optional<Tab> after(Tab tab) const { return first_from(static_cast<int>(tab) + 1); }
+
+    // Returns `tab` if it is in the set, otherwise the first tab. The set must not be empty.
+    constexpr Tab or_first(Tab tab) const { return contains(tab) ? tab : *first_from(0); }
+
+    friend constexpr bool operator==(const TabSet&, const TabSet&) = default;
+
+  private:
+    static constexpr unsigned bit_of(Tab tab) { return 1U << static_cast<unsigned>(tab); }
+    constexpr std::optional<Tab> first_from(int first) const {
+        for (int tab = first; tab < kTabCount; ++tab) {
+            if (contains(static_cast<Tab>(tab))) return static_cast<Tab>(tab);
+        }
+        return std::nullopt;
+    }
+
+    unsigned bits_ = 0;
+};
+
+// Everything a user can ask for. Panels read constant state and return actions. Each action is a value that exactly one
+// part of the program handles; nothing else changes the state.
+
+// Actions on the run and its current time, handled by Session.
 struct PlayOrPause {};
 struct StepToNextEvent {};
 struct StepToPreviousEvent {};
-struct StepAlongRows { // of the event list
+struct StepToRow { // Steps to the next or previous row of the event list.
     bool forward = true;
-    std::set<std::uint64_t> unfolded; // as ViewState has them
+    std::set<std::uint64_t> expanded; // the expanded events, copied from ViewState
 };
-// Goes to the first moment at which this happens, known or not; without `at_once` it plays there at the set speed.
-struct GoOnTo {
-    SearchTarget what;
-    bool at_once = true;
-    sim::Time within = 60 * sim::kSecond; // from now on
+// Seeks to the next occurrence of the target, simulating further if necessary. If `immediate` is false, plays there at
+// the current speed.
+struct SeekForward {
+    SearchTarget target;
+    bool immediate = true;
+    sim::Time within = 60 * sim::kSecond; // search limit, relative to the current time
 };
-struct GoBackTo { // the last time
-    std::variant<sim::EventKind, MessageTo, RuleApplied> what;
+struct SeekBackward { // Seeks to the most recent occurrence of the target.
+    std::variant<history::EventKind, MessageTo, RuleApplied> target;
 };
 struct GoTo {
     sim::Time at = 0;
@@ -61,59 +147,62 @@ struct ApplyInputs {
     std::vector<sim::Input> inputs; // in order
 
     ApplyInputs(const sim::Input& input) : inputs{input} {} // NOLINT(google-explicit-constructor): mostly it is one
-    explicit ApplyInputs(std::vector<sim::Input> several) : inputs(std::move(several)) {}
+    explicit ApplyInputs(std::vector<sim::Input> group) : inputs(std::move(group)) {}
 };
-struct RestoreFuture {}; // that the last input in the past replaced; in a lesson: the user's own future
-struct ShowFuture {      // another future of the run
-    sim::BranchId branch = 0;
+// Returns to the branch that the last input in the past replaced; in a lesson, to the user's own branch.
+struct RestoreBranch {};
+struct ShowBranch { // Switches to another branch of the run.
+    history::BranchId branch = 0;
 };
-struct NameFuture { // with an empty name, the future is named after its first action again
-    sim::BranchId branch = 0;
+struct RenameBranch { // An empty name restores the default: the branch is named after its first action.
+    history::BranchId branch = 0;
     std::string name;
 };
-struct DeleteFuture { // and all futures that branch off from it. Can be undone. The first one cannot be deleted
-    sim::BranchId branch = 0;
+struct DeleteBranch { // Deletes the branch and its descendants. Can be undone. The root branch cannot be deleted.
+    history::BranchId branch = 0;
 };
-struct SeeFuture { // a future that the program has tried: with another action in it, played from there on
+struct ShowVariation { // Plays a what-if variation that the program has tried, starting at `from`.
     why::Variation variation;
     sim::Time from = 0;
-    std::optional<sim::Time> until; // nothing: it goes on
+    std::optional<sim::Time> until; // nullopt: keep playing
 };
-struct SetBookmark { // at this time in all futures; without a name, removes the bookmark
+struct SetBookmark { // Sets a bookmark at this time on all branches. Without a name, removes the bookmark.
     sim::Time at = 0;
     std::optional<std::string> name;
 };
-struct StopHere {}; // ends a long way to another time
-struct Undo {};     // the last action that changed the run
+struct CancelSeek {}; // Stops a long seek where it has got to.
+struct Undo {};       // Undoes the last action that changed the run.
 struct Redo {};
 
-using SessionAction = std::variant<PlayOrPause, StepToNextEvent, StepToPreviousEvent, StepAlongRows, GoOnTo, GoBackTo,
-                                   GoTo, GoToStart, GoToEnd, SetSpeed, Faster, Slower, ApplyInputs, RestoreFuture,
-                                   ShowFuture, SeeFuture, NameFuture, DeleteFuture, SetBookmark, StopHere, Undo, Redo>;
+using SessionAction =
+    std::variant<PlayOrPause, StepToNextEvent, StepToPreviousEvent, StepToRow, SeekForward, SeekBackward, GoTo,
+                 GoToStart, GoToEnd, SetSpeed, Faster, Slower, ApplyInputs, RestoreBranch, ShowBranch, ShowVariation,
+                 RenameBranch, DeleteBranch, SetBookmark, CancelSeek, Undo, Redo>;
 
-// How the run is looked at: to ViewState.
-enum class HelpPage { Keys, Mouse, Signs, Words };
+// Actions on the view, handled by ViewState.
+enum class HelpPage { Keys, Mouse, Symbols, Glossary };
 enum class Dialog { None, Open, Save, Export, ExportStage, Film, Help, NewCluster, Timing, RunUntil };
 
-// The pictures whose things react to the mouse. Side: words in the side panel about things in the others.
-enum class Picture { Stage, StageBeside, Logs, Roles, Timeline, Side };
+// The pictures whose items react to the mouse. Side is text in the side panel that refers to items in the other
+// pictures.
+enum class Picture { Stage, ComparisonStage, Logs, Roles, Timeline, Side };
 struct Select {
     std::optional<render::Target> target;
-    Picture in = Picture::Stage; // messages of another future are others, though numbered alike
-    bool opens_card = false;     // beside the node on the stage
+    Picture picture = Picture::Stage; // needed because different branches reuse the same message ids
+    bool opens_card = false;          // opens the node's card next to it on the stage
 };
 struct CloseNodeCard {};
 struct ToggleSelected { // adds the node to the selection, or removes it
     raft::NodeId node = 0;
 };
-struct SelectNodes { // in addition to the selected ones
+struct SelectNodes { // Adds the nodes to the selection.
     raft::NodeSet nodes;
 };
-struct Hover { // the thing under the mouse or the keyboard focus, if any
+struct Hover { // The item under the mouse or with the keyboard focus, if any.
     std::optional<render::Target> target;
-    Picture in = Picture::Stage;
+    Picture picture = Picture::Stage;
 };
-struct OpenMenu { // of a thing; without one, of the stage
+struct OpenMenu { // Opens the context menu of the target, or of the stage if there is no target.
     std::optional<render::Target> target;
     std::optional<raft::NodeId> node = {}; // for the menu of a moment: the node of the event
 };
@@ -123,22 +212,22 @@ struct ShowTab {
 struct AskWhyNot { // without a claim, the tab explains events again
     std::optional<why::Claim> claim;
 };
-struct ShowNextTab {}; // a panel without room of its own opens, shows the next tab, and closes after the last
+struct ShowNextTab {}; // A collapsed panel opens, shows the next tab, and closes after the last tab.
 struct ShowDialog {
     Dialog dialog = Dialog::None;
 };
 struct ShowHelpPage {
     HelpPage page = HelpPage::Keys;
 };
-struct PressedKey {             // a key with a command
-    std::string shown;          // on the key
-    std::string_view words_key; // what it does
+struct PressedKey {               // A key that is bound to a command was pressed.
+    std::string label;            // as printed on the key
+    std::string_view catalog_key; // describes the command
 };
 struct FocusRequestBox {};
-// From now on the arrow keys move between controls. Again: the focus moves to the next part of the window.
+// Enables arrow-key navigation between controls. If that is already on, moves the focus to the next part of the window.
 struct FocusNextPart {};
 struct LeaveKeyboardFocus {};
-struct ShowTimes { // on the timeline
+struct ShowTimeRange { // Sets the visible time range of the timeline.
     sim::Time from = 0;
     sim::Time to = 0;
 };
@@ -146,46 +235,47 @@ struct FilterLane { // emphasises the node's messages on the timeline, or stops 
     raft::NodeId node = 0;
 };
 struct ShowHeartbeats { // on the timeline, with their replies
-    bool shown = true;
+    bool visible = true;
 };
 struct ShowAllMessages {}; // on the timeline
 struct ShowLogsFrom {      // the first column of the log table; 0: the newest entries, or what is selected
     raft::Index index = 0;
 };
-// What the next line on the stage does without a modifier key, as chosen in its menu.
-enum class StageLine { None, Cut, Heal, Select };
-struct DrawNext {
-    StageLine line = StageLine::None;
+// The tool that the next line drawn on the stage uses when no modifier key is held. It is chosen in the stage's menu.
+enum class LineTool { None, Cut, Heal, Select };
+struct SetLineTool {
+    LineTool tool = LineTool::None;
 };
-struct ToggleSmallEvents {}; // such as heartbeats, in the event list
-struct FoldEvent {           // shows or hides the parts of an event in the list
+struct ToggleMinorEvents {}; // such as heartbeats, in the event list
+struct ToggleEventExpanded { // shows or hides the parts of an event in the list
     std::uint64_t number = 0;
 };
-struct UnfoldRule { // shows or hides the details of a rule of Figure 2, and its uses on the timeline
+struct ToggleRuleExpanded { // shows or hides the details of a rule of Figure 2, and its uses on the timeline
     raft::Rule rule{};
 };
-struct UnfoldProperty { // the same for a property of Figure 3
+struct TogglePropertyExpanded { // the same for a property of Figure 3
     check::Property property{};
 };
-// The kinds of events to which Shift and an arrow key go. The first ones are those of EventKind; Message: one to the
-// selected node.
+// The kinds of events that Shift+arrow steps to. The first four match EventKind; Message is a message to the selected
+// node.
 enum class StepKind { Election, Commit, RoleChange, Fault, Message };
 struct RememberStep {
     StepKind kind = StepKind::Election;
 };
 struct DismissNotice {};
-struct ClosePanel {};  // a panel without room of its own
-struct DismissHint {}; // about what to watch in a scenario
+struct ClosePanel {};  // Closes a collapsed panel that was opened temporarily.
+struct DismissHint {}; // Dismisses the hint about what to watch in a scenario.
 struct ShowNotice {
     Notice notice;
 };
 struct ZoomToNode { // without a node, or with the same one again, shows the whole stage
     std::optional<raft::NodeId> node;
 };
-struct Compare { // shows another future beside this one; without one, ends the comparison
-    std::optional<sim::BranchId> with;
+struct Compare { // Shows another branch next to the current one. Without a branch, ends the comparison.
+    std::optional<history::BranchId> branch;
 };
-struct SelectNext { // in manual mode, one of the events that may come next; without one, the first
+// In manual mode, selects one of the events that may come next. Without an input, selects the first.
+struct SelectNext {
     std::optional<sim::Input> input;
 };
 struct HideClients { // until they send a new request
@@ -195,29 +285,32 @@ struct ShowAllClients {};
 
 using ViewAction =
     std::variant<Select, CloseNodeCard, ToggleSelected, SelectNodes, Hover, OpenMenu, ShowTab, AskWhyNot, ShowNextTab,
-                 ShowDialog, ShowHelpPage, PressedKey, FocusRequestBox, FocusNextPart, LeaveKeyboardFocus, ShowTimes,
-                 FilterLane, ShowHeartbeats, ShowAllMessages, ShowLogsFrom, ToggleSmallEvents, FoldEvent, UnfoldRule,
-                 UnfoldProperty, RememberStep, DismissNotice, ClosePanel, DismissHint, ShowNotice, ZoomToNode, Compare,
-                 SelectNext, HideClients, ShowAllClients, DrawNext, RequestForm>;
+                 ShowDialog, ShowHelpPage, PressedKey, FocusRequestBox, FocusNextPart, LeaveKeyboardFocus,
+                 ShowTimeRange, FilterLane, ShowHeartbeats, ShowAllMessages, ShowLogsFrom, ToggleMinorEvents,
+                 ToggleEventExpanded, ToggleRuleExpanded, TogglePropertyExpanded, RememberStep, DismissNotice,
+                 ClosePanel, DismissHint, ShowNotice, ZoomToNode, Compare, SelectNext, HideClients, ShowAllClients,
+                 SetLineTool, RequestForm>;
 
-// The lesson: to Document, which has its LessonPlayer. Without a lesson they do nothing.
-// One step on: to the end of the beat that plays, to the next beat, or back from the user's own future. At the end of
-// the lesson, leaves it.
+// Lesson actions, handled by the LessonPlayer of Document. They do nothing if no lesson is open.
+//
+// ContinueLesson skips to the end of the playing step, goes to the next step, or returns from the user's own branch. At
+// the end of the lesson, it leaves the lesson.
 struct ContinueLesson {};
 struct LessonBack {};
-struct GoToBeat {
-    std::size_t beat = 0; // of the lesson
+struct GoToStep {
+    std::size_t step = 0; // index into the lesson's steps
 };
-struct Choose { // an answer to the question that is asked
+struct ChooseAnswer { // Answers the current question.
     std::size_t choice = 0;
 };
-struct TakeOver {}; // begins the user's own future
+struct TakeOver {}; // Starts the user's own branch.
 struct ReturnToLesson {};
 struct LeaveLesson {}; // its cluster stays open
 
-using LessonAction = std::variant<ContinueLesson, LessonBack, GoToBeat, Choose, TakeOver, ReturnToLesson, LeaveLesson>;
+using LessonAction =
+    std::variant<ContinueLesson, LessonBack, GoToStep, ChooseAnswer, TakeOver, ReturnToLesson, LeaveLesson>;
 
-// Lasting settings: to SettingsFile.
+// Persistent settings, handled by SettingsFile.
 struct SwitchLanguage {};
 struct SwitchTheme {};
 struct TextLarger {};
@@ -230,54 +323,54 @@ struct TogglePanels {};      // hides or shows the side panel and the timeline
 struct ToggleTimeline {};    // hides or shows the timeline alone
 struct SwitchPointerHalo {}; // around the mouse
 struct SwitchPressedKeys {}; // shown in a bar
-struct RememberTab {         // that is open at the next start
+struct RememberTab {         // Sets the tab that is open at the next start.
     Tab tab{};
 };
-struct KeepTab { // in the row of tabs: the user has opened it once
+struct KeepTab { // Keeps the tab in the tab bar, because the user has opened it once.
     Tab tab{};
 };
-struct WindowPlace { // in units of the desktop
+struct WindowGeometry { // in desktop coordinates
     int x = 0;
     int y = 0;
     int width = 0; // 0: unknown
     int height = 0;
-    bool maximised = false;
+    bool maximized = false;
     bool full_screen = false;
 
-    friend bool operator==(const WindowPlace&, const WindowPlace&) = default;
+    friend bool operator==(const WindowGeometry&, const WindowGeometry&) = default;
 };
-struct SwitchBothLanguages {}; // of a lesson's texts
+struct SwitchBothLanguages {}; // Shows a lesson's texts in both languages, or in one.
 struct SwitchAskFirst {};
-struct SetReadingPace {
-    int words_per_minute = 0; // 0: the user continues by a key
+struct SetReadingSpeed {
+    int words_per_minute = 0; // 0: the user presses a key to continue
 };
 
 using SettingsAction = std::variant<SwitchLanguage, SwitchTheme, TextLarger, TextSmaller, TextNormal, SwitchPresenting,
                                     ToggleReducedMotion, ToggleSlowElections, TogglePanels, ToggleTimeline,
-                                    SwitchPointerHalo, SwitchPressedKeys, RememberTab, KeepTab, WindowPlace,
-                                    SwitchBothLanguages, SwitchAskFirst, SetReadingPace>;
+                                    SwitchPointerHalo, SwitchPressedKeys, RememberTab, KeepTab, WindowGeometry,
+                                    SwitchBothLanguages, SwitchAskFirst, SetReadingSpeed>;
 
-// Files: to Program.
+// File actions, handled by Program.
 struct OpenScenario { // or a lesson
     std::string path;
 };
-struct OpenLesson { // where the user left it, or at the first beat of a chapter
+struct OpenLesson { // Opens the lesson where the user left it, or at the first step of a chapter.
     std::string path;
     std::optional<std::size_t> chapter;
 };
-struct OpenDropped { // the first of them
+struct OpenDropped { // Opens the first of the dropped files.
     std::vector<std::string> paths;
 };
-struct Save {}; // to the run's own file; without one, asks for a name
+struct Save {}; // Saves to the run's own file, or asks for a name if it has none.
 struct SaveScenario {
     std::string path;
 };
 struct OpenLink { // see files/share_link.h
     std::string text;
 };
-struct ShareRun {};    // as a link to the current view
-struct CopyRun {};     // as text, with all its futures
-struct PasteRun {};    // or a lesson, a link, a log of another program
+struct ShareRun {};    // Copies a link to the current view.
+struct CopyRun {};     // Copies the run as text, with all its branches.
+struct PasteRun {};    // Also accepts a lesson, a link or another program's log.
 struct ExportPicture { // .png or .svg
     std::string path;
     bool timeline = true;
@@ -288,8 +381,8 @@ struct RecordFilm { // .mp4, .webm or .gif
     sim::Time to = 0;
     double speed = 0; // simulated seconds per second of the film
 };
-struct StopFilm {};       // without a file
-struct FileDialogAnswer { // of the desktop's own dialog
+struct StopFilm {};       // Cancels the recording without writing a file.
+struct FileDialogAnswer { // The result of the native file dialog.
     enum class Answer { Chosen, Cancelled, Unavailable };
     Answer answer = Answer::Cancelled;
     std::string path; // for Chosen
@@ -299,56 +392,56 @@ struct ContinueEarlierRun { // from the menu
     std::string path;
 };
 struct DismissLastRun {};
-struct BeginCluster { // opens a new run
+struct CreateCluster { // opens a new run
     sim::Config config;
-    int loss_percent = 0; // from the beginning
+    int loss_percent = 0; // message loss from the start of the run
 };
-// Opens a new run with the same cluster and inputs, in which this rule is switched off, or on again.
-struct PlayAgainWith {
+// Opens a new run with the same cluster and inputs, in which this rule is disabled or re-enabled.
+struct ReplayWithRuleToggled {
     raft::Rule rule{};
 };
 
 using FileAction = std::variant<OpenScenario, OpenLesson, OpenDropped, Save, SaveScenario, OpenLink, ShareRun, CopyRun,
                                 PasteRun, ExportPicture, RecordFilm, StopFilm, FileDialogAnswer, ContinueLastRun,
-                                ContinueEarlierRun, DismissLastRun, BeginCluster, PlayAgainWith>;
+                                ContinueEarlierRun, DismissLastRun, CreateCluster, ReplayWithRuleToggled>;
 
-// To the window.
+// Actions handled by the window.
 struct ToggleFullScreen {};
 struct Quit {};
-struct OpenAddress { // with whatever the desktop opens addresses with
+struct OpenAddress { // Opens a URL with the desktop's default handler.
     std::string address;
 };
 
 using WindowAction = std::variant<ToggleFullScreen, Quit, OpenAddress>;
 
-// Brings about a situation: to Program, which finds the inputs for it.
+// Sets up a situation. Handled by Program, which finds the necessary inputs.
 struct CreateSituation {
-    sim::SetPiece piece;
+    sim::Situation situation;
 };
 
-// One action, not a group of them. Copying a variant takes long to compile, so that panels and tests, which make
-// actions, are compiled without the groups.
+// Holds any single action. The action is type-erased because copying a large variant is slow to compile; this way,
+// panels and tests can create actions without instantiating the group variants.
 class Action {
   public:
     using Any = std::variant<SessionAction, ViewAction, LessonAction, SettingsAction, FileAction, WindowAction,
                              CreateSituation>;
 
-    template <class One, class = std::enable_if_t<!std::is_same_v<std::remove_cvref_t<One>, Action>>>
-    Action(One&& one) // NOLINT(google-explicit-constructor): each of them is one
-        : value_(std::forward<One>(one)) {
-        static_assert(is_one_of<std::remove_cvref_t<One>>(static_cast<const Any*>(nullptr)), "expected an action");
+    template <class T, class = std::enable_if_t<!std::is_same_v<std::remove_cvref_t<T>, Action>>>
+    Action(T&& action) // NOLINT(google-explicit-constructor): each of them is one
+        : value_(std::forward<T>(action)) {
+        static_assert(is_one_of<std::remove_cvref_t<T>>(static_cast<const Any*>(nullptr)), "expected an action");
     }
 
     Any value() const;
 
   private:
-    template <class One, class Group>
-    struct IsIn : std::is_same<One, Group> {};
-    template <class One, class... Ones>
-    struct IsIn<One, std::variant<Ones...>> : std::bool_constant<(std::is_same_v<One, Ones> || ...)> {};
-    template <class One, class... Groups>
+    template <class T, class Group>
+    struct IsIn : std::is_same<T, Group> {};
+    template <class T, class... Ts>
+    struct IsIn<T, std::variant<Ts...>> : std::bool_constant<(std::is_same_v<T, Ts> || ...)> {};
+    template <class T, class... Groups>
     static constexpr bool is_one_of(const std::variant<Groups...>* /*all*/) {
-        return (IsIn<One, Groups>::value || ...);
+        return (IsIn<T, Groups>::value || ...);
     }
 
     std::any value_;

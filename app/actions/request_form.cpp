@@ -5,8 +5,8 @@
 #include <limits>
 #include <system_error>
 
-#include "raft/file/typed_text.h"
-#include "raft/sim/free_client.h"
+#include "raft/file/text/typed_text.h"
+#include "raft/sim/world.h"
 
 namespace app {
 namespace {
@@ -17,25 +17,25 @@ bool all_digits(std::string_view text) {
 
 } // namespace
 
-TypedNumber read_number(std::string_view typed) {
-    std::string text = file::plain_text(typed);
+ParsedNumber parse_number(std::string_view typed) {
+    std::string text = file::normalize_text(typed);
     if (text.starts_with('+') && !text.starts_with("+-")) text.erase(0, 1);
     if (text.size() > 2 && text.ends_with(".0")) text.resize(text.size() - 2); // but 1.000 may be a thousand
-    if (text.empty() || text == "-") return {.problem = NumberProblem::Missing};
+    if (text.empty() || text == "-") return {.error = NumberError::Missing};
     if (!all_digits(std::string_view(text).substr(text.starts_with('-') ? 1 : 0))) {
-        return {.problem = NumberProblem::NotANumber};
+        return {.error = NumberError::NotANumber};
     }
-    TypedNumber number;
-    const auto read = std::from_chars(text.data(), text.data() + text.size(), number.value);
-    if (read.ec == std::errc::result_out_of_range) return {.problem = NumberProblem::TooLarge};
+    ParsedNumber number;
+    const auto result = std::from_chars(text.data(), text.data() + text.size(), number.value);
+    if (result.ec == std::errc::result_out_of_range) return {.error = NumberError::TooLarge};
     return number;
 }
 
-void take_typed_op(RequestForm& draft) {
-    const std::string typed = file::plain_name(draft.number);
+void extract_typed_op(RequestForm& draft) {
+    const std::string typed = file::normalize_name(draft.number);
     for (const auto& [op, name] : kOperations) {
-        if (!typed.starts_with(file::plain_name(name))) continue;
-        const std::string rest = file::plain_text(std::string_view(typed).substr(name.size()));
+        if (!typed.starts_with(file::normalize_name(name))) continue;
+        const std::string rest = file::normalize_text(std::string_view(typed).substr(name.size()));
         if (!rest.empty() && rest.front() >= 'A') continue;
         draft.op = op;
         draft.number = op == raft::Op::Get ? "0" : rest;
@@ -43,9 +43,9 @@ void take_typed_op(RequestForm& draft) {
     }
 }
 
-void offer_next_value(RequestForm& draft) {
-    const TypedNumber sent = read_number(draft.number);
-    const bool has_next = sent.problem == NumberProblem::None && sent.value < std::numeric_limits<std::int64_t>::max();
+void increment_value(RequestForm& draft) {
+    const ParsedNumber sent = parse_number(draft.number);
+    const bool has_next = sent.error == NumberError::None && sent.value < std::numeric_limits<std::int64_t>::max();
     if (draft.op == raft::Op::Set && draft.per_second == 0 && has_next) draft.number = std::to_string(sent.value + 1);
 }
 
@@ -54,21 +54,21 @@ std::vector<raft::ClientId> clients_of(const RequestForm& draft, const sim::Worl
     return sim::free_clients(world, static_cast<std::size_t>(draft.clients));
 }
 
-std::string_view problem_of(const RequestForm& draft, const sim::World& world) {
+std::string_view validation_error(const RequestForm& draft, const sim::World& world) {
     const bool has_number = draft.op != raft::Op::Get;
-    switch (has_number ? read_number(draft.number).problem : NumberProblem::None) {
-        case NumberProblem::Missing: return "request.number_missing";
-        case NumberProblem::NotANumber: return "request.not_a_number";
-        case NumberProblem::TooLarge: return "request.too_large";
-        case NumberProblem::None: break;
+    switch (has_number ? parse_number(draft.number).error : NumberError::None) {
+        case NumberError::Missing: return "request.number_missing";
+        case NumberError::NotANumber: return "request.not_a_number";
+        case NumberError::TooLarge: return "request.too_large";
+        case NumberError::None: break;
     }
-    const auto wanted = static_cast<std::size_t>(draft.client ? 1 : draft.clients);
-    return clients_of(draft, world).size() < wanted ? "request.no_client" : "";
+    const auto needed = static_cast<std::size_t>(draft.client ? 1 : draft.clients);
+    return clients_of(draft, world).size() < needed ? "request.no_client" : "";
 }
 
 std::vector<sim::Input> inputs_of(const RequestForm& draft, const sim::World& world) {
-    if (!problem_of(draft, world).empty()) return {};
-    const raft::Command command{draft.op, draft.op == raft::Op::Get ? 0 : read_number(draft.number).value};
+    if (!validation_error(draft, world).empty()) return {};
+    const raft::Command command{draft.op, draft.op == raft::Op::Get ? 0 : parse_number(draft.number).value};
     std::vector<sim::Input> inputs;
     for (const raft::ClientId client : clients_of(draft, world)) {
         if (draft.per_second == 0) {

@@ -1,4 +1,4 @@
-// The request box as typed: its errors, and the inputs that it stands for. Needs no window.
+// The contents of the request box: its validation, and the inputs that it produces. Independent of the GUI.
 #pragma once
 
 #include <array>
@@ -21,37 +21,36 @@ struct RequestForm {
     raft::Op op = raft::Op::Set;
     std::string number = "5"; // as typed
     std::optional<raft::NodeId> to;
-    std::optional<raft::ClientId> client; // nothing: those that are free
-    int clients = 1;                      // how many of these
+    std::optional<raft::ClientId> client; // nullopt: use idle clients
+    int clients = 1;                      // the number of idle clients to use
     int per_second = 0;                   // 0: once
 
     friend bool operator==(const RequestForm&, const RequestForm&) = default;
 };
 
-// What is wrong with a number.
-enum class NumberProblem : std::uint8_t { None, Missing, NotANumber, TooLarge };
+enum class NumberError : std::uint8_t { None, Missing, NotANumber, TooLarge };
 
-struct TypedNumber {
+struct ParsedNumber {
     std::int64_t value = 0;
-    NumberProblem problem = NumberProblem::None;
+    NumberError error = NumberError::None;
 };
 
-// A whole number of 64 bits, with any sign before it and room around it.
-TypedNumber read_number(std::string_view typed);
+// Parses a 64-bit integer with an optional sign and surrounding whitespace.
+ParsedNumber parse_number(std::string_view typed);
 
-// What is wrong with the draft as a key of words; empty where nothing is.
-std::string_view problem_of(const RequestForm& draft, const sim::World& world);
+// Returns the catalog key of the draft's error, or an empty string if the draft is valid.
+std::string_view validation_error(const RequestForm& draft, const sim::World& world);
 
-// Who would ask now.
+// Returns the clients that would send the request now.
 std::vector<raft::ClientId> clients_of(const RequestForm& draft, const sim::World& world);
 
-// Nothing where something is wrong.
+// Returns no inputs if the draft is invalid.
 std::vector<sim::Input> inputs_of(const RequestForm& draft, const sim::World& world);
 
-// After a request: two entries with the same value could not be told apart.
-void offer_next_value(RequestForm& draft);
+// Increments the value after a SET request, so that consecutive log entries can be told apart.
+void increment_value(RequestForm& draft);
 
 // Moves an operation that was typed into the number field ("ADD 2", "get") to the field for operations.
-void take_typed_op(RequestForm& draft);
+void extract_typed_op(RequestForm& draft);
 
 } // namespace app

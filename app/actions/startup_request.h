@@ -9,17 +9,17 @@
 
 namespace app {
 
-// Nothing but the window was asked for.
+// A default-constructed request just opens the window.
 struct StartupRequest {
     std::optional<std::string> file;     // a scenario or lesson to open; "-" is standard input
-    std::optional<std::uint64_t> beat;   // of the lesson to begin at, from 1 through all chapters
+    std::optional<std::uint64_t> step;   // the lesson step to start at, counted from 1 across all chapters
     std::optional<sim::Time> at;         // the moment of the scenario to begin at, paused
-    std::optional<std::string> language; // for this time, whatever the person's taste
+    std::optional<std::string> language; // overrides the user's setting for this launch
     std::optional<bool> dark;            // likewise
-    bool present = false;                // letters to be read from the last row
-    bool likes_dark = false;        // as other programs say: the person's taste as long as they have not said it here
-    bool likes_less_motion = false; // likewise
-    std::optional<std::string> picture; // paint the window once into this PNG file and end, instead of showing it
+    bool present = false;                // large text for a projector
+    bool prefers_dark = false;           // the system preference; applies until the user chooses a setting here
+    bool prefers_reduced_motion = false; // likewise
+    std::optional<std::string> picture;  // render the window once into this PNG file and exit, instead of showing it
 };
 
 } // namespace app

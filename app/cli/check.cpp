@@ -10,12 +10,12 @@
 #include "app/cli/checked_run.h"
 #include "app/cli/command_line.h"
 #include "app/cli/report.h"
-#include "app/files/scenario_file.h"
+#include "app/files/open_document.h"
 #include "app/io/atomic_file.h"
 #include "raft/check/schedules.h"
-#include "raft/check/shrink.h"
-#include "raft/file/command_text.h"
-#include "raft/file/milliseconds.h"
+#include "raft/check/trial.h"
+#include "raft/file/text/command_text.h"
+#include "raft/file/text/numbers.h"
 #include "raft/why/clients_verdict.h"
 
 namespace app {
@@ -24,27 +24,27 @@ namespace {
 constexpr std::uint64_t kDefaultSchedules = 1000;
 
 // How long to play after the last input if the scenario has no end.
-constexpr sim::Time kAfterLastInput = 5 * sim::kSecond;
+constexpr sim::Time kTimeAfterLastInput = 5 * sim::kSecond;
 
 sim::Time end_of(const file::Scenario& scenario) {
     if (scenario.until) return *scenario.until;
-    return (scenario.inputs.empty() ? 0 : scenario.inputs.back().at) + kAfterLastInput;
+    return (scenario.inputs.empty() ? 0 : scenario.inputs.back().at) + kTimeAfterLastInput;
 }
 
-// What the clients of a run asked and were told, and by which events.
-class ClientWatch {
+// Records the clients' requests and results, and the event number of each result.
+class ClientRecorder {
   public:
     void operator()(const sim::World&, const sim::TraceEvent& event) {
-        requests_.take(event);
-        const auto* client = std::get_if<sim::ClientEvent>(&event.what);
+        requests_.add(event);
+        const auto* client = std::get_if<sim::ClientEvent>(&event.payload);
         if (client != nullptr && client->kind == sim::ClientEvent::Kind::Done)
             answers_[{event.at, client->client}] = event.number;
     }
 
-    // The first answer that does not fit those before, such as a stale read. Example: "not_linearizable at 700 ms
-    // (event 226, client 1): 5 for GET".
-    std::optional<std::string> misfit(const sim::World& end) const {
-        const auto found = why::judge_clients(requests_, end.config, end.now).misfit;
+    // Describes the first result that is inconsistent with the earlier ones, such as a stale read. Example:
+    // "not_linearizable at 700 ms (event 226, client 1): 5 for GET".
+    std::optional<std::string> linearizability_violation(const sim::World& end) const {
+        const auto found = why::judge_clients(requests_, end.config, end.now).first_inconsistent;
         if (!found) return std::nullopt;
         return fmt::format("{} at {} ms (event {}, client {}): {} for {}", check::kNotLinearizable,
                            file::write_milliseconds(found->at), answers_.at({found->at, found->client}), found->client,
@@ -52,18 +52,18 @@ class ClientWatch {
     }
 
   private:
-    sim::Operations requests_;
-    std::map<std::pair<sim::Time, raft::ClientId>, std::uint64_t> answers_; // when and for whom: the event's number
+    history::Operations requests_;
+    std::map<std::pair<sim::Time, raft::ClientId>, std::uint64_t> answers_; // (time, client) → event number
 };
 
-std::string verdict(const std::string& name, const CheckedRun& played, const std::optional<std::string>& broken) {
-    if (broken) return fmt::format("{}: broken: {}\n", name, *broken);
+std::string verdict(const std::string& name, const CheckedRun& played, const std::optional<std::string>& violation) {
+    if (violation) return fmt::format("{}: broken: {}\n", name, *violation);
     if (played.differs_at) {
         return fmt::format("{}: plays differently from {} ms on than when it was recorded, with another version\n",
                            name, file::write_milliseconds(*played.differs_at));
     }
     return fmt::format("{}: all {} properties held{}, {} events\n", name, check::kPropertyIds.size(),
-                       played.world.config.told ? " as far as the file tells" : "", played.world.events);
+                       played.world.config.imported ? " as far as the file tells" : "", played.world.events);
 }
 
 int check_files(const CheckOptions& options) {
@@ -76,44 +76,46 @@ int check_files(const CheckOptions& options) {
     }
 
     std::string text;
-    int code = kFine;
+    int code = kExitSuccess;
     for (std::size_t i = 0; i < scenarios.size(); ++i) {
-        ClientWatch clients;
+        ClientRecorder clients;
         const CheckedRun played =
-            run_checked(scenarios[i], end_of(scenarios[i]), sim::Listener(clients, raft::Telling::Events));
-        const std::optional<std::string> broken =
-            played.violations.empty() ? clients.misfit(played.world) : describe(played.violations.front());
-        text += verdict(file::shown(options.files[i], 200), played, broken);
-        if (broken || played.differs_at) code = kBroken;
+            run_checked(scenarios[i], end_of(scenarios[i]), sim::Listener(clients, raft::TraceLevel::Events));
+        const std::optional<std::string> violation = played.violations.empty()
+                                                         ? clients.linearizability_violation(played.world)
+                                                         : describe(played.violations.front());
+        text += verdict(file::printable(options.files[i], 200), played, violation);
+        if (violation || played.differs_at) code = kExitCheckFailed;
     }
     return print(text, code);
 }
 
 std::string describe(const check::Finding& finding) {
-    const std::string who = finding.node == raft::kNobody ? "" : fmt::format(", node {}", raft::name_of(finding.node));
-    return fmt::format("{} at {} ms (event {}{})", finding.broken, file::write_milliseconds(finding.at), finding.event,
-                       who);
+    const std::string node_suffix =
+        finding.node == raft::kNobody ? "" : fmt::format(", node {}", raft::name_of(finding.node));
+    return fmt::format("{} at {} ms (event {}{})", finding.failure_id, file::write_milliseconds(finding.at),
+                       finding.event, node_suffix);
 }
 
-file::Scenario scenario_of(std::uint64_t seed, const check::Shrunk& shrunk) {
-    return {.name = fmt::format("{} (schedule {})", shrunk.finding.broken, seed),
+file::Scenario scenario_of(std::uint64_t seed, const check::ShrinkResult& shrunk) {
+    return {.name = fmt::format("{} (schedule {})", shrunk.finding.failure_id, seed),
             .config = shrunk.schedule.config,
             .inputs = shrunk.schedule.inputs,
             .until = shrunk.schedule.until};
 }
 
-// Reports what broke, and writes the smallest run that was found in which it still breaks.
-int show_broken(std::uint64_t seed, const check::Schedule& schedule, const check::Finding& finding,
-                const std::optional<std::string>& out) {
-    const check::Shrunk shrunk = *check::shrink(schedule);
+// Reports the violation, and writes the smallest run found that still shows it.
+int report_violation(std::uint64_t seed, const check::Schedule& schedule, const check::Finding& finding,
+                     const std::optional<std::string>& out) {
+    const check::ShrinkResult shrunk = *check::shrink(schedule);
     const std::string text = file::write_scenario(scenario_of(seed, shrunk));
     const std::string report = fmt::format(
         "schedule with seed {}: broken: {}\nmade small: {} nodes, {} inputs, broken: {}\n", seed, describe(finding),
         shrunk.schedule.config.options.nodes, shrunk.schedule.inputs.size(), describe(shrunk.finding));
-    if (!out) return print(report + text, kBroken);
+    if (!out) return print(report + text, kExitCheckFailed);
 
-    const int code = write_output(*out, text, kBroken);
-    return code == kBroken && !is_standard_output(*out) ? print(report, kBroken) : code;
+    const int code = write_output(*out, text, kExitCheckFailed);
+    return code == kExitCheckFailed && !is_standard_output(*out) ? print(report, kExitCheckFailed) : code;
 }
 
 int check_schedules(const CheckOptions& options) {
@@ -121,19 +123,19 @@ int check_schedules(const CheckOptions& options) {
     std::uint64_t events = 0;
     for (std::uint64_t i = 0; i < count; ++i) {
         const std::uint64_t seed = options.seed + i;
-        const check::Schedule schedule = check::random_schedule(seed, options.switched_off);
+        const check::Schedule schedule = check::random_schedule(seed, options.disabled_rules);
         const check::Trial trial = check::play(schedule);
         events += trial.end.events;
-        if (const auto finding = check::judge(schedule, trial))
-            return show_broken(seed, schedule, *finding, options.out);
+        if (const auto finding = check::find_failure(schedule, trial))
+            return report_violation(seed, schedule, *finding, options.out);
     }
-    if (count == 0) return print("0 schedules: nothing was played\n", kFine);
+    if (count == 0) return print("0 schedules: nothing was played\n", kExitSuccess);
     return print(
         fmt::format(
             "{} schedules from seed {}: all {} properties held, clients were told what one register would tell, "
             "and each cluster came to rest once it was left alone, {} events\n",
             count, options.seed, check::kPropertyIds.size(), events),
-        kFine);
+        kExitSuccess);
 }
 
 } // namespace

@@ -4,8 +4,8 @@
 
 #include <cstdint>
 
-#include "raft/file/fingerprint.h"
-#include "raft/file/milliseconds.h"
+#include "raft/file/scenario/fingerprint.h"
+#include "raft/file/text/numbers.h"
 #include "raft/sim/cursor.h"
 
 namespace app {
@@ -16,25 +16,25 @@ constexpr std::uint64_t kEventsPerStep = 10'000;
 } // namespace
 
 CheckedRun run_checked(const file::Scenario& scenario, sim::Time until, sim::Listener listener,
-                       const std::function<bool()>& go_on) {
+                       const std::function<bool()>& should_continue) {
     sim::Cursor cursor(scenario.config);
     check::Monitor monitor(cursor.world());
-    const bool has_listener = listener.telling() != raft::Telling::Nothing;
-    const auto on_event = [&](const sim::World& now, const sim::TraceEvent& event) {
-        monitor.look(now, event);
-        if (has_listener) listener(now, event);
+    const bool has_listener = listener.trace_level() != raft::TraceLevel::Off;
+    const auto on_event = [&](const sim::World& world, const sim::TraceEvent& event) {
+        monitor.observe(world, event);
+        if (has_listener) listener(world, event);
     };
-    const sim::Listener both(on_event, has_listener ? listener.telling() : raft::Telling::Events);
+    const sim::Listener combined(on_event, has_listener ? listener.trace_level() : raft::TraceLevel::Events);
 
-    const std::vector<sim::TimedInput> inputs = file::shown_inputs(scenario);
-    const sim::Line line(inputs);
+    const std::vector<sim::TimedInput> inputs = file::current_inputs(scenario);
+    const sim::InputSequence sequence(inputs);
     std::optional<sim::Time> differs_at;
     auto checkpoint = scenario.checkpoints.begin();
-    while (!go_on || go_on()) {
+    while (!should_continue || should_continue()) {
         const bool has_checkpoint = checkpoint != scenario.checkpoints.end() && checkpoint->at <= until;
-        if (!cursor.play_some(line, has_checkpoint ? checkpoint->at : until, kEventsPerStep, both)) continue;
+        if (!cursor.play_some(sequence, has_checkpoint ? checkpoint->at : until, kEventsPerStep, combined)) continue;
         if (!has_checkpoint) break;
-        if (!differs_at && file::fingerprint(cursor.world()) != checkpoint->world) differs_at = checkpoint->at;
+        if (!differs_at && file::fingerprint(cursor.world()) != checkpoint->hash) differs_at = checkpoint->at;
         ++checkpoint;
     }
     return {cursor.world(), monitor.violations(), differs_at};

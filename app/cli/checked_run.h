@@ -1,4 +1,4 @@
-// Plays a scenario without a window or a history, and checks all properties on the way.
+// Plays a scenario without a window or a history, and checks all properties as it runs.
 #pragma once
 
 #include <functional>
@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "raft/check/invariants.h"
-#include "raft/file/scenario.h"
+#include "raft/file/scenario/scenario.h"
 #include "raft/sim/config.h"
 #include "raft/sim/input.h"
 #include "raft/sim/world.h"
@@ -16,14 +16,14 @@ namespace app {
 struct CheckedRun {
     sim::World world; // at the end of the run
     std::vector<check::Violation> violations;
-    // the first checkpoint of a saved run at which the world differs; nothing if all agree
+    // The first checkpoint of a saved run at which the world differs; nullopt if all match.
     std::optional<sim::Time> differs_at;
 };
 
-// Plays the scenario up to and including `until`. `listener` receives every event. `go_on` is called now and then; the
-// run ends early if it returns false.
+// Plays the scenario up to and including `until`. `listener` receives every event. `should_continue` is called
+// periodically; the run ends early if it returns false.
 CheckedRun run_checked(const file::Scenario& scenario, sim::Time until, sim::Listener listener = {},
-                       const std::function<bool()>& go_on = {});
+                       const std::function<bool()>& should_continue = {});
 
 // Example: "election_safety at 812.5 ms (event 412, node B)".
 std::string describe(const check::Violation& violation);

@@ -1,4 +1,4 @@
-// raftarium convert: puts logs of other programs into the form of docs/events.md.
+// The command `convert`: converts logs of other programs to the format of docs/events.md.
 #pragma once
 
 #include "app/cli/options.h"

@@ -6,15 +6,15 @@
 #include "app/cli/language.h"
 #include "app/cli/report.h"
 #include "app/cli/why_report.h"
-#include "app/files/scenario_file.h"
+#include "app/files/open_document.h"
 #include "app/text/short_text.h"
-#include "raft/sim/log_of.h"
+#include "raft/sim/logs.h"
 
 namespace app {
 namespace {
 
 // The subject of a claim. Defaults: the leader, its newest entry, a candidate, and a waiting client.
-struct Subject {
+struct ClaimSubject {
     const sim::World& world;
     const ExplainOptions& options;
 
@@ -38,11 +38,11 @@ struct Subject {
     }
 };
 
-// Asks about the leader of an old term, if there is one.
+// A claim about a leader of an old term that has not stepped down, if there is one.
 std::optional<why::Claim> old_leader_claim(const sim::World& world) {
     for (const sim::Server& server : world.servers) {
         const why::Claim claim = why::HasSteppedDown{server.node.id};
-        if (why::makes_sense(claim, world) && !why::is_true(claim, world)) return claim;
+        if (why::is_applicable(claim, world) && !why::is_true(claim, world)) return claim;
     }
     return std::nullopt;
 }
@@ -56,13 +56,13 @@ int explain_run(const ExplainOptions& options) {
     auto loaded = load_scenario(options.file);
     if (const auto* problem = std::get_if<file::Problem>(&loaded)) return report_bad_input(options.file, *problem);
     Session session(std::get<file::Scenario>(loaded));
-    session.set_most_events(kMostEventsOfCommand);
+    session.set_max_events(kMaxCommandEvents);
     session.set_playing(false);
     session.apply(GoTo{options.at});
     while (session.goal())
         session.tick(0);
-    // Without a full run, time may end earlier: in manual mode, and where another program recorded the run.
-    if (session.now() < options.at && session.run().full()) return report_full_run("--at");
+    // Time may also end early without the event limit being reached: in manual mode, and in an imported trace.
+    if (session.now() < options.at && session.run().full()) return report_event_limit("--at");
 
     if (options.node && *options.node >= session.world().node_count()) {
         return report_bad_usage("--node", "is not in this cluster of " + std::to_string(session.world().node_count()) +
@@ -70,24 +70,24 @@ int explain_run(const ExplainOptions& options) {
     }
     std::optional<why::Claim> claim;
     if (options.why_not) {
-        const Subject subject{session.world(), options};
-        claim = why::claim_named(*options.why_not, {.node = subject.node(),
-                                                    .candidate = subject.candidate(),
-                                                    .index = subject.entry(),
-                                                    .client = subject.client(),
-                                                    .message = options.message.value_or(0)});
+        const ClaimSubject subject{session.world(), options};
+        claim = why::make_claim(*options.why_not, {.node = subject.node(),
+                                                   .candidate = subject.candidate(),
+                                                   .index = subject.entry(),
+                                                   .client = subject.client(),
+                                                   .message = options.message.value_or(0)});
     }
     if (claim && !options.node && std::holds_alternative<why::HasSteppedDown>(*claim)) {
         claim = old_leader_claim(session.world()).value_or(*claim);
     }
-    if (claim && !why::makes_sense(*claim, session.world())) {
-        if (session.world().config.told) {
+    if (claim && !why::is_applicable(*claim, session.world())) {
+        if (session.world().config.imported) {
             return report_bad_usage("--why-not", "asks for more than the file tells at " + seconds_text(options.at) +
                                                      ", expected a question about terms, votes or logs that it tells");
         }
         const bool needs_rules =
             std::holds_alternative<why::IsSafe>(*claim) || std::holds_alternative<why::SurvivesFailure>(*claim);
-        if (needs_rules && !session.world().config.options.switched_off.empty()) {
+        if (needs_rules && !session.world().config.options.disabled_rules.empty()) {
             return report_bad_usage("--why-not",
                                     "asks what Raft promises, but a rule is switched off and it promises "
                                     "nothing, expected another question");
@@ -104,12 +104,13 @@ int explain_run(const ExplainOptions& options) {
                                                      " (it has arrived, is lost, or is not sent yet), expected one "
                                                      "that `run --state` lists under messages");
         }
-        const bool about_old = std::holds_alternative<why::HasSteppedDown>(*claim);
-        if (about_old || std::holds_alternative<why::HasLeadersLog>(*claim)) {
+        const bool about_old_leader = std::holds_alternative<why::HasSteppedDown>(*claim);
+        if (about_old_leader || std::holds_alternative<why::HasLeadersLog>(*claim)) {
             return report_bad_usage(
                 "--why-not",
-                std::string(about_old ? "asks about a leader of an old term, but there is none"
-                                      : "asks about the log of the leader, but no node leads a term that is not over") +
+                std::string(about_old_leader
+                                ? "asks about a leader of an old term, but there is none"
+                                : "asks about the log of the leader, but no node leads a term that is not over") +
                     " at " + seconds_text(options.at) + ", expected another question or moment");
         }
         return report_bad_usage("--why-not",
@@ -118,7 +119,7 @@ int explain_run(const ExplainOptions& options) {
     }
     std::optional<render::Target> selected;
     if (options.node) selected = render::NodeTarget{*options.node};
-    return print(text_of(why_report(session, claim, selected, language), language.words), kFine);
+    return print(text_of(why_report(session, claim, selected, language), language.catalog), kExitSuccess);
 }
 
 } // namespace app

@@ -2,11 +2,11 @@
 #pragma once
 
 #include "app/cli/options.h"
-#include "app/io/film_writer.h"
+#include "app/io/media_writer.h"
 
 namespace app {
 
-// Records a part of a run, or beats of a lesson. Returns the exit code.
-int film(const FilmOptions& options, const FilmStarter& start);
+// Records a part of a run, or steps of a lesson. Returns the exit code.
+int film(const FilmOptions& options, const FilmWriterFactory& start);
 
 } // namespace app

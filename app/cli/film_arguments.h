@@ -1,4 +1,4 @@
-// The options that only films have. The functions throw OptionError.
+// Parses the options that only films have. The functions throw OptionError.
 #pragma once
 
 #include <cstdint>
@@ -7,11 +7,11 @@
 
 namespace app {
 
-// "1/20", "0.05", "2", also with the sign that the window shows: "1/20×".
+// "1/20", "0.05" or "2", optionally with the × that the window shows: "1/20×".
 double parse_speed(std::string_view value);
 
-// The first and the last beat: "4", "4-9".
-std::pair<std::uint64_t, std::uint64_t> parse_beats(std::string_view value);
+// The first and the last step: "4", "4-9".
+std::pair<std::uint64_t, std::uint64_t> parse_steps(std::string_view value);
 
 void check_film_name(std::string_view name);
 

@@ -2,7 +2,7 @@
 
 #include "app/cli/report.h"
 #include "app/io/assets.h"
-#include "app/io/user_folders.h"
+#include "app/io/file_system.h"
 
 namespace app {
 

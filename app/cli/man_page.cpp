@@ -25,14 +25,14 @@ std::string escape(std::string_view text) {
 }
 
 // The options that --help shows: hidden ones have no group. --help itself is listed only once, not for each command.
-std::vector<const CLI::Option*> shown_options(const CLI::App& command) {
+std::vector<const CLI::Option*> visible_options(const CLI::App& command) {
     return command.get_options([&](const CLI::Option* option) {
         const bool repeated_help = command.get_parent() != nullptr && option == command.get_help_ptr();
         return !option->get_group().empty() && !repeated_help;
     });
 }
 
-std::vector<const CLI::App*> shown_commands(const CLI::App& app) {
+std::vector<const CLI::App*> visible_commands(const CLI::App& app) {
     return app.get_subcommands([](const CLI::App* command) { return !command->get_group().empty(); });
 }
 
@@ -44,16 +44,16 @@ std::string name_of(const CLI::Option& option) {
 
 std::string options_of(const CLI::App& command) {
     std::string text;
-    for (const CLI::Option* option : shown_options(command)) {
+    for (const CLI::Option* option : visible_options(command)) {
         text += fmt::format(".TP\n.B {}\n{}\n", escape(name_of(*option)), escape(option->get_description()));
     }
     return text;
 }
 
-std::string commands_of(const CLI::App& app, const std::string& before) {
+std::string commands_of(const CLI::App& app, const std::string& prefix) {
     std::string text;
-    for (const CLI::App* command : shown_commands(app)) {
-        const std::string name = before + command->get_name();
+    for (const CLI::App* command : visible_commands(app)) {
+        const std::string name = prefix + command->get_name();
         text += fmt::format(".SS {}\n{}\n{}", escape(name), escape(command->get_description()), options_of(*command));
         text += commands_of(*command, name + ' ');
     }
@@ -64,17 +64,17 @@ std::string commands_of(const CLI::App& app, const std::string& before) {
 
 std::string man_page(const CLI::App& app) {
     const std::string& name = app.get_name();
-    std::string about = app.get_description();
-    if (about.ends_with('.')) about.pop_back(); // the line NAME has no full stop
+    std::string description = app.get_description();
+    if (description.ends_with('.')) description.pop_back(); // the line NAME has no full stop
     std::string text = fmt::format(".TH RAFTARIUM 1 \"\" \"raftarium {}\" \"User Commands\"\n.SH NAME\n{} \\- {}\n",
-                                   RAFTARIUM_VERSION, escape(name), escape(about));
+                                   RAFTARIUM_VERSION, escape(name), escape(description));
     text += ".SH SYNOPSIS\n.B " + escape(name) + "\n[\\fIOPTIONS\\fR] [\\fIFILE\\fR]\n";
-    for (const CLI::App* command : shown_commands(app)) {
+    for (const CLI::App* command : visible_commands(app)) {
         text += ".br\n.B " + escape(name + ' ' + command->get_name()) + "\n\\fI...\\fR\n";
     }
     text += ".SH OPTIONS\n" + options_of(app);
     text += ".SH COMMANDS\n" + commands_of(app, "");
-    if (const std::string more = app.get_footer(); !more.empty()) text += ".SH NOTES\n" + escape(more) + '\n';
+    if (const std::string footer = app.get_footer(); !footer.empty()) text += ".SH NOTES\n" + escape(footer) + '\n';
     return text;
 }
 

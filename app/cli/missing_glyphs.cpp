@@ -5,9 +5,9 @@
 #include <set>
 
 #include "app/cli/report.h"
-#include "raft/file/problem.h"
-#include "raft/lesson/every_text.h"
-#include "render/utf8.h"
+#include "raft/file/text/problem.h"
+#include "raft/lesson/lesson.h"
+#include "render/text_layout.h"
 #include "third_party/fonts/font_metrics.h"
 
 namespace app {
@@ -15,7 +15,7 @@ namespace {
 
 // Example: "holds ก (U+0E01), ข (U+0E02), which no font here has, …". Empty if the fonts have all characters.
 std::string missing_characters(std::string_view text) {
-    const std::u32string missing = fonts::not_shown(text);
+    const std::u32string missing = fonts::missing_characters(text);
     if (missing.empty()) return "";
     std::string names;
     while (!text.empty()) {
@@ -33,23 +33,23 @@ std::string missing_characters(std::string_view text) {
 
 } // namespace
 
-void add_unknown_letters(lesson::CompiledLesson& lesson) {
-    lesson::for_each_text(lesson.lesson, [&](const lesson::TextPlace& place, const lesson::Texts& texts) {
+void add_missing_glyph_errors(lesson::CompiledLesson& lesson) {
+    lesson::for_each_text(lesson.lesson, [&](const lesson::TextLocation& location, const lesson::Texts& texts) {
         for (const auto& [language, text] : texts.all()) {
-            const std::string what = missing_characters(text);
-            if (!what.empty()) lesson.flaws.push_back({place.beat, place.where + '.' + language, what});
+            const std::string message = missing_characters(text);
+            if (!message.empty()) lesson.defects.push_back({location.step, location.path + '.' + language, message});
         }
     });
 }
 
-void report_unknown_letters(const std::string& file, std::span<const render::Scene> scenes) {
+void report_missing_glyphs(const std::string& file, std::span<const render::Scene> scenes) {
     std::set<std::string> reported; // report a text that occurs several times only once
     for (const render::Scene& scene : scenes) {
         for (const render::Shape& shape : scene.shapes) {
             const auto* text = std::get_if<render::Text>(&shape);
             if (text == nullptr || !reported.insert(text->text).second) continue;
-            const std::string what = missing_characters(text->text);
-            if (!what.empty()) report_bad_input(file, '"' + text->text + '"', what);
+            const std::string message = missing_characters(text->text);
+            if (!message.empty()) report_bad_input(file, '"' + text->text + '"', message);
         }
     }
 }

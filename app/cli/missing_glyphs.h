@@ -9,10 +9,10 @@
 
 namespace app {
 
-// Adds a flaw for each text of the lesson with such characters.
-void add_unknown_letters(lesson::CompiledLesson& lesson);
+// Adds an error for each text of the lesson that has such characters.
+void add_missing_glyph_errors(lesson::CompiledLesson& lesson);
 
 // Writes a line to standard error for each text of a picture with such characters.
-void report_unknown_letters(const std::string& file, std::span<const render::Scene> scenes);
+void report_missing_glyphs(const std::string& file, std::span<const render::Scene> scenes);
 
 } // namespace app

@@ -1,4 +1,4 @@
-// Reading the values of options, and the error for one that is not understood.
+// Parses option values, and defines the error for an invalid one.
 #pragma once
 
 #include <charconv>
@@ -10,15 +10,16 @@ namespace app {
 
 struct OptionError {
     std::string option;
-    std::string wrong;
+    std::string message;
 };
 
-[[noreturn]] inline void refuse(std::string_view option, std::string_view value, std::string_view expected) {
+[[noreturn]] inline void throw_invalid_value(std::string_view option, std::string_view value,
+                                             std::string_view expected) {
     throw OptionError{std::string(option),
                       '"' + std::string(value) + "\" is not understood, expected " + std::string(expected)};
 }
 
-// Reads a whole value as a number; false if it is none.
+// Parses the entire value as a number. Returns false if it is not one.
 template <class Number>
 bool parse_number(std::string_view value, Number& number) {
     const auto [end, error] = std::from_chars(value.data(), value.data() + value.size(), number);

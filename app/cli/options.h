@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "raft/core/rules.h"
-#include "raft/file/foreign_log.h"
+#include "raft/file/import/foreign_log.h"
 #include "raft/sim/input.h"
 #include "raft/sim/time.h"
 
@@ -23,8 +23,8 @@ struct RunOptions {
     std::optional<std::string> shiviz;
 };
 
-// How pictures and films look.
-struct PictureLook {
+// The appearance of pictures and films.
+struct PictureStyle {
     int width = 1600;
     int height = 1000;
     bool dark = false;
@@ -35,26 +35,27 @@ struct PictureLook {
 struct ShotOptions {
     std::string file;
     sim::Time at = 0;
-    std::optional<std::uint64_t> beat; // for a lesson instead of `at`: the beat, counted from 1 through all chapters
+    std::optional<std::uint64_t> step; // for a lesson, instead of `at`: the step, counted from 1 across all chapters
     std::string out;
-    PictureLook look;
+    PictureStyle style;
 };
 
 struct FilmOptions {
     std::string file;
     sim::Time from = 0;
     sim::Time to = 0;
-    std::optional<std::pair<std::uint64_t, std::uint64_t>> beats; // for a lesson instead: the first and the last one
-    std::optional<double> speed; // simulated seconds per second; default: the lesson's, or that of the window at first
+    // For a lesson, instead of the times: the first and the last step.
+    std::optional<std::pair<std::uint64_t, std::uint64_t>> steps;
+    std::optional<double> speed; // simulated seconds per second; default: the lesson's, or the window's initial speed
     bool slow_elections = false;
     std::string out;
-    PictureLook look{.width = 1920, .height = 1080};
+    PictureStyle style{.width = 1920, .height = 1080};
 };
 
 struct ExplainOptions {
     std::string file;
     sim::Time at = 0;
-    std::optional<std::size_t> why_not; // index in why::kClaimNames; nothing: explain the newest event
+    std::optional<std::size_t> why_not; // index in why::kClaimNames; nullopt: explain the newest event
     std::optional<raft::NodeId> node;
     std::optional<raft::NodeId> candidate;
     std::optional<raft::Index> entry;
@@ -71,7 +72,7 @@ struct LessonPrintOptions {
 
 struct ConvertOptions {
     std::string file;
-    std::optional<file::ForeignLog> from; // default: what the file looks like
+    std::optional<file::ForeignLog> from; // default: detected from the content
     std::optional<std::string> out;       // default: standard output
 };
 
@@ -79,7 +80,7 @@ struct CheckOptions {
     std::vector<std::string> files;
     std::optional<std::uint64_t> schedules;
     std::uint64_t seed = 1;
-    raft::RuleSet switched_off;     // rules to switch off in the random schedules, to see what breaks without them
+    raft::RuleSet disabled_rules;   // rules to disable in the random schedules, to see what breaks without them
     std::optional<std::string> out; // file for the smallest schedule that breaks a property; default: standard output
 };
 

@@ -4,16 +4,16 @@
 #include <cmath>
 #include <utility>
 
-#include "app/files/scenario_file.h"
+#include "app/files/open_document.h"
 #include "app/files/scenario_library.h"
 #include "app/io/assets.h"
-#include "app/io/user_folders.h"
-#include "app/lesson/lesson_file.h"
+#include "app/io/file_system.h"
+#include "app/lesson/lesson_library.h"
 #include "app/lesson/lesson_player.h"
-#include "app/text/chinese_punctuation.h"
-#include "app/text/lesson_caption.h"
+#include "app/text/languages.h"
 #include "app/text/short_text.h"
-#include "render/text_sizes.h"
+#include "app/text/text_analysis.h"
+#include "render/text_layout.h"
 #include "render/theme.h"
 
 namespace app {
@@ -21,32 +21,32 @@ namespace {
 
 // 16 pixels in a picture of 1600 × 1000. In a larger picture the text grows in proportion; in a smaller one it shrinks
 // less, to stay readable.
-float font_size(const PictureLook& look, bool presenting) {
-    const float scale = std::min(static_cast<float>(look.width) / 1600.0F, static_cast<float>(look.height) / 1000.0F);
+float font_size(const PictureStyle& style, bool presenting) {
+    const float scale = std::min(static_cast<float>(style.width) / 1600.0F, static_cast<float>(style.height) / 1000.0F);
     const float em = 16.0F * (scale < 1 ? std::sqrt(scale) : scale);
-    return presenting ? render::presenting_em(em, static_cast<float>(look.height)) : em;
+    return presenting ? render::presenting_em(em, static_cast<float>(style.height)) : em;
 }
 
-std::string menu_title(const render::Words& words, const std::string& name) {
+std::string menu_title(const render::Catalog& catalog, const std::string& name) {
     const auto assets = find_assets(environment("RAFTARIUM_ASSETS"), program_file());
     if (!assets) return name;
     const ScenarioLibrary library(*assets);
-    const std::string_view id = id_named(library.offered(), name);
-    return id.empty() ? name : scenario_title(words, id, name);
+    const std::string_view id = find_scenario_id(library.scenarios(), name);
+    return id.empty() ? name : scenario_title(catalog, id, name);
 }
 
 } // namespace
 
-std::variant<Subject, file::Problem> scenario_subject(const std::string& file, sim::Time at,
-                                                      const render::Words& words) {
+std::variant<PictureSubject, file::Problem> scenario_subject(const std::string& file, sim::Time at,
+                                                             const render::Catalog& catalog) {
     auto loaded = load_scenario(file);
     if (const auto* problem = std::get_if<file::Problem>(&loaded)) return *problem;
     const auto& scenario = std::get<file::Scenario>(loaded);
-    return Subject{.name = menu_title(words, scenario.name),
-                   .run = sim::Run(scenario.config, file::shown_inputs(scenario)),
-                   .at = at,
-                   .focus = {},
-                   .narration = {}};
+    return PictureSubject{.name = menu_title(catalog, scenario.name),
+                          .run = history::Run(scenario.config, file::current_inputs(scenario)),
+                          .at = at,
+                          .focus = {},
+                          .narration = {}};
 }
 
 std::variant<lesson::CompiledLesson, file::Problem> compiled_lesson(const std::string& file) {
@@ -55,45 +55,45 @@ std::variant<lesson::CompiledLesson, file::Problem> compiled_lesson(const std::s
     return lesson::compile(std::move(std::get<LoadedLesson>(loaded).lesson));
 }
 
-std::optional<file::Problem> beat_problem(const lesson::CompiledLesson& lesson, std::string_view option,
-                                          std::uint64_t beat) {
-    if (beat >= 1 && beat <= lesson.beats.size()) return std::nullopt;
-    return file::Problem{std::string(option), "is " + std::to_string(beat) +
+std::optional<file::Problem> validate_step_number(const lesson::CompiledLesson& lesson, std::string_view option,
+                                                  std::uint64_t step) {
+    if (step >= 1 && step <= lesson.steps.size()) return std::nullopt;
+    return file::Problem{std::string(option), "is " + std::to_string(step) +
                                                   ", expected a beat of the lesson, from 1 to " +
-                                                  std::to_string(lesson.beats.size())};
+                                                  std::to_string(lesson.steps.size())};
 }
 
-Subject beat_subject(const lesson::CompiledLesson& lesson, std::size_t beat, std::string_view language) {
-    const lesson::CompiledBeat& place = lesson.beats[beat];
-    sim::Run run = lesson.episodes[place.episode].run();
-    LessonFocus focus = focus_of(lesson, beat, run.at(place.end));
-    return {.name = std::to_string(beat + 1) + " · " + shown_text(lesson.chapter_of(beat).title, language),
+PictureSubject step_subject(const lesson::CompiledLesson& lesson, std::size_t step, std::string_view language) {
+    const lesson::CompiledStep& compiled_step = lesson.steps[step];
+    history::Run run = lesson.episodes[compiled_step.episode].run();
+    LessonFocus focus = focus_of(lesson, step, run.at(compiled_step.end));
+    return {.name = std::to_string(step + 1) + " · " + localized_text(lesson.chapter_of(step).title, language),
             .run = std::move(run),
-            .at = place.end,
+            .at = compiled_step.end,
             .focus = std::move(focus),
-            .narration = shown_text(lesson.beat(beat).text, language),
-            .speed = speed_of(lesson.beat(beat))};
+            .narration = localized_text(lesson.step(step).text, language),
+            .speed = speed_of(lesson.step(step))};
 }
 
-render::View view_of(const PictureLook& look, const render::Words& words, double speed) {
+render::View view_of(const PictureStyle& style, const render::Catalog& catalog, double speed) {
     render::View view;
-    view.theme = look.dark ? &render::dark_theme() : &render::light_theme();
-    view.words = &words;
-    view.font_size = font_size(look, look.presenting);
-    view.enlarged = view.font_size / font_size(look, false);
-    view.presenting = look.presenting;
+    view.theme = style.dark ? &render::dark_theme() : &render::light_theme();
+    view.catalog = &catalog;
+    view.font_size = font_size(style, style.presenting);
+    view.font_scale = view.font_size / font_size(style, false);
+    view.presenting = style.presenting;
     view.speed = speed;
     return view;
 }
 
-std::vector<render::Scene> picture_of(const Subject& subject, const sim::World& world, const render::View& view,
-                                      const PictureLook& look) {
+std::vector<render::Scene> picture_of(const PictureSubject& subject, const sim::World& world, const render::View& view,
+                                      const PictureStyle& style) {
     const render::Caption caption{.name = subject.name,
-                                  .narration = runs(subject.narration),
+                                  .narration = text_runs(subject.narration),
                                   .timeline = subject.focus.timeline,
                                   .about_timeline = subject.focus.points_at(Panel::Timeline)};
     return render::picture(subject.run.history(0), world, caption, view_with_focus(view, subject.focus),
-                           {0, 0, static_cast<float>(look.width), static_cast<float>(look.height)});
+                           {0, 0, static_cast<float>(style.width), static_cast<float>(style.height)});
 }
 
 } // namespace app

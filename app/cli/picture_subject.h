@@ -1,4 +1,4 @@
-// What a picture or a film of the command line shows.
+// The content of a picture or film that the command line produces.
 #pragma once
 
 #include <cstdint>
@@ -11,7 +11,7 @@
 #include "app/cli/options.h"
 #include "app/lesson/lesson_focus.h"
 #include "app/session/playback_speed.h"
-#include "raft/file/problem.h"
+#include "raft/file/text/problem.h"
 #include "raft/history/run.h"
 #include "raft/lesson/compile.h"
 #include "render/picture.h"
@@ -19,32 +19,32 @@
 namespace app {
 
 // One moment of a run, with its title and the visible parts.
-struct Subject {
+struct PictureSubject {
     std::string name;
-    sim::Run run;
+    history::Run run;
     sim::Time at = 0;
     LessonFocus focus;
-    std::string narration;        // the text of a lesson's beat
-    double speed = kSpeedAtStart; // the playback speed in the window, which influences the view
+    std::string narration;        // the text of a lesson's step
+    double speed = kDefaultSpeed; // the playback speed in the window, which influences the view
 };
 
-// The title is that of the menu, if the scenario comes with the program.
-std::variant<Subject, file::Problem> scenario_subject(const std::string& file, sim::Time at,
-                                                      const render::Words& words);
+// A scenario that comes with the program gets the title that it has in the menu.
+std::variant<PictureSubject, file::Problem> scenario_subject(const std::string& file, sim::Time at,
+                                                             const render::Catalog& catalog);
 
-// The end of a beat.
-Subject beat_subject(const lesson::CompiledLesson& lesson, std::size_t beat, std::string_view language);
+// The subject at the end of a step.
+PictureSubject step_subject(const lesson::CompiledLesson& lesson, std::size_t step, std::string_view language);
 
 std::variant<lesson::CompiledLesson, file::Problem> compiled_lesson(const std::string& file);
 
-// What is wrong with the number of a beat, counted from 1.
-std::optional<file::Problem> beat_problem(const lesson::CompiledLesson& lesson, std::string_view option,
-                                          std::uint64_t beat);
+// Returns a problem if the step number, counted from 1, is out of range.
+std::optional<file::Problem> validate_step_number(const lesson::CompiledLesson& lesson, std::string_view option,
+                                                  std::uint64_t step);
 
-render::View view_of(const PictureLook& look, const render::Words& words, double speed);
+render::View view_of(const PictureStyle& style, const render::Catalog& catalog, double speed);
 
-// The picture of a subject with its world at some time, which must be known in the run.
-std::vector<render::Scene> picture_of(const Subject& subject, const sim::World& world, const render::View& view,
-                                      const PictureLook& look);
+// Draws the subject with the given world, whose time must already have been simulated in the run.
+std::vector<render::Scene> picture_of(const PictureSubject& subject, const sim::World& world, const render::View& view,
+                                      const PictureStyle& style);
 
 } // namespace app

@@ -4,25 +4,26 @@
 #include <string>
 #include <string_view>
 
-#include "raft/file/problem.h"
+#include "raft/file/text/problem.h"
 #include "raft/history/run.h"
 
 namespace app {
 
 // Writes "raftarium: FILE: where: what is wrong, what was expected". Returns the exit code.
-int report_bad_input(std::string_view file, std::string_view where, std::string_view what);
+int report_bad_input(std::string_view file, std::string_view where, std::string_view message);
 inline int report_bad_input(std::string_view file, const file::Problem& problem) {
-    return report_bad_input(file, problem.where, problem.what);
+    return report_bad_input(file, problem.location, problem.message);
 }
 
-// Writes "raftarium: WHAT: what is wrong, what was expected, see raftarium --help". Returns the exit code.
-int report_bad_usage(std::string_view what, std::string_view wrong);
+// Writes "raftarium: SUBJECT: what is wrong, what was expected, see raftarium --help". Returns the exit code.
+int report_bad_usage(std::string_view subject, std::string_view error);
 
-// So many events a command plays to reach the moment of --at. The window allows fewer, since it keeps several futures.
-inline constexpr std::uint64_t kMostEventsOfCommand = 10 * sim::Run::kMostEvents;
+// The maximum number of events that a command plays to reach --at. The window allows fewer, because it keeps several
+// branches.
+inline constexpr std::uint64_t kMaxCommandEvents = 10 * history::Run::kMaxEvents;
 
-// Says that a run cannot be played up to the moment of this option, because it would have more events than that.
-int report_full_run(std::string_view option);
+// Reports that the run would exceed that limit before the time given by this option.
+int report_event_limit(std::string_view option);
 
 // Writes a text to a file or, as "-", to standard output. Returns `code`, or another exit code if that fails.
 int write_output(const std::string& path, std::string_view text, int code);

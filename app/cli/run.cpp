@@ -8,14 +8,13 @@
 #include "app/cli/checked_run.h"
 #include "app/cli/command_line.h"
 #include "app/cli/report.h"
-#include "app/files/scenario_file.h"
+#include "app/files/open_document.h"
 #include "app/io/atomic_file.h"
-#include "raft/file/events_head.h"
-#include "raft/file/events_json.h"
-#include "raft/file/milliseconds.h"
-#include "raft/file/shiviz.h"
-#include "raft/file/state_json.h"
-#include "raft/sim/told_run.h"
+#include "raft/file/export/events_json.h"
+#include "raft/file/export/shiviz.h"
+#include "raft/file/export/state_json.h"
+#include "raft/file/text/numbers.h"
+#include "raft/sim/imported_trace.h"
 
 namespace app {
 namespace {
@@ -35,12 +34,12 @@ std::array<OutputOption, 3> output_options(const RunOptions& options) {
     return {{{"--state", options.state}, {"--events", options.events}, {"--shiviz", options.shiviz}}};
 }
 
-std::optional<int> refuse_same_files(const RunOptions& options) {
+std::optional<int> reject_same_files(const RunOptions& options) {
     const std::array<OutputOption, 3> all = output_options(options);
     for (std::size_t i = 0; i < all.size(); ++i) {
         const OutputOption& option = all.at(i);
-        for (std::size_t before = 0; option.path && before < i; ++before) {
-            const OutputOption& other = all.at(before);
+        for (std::size_t earlier = 0; option.path && earlier < i; ++earlier) {
+            const OutputOption& other = all.at(earlier);
             if (!other.path || !same_file(*option.path, *other.path)) continue;
             return report_bad_usage(option.name,
                                     fmt::format("is the same file as {}, expected another one", other.name));
@@ -77,9 +76,9 @@ std::string state_of(const CheckedRun& played) {
 }
 
 std::string summary_of(const CheckedRun& played, const file::Scenario& scenario) {
-    const std::string name = file::shown(scenario.name, 200);
-    const bool external = static_cast<bool>(scenario.config.told);
-    const std::string seed = external ? "" : fmt::format(", seed {}", scenario.config.seed);
+    const std::string name = file::printable(scenario.name, 200);
+    const bool is_imported = static_cast<bool>(scenario.config.imported);
+    const std::string seed = is_imported ? "" : fmt::format(", seed {}", scenario.config.seed);
     std::string text = fmt::format("{}{}{} ms{}, {} events\n", name, name.empty() ? "" : ": ",
                                    file::write_milliseconds(played.world.now), seed, played.world.events);
     for (const sim::Server& server : played.world.servers) {
@@ -104,16 +103,16 @@ std::string summary_of(const CheckedRun& played, const file::Scenario& scenario)
                             file::write_milliseconds(*played.differs_at));
     }
     if (played.violations.empty()) {
-        if (external) return text + "as far as the file tells, no property of Raft was broken\n";
+        if (is_imported) return text + "as far as the file tells, no property of Raft was broken\n";
         return text + fmt::format("all {} properties held throughout\n", check::kPropertyIds.size());
     }
     return text + "broken: " + describe(played.violations.front()) + '\n';
 }
 
-// Writes all files to disk before any of them gets its name.
+// Flushes all files to disk before any of them is moved to its final name.
 std::optional<int> finish(const std::vector<Output*>& outputs) {
     for (Output* output : outputs) {
-        if (const auto error = output->file.secure()) return report_bad_input(output->path, "writing", *error);
+        if (const auto error = output->file.sync()) return report_bad_input(output->path, "writing", *error);
     }
     for (Output* output : outputs) {
         if (const auto error = output->file.commit()) return report_bad_input(output->path, "writing", *error);
@@ -134,8 +133,8 @@ int play(const RunOptions& options, const file::Scenario& scenario, sim::Time un
         if (file) outputs.push_back(&*file);
     }
 
-    if (events) events->file.write(file::write_events_head(scenario, until));
-    if (shiviz) shiviz->file.write(file::ShivizLog::head());
+    if (events) events->file.write(file::write_events_header(scenario, until));
+    if (shiviz) shiviz->file.write(file::ShivizLog::header());
     file::ShivizLog log;
     const auto write = [&events = events, &shiviz = shiviz, &log](const sim::World& world,
                                                                   const sim::TraceEvent& event) {
@@ -152,7 +151,7 @@ int play(const RunOptions& options, const file::Scenario& scenario, sim::Time un
     if (state) state->file.write(state_of(played));
     if (const auto code = finish(outputs)) return *code;
 
-    const int code = played.violations.empty() && !played.differs_at ? kFine : kBroken;
+    const int code = played.violations.empty() && !played.differs_at ? kExitSuccess : kExitCheckFailed;
     const bool writes_to_stdout =
         std::ranges::any_of(outputs, [](const Output* output) { return is_standard_output(output->path); });
     return writes_to_stdout ? code : print(summary_of(played, scenario), code);
@@ -170,7 +169,7 @@ int run(const RunOptions& options) {
     }
     const std::optional<sim::Time> until = options.until ? options.until : scenario.until;
     if (!until) return report_bad_input(options.file, "until", "is missing, expected it in the file or as --until MS");
-    if (const auto code = refuse_same_files(options)) return *code;
+    if (const auto code = reject_same_files(options)) return *code;
     return play(options, scenario, *until);
 }
 

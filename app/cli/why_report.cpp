@@ -9,109 +9,109 @@
 namespace app {
 namespace {
 
-using render::Words;
+using render::Catalog;
 
 // For a condition that is met, waiting or missing; like the marks in the window.
 constexpr std::array<std::string_view, 3> kMarks{"+", "…", "−"};
 
-void add_line(std::string& text, std::string_view words, std::string_view prefix = "") {
-    while (!words.empty()) {
-        const std::string_view line = words.substr(0, words.find('\n'));
+void add_line(std::string& text, std::string_view lines, std::string_view prefix = "") {
+    while (!lines.empty()) {
+        const std::string_view line = lines.substr(0, lines.find('\n'));
         text.append(prefix).append(line).append("\n");
-        words.remove_prefix(std::min(line.size() + 1, words.size()));
+        lines.remove_prefix(std::min(line.size() + 1, lines.size()));
     }
 }
 
-void add_text(std::string& text, std::string_view key, const std::vector<Sentence>& all, const Words& words) {
-    if (all.empty()) return;
+void add_text(std::string& text, std::string_view key, const std::vector<Sentence>& sentences, const Catalog& catalog) {
+    if (sentences.empty()) return;
     text += '\n';
-    add_line(text, words.get(key));
-    for (const Sentence& one : all)
-        add_line(text, one.title, "  " + seconds_text(one.at) + "  ");
+    add_line(text, catalog.get(key));
+    for (const Sentence& item : sentences)
+        add_line(text, item.title, "  " + seconds_text(item.at) + "  ");
 }
 
-void add_text(std::string& text, const ExplainedEvent& event, const Words& words) {
-    add_line(text, event.said.title);
-    add_line(text, event.said.detail, "  ");
+void add_text(std::string& text, const ExplainedEvent& event, const Catalog& catalog) {
+    add_line(text, event.sentence.title);
+    add_line(text, event.sentence.detail, "  ");
     add_line(text, event.rule, "  ");
-    add_line(text, event.said.citation, "  ");
-    add_line(text, seconds_text(event.said.at), "  ");
+    add_line(text, event.sentence.citation, "  ");
+    add_line(text, seconds_text(event.sentence.at), "  ");
     if (!event.changes.empty()) {
         text += '\n';
-        add_line(text, words.get("why.changed"));
+        add_line(text, catalog.get("why.changed"));
         for (const FactLine& change : event.changes)
             add_line(text, change.name + "  " + change.value, "  ");
     }
-    add_text(text, "why.causes", event.causes, words);
-    add_text(text, "why.effects", event.effects, words);
+    add_text(text, "why.causes", event.causes, catalog);
+    add_text(text, "why.effects", event.effects, catalog);
 }
 
 void add_text(std::string& text, const Answer& answer) {
     add_line(text, answer.title);
-    add_line(text, answer.about, "  ");
+    add_line(text, answer.details, "  ");
     if (!answer.conditions.empty()) text += '\n';
-    for (const ConditionText& one : answer.conditions) {
-        add_line(text, one.title, std::string(kMarks[static_cast<std::size_t>(one.standing)]) + " ");
-        add_line(text, one.detail, "  ");
-        add_line(text, one.citation, "  ");
+    for (const ConditionText& item : answer.conditions) {
+        add_line(text, item.title, std::string(kMarks[static_cast<std::size_t>(item.status)]) + " ");
+        add_line(text, item.detail, "  ");
+        add_line(text, item.citation, "  ");
     }
 }
 
 } // namespace
 
-WhyReport why_report(const Session& session, const std::optional<why::Claim>& asked,
+WhyReport why_report(const Session& session, const std::optional<why::Claim>& claim,
                      const std::optional<render::Target>& selected, const Language& language) {
     ViewState view_state;
     view_state.tab = Tab::Why;
     view_state.selected = selected;
-    view_state.asked = asked;
+    view_state.question = claim;
     EventListCache events;
-    const EventListData& list =
-        list_events(events, session.history(),
-                    {.now = session.now(), .language = language.code, .unfolded = view_state.unfolded}, language.words);
+    const EventListData& list = list_events(
+        events, session.history(), {.now = session.now(), .language = language.code, .expanded = view_state.expanded},
+        language.catalog);
     WhyCache cache;
-    const auto look = [&] { return why_data(cache, session, list, view_state, language.code, language.words); };
-    WhyReport report{.data = look(), .tried = {}};
+    const auto compute = [&] { return why_data(cache, session, list, view_state, language.code, language.catalog); };
+    WhyReport report{.data = compute(), .tried = {}};
     while (cache.trials.active())
-        report.data = look();
-    report.tried = cache.trials.tried();
-    for (const check::Violation* broken : session.history().first_violations()) {
-        if (broken->at > session.now()) continue;
-        const bool of_figure3 = static_cast<std::size_t>(broken->property) < check::kFigure3;
-        std::string what = of_figure3 ? std::string() : told_violation_text(*broken, language.words);
-        if (of_figure3) {
-            const ContradictionText sides = text_of(*broken, language.words);
-            what = sides.first + " · " + sides.second;
+        report.data = compute();
+    report.tried = cache.trials.results();
+    for (const check::Violation* violation : session.history().first_violations()) {
+        if (violation->at > session.now()) continue;
+        const bool in_figure3 = static_cast<std::size_t>(violation->property) < check::kFigure3PropertyCount;
+        std::string description = in_figure3 ? std::string() : imported_violation_text(*violation, language.catalog);
+        if (in_figure3) {
+            const ContradictionText sides = text_of(*violation, language.catalog);
+            description = sides.first + " · " + sides.second;
         }
-        report.broken.push_back(
-            {.at = broken->at,
-             .name = std::string(language.words.get("safety." + std::string(check::id_of(*broken)))),
-             .what = std::move(what)});
+        report.violations.push_back(
+            {.at = violation->at,
+             .name = std::string(language.catalog.get("safety." + std::string(check::id_of(*violation)))),
+             .description = std::move(description)});
     }
     return report;
 }
 
-std::string text_of(const WhyReport& report, const Words& words) {
+std::string text_of(const WhyReport& report, const Catalog& catalog) {
     std::string text;
     if (report.data.answer) {
         add_text(text, *report.data.answer);
     } else if (report.data.event) {
-        add_text(text, *report.data.event, words);
+        add_text(text, *report.data.event, catalog);
     } else {
-        add_line(text, words.get("panel.no_events"));
+        add_line(text, catalog.get("panel.no_events"));
     }
-    if (!report.broken.empty()) text += '\n';
-    for (const WhyReport::Broken& one : report.broken) {
-        add_line(text, one.name, "✗ " + seconds_text(one.at) + "  ");
-        add_line(text, one.what, "  ");
+    if (!report.violations.empty()) text += '\n';
+    for (const WhyReport::ViolationText& item : report.violations) {
+        add_line(text, item.name, "✗ " + seconds_text(item.at) + "  ");
+        add_line(text, item.description, "  ");
     }
     if (!report.tried.empty()) {
         text += '\n';
-        add_line(text, words.get("why.what_if"));
+        add_line(text, catalog.get("why.what_if"));
     }
-    for (const TriedFuture& tried : report.tried) {
-        add_line(text, tried.words.title, "  ");
-        if (tried.finding.reached) add_line(text, tried.words.detail, "    ");
+    for (const TrialResult& tried : report.tried) {
+        add_line(text, tried.text.title, "  ");
+        if (tried.finding.reached) add_line(text, tried.text.detail, "    ");
     }
     return text;
 }

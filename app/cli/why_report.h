@@ -1,4 +1,4 @@
-// The complete content of the tab "Why" as plain text.
+// The complete content of the Why tab as plain text.
 #pragma once
 
 #include <optional>
@@ -12,22 +12,22 @@
 namespace app {
 
 struct WhyReport {
-    // A safety property that was violated by then.
-    struct Broken {
+    // A safety property that has been violated by the current time.
+    struct ViolationText {
         sim::Time at = 0;
         std::string name;
-        std::string what;
+        std::string description;
     };
     WhyData data;
-    std::vector<TriedFuture> tried; // all alternative futures that were tried
-    std::vector<Broken> broken;
+    std::vector<TrialResult> tried; // all what-if branches that were tried
+    std::vector<ViolationText> violations;
 };
 
-// Explains why the claim is not true at the session's current time; without a claim, why the newest event happened.
-// `selected`: the thing that the explanation is about.
-WhyReport why_report(const Session& session, const std::optional<why::Claim>& asked,
+// Explains why the claim is not true at the session's current time or, without a claim, why the newest event happened.
+// `selected` is the subject of the explanation.
+WhyReport why_report(const Session& session, const std::optional<why::Claim>& claim,
                      const std::optional<render::Target>& selected, const Language& language);
 
-std::string text_of(const WhyReport& report, const render::Words& words);
+std::string text_of(const WhyReport& report, const render::Catalog& catalog);
 
 } // namespace app

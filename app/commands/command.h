@@ -44,7 +44,7 @@ enum class Command : std::uint8_t {
     FireTimer,
     TakeSnapshot,
     JoinOrLeave,
-    HandOver,
+    TransferLeadership,
     IsolateOrRejoin,
     ToggleSelected,
     SeparateOrReunite,
@@ -59,12 +59,12 @@ enum class Command : std::uint8_t {
     TextSmaller,
     TextNormal,
     Present,
-    Fold,
+    TogglePanels,
     ZoomToNode,
     OpenMenu,
     Bookmark,
     Compare,
-    NextFuture,
+    NextBranch,
     NewCluster,
     Timing,
     Open,
@@ -82,7 +82,7 @@ enum class Command : std::uint8_t {
     ShareRun,
     PointerHalo,
     PressedKeys,
-    LessMotion,
+    ReducedMotion,
     ShowTimeline,
     ExportStage,
     Film,
@@ -90,25 +90,25 @@ enum class Command : std::uint8_t {
 };
 inline constexpr std::size_t kCommandCount = static_cast<std::size_t>(Command::SlowElections) + 1;
 
-// What the outcome of a command depends on.
+// The state that the outcome of a command depends on.
 struct CommandState {
     const Session& session;
-    const sim::World& world; // at the session's now
+    const sim::World& world; // at the session's current time
     const ViewState& view_state;
-    // The open lesson, for keys. Menus and buttons leave it out: they control the run, and the lesson's card has its
-    // own buttons.
+    // The open lesson, set only for key presses. Menus and buttons leave it null: they control the run, and the
+    // lesson's card has its own buttons.
     const LessonPlayer* lesson = nullptr;
     const WhyData* why = nullptr; // nullptr while its tab is not open
-    raft::NodeSet nodes = {};     // that a menu is open for; empty: the selected nodes
+    raft::NodeSet nodes = {};     // the nodes whose menu is open; empty: the selected nodes
     std::size_t digit = 0;        // which of the keys 1 … 9 was pressed
 
-    // The lesson decides what comes next, not the user.
-    bool led() const { return lesson != nullptr && !lesson->taken_over(); }
+    // Returns whether the lesson, rather than the user, decides what comes next.
+    bool lesson_in_control() const { return lesson != nullptr && !lesson->taken_over(); }
 };
 
 struct Outcome {
     Actions actions;
-    // The command is not available, for this reason: its menu entry is greyed out, and its key shows the reason.
+    // If set, the reason why the command is unavailable. Its menu entry is greyed out, and its key shows the reason.
     std::optional<Notice> why_not;
 };
 Outcome unavailable(std::string_view why_not, std::vector<std::pair<std::string, std::string>> values = {});
@@ -123,29 +123,29 @@ enum CommandTrait : unsigned {
 struct CommandInfo {
     Command command;
     std::array<std::string_view, 2> keys; // "Ctrl S", "→"; "1 … 9" is each of these digits. Menus show the first key
-    std::string_view help; // key of its words in the help, where commands with the same words share a row
-    std::string_view menu; // key of its words in menus
+    std::string_view help;                // catalog key of the help text; commands with the same key share a row
+    std::string_view menu;                // catalog key of the menu label
     Outcome (*outcome)(const CommandState&);
-    unsigned traits = 0;              // of CommandTrait
-    std::string_view shown_keys = {}; // in the help, where that is not the first key
+    unsigned traits = 0;             // CommandTrait flags
+    std::string_view help_keys = {}; // the keys listed in the help, if not just the first key
 
-    const char* menu_key() const { return keys.front().data(); } // a literal: it ends in 0
-    std::string_view keys_in_help() const { return shown_keys.empty() ? keys.front() : shown_keys; }
+    const char* menu_key() const { return keys.front().data(); } // a literal, so null-terminated
+    std::string_view keys_in_help() const { return help_keys.empty() ? keys.front() : help_keys; }
 };
 
 std::span<const CommandInfo> all_commands();
 const CommandInfo& info(Command command);
 const CommandInfo* command_of_key(std::string_view key);
 
-std::vector<const CommandInfo*> help_rows(); // the first command of each
+std::vector<const CommandInfo*> help_rows(); // the first command of each row
 
-// What the command does at this moment, or why it is not available.
+// Returns what the command does at this moment, or why it is unavailable.
 Outcome outcome_of(Command command, const CommandState& state);
 
-// Why no input can change the cluster: the run was recorded by another program.
-std::optional<Notice> why_unchangeable(const sim::World& world);
+// Returns a notice if the cluster cannot be changed because the run is an imported trace.
+std::optional<Notice> read_only_reason(const sim::World& world);
 
-// Appends the actions; and a notice with the reason, if there is one.
+// Appends the outcome's actions and, if the command is unavailable, a notice with the reason.
 void append(Actions& actions, Outcome outcome);
 
 } // namespace app

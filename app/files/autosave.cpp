@@ -1,29 +1,291 @@
 #include "app/files/autosave.h"
 
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <ctime>
+
+#include <sys/stat.h>
+#include <unistd.h>
+#include <nlohmann/json.hpp>
+
+#include "app/io/atomic_file.h"
+#include "app/io/file_system.h"
+#include "raft/file/scenario/input_json.h"
+#include "raft/file/text/json_value.h"
+#include "raft/file/text/numbers.h"
+
 namespace app {
+namespace {
 
-Autosave::Autosave(std::filesystem::path file, bool offers) : recording_(std::move(file)) {
-    if (offers) offered_ = recording_.last();
+constexpr std::string_view kClosing = "\n  ]\n}\n";
+constexpr std::string_view kClosingOfBranch = "\n] } ]\n}\n";
+
+// Not shorter than the closing brackets that they overwrite. Both begin with a line break, so that an interrupted write
+// never leaves old brackets on the line of an input.
+constexpr std::string_view kInputSeparator = "\n        , ";
+constexpr std::string_view kFirstInputIndent = "\n          ";
+static_assert(kInputSeparator.size() >= kClosing.size() && kInputSeparator.front() == kClosing.front());
+static_assert(kInputSeparator.size() >= kClosingOfBranch.size() && kInputSeparator.front() == kClosingOfBranch.front());
+
+void append_inputs(std::string& text, const std::vector<sim::TimedInput>& inputs, int nodes, int format) {
+    for (const sim::TimedInput& input : inputs) {
+        text += text.back() == '[' ? kFirstInputIndent : kInputSeparator;
+        text += file::write_input(input, nodes, format);
+    }
 }
 
-void Autosave::look_for_earlier(const Session& session) {
+// An interrupted write leaves at most the closing lines, or parts of the new input and of them.
+constexpr int kMaxBrokenLines = 4;
+
+// Returns whether the bracket at this position opens a list of inputs.
+bool opens_inputs(std::string_view text, std::size_t bracket) {
+    constexpr std::string_view kBefore = "\"inputs\":";
+    const std::string_view before = text.substr(0, text.find_last_not_of(' ', bracket - 1) + 1);
+    return bracket > 0 && text[bracket] == '[' && before.ends_with(kBefore);
+}
+
+// Returns the brackets that are missing at the end of the text. Returns nullopt if the text ends inside a string or an
+// input, because half an input could be read as a different one.
+std::optional<std::string> missing_brackets(std::string_view text) {
+    std::vector<std::size_t> open;
+    bool in_string = false;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        const char c = text[i];
+        if (in_string) {
+            if (c == '\\') ++i;
+            in_string = c != '"';
+        } else if (c == '"') {
+            in_string = true;
+        } else if (c == '[' || c == '{') {
+            open.push_back(i);
+        } else if (c == ']' || c == '}') {
+            if (open.empty() || text[open.back()] != (c == ']' ? '[' : '{')) return std::nullopt;
+            open.pop_back();
+        }
+    }
+    if (in_string || open.empty() || !opens_inputs(text, open.back())) return std::nullopt;
+    std::string closing;
+    for (auto bracket = open.rbegin(); bracket != open.rend(); ++bracket)
+        closing += text[*bracket] == '[' ? ']' : '}';
+    return closing;
+}
+
+std::optional<file::Scenario> read_complete(std::string_view text) {
+    auto parsed = file::read_scenario(text);
+    if (auto* scenario = std::get_if<file::Scenario>(&parsed)) return std::move(*scenario);
+    return std::nullopt;
+}
+
+} // namespace
+
+std::string until_text(sim::Time until) {
+    const std::size_t width = file::write_milliseconds(sim::kLatest - 1).size();
+    std::string text = file::write_milliseconds(until);
+    text.resize(std::max(width, text.size()), ' ');
+    return text;
+}
+
+std::string appended_text(const sim::TimedInput& input, int nodes, std::string_view closing) {
+    return std::string(kInputSeparator).append(file::write_input(input, nodes, 1)).append(closing);
+}
+
+AutosaveText autosave_text(const file::Scenario& scenario) {
+    const int nodes = scenario.config.options.nodes;
+    // If the last branch is the current one, new inputs are appended to its list; otherwise to the run's list.
+    const bool in_branch = scenario.current_branch > 0 && scenario.current_branch == scenario.branches.size();
+    file::Scenario rest = scenario;
+    const std::vector<sim::TimedInput> tail_inputs = std::move(in_branch ? rest.branches.back().inputs : rest.inputs);
+    (in_branch ? rest.branches.back().inputs : rest.inputs).clear();
+    rest.until.reset();
+    const int format = file::required_format(scenario);
+    const auto members = nlohmann::ordered_json::parse(file::write_scenario(rest, format));
+
+    AutosaveText result;
+    std::string& text = result.text;
+    const auto key = [&text](std::string_view name) {
+        text.append(text.empty() ? "{\n  \"" : ",\n  \"").append(name).append("\": ");
+    };
+    key("raftarium");
+    text += members.at("raftarium").dump();
+    if (scenario.until) {
+        key("until");
+        result.until_offset = text.size();
+        text += until_text(*scenario.until);
+    }
+    const std::string_view last = in_branch ? "branches" : "inputs";
+    for (const auto& [name, value] : members.items()) {
+        if (name == "raftarium" || name == last) continue;
+        key(name);
+        text += value.dump();
+    }
+    key(last);
+    result.closing = in_branch ? kClosingOfBranch : kClosing;
+    if (in_branch) {
+        // The whole list without the closing brackets of the last branch and of its inputs.
+        std::string branches = members.at("branches").dump();
+        branches.resize(branches.rfind('[') + 1);
+        text += branches;
+    } else {
+        text += "[";
+    }
+    append_inputs(text, tail_inputs, nodes, format);
+    // If the list is empty, the first input would have no comma before it, so it could not be appended like the others.
+    const bool current_list_is_last = in_branch || scenario.current_branch == 0;
+    result.appendable = !tail_inputs.empty() && scenario.until && current_list_is_last;
+    text += result.closing;
+    return result;
+}
+
+std::optional<file::Scenario> read_autosave(std::string_view text) {
+    if (auto scenario = read_complete(text)) return scenario;
+    // Valid JSON cannot come from an interrupted write, so the file is something else.
+    if (std::holds_alternative<file::JsonValue>(file::parse_json(text))) return std::nullopt;
+    for (int line = 0; line < kMaxBrokenLines; ++line) {
+        text = text.substr(0, text.find_last_not_of(std::string_view(", \n\0", 4)) + 1);
+        if (const auto closing = missing_brackets(text)) {
+            auto scenario = read_complete(std::string(text) + *closing);
+            // A file to which inputs are appended had at least one before.
+            if (scenario && !file::current_inputs(*scenario).empty()) return scenario;
+        }
+        const std::size_t end = text.rfind('\n');
+        if (end == std::string_view::npos) return std::nullopt;
+        text = text.substr(0, end);
+    }
+    return std::nullopt;
+}
+
+std::optional<file::Scenario> AutosaveFile::load_last() const {
+    if (file_.empty()) return std::nullopt;
+    const auto text = read_whole_file(file_.string());
+    if (!std::holds_alternative<std::string>(text)) return std::nullopt;
+    return read_autosave(std::get<std::string>(text));
+}
+
+std::optional<FileProblem> AutosaveFile::save(const file::Scenario& scenario) {
+    if (file_.empty()) return std::nullopt;
+    descriptor_ = FileDescriptor();
+    if (const std::error_code error = create_user_folder(file_.parent_path())) return FileProblem{error.message()};
+    auto opened = AtomicFile::open(file_.string());
+    if (const auto* message = std::get_if<std::string>(&opened)) return FileProblem{*message};
+    auto& output = std::get<AtomicFile>(opened);
+    const AutosaveText text = autosave_text(scenario);
+    output.write(text.text);
+    bytes_written_ += text.text.size();
+    FileDescriptor descriptor;
+    if (const auto message = output.commit(&descriptor)) return FileProblem{*message};
+    input_count_ = file::current_inputs(scenario).size();
+    if (!text.appendable) return std::nullopt;
+    descriptor_ = std::move(descriptor);
+    size_ = text.text.size();
+    until_offset_ = text.until_offset;
+    nodes_ = scenario.config.options.nodes;
+    closing_ = text.closing;
+    return std::nullopt;
+}
+
+bool AutosaveFile::append(const sim::TimedInput& input, sim::Time until) {
+    if (!descriptor_.is_open() || !is_unreplaced()) return false;
+    const std::size_t offset = size_ - closing_.size();
+    const std::string text = appended_text(input, nodes_, closing_);
+    // Write the end time first: if the program is killed between the two writes, the run only seems to last a little
+    // longer than its last input.
+    const bool ok =
+        write_at(until_offset_, until_text(until)) && write_at(offset, text) && ::fdatasync(descriptor_.get()) == 0;
+    if (ok) {
+        size_ = offset + text.size();
+        ++input_count_;
+        return true;
+    }
+    // A full disk may have taken a part of the input. Restore the closing brackets, which need no new space.
+    write_at(offset, closing_);
+    static_cast<void>(::ftruncate(descriptor_.get(), static_cast<off_t>(size_)));
+    descriptor_ = FileDescriptor();
+    return false;
+}
+
+// Returns false if another window, which saves under the same name, has replaced the file since save().
+bool AutosaveFile::is_unreplaced() const {
+    struct stat ours {};
+    struct stat current {};
+    return ::fstat(descriptor_.get(), &ours) == 0 && ::stat(file_.c_str(), &current) == 0 &&
+           ours.st_dev == current.st_dev && ours.st_ino == current.st_ino &&
+           static_cast<std::size_t>(ours.st_size) == size_;
+}
+
+bool AutosaveFile::write_at(std::size_t offset, std::string_view bytes) {
+    while (!bytes.empty()) {
+        const ssize_t count = ::pwrite(descriptor_.get(), bytes.data(), bytes.size(), static_cast<off_t>(offset));
+        if (count < 0 && errno == EINTR) continue;
+        if (count <= 0) return false;
+        bytes_written_ += static_cast<std::uint64_t>(count);
+        offset += static_cast<std::size_t>(count);
+        bytes.remove_prefix(static_cast<std::size_t>(count));
+    }
+    return true;
+}
+
+namespace {
+
+std::filesystem::path path_of(const std::filesystem::path& autosave, int age) {
+    if (age == 0) return autosave;
+    std::filesystem::path path = autosave;
+    return path.replace_extension("." + std::to_string(age) + autosave.extension().string());
+}
+
+std::string local_time(std::time_t when) {
+    std::tm parts{};
+    std::array<char, 32> text{};
+    if (::localtime_r(&when, &parts) == nullptr) return {};
+    return {text.data(), std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M", &parts)};
+}
+
+} // namespace
+
+std::vector<EarlierRun> earlier_runs(const std::filesystem::path& autosave, bool include_autosave) {
+    std::vector<EarlierRun> runs;
+    for (int age = include_autosave ? 0 : 1; age <= kMaxEarlierRuns && !autosave.empty(); ++age) {
+        const std::string path = path_of(autosave, age).string();
+        struct stat status {};
+        if (::stat(path.c_str(), &status) == 0) runs.push_back({path, local_time(status.st_mtime)});
+    }
+    return runs;
+}
+
+void set_aside(const std::filesystem::path& autosave) {
+    // Find the first free number, then move the newer files up by one.
+    int free = 1;
+    std::error_code error;
+    while (free < kMaxEarlierRuns && std::filesystem::exists(path_of(autosave, free), error))
+        ++free;
+    for (int age = free; age > 0; --age) {
+        std::filesystem::rename(path_of(autosave, age - 1), path_of(autosave, age), error);
+        if (error) return;
+    }
+}
+
+Autosave::Autosave(std::filesystem::path file, bool offer_last_run) : writer_(std::move(file)) {
+    if (offer_last_run) offered_ = writer_.load_last();
+}
+
+void Autosave::refresh_earlier(const Session& session) {
     const bool with_autosave = run_ != session.run().identity(0) && !offered_;
-    earlier_ = earlier_runs(recording_.file(), with_autosave);
+    earlier_ = earlier_runs(writer_.file(), with_autosave);
 }
 
-std::optional<FileProblem> Autosave::go_on(const Session& session) {
+std::optional<FileProblem> Autosave::resume(const Session& session) {
     // The file still holds the run that this session continues, unless another window has replaced it meanwhile.
-    if (run_ == sim::Identity()) run_ = session.run().identity(0);
-    auto problem = keep(session);
-    look_for_earlier(session);
+    if (run_ == history::Identity()) run_ = session.run().identity(0);
+    auto problem = save(session);
+    refresh_earlier(session);
     return problem;
 }
 
-std::optional<FileProblem> Autosave::go_on_with(const EarlierRun& earlier, const Session& session) {
+std::optional<FileProblem> Autosave::resume_earlier(const EarlierRun& earlier, const Session& session) {
     // If the user chose the run in the autosave file itself, it is continued and not set aside.
-    if (earlier.path == recording_.file()) run_ = session.run().identity(0);
-    auto problem = keep(session);
-    look_for_earlier(session);
+    if (earlier.path == writer_.file()) run_ = session.run().identity(0);
+    auto problem = save(session);
+    refresh_earlier(session);
     return problem;
 }
 
@@ -31,35 +293,36 @@ std::optional<FileProblem> Autosave::close(const Session& session) {
     if (run_ != session.run().identity(0)) return std::nullopt;
     file::Scenario scenario = session.scenario();
     scenario.until = session.now();
-    return recording_.keep(scenario);
+    return writer_.save(scenario);
 }
 
-void Autosave::set_aside_unless_empty(const sim::Run& run) {
-    const auto saved = run_ == sim::Identity() ? recording_.last() : std::nullopt;
+void Autosave::set_aside_unless_empty(const history::Run& run) {
+    const auto saved = run_ == history::Identity() ? writer_.load_last() : std::nullopt;
     const bool has_inputs =
-        run_ == sim::Identity() ? saved && !file::shown_inputs(*saved).empty() : recording_.inputs() > 0;
+        run_ == history::Identity() ? saved && !file::current_inputs(*saved).empty() : writer_.input_count() > 0;
     run_ = run.identity(0);
     if (!has_inputs) return;
-    set_aside(recording_.file());
+    set_aside(writer_.file());
 }
 
-std::optional<FileProblem> Autosave::keep(const Session& session) {
+std::optional<FileProblem> Autosave::save(const Session& session) {
     if (run_ != session.run().identity(0)) {
         set_aside_unless_empty(session.run());
-        look_for_earlier(session);
+        refresh_earlier(session);
     }
-    // Exactly one change since the last call, and exactly one input more on the same line: the change only appended.
-    const sim::Line line = session.run().line(session.place().branch);
-    const bool appended =
-        session.identity() == line_ && session.version() == version_ + 1 && line.size() == recording_.inputs() + 1;
-    const bool later = line.size() < 2 || line[line.size() - 2].at < line.back().at;
+    // The change was a pure append if there was exactly one change since the last call and the same input sequence grew
+    // by one.
+    const sim::InputSequence inputs = session.run().inputs(session.position().branch);
+    const bool appended = session.identity() == inputs_identity_ && session.version() == version_ + 1 &&
+                          inputs.size() == writer_.input_count() + 1;
+    const bool later = inputs.size() < 2 || inputs[inputs.size() - 2].at < inputs.back().at;
     // An input that older formats lack changes the version at the beginning of the file.
-    const bool same_format = line.empty() || file::format_of(line.back().input) == 1;
-    line_ = session.identity();
+    const bool same_format = inputs.empty() || file::required_format(inputs.back().input) == 1;
+    inputs_identity_ = session.identity();
     version_ = session.version();
-    if (appended && later && same_format && recording_.append(line.back(), session.end())) return std::nullopt;
+    if (appended && later && same_format && writer_.append(inputs.back(), session.end())) return std::nullopt;
 
-    auto problem = recording_.keep(session.scenario());
+    auto problem = writer_.save(session.scenario());
     // Report the problem only once, until saving works again.
     if (std::exchange(problem_reported_, problem.has_value()) && problem) return std::nullopt;
     return problem;

@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <array>
 
-#include "app/files/scenario_file.h"
+#include "app/files/open_document.h"
 #include "app/io/assets.h"
 
 namespace app {
 namespace {
 
-// The order of the menu: the story first, then as a course would use them. Other files follow, sorted by name.
+// The menu order: the story first, then the order of a typical course. Other files follow, sorted by name.
 constexpr std::array<std::string_view, 32> kOrder{"story",
                                                   "first-election",
                                                   "replication",
@@ -43,7 +43,7 @@ constexpr std::array<std::string_view, 32> kOrder{"story",
                                                   "stale-read",
                                                   "send-while-writing"};
 
-std::ptrdiff_t place_of(const LibraryScenario& scenario) {
+std::ptrdiff_t menu_position(const LibraryScenario& scenario) {
     return std::ranges::find(kOrder, scenario.id) - kOrder.begin();
 }
 
@@ -52,30 +52,30 @@ std::ptrdiff_t place_of(const LibraryScenario& scenario) {
 ScenarioLibrary::ScenarioLibrary(const std::filesystem::path& assets) {
     for (const auto& path : scenario_files(assets)) {
         const auto scenario = load_scenario(path.string());
-        if (const auto* read = std::get_if<file::Scenario>(&scenario)) {
-            offered_.push_back({.path = path.string(), .id = path.stem().string(), .name = read->name});
+        if (const auto* parsed = std::get_if<file::Scenario>(&scenario)) {
+            scenarios_.push_back({.path = path.string(), .id = path.stem().string(), .name = parsed->name});
         }
     }
-    std::ranges::stable_sort(offered_, {}, place_of);
+    std::ranges::stable_sort(scenarios_, {}, menu_position);
 }
 
 std::string ScenarioLibrary::id_of(const std::string& path) const {
-    for (const LibraryScenario& scenario : offered_) {
+    for (const LibraryScenario& scenario : scenarios_) {
         std::error_code error;
         if (std::filesystem::equivalent(scenario.path, path, error)) return scenario.id;
     }
     return {};
 }
 
-std::string_view id_named(std::span<const LibraryScenario> offered, std::string_view name) {
-    const auto found = std::ranges::find(offered, name, &LibraryScenario::name);
-    return name.empty() || found == offered.end() ? std::string_view() : found->id;
+std::string_view find_scenario_id(std::span<const LibraryScenario> scenarios, std::string_view name) {
+    const auto found = std::ranges::find(scenarios, name, &LibraryScenario::name);
+    return name.empty() || found == scenarios.end() ? std::string_view() : found->id;
 }
 
-std::string scenario_title(const render::Words& words, std::string_view id, std::string_view name) {
+std::string scenario_title(const render::Catalog& catalog, std::string_view id, std::string_view name) {
     const std::string key = "scenario." + std::string(id);
-    if (!id.empty() && words.contains(key)) return std::string(words.get(key));
-    return name.empty() ? std::string(words.get("app.unnamed")) : std::string(name);
+    if (!id.empty() && catalog.contains(key)) return std::string(catalog.get(key));
+    return name.empty() ? std::string(catalog.get("app.unnamed")) : std::string(name);
 }
 
 } // namespace app

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "render/text.h"
+#include "render/catalog.h"
 
 namespace app {
 
@@ -21,19 +21,19 @@ class ScenarioLibrary {
   public:
     explicit ScenarioLibrary(const std::filesystem::path& assets);
 
-    const std::vector<LibraryScenario>& offered() const { return offered_; }
+    const std::vector<LibraryScenario>& scenarios() const { return scenarios_; }
 
     // The id of the scenario at this path; empty if the path is not one of them.
     std::string id_of(const std::string& path) const;
 
   private:
-    std::vector<LibraryScenario> offered_;
+    std::vector<LibraryScenario> scenarios_;
 };
 
-// Finds a scenario by its name, which a saved run keeps; empty if there is none.
-std::string_view id_named(std::span<const LibraryScenario> offered, std::string_view name);
+// Returns the id of the scenario with this name (saved runs keep the name), or an empty string.
+std::string_view find_scenario_id(std::span<const LibraryScenario> scenarios, std::string_view name);
 
-// The scenario's title in the current language; else `name`.
-std::string scenario_title(const render::Words& words, std::string_view id, std::string_view name);
+// Returns the scenario's title in the current language, falling back to `name`.
+std::string scenario_title(const render::Catalog& catalog, std::string_view id, std::string_view name);
 
 } // namespace app

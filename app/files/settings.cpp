@@ -2,21 +2,22 @@
 
 #include <algorithm>
 #include <array>
+
 #include <nlohmann/json.hpp>
 
-#include "raft/core/overloaded.h"
-#include "raft/file/tidy_json.h"
+#include "raft/core/reflection.h"
+#include "raft/file/text/json_value.h"
 
 namespace app {
 namespace {
 
-constexpr int kSmallestText = 50;
-constexpr int kLargestText = 300;
+constexpr int kMinTextPercent = 50;
+constexpr int kMaxTextPercent = 300;
 constexpr int kTextStep = 10;
-constexpr int kFastestReading = 1000; // words a minute
+constexpr int kMaxWordsPerMinute = 1000;
 
 int clamp_text(int percent) {
-    return std::clamp(percent, kSmallestText, kLargestText);
+    return std::clamp(percent, kMinTextPercent, kMaxTextPercent);
 }
 
 // The file stores the theme as a word.
@@ -24,62 +25,63 @@ constexpr auto kTheme = &Settings::dark;
 constexpr const char* kLight = "light";
 constexpr const char* kDark = "dark";
 
-constexpr const char* kMaximised = "maximised";
+constexpr const char* kMaximized = "maximised";
 constexpr const char* kFullScreen = "full_screen";
 
-void read_member(Settings& read, std::string Settings::*language, const nlohmann::json& json,
+void read_member(Settings& settings, std::string Settings::*language, const nlohmann::json& json,
                  const Languages& languages) {
     if (!json.is_string()) return;
-    if (const Language* known = languages.find(json.get<std::string>())) read.*language = known->code;
+    if (const Language* known = languages.find(json.get<std::string>())) settings.*language = known->code;
 }
 
-void read_member(Settings& read, bool Settings::*flag, const nlohmann::json& json, const Languages&) {
+void read_member(Settings& settings, bool Settings::*flag, const nlohmann::json& json, const Languages&) {
     if (flag != kTheme) {
-        if (json.is_boolean()) read.*flag = json.get<bool>();
+        if (json.is_boolean()) settings.*flag = json.get<bool>();
     } else if (json == kLight || json == kDark) {
-        read.*flag = json == kDark;
+        settings.*flag = json == kDark;
     }
 }
 
-void read_member(Settings& read, int Settings::*number, const nlohmann::json& json, const Languages&) {
+void read_member(Settings& settings, int Settings::*number, const nlohmann::json& json, const Languages&) {
     if (!json.is_number_integer()) return;
     const bool text = number == &Settings::text_percent;
-    const std::int64_t lowest = text ? kSmallestText : 0;
-    const std::int64_t highest = text ? kLargestText : kFastestReading;
-    read.*number = static_cast<int>(std::clamp(json.get<std::int64_t>(), lowest, highest));
+    const std::int64_t lowest = text ? kMinTextPercent : 0;
+    const std::int64_t highest = text ? kMaxTextPercent : kMaxWordsPerMinute;
+    settings.*number = static_cast<int>(std::clamp(json.get<std::int64_t>(), lowest, highest));
 }
 
-void read_member(Settings& read, Tab Settings::*tab, const nlohmann::json& json, const Languages&) {
+void read_member(Settings& settings, Tab Settings::*tab, const nlohmann::json& json, const Languages&) {
     const auto name = json.is_string() ? std::ranges::find(kTabNames, json.get<std::string>()) : kTabNames.end();
-    if (name != kTabNames.end()) read.*tab = static_cast<Tab>(name - kTabNames.begin());
+    if (name != kTabNames.end()) settings.*tab = static_cast<Tab>(name - kTabNames.begin());
 }
 
-void read_member(Settings& read, TabSet Settings::*tabs, const nlohmann::json& json, const Languages&) {
+void read_member(Settings& settings, TabSet Settings::*tabs, const nlohmann::json& json, const Languages&) {
     if (!json.is_array()) return;
-    read.*tabs = {};
+    settings.*tabs = {};
     for (const nlohmann::json& name : json) {
         const auto tab = name.is_string() ? std::ranges::find(kTabNames, name.get<std::string>()) : kTabNames.end();
-        if (tab != kTabNames.end()) (read.*tabs).insert(static_cast<Tab>(tab - kTabNames.begin()));
+        if (tab != kTabNames.end()) (settings.*tabs).insert(static_cast<Tab>(tab - kTabNames.begin()));
     }
 }
 
 // {"at": [x, y, width, height], "state": "maximised" or "full_screen", if the window is either}
-void read_member(Settings& read, WindowPlace Settings::*window, const nlohmann::json& json, const Languages&) {
-    constexpr int kFarthest = 100'000;
+void read_member(Settings& settings, WindowGeometry Settings::*window, const nlohmann::json& json, const Languages&) {
+    constexpr int kMaxCoordinate = 100'000;
     if (!json.is_object() || !json.contains("at") || !json["at"].is_array() || json["at"].size() != 4) return;
     std::array<int, 4> at{};
     for (std::size_t i = 0; i < at.size(); ++i) {
         if (!json["at"][i].is_number_integer()) return;
-        at[i] = static_cast<int>(std::clamp<std::int64_t>(json["at"][i].get<std::int64_t>(), -kFarthest, kFarthest));
+        at[i] = static_cast<int>(
+            std::clamp<std::int64_t>(json["at"][i].get<std::int64_t>(), -kMaxCoordinate, kMaxCoordinate));
     }
     if (at[2] <= 0 || at[3] <= 0) return;
     const nlohmann::json state = json.contains("state") ? json["state"] : nlohmann::json();
-    read.*window = {.x = at[0],
-                    .y = at[1],
-                    .width = at[2],
-                    .height = at[3],
-                    .maximised = state == kMaximised,
-                    .full_screen = state == kFullScreen};
+    settings.*window = {.x = at[0],
+                        .y = at[1],
+                        .width = at[2],
+                        .height = at[3],
+                        .maximized = state == kMaximized,
+                        .full_screen = state == kFullScreen};
 }
 
 nlohmann::ordered_json json_of(const Settings& settings, Tab Settings::*tab) {
@@ -94,10 +96,10 @@ nlohmann::ordered_json json_of(const Settings& settings, TabSet Settings::*tabs)
     return json;
 }
 
-nlohmann::ordered_json json_of(const Settings& settings, WindowPlace Settings::*window) {
-    const WindowPlace& place = settings.*window;
-    nlohmann::ordered_json json{{"at", {place.x, place.y, place.width, place.height}}};
-    if (place.full_screen || place.maximised) json["state"] = place.full_screen ? kFullScreen : kMaximised;
+nlohmann::ordered_json json_of(const Settings& settings, WindowGeometry Settings::*window) {
+    const WindowGeometry& geometry = settings.*window;
+    nlohmann::ordered_json json{{"at", {geometry.x, geometry.y, geometry.width, geometry.height}}};
+    if (geometry.full_screen || geometry.maximized) json["state"] = geometry.full_screen ? kFullScreen : kMaximized;
     return json;
 }
 
@@ -113,7 +115,7 @@ nlohmann::ordered_json json_of(const Settings& settings, Value Settings::*member
 
 } // namespace
 
-void begin_simply(Settings& settings) {
+void apply_first_run_layout(Settings& settings) {
     settings.timeline = false;
     settings.tabs = {};
     settings.tabs.insert(Tab::Events);
@@ -130,36 +132,47 @@ void apply(Settings& settings, const SettingsAction& action, const Languages& la
                    [&](SwitchPresenting) { settings.presenting = !settings.presenting; },
                    [&](ToggleReducedMotion) { settings.reduced_motion = !settings.reduced_motion; },
                    [&](ToggleSlowElections) { settings.slow_elections = !settings.slow_elections; },
-                   [&](TogglePanels) { settings.folded = !settings.folded; },
+                   [&](TogglePanels) { settings.panels_hidden = !settings.panels_hidden; },
                    [&](ToggleTimeline) { settings.timeline = !settings.timeline; },
                    [&](SwitchPointerHalo) { settings.pointer_halo = !settings.pointer_halo; },
                    [&](SwitchPressedKeys) { settings.pressed_keys = !settings.pressed_keys; },
                    [&](const RememberTab& remember) { settings.tab = remember.tab; },
                    [&](const KeepTab& keep) { settings.tabs.insert(keep.tab); },
-                   [&](const WindowPlace& place) { settings.window = place; },
+                   [&](const WindowGeometry& geometry) { settings.window = geometry; },
                    [&](SwitchBothLanguages) { settings.both_languages = !settings.both_languages; },
                    [&](SwitchAskFirst) { settings.ask_first = !settings.ask_first; },
-                   [&](const SetReadingPace& pace) {
-                       settings.words_per_minute = std::clamp(pace.words_per_minute, 0, kFastestReading);
+                   [&](const SetReadingSpeed& speed) {
+                       settings.words_per_minute = std::clamp(speed.words_per_minute, 0, kMaxWordsPerMinute);
                    },
                },
                action);
 }
 
-Settings read_settings(std::string_view json, const Settings& otherwise, const Languages& languages) {
-    Settings read = otherwise;
+Settings read_settings(std::string_view json, const Settings& defaults, const Languages& languages) {
+    Settings settings = defaults;
     const auto root = nlohmann::json::parse(file::tidy_json(json), nullptr, false, true);
-    if (!root.is_object()) return read;
+    if (!root.is_object()) return settings;
     for_each_setting([&](const char* name, auto member) {
-        if (root.contains(name)) read_member(read, member, root[name], languages);
+        if (root.contains(name)) read_member(settings, member, root[name], languages);
     });
-    return read;
+    return settings;
 }
 
 std::string write_settings(const Settings& settings) {
     nlohmann::ordered_json root;
     for_each_setting([&](const char* name, auto member) { root[name] = json_of(settings, member); });
     return root.dump(2) + "\n";
+}
+
+std::optional<FileProblem> SettingsFile::apply(const SettingsAction& action, const Languages& languages) {
+    const Settings before = current_;
+    app::apply(current_, action, languages);
+    // Save only the setting that the user changed, not those from the command line or a link.
+    for_each_setting([&](const char*, auto member) {
+        if (current_.*member != before.*member) saved_.*member = current_.*member;
+    });
+    if (file_.empty()) return std::nullopt;
+    return write_user_file(file_, write_settings(saved_));
 }
 
 } // namespace app

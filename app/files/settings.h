@@ -1,13 +1,19 @@
-// The user's settings, and how settings.json stores them.
+// The user's settings and their file.
 #pragma once
 
+#include <filesystem>
+#include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "app/actions/action.h"
+#include "app/io/file_system.h"
 #include "app/text/languages.h"
 
 namespace app {
+
+// The user's settings, and how settings.json stores them.
 
 struct Settings {
     std::string language = "en"; // language code
@@ -15,27 +21,27 @@ struct Settings {
     int text_percent = 100;  // 50 to 300
     bool presenting = false; // large text for a projector
     bool reduced_motion = false;
-    bool slow_elections = true; // plays them in slow motion
+    bool slow_elections = true; // play elections in slow motion
     bool pointer_halo = false;
     bool pressed_keys = false;
 
     // The layout of the window.
-    bool folded = false; // the side panel and the timeline are hidden
+    bool panels_hidden = false; // hides the side panel and the timeline
     bool timeline = true;
-    TabSet tabs = TabSet::all(); // those in the row; the others are in the menu at its end
+    TabSet tabs = TabSet::all(); // the tabs in the tab bar; the others are in its overflow menu
     Tab tab{};
-    WindowPlace window;
+    WindowGeometry window;
 
     // For lessons.
     bool both_languages = false; // show each text in a second language as well
     bool ask_first = true;       // questions wait for an answer before the lesson shows it
-    int words_per_minute = 0;    // reading speed at which a lesson goes on by itself; 0: the user presses a key
+    int words_per_minute = 0;    // reading speed at which a lesson advances automatically; 0: the user presses a key
 
     friend bool operator==(const Settings&, const Settings&) = default;
 };
 
 // A new user sees the stage, the requests, Events and Why. The other panels appear when the user opens them, and stay.
-void begin_simply(Settings& settings);
+void apply_first_run_layout(Settings& settings);
 
 // Calls `callback(name, member)` for each setting, with its name in the file.
 template <class Callback>
@@ -48,7 +54,7 @@ void for_each_setting(Callback callback) {
     callback("slow_elections", &Settings::slow_elections);
     callback("pointer_halo", &Settings::pointer_halo);
     callback("pressed_keys", &Settings::pressed_keys);
-    callback("folded", &Settings::folded);
+    callback("folded", &Settings::panels_hidden);
     callback("timeline", &Settings::timeline);
     callback("tabs", &Settings::tabs);
     callback("tab", &Settings::tab);
@@ -60,9 +66,31 @@ void for_each_setting(Callback callback) {
 
 void apply(Settings& settings, const SettingsAction& action, const Languages& languages);
 
-// Values that are missing or invalid in the text are taken from `otherwise`: a damaged settings file must not keep the
-// program from starting.
-Settings read_settings(std::string_view json, const Settings& otherwise, const Languages& languages);
+// Values that are missing or invalid in the text are taken from `defaults`, because a damaged settings file must not
+// prevent the program from starting.
+Settings read_settings(std::string_view json, const Settings& defaults, const Languages& languages);
 std::string write_settings(const Settings& settings);
+
+// The current settings and those stored in settings.json. They differ if the command line or a link overrides a
+// setting, which lasts for one session only.
+
+class SettingsFile {
+  public:
+    // `saved` holds the settings in the file. With an empty path, nothing is persisted.
+    SettingsFile(Settings current, Settings saved, std::filesystem::path file)
+        : current_(std::move(current)), saved_(std::move(saved)), file_(std::move(file)) {}
+
+    const Settings& current() const { return current_; }
+
+    // Replaces the current settings without saving them.
+    void override_with(Settings current) { current_ = std::move(current); }
+
+    std::optional<FileProblem> apply(const SettingsAction& action, const Languages& languages);
+
+  private:
+    Settings current_;
+    Settings saved_;
+    std::filesystem::path file_;
+};
 
 } // namespace app

@@ -8,22 +8,22 @@
 
 #include "app/io/base64_zlib.h"
 #include "app/lesson/lesson_library.h"
-#include "raft/file/milliseconds.h"
+#include "raft/file/text/numbers.h"
 
 namespace app {
 namespace {
 
-constexpr std::size_t kLargestRun = std::size_t{16} << 20U; // bytes of the unpacked run
+constexpr std::size_t kMaxRunBytes = std::size_t{16} << 20U; // bytes of the unpacked run
 
 constexpr std::array<std::string_view, 10> kParameters{
     "run=", "lesson=", "scenario=", "beat=", "at=", "lang=", "theme=", "tab=", "why=", "panels="};
 
-bool is_word_letter(char letter) {
-    return std::isalnum(static_cast<unsigned char>(letter)) != 0 || letter == '-' || letter == '_';
+bool is_word_char(char c) {
+    return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '-' || c == '_';
 }
 
-// Mails and chats write "&" as "%26".
-std::string without_escapes(std::string_view text) {
+// Email and chat programs write "&" as "%26".
+std::string percent_decode(std::string_view text) {
     std::string plain;
     for (std::size_t i = 0; i < text.size(); ++i) {
         unsigned code = 0;
@@ -36,37 +36,37 @@ std::string without_escapes(std::string_view text) {
     return plain;
 }
 
-// The part after the '#'; the whole text if it has none. A full stop or bracket behind the link is not part of it.
+// Returns the part after the '#', or the whole text if it has none. Trailing punctuation is not part of the link.
 std::string parameters_of(std::string_view text) {
     const std::size_t hash = text.rfind('#');
-    std::string parameters = without_escapes(hash == std::string_view::npos ? text : text.substr(hash + 1));
-    while (!parameters.empty() && !is_word_letter(parameters.back()))
+    std::string parameters = percent_decode(hash == std::string_view::npos ? text : text.substr(hash + 1));
+    while (!parameters.empty() && !is_word_char(parameters.back()))
         parameters.pop_back();
     return parameters;
 }
 
-std::string lower(std::string_view text) {
+std::string to_lower(std::string_view text) {
     std::string result(text);
-    std::ranges::transform(result, result.begin(), [](unsigned char letter) { return std::tolower(letter); });
+    std::ranges::transform(result, result.begin(), [](unsigned char c) { return std::tolower(c); });
     return result;
 }
 
 // Only a file name, never a path: a link must not open other files.
 bool is_name(std::string_view name) {
-    return !name.empty() && std::ranges::all_of(name, [](char letter) {
-        return (letter >= 'a' && letter <= 'z') || (letter >= '0' && letter <= '9') || letter == '-';
+    return !name.empty() && std::ranges::all_of(name, [](char c) {
+        return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-';
     });
 }
 
 template <class Number>
-std::optional<Number> whole_number(std::string_view text) {
+std::optional<Number> parse_integer(std::string_view text) {
     Number number = 0;
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
     return error == std::errc() && end == text.data() + text.size() ? std::optional(number) : std::nullopt;
 }
 
-// "committed.C.3", "voted.B.A", "answered.1": the name of the question, then the nodes and the number that it is about.
-std::optional<why::Claim> question(std::string_view text) {
+// Parses "committed.C.3", "voted.B.A" or "answered.1": the name of the question, then its nodes and its number.
+std::optional<why::Claim> parse_question(std::string_view text) {
     const auto next = [&text] {
         const std::string_view part = text.substr(0, text.find('.'));
         text.remove_prefix(std::min(text.size(), part.size() + 1));
@@ -80,25 +80,26 @@ std::optional<why::Claim> question(std::string_view text) {
         if (part.size() == 1 && raft::name_of(0) <= part[0] && part[0] < raft::name_of(raft::kMaxNodes)) {
             (std::exchange(first, false) ? parts.node : parts.candidate) =
                 static_cast<raft::NodeId>(part[0] - raft::name_of(0));
-        } else if (const auto number = whole_number<std::uint32_t>(part)) {
+        } else if (const auto number = parse_integer<std::uint32_t>(part)) {
             parts.index = parts.client = *number;
             parts.message = *number;
         } else {
             return std::nullopt;
         }
     }
-    return why::claim_named(static_cast<std::size_t>(name - why::kClaimNames.begin()), parts);
+    return why::make_claim(static_cast<std::size_t>(name - why::kClaimNames.begin()), parts);
 }
 
 std::string question_parameter(const why::Claim& claim) {
     std::string text(why::name_of(claim));
     std::visit(
-        [&text](const auto& one) {
-            if constexpr (requires { one.node; }) text += std::string(".") + raft::name_of(one.node);
-            if constexpr (requires { one.candidate; }) text += std::string(".") + raft::name_of(one.candidate);
-            if constexpr (requires { one.index; }) text += "." + std::to_string(one.index);
-            if constexpr (requires { one.client; }) text += "." + std::to_string(one.client);
-            if constexpr (requires { one.message; }) text += "." + std::to_string(one.message);
+        [&text](const auto& alternative) {
+            if constexpr (requires { alternative.node; }) text += std::string(".") + raft::name_of(alternative.node);
+            if constexpr (requires { alternative.candidate; })
+                text += std::string(".") + raft::name_of(alternative.candidate);
+            if constexpr (requires { alternative.index; }) text += "." + std::to_string(alternative.index);
+            if constexpr (requires { alternative.client; }) text += "." + std::to_string(alternative.client);
+            if constexpr (requires { alternative.message; }) text += "." + std::to_string(alternative.message);
         },
         claim);
     return text;
@@ -108,26 +109,26 @@ file::Problem problem_with(std::string_view name, std::string_view expected) {
     return {"link: " + std::string(name), "is not understood, expected " + std::string(expected)};
 }
 
-// What the link opens. Without it there is nothing to show.
+// Reads a parameter that says what the link opens. An error here is fatal, since there would be nothing to show.
 std::optional<file::Problem> read_content(ShareLink& link, std::string_view name, std::string_view value) {
     if (name == "run") {
-        auto run = unpack(value, kLargestRun);
+        auto run = unpack(value, kMaxRunBytes);
         if (!run) return problem_with(name, "a run as “Share” packs it; the link may have been cut off");
         link.run = std::move(*run);
     } else {
-        const std::string file = lower(value);
+        const std::string file = to_lower(value);
         if (!is_name(file)) return problem_with(name, "the name of one that comes with the program");
         (name == "lesson" ? link.lesson : link.scenario) = file;
     }
     return std::nullopt;
 }
 
-// How it is shown. Returns false if the value is not understood.
-bool read_wish(ShareLink& link, std::string_view name, std::string_view value) {
+// Reads a display option. Returns false if the value is not understood.
+bool read_option(ShareLink& link, std::string_view name, std::string_view value) {
     if (name == "beat") {
-        link.beat = whole_number<std::uint64_t>(value);
-        link.beat_id = link.beat ? "" : lower(value);
-        return link.beat || is_name(link.beat_id);
+        link.step = parse_integer<std::uint64_t>(value);
+        link.step_id = link.step ? "" : to_lower(value);
+        return link.step || is_name(link.step_id);
     }
     if (name == "at") {
         const auto at = file::parse_milliseconds(value);
@@ -135,21 +136,21 @@ bool read_wish(ShareLink& link, std::string_view name, std::string_view value) {
         return std::holds_alternative<sim::Time>(at);
     }
     if (name == "lang") {
-        link.language = lower(value.substr(0, value.find_first_of("-_"))); // "zh-CN"
+        link.language = to_lower(value.substr(0, value.find_first_of("-_"))); // "zh-CN"
         return is_name(link.language);
     }
     if (name == "theme") {
-        const std::string theme = lower(value);
+        const std::string theme = to_lower(value);
         if (theme == "light" || theme == "dark") link.dark = theme == "dark";
         return link.dark.has_value();
     }
     if (name == "tab") {
-        const auto* const tab = std::ranges::find(kTabNames, lower(value));
+        const auto* const tab = std::ranges::find(kTabNames, to_lower(value));
         if (tab != kTabNames.end()) link.tab = static_cast<Tab>(tab - kTabNames.begin());
         return link.tab.has_value();
     }
-    if (name == "why") return (link.asked = question(value)).has_value();
-    if (name == "panels") return link.no_panels = lower(value) == "none";
+    if (name == "why") return (link.question = parse_question(value)).has_value();
+    if (name == "panels") return link.no_panels = to_lower(value) == "none";
     return true; // unknown parameters are ignored: a newer version may write them
 }
 
@@ -157,8 +158,8 @@ bool read_wish(ShareLink& link, std::string_view name, std::string_view value) {
 
 bool is_link(std::string_view text) {
     if (text.find('#') == std::string_view::npos) return false;
-    constexpr std::size_t kNames = 40; // enough for the first name
-    const std::string parameters = parameters_of(text.substr(0, text.rfind('#') + kNames));
+    constexpr std::size_t kMaxNameLength = 40; // enough for the first name
+    const std::string parameters = parameters_of(text.substr(0, text.rfind('#') + kMaxNameLength));
     return std::ranges::any_of(kParameters,
                                [&](std::string_view parameter) { return parameters.starts_with(parameter); });
 }
@@ -170,14 +171,14 @@ std::variant<ShareLink, file::Problem> read_link(std::string_view text) {
     while (!parameters.empty()) {
         std::string_view parameter = parameters.substr(0, parameters.find('&'));
         parameters.remove_prefix(std::min(parameters.size(), parameter.size() + 1));
-        if (parameter.starts_with("amp;")) parameter.remove_prefix(4); // "&amp;" of a page's source
+        if (parameter.starts_with("amp;")) parameter.remove_prefix(4); // "&amp;" copied from HTML source
         const std::size_t equals = parameter.find('=');
         if (equals == std::string_view::npos) continue;
-        const std::string name = lower(parameter.substr(0, equals));
+        const std::string name = to_lower(parameter.substr(0, equals));
         const std::string_view value = parameter.substr(equals + 1);
         if (name == "run" || name == "lesson" || name == "scenario") {
             if (auto problem = read_content(link, name, value)) return *problem;
-        } else if (!read_wish(link, name, value)) {
+        } else if (!read_option(link, name, value)) {
             link.ignored.emplace_back(parameter);
         }
     }
@@ -199,14 +200,74 @@ std::string link_parameters(const ShareLink& link) {
     };
     add("lesson", link.lesson);
     add("scenario", link.scenario);
-    if (link.beat) add("beat", std::to_string(*link.beat));
+    if (link.step) add("beat", std::to_string(*link.step));
     if (link.at) add("at", file::write_milliseconds(*link.at));
     add("lang", link.language);
     if (link.dark) add("theme", *link.dark ? "dark" : "light");
     if (link.tab) add("tab", kTabNames[static_cast<std::size_t>(*link.tab)]);
-    if (link.asked) add("why", question_parameter(*link.asked));
+    if (link.question) add("why", question_parameter(*link.question));
     if (link.no_panels) add("panels", "none");
     return parameters;
+}
+
+namespace {
+
+// Returns why the link's run, lesson or scenario could not be opened, if it could not.
+std::optional<file::Problem> problem_of(const OpenedShareLink& result) {
+    const auto* problem = std::get_if<file::Problem>(&result.opened);
+    if (problem == nullptr) return std::nullopt;
+    const ShareLink& link = result.link;
+    if (problem->location != "reading")
+        return file::Problem{(result.path.empty() ? "link: run" : result.path) + ": " + problem->location,
+                             problem->message};
+    const bool lesson = link.scenario.empty();
+    return file::Problem{lesson ? "link: lesson" : "link: scenario",
+                         "there is no \"" + (lesson ? link.lesson : link.scenario) + "\""};
+}
+
+// Resolves a step id to its number, and clamps a step number to the lesson's range.
+void resolve_step(ShareLink& link, const OpenedFile& opened) {
+    if (!link.step && link.step_id.empty()) return;
+    const std::string parameter = "beat=" + (link.step ? std::to_string(*link.step) : link.step_id);
+    const auto step = std::exchange(link.step, std::nullopt);
+    const std::string id = std::exchange(link.step_id, {});
+    const auto* lesson = std::get_if<lesson::CompiledLesson>(&opened);
+    const std::size_t steps = lesson == nullptr ? 0 : lesson->steps.size();
+    if (steps > 0 && step) link.step = std::clamp<std::uint64_t>(*step, 1, steps);
+    if (const auto found = lesson != nullptr && !step ? lesson->find_step(id) : std::nullopt) link.step = *found + 1;
+    if (!link.step || (step && link.step != step)) link.ignored.push_back(parameter);
+}
+
+} // namespace
+
+std::variant<OpenedShareLink, file::Problem> open_link(std::string_view text, const std::filesystem::path& assets,
+                                                       const Languages& languages) {
+    auto parsed = read_link(text);
+    if (auto* problem = std::get_if<file::Problem>(&parsed)) return std::move(*problem);
+    OpenedShareLink result{.link = std::get<ShareLink>(std::move(parsed)), .path = {}, .opened = {}};
+    result.path = file_of(result.link, assets);
+    result.opened = result.path.empty() ? open_text(result.link.run) : open_file(result.path);
+    if (auto problem = problem_of(result)) return std::move(*problem);
+    ShareLink& link = result.link;
+    resolve_step(link, result.opened);
+    if (!link.language.empty() && languages.find(link.language) == nullptr)
+        link.ignored.push_back("lang=" + std::exchange(link.language, {}));
+    return result;
+}
+
+void apply_link(const ShareLink& link, Settings& settings) {
+    if (!link.language.empty()) settings.language = link.language;
+    settings.dark = link.dark.value_or(settings.dark);
+    settings.tab = link.tab.value_or(settings.tab);
+    settings.panels_hidden |= link.no_panels;
+}
+
+std::optional<Notice> notice_about(const ShareLink& link) {
+    if (link.ignored.empty()) return std::nullopt;
+    std::string parts;
+    for (const std::string& part : link.ignored)
+        parts += (parts.empty() ? "" : ", ") + part;
+    return Notice{.is_error = true, .key = "error.link_part", .values = {{"what", parts}}};
 }
 
 } // namespace app

@@ -1,11 +1,4 @@
-// Share links. The run is packed into the link itself, after the '#', so no server is needed.
-//
-//   …#run=eJyr…&at=1450&lang=zh&tab=why&why=committed.C.3   a run with all its futures, and a question about it
-//   …#lesson=walkthrough&beat=42&lang=en       a lesson that comes with the program
-//   …#lesson=walkthrough&beat=stop-leader      a step by its name
-//   …#scenario=story&at=600                    a scenario that comes with the program
-//
-// People shorten links, type them, and put them into sentences and mails. So a link opens as far as it is understood.
+// Parsing, writing and opening share links.
 #pragma once
 
 #include <cstdint>
@@ -16,29 +9,42 @@
 #include <variant>
 #include <vector>
 
-#include "app/actions/side_tabs.h"
-#include "raft/file/problem.h"
+#include "app/actions/action.h"
+#include "app/files/open_document.h"
+#include "app/files/settings.h"
+#include "app/text/languages.h"
+#include "raft/file/text/problem.h"
 #include "raft/sim/time.h"
 #include "raft/why/claim.h"
 
 namespace app {
 
+// Share links. The run is packed into the link itself, after the '#', so no server is needed.
+//
+//   …#run=eJyr…&at=1450&lang=zh&tab=why&why=committed.C.3   a run with all its futures, and a question about it
+//   …#lesson=walkthrough&beat=42&lang=en       a lesson that comes with the program
+//   …#lesson=walkthrough&beat=stop-leader      a step by its name
+//   …#scenario=story&at=600                    a scenario that comes with the program
+//
+// People shorten links, retype them and paste them into sentences and emails, so parsing is lenient: a link opens with
+// the parts that are understood.
+
 struct ShareLink {
-    std::string run;    // the text of a scenario file, unpacked. If it is empty,
-    std::string lesson; // one of these two names a lesson or scenario of the program. All three empty: the walkthrough
+    std::string run;    // the unpacked text of a scenario file
+    std::string lesson; // without a run, this or `scenario` names a bundled file; if all are empty, the walkthrough
     std::string scenario;
-    std::optional<std::uint64_t> beat; // of the lesson, counted from 1
-    std::string beat_id;               // the same by its name; only in links that were typed
+    std::optional<std::uint64_t> step; // of the lesson, counted from 1
+    std::string step_id;               // the step by its id; only in hand-written links
     std::optional<sim::Time> at;       // where the run is paused
     std::string language;              // language code; empty: not given
     std::optional<Tab> tab;
-    std::optional<why::Claim> asked; // the question in the tab Why
+    std::optional<why::Claim> question; // the question in the Why tab
     std::optional<bool> dark;
     bool no_panels = false;           // hide the panels, for an <iframe> in another page
     std::vector<std::string> ignored; // parameters that were not understood, for a notice
 };
 
-// Does the text contain '#' and a parameter of a share link after it?
+// Returns whether the text contains '#' followed by a share link parameter.
 bool is_link(std::string_view text);
 
 // Reads a link from an untrusted source: every value is checked, and the size of the unpacked run is limited. Fails
@@ -50,5 +56,23 @@ std::string file_of(const ShareLink& link, const std::filesystem::path& assets);
 
 // The parameters of a link without the run, which the caller packs and adds.
 std::string link_parameters(const ShareLink& link);
+
+// Opens a share link: reads the run, lesson or scenario that it names. Options that cannot be honored, such as an
+// unknown language, are skipped and listed in ShareLink::ignored.
+
+struct OpenedShareLink {
+    ShareLink link;
+    std::string path; // the bundled file; empty if the link contains the run
+    OpenedFile opened;
+};
+
+std::variant<OpenedShareLink, file::Problem> open_link(std::string_view text, const std::filesystem::path& assets,
+                                                       const Languages& languages);
+
+// Returns a notice that lists the ignored parts of the link, if any.
+std::optional<Notice> notice_about(const ShareLink& link);
+
+// Applies the link's language, theme, tab and panels to the settings, where the link specifies them.
+void apply_link(const ShareLink& link, Settings& settings);
 
 } // namespace app

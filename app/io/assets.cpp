@@ -1,22 +1,24 @@
 #include "app/io/assets.h"
 
-#include "app/io/list_folder.h"
+#include "app/io/file_system.h"
 
 namespace app {
 
-std::optional<std::filesystem::path> find_assets(const std::string& named, const std::filesystem::path& program) {
+std::optional<std::filesystem::path> find_assets(const std::string& override_path,
+                                                 const std::filesystem::path& program) {
     const std::filesystem::path program_folder = program.parent_path();
     std::vector<std::filesystem::path> candidates;
-    if (!named.empty()) candidates.emplace_back(named);
+    if (!override_path.empty()) candidates.emplace_back(override_path);
     candidates.push_back(program_folder / "assets");
     candidates.push_back(program_folder / ".." / "assets");
     candidates.push_back(program_folder / ".." / "share" / "raftarium");
 #ifdef RAFTARIUM_ASSETS_DIR
     candidates.emplace_back(RAFTARIUM_ASSETS_DIR);
 #endif
-    for (const auto& place : candidates) {
+    for (const auto& candidate : candidates) {
         std::error_code error;
-        if (std::filesystem::is_regular_file(place / "i18n" / "en.json", error)) return place.lexically_normal();
+        if (std::filesystem::is_regular_file(candidate / "i18n" / "en.json", error))
+            return candidate.lexically_normal();
     }
     return std::nullopt;
 }

@@ -8,10 +8,11 @@
 
 namespace app {
 
-// The first folder that contains i18n/en.json. Tried in this order: `named` ($RAFTARIUM_ASSETS), assets/ beside the
-// program, assets/ one folder above it, share/raftarium/ of an installation, and the source tree from which the program
-// was built.
-std::optional<std::filesystem::path> find_assets(const std::string& named, const std::filesystem::path& program);
+// Returns the first folder that contains i18n/en.json. Tries, in order: `override_path` ($RAFTARIUM_ASSETS), assets/
+// next to the program, assets/ one folder above it, share/raftarium/ of an installation, and the source tree that the
+// program was built from.
+std::optional<std::filesystem::path> find_assets(const std::string& override_path,
+                                                 const std::filesystem::path& program);
 
 // The path of the running program.
 std::filesystem::path program_file();

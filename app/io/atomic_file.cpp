@@ -15,10 +15,10 @@ namespace {
 
 constexpr std::size_t kBufferSize = std::size_t{1} << 16U;
 constexpr mode_t kNewFileMode = 0666; // before the umask
-constexpr int kMostNames = 100;
-constexpr int kMostLinks = 40; // as the Linux kernel follows
+constexpr int kMaxTemporaryNames = 100;
+constexpr int kMaxSymlinks = 40; // the Linux kernel's limit
 
-std::string problem_of(int error) {
+std::string write_error_message(int error) {
     if (error == ENOENT || error == ENOTDIR) return "no such directory, expected one that exists";
     if (error == EACCES || error == EPERM || error == EROFS) {
         return fmt::format("{}, expected a place that may be written", std::generic_category().message(error));
@@ -28,8 +28,8 @@ std::string problem_of(int error) {
     return fmt::format("{}, expected a file that can be written", std::generic_category().message(error));
 }
 
-// Paths that name an open descriptor of this process. A new file in their place would not reach the program that reads
-// the descriptor, so they are written to directly.
+// Returns whether the path names an open descriptor of this process. Such paths are written to directly, because a
+// replacement file would not reach the program that reads the descriptor.
 bool is_descriptor(const std::string& path) {
     return path == "/dev/stderr" || path.starts_with("/dev/fd/") || path.starts_with("/proc/self/fd/");
 }
@@ -39,12 +39,12 @@ std::string directory_of(const std::string& target) {
     return directory.empty() ? "." : directory;
 }
 
-// The path of the file itself: the symbolic links to it are followed, also if they lead to a file that does not exist
-// yet. Links among its folders do not matter.
+// Follows symbolic links to the file, even if the final target does not exist yet. Links among its parent folders are
+// left alone.
 std::string resolve_links(const std::string& path) {
     std::filesystem::path file = path;
     std::error_code error;
-    for (int link = 0; link < kMostLinks; ++link) {
+    for (int link = 0; link < kMaxSymlinks; ++link) {
         const std::filesystem::path next = std::filesystem::read_symlink(file, error);
         if (error) return file.string();
         file = file.parent_path() / next;
@@ -52,13 +52,13 @@ std::string resolve_links(const std::string& path) {
     return path;
 }
 
-// The absolute path of a new file, without "..", and with all links followed: for comparison.
+// Returns the canonical absolute path of a file that may not exist yet, for comparison.
 std::filesystem::path normal_path(const std::string& path) {
     std::error_code error;
     return std::filesystem::weakly_canonical(std::filesystem::absolute(resolve_links(path), error), error);
 }
 
-// An unnamed file, or -1.
+// Returns the descriptor of a new unnamed file, or -1.
 int open_unnamed(const std::string& directory) {
 #ifdef O_TMPFILE
     return ::open(directory.c_str(), O_TMPFILE | O_RDWR | O_CLOEXEC, kNewFileMode);
@@ -78,13 +78,13 @@ bool write_all(int fd, std::string_view bytes) {
     return true;
 }
 
-// Finds a free temporary name in the target's folder. `take` tries to create the file under a name, and leaves EEXIST
-// in errno if the name is taken. Returns "" if none can be created.
-template <class Take>
-std::string create_temporary(const std::string& target, const Take& take) {
-    for (int i = 0; i < kMostNames; ++i) {
+// Finds a free temporary name in the target's folder. `try_create` tries to create the file under a name, and leaves
+// EEXIST in errno if the name is taken. Returns "" on failure.
+template <class Create>
+std::string create_temporary(const std::string& target, const Create& try_create) {
+    for (int i = 0; i < kMaxTemporaryNames; ++i) {
         std::string name = fmt::format("{}/.raftarium-{}-{}.tmp", directory_of(target), ::getpid(), i);
-        if (take(name.c_str())) return name;
+        if (try_create(name.c_str())) return name;
         if (errno != EEXIST) break;
     }
     return {};
@@ -102,32 +102,32 @@ std::variant<AtomicFile, std::string> AtomicFile::open(const std::string& path) 
     if (is_standard_output(path)) {
         file.direct_ = true;
         file.fd_ = ::fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, STDERR_FILENO + 1);
-        if (file.fd_ < 0) return problem_of(errno);
+        if (file.fd_ < 0) return write_error_message(errno);
         return file;
     }
 
     struct stat status {};
     const bool exists = ::stat(path.c_str(), &status) == 0;
-    if (!exists && errno != ENOENT) return problem_of(errno);
-    if (!exists && path.back() == '/') return problem_of(EISDIR);
-    if (exists && S_ISDIR(status.st_mode)) return problem_of(EISDIR);
+    if (!exists && errno != ENOENT) return write_error_message(errno);
+    if (!exists && path.back() == '/') return write_error_message(EISDIR);
+    if (exists && S_ISDIR(status.st_mode)) return write_error_message(EISDIR);
     if (exists && (!S_ISREG(status.st_mode) || is_descriptor(path))) {
         file.direct_ = true;
         file.fd_ = ::open(path.c_str(), O_WRONLY | O_CLOEXEC | O_NOCTTY);
-        if (file.fd_ < 0) return problem_of(errno);
+        if (file.fd_ < 0) return write_error_message(errno);
         return file;
     }
 
     // Replacing a write-protected file by a new one would bypass the protection.
-    if (exists && ::access(path.c_str(), W_OK) != 0) return problem_of(errno);
+    if (exists && ::access(path.c_str(), W_OK) != 0) return write_error_message(errno);
     file.target_ = resolve_links(path);
-    if (!file.open_beside()) {
+    if (!file.open_in_target_folder()) {
         const int error = errno;
-        // The folder takes no new file, but the file in it may be written.
-        std::error_code none;
-        if (exists) file.fd_ = open_unnamed(std::filesystem::temp_directory_path(none).string());
-        if (file.fd_ < 0) return problem_of(error);
-        file.elsewhere_ = true;
+        // No file can be created in the folder, but the existing file is writable.
+        std::error_code ignored;
+        if (exists) file.fd_ = open_unnamed(std::filesystem::temp_directory_path(ignored).string());
+        if (file.fd_ < 0) return write_error_message(error);
+        file.in_other_folder_ = true;
         return file;
     }
     // If this fails, the file keeps the mode that the umask gives.
@@ -135,7 +135,7 @@ std::variant<AtomicFile, std::string> AtomicFile::open(const std::string& path) 
     return file;
 }
 
-bool AtomicFile::open_beside() {
+bool AtomicFile::open_in_target_folder() {
     if (::access("/proc/self/fd", X_OK) == 0) {
         fd_ = open_unnamed(directory_of(target_));
         if (fd_ >= 0) return true;
@@ -154,7 +154,7 @@ AtomicFile::AtomicFile(AtomicFile&& other) noexcept {
 AtomicFile& AtomicFile::operator=(AtomicFile&& other) noexcept {
     std::swap(fd_, other.fd_);
     std::swap(direct_, other.direct_);
-    std::swap(elsewhere_, other.elsewhere_);
+    std::swap(in_other_folder_, other.in_other_folder_);
     std::swap(target_, other.target_);
     std::swap(temporary_, other.temporary_);
     std::swap(buffer_, other.buffer_);
@@ -179,13 +179,13 @@ void AtomicFile::write(std::string_view bytes) {
 }
 
 void AtomicFile::flush() {
-    if (!error_ && !write_all(fd_, buffer_)) error_ = problem_of(errno);
+    if (!error_ && !write_all(fd_, buffer_)) error_ = write_error_message(errno);
     buffer_.clear();
 }
 
-std::optional<std::string> AtomicFile::secure() {
+std::optional<std::string> AtomicFile::sync() {
     flush();
-    if (!error_ && !direct_ && ::fsync(fd_) != 0) error_ = problem_of(errno);
+    if (!error_ && !direct_ && ::fsync(fd_) != 0) error_ = write_error_message(errno);
     return error_;
 }
 
@@ -202,8 +202,8 @@ void sync_folder(const std::string& path) {
 
 } // namespace
 
-// Copies the new contents into the old file, which keeps its place. Reserves the space first, so that a full disk
-// leaves the old file as it was.
+// Copies the new contents over the old file in place. Reserves the space first, so that a full disk leaves the old file
+// unchanged.
 bool AtomicFile::overwrite() {
     const int target = ::open(target_.c_str(), O_WRONLY | O_CLOEXEC);
     struct stat old {};
@@ -229,7 +229,7 @@ bool AtomicFile::overwrite() {
 }
 
 bool AtomicFile::replace() {
-    if (elsewhere_) return overwrite();
+    if (in_other_folder_) return overwrite();
     if (::rename(temporary_.c_str(), target_.c_str()) == 0) {
         temporary_.clear();
         sync_folder(target_);
@@ -239,19 +239,19 @@ bool AtomicFile::replace() {
     return (errno == EBUSY || errno == EPERM) && overwrite();
 }
 
-std::optional<std::string> AtomicFile::commit(FileDescriptor* kept) {
-    secure();
-    if (!error_ && !direct_ && !elsewhere_ && temporary_.empty()) {
+std::optional<std::string> AtomicFile::commit(FileDescriptor* out_descriptor) {
+    sync();
+    if (!error_ && !direct_ && !in_other_folder_ && temporary_.empty()) {
         const std::string unnamed = fmt::format("/proc/self/fd/{}", fd_);
         temporary_ = create_temporary(target_, [&](const char* name) {
             return ::linkat(AT_FDCWD, unnamed.c_str(), AT_FDCWD, name, AT_SYMLINK_FOLLOW) == 0;
         });
-        if (temporary_.empty()) error_ = problem_of(errno);
+        if (temporary_.empty()) error_ = write_error_message(errno);
     }
-    if (!error_ && !direct_ && !replace()) error_ = problem_of(errno);
-    if (!error_ && !direct_ && kept != nullptr) *kept = FileDescriptor(std::exchange(fd_, -1));
+    if (!error_ && !direct_ && !replace()) error_ = write_error_message(errno);
+    if (!error_ && !direct_ && out_descriptor != nullptr) *out_descriptor = FileDescriptor(std::exchange(fd_, -1));
     // Some file systems report a failed write only when the file is closed.
-    if (fd_ >= 0 && ::close(std::exchange(fd_, -1)) != 0 && direct_ && !error_) error_ = problem_of(errno);
+    if (fd_ >= 0 && ::close(std::exchange(fd_, -1)) != 0 && direct_ && !error_) error_ = write_error_message(errno);
     close();
     return error_;
 }

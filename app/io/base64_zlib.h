@@ -7,7 +7,7 @@
 
 namespace app {
 
-// Returns nothing if the letters are not valid, or if the text would be larger than `most` bytes.
-std::optional<std::string> unpack(std::string_view letters, std::size_t most);
+// Returns nullopt if the encoding is invalid, or if the text would be larger than `max_size` bytes.
+std::optional<std::string> unpack(std::string_view encoded, std::size_t max_size);
 
 } // namespace app

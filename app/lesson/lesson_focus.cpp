@@ -1,34 +1,80 @@
 #include "app/lesson/lesson_focus.h"
 
 #include <algorithm>
+#include <array>
+#include <span>
 #include <utility>
 
 namespace app {
 namespace {
 
+using Layer = std::pair<std::string_view, bool render::VisibleParts::*>;
+constexpr std::array kLayers{
+    Layer{"roles", &render::VisibleParts::roles}, Layer{"values", &render::VisibleParts::values},
+    Layer{"terms", &render::VisibleParts::terms}, Layer{"rings", &render::VisibleParts::rings},
+    Layer{"logs", &render::VisibleParts::logs},   Layer{"clients", &render::VisibleParts::clients},
+    Layer{"links", &render::VisibleParts::links}, Layer{"messages", &render::VisibleParts::messages},
+};
+
+// In the order of Panel. Only the first kHideable can be hidden; the log table is hidden with the inspector.
+constexpr std::array<std::string_view, 6> kPanels{"timeline", "inspector", "events", "top_bar", "request", "log_table"};
+constexpr std::size_t kHideable = 3;
+
+constexpr auto kHideableNames = [] {
+    std::array<std::string_view, kLayers.size() + kHideable> names;
+    auto end = std::ranges::transform(kLayers, names.begin(), &Layer::first).out;
+    std::ranges::copy(std::span(kPanels).first<kHideable>(), end);
+    return names;
+}();
+
+} // namespace
+
+lesson::PartNames lesson_parts() {
+    return {.to_hide = kHideableNames, .to_point_at = kPanels};
+}
+
+std::optional<Panel> panel_named(std::string_view name) {
+    const auto found = std::ranges::find(kPanels, name);
+    if (found == kPanels.end()) return std::nullopt;
+    return static_cast<Panel>(found - kPanels.begin());
+}
+
+std::string_view name_of(Panel panel) {
+    return kPanels[static_cast<std::size_t>(panel)];
+}
+
+render::VisibleParts shows_without(const lesson::HiddenParts& hidden) {
+    render::VisibleParts shows;
+    for (const auto& [name, layer] : kLayers)
+        shows.*layer = !hidden.contains(name);
+    return shows;
+}
+
+namespace {
+
 // A chapter that never shows clients reserves no space for them. Other chapters reserve it from the start, so that the
 // nodes do not move when the clients appear.
 bool shows_clients(const lesson::CompiledLesson& lesson, std::size_t chapter) {
-    return std::ranges::any_of(lesson.beats, [chapter](const lesson::CompiledBeat& beat) {
-        return beat.chapter == chapter && shows_without(beat.hidden).clients;
+    return std::ranges::any_of(lesson.steps, [chapter](const lesson::CompiledStep& step) {
+        return step.chapter == chapter && shows_without(step.hidden).clients;
     });
 }
 
-LessonFocus visible_parts(const lesson::CompiledLesson& lesson, const lesson::CompiledBeat& place) {
-    const auto seen = [&](Panel panel) { return !place.hidden.contains(name_of(panel)); };
+LessonFocus visible_parts(const lesson::CompiledLesson& lesson, const lesson::CompiledStep& compiled) {
+    const auto is_visible = [&](Panel panel) { return !compiled.hidden.contains(name_of(panel)); };
     LessonFocus focus;
     focus.request_box = false;
-    focus.shows = shows_without(place.hidden);
-    focus.shows.client_column = shows_clients(lesson, place.chapter);
-    focus.timeline = seen(Panel::Timeline);
+    focus.shows = shows_without(compiled.hidden);
+    focus.shows.client_column = shows_clients(lesson, compiled.chapter);
+    focus.timeline = is_visible(Panel::Timeline);
     focus.tabs = {};
-    if (seen(Panel::Events)) focus.tabs.insert(Tab::Events);
-    if (seen(Panel::Inspector)) focus.tabs.insert(Tab::Node);
-    if (seen(Panel::Inspector) && focus.shows.logs) focus.tabs.insert(Tab::Logs);
-    if (seen(Panel::Inspector) && focus.shows.clients) focus.tabs.insert(Tab::Clients);
+    if (is_visible(Panel::Events)) focus.tabs.insert(Tab::Events);
+    if (is_visible(Panel::Inspector)) focus.tabs.insert(Tab::Node);
+    if (is_visible(Panel::Inspector) && focus.shows.logs) focus.tabs.insert(Tab::Logs);
+    if (is_visible(Panel::Inspector) && focus.shows.clients) focus.tabs.insert(Tab::Clients);
     // The tabs Why, Rules and Safety cite the paper's summaries, which assume that roles, terms and logs are known.
-    const bool all = focus.shows.roles && focus.shows.terms && focus.shows.logs;
-    if (seen(Panel::Inspector) && all) {
+    const bool knows_basics = focus.shows.roles && focus.shows.terms && focus.shows.logs;
+    if (is_visible(Panel::Inspector) && knows_basics) {
         focus.tabs.insert(Tab::Why);
         focus.tabs.insert(Tab::Rules);
         focus.tabs.insert(Tab::Safety);
@@ -36,7 +82,7 @@ LessonFocus visible_parts(const lesson::CompiledLesson& lesson, const lesson::Co
     return focus;
 }
 
-void add_choices(LessonFocus& focus, const lesson::Ask& ask) {
+void add_choices(LessonFocus& focus, const lesson::Question& ask) {
     for (const lesson::Choice& choice : ask.choices) {
         if (choice.kind == lesson::Choice::Kind::Node)
             focus.pointed.emplace_back(render::Target(render::NodeTarget{choice.node}));
@@ -46,9 +92,9 @@ void add_choices(LessonFocus& focus, const lesson::Ask& ask) {
     }
 }
 
-// A question about logs points at whole logs only: the other things at which the beat points may give away the answer.
-void add_logs(LessonFocus& focus, const lesson::Beat& content, const sim::World& world) {
-    for (const sim::Spot& spot : lesson::resolve(content.points, world).things) {
+// A question about logs points only at whole logs, because the step's other targets may give away the answer.
+void add_logs(LessonFocus& focus, const lesson::Step& content, const sim::World& world) {
+    for (const sim::Spot& spot : lesson::resolve(content.pointers, world).targets) {
         const auto* part = std::get_if<sim::PartTarget>(&spot);
         if (part != nullptr && part->part == sim::NodePart::Log) focus.pointed.push_back(spot);
     }
@@ -68,19 +114,19 @@ TabSet LessonFocus::pointed_tabs() const {
     return result;
 }
 
-LessonFocus focus_of(const lesson::CompiledLesson& lesson, std::size_t beat, const sim::World& world) {
-    const lesson::Beat& content = lesson.beat(beat);
-    LessonFocus focus = visible_parts(lesson, lesson.beats[beat]);
-    lesson::Pointed pointed = lesson::resolve(content.points, world);
-    focus.pointed = std::move(pointed.things);
+LessonFocus focus_of(const lesson::CompiledLesson& lesson, std::size_t step, const sim::World& world) {
+    const lesson::Step& content = lesson.step(step);
+    LessonFocus focus = visible_parts(lesson, lesson.steps[step]);
+    lesson::PointedAt pointed = lesson::resolve(content.pointers, world);
+    focus.pointed = std::move(pointed.targets);
     for (const std::string& part : pointed.parts) {
         if (const auto panel = panel_named(part)) focus.pointed_panels.push_back(*panel);
     }
-    // Show the tabs of which the lesson speaks, whichever tab the user had open.
+    // Show the tabs that the lesson refers to, whichever tab the user had open.
     if (const TabSet tabs = focus.pointed_tabs(); !tabs.empty()) focus.tabs = tabs;
     focus.dim_rest = content.dim_rest;
-    const raft::NodeSet camera = lesson.beats[beat].camera;
-    focus.camera = {.from = camera, .to = camera, .way = 1};
+    const raft::NodeSet camera = lesson.steps[step].camera;
+    focus.camera = {.from = camera, .to = camera, .progress = 1};
     focus.request_box = focus.points_at(Panel::Request);
     return focus;
 }
@@ -88,22 +134,22 @@ LessonFocus focus_of(const lesson::CompiledLesson& lesson, std::size_t beat, con
 LessonFocus focus_of(const LessonPlayer& lesson, const sim::World& world) {
     if (lesson.taken_over()) return {};
     const bool asking = lesson.phase() == LessonPlayer::Phase::Asking;
-    if (!asking && !lesson.expects_answer()) return focus_of(lesson.lesson(), lesson.beat(), world);
-    LessonFocus focus = visible_parts(lesson.lesson(), lesson.place());
-    if (asking) add_choices(focus, *lesson.said().ask);
-    add_logs(focus, lesson.said(), world);
+    if (!asking && !lesson.expects_answer()) return focus_of(lesson.lesson(), lesson.step(), world);
+    LessonFocus focus = visible_parts(lesson.lesson(), lesson.compiled_step());
+    if (asking) add_choices(focus, *lesson.content().question);
+    add_logs(focus, lesson.content(), world);
     return focus;
 }
 
 render::View view_with_focus(render::View view, const LessonFocus& focus) {
-    view.shows = focus.shows;
-    view.pointed = focus.pointed;
+    view.visible = focus.shows;
+    view.highlighted = focus.pointed;
     view.dim_rest = focus.dim_rest;
     view.camera = focus.camera;
     return view;
 }
 
-std::optional<std::size_t> choice_at(const lesson::Ask& ask, const render::Target& target) {
+std::optional<std::size_t> choice_at(const lesson::Question& ask, const render::Target& target) {
     const auto matches = [&](const lesson::Choice& choice) {
         // A click on a node also chooses its entry, unless two of its entries are choices.
         const bool on_stage = choice.kind == lesson::Choice::Kind::Node || choice.kind == lesson::Choice::Kind::Entry;
@@ -113,6 +159,19 @@ std::optional<std::size_t> choice_at(const lesson::Ask& ask, const render::Targe
     };
     if (std::ranges::count_if(ask.choices, matches) != 1) return std::nullopt;
     return static_cast<std::size_t>(std::ranges::find_if(ask.choices, matches) - ask.choices.begin());
+}
+
+render::Camera advance_camera(render::Camera camera, raft::NodeSet target, double seconds) {
+    const bool moving = camera.progress < 1;
+    if (moving && target == camera.from) {
+        // The new target is where the camera came from, so reverse the move.
+        std::swap(camera.from, camera.to);
+        camera.progress = 1 - camera.progress;
+    }
+    camera.progress = std::min(1.0F, camera.progress + static_cast<float>(seconds / kCameraMoveSeconds));
+    // If the target changes during a move, the camera first completes that move.
+    if (camera.progress >= 1 && target != camera.to) camera = {.from = camera.to, .to = target, .progress = 0};
+    return camera;
 }
 
 } // namespace app

@@ -1,27 +1,43 @@
-// Which parts of the stage and of the window a lesson shows, and what it points at.
+// What a lesson shows, hides and points at, and how its camera moves.
 #pragma once
 
 #include <cstddef>
+#include <optional>
+#include <string_view>
 #include <vector>
 
-#include "app/actions/side_tabs.h"
+#include "app/actions/action.h"
 #include "app/lesson/lesson_player.h"
-#include "app/lesson/window_parts.h"
+#include "raft/lesson/lesson.h"
 #include "raft/sim/world.h"
 #include "render/view.h"
 
 namespace app {
 
+// The names by which a lesson hides or points at parts of the window: the layers of the stage, and the panels.
+
+enum class Panel { Timeline, Inspector, Events, TopBar, Request, LogTable };
+
+lesson::PartNames lesson_parts();
+
+std::optional<Panel> panel_named(std::string_view name);
+std::string_view name_of(Panel panel);
+
+// All layers of the stage except the hidden ones.
+render::VisibleParts shows_without(const lesson::HiddenParts& hidden);
+
+// Which parts of the stage and of the window a lesson shows, and what it points at.
+
 struct LessonFocus {
-    render::Shows shows;
+    render::VisibleParts shows;
     std::vector<sim::Spot> pointed;
     bool dim_rest = false;
-    render::Camera camera; // the goal to which the camera moves (camera_motion.h)
+    render::Camera camera; // the target that the camera moves to (lesson_focus.h)
 
-    // Parts of the window beside the stage.
+    // The parts of the window around the stage.
     bool timeline = true;
     bool request_box = true;
-    TabSet tabs = TabSet::all(); // of the side panel, which is hidden if there are none
+    TabSet tabs = TabSet::all(); // the side panel's tabs; the panel is hidden if there are none
     std::vector<Panel> pointed_panels;
 
     bool side_panel() const { return !tabs.empty(); }
@@ -29,16 +45,24 @@ struct LessonFocus {
     TabSet pointed_tabs() const;
 };
 
-// The focus of a beat in this state of the world. It changes with the world, because messages appear and disappear.
-LessonFocus focus_of(const lesson::CompiledLesson& lesson, std::size_t beat, const sim::World& world);
+// Returns the focus of a step in this state of the world. It depends on the world because messages come and go.
+LessonFocus focus_of(const lesson::CompiledLesson& lesson, std::size_t step, const sim::World& world);
 
-// The focus now. While a question waits, it points at the choices and not at the answer.
+// Returns the current focus. While a question is open, it points at the choices and not at the answer.
 LessonFocus focus_of(const LessonPlayer& lesson, const sim::World& world);
 
-// The view with the layers, pointers and camera of the focus.
+// Returns the view with the layers, pointers and camera of the focus.
 render::View view_with_focus(render::View view, const LessonFocus& focus);
 
-// The choice that this thing on the stage stands for, if any.
-std::optional<std::size_t> choice_at(const lesson::Ask& ask, const render::Target& target);
+// Returns the choice that this item on the stage represents, if any.
+std::optional<std::size_t> choice_at(const lesson::Question& ask, const render::Target& target);
+
+// Moves the camera between two parts of the stage.
+
+// The duration of one camera move.
+inline constexpr double kCameraMoveSeconds = 0.7;
+
+// Returns the camera as it is `seconds` later, while it moves toward the `target` nodes.
+render::Camera advance_camera(render::Camera camera, raft::NodeSet target, double seconds);
 
 } // namespace app

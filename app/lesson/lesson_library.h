@@ -1,23 +1,87 @@
-// The lessons that come with the program, in the order of the menu, and the user's progress in each.
+// Loading lessons, the library of bundled lessons, and the user's progress in them.
 #pragma once
 
+#include <cstddef>
 #include <filesystem>
+#include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <variant>
 #include <vector>
 
-#include "app/io/read_write_file.h"
-#include "app/lesson/lesson_progress.h"
-#include "raft/lesson/texts.h"
+#include "app/io/file_system.h"
+#include "raft/file/text/problem.h"
+#include "raft/lesson/compile.h"
+#include "raft/lesson/lesson.h"
 
 namespace app {
+
+// Reads lessons and their translations from files.
+
+// Returns the path of the bundled lesson with this name ("walkthrough"), or the argument itself if there is none.
+std::string lesson_path(const std::string& path_or_name);
+
+// A lesson with its translations. A translation with an error is skipped and reported in `skipped`; the lesson still
+// opens.
+struct LoadedLesson {
+    lesson::Lesson lesson;
+    std::vector<file::Problem> skipped;
+};
+
+// The lessons that come with the program and can be read, in the order of the menu: the walkthrough first.
+struct ShippedLesson {
+    std::filesystem::path path;
+    lesson::Lesson lesson;
+};
+std::vector<ShippedLesson> shipped_lessons(const std::filesystem::path& assets);
+
+// Parses the text of the lesson file at `path`, and reads the translations next to it. "-" has no translations.
+std::variant<LoadedLesson, file::Problem> read_lesson(std::string_view text, const std::string& path);
+
+// Reads a lesson from a path, from "-" (standard input), or by the name of a bundled lesson. If the file cannot be
+// read, the problem's `where` is "reading".
+std::variant<LoadedLesson, file::Problem> load_lesson(const std::string& path_or_name);
+
+// The user's progress in each lesson, persisted across launches.
+
+struct LessonPosition {
+    std::string step; // id of the step where the lesson resumes
+    // The number of steps seen in each chapter, counted from the first and keyed by chapter id.
+    std::map<std::string, std::size_t, std::less<>> seen;
+
+    friend bool operator==(const LessonPosition&, const LessonPosition&) = default;
+};
+
+class LessonProgress {
+  public:
+    // nullptr if the lesson was never opened.
+    const LessonPosition* find(std::string_view lesson) const;
+
+    // Returns the number of steps of a chapter that the user has seen.
+    std::size_t seen(std::string_view lesson, std::string_view chapter) const;
+
+    // Records that the user is at this step. Returns whether anything changed.
+    bool record_step(std::string_view lesson, const lesson::CompiledLesson& compiled, std::size_t step);
+
+    // Skips invalid parts, because a damaged file must not prevent the program from starting.
+    static LessonProgress read(std::string_view json);
+    std::string write() const;
+
+    friend bool operator==(const LessonProgress&, const LessonProgress&) = default;
+
+  private:
+    std::map<std::string, LessonPosition, std::less<>> positions_;
+};
+
+// The lessons that come with the program, in the order of the menu, and the user's progress in each.
 
 struct LibraryLesson {
     struct Chapter {
         std::string id;
         lesson::Texts title;
-        std::size_t beats = 0;
+        std::size_t steps = 0;
     };
     std::string path;
     std::string name; // the file's name without its extension: "walkthrough"
@@ -27,19 +91,19 @@ struct LibraryLesson {
     std::vector<Chapter> chapters;
 };
 
-// What the program begins with.
+// The lesson that the program opens first.
 inline constexpr std::string_view kFirstLesson = "walkthrough";
 
 class LessonLibrary {
   public:
-    // An empty `progress_file` keeps no progress.
+    // With an empty `progress_file`, progress is not persisted.
     LessonLibrary(const std::filesystem::path& assets, std::filesystem::path progress_file);
 
-    // Reads all lessons at the first call: the program begins without them.
-    const std::vector<LibraryLesson>& offered() const;
+    // Reads all lessons on the first call, which keeps startup fast.
+    const std::vector<LibraryLesson>& lessons() const;
     const LessonProgress& progress() const { return progress_; }
 
-    // Does a lesson of this name come with the program?
+    // Returns whether a lesson of this name comes with the program.
     bool has(std::string_view name) const;
 
     // The key of a lesson in the progress: its name if it comes with the program, else its path.
@@ -48,15 +112,16 @@ class LessonLibrary {
     // The lesson after this one in the menu, or nullptr.
     const LibraryLesson* after(std::string_view name) const;
 
-    // The beat where the user left the lesson; 0 for a new lesson.
-    std::size_t left_at(std::string_view name, const lesson::CompiledLesson& lesson) const;
+    // Returns the step where the user left the lesson, or 0 for a new lesson.
+    std::size_t resume_step(std::string_view name, const lesson::CompiledLesson& lesson) const;
 
-    // Saves that the user has reached this beat. Returns only the first problem.
-    std::optional<FileProblem> keep(std::string_view name, const lesson::CompiledLesson& lesson, std::size_t beat);
+    // Records that the user has reached this step. Reports only the first problem.
+    std::optional<FileProblem> save_progress(std::string_view name, const lesson::CompiledLesson& lesson,
+                                             std::size_t step);
 
   private:
     std::filesystem::path assets_;
-    mutable std::optional<std::vector<LibraryLesson>> offered_;
+    mutable std::optional<std::vector<LibraryLesson>> lessons_;
     std::filesystem::path file_;
     LessonProgress progress_;
     bool problem_reported_ = false;

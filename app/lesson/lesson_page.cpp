@@ -5,17 +5,17 @@
 
 #include "app/lesson/lesson_focus.h"
 #include "app/lesson/lesson_player.h"
-#include "app/text/chinese_punctuation.h"
-#include "app/text/lesson_caption.h"
-#include "render/motion.h"
-#include "render/stage_layout.h"
+#include "app/text/languages.h"
+#include "app/text/text_analysis.h"
+#include "render/stage_scene.h"
 #include "render/svg.h"
 #include "render/theme.h"
+#include "render/view.h"
 
 namespace app {
 namespace {
 
-using render::escaped;
+using render::escape_xml;
 
 constexpr render::Rect kPicture{0, 0, 860, 480};
 constexpr float kEm = 15;
@@ -39,86 +39,86 @@ constexpr std::string_view kHead = R"(<!doctype html>
 <body>
 )";
 
-std::string replaced(std::string text, std::string_view place, const std::string& value) {
-    const std::size_t at = text.find(place);
-    return at == std::string::npos ? text : text.replace(at, place.size(), value);
+std::string replace_first(std::string text, std::string_view placeholder, const std::string& value) {
+    const std::size_t at = text.find(placeholder);
+    return at == std::string::npos ? text : text.replace(at, placeholder.size(), value);
 }
 
-// With its bold words.
+// Converts the text to HTML, keeping its bold markup.
 std::string html_of(std::string_view text) {
     std::string html;
-    for (const render::Run& run : runs(text))
-        html += run.strong ? "<strong>" + escaped(run.text) + "</strong>" : escaped(run.text);
+    for (const render::TextRun& run : text_runs(text))
+        html += run.strong ? "<strong>" + escape_xml(run.text) + "</strong>" : escape_xml(run.text);
     return html;
 }
 
 // `episode`: the run in which the step takes place.
-std::string picture_of(const lesson::CompiledLesson& lesson, std::size_t beat, sim::Run& episode,
-                       const render::Words& words) {
-    const sim::World& world = episode.at(lesson.beats[beat].end);
+std::string picture_of(const lesson::CompiledLesson& lesson, std::size_t step, history::Run& episode,
+                       const render::Catalog& catalog) {
+    const sim::World& world = episode.at(lesson.steps[step].end);
     render::View view;
     view.theme = &render::light_theme();
-    view.words = &words;
+    view.catalog = &catalog;
     view.font_size = kEm;
-    view.speed = speed_of(lesson.beat(beat));
-    view.still_for = render::kLongestEffect;
-    const std::array scenes{render::stage_scene(world, view_with_focus(view, focus_of(lesson, beat, world)), kPicture)};
+    view.speed = speed_of(lesson.step(step));
+    view.paused_for = render::kLongestEffect;
+    const std::array scenes{render::stage_scene(world, view_with_focus(view, focus_of(lesson, step, world)), kPicture)};
     return render::to_svg(scenes, kPicture, view.theme->background);
 }
 
-std::string question_of(const lesson::CompiledLesson& lesson, std::size_t beat, const Language& language) {
-    const lesson::Ask& ask = *lesson.beat(beat).ask;
-    const lesson::PrintWords words = print_words(language);
-    std::string html = "<p>" + html_of(shown_text(ask.question, language.code)) + "</p>\n<ol>";
+std::string question_of(const lesson::CompiledLesson& lesson, std::size_t step, const Language& language) {
+    const lesson::Question& ask = *lesson.step(step).question;
+    const lesson::PrintLabels labels = print_labels(language);
+    std::string html = "<p>" + html_of(localized_text(ask.text, language.code)) + "</p>\n<ol>";
     for (std::size_t choice = 0; choice < ask.choices.size(); ++choice)
-        html += "<li>" + escaped(lesson::choice_text(lesson, beat, choice, words, language.code)) + "</li>";
+        html += "<li>" + escape_xml(lesson::choice_text(lesson, step, choice, labels, language.code)) + "</li>";
     html += "</ol>\n";
-    const auto& answer = lesson.beats[beat].ask;
-    if (!answer) return html; // the lesson has a flaw: no beat decides the question
-    return html + "<details><summary>" + escaped(words.answer) + "</summary>" +
-           escaped(lesson::choice_text(lesson, beat, answer->right, words, language.code)) + " – " +
-           html_of(shown_text(ask.why, language.code)) + "</details>\n";
+    const auto& answer = lesson.steps[step].question;
+    if (!answer) return html; // the lesson is faulty: no step decides the question
+    return html + "<details><summary>" + escape_xml(labels.answer) + "</summary>" +
+           escape_xml(lesson::choice_text(lesson, step, answer->correct, labels, language.code)) + " – " +
+           html_of(localized_text(ask.explanation, language.code)) + "</details>\n";
 }
 
 } // namespace
 
-lesson::PrintWords print_words(const Language& language) {
-    const render::Words& words = language.words;
-    return {.question = std::string(words.get("lesson.print_question")),
-            .choices = std::string(words.get("lesson.print_choices")),
-            .misconception = std::string(words.get("lesson.print_misconception")),
-            .answer = std::string(words.get("lesson.print_answer")),
-            .yes = std::string(words.get("app.yes")),
-            .no = std::string(words.get("app.no")),
-            .entry = std::string(words.get("lesson.entry")),
-            .no_entry = std::string(words.get("facts.entry_n"))};
+lesson::PrintLabels print_labels(const Language& language) {
+    const render::Catalog& catalog = language.catalog;
+    return {.question = std::string(catalog.get("lesson.print_question")),
+            .choices = std::string(catalog.get("lesson.print_choices")),
+            .misconception = std::string(catalog.get("lesson.print_misconception")),
+            .answer = std::string(catalog.get("lesson.print_answer")),
+            .yes = std::string(catalog.get("app.yes")),
+            .no = std::string(catalog.get("app.no")),
+            .entry = std::string(catalog.get("lesson.entry")),
+            .no_entry = std::string(catalog.get("facts.entry_n"))};
 }
 
 std::string lesson_page(const lesson::CompiledLesson& lesson, const Language& language, const std::string& program) {
     const std::string& code = language.code;
-    const std::string title = escaped(lesson::plain(shown_text(lesson.lesson.title, code)));
-    const std::string about = escaped(lesson::plain(shown_text(lesson.lesson.about, code)));
-    std::string html =
-        replaced(replaced(replaced(std::string(kHead), "{language}", code), "{title}", title), "{about}", about);
+    const std::string title = escape_xml(lesson::strip_markup(localized_text(lesson.lesson.title, code)));
+    const std::string about = escape_xml(lesson::strip_markup(localized_text(lesson.lesson.about, code)));
+    std::string html = replace_first(
+        replace_first(replace_first(std::string(kHead), "{language}", code), "{title}", title), "{about}", about);
     html += "<h1>" + title + "</h1>\n<p>" + about + "</p>\n";
-    std::string before;
-    std::optional<sim::Run> episode;
-    for (std::size_t i = 0; i < lesson.beats.size(); ++i) {
-        const lesson::Beat& beat = lesson.beat(i);
-        const std::size_t place = lesson.beats[i].episode;
-        if (i == 0 || place != lesson.beats[i - 1].episode) episode = lesson.episodes[place].run();
-        if (lesson.beats[i].number == 0)
-            html += "<h2>" + escaped(shown_text(lesson.chapter_of(i).title, code)) + "</h2>\n";
-        html += "<figure id=\"" + beat.id + "\">\n";
-        if (beat.ask) html += question_of(lesson, i, language);
-        // Several steps may speak about the same picture.
-        std::string picture = picture_of(lesson, i, *episode, language.words);
-        if (picture != before) html += picture;
-        before = std::move(picture);
-        html += "<figcaption><p>" + html_of(shown_text(beat.text, code)) + "</p>";
+    std::string previous_picture;
+    std::optional<history::Run> episode;
+    for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
+        const lesson::Step& step = lesson.step(i);
+        const std::size_t episode_index = lesson.steps[i].episode;
+        if (i == 0 || episode_index != lesson.steps[i - 1].episode) episode = lesson.episodes[episode_index].run();
+        if (lesson.steps[i].number == 0)
+            html += "<h2>" + escape_xml(localized_text(lesson.chapter_of(i).title, code)) + "</h2>\n";
+        html += "<figure id=\"" + step.id + "\">\n";
+        if (step.question) html += question_of(lesson, i, language);
+        // Several steps may share a picture.
+        std::string picture = picture_of(lesson, i, *episode, language.catalog);
+        if (picture != previous_picture) html += picture;
+        previous_picture = std::move(picture);
+        html += "<figcaption><p>" + html_of(localized_text(step.text, code)) + "</p>";
         if (!program.empty()) {
-            html += "<small><a href=\"" + escaped(program + "&beat=" + beat.id + "&lang=" + code) + "\">" +
-                    escaped(language.words.get("lesson.play_here")) + "</a></small>";
+            html += "<small><a href=\"" + escape_xml(program + "&beat=" + step.id + "&lang=" + code) + "\">" +
+                    escape_xml(language.catalog.get("lesson.play_here")) + "</a></small>";
         }
         html += "</figcaption>\n</figure>\n";
     }

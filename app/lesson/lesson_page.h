@@ -1,5 +1,5 @@
-// A lesson as a web page: each step with its text and its picture. It needs no script, so it can be printed, read out,
-// and found by a search.
+// Exports a lesson as a web page, with the text and picture of each step. The page needs no script, so it can be
+// printed, read aloud and indexed.
 #pragma once
 
 #include <string>
@@ -10,11 +10,11 @@
 
 namespace app {
 
-// The words of a printed lesson in this language.
-lesson::PrintWords print_words(const Language& language);
+// Returns the labels of a printed lesson in this language.
+lesson::PrintLabels print_labels(const Language& language);
 
-// `program`: the address of the program with this lesson, for a link at each step: "index.html#lesson=timing". Empty:
-// no links.
+// `program` is the URL of this lesson in the program, such as "index.html#lesson=timing", and is used for a link at
+// each step. If it is empty, there are no links.
 std::string lesson_page(const lesson::CompiledLesson& lesson, const Language& language,
                         const std::string& program = {});
 

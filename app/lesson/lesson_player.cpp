@@ -5,28 +5,27 @@
 #include <utility>
 
 #include "app/session/playback_speed.h"
-#include "raft/core/overloaded.h"
+#include "raft/core/reflection.h"
 
 namespace app {
 namespace {
 
-// Undo, redo and "bring the future back" have no effect in the lesson itself, where the user has not changed anything
-// yet.
+// Undo, redo and RestoreBranch have no effect in the lesson itself, where the user has not changed anything yet.
 bool is_undo_or_redo(const SessionAction& action) {
-    return std::holds_alternative<RestoreFuture>(action) || std::holds_alternative<Undo>(action) ||
+    return std::holds_alternative<RestoreBranch>(action) || std::holds_alternative<Undo>(action) ||
            std::holds_alternative<Redo>(action);
 }
 
 constexpr double kNever = std::numeric_limits<double>::infinity();
 
-// A state that was visible for fewer seconds cannot be what the user meant when pressing a key.
-constexpr double kShortestVisible = 0.1;
+// A state that was visible for less time than this cannot be what the user reacted to when pressing a key.
+constexpr double kMinVisibleSeconds = 0.1;
 
 // In the run of each episode, branch 0 is the lesson's own.
-constexpr sim::BranchId kLessonBranch = 0;
+constexpr history::BranchId kLessonBranch = 0;
 
-// The number of inputs on this line that come from the lesson, before the user's own changes.
-std::size_t inputs_of_lesson(const sim::Run& run, sim::BranchId branch) {
+// Returns the number of inputs on this branch that come from the lesson, before the user's own changes.
+std::size_t inputs_of_lesson(const history::Run& run, history::BranchId branch) {
     std::size_t shared = run.branch(branch).inherited;
     for (auto parent = run.branch(branch).parent; parent && *parent != kLessonBranch;
          parent = run.branch(*parent).parent)
@@ -36,40 +35,41 @@ std::size_t inputs_of_lesson(const sim::Run& run, sim::BranchId branch) {
 
 } // namespace
 
-double speed_of(const lesson::Beat& beat) {
-    return static_cast<double>(beat.speed) / 1000; // beat.speed: simulated milliseconds per second
+double speed_of(const lesson::Step& step) {
+    return static_cast<double>(step.speed) / 1000; // step.speed is in simulated milliseconds per second
 }
 
 std::optional<LessonPlayer::Outcome> LessonPlayer::outcome() const {
-    if (phase_ != Phase::Resting) return std::nullopt;
-    // Only a flawed lesson decides several questions at one beat. Then the question asked last counts.
+    if (phase_ != Phase::Finished) return std::nullopt;
+    // Only a faulty lesson decides several questions at one step. In that case the question asked last counts.
     for (auto answer = answers_.rbegin(); answer != answers_.rend(); ++answer) {
         const auto& [asked_at, chosen] = *answer;
-        const auto& ask = lesson_.beats[asked_at].ask;
-        if (ask && ask->decided_at == beat_) return Outcome{asked_at, chosen, ask->right};
+        const auto& ask = lesson_.steps[asked_at].question;
+        if (ask && ask->decided_at == step_) return Outcome{asked_at, chosen, ask->correct};
     }
     return std::nullopt;
 }
 
-std::optional<LessonPlayer::Choice> LessonPlayer::open_choice() const {
+std::optional<LessonPlayer::Choice> LessonPlayer::pending_choice() const {
     if (phase_ == Phase::Asking) return std::nullopt;
     for (auto answer = answers_.rbegin(); answer != answers_.rend(); ++answer) {
         const auto& [asked_at, chosen] = *answer;
-        const auto& ask = lesson_.beats[asked_at].ask;
-        const bool open = ask && (beat_ < ask->decided_at || (beat_ == ask->decided_at && phase_ == Phase::Playing));
+        const auto& ask = lesson_.steps[asked_at].question;
+        const bool open = ask && (step_ < ask->decided_at || (step_ == ask->decided_at && phase_ == Phase::Playing));
         if (open && chosen) return Choice{asked_at, *chosen};
     }
     return std::nullopt;
 }
 
 bool LessonPlayer::expects_answer() const {
-    return phase_ == Phase::Playing && answers_.contains(beat_) && place().ask && place().ask->decided_at == beat_;
+    return phase_ == Phase::Playing && answers_.contains(step_) && compiled_step().question &&
+           compiled_step().question->decided_at == step_;
 }
 
-void LessonPlayer::show(Session& session, std::size_t beat, Phase phase) {
-    const lesson::CompiledBeat& next = lesson_.beats[beat];
-    const sim::Time at = phase == Phase::Resting ? next.end : next.start;
-    beat_ = beat;
+void LessonPlayer::show(Session& session, std::size_t step, Phase phase) {
+    const lesson::CompiledStep& next = lesson_.steps[step];
+    const sim::Time at = phase == Phase::Finished ? next.end : next.start;
+    step_ = step;
     phase_ = phase;
     visible_seconds_ = 0;
     since_automatic_change_ = kNever;
@@ -85,177 +85,179 @@ void LessonPlayer::show(Session& session, std::size_t beat, Phase phase) {
 
 // Replaces the session's run by the run of another episode. A run in which the user made changes or bookmarks is kept.
 void LessonPlayer::show_episode(Session& session, std::size_t episode, sim::Time at) {
-    auto autosave = changed_runs_.extract(episode);
-    BookmarkedRun next =
-        autosave.empty() ? BookmarkedRun{lesson_.episodes[episode].run()} : std::move(autosave.mapped());
-    BookmarkedRun before = session.put(std::string(lesson_.lesson.title.in({})), std::move(next), at);
+    auto saved = changed_runs_.extract(episode);
+    BookmarkedRun next = saved.empty() ? BookmarkedRun{lesson_.episodes[episode].run()} : std::move(saved.mapped());
+    BookmarkedRun before = session.replace_run(std::string(lesson_.lesson.title.in({})), std::move(next), at);
     const bool changed = before.run.branch_count() > 1 || !before.bookmarks.empty();
     if (episode_ && changed) changed_runs_.insert_or_assign(*episode_, std::move(before));
     episode_ = episode;
 }
 
 void LessonPlayer::set_speed(Session& session) {
-    session.apply(SetSpeed{speed_of(said()) * speed_factor_});
+    session.apply(SetSpeed{speed_of(content()) * speed_factor_});
 }
 
 void LessonPlayer::play(Session& session) {
-    const bool has_no_duration = place().start == place().end;
-    show(session, beat_, has_no_duration ? Phase::Resting : Phase::Playing);
+    const bool has_no_duration = compiled_step().start == compiled_step().end;
+    show(session, step_, has_no_duration ? Phase::Finished : Phase::Playing);
 }
 
-void LessonPlayer::go_to(Session& session, std::size_t beat, const LessonPace& pace) {
+void LessonPlayer::go_to(Session& session, std::size_t step, const LessonOptions& options) {
     if (taken_over()) return_to_lesson(session);
-    beat_ = std::min(beat, lesson_.beats.size() - 1);
-    forget_answers_from(beat_);
-    const bool asks = place().ask && pace.ask_first;
-    if (asks) return show(session, beat_, Phase::Asking);
+    step_ = std::min(step, lesson_.steps.size() - 1);
+    forget_answers_from(step_);
+    const bool asks = compiled_step().question && options.ask_first;
+    if (asks) return show(session, step_, Phase::Asking);
     play(session);
 }
 
-void LessonPlayer::go_on(Session& session, const LessonPace& pace) {
+void LessonPlayer::proceed(Session& session, const LessonOptions& options) {
     if (taken_over()) return return_to_lesson(session);
     if (changed_just_now()) {
-        since_automatic_change_ = kNever; // only once: a second press is meant for what shows now
+        since_automatic_change_ = kNever; // only once: a second press is meant for the current state
         return;
     }
     switch (phase_) {
-        case Phase::Asking: answers_[beat_] = std::nullopt; return play(session);
-        case Phase::Playing: return show(session, beat_, Phase::Resting);
-        case Phase::Resting:
-            if (!last_beat()) go_to(session, beat_ + 1, pace);
+        case Phase::Asking: answers_[step_] = std::nullopt; return play(session);
+        case Phase::Playing: return show(session, step_, Phase::Finished);
+        case Phase::Finished:
+            if (!is_last_step()) go_to(session, step_ + 1, options);
             return;
     }
 }
 
 // After going back, questions are asked again: a teacher may repeat the lesson with another class.
-void LessonPlayer::forget_answers_from(std::size_t beat) {
-    answers_.erase(answers_.lower_bound(beat), answers_.end());
+void LessonPlayer::forget_answers_from(std::size_t step) {
+    answers_.erase(answers_.lower_bound(step), answers_.end());
 }
 
 void LessonPlayer::go_back(Session& session) {
     if (taken_over()) return return_to_lesson(session);
-    if (beat_ == 0) return;
-    forget_answers_from(beat_);
-    show(session, beat_ - 1, Phase::Resting);
+    if (step_ == 0) return;
+    forget_answers_from(step_);
+    show(session, step_ - 1, Phase::Finished);
 }
 
 void LessonPlayer::choose(Session& session, std::size_t choice) {
-    if (phase_ != Phase::Asking || taken_over() || choice >= said().ask->choices.size()) return;
-    answers_[beat_] = choice;
+    if (phase_ != Phase::Asking || taken_over() || choice >= content().question->choices.size()) return;
+    answers_[step_] = choice;
     play(session);
 }
 
-// The user's changes go to a new future, which does not contain the lesson's later inputs.
+// The user's changes go to a new branch, which does not contain the lesson's later inputs.
 void LessonPlayer::take_over(Session& session) {
     if (taken_over()) return;
-    return_point_ = ReturnPoint{session.place(), session.playing(), session.speed()};
-    // If the user paused the beat, it stays paused. If only the beat itself stood still, time goes on.
-    const bool runs = session.playing() || phase_ != Phase::Playing;
-    session.show_new_future();
-    session.set_playing(runs);
-    session.apply(SetSpeed{std::max(session.speed(), own_speed_)});
+    return_point_ = ReturnPoint{session.position(), session.playing(), session.speed()};
+    // If the user paused the step, it stays paused. If only the step itself had stopped, time runs.
+    const bool keeps_playing = session.playing() || phase_ != Phase::Playing;
+    session.show_new_branch();
+    session.set_playing(keeps_playing);
+    session.apply(SetSpeed{std::max(session.speed(), user_speed_)});
 }
 
 void LessonPlayer::return_to_lesson(Session& session) {
     if (!return_point_) return;
     const ReturnPoint before = *std::exchange(return_point_, std::nullopt);
     since_automatic_change_ = kNever;
-    if (!session.undo_history().empty()) own_story_ = UserFuture{*episode_, session.place()};
-    if (episode_ != place().episode) show_episode(session, place().episode, before.place.at);
-    session.show(before.place);
-    session.stop_at(place().end);
+    if (!session.undo_history().empty()) user_branch_ = UserBranch{*episode_, session.position()};
+    if (episode_ != compiled_step().episode) show_episode(session, compiled_step().episode, before.position.at);
+    session.show(before.position);
+    session.stop_at(compiled_step().end);
     session.set_playing(before.playing);
     session.apply(SetSpeed{before.speed});
 }
 
-void LessonPlayer::take_up(Session& session, const UserFuture& story) {
+void LessonPlayer::resume_branch(Session& session, const UserBranch& branch) {
     if (taken_over()) return;
-    return_point_ = ReturnPoint{session.place(), session.playing(), session.speed()};
-    if (episode_ != story.episode) show_episode(session, story.episode, story.place.at);
-    session.show(story.place);
-    session.own_inputs(inputs_of_lesson(session.run(), story.place.branch));
-    session.apply(SetSpeed{std::max(session.speed(), own_speed_)});
+    return_point_ = ReturnPoint{session.position(), session.playing(), session.speed()};
+    if (episode_ != branch.episode) show_episode(session, branch.episode, branch.position.at);
+    session.show(branch.position);
+    session.make_undoable(inputs_of_lesson(session.run(), branch.position.branch));
+    session.apply(SetSpeed{std::max(session.speed(), user_speed_)});
 }
 
 std::optional<Notice> LessonPlayer::apply(Session& session, const SessionAction& action) {
-    if (std::holds_alternative<StopHere>(action)) return session.apply(action);
-    if (const auto* future = std::get_if<ShowFuture>(&action)) {
+    if (std::holds_alternative<CancelSeek>(action)) return session.apply(action);
+    if (const auto* request = std::get_if<ShowBranch>(&action)) {
         // Branch 0 is shown by the lesson itself.
-        if (future->branch == kLessonBranch || !session.run().has(future->branch)) return std::nullopt;
+        if (request->branch == kLessonBranch || !session.run().has(request->branch)) return std::nullopt;
         if (taken_over()) return session.apply(action);
-        take_up(session, {*episode_, {future->branch, session.left_at(future->branch)}});
+        resume_branch(session, {*episode_, {request->branch, session.last_time_on(request->branch)}});
         return std::nullopt;
     }
-    if (const auto* future = std::get_if<DeleteFuture>(&action)) {
-        // Do not delete the future that is shown: the session would then show the lesson's own branch.
-        const auto deleted = session.run().with_descendants(future->branch);
-        if (!taken_over() || std::ranges::binary_search(deleted, session.place().branch)) return std::nullopt;
-        if (own_story_ && own_story_->episode == *episode_ &&
-            std::ranges::binary_search(deleted, own_story_->place.branch))
-            own_story_.reset();
+    if (const auto* request = std::get_if<DeleteBranch>(&action)) {
+        // Do not delete the current branch: the session would then show the lesson's own branch.
+        const auto deleted = session.run().with_descendants(request->branch);
+        if (!taken_over() || std::ranges::binary_search(deleted, session.position().branch)) return std::nullopt;
+        if (user_branch_ && user_branch_->episode == *episode_ &&
+            std::ranges::binary_search(deleted, user_branch_->position.branch))
+            user_branch_.reset();
     }
     if (taken_over()) return session.apply(action);
-    if (std::holds_alternative<RestoreFuture>(action) && own_story_) take_up(session, UserFuture(*own_story_));
+    if (std::holds_alternative<RestoreBranch>(action) && user_branch_)
+        resume_branch(session, UserBranch(*user_branch_));
     if (taken_over()) return std::nullopt;
-    if (is_pace(action)) return change_pace(session, action);
+    if (is_playback(action)) return apply_playback(session, action);
     if (is_undo_or_redo(action)) return std::nullopt;
-    if (const auto* act = std::get_if<ApplyInputs>(&action)) {
-        const auto does_something = [&](const sim::Input& input) {
-            return sim::valid(session.world(), input) && sim::changes(session.world(), input);
+    if (const auto* group = std::get_if<ApplyInputs>(&action)) {
+        const auto has_effect = [&](const sim::Input& input) {
+            return sim::valid(session.world(), input) && sim::has_effect(session.world(), input);
         };
-        if (std::ranges::none_of(act->inputs, does_something)) return session.apply(action);
+        if (std::ranges::none_of(group->inputs, has_effect)) return session.apply(action);
     }
     take_over(session);
     if (!std::holds_alternative<ApplyInputs>(action)) session.set_playing(false);
     return session.apply(action);
 }
 
-std::optional<Notice> LessonPlayer::change_pace(Session& session, const SessionAction& action) {
+std::optional<Notice> LessonPlayer::apply_playback(Session& session, const SessionAction& action) {
     if (!std::holds_alternative<PlayOrPause>(action)) {
         auto notice = session.apply(action);
-        speed_factor_ = session.speed() / speed_of(said());
+        speed_factor_ = session.speed() / speed_of(content());
         return notice;
     }
     if (phase_ == Phase::Playing) return session.apply(action);
-    if (phase_ != Phase::Resting) return std::nullopt;
-    if (place().start == place().end) return Notice{.key = "keys.why_still", .values = {}};
-    play(session); // play the beat again
+    if (phase_ != Phase::Finished) return std::nullopt;
+    if (compiled_step().start == compiled_step().end) return Notice{.key = "keys.why_still", .values = {}};
+    play(session); // replay the step
     return std::nullopt;
 }
 
-double LessonPlayer::seconds_to_read(const LessonPace& pace) const {
-    const bool goes_on = pace.words_per_minute > 0 && phase_ != Phase::Asking && !taken_over() && !last_beat();
-    return goes_on ? std::max(0.0, pace.reading_seconds - visible_seconds_) : std::numeric_limits<double>::infinity();
+double LessonPlayer::seconds_to_read(const LessonOptions& options) const {
+    const bool auto_advances =
+        options.words_per_minute > 0 && phase_ != Phase::Asking && !taken_over() && !is_last_step();
+    return auto_advances ? std::max(0.0, options.reading_seconds - visible_seconds_)
+                         : std::numeric_limits<double>::infinity();
 }
 
-double LessonPlayer::seconds_to_answer(const LessonPace& pace) const {
-    if (pace.words_per_minute == 0 || !asks()) return std::numeric_limits<double>::infinity();
-    return std::max(0.0, pace.reading_seconds + kSecondsToAnswer - visible_seconds_);
+double LessonPlayer::seconds_to_answer(const LessonOptions& options) const {
+    if (options.words_per_minute == 0 || !asks()) return std::numeric_limits<double>::infinity();
+    return std::max(0.0, options.reading_seconds + kSecondsToAnswer - visible_seconds_);
 }
 
-void LessonPlayer::tick(Session& session, double seconds, const LessonPace& pace) {
+void LessonPlayer::tick(Session& session, double seconds, const LessonOptions& options) {
     if (taken_over()) return;
     since_automatic_change_ += seconds;
-    const std::pair before(beat_, phase_);
-    const bool was_visible = visible_seconds_ + seconds >= kShortestVisible;
-    advance(session, seconds, pace);
-    if (was_visible && before != std::pair(beat_, phase_)) since_automatic_change_ = 0;
+    const std::pair before(step_, phase_);
+    const bool was_visible = visible_seconds_ + seconds >= kMinVisibleSeconds;
+    advance(session, seconds, options);
+    if (was_visible && before != std::pair(step_, phase_)) since_automatic_change_ = 0;
 }
 
-void LessonPlayer::advance(Session& session, double seconds, const LessonPace& pace) {
+void LessonPlayer::advance(Session& session, double seconds, const LessonOptions& options) {
     if (phase_ == Phase::Asking) {
         visible_seconds_ += seconds;
-        if (seconds_to_answer(pace) == 0) go_on(session, pace);
+        if (seconds_to_answer(options) == 0) proceed(session, options);
         return;
     }
-    const bool paused = phase_ == Phase::Playing && !session.playing() && session.now() < place().end;
+    const bool paused = phase_ == Phase::Playing && !session.playing() && session.now() < compiled_step().end;
     if (!paused) visible_seconds_ += seconds;
-    if (phase_ == Phase::Playing && session.now() >= place().end) {
-        phase_ = Phase::Resting;
-        if (said().goes_on && !last_beat()) return go_to(session, beat_ + 1, pace);
+    if (phase_ == Phase::Playing && session.now() >= compiled_step().end) {
+        phase_ = Phase::Finished;
+        if (content().auto_advance && !is_last_step()) return go_to(session, step_ + 1, options);
     }
-    const bool read = pace.words_per_minute > 0 && visible_seconds_ >= pace.reading_seconds;
-    if (phase_ == Phase::Resting && read && !last_beat()) go_to(session, beat_ + 1, pace);
+    const bool reading_done = options.words_per_minute > 0 && visible_seconds_ >= options.reading_seconds;
+    if (phase_ == Phase::Finished && reading_done && !is_last_step()) go_to(session, step_ + 1, options);
 }
 
 } // namespace app

@@ -1,4 +1,4 @@
-// The text of a lesson's card at one beat, in one or two languages.
+// The text of a lesson's card at one step, in one or two languages.
 #pragma once
 
 #include <string>
@@ -18,7 +18,7 @@ struct CardLanguages {
     friend bool operator==(const CardLanguages&, const CardLanguages&) = default;
 };
 
-// `both`: add the next language that the lesson has.
+// If `both` is set, adds the next language that the lesson is available in.
 CardLanguages card_languages(const Languages& languages, const lesson::Lesson& lesson, std::string_view first,
                              bool both);
 
@@ -35,13 +35,13 @@ struct CardBody {
 };
 
 // The text that the card shows now.
-CardBody body_of(const LessonPlayer& lesson, const render::Words& words, const CardLanguages& languages);
+CardBody body_of(const LessonPlayer& lesson, const render::Catalog& catalog, const CardLanguages& languages);
 
-// All paragraphs as one text, to compute the time for reading them.
-std::string card_text(const LessonPlayer& lesson, const render::Words& words, const CardLanguages& languages);
+// Returns all paragraphs as one text, to compute the reading time.
+std::string card_text(const LessonPlayer& lesson, const render::Catalog& catalog, const CardLanguages& languages);
 
-// Every text that the card can show at any beat, to find the largest.
-std::vector<CardBody> all_bodies(const lesson::CompiledLesson& lesson, const render::Words& words,
+// Returns every text that the card can show at any step, to find the largest.
+std::vector<CardBody> all_bodies(const lesson::CompiledLesson& lesson, const render::Catalog& catalog,
                                  const CardLanguages& languages);
 
 } // namespace app

@@ -1,4 +1,4 @@
-// Keeps what a function gave for as long as it is asked the same.
+// A single-entry cache: keeps a computed value for as long as its key stays the same.
 #pragma once
 
 #include <cstdint>
@@ -7,27 +7,27 @@
 
 namespace app {
 
-template <class Question, class Answer>
+template <class Key, class Value>
 class Cached {
   public:
-    // `compute()` gives the answer.
+    // Returns the cached value, calling `compute()` first if the key has changed.
     template <class Compute>
-    const Answer& get(Question question, Compute compute) {
-        if (question_ != question) {
-            answer_ = compute();
-            question_ = std::move(question);
+    const Value& get(Key key, Compute compute) {
+        if (key_ != key) {
+            value_ = compute();
+            key_ = std::move(key);
             ++version_;
         }
-        return answer_;
+        return value_;
     }
 
-    const Answer& answer() const { return answer_; }
-    // Changes with the answer.
+    const Value& value() const { return value_; }
+    // Increases whenever the value is recomputed.
     std::uint64_t version() const { return version_; }
 
   private:
-    std::optional<Question> question_;
-    Answer answer_{};
+    std::optional<Key> key_;
+    Value value_{};
     std::uint64_t version_ = 0;
 };
 

@@ -1,5 +1,5 @@
-// The event list around the moment that is shown: what was, under headings that say what it came to, and what comes
-// next where that is known.
+// The event list around the current time: past events under headings that summarize each period, and upcoming events if
+// they are known.
 #pragma once
 
 #include <cstddef>
@@ -12,7 +12,7 @@
 #include "app/text/event_text.h"
 #include "raft/history/event_rows.h"
 #include "raft/history/history.h"
-#include "render/text.h"
+#include "render/catalog.h"
 
 namespace app {
 
@@ -20,56 +20,56 @@ namespace app {
 struct ListedEvent {
     enum class Weight { Quiet, Normal, Heavy };
 
-    std::uint64_t id = 0; // stays while the row does
-    sim::Time at = 0;     // its last moment, to which a click goes
-    std::string heading;  // of the period that begins with it; may be empty
-    std::vector<Sentence> said;
-    std::vector<std::string> also; // of the same moment,
-    bool tells_all = false;        // and they always show
+    std::uint64_t id = 0; // stable for the lifetime of the row
+    sim::Time at = 0;     // the row's last time, which a click goes to
+    std::string heading;  // of the period that starts with this row; may be empty
+    std::vector<Sentence> sentences;
+    std::vector<std::string> details; // other events at the same time
+    bool always_shows_details = false;
     Weight weight = Weight::Normal;
-    std::uint64_t folds = 0; // the number by which it is folded and unfolded; 0: it is not
-    std::size_t steps = 0;   // that it consists of, then
-    bool of_entries = false; // each of which is an entry that was committed
-    bool unfolded = false;   // it is one of those steps
-    bool rounds = false;     // of heartbeats
+    std::uint64_t expand_key = 0; // the number that identifies the row for expanding and collapsing; 0: not expandable
+    std::size_t step_count = 0;   // the number of steps in an expandable row
+    bool steps_are_entries = false; // each step is a committed entry
+    bool is_child = false;          // the row is one of the steps of an expanded row
+    bool is_heartbeats = false;     // the row summarizes rounds of heartbeats
 };
 
-// So many rows are listed, up to the shown moment and after it.
-struct Reach {
+// The maximum number of rows to list up to the current time, and after it.
+struct RowLimits {
     std::size_t before = 120;
     std::size_t after = 60;
 };
 
-// How the user looks at the list.
+// The view settings of the list.
 struct EventListView {
     sim::Time now = 0;
-    std::string_view language;  // the code of that of the words
-    bool every_message = false; // each moment with all that happened in it; no rows are put together
-    const sim::UnfoldedRows& unfolded;
-    Reach reach = {};
-    bool stands = false; // time does: then even the smallest event of this very moment is told
+    std::string_view language;  // the catalog's language code
+    bool every_message = false; // list each moment with all its events, without grouping rows
+    const history::ExpandedRows& expanded;
+    RowLimits limits = {};
+    bool paused = false; // if true, even the minor events of the current moment are listed
 };
 
-// Which rows there are. As long as this stays the same, so do their words.
+// Determines which rows the list has. Their texts stay the same as long as the plan does.
 struct EventListPlan {
-    sim::Identity line;
-    sim::RowsAround rows;
-    std::vector<std::string> headings; // of the rows up to now; empty: none
+    history::Identity inputs_identity;
+    history::RowsAround rows;
+    std::vector<std::string> headings; // of the rows up to now; an empty string means no heading
     std::string language;
     bool every_message = false;
-    sim::Time told_at = -1;   // all events of this moment are told below the last row; -1: of none
-    std::uint64_t newest = 0; // at the end of what is known more may happen in the same moment
+    sim::Time detailed_at = -1;    // all events at this time are listed below the last past row; -1: none
+    std::uint64_t event_count = 0; // set at the end of the known history, where more may still happen at the same time
 
     friend bool operator==(const EventListPlan&, const EventListPlan&) = default;
 };
 
 struct EventListData {
     std::vector<ListedEvent> rows; // the oldest first
-    std::size_t past = 0;          // so many of them happened up to the moment that is shown
+    std::size_t past_count = 0;    // the number of rows up to the current time
 };
 using EventListCache = Cached<EventListPlan, EventListData>;
 
-const EventListData& list_events(EventListCache& cache, const sim::History& history, const EventListView& view,
-                                 const render::Words& words);
+const EventListData& list_events(EventListCache& cache, const history::History& history, const EventListView& view,
+                                 const render::Catalog& catalog);
 
 } // namespace app

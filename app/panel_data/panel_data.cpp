@@ -3,45 +3,45 @@
 namespace app {
 
 PanelData panel_data(PanelDataCache& cache, const Session& session, const ViewState& view_state, const PanelView& view,
-                     const render::Words& words, std::string_view language) {
-    const sim::History& history = session.history();
+                     const render::Catalog& catalog, std::string_view language) {
+    const history::History& history = session.history();
     const sim::Time now = session.now();
-    const bool panel_open = !view_state.tabs.empty() && (!view_state.panel_folds || view_state.panel_called);
+    const bool panel_open = !view_state.tabs.empty() && (!view_state.panel_collapsed || view_state.panel_revealed);
     const auto is_open = [&](Tab tab) { return panel_open && view_state.tabs.or_first(view_state.tab) == tab; };
     PanelData data;
     data.events = &list_events(cache.events, history,
                                {.now = now,
                                 .language = language,
-                                .every_message = view_state.small_events,
-                                .unfolded = view_state.unfolded,
-                                .reach = view.reach,
-                                .stands = !session.playing() && !session.goal()},
-                               words);
+                                .every_message = view_state.minor_events,
+                                .expanded = view_state.expanded,
+                                .limits = view.limits,
+                                .paused = !session.playing() && !session.goal()},
+                               catalog);
     data.events_version = cache.events.version();
-    data.timeline = render::timeline_of(history, view_state.shown_from, view_state.shown_to);
+    data.timeline = render::timeline_of(history, view_state.visible_from, view_state.visible_to);
     data.timeline_card =
-        timeline_card(cache.timeline_card, session, view.pointed, view_state.shown_from, words, language);
+        timeline_card(cache.timeline_card, session, view.hovered, view_state.visible_from, catalog, language);
     if (is_open(Tab::Safety)) data.safety = &safety_data(cache.safety, session);
     if (is_open(Tab::Why)) {
-        data.why = &why_data(cache.why, session, *data.events, view_state, language, words);
-        data.tried = &cache.why.trials.tried();
-        data.trying = cache.why.trials.active();
+        data.why = &why_data(cache.why, session, *data.events, view_state, language, catalog);
+        data.trials = &cache.why.trials.results();
+        data.trials_running = cache.why.trials.active();
     }
     if (is_open(Tab::Rules)) {
         const auto node = view_state.selected_node();
-        data.roles = roles_data(history, now, node, words);
+        data.roles = roles_data(history, now, node, catalog);
         data.rules = rules_data(history,
                                 {.now = now,
                                  .node = node,
-                                 .unfolded = view_state.rule,
-                                 .from = view_state.shown_from,
-                                 .to = view_state.shown_to},
-                                words);
+                                 .expanded = view_state.expanded_rule,
+                                 .from = view_state.visible_from,
+                                 .to = view_state.visible_to},
+                                catalog);
     }
-    if (view_state.beside) {
-        data.comparison = &compare(cache.comparison, session, *view_state.beside, words, language);
-        data.timeline_beside =
-            render::timeline_of(session.run().history(*view_state.beside), view_state.shown_from, view_state.shown_to);
+    if (view_state.compared_branch) {
+        data.comparison = &compare(cache.comparison, session, *view_state.compared_branch, catalog, language);
+        data.comparison_timeline = render::timeline_of(session.run().history(*view_state.compared_branch),
+                                                       view_state.visible_from, view_state.visible_to);
     }
     return data;
 }

@@ -3,33 +3,51 @@
 #include <algorithm>
 
 namespace app {
+
+RolesData roles_data(const history::History& history, sim::Time now, std::optional<raft::NodeId> node,
+                     const render::Catalog& catalog) {
+    const int nodes = history.newest_world().node_count();
+    RolesData data;
+    for (raft::NodeId id = 0; id < nodes; ++id) {
+        const history::RoleChange* move = history.roles().last(id, now);
+        if (move == nullptr) continue;
+        data.moves[id] = *move;
+        const bool newest = !data.node || data.moves[*data.node]->number < move->number;
+        if (id == node.value_or(id) && newest) data.node = id;
+    }
+    if (!data.node) return data;
+    const history::RecordedEvent event = history.event(data.moves[*data.node]->number);
+    data.explanation = sentence_of(event.page, event.record, nodes, catalog);
+    return data;
+}
+
 namespace {
 
-// So many events are read to tell each occurrence; of what lies further away only stretches are told.
-constexpr std::size_t kMostRead = 30'000;
+// At most about this many events are read to find individual occurrences. Beyond that, only time ranges are reported.
+constexpr std::size_t kMaxEventsRead = 30'000;
 
-std::optional<RulesData::Newest> newest_say(const sim::History& history, const RulesView& view, sim::Time at,
-                                            const render::Words& words) {
+std::optional<RulesData::Newest> latest_use(const history::History& history, const RulesView& view, sim::Time at,
+                                            const render::Catalog& catalog) {
     std::optional<RulesData::Newest> newest;
     const sim::World& world = history.newest_world();
-    const sim::History::Keyframe& keyframe = history.keyframe_before(std::max<sim::Time>(0, at - 1));
-    sim::RuleReader reader = keyframe.derived.rule_reader;
-    const sim::EventRange events(history, keyframe.page.first_number(), history.first_event_at(at + 1));
+    const history::History::Keyframe& keyframe = history.keyframe_before(std::max<sim::Time>(0, at - 1));
+    history::RuleReader reader = keyframe.derived.rule_reader;
+    const history::EventRange events(history, keyframe.page.first_number(), history.first_event_at(at + 1));
     for (const auto& [page, record] : events) {
-        const sim::JudgedRules judged = reader.read(page, record);
+        const history::JudgedRules judged = reader.read(page, record);
         if (record.at != at) continue;
-        if (!judged.all().contains(*view.unfolded) || record.node != view.node.value_or(record.node)) continue;
-        newest = RulesData::Newest{.said = sentence_of(page, record, world.node_count(), words),
-                                   .ignored = judged.ignored.contains(*view.unfolded),
-                                   .decided = record.rule == *view.unfolded};
+        if (!judged.all().contains(*view.expanded) || record.node != view.node.value_or(record.node)) continue;
+        newest = RulesData::Newest{.sentence = sentence_of(page, record, world.node_count(), catalog),
+                                   .ignored = judged.ignored.contains(*view.expanded),
+                                   .decided = record.rule == *view.expanded};
     }
     return newest;
 }
 
-// Each keyframe knows how often the rule had a say before it, so events are read only where that changes.
+// Each keyframe counts the rule's earlier uses, so events are read only where that count changes.
 class Occurrences {
   public:
-    Occurrences(const sim::History& history, const RulesView& view)
+    Occurrences(const history::History& history, const RulesView& view)
         : history_(history), view_(view), end_(std::min(view.to, history.known_until())) {}
 
     std::vector<render::Occurrence> find() && {
@@ -38,38 +56,38 @@ class Occurrences {
             ++i;
         for (; i < history_.keyframe_count() && history_.keyframe(i).start.now() <= end_; ++i) {
             const bool last = i + 1 == history_.keyframe_count();
-            const sim::RuleUses& after = last ? history_.rules() : history_.keyframe(i + 1).derived.rules;
+            const history::RuleUses& after = last ? history_.rules() : history_.keyframe(i + 1).derived.rules;
             const sim::Time until = last ? history_.known_until() : history_.keyframe(i + 1).start.now();
-            look_at(history_.keyframe(i), after, until);
+            scan(history_.keyframe(i), after, until);
         }
         return std::move(found_);
     }
 
   private:
-    void look_at(const sim::History::Keyframe& keyframe, const sim::RuleUses& after, sim::Time until) {
-        const raft::Rule rule = *view_.unfolded;
-        const sim::RuleUses& before = keyframe.derived.rules;
+    void scan(const history::History::Keyframe& keyframe, const history::RuleUses& after, sim::Time until) {
+        const raft::Rule rule = *view_.expanded;
+        const history::RuleUses& before = keyframe.derived.rules;
         if (before.of(rule, view_.node).count() == after.of(rule, view_.node).count()) return;
-        if (read_ < kMostRead) return read(keyframe);
+        if (events_read_ < kMaxEventsRead) return read(keyframe);
         for (raft::NodeId node = 0; node < history_.newest_world().node_count(); ++node) {
-            const sim::RuleUse was = before.of(rule, node);
-            const sim::RuleUse is = after.of(rule, node);
-            if (node != view_.node.value_or(node) || is.count() == was.count()) continue;
-            const bool once = is.count() == was.count() + 1;
-            add(once ? is.last() : keyframe.start.now(), std::min(is.last(), until), node,
-                is.last_held >= is.last_failed);
+            const history::RuleUse old_use = before.of(rule, node);
+            const history::RuleUse new_use = after.of(rule, node);
+            if (node != view_.node.value_or(node) || new_use.count() == old_use.count()) continue;
+            const bool once = new_use.count() == old_use.count() + 1;
+            add(once ? new_use.last() : keyframe.start.now(), std::min(new_use.last(), until), node,
+                new_use.last_held >= new_use.last_failed);
         }
     }
 
-    void read(const sim::History::Keyframe& keyframe) {
-        sim::RuleReader reader = keyframe.derived.rule_reader;
-        for (const sim::Record& record : keyframe.page.records()) {
-            const sim::JudgedRules judged = reader.read(keyframe.page, record);
-            const bool of_node = record.node == view_.node.value_or(record.node);
-            if (of_node && judged.all().contains(*view_.unfolded))
-                add(record.at, record.at, record.node, judged.held.contains(*view_.unfolded));
+    void read(const history::History::Keyframe& keyframe) {
+        history::RuleReader reader = keyframe.derived.rule_reader;
+        for (const history::Record& record : keyframe.page.records()) {
+            const history::JudgedRules judged = reader.read(keyframe.page, record);
+            const bool node_matches = record.node == view_.node.value_or(record.node);
+            if (node_matches && judged.all().contains(*view_.expanded))
+                add(record.at, record.at, record.node, judged.held.contains(*view_.expanded));
         }
-        read_ += keyframe.page.size();
+        events_read_ += keyframe.page.size();
     }
 
     void add(sim::Time from, sim::Time to, raft::NodeId node, bool held) {
@@ -77,22 +95,51 @@ class Occurrences {
         found_.push_back({std::max(from, view_.from), std::min(to, end_), node, held});
     }
 
-    const sim::History& history_;
+    const history::History& history_;
     const RulesView& view_;
     sim::Time end_;
-    std::size_t read_ = 0;
+    std::size_t events_read_ = 0;
     std::vector<render::Occurrence> found_;
 };
 
 } // namespace
 
-RulesData rules_data(const sim::History& history, const RulesView& view, const render::Words& words) {
+RulesData rules_data(const history::History& history, const RulesView& view, const render::Catalog& catalog) {
     RulesData data{.node = view.node, .uses = history.rules_at(view.now), .newest = {}, .occurrences = {}};
-    if (!view.unfolded) return data;
-    const sim::Time last = data.use(*view.unfolded).last();
-    if (last >= 0) data.newest = newest_say(history, view, last, words);
+    if (!view.expanded) return data;
+    const sim::Time last = data.use(*view.expanded).last();
+    if (last >= 0) data.newest = latest_use(history, view, last, catalog);
     data.occurrences = Occurrences(history, view).find();
     return data;
+}
+
+const SafetyData& safety_data(SafetyCache& cache, const Session& session) {
+    const history::History& history = session.history();
+    const auto broken = [&](std::size_t i) {
+        return history.first_violation(static_cast<check::Property>(i), session.now());
+    };
+    SafetyKey key{.inputs_identity = session.identity(), .win = history.roles().highest_win(session.now())};
+    for (std::size_t i = 0; i < check::kFigure3PropertyCount; ++i) {
+        if (const check::Violation* violation = broken(i)) key.broken[i] = violation->event;
+    }
+    for (const history::ClientOperations& client : history.operations().clients()) {
+        // A client has one open request at a time.
+        const auto after = std::ranges::upper_bound(client.all, session.now(), {}, &history::Operation::started);
+        const auto sent = static_cast<std::size_t>(after - client.all.begin());
+        if (sent > 0) key.requests += 2 * sent - (client.all[sent - 1].ended <= session.now() ? 0 : 1);
+    }
+    return cache.get(key, [&] {
+        SafetyData data;
+        data.clients = why::judge_clients(history, session.now());
+        if (key.win.node != raft::kNobody) {
+            data.win = why::win_of(session.run(), session.position().branch, key.win);
+        }
+        for (std::size_t i = 0; i < check::kFigure3PropertyCount; ++i) {
+            if (const check::Violation* violation = broken(i))
+                data.contradictions[i] = why::contradiction_of(history, *violation);
+        }
+        return data;
+    });
 }
 
 } // namespace app

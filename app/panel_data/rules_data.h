@@ -1,41 +1,87 @@
-// What the summary of Figure 2 tells of a run: how often each rule had a say up to the shown moment, what the unfolded
-// one decided last, and where on the timeline it did.
+// The data for the Rules and Safety tabs: the paper's roles, rules and properties as they apply to a run.
 #pragma once
 
+#include <array>
+#include <cstdint>
 #include <optional>
+#include <string_view>
 #include <vector>
 
+#include "app/panel_data/cached.h"
+#include "app/session/session.h"
 #include "app/text/event_text.h"
 #include "raft/history/history.h"
-#include "render/text.h"
-#include "render/timeline/occurrences.h"
+#include "raft/why/clients_verdict.h"
+#include "raft/why/contradiction.h"
+#include "raft/why/evidence.h"
+#include "render/catalog.h"
+#include "render/timeline/highlights.h"
 
 namespace app {
 
+// The data for the role diagram: each node's latest transition, and the reason for the latest of all.
+
+struct RolesData {
+    std::array<std::optional<history::RoleChange>, raft::kMaxNodes> moves;
+    // The node whose transition is explained, and the explanation. nullopt if no node has changed its role yet.
+    std::optional<raft::NodeId> node;
+    Sentence explanation;
+};
+
+// Explains the latest transition of `node`, or of any node if it is nullopt.
+RolesData roles_data(const history::History& history, sim::Time now, std::optional<raft::NodeId> node,
+                     const render::Catalog& catalog);
+
+// The data for the summary of Figure 2: how often each rule was applied up to the current time, the latest decision of
+// the expanded rule, and its occurrences on the timeline.
+
 struct RulesView {
     sim::Time now = 0;
-    std::optional<raft::NodeId> node;   // nothing: all of them
-    std::optional<raft::Rule> unfolded; // its occurrences are told from one moment to the other
+    std::optional<raft::NodeId> node;   // nullopt: all nodes
+    std::optional<raft::Rule> expanded; // its occurrences between `from` and `to` are collected
     sim::Time from = 0;
     sim::Time to = 0;
 };
 
 struct RulesData {
     std::optional<raft::NodeId> node;
-    sim::RuleUses uses;
+    history::RuleUses uses;
 
-    // The newest event in which the unfolded rule had a say.
+    // The latest event in which the expanded rule was applied.
     struct Newest {
-        Sentence said;
-        bool ignored = false; // the rule is switched off, and was not kept to
-        bool decided = false; // by this rule; else it let the rule decide that comes after it
+        Sentence sentence;
+        bool ignored = false; // the rule is disabled and was not followed
+        bool decided = false; // this rule decided the outcome; otherwise a later rule did
     };
     std::optional<Newest> newest;
     std::vector<render::Occurrence> occurrences;
 
-    sim::RuleUse use(raft::Rule rule) const { return uses.of(rule, node); }
+    history::RuleUse use(raft::Rule rule) const { return uses.of(rule, node); }
 };
 
-RulesData rules_data(const sim::History& history, const RulesView& view, const render::Words& words);
+RulesData rules_data(const history::History& history, const RulesView& view, const render::Catalog& catalog);
+
+// The data for the Safety tab: the latest election that was won, and the evidence for each violated property.
+
+struct SafetyData {
+    // The win of the highest term up to the current time; nullopt if there is none.
+    std::optional<why::Win> win;
+    // One for each property that has been violated by then.
+    std::array<std::optional<why::Contradiction>, check::kFigure3PropertyCount> contradictions;
+    why::ClientsVerdict clients;
+};
+
+struct SafetyKey {
+    history::Identity inputs_identity;
+    history::RoleChanges::Win win;
+    // The event that violated each property; 0: it holds.
+    std::array<std::uint64_t, check::kFigure3PropertyCount> broken{};
+    std::size_t requests = 0; // requests sent plus requests completed, over all clients
+
+    friend bool operator==(const SafetyKey&, const SafetyKey&) = default;
+};
+using SafetyCache = Cached<SafetyKey, SafetyData>;
+
+const SafetyData& safety_data(SafetyCache& cache, const Session& session);
 
 } // namespace app

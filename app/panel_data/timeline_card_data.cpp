@@ -1,135 +1,173 @@
 #include "app/panel_data/timeline_card_data.h"
 
 #include <algorithm>
+#include <utility>
 
-#include "app/panel_data/cause_path.h"
-#include "app/text/moment_text.h"
+#include "app/text/event_list_text.h"
 #include "app/text/short_text.h"
 #include "raft/history/replay.h"
-#include "raft/sim/told_run.h"
+#include "raft/sim/imported_trace.h"
 
 namespace app {
 namespace {
 
-using Kind = render::TimelineThing::Kind;
-using render::Words;
+render::CausePoint point_of(const history::Record& record) {
+    const bool client = record.kind == history::Record::Kind::Client || record.node == raft::kClientSide;
+    return {record.at, client ? raft::kClientSide : record.node, client ? record.peer : raft::kNobody};
+}
 
-constexpr std::size_t kMostSaid = 4;
+bool has_lane(const render::CausePoint& point) {
+    return point.node < raft::kMaxNodes || (point.node == raft::kClientSide && point.other < raft::kMaxNodes);
+}
 
-// Gives the number of the event that sent it.
-std::uint64_t tell_message(TimelineCard& card, const Session& session, const PointedThing& pointed,
-                           const Words& words) {
-    const render::TimelineThing& thing = pointed.thing;
-    const sim::MessageId id = std::get<render::MessageTarget>(thing.target).message;
-    const sim::History& history = session.run().history(pointed.branch);
+// Everything that a node did in one step is drawn at one position.
+bool is_same_position(const render::CausePoint& a, const render::CausePoint& b) {
+    return a.at == b.at && a.node == b.node && a.other == b.other;
+}
+
+} // namespace
+
+void CausePath::add(const history::RecordedEvent& event, std::uint64_t effect) {
+    render::CausePoint point = point_of(event.record);
+    const auto later = point_at_.find(effect);
+    const bool has_effect = later != point_at_.end();
+    if (!has_lane(point) || (!has_effect && !points.empty())) return;
+    if (has_effect) point.effect = later->second;
+    const std::size_t index =
+        has_effect && is_same_position(points[later->second], point) ? later->second : points.size();
+    point_at_[event.number()] = index;
+    if (index == points.size()) points.push_back(point);
+}
+
+std::vector<render::CausePoint> cause_points(const history::Run& run, const why::EventAt& event, sim::Time earliest) {
+    CausePath path;
+    why::each_cause(run, event, earliest,
+                    [&](const history::RecordedEvent& cause, std::uint64_t effect) { path.add(cause, effect); });
+    return std::move(path.points);
+}
+
+namespace {
+
+using Kind = render::TimelineItem::Kind;
+using render::Catalog;
+
+constexpr std::size_t kMaxSentences = 4;
+
+// Fills in the card of a message. Returns the number of the event that sent it.
+std::uint64_t describe_message(TimelineCard& card, const Session& session, const HoveredItem& hovered,
+                               const Catalog& catalog) {
+    const render::TimelineItem& item = hovered.item;
+    const sim::MessageId id = std::get<render::MessageTarget>(item.target).message;
+    const history::History& history = session.run().history(hovered.branch);
     const int nodes = history.newest_world().node_count();
     sim::Time due = sim::kNever;
     std::uint64_t sent = 0;
-    for (const auto& [page, record] : history.events(thing.at, thing.at)) {
+    for (const auto& [page, record] : history.events(item.at, item.at)) {
         if (!record.is(sim::MessageEvent::Kind::Sent) || page.message_of(record) != id) continue;
         sent = page.number_of(record);
         due = page.due_of(record);
-        card.title = sentence_of(page, record, nodes, words).title;
+        card.title = sentence_of(page, record, nodes, catalog).title;
     }
-    const auto line = [&](std::string_view name, std::string value) {
-        card.lines.push_back({std::string(words.get(name)), std::move(value)});
+    const auto add_line = [&](std::string_view name, std::string value) {
+        card.lines.push_back({std::string(catalog.get(name)), std::move(value)});
     };
-    // What it says lies with the message itself, as long as it is under way.
-    const sim::World then = sim::replay(session.run(), {pointed.branch, thing.at}).world();
-    if (const sim::InFlight* message = then.network.find(id)) {
-        card.title = title_of(thing.target, then, words);
-        card.lines = message_facts(*message, sim::is_whole(then, id), words);
+    // The contents are stored only in the message itself, while it is in flight.
+    const sim::World world_then = history::replay(session.run(), {hovered.branch, item.at}).world();
+    if (const sim::InFlight* message = world_then.network.find(id)) {
+        card.title = title_of(item.target, world_then, catalog);
+        card.lines = message_facts(*message, sim::is_complete(world_then, id), catalog);
     } else {
-        line("facts.sent", seconds_text(thing.at));
+        add_line("facts.sent", seconds_text(item.at));
     }
-    if (thing.ended == sim::kNever) {
-        if (due != sim::kNever) line("facts.due", seconds_text(due));
+    if (item.ended == sim::kNever) {
+        if (due != sim::kNever) add_line("facts.due", seconds_text(due));
         return sent;
     }
-    for (const auto& [page, record] : history.events(thing.ended, thing.ended)) {
+    for (const auto& [page, record] : history.events(item.ended, item.ended)) {
         const bool lost = record.is(sim::MessageEvent::Kind::Lost);
         const bool ends = lost || record.is(sim::MessageEvent::Kind::Delivered);
         if (!ends || page.message_of(record) != id) continue;
-        const std::string why = lost ? " · " + sentence_of(page, record, nodes, words).detail : std::string();
-        line(lost ? "facts.lost_at" : "facts.arrived", seconds_text(record.at) + why);
+        const std::string reason = lost ? " · " + sentence_of(page, record, nodes, catalog).detail : std::string();
+        add_line(lost ? "facts.lost_at" : "facts.arrived", seconds_text(record.at) + reason);
     }
     return sent;
 }
 
-// Gives the number of its newest event that the moment shown knows of.
-std::uint64_t tell_request(TimelineCard& card, const Session& session, const PointedThing& pointed, bool over,
-                           const Words& words) {
-    const render::TimelineThing& thing = pointed.thing;
-    const raft::ClientId client = std::get<render::ClientTarget>(thing.target).client;
-    card.title = client_name(client, words);
-    const sim::History& history = session.run().history(pointed.branch);
-    if (const sim::ClientOperations* own = history.operations().of(client)) {
-        const auto found = std::ranges::lower_bound(own->all, thing.at, {}, &sim::Operation::asked);
-        if (found != own->all.end() && found->asked == thing.at) card.lines = operation_facts(*found, over, words);
+// Fills in the card of a request. Returns the number of its latest event up to the current time.
+std::uint64_t describe_request(TimelineCard& card, const Session& session, const HoveredItem& hovered, bool ended,
+                               const Catalog& catalog) {
+    const render::TimelineItem& item = hovered.item;
+    const raft::ClientId client = std::get<render::ClientTarget>(item.target).client;
+    card.title = client_name(client, catalog);
+    const history::History& history = session.run().history(hovered.branch);
+    if (const history::ClientOperations* operations = history.operations().of(client)) {
+        const auto found = std::ranges::lower_bound(operations->all, item.at, {}, &history::Operation::started);
+        if (found != operations->all.end() && found->started == item.at)
+            card.lines = operation_facts(*found, ended, catalog);
     }
     std::uint64_t number = 0;
-    const sim::Time at = over ? thing.ended : thing.at;
+    const sim::Time at = ended ? item.ended : item.at;
     for (const auto& [page, record] : history.events(at, at)) {
-        if (record.kind != sim::Record::Kind::Client || record.client != client) continue;
+        if (record.kind != history::Record::Kind::Client || record.client != client) continue;
         // The next request may follow at once.
-        const bool asks = static_cast<sim::ClientEvent::Kind>(record.what) == sim::ClientEvent::Kind::Asks;
-        if (asks != over) number = page.number_of(record);
+        const bool is_start = static_cast<sim::ClientEvent::Kind>(record.subkind) == sim::ClientEvent::Kind::Asks;
+        if (is_start != ended) number = page.number_of(record);
     }
     return number;
 }
 
-void tell_moment(TimelineCard& card, const Session& session, const PointedThing& pointed, const Words& words) {
-    const sim::History& history = session.run().history(pointed.branch);
-    card.said = text_of_moment(history, pointed.thing.at, false, words).said;
-    if (card.said.empty()) card.said = text_of_moment(history, pointed.thing.at, true, words).said;
-    const auto node = sim::node_of(pointed.thing.target);
-    const auto others = [&](const Sentence& one) { return one.node != node; };
-    if (node && !std::ranges::all_of(card.said, others)) std::erase_if(card.said, others);
-    if (card.said.size() > kMostSaid) card.said.resize(kMostSaid);
+void describe_moment(TimelineCard& card, const Session& session, const HoveredItem& hovered, const Catalog& catalog) {
+    const history::History& history = session.run().history(hovered.branch);
+    card.sentences = text_of_moment(history, hovered.item.at, false, catalog).sentences;
+    if (card.sentences.empty()) card.sentences = text_of_moment(history, hovered.item.at, true, catalog).sentences;
+    const auto node = sim::node_of(hovered.item.target);
+    const auto of_other_node = [&](const Sentence& sentence) { return sentence.node != node; };
+    if (node && !std::ranges::all_of(card.sentences, of_other_node)) std::erase_if(card.sentences, of_other_node);
+    if (card.sentences.size() > kMaxSentences) card.sentences.resize(kMaxSentences);
 }
 
-std::uint64_t commit_at(const Session& session, const PointedThing& pointed) {
-    const auto node = sim::node_of(pointed.thing.target);
-    const sim::Time at = pointed.thing.at;
-    for (const auto& [page, record] : session.run().history(pointed.branch).events(at, at)) {
+std::uint64_t commit_at(const Session& session, const HoveredItem& hovered) {
+    const auto node = sim::node_of(hovered.item.target);
+    const sim::Time at = hovered.item.at;
+    for (const auto& [page, record] : session.run().history(hovered.branch).events(at, at)) {
         const bool commits = record.is(raft::NodeEventKind::Commits) || record.is(raft::NodeEventKind::LearnsCommit);
         if (commits && record.node == node) return page.number_of(record);
     }
     return 0;
 }
 
-std::string remark_on(const render::TimelineThing& thing, const Words& words) {
-    if (thing.more > 0) return words.fill("timeline.and_more", {{"count", std::to_string(thing.more)}});
-    const bool lasts = thing.kind == Kind::Wall || (thing.kind == Kind::Commit && thing.ended > thing.at);
-    if (!lasts || thing.ended == sim::kNever) return {};
-    return words.fill(thing.kind == Kind::Wall ? "timeline.lasts_until" : "timeline.more_until",
-                      {{"time", seconds_text(thing.ended)}});
+std::string remark_on(const render::TimelineItem& item, const Catalog& catalog) {
+    if (item.merged_count > 0) return catalog.fill("timeline.and_more", {{"count", std::to_string(item.merged_count)}});
+    const bool lasts = item.kind == Kind::PartitionLine || (item.kind == Kind::Commit && item.ended > item.at);
+    if (!lasts || item.ended == sim::kNever) return {};
+    return catalog.fill(item.kind == Kind::PartitionLine ? "timeline.lasts_until" : "timeline.more_until",
+                        {{"time", seconds_text(item.ended)}});
 }
 
-TimelineCard card_of(const Session& session, const TimelineCardQuestion& question, const Words& words) {
-    const PointedThing& pointed = question.pointed;
-    const render::TimelineThing& thing = pointed.thing;
+TimelineCard card_of(const Session& session, const TimelineCardKey& question, const Catalog& catalog) {
+    const HoveredItem& hovered = question.hovered;
+    const render::TimelineItem& item = hovered.item;
     TimelineCard card;
-    std::uint64_t number = thing.number;
-    sim::Place last{pointed.branch, thing.at};
-    switch (thing.kind) {
-        case Kind::Message: number = tell_message(card, session, pointed, words); break;
+    std::uint64_t number = item.number;
+    history::BranchTime last{hovered.branch, item.at};
+    switch (item.kind) {
+        case Kind::Message: number = describe_message(card, session, hovered, catalog); break;
         case Kind::Request:
-            number = tell_request(card, session, pointed, question.over, words);
-            if (question.over) last.at = thing.ended;
+            number = describe_request(card, session, hovered, question.ended, catalog);
+            if (question.ended) last.at = item.ended;
             break;
         case Kind::Bookmark: {
-            const auto& all = session.bookmarks();
-            const auto found = std::ranges::find(all, thing.at, &sim::Bookmark::at);
-            if (found != all.end()) card.title = found->name;
-            card.lines = {{std::string(words.get("facts.moment")), seconds_text(thing.at)}};
+            const auto& bookmarks = session.bookmarks();
+            const auto found = std::ranges::find(bookmarks, item.at, &sim::Bookmark::at);
+            if (found != bookmarks.end()) card.title = found->name;
+            card.lines = {{std::string(catalog.get("facts.moment")), seconds_text(item.at)}};
             break;
         }
-        case Kind::Commit: number = commit_at(session, pointed); [[fallthrough]];
-        case Kind::Wall:
-        case Kind::Mark: tell_moment(card, session, pointed, words); break;
+        case Kind::Commit: number = commit_at(session, hovered); [[fallthrough]];
+        case Kind::PartitionLine:
+        case Kind::Mark: describe_moment(card, session, hovered, catalog); break;
     }
-    card.remark = remark_on(thing, words);
+    card.remark = remark_on(item, catalog);
     card.causes = cause_points(session.run(), {last, number}, question.earliest);
     return card;
 }
@@ -137,12 +175,12 @@ TimelineCard card_of(const Session& session, const TimelineCardQuestion& questio
 } // namespace
 
 const TimelineCard* timeline_card(TimelineCardCache& cache, const Session& session,
-                                  const std::optional<PointedThing>& pointed, sim::Time earliest, const Words& words,
+                                  const std::optional<HoveredItem>& hovered, sim::Time earliest, const Catalog& catalog,
                                   std::string_view language) {
-    if (!pointed || !session.run().has(pointed->branch)) return nullptr;
-    const TimelineCardQuestion question{*pointed, session.run().identity(pointed->branch),
-                                        pointed->thing.ended <= session.now(), earliest, std::string(language)};
-    return &cache.get(question, [&] { return card_of(session, question, words); });
+    if (!hovered || !session.run().has(hovered->branch)) return nullptr;
+    const TimelineCardKey question{*hovered, session.run().identity(hovered->branch),
+                                   hovered->item.ended <= session.now(), earliest, std::string(language)};
+    return &cache.get(question, [&] { return card_of(session, question, catalog); });
 }
 
 } // namespace app

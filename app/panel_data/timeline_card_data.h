@@ -1,7 +1,8 @@
-// What there is to know of something on the timeline, as the run has recorded it: for its card, and for the line that
-// leads back to its cause.
+// The details and the chain of causes of an item on the timeline.
 #pragma once
 
+#include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -10,41 +11,61 @@
 #include "app/panel_data/cached.h"
 #include "app/session/session.h"
 #include "app/text/event_text.h"
-#include "app/text/thing_text.h"
-#include "render/timeline/causes.h"
-#include "render/timeline/things.h"
+#include "app/text/target_facts.h"
+#include "raft/why/causes.h"
+#include "render/timeline/canvas.h"
+#include "render/timeline/highlights.h"
 
 namespace app {
 
-struct PointedThing {
-    sim::BranchId branch = 0; // on whose timeline
-    render::TimelineThing thing;
+// The chain of causes of an event on the timeline, back through messages and nodes to the timers and inputs that
+// started it.
 
-    friend bool operator==(const PointedThing&, const PointedThing&) = default;
+// Collects the events that why::each_cause visits.
+class CausePath {
+  public:
+    void add(const history::RecordedEvent& event, std::uint64_t effect);
+
+    std::vector<render::CausePoint> points; // the newest first
+
+  private:
+    std::map<std::uint64_t, std::size_t> point_at_; // keyed by event number
+};
+
+// Returns the points of the chain, newest first, back to `earliest`.
+std::vector<render::CausePoint> cause_points(const history::Run& run, const why::EventAt& event, sim::Time earliest);
+
+// The recorded details of an item on the timeline, for its card and for the line that leads back to its cause.
+
+struct HoveredItem {
+    history::BranchId branch = 0; // the branch whose timeline it is on
+    render::TimelineItem item;
+
+    friend bool operator==(const HoveredItem&, const HoveredItem&) = default;
 };
 
 struct TimelineCard {
-    std::string title; // may be empty: what happened says it all
+    std::string title; // may be empty if the sentences are enough
     std::vector<FactLine> lines;
-    std::vector<Sentence> said;             // what happened at its moment
-    std::string remark;                     // on what is told along with it; may be empty
-    std::vector<render::CausePoint> causes; // the newest first, as far as `earliest`
+    std::vector<Sentence> sentences;        // the events at the item's time
+    std::string remark;                     // a note on what is listed with it; may be empty
+    std::vector<render::CausePoint> causes; // newest first, back to `earliest`
 };
 
-struct TimelineCardQuestion {
-    PointedThing pointed;
-    sim::Identity line;
-    bool over = false;      // by the moment that is shown
+struct TimelineCardKey {
+    HoveredItem hovered;
+    history::Identity inputs_identity;
+    bool ended = false;     // by the current time
     sim::Time earliest = 0; // causes are followed back to this moment
     std::string language;
 
-    friend bool operator==(const TimelineCardQuestion&, const TimelineCardQuestion&) = default;
+    friend bool operator==(const TimelineCardKey&, const TimelineCardKey&) = default;
 };
-using TimelineCardCache = Cached<TimelineCardQuestion, TimelineCard>;
+using TimelineCardCache = Cached<TimelineCardKey, TimelineCard>;
 
-// nullptr: nothing is pointed at.
+// Returns nullptr if no item is hovered.
 const TimelineCard* timeline_card(TimelineCardCache& cache, const Session& session,
-                                  const std::optional<PointedThing>& pointed, sim::Time earliest,
-                                  const render::Words& words, std::string_view language);
+                                  const std::optional<HoveredItem>& hovered, sim::Time earliest,
+                                  const render::Catalog& catalog, std::string_view language);
 
 } // namespace app

@@ -4,167 +4,175 @@
 #include <span>
 #include <utility>
 
-#include "app/panel_data/cause_path.h"
-#include "app/text/cause_text.h"
-#include "app/text/moment_text.h"
-#include "app/text/node_change_text.h"
+#include "app/panel_data/timeline_card_data.h"
+#include "app/text/event_list_text.h"
+#include "app/text/event_text.h"
+#include "app/text/target_facts.h"
 #include "raft/why/miscounts.h"
 
 namespace app {
 namespace {
 
-// A future in which it is so only this much sooner is no remedy.
-constexpr sim::Time kNoSooner = 50 * sim::kMillisecond;
+// A branch must make the claim true more than this much sooner to count as an improvement.
+constexpr sim::Time kMinImprovement = 50 * sim::kMillisecond;
 
-// One frame plays about so many events of other futures.
-constexpr std::uint64_t kEventsAtOnce = 20'000;
+// The approximate number of what-if events simulated per frame.
+constexpr std::uint64_t kEventsPerFrame = 20'000;
 
 // While time runs, causes are followed back only this far, so that no frame takes long.
 constexpr sim::Time kCausesWithin = 2 * sim::kSecond;
 
-// Effects are told if they come this soon.
+// Effects are listed if they occur within this time.
 constexpr sim::Time kEffectsWithin = sim::kSecond;
-constexpr std::size_t kMostEffects = 8;
+constexpr std::size_t kMaxEffects = 8;
 
-// The last act of the user; where a node is selected, the last one that happened to it.
-std::optional<Sentence> newest_act(const sim::History& history, sim::Time now, std::optional<raft::NodeId> node,
-                                   const render::Words& words) {
+// Returns the user's latest input, or the latest one that affected `node` if it is given.
+std::optional<Sentence> newest_input(const history::History& history, sim::Time now, std::optional<raft::NodeId> node,
+                                     const render::Catalog& catalog) {
     const auto& marks = history.outline().marks();
-    auto mark = std::ranges::upper_bound(marks, now, {}, &sim::Mark::at);
+    auto mark = std::ranges::upper_bound(marks, now, {}, &history::Mark::at);
     while (mark != marks.begin()) {
         --mark;
-        if (mark->kind != sim::Mark::Kind::ByUser || (node && mark->node != *node)) continue;
+        if (mark->kind != history::Mark::Kind::ByUser || (node && mark->node != *node)) continue;
         const auto [page, record] = history.event(mark->number);
-        return sentence_of(page, record, history.newest_world().node_count(), words);
+        return sentence_of(page, record, history.newest_world().node_count(), catalog);
     }
     return std::nullopt;
 }
 
-// The last event that has a row in the event list; where a node is selected, the last one that happened to it. Of
-// several events of one moment, that is the last one too. Rounds of heartbeats are no story.
-std::optional<Sentence> newest_listed(const sim::History& history, const EventListData& list,
-                                      std::optional<raft::NodeId> node, const render::Words& words) {
-    const std::span<const ListedEvent> past = std::span(list.rows).first(list.past);
+// Returns the latest event that has a row in the event list, preferring the latest one at `node` if it is given. Among
+// simultaneous events, returns the last. Heartbeat rounds are skipped.
+std::optional<Sentence> newest_listed(const history::History& history, const EventListData& list,
+                                      std::optional<raft::NodeId> node, const render::Catalog& catalog) {
+    const std::span<const ListedEvent> past = std::span(list.rows).first(list.past_count);
     std::optional<Sentence> newest;
     for (auto row = past.rbegin(); row != past.rend(); ++row) {
-        if (row->rounds || row->said.empty()) continue;
-        // A row may put several moments together; what led to the last of them can be told.
-        const bool several = row->steps > 0 || row->of_entries;
-        const std::vector<Sentence> said = several ? text_of_moment(history, row->at, false, words).said : row->said;
-        if (said.empty()) continue;
-        if (!newest) newest = said.back();
+        if (row->is_heartbeats || row->sentences.empty()) continue;
+        // A row may group several moments; only the last of them is explained.
+        const bool is_group = row->step_count > 0 || row->steps_are_entries;
+        const std::vector<Sentence> sentences =
+            is_group ? text_of_moment(history, row->at, false, catalog).sentences : row->sentences;
+        if (sentences.empty()) continue;
+        if (!newest) newest = sentences.back();
         if (!node) return newest;
-        const auto own =
-            std::find_if(said.rbegin(), said.rend(), [&](const Sentence& one) { return one.node == *node; });
-        if (own != said.rend()) return *own;
+        const auto at_node = std::find_if(sentences.rbegin(), sentences.rend(),
+                                          [&](const Sentence& sentence) { return sentence.node == *node; });
+        if (at_node != sentences.rend()) return *at_node;
     }
     return newest;
 }
 
-// What happened last. An act of the user counts even if what came of it is too small for the event list, such as a
-// heartbeat that was delivered by hand.
+// Returns the latest event. A user input counts even if its result is too minor for the event list, such as a manually
+// delivered heartbeat.
 std::optional<Sentence> newest_event(const Session& session, const EventListData& list,
-                                     std::optional<raft::NodeId> node, const render::Words& words) {
-    const std::optional<Sentence> listed = newest_listed(session.history(), list, node, words);
-    const std::optional<Sentence> act = newest_act(session.history(), session.now(), node, words);
-    return act && (!listed || listed->at < act->at) ? act : listed;
+                                     std::optional<raft::NodeId> node, const render::Catalog& catalog) {
+    const std::optional<Sentence> listed = newest_listed(session.history(), list, node, catalog);
+    const std::optional<Sentence> input = newest_input(session.history(), session.now(), node, catalog);
+    return input && (!listed || listed->at < input->at) ? input : listed;
 }
 
-ExplainedEvent tell_event(const Session& session, const Sentence& said, const render::Words& words) {
-    const sim::Run& run = session.run();
-    const why::EventAt event{{session.place().branch, said.at}, said.number};
-    const sim::Time earliest = session.playing() ? event.place.at - kCausesWithin : 0;
-    ExplainedEvent told{.said = said};
-    if (said.rule)
-        told.rule = words.fill("why.rule", {{"rule", words.get(rule_key(*said.rule, run.config().options))}});
-    const raft::RuleSet against = why::rules_against_count(session.history(), session.history().event(said.number));
-    told.said.detail += ignored_text(against, words);
+ExplainedEvent explain_event(const Session& session, const Sentence& sentence, const render::Catalog& catalog) {
+    const history::Run& run = session.run();
+    const why::EventAt event{{session.position().branch, sentence.at}, sentence.number};
+    const sim::Time earliest = session.playing() ? event.position.at - kCausesWithin : 0;
+    ExplainedEvent explained{.sentence = sentence};
+    if (sentence.rule)
+        explained.rule =
+            catalog.fill("why.rule", {{"rule", catalog.get(rule_key(*sentence.rule, run.config().options))}});
+    const raft::RuleSet ignored_rules =
+        why::rules_against_count(session.history(), session.history().event(sentence.number));
+    explained.sentence.detail += ignored_text(ignored_rules, catalog);
     CausePath path;
-    told.causes =
-        causes_in_words(run, event, earliest, words,
-                        [&](const sim::RecordedEvent& cause, std::uint64_t led_to) { path.take(cause, led_to); });
-    told.path = std::move(path.points);
-    if (session.playing()) return told;
-    if (const auto change = why::change_by(run, event)) told.changes = node_change_lines(*change, words);
-    remove_unknown(session.world(), said.node, said.at, told.changes);
-    const sim::Time known = std::min(session.history().known_until(), event.place.at + kEffectsWithin);
-    told.effects = effects_in_words(session.history(), event, known, kMostEffects, words);
-    return told;
+    explained.causes =
+        cause_sentences(run, event, earliest, catalog,
+                        [&](const history::RecordedEvent& cause, std::uint64_t effect) { path.add(cause, effect); });
+    explained.path = std::move(path.points);
+    if (session.playing()) return explained;
+    if (const auto change = why::change_by(run, event)) explained.changes = node_change_lines(*change, catalog);
+    remove_unknown(session.world(), sentence.node, sentence.at, explained.changes);
+    const sim::Time known = std::min(session.history().known_until(), event.position.at + kEffectsWithin);
+    explained.effects = effect_sentences(session.history(), event, known, kMaxEffects, catalog);
+    return explained;
 }
 
 } // namespace
 
 const WhyData& why_data(WhyCache& cache, const Session& session, const EventListData& list, const ViewState& view_state,
-                        std::string_view language, const render::Words& words) {
+                        std::string_view language, const render::Catalog& catalog) {
     const sim::World& world = session.world();
-    const bool asked = view_state.asked && why::makes_sense(*view_state.asked, world);
-    const std::optional<Sentence> said =
-        asked ? std::nullopt : newest_event(session, list, view_state.selected_node(), words);
-    // What another program told cannot be played on.
-    std::optional<FutureTrials::Question> tried;
-    if (asked && !session.playing() && !world.config.told) {
-        tried = {session.identity(), session.now(), session.version(), *view_state.asked, std::string(language)};
+    const bool has_question = view_state.question && why::is_applicable(*view_state.question, world);
+    const std::optional<Sentence> sentence =
+        has_question ? std::nullopt : newest_event(session, list, view_state.selected_node(), catalog);
+    // An imported trace cannot be simulated further.
+    std::optional<WhatIfTrials::Question> trial_question;
+    if (has_question && !session.playing() && !world.config.imported) {
+        trial_question = {session.identity(), session.now(), session.version(), *view_state.question,
+                          std::string(language)};
     }
-    cache.trials.ask(session, std::move(tried));
-    cache.trials.play_on(session, words);
-    WhyQuestion question{.line = session.identity(),
-                         .now = asked || !session.playing() ? std::optional(session.now()) : std::nullopt,
-                         .event = said ? said->number : 0,
-                         .version = session.version(),
-                         .selected = view_state.selected,
-                         .asked = view_state.asked,
-                         .outlook = cache.trials.outlook().has_value(),
-                         .language = std::string(language)};
-    if (said && !session.playing()) question.known = session.history().first_event_at(said->at + kEffectsWithin);
-    return cache.data.get(std::move(question), [&] {
-        WhyData told;
-        if (asked) {
-            const why::Claim& claim = *view_state.asked;
-            const bool now = session.playing() && !why::is_true(claim, world); // no future is tried meanwhile
-            told.answer = answer_to(
-                claim, world,
-                now ? why::outlook_of(session.run(), session.place(), claim, kEventsAtOnce) : cache.trials.outlook(),
-                words);
+    cache.trials.ask(session, std::move(trial_question));
+    cache.trials.advance(session, catalog);
+    WhyKey key{.inputs_identity = session.identity(),
+               .now = has_question || !session.playing() ? std::optional(session.now()) : std::nullopt,
+               .event = sentence ? sentence->number : 0,
+               .version = session.version(),
+               .selected = view_state.selected,
+               .question = view_state.question,
+               .has_outlook = cache.trials.outlook().has_value(),
+               .language = std::string(language)};
+    if (sentence && !session.playing())
+        key.effects_end = session.history().first_event_at(sentence->at + kEffectsWithin);
+    return cache.data.get(std::move(key), [&] {
+        WhyData result;
+        if (has_question) {
+            const why::Claim& claim = *view_state.question;
+            // No trials run during playback.
+            const bool compute_outlook_now = session.playing() && !why::is_true(claim, world);
+            result.answer = answer_to(claim, world,
+                                      compute_outlook_now
+                                          ? why::outlook_of(session.run(), session.position(), claim, kEventsPerFrame)
+                                          : cache.trials.outlook(),
+                                      catalog);
         }
-        if (said) told.event = tell_event(session, *said, words);
+        if (sentence) result.event = explain_event(session, *sentence, catalog);
         for (const why::Claim& claim : why::false_claims(view_state.selected, world)) {
-            if (claim != view_state.asked) told.open.push_back({claim, question_text(claim, world, words)});
+            if (claim != view_state.question)
+                result.suggestions.push_back({claim, question_text(claim, world, catalog)});
         }
-        return told;
+        return result;
     });
 }
 
-void FutureTrials::ask(const Session& session, std::optional<Question> question) {
+void WhatIfTrials::ask(const Session& session, std::optional<Question> question) {
     if (question == question_) return;
     question_ = std::move(question);
     what_if_.reset();
     outlook_.reset();
-    tried_.clear();
-    looked_at_ = 0;
+    results_.clear();
+    processed_ = 0;
     const bool open = question_ && !why::is_true(question_->claim, session.world());
-    if (open) what_if_.emplace(session.run(), session.place(), question_->claim);
+    if (open) what_if_.emplace(session.run(), session.position(), question_->claim);
 }
 
-void FutureTrials::play_on(const Session& session, const render::Words& words) {
+void WhatIfTrials::advance(const Session& session, const render::Catalog& catalog) {
     if (!what_if_) return;
-    const bool all = what_if_->look(session.run(), kEventsAtOnce);
+    const bool done = what_if_->advance(session.run(), kEventsPerFrame);
     outlook_ = what_if_->outlook();
-    const sim::Line line = session.run().line(session.place().branch);
-    const auto found = what_if_->found();
-    for (; looked_at_ < found.size(); ++looked_at_) {
-        const why::Finding& finding = found[looked_at_];
-        // An act that was not to blame is not told, and to lead an old term is no cure.
+    const sim::InputSequence inputs = session.run().inputs(session.position().branch);
+    const auto found = what_if_->findings();
+    for (; processed_ < found.size(); ++processed_) {
+        const why::Finding& finding = found[processed_];
+        // Skip inputs that were not to blame, and findings that only make the node lead an old term.
         if (finding.kind == why::Finding::Kind::Without && !finding.reached) continue;
-        if (finding.kind != why::Finding::Kind::ByItself && finding.over) continue;
-        // Nor is one without which it comes as soon.
-        const auto& by_itself = found.front().reached;
-        const bool as_soon =
-            looked_at_ > 0 && by_itself && finding.reached && *by_itself <= *finding.reached + kNoSooner;
-        if (as_soon) continue;
+        if (finding.kind != why::Finding::Kind::ByItself && finding.term_ended) continue;
+        // Also skip findings that are no faster than doing nothing.
+        const auto& baseline = found.front().reached;
+        const bool no_sooner =
+            processed_ > 0 && baseline && finding.reached && *baseline <= *finding.reached + kMinImprovement;
+        if (no_sooner) continue;
         const int nodes = session.world().node_count();
-        tried_.push_back({finding, finding_text(finding, question_->claim, line, nodes, words)});
+        results_.push_back({finding, finding_text(finding, question_->claim, inputs, nodes, catalog)});
     }
-    if (all) what_if_.reset();
+    if (done) what_if_.reset();
 }
 
 } // namespace app

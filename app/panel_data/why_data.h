@@ -1,4 +1,4 @@
-// What the tab "Why" tells: how the shown moment came about, or why something is not so.
+// The data for the Why tab: how the current state came about, or why something is not the case.
 #pragma once
 
 #include <optional>
@@ -9,17 +9,17 @@
 #include "app/session/session.h"
 #include "app/session/view_state.h"
 #include "app/text/event_text.h"
-#include "app/text/thing_text.h"
+#include "app/text/target_facts.h"
 #include "app/text/why_not_text.h"
 #include "raft/why/what_if.h"
-#include "render/timeline/causes.h"
+#include "render/timeline/highlights.h"
 
 namespace app {
 
-// What happened, with what led to it and what came of it.
+// An event with its causes and effects.
 struct ExplainedEvent {
-    Sentence said;
-    std::string rule;              // "Rule: …"; empty: none decided
+    Sentence sentence;
+    std::string rule;              // "Rule: …"; empty if no rule decided
     std::vector<FactLine> changes; // of the node
     std::vector<Sentence> causes;  // the newest first
     std::vector<Sentence> effects;
@@ -28,29 +28,29 @@ struct ExplainedEvent {
 
 struct SuggestedQuestion {
     why::Claim claim;
-    std::string words;
+    std::string text;
 };
 
-struct TriedFuture {
+struct TrialResult {
     why::Finding finding;
-    FindingText words;
+    FindingText text;
 };
 
 struct WhyData {
-    // To the question that was asked; nothing: none was, or it makes no sense at this moment.
+    // The answer to the user's question; nullopt if there is no question or it makes no sense at this time.
     std::optional<Answer> answer;
-    // Else how the shown moment came about.
+    // Otherwise, the explanation of the latest event.
     std::optional<ExplainedEvent> event;
-    // What else can be asked, of what is selected or of the cluster.
-    std::vector<SuggestedQuestion> open;
+    // Further questions about the selection or the cluster.
+    std::vector<SuggestedQuestion> suggestions;
 };
 
-// Tries other futures until it is known which of them make a claim true.
-class FutureTrials {
+// Simulates what-if branches to find out which of them make a claim true.
+class WhatIfTrials {
   public:
-    // What is tried depends on this.
+    // The trials depend only on this.
     struct Question {
-        sim::Identity line;
+        history::Identity inputs_identity;
         sim::Time now = 0;
         std::uint64_t version = 0; // of the session
         why::Claim claim;
@@ -59,46 +59,46 @@ class FutureTrials {
         friend bool operator==(const Question&, const Question&) = default;
     };
 
-    // Nothing: no future is tried.
+    // Starts trials for a new question. With nullopt, nothing is tried.
     void ask(const Session& session, std::optional<Question> question);
-    // Plays as much as one frame has time for.
-    void play_on(const Session& session, const render::Words& words);
+    // Simulates as much as fits into one frame.
+    void advance(const Session& session, const render::Catalog& catalog);
 
-    const std::vector<TriedFuture>& tried() const { return tried_; }
-    // What comes if the user does nothing more, once that is known.
+    const std::vector<TrialResult>& results() const { return results_; }
+    // What happens if the user does nothing more, once that is known.
     const std::optional<why::Outlook>& outlook() const { return outlook_; }
-    // Are there futures still to be tried?
+    // Returns whether there are branches left to try.
     bool active() const { return what_if_.has_value(); }
 
   private:
     std::optional<Question> question_;
     std::optional<why::WhatIf> what_if_;
     std::optional<why::Outlook> outlook_;
-    std::vector<TriedFuture> tried_;
-    std::size_t looked_at_ = 0; // so many findings
+    std::vector<TrialResult> results_;
+    std::size_t processed_ = 0; // the number of findings processed so far
 };
 
-struct WhyQuestion {
-    sim::Identity line;
-    std::optional<sim::Time> now; // of a question that was asked
-    std::uint64_t event = 0;      // else: the one that is explained, 0: none
-    std::uint64_t known = 0;      // events that may be among its effects; 0 while time runs
-    std::uint64_t version = 0;    // of the session
+struct WhyKey {
+    history::Identity inputs_identity;
+    std::optional<sim::Time> now;  // set if a question was asked or the run is paused
+    std::uint64_t event = 0;       // the event that is explained if there is no question; 0: none
+    std::uint64_t effects_end = 0; // bounds the events that may be among its effects; 0 while playing
+    std::uint64_t version = 0;     // of the session
     std::optional<render::Target> selected;
-    std::optional<why::Claim> asked;
-    bool outlook = false; // whether it is known what comes by itself
+    std::optional<why::Claim> question;
+    bool has_outlook = false; // whether the outcome without further inputs is known
     std::string language;
 
-    friend bool operator==(const WhyQuestion&, const WhyQuestion&) = default;
+    friend bool operator==(const WhyKey&, const WhyKey&) = default;
 };
 
 struct WhyCache {
-    Cached<WhyQuestion, WhyData> data;
-    FutureTrials trials;
+    Cached<WhyKey, WhyData> data;
+    WhatIfTrials trials;
 };
 
-// `list`: the event list at this moment, whose newest event is explained.
+// `list` is the event list at the current time; its newest event is explained.
 const WhyData& why_data(WhyCache& cache, const Session& session, const EventListData& list, const ViewState& view_state,
-                        std::string_view language, const render::Words& words);
+                        std::string_view language, const render::Catalog& catalog);
 
 } // namespace app

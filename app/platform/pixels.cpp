@@ -12,45 +12,45 @@
 namespace app {
 namespace {
 
-// A framebuffer of its own.
-class Canvas {
+// An offscreen framebuffer.
+class Framebuffer {
   public:
-    Canvas(int width, int height) {
-        const Bound bound(0);
-        glGenFramebuffers(1, &frame_);
+    Framebuffer(int width, int height) {
+        const ScopedBinding binding(0);
+        glGenFramebuffers(1, &id_);
         glGenRenderbuffers(1, &color_);
         glBindRenderbuffer(GL_RENDERBUFFER, color_);
         glRenderbufferStorage(GL_RENDERBUFFER, GL_RGBA8, width, height);
-        glBindFramebuffer(GL_FRAMEBUFFER, frame_);
+        glBindFramebuffer(GL_FRAMEBUFFER, id_);
         glFramebufferRenderbuffer(GL_FRAMEBUFFER, GL_COLOR_ATTACHMENT0, GL_RENDERBUFFER, color_);
         complete_ = glCheckFramebufferStatus(GL_FRAMEBUFFER) == GL_FRAMEBUFFER_COMPLETE;
     }
-    Canvas(const Canvas&) = delete;
-    Canvas& operator=(const Canvas&) = delete;
-    ~Canvas() {
+    Framebuffer(const Framebuffer&) = delete;
+    Framebuffer& operator=(const Framebuffer&) = delete;
+    ~Framebuffer() {
         glDeleteRenderbuffers(1, &color_);
-        glDeleteFramebuffers(1, &frame_);
+        glDeleteFramebuffers(1, &id_);
     }
     bool complete() const { return complete_; }
-    GLuint frame() const { return frame_; }
+    GLuint id() const { return id_; }
 
-    // Binds a framebuffer as long as it exists; then the one from before again.
-    class Bound {
+    // Binds a framebuffer for its lifetime, then restores the previous one.
+    class ScopedBinding {
       public:
-        explicit Bound(GLuint frame) {
-            glGetIntegerv(GL_FRAMEBUFFER_BINDING, &before_);
-            glBindFramebuffer(GL_FRAMEBUFFER, frame);
+        explicit ScopedBinding(GLuint id) {
+            glGetIntegerv(GL_FRAMEBUFFER_BINDING, &previous_);
+            glBindFramebuffer(GL_FRAMEBUFFER, id);
         }
-        Bound(const Bound&) = delete;
-        Bound& operator=(const Bound&) = delete;
-        ~Bound() { glBindFramebuffer(GL_FRAMEBUFFER, static_cast<GLuint>(before_)); }
+        ScopedBinding(const ScopedBinding&) = delete;
+        ScopedBinding& operator=(const ScopedBinding&) = delete;
+        ~ScopedBinding() { glBindFramebuffer(GL_FRAMEBUFFER, static_cast<GLuint>(previous_)); }
 
       private:
-        GLint before_ = 0;
+        GLint previous_ = 0;
     };
 
   private:
-    GLuint frame_ = 0;
+    GLuint id_ = 0;
     GLuint color_ = 0;
     bool complete_ = false;
 };
@@ -58,8 +58,8 @@ class Canvas {
 // A separate ImGui context, so that the window's own frame is not disturbed.
 class SeparateImGui {
   public:
-    SeparateImGui(int width, int height) : own_(ImGui::CreateContext()) {
-        const Current current(own_);
+    SeparateImGui(int width, int height) : context_(ImGui::CreateContext()) {
+        const ScopedContext current(context_);
         ImGuiIO& io = ImGui::GetIO();
         io.IniFilename = nullptr;
         io.DisplaySize = {static_cast<float>(width), static_cast<float>(height)};
@@ -70,14 +70,14 @@ class SeparateImGui {
     SeparateImGui(const SeparateImGui&) = delete;
     SeparateImGui& operator=(const SeparateImGui&) = delete;
     ~SeparateImGui() {
-        const Current current(own_);
+        const ScopedContext current(context_);
         if (ready_) ImGui_ImplOpenGL3_Shutdown();
-        ImGui::DestroyContext(own_);
+        ImGui::DestroyContext(context_);
     }
     bool ready() const { return ready_; }
 
     void paint(std::span<const render::Scene> scenes) {
-        const Current current(own_);
+        const ScopedContext current(context_);
         ImGui_ImplOpenGL3_NewFrame();
         ImGui::NewFrame();
         for (const render::Scene& scene : scenes)
@@ -87,27 +87,27 @@ class SeparateImGui {
     }
 
   private:
-    // Makes a context the current one as long as it exists.
-    class Current {
+    // Makes a context current for its lifetime.
+    class ScopedContext {
       public:
-        explicit Current(ImGuiContext* context) : before_(ImGui::GetCurrentContext()) {
+        explicit ScopedContext(ImGuiContext* context) : previous_(ImGui::GetCurrentContext()) {
             ImGui::SetCurrentContext(context);
         }
-        Current(const Current&) = delete;
-        Current& operator=(const Current&) = delete;
-        ~Current() { ImGui::SetCurrentContext(before_); }
+        ScopedContext(const ScopedContext&) = delete;
+        ScopedContext& operator=(const ScopedContext&) = delete;
+        ~ScopedContext() { ImGui::SetCurrentContext(previous_); }
 
       private:
-        ImGuiContext* before_;
+        ImGuiContext* previous_;
     };
 
-    ImGuiContext* own_;
+    ImGuiContext* context_;
     render::PaintFonts fonts_;
     bool ready_ = false;
 };
 
 // OpenGL returns the lowest row first.
-void turn_over(render::Image& image) {
+void flip_and_make_opaque(render::Image& image) {
     const std::ptrdiff_t row = static_cast<std::ptrdiff_t>(image.width) * 4;
     for (int y = 0; y < image.height / 2; ++y) {
         const auto above = image.pixels.begin() + row * y;
@@ -127,12 +127,12 @@ void read_framebuffer(int width, int height, std::vector<std::uint8_t>& pixels) 
 } // namespace
 
 struct PixelPainter::Resources {
-    Canvas canvas;
+    Framebuffer framebuffer;
     SeparateImGui imgui;
 };
 
 PixelPainter::PixelPainter(int width, int height, render::Color background)
-    : resources_(new Resources{.canvas = Canvas(width, height), .imgui = SeparateImGui(width, height)}),
+    : resources_(new Resources{.framebuffer = Framebuffer(width, height), .imgui = SeparateImGui(width, height)}),
       width_(width),
       height_(height),
       background_(background) {}
@@ -141,19 +141,20 @@ PixelPainter::~PixelPainter() = default;
 
 std::variant<std::unique_ptr<PixelPainter>, std::string> PixelPainter::start(int width, int height,
                                                                              render::Color background) {
-    GLint largest = 0;
-    glGetIntegerv(GL_MAX_RENDERBUFFER_SIZE, &largest);
-    if (width > largest || height > largest) {
-        return "too large for OpenGL here, expected at most " + std::to_string(largest) + " pixels a side";
+    GLint max_size = 0;
+    glGetIntegerv(GL_MAX_RENDERBUFFER_SIZE, &max_size);
+    if (width > max_size || height > max_size) {
+        return "too large for OpenGL here, expected at most " + std::to_string(max_size) + " pixels a side";
     }
     std::unique_ptr<PixelPainter> painter(new PixelPainter(width, height, background));
-    if (!painter->resources_->canvas.complete()) return "OpenGL gives no picture of this size, expected a smaller one";
+    if (!painter->resources_->framebuffer.complete())
+        return "OpenGL gives no picture of this size, expected a smaller one";
     if (!painter->resources_->imgui.ready()) return "OpenGL 3.3 does not start, expected a working driver";
     return painter;
 }
 
 void PixelPainter::paint(std::span<const render::Scene> scenes) {
-    const Canvas::Bound bound(resources_->canvas.frame());
+    const Framebuffer::ScopedBinding binding(resources_->framebuffer.id());
     glViewport(0, 0, width_, height_);
     glDisable(GL_SCISSOR_TEST);
     const auto to_float = [](std::uint8_t value) { return static_cast<float>(value) / 255; };
@@ -163,21 +164,21 @@ void PixelPainter::paint(std::span<const render::Scene> scenes) {
 }
 
 void PixelPainter::read(std::vector<std::uint8_t>& pixels) const {
-    const Canvas::Bound bound(resources_->canvas.frame());
+    const Framebuffer::ScopedBinding binding(resources_->framebuffer.id());
     read_framebuffer(width_, height_, pixels);
 }
 
 render::Image PixelPainter::image() const {
     render::Image image{width_, height_, {}};
     read(image.pixels);
-    turn_over(image);
+    flip_and_make_opaque(image);
     return image;
 }
 
 render::Image read_pixels(int width, int height) {
     render::Image image{width, height, {}};
     read_framebuffer(width, height, image.pixels);
-    turn_over(image);
+    flip_and_make_opaque(image);
     return image;
 }
 

@@ -8,7 +8,7 @@
 #include <variant>
 #include <vector>
 
-#include "app/io/png_painter.h"
+#include "app/io/media_writer.h"
 #include "render/paint/png.h"
 #include "render/scene.h"
 
@@ -17,7 +17,8 @@ namespace app {
 // Paints pictures of one size, one after the other. The window's ImGui context is not changed.
 class PixelPainter {
   public:
-    // `background` fills what the scenes leave free. On failure returns half a sentence that says what is missing.
+    // `background` fills what the scenes do not cover. On failure, returns an error message fragment that says what is
+    // missing.
     static std::variant<std::unique_ptr<PixelPainter>, std::string> start(int width, int height,
                                                                           render::Color background);
     PixelPainter(const PixelPainter&) = delete;
@@ -41,7 +42,7 @@ class PixelPainter {
     render::Color background_;
 };
 
-// The same for a single picture, encoded as PNG. This is a PngPainter for as long as the OpenGL context is current.
+// Paints a single picture and encodes it as PNG. Can serve as a PngPainter as long as the OpenGL context is current.
 std::variant<PictureBytes, std::string> paint_picture(std::span<const render::Scene> scenes, int width, int height,
                                                       render::Color background);
 

@@ -5,27 +5,43 @@
 #include <limits>
 
 #include "app/lesson/lesson_focus.h"
-#include "app/panel_data/future_names.h"
-#include "app/session/slow_elections.h"
-#include "app/text/chinese_punctuation.h"
+#include "app/panel_data/branch_data.h"
+#include "app/session/playback_speed.h"
+#include "app/text/languages.h"
 #include "app/text/short_text.h"
 #include "app/text/spoken_text.h"
+#include "app/text/text_analysis.h"
 #include "app/ui/shared/shortcuts.h"
 
 namespace app {
+
+CardLanguages LessonReadingSettings::card(const LessonPlayer& lesson) const {
+    return card_languages(languages, lesson.lesson().lesson, settings.language, settings.both_languages);
+}
+
+std::string LessonReadingSettings::text(const LessonPlayer& lesson) const {
+    return card_text(lesson, languages.get(settings.language).catalog, card(lesson));
+}
+
+LessonOptions LessonReadingSettings::options(const LessonPlayer& lesson) const {
+    LessonOptions result{.ask_first = settings.ask_first, .words_per_minute = settings.words_per_minute};
+    if (result.words_per_minute > 0) result.reading_seconds = reading_seconds(text(lesson), result.words_per_minute);
+    return result;
+}
+
 namespace {
 
-// Seconds. After a longer pause, for example when the computer was asleep, the run does not jump ahead.
-constexpr double kLongestFrame = 0.1;
-constexpr float kFinger = 44; // smallest size of a touch target, in pixels of an ordinary screen: WCAG 2.2, 2.5.5
+// Limits the time step, so that the run does not jump ahead after a long pause such as system sleep.
+constexpr double kMaxFrameSeconds = 0.1;
+constexpr float kMinTouchSize = 44; // smallest size of a touch target, in pixels of an ordinary screen: WCAG 2.2, 2.5.5
 
-std::string reason_key(sim::SetPiece piece) {
-    switch (piece) {
-        case sim::SetPiece::SplitVote: return "faults.why_split_vote";
-        case sim::SetPiece::KillAfterFirstCopy: return "faults.why_kill_after_copy";
-        case sim::SetPiece::DropInFlight: return "faults.why_drop_in_flight";
-        case sim::SetPiece::TwoChanges: return "faults.why_two_changes";
-        case sim::SetPiece::TwoAtOnce: return "faults.why_two_at_once";
+std::string reason_key(sim::Situation situation) {
+    switch (situation) {
+        case sim::Situation::SplitVote: return "faults.why_split_vote";
+        case sim::Situation::KillAfterFirstCopy: return "faults.why_kill_after_copy";
+        case sim::Situation::DropInFlight: return "faults.why_drop_in_flight";
+        case sim::Situation::TwoChanges: return "faults.why_two_changes";
+        case sim::Situation::TwoAtOnce: return "faults.why_two_at_once";
     }
     return {};
 }
@@ -33,76 +49,75 @@ std::string reason_key(sim::SetPiece piece) {
 // Dear ImGui shows a tooltip after the mouse has rested on a control for a while.
 double seconds_until_tooltip() {
     const ImGuiContext& imgui = *ImGui::GetCurrentContext();
-    const bool waits = imgui.HoverItemDelayId != 0 && imgui.HoverItemDelayTimer < imgui.Style.HoverDelayNormal;
-    return waits ? static_cast<double>(imgui.Style.HoverDelayNormal - imgui.HoverItemDelayTimer)
-                 : std::numeric_limits<double>::infinity();
+    const bool pending = imgui.HoverItemDelayId != 0 && imgui.HoverItemDelayTimer < imgui.Style.HoverDelayNormal;
+    return pending ? static_cast<double>(imgui.Style.HoverDelayNormal - imgui.HoverItemDelayTimer)
+                   : std::numeric_limits<double>::infinity();
 }
 
 } // namespace
 
-Program::Program(Startup beginning)
-    : assets_(beginning.assets),
-      languages_(std::move(beginning.languages)),
-      paint_png_(std::move(beginning.paint_png)),
-      start_film_(std::move(beginning.start_film)),
-      film_ending_(std::move(beginning.film_ending)),
-      ask_desktop_(std::move(beginning.open_desktop_dialog)),
-      share_(std::move(beginning.share)),
-      open_copied_(std::move(beginning.open_copied)),
-      downloads_files_(beginning.downloads_files),
-      settings_(beginning.settings, beginning.file_settings.value_or(beginning.settings),
-                beginning.folders.settings_file()),
-      scenarios_(beginning.assets),
-      lessons_(beginning.assets, beginning.folders.progress_file()),
-      autosave_(beginning.folders.autosave_file(), beginning.offers_last_run),
-      recent_files_(beginning.folders.recent_file()),
-      document_(beginning.scenario, {beginning.file, scenarios_.id_of(beginning.file)}) {
-    autosave_.look_for_earlier(document_.session());
+Program::Program(Startup startup)
+    : assets_(startup.assets),
+      languages_(std::move(startup.languages)),
+      paint_png_(std::move(startup.paint_png)),
+      start_film_(std::move(startup.start_film)),
+      film_extension_(std::move(startup.film_extension)),
+      show_desktop_dialog_(std::move(startup.open_desktop_dialog)),
+      share_(std::move(startup.share)),
+      open_clipboard_(std::move(startup.open_clipboard)),
+      downloads_files_(startup.downloads_files),
+      settings_(startup.settings, startup.file_settings.value_or(startup.settings), startup.folders.settings_file()),
+      scenarios_(startup.assets),
+      lessons_(startup.assets, startup.folders.progress_file()),
+      autosave_(startup.folders.autosave_file(), startup.offers_last_run),
+      recent_files_(startup.folders.recent_file()),
+      document_(startup.scenario, {startup.file, scenarios_.id_of(startup.file)}) {
+    autosave_.refresh_earlier(document_.session());
     view_state_.tab = settings().tab;
-    add_recent_file(beginning.file);
-    if (beginning.lesson) open(std::move(*beginning.lesson), beginning.file, {});
-    if (beginning.beat) handle(LessonAction(GoToBeat{*beginning.beat}));
-    if (beginning.scenario.now && !beginning.at) document_.session().show_as_saved(*beginning.scenario.now);
-    if (beginning.at) {
+    add_recent_file(startup.file);
+    if (startup.lesson) open(std::move(*startup.lesson), startup.file, {});
+    if (startup.step) handle(LessonAction(GoToStep{*startup.step}));
+    if (startup.scenario.now && !startup.at) document_.session().show_as_saved(*startup.scenario.now);
+    if (startup.at) {
         handle(SessionAction(PlayOrPause{}));
-        handle(SessionAction(GoTo{*beginning.at}));
+        handle(SessionAction(GoTo{*startup.at}));
     }
-    if (beginning.asked) {
-        handle(ViewAction(AskWhyNot{beginning.asked}));
-        view_state_.panel_called = true; // only the first frame finds out whether the panel has room of its own
+    if (startup.question) {
+        handle(ViewAction(AskWhyNot{startup.question}));
+        view_state_.panel_revealed = true; // only the first frame determines whether the panel is collapsed
     }
-    if (beginning.notice) say(view_state_, std::move(*beginning.notice));
+    if (startup.notice) show_notice(view_state_, std::move(*startup.notice));
 }
 
 const render::Theme& Program::theme() const {
     return settings().dark ? render::dark_theme() : render::light_theme();
 }
 
-const render::Words& Program::words() const {
+const render::Catalog& Program::catalog() const {
     const Language& language = languages_.get(settings().language);
-    return finger_ > 0 ? language.by_finger : language.words;
+    return touch_size_ > 0 ? language.touch_catalog : language.catalog;
 }
 
 Style Program::style() const {
     return {.theme = theme(),
             .languages = languages_,
             .language = settings().language,
-            .words = words(),
+            .catalog = catalog(),
             .fonts = fonts_,
             .em = em_,
-            .enlarged = enlarged_,
-            .finger = finger_,
+            .text_scale = text_scale_,
+            .touch_size = touch_size_,
             .reduced_motion = settings().reduced_motion,
             .presenting = settings().presenting};
 }
 
 std::string Program::title() const {
     const std::string_view language = settings().language;
-    if (lesson() != nullptr) return shown_text(lesson()->lesson().lesson.title, language);
-    if (!document_.left_title().empty()) return shown_text(document_.left_title(), language);
+    if (lesson() != nullptr) return localized_text(lesson()->lesson().lesson.title, language);
+    if (!document_.last_lesson_title().empty()) return localized_text(document_.last_lesson_title(), language);
     const std::string& name = document_.session().name();
     const std::string& id = document_.origin().name;
-    return scenario_title(words(), id.empty() ? id_named(scenarios_.offered(), name) : id, name);
+    return scenario_title(catalog(), id.empty() ? find_scenario_id(scenarios_.scenarios(), name) : id, name);
 }
 
 // The scenario's hint. The texts stay valid while the program runs.
@@ -110,106 +125,107 @@ std::string_view Program::scenario_hint() const {
     const std::string& id = document_.origin().name;
     if (id.empty() || lesson() != nullptr || view_state_.hint_closed) return {};
     const std::string key = "scenario." + id + ".look";
-    return words().contains(key) ? words().get(key) : std::string_view();
+    return catalog().contains(key) ? catalog().get(key) : std::string_view();
 }
 
 // A dot marks changes that the run's file lacks.
 std::string Program::title_with_mark() const {
-    return (document_.lacks_saving() ? "• " : "") + title();
+    return (document_.has_unsaved_changes() ? "• " : "") + title();
 }
 
 std::string Program::screen_reader_text() const {
-    if (document_.led()) {
-        std::string text = lesson::plain(reader().text(*lesson()));
+    if (document_.lesson_in_control()) {
+        std::string text = lesson::strip_markup(reading_settings().text(*lesson()));
         if (!lesson()->asks()) return text;
-        // Each choice with the digit that selects it. What the ring of a node shows may be the answer.
+        // Read out each choice with the digit that selects it, and the node's timer, which may be needed to answer.
         const sim::World& world = document_.session().world();
         const bool rings = focus_of(*lesson(), world).shows.rings;
-        const std::vector<std::string> choices = body_of(*lesson(), words(), reader().card(*lesson())).choices;
+        const std::vector<std::string> choices =
+            body_of(*lesson(), catalog(), reading_settings().card(*lesson())).choices;
         for (std::size_t i = 0; i < choices.size(); ++i) {
-            const lesson::Choice& choice = lesson()->said().ask->choices[i];
+            const lesson::Choice& choice = lesson()->content().question->choices[i];
             text += " " + std::to_string(i + 1) + ": " + choices[i];
             if (rings && choice.kind == lesson::Choice::Kind::Node) {
-                text += spoken_timer(world.servers[choice.node], world.now, words());
+                text += spoken_timer(world.servers[choice.node], world.now, catalog());
             }
             text += ".";
         }
         return text;
     }
     if (data_.events == nullptr) return {}; // before the first frame
-    const auto past = std::span(data_.events->rows).first(data_.events->past);
+    const auto past = std::span(data_.events->rows).first(data_.events->past_count);
     for (auto row = past.rbegin(); row != past.rend(); ++row) {
-        if (row->rounds || row->said.empty()) continue;
-        return seconds_text(row->at) + ": " + row->said.back().title;
+        if (row->is_heartbeats || row->sentences.empty()) continue;
+        return seconds_text(row->at) + ": " + row->sentences.back().title;
     }
     return {};
 }
 
 std::string Program::screen_reader_focus() const {
-    const bool answers = view_state_.tab == Tab::Why && data_.why != nullptr && data_.why->answer;
-    if (answers && view_state_.asked) return spoken_text(*data_.why->answer);
-    const auto& thing = view_state_.keyboard_focus && view_state_.hovered ? view_state_.hovered : view_state_.selected;
-    return thing ? spoken_text(*thing, document_.session().world(), words()) : std::string();
+    const bool has_answer = view_state_.tab == Tab::Why && data_.why != nullptr && data_.why->answer;
+    if (has_answer && view_state_.question) return spoken_text(*data_.why->answer);
+    const auto& target = view_state_.keyboard_focus && view_state_.hovered ? view_state_.hovered : view_state_.selected;
+    return target ? spoken_text(*target, document_.session().world(), catalog()) : std::string();
 }
 
 std::string Program::window_title() const {
-    return title_with_mark() + " – " + std::string(words().get("app.product"));
+    return title_with_mark() + " – " + std::string(catalog().get("app.product"));
 }
 
 std::string Program::suggested_path(Dialog dialog) const {
     if (dialog == Dialog::None) return {}; // current_path() is slow: call it only for a dialog
     std::error_code error;
     std::filesystem::path path = document_.suggested_path(dialog, std::filesystem::current_path(error));
-    if (dialog == Dialog::Film) path.replace_extension(film_ending_);
+    if (dialog == Dialog::Film) path.replace_extension(film_extension_);
     return path.string();
 }
 
 double Program::speed() const {
     const Session& session = document_.session();
-    const bool slows = settings().slow_elections && session.playing() && !document_.led();
-    return slows ? slowed_for_votes(session.speed(), session.world(), document_.times_faster()) : session.speed();
+    const bool slows = settings().slow_elections && session.playing() && !document_.lesson_in_control();
+    return slows ? slowed_for_votes(session.speed(), session.world(), document_.speed_factor()) : session.speed();
 }
 
-LessonPace Program::pace() const {
-    return lesson() == nullptr ? LessonPace{} : reader().pace(*lesson());
+LessonOptions Program::lesson_options() const {
+    return lesson() == nullptr ? LessonOptions{} : reading_settings().options(*lesson());
 }
 
-void Program::prepare_frame(const render::PaintFonts& fonts, float content_scale, PointingDevice points_with) {
+void Program::prepare_frame(const render::PaintFonts& fonts, float content_scale, PointingDevice device) {
     fonts_ = fonts;
     const ImVec2 size = ImGui::GetIO().DisplaySize;
-    const bool finger = points_with == PointingDevice::Finger;
-    em_ = em_for(size.x, size.y, content_scale, {settings().text_percent, settings().presenting, finger});
-    enlarged_ = std::max(1.0F, em_ / em_for(size.x, size.y, content_scale, {.finger = finger}));
-    finger_ = finger ? std::round(kFinger * content_scale) : 0;
-    set_style(theme(), em_, finger_);
+    const bool touch = device == PointingDevice::Touch;
+    em_ = em_for(size.x, size.y, content_scale, {settings().text_percent, settings().presenting, touch});
+    text_scale_ = std::max(1.0F, em_ / em_for(size.x, size.y, content_scale, {.touch = touch}));
+    touch_size_ = touch ? std::round(kMinTouchSize * content_scale) : 0;
+    set_style(theme(), em_, touch_size_);
 
     // With keyboard navigation on, Dear ImGui takes the arrow keys and Space. So turn it on only while the user moves
     // between controls with the keyboard.
     ImGuiConfigFlags& flags = ImGui::GetIO().ConfigFlags;
     const bool navigating = view_state_.keyboard_focus || view_state_.dialog != Dialog::None || view_state_.menu_open;
     flags = navigating ? flags | ImGuiConfigFlags_NavEnableKeyboard : flags & ~ImGuiConfigFlags_NavEnableKeyboard;
-    memory_.word.begin(settings().language, words());
-    ImGui::GetIO().UserData = &memory_.word;
+    memory_.glossary_tooltip.begin_frame(settings().language, catalog());
+    ImGui::GetIO().UserData = &memory_.glossary_tooltip;
     input_queue_.before_new_frame();
 }
 
 void Program::frame(double seconds) {
     input_queue_.after_new_frame();
-    if (film_) record_on();
-    const double passed = std::clamp(seconds, 0.0, kLongestFrame);
+    if (film_) continue_recording();
+    const double elapsed = std::clamp(seconds, 0.0, kMaxFrameSeconds);
     Session& session = document_.session();
-    session.tick(frozen() ? 0 : passed * speed() / session.speed());
-    advance(passed);
-    if (auto news = session.take_news()) say(view_state_, std::move(*news));
+    session.tick(frozen() ? 0 : elapsed * speed() / session.speed());
+    advance(elapsed);
+    if (auto notice = session.take_notice()) show_notice(view_state_, std::move(*notice));
     follow_run(view_state_, session);
-    view_state_.on_way_for = session.progress() ? view_state_.on_way_for + passed : 0;
+    view_state_.seeking_for = session.progress() ? view_state_.seeking_for + elapsed : 0;
 
-    if (document_.led()) view_state_.beside.reset(); // a lesson shows a single future
-    if (view_state_.beside) session.play_other(*view_state_.beside);
-    // The thing under the pointer on the timeline belonged to another run.
+    if (document_.lesson_in_control()) view_state_.compared_branch.reset(); // a lesson shows a single branch
+    if (view_state_.compared_branch) session.advance_other(*view_state_.compared_branch);
+    // Reset the timeline's hover state if it belongs to another run.
     if (memory_.timeline.run != session.run().identity(0)) memory_.timeline = {.run = session.run().identity(0)};
     data_ = panel_data(memory_.panel_data, session, view_state_,
-                       {memory_.side.events.reach(), memory_.timeline.pointed}, words(), settings().language);
+                       {memory_.side.events.load_range(), memory_.timeline.hovered}, catalog(), settings().language);
     const sim::World& world = session.world();
     Actions actions = actions_of_keys({session, world, view_state_, lesson(), data_.why});
     const std::string name = title_with_mark();
@@ -221,37 +237,37 @@ void Program::frame(double seconds) {
         .data = data_,
         .title = name,
         .scenario_hint = scenario_hint(),
-        .scenarios = scenarios_.offered(),
+        .scenarios = scenarios_.scenarios(),
         .last_run = autosave_.offered(),
         .earlier_runs = autosave_.earlier(),
         .lesson = lesson(),
-        .card_languages = lesson() == nullptr ? CardLanguages{} : reader().card(*lesson()),
+        .card_languages = lesson() == nullptr ? CardLanguages{} : reading_settings().card(*lesson()),
         .lessons = lessons_,
-        .seconds_to_answer =
-            lesson() == nullptr ? std::numeric_limits<double>::infinity() : lesson()->seconds_to_answer(pace()),
+        .seconds_to_answer = lesson() == nullptr ? std::numeric_limits<double>::infinity()
+                                                 : lesson()->seconds_to_answer(lesson_options()),
         .lesson_name = lesson() == nullptr ? std::string_view() : document_.origin().name,
-        .settings = settings(),
+        .lesson_settings_items = settings(),
         .suggested_path = path,
         .saved_file = view_state_.dialog == Dialog::Save ? document_.replaceable_file() : std::string(),
-        .recent_files = recent_files_.there(),
+        .recent_files = recent_files_.existing(),
         .can_share = share_ != nullptr,
         .film = film_ ? std::optional(film_->progress()) : std::nullopt,
-        .seconds = passed,
+        .seconds = elapsed,
         .speed = speed()};
     draw_frame(style(), context, memory_, actions);
     view_state_.open_menu = false;
-    data_outdated_ = memory_.tabs != view_state_.tabs || memory_.panel_folds != view_state_.panel_folds;
+    data_outdated_ = memory_.tabs != view_state_.tabs || memory_.panel_collapsible != view_state_.panel_collapsed;
     view_state_.tabs = memory_.tabs;
-    view_state_.panel_folds = memory_.panel_folds;
-    if (!view_state_.panel_folds) view_state_.panel_called = false; // it has room of its own
-    view_state_.both_fit = memory_.both_fit;
+    view_state_.panel_collapsed = memory_.panel_collapsible;
+    if (!view_state_.panel_collapsed) view_state_.panel_revealed = false; // the panel is not collapsed
+    view_state_.both_fit = memory_.panel_and_request_box_fit;
     view_state_.drawing = memory_.gesture.active();
-    // Dialogs are ImGui popups, too, but no menus.
+    // Dialogs are ImGui popups too, but do not count as menus.
     const bool menu_open = view_state_.dialog == Dialog::None && ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup);
-    if (menu_open && !view_state_.menu_open) recent_files_.look();
+    if (menu_open && !view_state_.menu_open) recent_files_.refresh();
     view_state_.menu_open = menu_open;
     view_state_.focus_request_box = false;
-    view_state_.focus = ViewState::Focus::Stays;
+    view_state_.focus = ViewState::Focus::Unchanged;
     for (const Action& action : actions)
         apply(action);
     settle_input();
@@ -263,23 +279,23 @@ void Program::settle_input() {
                              .menu = view_state_.menu_open,
                              .request_box = view_state_.focus_request_box,
                              .keyboard_focus = view_state_.keyboard_focus};
-    if (now != keyboard_target_) input_queue_.let_settle();
+    if (now != keyboard_target_) input_queue_.delay_input();
     keyboard_target_ = now;
 }
 
 // Advances everything that depends on real time, except the run.
 void Program::advance(double seconds) {
     tick(view_state_, seconds);
-    memory_.word.pass(seconds);
+    memory_.glossary_tooltip.advance(seconds);
     if (lesson() == nullptr) return;
-    const std::size_t beat = lesson()->beat();
-    const bool asked = lesson()->asks();
-    document_.tick_lesson(frozen() ? 0 : seconds, pace());
-    if (lesson()->beat() != beat) {
+    const std::size_t step = lesson()->step();
+    const bool was_asking = lesson()->asks();
+    document_.tick_lesson(frozen() ? 0 : seconds, lesson_options());
+    if (lesson()->step() != step) {
         app::apply(view_state_, Select{});
         save_progress();
     }
-    if (lesson()->asks() != asked) focus_question();
+    if (lesson()->asks() != was_asking) focus_question();
 }
 
 // The run is frozen while a dialog other than the help is open: the user saves or exports this moment.
@@ -296,20 +312,20 @@ void Program::focus_question() {
 double Program::seconds_until_change() const {
     const Session& session = document_.session();
     const bool plays = session.playing() && !frozen();
-    const bool comparison_pending = data_.comparison != nullptr && !data_.comparison->has_come;
-    const bool changing = film_ || data_outdated_ || plays || !session.settled() || data_.trying ||
-                          comparison_pending || memory_.camera.way < 1;
+    const bool comparison_pending = data_.comparison != nullptr && !data_.comparison->caught_up;
+    const bool changing = film_ || data_outdated_ || plays || !session.settled() || data_.trials_running ||
+                          comparison_pending || memory_.camera.progress < 1;
     if (changing) return 0;
     const double next_change_in =
-        std::min({next_change(view_state_), memory_.word.next_change(), seconds_until_tooltip()});
+        std::min({next_change(view_state_), memory_.glossary_tooltip.seconds_until_change(), seconds_until_tooltip()});
     if (frozen() || lesson() == nullptr) return next_change_in;
-    const double answer = lesson()->seconds_to_answer(pace());
+    const double answer = lesson()->seconds_to_answer(lesson_options());
     // The remaining seconds are shown, so the next change comes with the next full second.
     const double next_second = std::isfinite(answer) ? answer - std::ceil(answer) + 1 : answer;
-    return std::min({next_change_in, lesson()->seconds_to_read(pace()), next_second});
+    return std::min({next_change_in, lesson()->seconds_to_read(lesson_options()), next_second});
 }
 
-bool Program::rest(double seconds) {
+bool Program::idle(double seconds) {
     const bool changed = seconds >= seconds_until_change();
     advance(seconds);
     follow_run(view_state_, document_.session());
@@ -319,11 +335,11 @@ bool Program::rest(double seconds) {
 std::optional<FileProblem> Program::close() {
     if (view_state_.tab != settings().tab) handle(SettingsAction(RememberTab{view_state_.tab}));
     // A run that a lesson shows is not the user's.
-    return document_.led() ? std::nullopt : autosave_.close(document_.session());
+    return document_.lesson_in_control() ? std::nullopt : autosave_.close(document_.session());
 }
 
 void Program::apply(const Action& action) {
-    std::visit([this](const auto& one) { handle(one); }, action.value());
+    std::visit([this](const auto& group) { handle(group); }, action.value());
 }
 
 std::vector<WindowAction> Program::take_window_actions() {
@@ -335,38 +351,38 @@ void Program::handle(const SessionAction& action) {
     // The mouse may rest on something that has changed: hide its card until the mouse moves.
     if (std::holds_alternative<ApplyInputs>(action)) {
         view_state_.hovered.reset();
-    } else if (!is_note(action)) {
-        view_state_.next.reset(); // at another time other events are next
+    } else if (!is_annotation(action)) {
+        view_state_.selected_next.reset(); // other events come next at another time
     }
     // The notice about an action is obsolete after undo.
     if (std::holds_alternative<Undo>(action) || std::holds_alternative<Redo>(action)) view_state_.notice.reset();
     const std::uint64_t version = session.version();
-    if (auto notice = document_.apply(action)) say(view_state_, std::move(*notice));
+    if (auto notice = document_.apply(action)) show_notice(view_state_, std::move(*notice));
     follow_run(view_state_, session);
-    // In presentation mode the tree of futures may be hidden, so name the future that is shown now.
-    if (std::holds_alternative<ShowFuture>(action) && settings().presenting && !document_.led()) {
-        const std::string name = future_name(session.run(), session.place().branch, words());
-        say(view_state_, {.key = "futures.shown", .values = {{"name", name}}});
+    // In presentation mode the branch tree may be hidden, so announce the current branch.
+    if (std::holds_alternative<ShowBranch>(action) && settings().presenting && !document_.lesson_in_control()) {
+        const std::string name = branch_name(session.run(), session.position().branch, catalog());
+        show_notice(view_state_, {.key = "futures.shown", .values = {{"name", name}}});
     }
     // The runs of a lesson are not saved: the lesson can show them again at any time.
-    if (document_.led() || session.version() == version) return;
-    if (const auto problem = autosave_.keep(session)) complain(view_state_, "error.recording", problem->what);
+    if (document_.lesson_in_control() || session.version() == version) return;
+    if (const auto problem = autosave_.save(session)) show_error(view_state_, "error.recording", problem->message);
 }
 
 void Program::handle(const CreateSituation& action) {
-    auto inputs = sim::inputs_for(action.piece, document_.session().world());
+    auto inputs = sim::inputs_for(action.situation, document_.session().world());
     if (inputs) return handle(SessionAction(ApplyInputs{std::move(*inputs)}));
-    say(view_state_, {.key = reason_key(action.piece), .values = {}});
+    show_notice(view_state_, {.key = reason_key(action.situation), .values = {}});
 }
 
 void Program::handle(const ViewAction& action) {
     if (const auto* show = std::get_if<ShowDialog>(&action); show != nullptr && open_desktop_dialog(show->dialog))
         return;
     if (std::holds_alternative<PressedKey>(action) && !settings().pressed_keys) return;
-    const auto lesson_action = document_.meant_for_lesson(action);
+    const auto lesson_action = document_.as_lesson_action(action);
     if (lesson_action) handle(*lesson_action);
     // A click that answers a question does not select anything.
-    if (!lesson_action || !std::holds_alternative<Choose>(*lesson_action)) app::apply(view_state_, action);
+    if (!lesson_action || !std::holds_alternative<ChooseAnswer>(*lesson_action)) app::apply(view_state_, action);
     const bool opens_tab = std::holds_alternative<ShowTab>(action) || std::holds_alternative<AskWhyNot>(action);
     if (opens_tab && !settings().tabs.contains(view_state_.tab)) handle(SettingsAction(KeepTab{view_state_.tab}));
 }
@@ -374,25 +390,25 @@ void Program::handle(const ViewAction& action) {
 void Program::handle(const LessonAction& action) {
     if (lesson() == nullptr) return handle_after_lesson(action);
     const std::string file = document_.origin().file;
-    // The next beat speaks of other things, so clear the selection. If the user takes over, it stays.
+    // The next step is about other things, so clear the selection, unless the user is taking over.
     if (!std::holds_alternative<TakeOver>(action)) app::apply(view_state_, Select{});
-    if (view_state_.notice && view_state_.notice->key == kGoesOn)
-        view_state_.notice.reset(); // it was about the previous beat
-    const bool asked = lesson()->asks();
-    const bool had_own_changes = lesson()->taken_over() && document_.session().undo_history().empty() == false;
-    view_state_.near.reset();
-    document_.apply(action, pace());
+    if (view_state_.notice && view_state_.notice->key == kLessonResumedKey)
+        view_state_.notice.reset(); // it referred to the previous step
+    const bool was_asking = lesson()->asks();
+    const bool had_user_changes = lesson()->taken_over() && document_.session().undo_history().empty() == false;
+    view_state_.zoomed_node.reset();
+    document_.apply(action, lesson_options());
     follow_run(view_state_, document_.session());
-    if (lesson() != nullptr && lesson()->asks() != asked) focus_question();
+    if (lesson() != nullptr && lesson()->asks() != was_asking) focus_question();
     if (lesson() != nullptr) {
-        if (had_own_changes && !lesson()->taken_over()) {
-            say(view_state_, {.key = "lesson.own_kept", .values = {}, .offers = Notice::Offer::OwnFuture});
+        if (had_user_changes && !lesson()->taken_over()) {
+            show_notice(view_state_, {.key = "lesson.own_kept", .values = {}, .offer = Notice::Offer::UserBranch});
         }
         return save_progress();
     }
     last_lesson_ = file;
-    const bool more = lessons_.after(lessons_.name_of(file)) != nullptr;
-    say(view_state_, {.key = more ? "lesson.left" : "lesson.left_last", .values = {}});
+    const bool has_next = lessons_.after(lessons_.name_of(file)) != nullptr;
+    show_notice(view_state_, {.key = has_next ? "lesson.left" : "lesson.left_last", .values = {}});
 }
 
 // After the end of a lesson: "back" returns to the lesson, "next" opens the next one.
@@ -404,18 +420,18 @@ void Program::handle_after_lesson(const LessonAction& action) {
         if (next != nullptr) return handle(FileAction(OpenLesson{next->path, 0}));
     }
     if (back || std::holds_alternative<ContinueLesson>(action))
-        say(view_state_, {.key = "keys.why_lesson", .values = {}});
+        show_notice(view_state_, {.key = "keys.why_lesson", .values = {}});
 }
 
 void Program::handle(const SettingsAction& action) {
     if (const auto problem = settings_.apply(action, languages_))
-        complain(view_state_, "error.settings", problem->what);
+        show_error(view_state_, "error.settings", problem->message);
 }
 
 void Program::save_progress() {
-    if (document_.origin().name.empty()) return; // a pasted lesson has no name under which to save the place
-    const auto problem = lessons_.keep(document_.origin().name, lesson()->lesson(), lesson()->beat());
-    if (problem) complain(view_state_, "error.settings", problem->what);
+    if (document_.origin().name.empty()) return; // a pasted lesson has no name to save the progress under
+    const auto problem = lessons_.save_progress(document_.origin().name, lesson()->lesson(), lesson()->step());
+    if (problem) show_error(view_state_, "error.settings", problem->message);
 }
 
 } // namespace app

@@ -1,4 +1,4 @@
-// The program without its window: owns all parts, draws each frame, and passes each action to the part that handles it.
+// The window-independent core of the application.
 #pragma once
 
 #include <filesystem>
@@ -9,63 +9,79 @@
 
 #include "app/files/autosave.h"
 #include "app/files/open_document.h"
-#include "app/files/recent_files.h"
 #include "app/files/scenario_library.h"
-#include "app/files/settings_file.h"
+#include "app/files/settings.h"
+#include "app/files/user_files.h"
 #include "app/lesson/lesson_library.h"
+#include "app/lesson/lesson_player.h"
+#include "app/lesson/lesson_text.h"
 #include "app/program/document.h"
-#include "app/program/film_recording.h"
-#include "app/program/lesson_reading_settings.h"
+#include "app/program/media_export.h"
 #include "app/program/startup.h"
 #include "app/session/view_state.h"
+#include "app/text/languages.h"
 #include "app/ui/input_queue.h"
-#include "app/ui/window_layout.h"
+#include "app/ui/main_window.h"
 
 namespace app {
 
-// The notice that a lesson continues where the user left it.
-inline constexpr std::string_view kGoesOn = "lesson.goes_on";
+// Derives a lesson's languages and reading time from the settings.
 
-enum class PointingDevice { Mouse, Finger };
+struct LessonReadingSettings {
+    const Settings& settings;
+    const Languages& languages;
+
+    CardLanguages card(const LessonPlayer& lesson) const;
+    std::string text(const LessonPlayer& lesson) const; // the whole text that the card shows now
+    LessonOptions options(const LessonPlayer& lesson) const;
+};
+
+// The program without its window: owns all parts, draws each frame, and passes each action to the part that handles it.
+
+// The catalog key of the notice that a lesson resumes where the user left it.
+inline constexpr std::string_view kLessonResumedKey = "lesson.goes_on";
+
+enum class PointingDevice { Mouse, Touch };
 
 class Program {
   public:
-    explicit Program(Startup beginning);
+    explicit Program(Startup startup);
 
-    // To be called in this order for each frame, with ImGui::NewFrame between them.
-    void prepare_frame(const render::PaintFonts& fonts, float content_scale, PointingDevice points_with);
+    // Call these in this order for each frame, with ImGui::NewFrame between them.
+    void prepare_frame(const render::PaintFonts& fonts, float content_scale, PointingDevice device);
     void frame(double seconds);
 
-    // The seconds until the picture changes without input: 0 while something moves, infinity if nothing will change.
+    // Returns the seconds until the picture changes without input: 0 while something moves, infinity if nothing will
+    // change.
     double seconds_until_change() const;
-    bool records_film() const { return film_.has_value(); }
+    bool is_recording_film() const { return film_.has_value(); }
 
-    // Is there input that no frame has handled yet? Then the next frame must follow at once, and the current one need
-    // not be painted.
-    bool input_waits() const { return InputQueue::waits(); }
+    // Returns whether there is input that no frame has handled yet. If so, the next frame must follow immediately, and
+    // the current one need not be painted.
+    bool has_pending_input() const { return InputQueue::has_pending_input(); }
 
     // Lets real time pass without a frame, while the run is paused. Returns whether the picture has changed.
-    bool rest(double seconds);
+    bool idle(double seconds);
 
-    // To be called before the program ends. Returns what went wrong.
+    // Call before the program exits. Returns the problem if saving fails.
     std::optional<FileProblem> close();
 
     std::vector<WindowAction> take_window_actions();
     void apply(const Action& action);
 
     const ViewState& view_state() const { return view_state_; }
-    const Settings& settings() const { return settings_.now(); }
+    const Settings& settings() const { return settings_.current(); }
     Session& session() { return document_.session(); }
     const FrameMemory& memory() const { return memory_; }
     const PanelData& data() const { return data_; }
     const Autosave& autosave() const { return autosave_; }
     const LessonPlayer* lesson() const { return document_.lesson(); }
     const render::Theme& theme() const;
-    const render::Words& words() const;
+    const render::Catalog& catalog() const;
     std::string window_title() const;
     // A text for screen readers: the lesson's text with its question, or the last event.
     std::string screen_reader_text() const;
-    // What the user has just selected, asked, or reached with the keyboard.
+    // Describes what the user has just selected, asked, or focused with the keyboard.
     std::string screen_reader_focus() const;
     // A link that opens the current view.
     ShareLink link() const;
@@ -79,19 +95,20 @@ class Program {
     void handle(const CreateSituation& action);
     void handle(const WindowAction& action) { window_actions_.push_back(action); }
 
-    // Opens a file; returns false if that failed. The second function takes a document that is already read; its `path`
-    // is empty for a text. `refusal`: the key of the error message.
+    // Opens a file, and returns false on failure. The second overload takes a document that has already been read; its
+    // `path` is empty for a text, and `error_key` is the catalog key of the error message.
     bool open(const std::string& path, std::optional<std::size_t> chapter);
-    bool open(OpenedFile opened, const std::string& path, std::optional<std::size_t> chapter, std::string_view refusal);
+    bool open(OpenedFile opened, const std::string& path, std::optional<std::size_t> chapter,
+              std::string_view error_key);
     void open(const file::Scenario& scenario, const std::string& file);
     bool open_desktop_dialog(Dialog dialog);
-    void take_answer(const FileDialogAnswer& answer);
+    void on_dialog_answer(const FileDialogAnswer& answer);
     void save_current_run();
     void open_dropped(const std::vector<std::string>& paths);
     void add_recent_file(const std::string& path);
-    void begin(const BeginCluster& cluster);
-    void begin(const PlayAgainWith& change);
-    void continue_run(const file::Scenario& recording);
+    void begin_run(const CreateCluster& cluster);
+    void begin_run(const ReplayWithRuleToggled& change);
+    void continue_run(const file::Scenario& saved);
     void open(lesson::CompiledLesson lesson, const std::string& file, std::optional<std::size_t> chapter);
     void save();
     void save(const std::string& path);
@@ -100,8 +117,8 @@ class Program {
     void open_link(std::string_view text);
     void export_picture(const ExportPicture& picture);
     void record(const RecordFilm& film);
-    void record_on();
-    double speed() const; // at which time runs now
+    void continue_recording();
+    double speed() const; // the effective playback speed, including slow motion
     PictureContents picture_contents() const;
     void save_progress();
     void handle_after_lesson(const LessonAction& action);
@@ -110,8 +127,8 @@ class Program {
     bool frozen() const;
     void focus_question();
 
-    LessonReadingSettings reader() const { return {settings_.now(), languages_}; }
-    LessonPace pace() const;
+    LessonReadingSettings reading_settings() const { return {settings_.current(), languages_}; }
+    LessonOptions lesson_options() const;
     std::string title() const;
     std::string title_with_mark() const;
     std::string_view scenario_hint() const;
@@ -121,12 +138,12 @@ class Program {
     std::filesystem::path assets_;
     Languages languages_;
     PngPainter paint_png_;
-    FilmStarter start_film_;
-    std::string film_ending_;
+    FilmWriterFactory start_film_;
+    std::string film_extension_;
     std::optional<FilmRecording> film_;
-    OpenDesktopDialog ask_desktop_;
+    OpenDesktopDialog show_desktop_dialog_;
     ShowShareLink share_;
-    OpenCopied open_copied_;
+    OpenClipboard open_clipboard_;
     bool downloads_files_;
     SettingsFile settings_;
     ScenarioLibrary scenarios_;
@@ -140,12 +157,12 @@ class Program {
 
     render::PaintFonts fonts_;
     float em_ = 15;
-    // text size relative to the default for this screen: larger by the user's choice or in presentation mode
-    float enlarged_ = 1;
-    float finger_ = 0; // smallest size of a touch target in pixels; 0 with a mouse
+    // The text size relative to this screen's default: above 1 by the user's choice or in presentation mode.
+    float text_scale_ = 1;
+    float touch_size_ = 0; // smallest size of a touch target in pixels; 0 with a mouse
     FrameMemory memory_;
     PanelData data_;             // for the newest frame
-    bool data_outdated_ = false; // the side panel shows another tab than the one for which data_ was computed
+    bool data_outdated_ = false; // the side panel's tabs have changed since data_ was computed
 
     // The control that receives the keyboard input.
     struct KeyboardTarget {

@@ -2,18 +2,18 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "app/files/open_share_link.h"
-#include "app/io/read_write_file.h"
-#include "app/program/picture_export.h"
+#include "app/files/share_link.h"
+#include "app/io/file_system.h"
+#include "app/program/media_export.h"
 #include "app/program/program.h"
 #include "app/text/short_text.h"
 #include "app/ui/dialogs/file_dialog.h"
-#include "raft/core/overloaded.h"
-#include "raft/file/foreign_log.h"
-#include "raft/file/scenario_json.h"
+#include "raft/core/reflection.h"
+#include "raft/file/import/foreign_log.h"
+#include "raft/file/scenario/scenario.h"
 #include "raft/why/rule_effect.h"
 #include "raft/why/what_if.h"
-#include "render/motion.h"
+#include "render/view.h"
 
 namespace app {
 namespace {
@@ -41,57 +41,57 @@ void Program::handle(const FileAction& action) {
                    [&](const ExportPicture& picture) { export_picture(picture); },
                    [&](const RecordFilm& film) { record(film); },
                    [&](StopFilm) { film_.reset(); },
-                   [&](const FileDialogAnswer& answer) { take_answer(answer); },
+                   [&](const FileDialogAnswer& answer) { on_dialog_answer(answer); },
                    [&](ContinueLastRun) {
-                       const auto last = autosave_.take_offered();
+                       const auto last = autosave_.release_offered();
                        if (!last) return;
                        continue_run(*last);
-                       const auto problem = autosave_.go_on(document_.session());
-                       if (problem) complain(view_state_, "error.recording", problem->what);
+                       const auto problem = autosave_.resume(document_.session());
+                       if (problem) show_error(view_state_, "error.recording", problem->message);
                    },
                    [&](const ContinueEarlierRun& run) {
-                       const auto earlier = AutosaveFile(run.path).last();
-                       if (!earlier) return complain(view_state_, "error.open", run.path);
+                       const auto earlier = AutosaveFile(run.path).load_last();
+                       if (!earlier) return show_error(view_state_, "error.open", run.path);
                        continue_run(*earlier);
-                       const auto problem = autosave_.go_on_with({run.path, {}}, document_.session());
-                       if (problem) complain(view_state_, "error.recording", problem->what);
+                       const auto problem = autosave_.resume_earlier({run.path, {}}, document_.session());
+                       if (problem) show_error(view_state_, "error.recording", problem->message);
                    },
                    [&](DismissLastRun) {
-                       autosave_.take_offered();
-                       autosave_.look_for_earlier(document_.session());
+                       autosave_.release_offered();
+                       autosave_.refresh_earlier(document_.session());
                    },
-                   [&](const BeginCluster& cluster) { begin(cluster); },
-                   [&](const PlayAgainWith& change) { begin(change); },
+                   [&](const CreateCluster& cluster) { begin_run(cluster); },
+                   [&](const ReplayWithRuleToggled& change) { begin_run(change); },
                },
                action);
 }
 
-// Asks the desktop for its own file dialog, if it has one. Dialog::None closes an open one. Returns whether the desktop
-// shows the dialog.
+// Asks the desktop to show its native file dialog, if it has one. Dialog::None closes an open one. Returns whether the
+// desktop shows the dialog.
 bool Program::open_desktop_dialog(Dialog dialog) {
-    const FileDialogWords* const texts = file_dialog_words(dialog);
-    const bool asked = view_state_.desktop_dialog != Dialog::None;
-    if (!ask_desktop_ || (texts == nullptr && !asked)) return false;
+    const FileDialogLabels* const texts = file_dialog_labels(dialog);
+    const bool is_open = view_state_.desktop_dialog != Dialog::None;
+    if (!show_desktop_dialog_ || (texts == nullptr && !is_open)) return false;
     view_state_.desktop_dialog = Dialog::None;
-    FileDialogRequest question{.dialog = texts == nullptr ? Dialog::None : dialog};
+    FileDialogRequest request{.dialog = texts == nullptr ? Dialog::None : dialog};
     if (texts != nullptr) {
-        question.title = words().get(texts->title);
-        question.button = words().get(texts->button);
-        question.kind = words().get(texts->kind);
-        question.path = suggested_path(dialog);
+        request.title = catalog().get(texts->title);
+        request.button = catalog().get(texts->button);
+        request.kind = catalog().get(texts->kind);
+        request.path = suggested_path(dialog);
     }
-    if (!ask_desktop_(question) || texts == nullptr) return false;
+    if (!show_desktop_dialog_(request) || texts == nullptr) return false;
     view_state_.dialog = Dialog::None;
     view_state_.desktop_dialog = dialog;
     return true;
 }
 
-void Program::take_answer(const FileDialogAnswer& answer) {
+void Program::on_dialog_answer(const FileDialogAnswer& answer) {
     const Dialog dialog = std::exchange(view_state_.desktop_dialog, Dialog::None);
     if (dialog == Dialog::None) return;
     if (answer.answer == FileDialogAnswer::Answer::Chosen) return apply(action_of(dialog, answer.path));
     if (answer.answer == FileDialogAnswer::Answer::Cancelled) return;
-    ask_desktop_ = {}; // do not try again: the program's own dialog then appears without delay
+    show_desktop_dialog_ = {}; // do not try again: the program's own dialog then appears without delay
     handle(ViewAction(ShowDialog{dialog}));
 }
 
@@ -102,9 +102,10 @@ bool Program::open(const std::string& path, std::optional<std::size_t> chapter) 
 }
 
 bool Program::open(OpenedFile opened, const std::string& path, std::optional<std::size_t> chapter,
-                   std::string_view refusal) {
+                   std::string_view error_key) {
     if (const auto* problem = std::get_if<file::Problem>(&opened)) {
-        complain(view_state_, refusal, (path.empty() ? "" : path + ": ") + problem->where + ": " + problem->what);
+        show_error(view_state_, error_key,
+                   (path.empty() ? "" : path + ": ") + problem->location + ": " + problem->message);
         return false;
     }
     std::visit(raft::Overloaded{
@@ -123,90 +124,92 @@ void Program::open(const file::Scenario& scenario, const std::string& file) {
     save_current_run(); // may show a notice, so call it after clear()
     document_.open(scenario, {file, scenarios_.id_of(file)});
     if (scenario.now) document_.session().show_as_saved(*scenario.now);
-    autosave_.look_for_earlier(document_.session());
+    autosave_.refresh_earlier(document_.session());
     last_lesson_.clear();
-    app::apply(view_state_, ShowTimes{0, view_state_.shown_to - view_state_.shown_from});
+    app::apply(view_state_, ShowTimeRange{0, view_state_.visible_to - view_state_.visible_from});
     follow_run(view_state_, document_.session());
 }
 
-// Saves the current run with the time that is shown, so that the user can continue it from there.
+// Saves the current run with its current time, so that the user can continue it from there.
 void Program::save_current_run() {
-    if (document_.led()) return;
+    if (document_.lesson_in_control()) return;
     if (const auto problem = autosave_.close(document_.session()))
-        complain(view_state_, "error.recording", problem->what);
+        show_error(view_state_, "error.recording", problem->message);
 }
 
 void Program::open_dropped(const std::vector<std::string>& paths) {
     if (paths.empty() || !open(paths.front(), {}) || paths.size() == 1 || view_state_.notice) return;
     const std::string name = std::filesystem::path(paths.front()).filename().string();
-    say(view_state_, {.key = "app.first_of", .values = {{"name", name}, {"count", std::to_string(paths.size())}}});
+    show_notice(view_state_,
+                {.key = "app.first_of", .values = {{"name", name}, {"count", std::to_string(paths.size())}}});
 }
 
-void Program::begin(const BeginCluster& cluster) {
+void Program::begin_run(const CreateCluster& cluster) {
     const std::string nodes = std::to_string(cluster.config.options.nodes);
-    file::Scenario scenario{.name = words().fill("setup.name", {{"nodes", nodes}}), .config = cluster.config};
+    file::Scenario scenario{.name = catalog().fill("setup.name", {{"nodes", nodes}}), .config = cluster.config};
     if (cluster.loss_percent > 0) scenario.inputs.push_back({0, sim::Loss{cluster.loss_percent, {}, {}}});
     open(scenario, "");
     // An election timeout takes as long on screen as in a cluster with the timing of the paper.
-    const sim::Time timeout = cluster.config.timing.election.least;
-    document_.play_faster(static_cast<double>(timeout) / static_cast<double>(sim::Timing{}.election.least));
+    const sim::Time timeout = cluster.config.timing.election.min;
+    document_.play_faster(static_cast<double>(timeout) / static_cast<double>(sim::Timing{}.election.min));
 }
 
-void Program::begin(const PlayAgainWith& change) {
-    const file::Scenario shown = document_.session().scenario();
-    file::Scenario again{.name = shown.name, .config = shown.config, .inputs = shown_inputs(shown)};
-    raft::RuleSet& off = again.config.options.switched_off;
-    off.insert(change.rule);
-    const sim::Time last_input = again.inputs.empty() ? 0 : again.inputs.back().at;
-    const sim::Time until = std::max(document_.session().now(), last_input + why::kTried);
-    const Notice effect = notice_of(why::effect_of_rule(change.rule, again.config, sim::Line(again.inputs), until));
-    if (shown.config.options.switched_off.contains(change.rule)) off.erase(change.rule);
-    open(again, "");
-    if (!view_state_.notice) say(view_state_, effect);
+void Program::begin_run(const ReplayWithRuleToggled& change) {
+    const file::Scenario current = document_.session().scenario();
+    file::Scenario replay{.name = current.name, .config = current.config, .inputs = current_inputs(current)};
+    raft::RuleSet& disabled = replay.config.options.disabled_rules;
+    disabled.insert(change.rule);
+    const sim::Time last_input = replay.inputs.empty() ? 0 : replay.inputs.back().at;
+    const sim::Time until = std::max(document_.session().now(), last_input + why::kTrialDuration);
+    const Notice effect =
+        notice_of(why::effect_of_rule(change.rule, replay.config, sim::InputSequence(replay.inputs), until));
+    if (current.config.options.disabled_rules.contains(change.rule)) disabled.erase(change.rule);
+    open(replay, "");
+    if (!view_state_.notice) show_notice(view_state_, effect);
 }
 
 // Continues a saved run at its last moment, paused. All of its inputs can be undone.
-void Program::continue_run(const file::Scenario& recording) {
-    open(recording, "");
+void Program::continue_run(const file::Scenario& saved) {
+    open(saved, "");
     Session& session = document_.session();
-    session.own_inputs();
+    session.make_undoable();
     session.set_playing(false);
-    session.apply(GoTo{recording.until.value_or(0)});
+    session.apply(GoTo{saved.until.value_or(0)});
     follow_run(view_state_, session);
 }
 
 void Program::open(lesson::CompiledLesson lesson, const std::string& file, std::optional<std::size_t> chapter) {
     const std::string name = lessons_.name_of(file);
-    const std::size_t beats = lesson.beats.size();
-    const std::size_t left_at = lessons_.left_at(name, lesson);
-    // A finished lesson starts again from the beginning, unless the user returns from exploring its last beat.
-    const bool back = this->lesson() == nullptr && !last_lesson_.empty() && file == last_lesson_;
-    const std::size_t go_on_at = left_at + 1 == beats && !back ? 0 : left_at;
-    const std::size_t beat = chapter ? lesson.first_beat(*chapter) : go_on_at;
+    const std::size_t steps = lesson.steps.size();
+    const std::size_t saved_step = lessons_.resume_step(name, lesson);
+    // A finished lesson restarts from the beginning, unless the user is returning from exploring its last step.
+    const bool returning = this->lesson() == nullptr && !last_lesson_.empty() && file == last_lesson_;
+    const std::size_t resume_at = saved_step + 1 == steps && !returning ? 0 : saved_step;
+    const std::size_t step = chapter ? lesson.first_step(*chapter) : resume_at;
     open_desktop_dialog(Dialog::None);
     clear(view_state_);
     save_current_run();
     document_.open(std::move(lesson), {file, name});
     memory_.lesson_card = LessonCard{};
-    handle(LessonAction(GoToBeat{beat}));
-    if (!chapter && !back && beat > 0 && !view_state_.notice) {
-        say(view_state_, {.key = std::string(kGoesOn),
-                          .values = {{"beat", std::to_string(beat + 1)}, {"count", std::to_string(beats)}}});
+    handle(LessonAction(GoToStep{step}));
+    if (!chapter && !returning && step > 0 && !view_state_.notice) {
+        show_notice(view_state_, {.key = std::string(kLessonResumedKey),
+                                  .values = {{"beat", std::to_string(step + 1)}, {"count", std::to_string(steps)}}});
     }
-    autosave_.look_for_earlier(document_.session());
-    const std::vector<lesson::Flaw>& flaws = this->lesson()->lesson().flaws;
-    if (flaws.empty()) return;
-    say(view_state_, {.trouble = true,
-                      .key = flaws.size() == 1 ? "error.unsound_one" : "error.unsound",
-                      .values = {{"count", std::to_string(flaws.size())},
-                                 {"what", flaws.front().where + ": " + flaws.front().what}}});
+    autosave_.refresh_earlier(document_.session());
+    const std::vector<lesson::Defect>& defects = this->lesson()->lesson().defects;
+    if (defects.empty()) return;
+    show_notice(view_state_, {.is_error = true,
+                              .key = defects.size() == 1 ? "error.unsound_one" : "error.unsound",
+                              .values = {{"count", std::to_string(defects.size())},
+                                         {"what", defects.front().location + ": " + defects.front().message}}});
 }
 
 // Adds a file of the user to the menu; the program's own files have menus of their own.
 void Program::add_recent_file(const std::string& path) {
     const bool shipped = !scenarios_.id_of(path).empty() || lessons_.name_of(path) != path;
     if (path.empty() || path == "-" || shipped) return;
-    if (const auto problem = recent_files_.add(path)) complain(view_state_, "error.settings", problem->what);
+    if (const auto problem = recent_files_.add(path)) show_error(view_state_, "error.settings", problem->message);
 }
 
 void Program::save() {
@@ -214,7 +217,7 @@ void Program::save() {
     if (!path.empty() && !downloads_files_) return save(path);
     handle(ViewAction(ShowDialog{Dialog::Save}));
     if (path.empty() && !document_.saved_file().empty()) {
-        say(view_state_, {.key = "app.changed_meanwhile", .values = {{"path", document_.saved_file()}}});
+        show_notice(view_state_, {.key = "app.changed_meanwhile", .values = {{"path", document_.saved_file()}}});
     }
 }
 
@@ -222,79 +225,81 @@ void Program::save(const std::string& path) {
     file::Scenario scenario = document_.session().scenario();
     scenario.now = document_.session().now();
     const auto problem = write_whole_file(path, file::write_scenario(scenario));
-    if (problem) return complain(view_state_, "error.save", path + ": " + problem->what);
+    if (problem) return show_error(view_state_, "error.save", path + ": " + problem->message);
     document_.saved_as(path);
     view_state_.dialog = Dialog::None;
-    say(view_state_, {.key = "app.saved", .values = {{"path", path}}});
+    show_notice(view_state_, {.key = "app.saved", .values = {{"path", path}}});
     add_recent_file(path);
 }
 
 // A link that shows the current view to another user.
 ShareLink Program::link() const {
     ShareLink link{.language = settings().language};
-    if (document_.led()) {
+    if (document_.lesson_in_control()) {
         const std::string& name = document_.origin().name;
         if (lessons_.has(name)) {
             link.lesson = name;
-            link.beat = lesson()->beat() + 1;
+            link.step = lesson()->step() + 1;
             return link;
         }
         // A lesson that does not come with the program cannot be opened by name. Its run can be shared instead.
     }
     const Session& session = document_.session();
     // An unchanged scenario of the program needs only its name.
-    const bool unchanged = !document_.led() && !session.undo_history().can_undo() && session.run().branch_count() == 1;
+    const bool unchanged =
+        !document_.lesson_in_control() && !session.undo_history().can_undo() && session.run().branch_count() == 1;
     if (unchanged) link.scenario = document_.origin().name;
     if (link.scenario.empty()) link.run = file::write_compactly(session.scenario());
     link.at = session.now();
     link.tab = view_state_.tab;
-    if (view_state_.tab == Tab::Why) link.asked = view_state_.asked;
+    if (view_state_.tab == Tab::Why) link.question = view_state_.question;
     return link;
 }
 
 void Program::copy_run() {
     ImGui::SetClipboardText(file::write_compactly(document_.session().scenario()).c_str());
-    say(view_state_, {.key = "app.copied", .values = {}});
+    show_notice(view_state_, {.key = "app.copied", .values = {}});
 }
 
 void Program::paste_run() {
-    if (open_copied_ && open_copied_()) return;
+    if (open_clipboard_ && open_clipboard_()) return;
     const char* const pasted = ImGui::GetClipboardText();
     const std::string_view text = pasted == nullptr ? "" : pasted;
     if (is_link(text)) return open_link(text);
     OpenedFile opened = open_text(text);
-    // Of text that was copied for something else it does not help to say what is wrong with it.
-    const bool is_refused = std::holds_alternative<file::Problem>(opened);
-    if (is_refused && !file::is_meant_as_run(text))
-        return say(view_state_, {.trouble = true, .key = "error.no_run", .values = {}});
+    // If the clipboard holds unrelated text, a parse error would not help the user.
+    const bool failed = std::holds_alternative<file::Problem>(opened);
+    if (failed && !file::looks_like_run(text))
+        return show_notice(view_state_, {.is_error = true, .key = "error.no_run", .values = {}});
     open(std::move(opened), "", {}, "error.paste");
 }
 
 void Program::open_link(std::string_view text) {
-    auto read = app::open_link(text, assets_, languages_);
-    if (const auto* problem = std::get_if<file::Problem>(&read)) {
-        return complain(view_state_, "error.link", problem->where + ": " + problem->what);
+    auto result = app::open_link(text, assets_, languages_);
+    if (const auto* problem = std::get_if<file::Problem>(&result)) {
+        return show_error(view_state_, "error.link", problem->location + ": " + problem->message);
     }
-    auto& [link, path, opened] = std::get<OpenedShareLink>(read);
+    auto& [link, path, opened] = std::get<OpenedShareLink>(result);
     Settings requested = settings();
     apply_link(link, requested);
-    settings_.ask_for(std::move(requested));
-    // If the lesson is open already, go to the beat without opening it again: this keeps its answers.
+    settings_.override_with(std::move(requested));
+    // If the lesson is already open, go to the step without reopening it, which keeps its answers.
     const bool is_open = lesson() != nullptr && !path.empty() && document_.origin().file == path;
     if (!is_open) open(std::move(opened), path, {}, "error.link");
     if (link.tab) view_state_.tab = *link.tab;
-    if (link.beat && lesson() != nullptr) handle(LessonAction(GoToBeat{static_cast<std::size_t>(*link.beat - 1)}));
+    if (link.step && lesson() != nullptr) handle(LessonAction(GoToStep{static_cast<std::size_t>(*link.step - 1)}));
     if (link.at && lesson() == nullptr) {
         document_.session().set_playing(false);
         handle(SessionAction(GoTo{*link.at}));
     }
-    if (link.asked) handle(ViewAction(AskWhyNot{link.asked}));
-    if (auto notice = notice_about(link)) say(view_state_, std::move(*notice));
+    if (link.question) handle(ViewAction(AskWhyNot{link.question}));
+    if (auto notice = notice_about(link)) show_notice(view_state_, std::move(*notice));
 }
 
 PictureContents Program::picture_contents() const {
-    return {
-        .title = title(), .narration = document_.led() ? reader().text(*lesson()) : std::string(), .lesson = lesson()};
+    return {.title = title(),
+            .narration = document_.lesson_in_control() ? reading_settings().text(*lesson()) : std::string(),
+            .lesson = lesson()};
 }
 
 void Program::export_picture(const ExportPicture& picture) {
@@ -303,38 +308,38 @@ void Program::export_picture(const ExportPicture& picture) {
     const Session& session = document_.session();
     const PictureMoment moment{session.history(), session.world(), session.speed(), render::kLongestEffect};
     const PictureExport slide = export_of(style(), view_state_, moment, contents);
-    if (const auto error = write_export(slide, picture.path, paint_png_, words())) {
-        return complain(view_state_, "error.export", picture.path + ": " + *error);
+    if (const auto error = write_export(slide, picture.path, paint_png_, catalog())) {
+        return show_error(view_state_, "error.export", picture.path + ": " + *error);
     }
     view_state_.dialog = Dialog::None;
-    say(view_state_, {.key = "app.exported", .values = {{"path", picture.path}}});
+    show_notice(view_state_, {.key = "app.exported", .values = {{"path", picture.path}}});
 }
 
 void Program::record(const RecordFilm& film) {
-    if (!start_film_) return complain(view_state_, "error.export", std::string(words().get("film.unavailable")));
+    if (!start_film_) return show_error(view_state_, "error.export", std::string(catalog().get("film.unavailable")));
     auto writer = start_film_(
         {.path = film.path, .width = kPictureWidth, .height = kPictureHeight, .background = theme().background});
-    if (const auto* error = std::get_if<std::string>(&writer)) return complain(view_state_, "error.export", *error);
+    if (const auto* error = std::get_if<std::string>(&writer)) return show_error(view_state_, "error.export", *error);
     const Session& session = document_.session();
-    sim::Run run(session.run().config(), session.run().line(session.place().branch).to_vector());
+    history::Run run(session.run().config(), session.run().inputs(session.position().branch).to_vector());
     film_.emplace(std::get<std::unique_ptr<FilmWriter>>(std::move(writer)), film, std::move(run),
-                  settings().slow_elections && !document_.led());
-    const double seconds = static_cast<double>(film_->progress().pictures) / kFilmPictures;
-    if (film_kind(film.path) != FilmKind::Gif || seconds <= kLongestGif + 1) return;
-    film_.reset(); // slow motion has made it longer than its form could know
-    complain(view_state_, "film.too_long_gif", film.path);
+                  settings().slow_elections && !document_.lesson_in_control());
+    const double seconds = static_cast<double>(film_->progress().frame_count) / kFilmFrameRate;
+    if (film_kind(film.path) != FilmKind::Gif || seconds <= kMaxGifSeconds + 1) return;
+    film_.reset(); // slow motion made it longer than the form could predict
+    show_error(view_state_, "film.too_long_gif", film.path);
 }
 
-void Program::record_on() {
+void Program::continue_recording() {
     if (view_state_.dialog != Dialog::Film) return film_.reset(); // the dialog was closed
-    auto error = film_->go_on(style(), view_state_, picture_contents());
+    auto error = film_->record_some(style(), view_state_, picture_contents());
     if (!error && !film_->complete()) return;
     if (!error) error = film_->finish();
     const std::string path = film_->path();
     film_.reset();
-    if (error) return complain(view_state_, "error.export", path + ": " + *error);
+    if (error) return show_error(view_state_, "error.export", path + ": " + *error);
     view_state_.dialog = Dialog::None;
-    say(view_state_, {.key = "app.exported", .values = {{"path", path}}});
+    show_notice(view_state_, {.key = "app.exported", .values = {{"path", path}}});
 }
 
 } // namespace app

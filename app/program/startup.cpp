@@ -3,16 +3,16 @@
 #include <utility>
 
 #include "app/files/open_document.h"
-#include "app/files/open_share_link.h"
+#include "app/files/share_link.h"
 #include "app/io/assets.h"
-#include "app/io/read_text_file.h"
-#include "app/lesson/lesson_file.h"
+#include "app/io/file_system.h"
+#include "app/lesson/lesson_library.h"
 
 namespace app {
 namespace {
 
-Settings stored_preferences(const UserFolders& folders, const Languages& languages, const StartupRequest& request) {
-    Settings settings{.dark = request.likes_dark, .reduced_motion = request.likes_less_motion};
+Settings stored_settings(const UserFolders& folders, const Languages& languages, const StartupRequest& request) {
+    Settings settings{.dark = request.prefers_dark, .reduced_motion = request.prefers_reduced_motion};
     for (const char* name : {"LC_ALL", "LC_MESSAGES", "LANG"}) {
         const std::string locale = environment(name);
         if (locale.empty()) continue;
@@ -22,14 +22,14 @@ Settings stored_preferences(const UserFolders& folders, const Languages& languag
     if (folders.config.empty()) return settings;
     const auto text = read_text_file(folders.settings_file().string());
     if (!std::holds_alternative<std::string>(text)) {
-        begin_simply(settings);
+        apply_first_run_layout(settings);
         return settings;
     }
     return read_settings(std::get<std::string>(text), settings, languages);
 }
 
-std::string one_line(const std::string& name, const file::Problem& problem) {
-    return (name.empty() ? std::string() : name + ": ") + problem.where + ": " + problem.what;
+std::string error_line(const std::string& name, const file::Problem& problem) {
+    return (name.empty() ? std::string() : name + ": ") + problem.location + ": " + problem.message;
 }
 
 } // namespace
@@ -41,29 +41,29 @@ std::variant<Startup, std::string> prepare_startup(StartupRequest request) {
     if (auto* error = std::get_if<std::string>(&languages)) return std::move(*error);
     auto& known_languages = std::get<Languages>(languages);
     const UserFolders folders = user_folders(environment);
-    const Settings saved_settings = stored_preferences(folders, known_languages, request);
+    const Settings saved_settings = stored_settings(folders, known_languages, request);
     Settings settings = saved_settings;
     std::string path;
     OpenedFile opened;
-    std::optional<why::Claim> asked;
+    std::optional<why::Claim> question;
     std::optional<Notice> notice;
     if (request.file && is_link(*request.file)) {
-        auto read = open_link(*request.file, *assets, known_languages);
-        if (const auto* problem = std::get_if<file::Problem>(&read)) return one_line("", *problem);
-        OpenedShareLink& link = std::get<OpenedShareLink>(read);
+        auto result = open_link(*request.file, *assets, known_languages);
+        if (const auto* problem = std::get_if<file::Problem>(&result)) return error_line("", *problem);
+        OpenedShareLink& link = std::get<OpenedShareLink>(result);
         path = std::move(link.path);
         opened = std::move(link.opened);
         // Options of the command line take precedence over the link.
         apply_link(link.link, settings);
-        asked = link.link.asked;
+        question = link.link.question;
         notice = notice_about(link.link);
-        if (!request.beat) request.beat = link.link.beat;
-        const bool waits = !std::holds_alternative<lesson::CompiledLesson>(opened);
-        if (!request.at && waits) request.at = link.link.at;
+        if (!request.step) request.step = link.link.step;
+        const bool is_scenario = !std::holds_alternative<lesson::CompiledLesson>(opened);
+        if (!request.at && is_scenario) request.at = link.link.at;
     } else {
         path = request.file ? lesson_path(*request.file) : file_of({}, *assets);
         opened = open_file(path);
-        if (const auto* problem = std::get_if<file::Problem>(&opened)) return one_line(path, *problem);
+        if (const auto* problem = std::get_if<file::Problem>(&opened)) return error_line(path, *problem);
     }
     if (request.language) {
         const Language* language = known_languages.find(*request.language);
@@ -75,37 +75,37 @@ std::variant<Startup, std::string> prepare_startup(StartupRequest request) {
     }
     settings.dark = request.dark.value_or(settings.dark);
     if (request.present) settings.presenting = true;
-    Startup beginning{.assets = *assets,
-                      .languages = std::move(known_languages),
-                      // a picture must not change the user's files
-                      .folders = request.picture ? UserFolders{} : folders,
-                      .settings = std::move(settings),
-                      .file = path,
-                      .scenario = {},
-                      .offers_last_run = !request.file && !request.picture,
-                      .paint_png = {}};
-    beginning.file_settings = saved_settings;
-    beginning.asked = asked;
-    beginning.notice = std::move(notice);
-    if (auto* scenario = std::get_if<file::Scenario>(&opened)) beginning.scenario = std::move(*scenario);
+    Startup startup{.assets = *assets,
+                    .languages = std::move(known_languages),
+                    // Taking a picture must not change the user's files.
+                    .folders = request.picture ? UserFolders{} : folders,
+                    .settings = std::move(settings),
+                    .file = path,
+                    .scenario = {},
+                    .offers_last_run = !request.file && !request.picture,
+                    .paint_png = {}};
+    startup.file_settings = saved_settings;
+    startup.question = question;
+    startup.notice = std::move(notice);
+    if (auto* scenario = std::get_if<file::Scenario>(&opened)) startup.scenario = std::move(*scenario);
     if (auto* run = std::get_if<RunOfEvents>(&opened)) {
-        beginning.scenario = std::move(run->scenario);
-        beginning.file.clear();
+        startup.scenario = std::move(run->scenario);
+        startup.file.clear();
     }
-    if (auto* lesson = std::get_if<lesson::CompiledLesson>(&opened)) beginning.lesson = std::move(*lesson);
+    if (auto* lesson = std::get_if<lesson::CompiledLesson>(&opened)) startup.lesson = std::move(*lesson);
     if (request.at && !request.picture) {
-        if (beginning.lesson) return path + ": --at: is for a scenario, expected --beat for a lesson";
-        beginning.at = request.at;
+        if (startup.lesson) return path + ": --at: is for a scenario, expected --beat for a lesson";
+        startup.at = request.at;
     }
-    if (request.beat) {
-        const std::size_t beats = beginning.lesson ? beginning.lesson->beats.size() : 0;
-        if (*request.beat < 1 || *request.beat > beats) {
-            return path + ": --beat: is " + std::to_string(*request.beat) + ", expected a beat of a lesson" +
-                   (beats > 0 ? ", from 1 to " + std::to_string(beats) : "");
+    if (request.step) {
+        const std::size_t steps = startup.lesson ? startup.lesson->steps.size() : 0;
+        if (*request.step < 1 || *request.step > steps) {
+            return path + ": --beat: is " + std::to_string(*request.step) + ", expected a beat of a lesson" +
+                   (steps > 0 ? ", from 1 to " + std::to_string(steps) : "");
         }
-        beginning.beat = *request.beat - 1;
+        startup.step = *request.step - 1;
     }
-    return beginning;
+    return startup;
 }
 
 } // namespace app

@@ -7,16 +7,15 @@
 #include <string>
 #include <variant>
 
-#include "app/actions/notice.h"
+#include "app/actions/action.h"
 #include "app/actions/startup_request.h"
-#include "app/files/file_dialog_request.h"
 #include "app/files/settings.h"
 #include "app/files/share_link.h"
-#include "app/io/film_writer.h"
-#include "app/io/png_painter.h"
-#include "app/io/user_folders.h"
+#include "app/files/user_files.h"
+#include "app/io/file_system.h"
+#include "app/io/media_writer.h"
 #include "app/text/languages.h"
-#include "raft/file/scenario.h"
+#include "raft/file/scenario/scenario.h"
 #include "raft/lesson/compile.h"
 
 namespace app {
@@ -24,8 +23,9 @@ namespace app {
 // Shows a link to the user for sharing. Its run is not packed yet.
 using ShowShareLink = std::function<void(const ShareLink& link)>;
 
-// Reads the clipboard where that takes time, and then opens the text. Returns false if ImGui has the text already.
-using OpenCopied = std::function<bool()>;
+// Reads the clipboard asynchronously, on platforms that require it, and then opens the text. Returns false if ImGui
+// already has the text.
+using OpenClipboard = std::function<bool()>;
 
 struct Startup {
     std::filesystem::path assets;
@@ -36,21 +36,21 @@ struct Startup {
     file::Scenario scenario;                    // begins to play at once
     bool offers_last_run = true;                // false if the command line names a file
     PngPainter paint_png;                       // for PNG exports; may be empty
-    FilmStarter start_film = {};                // may be empty
-    std::string film_ending = ".mp4";           // of the film's name that is suggested
+    FilmWriterFactory start_film = {};          // may be empty
+    std::string film_extension = ".mp4";        // of the suggested film name
     OpenDesktopDialog open_desktop_dialog = {}; // shows the desktop's file dialogs; may be empty
     ShowShareLink share = {};                   // shows a link for sharing; may be empty
-    OpenCopied open_copied = {};                // may be empty
+    OpenClipboard open_clipboard = {};          // may be empty
     bool downloads_files = false;               // files are downloaded: a saved file cannot be written again
 
-    // Replaces the scenario. Starts at `beat`, or where the user left the lesson.
+    // Replaces the scenario. Starts at `step`, or where the user left the lesson.
     std::optional<lesson::CompiledLesson> lesson = std::nullopt;
-    std::optional<std::size_t> beat = std::nullopt;
+    std::optional<std::size_t> step = std::nullopt;
 
-    // The saved settings, if some of `preferences` are valid for this session only.
+    // The saved settings, if some of `settings` apply to this session only.
     std::optional<Settings> file_settings = std::nullopt;
     std::optional<sim::Time> at = std::nullopt; // where the scenario is paused
-    std::optional<why::Claim> asked = std::nullopt;
+    std::optional<why::Claim> question = std::nullopt;
     std::optional<Notice> notice = std::nullopt;
 };
 

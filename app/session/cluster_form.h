@@ -1,4 +1,4 @@
-// The form for a new cluster: its texts, their errors, and the configuration that they stand for. Needs no window.
+// The form for a new cluster, and its presets.
 #pragma once
 
 #include <array>
@@ -7,18 +7,23 @@
 #include <string_view>
 #include <variant>
 
-#include "app/actions/notice.h"
+#include "app/actions/action.h"
+#include "raft/core/node.h"
 #include "raft/sim/config.h"
+#include "raft/sim/time.h"
 
 namespace app {
 
-// The numbers of a cluster, each with a field of its own.
+// The form for a new cluster: its texts, their validation, and the configuration that they produce. Independent of the
+// GUI.
+
+// The numeric fields of the form.
 enum class ClusterField : std::uint8_t {
-    ElectionLeast,
-    ElectionMost,
+    ElectionMin,
+    ElectionMax,
     Heartbeat,
-    LatencyLeast,
-    LatencyMost,
+    LatencyMin,
+    LatencyMax,
     Disk,
     Loss,
     SnapshotEvery,
@@ -29,10 +34,10 @@ inline constexpr std::size_t kClusterFields = 10;
 
 struct ClusterForm {
     int nodes = 5;
-    int members = 0; // at the beginning: so many of the nodes, from A on; 0: all
+    int members = 0; // the number of initial members, starting with A; 0: all nodes
     raft::Replicate replicate = raft::Replicate::Heartbeat;
     raft::BackUp back_up = raft::BackUp::ByOne;
-    raft::RuleSet additions;
+    raft::RuleSet extensions;
     std::array<std::string, kClusterFields> texts; // times in ms
 
     std::string& text(ClusterField field) { return texts[static_cast<std::size_t>(field)]; }
@@ -48,27 +53,68 @@ struct Cluster {
     friend bool operator==(const Cluster&, const Cluster&) = default;
 };
 
-// What is wrong with a draft, and the field that it is about.
+// A validation error and the field that it belongs to.
 struct ClusterFormProblem {
     ClusterField field;
     Notice notice;
 };
 
-// So many nodes are members at the beginning; the others wait without a vote.
-int first_members(const ClusterForm& draft);
+// Returns the number of initial members. The other nodes wait without a vote.
+int initial_members(const ClusterForm& draft);
 
 ClusterForm cluster_form_of(const Cluster& cluster);
 
-// The cluster that the draft means; what no field says is as in `others`. Or the first thing that is wrong.
-std::variant<Cluster, ClusterFormProblem> read_cluster_form(const ClusterForm& draft, const sim::Config& others);
+// Returns the cluster that the draft describes, or the first error. Settings without a field are taken from `base`.
+std::variant<Cluster, ClusterFormProblem> read_cluster_form(const ClusterForm& draft, const sim::Config& base);
 
-// The same of what may change while it runs: its timing, and when nodes take snapshots. No other field is looked at.
-std::variant<Cluster, ClusterFormProblem> read_timing(const ClusterForm& draft, const sim::Config& others);
+// Like read_cluster_form(), but reads only the fields that may change during a run: the timing and the snapshot policy.
+std::variant<Cluster, ClusterFormProblem> read_timing(const ClusterForm& draft, const sim::Config& base);
 
-// One step up or down, within what the field may hold; what is no number becomes the least one.
-void step(ClusterForm& draft, ClusterField field, int direction);
+// Steps the field up or down within its range. Text that is not a number becomes the minimum.
+void step_field(ClusterForm& draft, ClusterField field, int direction);
 
-// Another seed, short enough to be said in a class. The same one follows the same one.
+// Derives a new seed from the current one, short enough to read out in class.
 void roll_seed(ClusterForm& draft);
+
+// Presets that configure a cluster like the paper or like real systems. docs/raft.md names the source of each value.
+
+// The fields that a preset sets. The rest of the form is left unchanged.
+struct ClusterPreset {
+    std::string_view id; // its catalog keys are setup.like_ID for the name and setup.like_ID.source for the source
+    sim::Range election;
+    sim::Time heartbeat = 0;
+    raft::Replicate replicate = raft::Replicate::AtOnce;
+    raft::BackUp back_up = raft::BackUp::ByOne;
+    std::uint32_t snapshot_every = 0; // 0: no automatic snapshots
+    raft::RuleSet extensions;
+};
+
+inline constexpr std::array<ClusterPreset, 4> kClusterPresets{{
+    {.id = "paper",
+     .election = {150 * sim::kMillisecond, 300 * sim::kMillisecond},
+     .heartbeat = 75 * sim::kMillisecond},
+    {.id = "etcd",
+     .election = {1000 * sim::kMillisecond, 1900 * sim::kMillisecond},
+     .heartbeat = 100 * sim::kMillisecond,
+     .back_up = raft::BackUp::ByTerm,
+     .snapshot_every = 10'000,
+     .extensions = {raft::Rule::BeginTermWithNoOp, raft::Rule::DisregardCandidates, raft::Rule::CheckQuorum,
+                    raft::Rule::PreVote, raft::Rule::ReadIndex, raft::Rule::SendWhileWriting}},
+    {.id = "hashicorp",
+     .election = {1000 * sim::kMillisecond, 2000 * sim::kMillisecond},
+     .heartbeat = 150 * sim::kMillisecond,
+     .snapshot_every = 8192,
+     .extensions = {raft::Rule::BeginTermWithNoOp, raft::Rule::DisregardCandidates, raft::Rule::CheckQuorum,
+                    raft::Rule::PreVote}},
+    {.id = "lab",
+     .election = {300 * sim::kMillisecond, 600 * sim::kMillisecond},
+     .heartbeat = 100 * sim::kMillisecond,
+     .back_up = raft::BackUp::ByTerm},
+}};
+
+void apply_preset(ClusterForm& draft, const ClusterPreset& preset);
+
+// Returns whether the draft has all the values of the preset.
+bool matches_preset(const ClusterForm& draft, const ClusterPreset& preset);
 
 } // namespace app

@@ -3,147 +3,210 @@
 #include <algorithm>
 #include <type_traits>
 
-#include "raft/core/overloaded.h"
+#include "app/actions/request_form.h"
+#include "raft/core/reflection.h"
 #include "raft/history/replay.h"
+#include "raft/lesson/condition_json.h"
 
 namespace app {
 namespace {
 
-// A row of steps that are alike is over when so much time has passed without another one.
-constexpr sim::Time kTogether = sim::kSecond;
+// A row of similar steps is complete when this much time has passed without another one.
+constexpr sim::Time kGroupGap = sim::kSecond;
 
-// Of a page for what is looked through: it is not kept.
-constexpr std::size_t kMostRecords = 4'000;
+// The size limit of the search's scratch page, which is then discarded.
+constexpr std::size_t kMaxRecords = 4'000;
 
 } // namespace
 
-void EventSearch::OfRows::operator()(const sim::World& world, const sim::TraceEvent& event) {
-    if (page == nullptr || page->size() >= kMostRecords) page = std::make_unique<sim::Page>(event.number);
+void EventSearch::RowWatch::operator()(const sim::World& world, const sim::TraceEvent& event) {
+    if (page == nullptr || page->size() >= kMaxRecords) page = std::make_unique<history::Page>(event.number);
     page->write(world, event);
-    row.known.take(world, *page, page->records().back());
+    row.highlights.add(world, *page, page->records().back());
 }
 
-std::optional<sim::Time> EventSearch::OfRows::come(const sim::World& world, sim::Time) {
-    sim::Highlights& seen = row.known;
-    seen.close();
+std::optional<sim::Time> EventSearch::RowWatch::match_time(const sim::World& world, sim::Time) {
+    history::Highlights& highlights = row.highlights;
+    highlights.close();
     if (kind) {
-        const bool now = !seen.all().empty() && seen.all().back().at == world.now && seen.all().back().is(*kind);
-        return now ? std::optional(world.now) : std::nullopt;
+        const bool matches =
+            !highlights.all().empty() && highlights.all().back().at == world.now && highlights.all().back().is(*kind);
+        return matches ? std::optional(world.now) : std::nullopt;
     }
-    const std::optional<sim::EventRow> next = sim::row_after(seen, row.after, row.unfolded);
+    const std::optional<history::EventRow> next = history::row_after(highlights, row.after, row.expanded);
     if (!next) return std::nullopt;
-    if (next->open) { // what is repeated again and again is whole when something else happens
-        if (!row.so_far && next->from > row.after) row.so_far = next->to;
+    if (next->open) { // a repeating row is complete only when something else happens
+        if (!row.partial_end && next->from > row.after) row.partial_end = next->to;
         return std::nullopt;
     }
-    const bool alone =
-        next->count == 0 || next->part_of_row || seen.all()[next->first].alike == sim::SimilarStep::Nothing;
-    const bool over = alone || sim::row_after(seen, next->to, row.unfolded) || world.now - next->to >= kTogether ||
-                      sim::next_due(world) == sim::kNever;
-    return over ? std::optional(next->to) : std::nullopt;
+    const bool is_single = next->count == 0 || next->part_of_row ||
+                           highlights.all()[next->first].similar_step == history::SimilarStep::Nothing;
+    const bool complete = is_single || history::row_after(highlights, next->to, row.expanded) ||
+                          world.now - next->to >= kGroupGap || sim::next_due(world) == sim::kNever;
+    return complete ? std::optional(next->to) : std::nullopt;
 }
 
-void EventSearch::OfMessages::operator()(const sim::World&, const sim::TraceEvent& event) {
-    const auto* message = std::get_if<sim::MessageEvent>(&event.what);
+void EventSearch::MessageWatch::operator()(const sim::World&, const sim::TraceEvent& event) {
+    const auto* message = std::get_if<sim::MessageEvent>(&event.payload);
     if (message != nullptr && message->kind == sim::MessageEvent::Kind::Delivered && event.node == to) arrived = true;
 }
 
-std::optional<sim::Time> EventSearch::OfMessages::come(const sim::World& world, sim::Time) {
+std::optional<sim::Time> EventSearch::MessageWatch::match_time(const sim::World& world, sim::Time) {
     return arrived ? std::optional(world.now) : std::nullopt;
 }
 
-// All that is judged is read, for a step judges each rule once.
-void EventSearch::OfRules::operator()(const sim::World&, const sim::TraceEvent& event) {
-    const auto* acted = std::get_if<sim::NodeActed>(&event.what);
+// The reader must see every node event, because a step judges each rule only once.
+void EventSearch::RuleWatch::operator()(const sim::World&, const sim::TraceEvent& event) {
+    const auto* acted = std::get_if<sim::NodeActed>(&event.payload);
     if (acted == nullptr) return;
-    const sim::JudgedRules rules = reader.read(event.node, event.cause, *acted);
-    if (rules.all().contains(by.rule) && event.node == by.node.value_or(event.node)) judged = true;
+    const history::JudgedRules rules = reader.read(event.node, event.cause, *acted);
+    if (rules.all().contains(target.rule) && event.node == target.node.value_or(event.node)) applied = true;
 }
 
-std::optional<sim::Time> EventSearch::OfRules::come(const sim::World& world, sim::Time) {
-    return judged ? std::optional(world.now) : std::nullopt;
+std::optional<sim::Time> EventSearch::RuleWatch::match_time(const sim::World& world, sim::Time) {
+    return applied ? std::optional(world.now) : std::nullopt;
 }
 
-std::optional<sim::Time> EventSearch::OfSafety::come(const sim::World& world, sim::Time from) const {
+std::optional<sim::Time> EventSearch::SafetyWatch::match_time(const sim::World& world, sim::Time from) const {
     for (const check::Violation& violation : monitor.violations()) {
-        const bool of_figure3 = static_cast<std::size_t>(violation.property) < check::kFigure3;
-        if ((of_figure3 || world.config.told) && violation.at > from) return violation.at;
+        const bool in_figure3 = static_cast<std::size_t>(violation.property) < check::kFigure3PropertyCount;
+        if ((in_figure3 || world.config.imported) && violation.at > from) return violation.at;
     }
     return std::nullopt;
 }
 
-std::optional<sim::Time> EventSearch::OfCondition::come(const sim::World& world, sim::Time) const {
-    return lesson::holds(condition, {world, happened}) ? std::optional(world.now) : std::nullopt;
+std::optional<sim::Time> EventSearch::ConditionWatch::match_time(const sim::World& world, sim::Time) const {
+    return lesson::holds(condition, {world, tally}) ? std::optional(world.now) : std::nullopt;
 }
 
-EventSearch::Watch EventSearch::watch_for(const SearchTarget& target, const sim::World& beginning,
+EventSearch::Watch EventSearch::watch_for(const SearchTarget& target, const sim::World& initial,
                                           const sim::World& world) {
     return std::visit(raft::Overloaded{
-                          [&](sim::EventKind kind) -> Watch {
-                              return OfRows{.row = {.known = sim::Highlights(world), .unfolded = {}}, .kind = kind};
+                          [&](history::EventKind kind) -> Watch {
+                              return RowWatch{.row = {.highlights = history::Highlights(world), .expanded = {}},
+                                              .kind = kind};
                           },
-                          [](const MessageTo& message) -> Watch { return OfMessages{message.node}; },
-                          [](const RuleApplied& by) -> Watch { return OfRules{by}; },
-                          [&](const BrokenProperty&) -> Watch { return OfSafety{check::Monitor(beginning)}; },
+                          [](const MessageTo& message) -> Watch { return MessageWatch{message.node}; },
+                          [](const RuleApplied& applied) -> Watch { return RuleWatch{applied}; },
+                          [&](const BrokenProperty&) -> Watch { return SafetyWatch{check::Monitor(initial)}; },
                           [](const lesson::Condition& condition) -> Watch {
-                              OfCondition watch{condition};
-                              watch.happened.listen_for(condition);
+                              ConditionWatch watch{condition};
+                              watch.tally.listen_for(condition);
                               return watch;
                           },
                       },
                       target);
 }
 
-EventSearch::EventSearch(const sim::Run& run, sim::Place from, const SearchTarget& target, sim::Time latest)
-    : EventSearch(run, from, watch_for(target, sim::make_world(run.config()), sim::replay(run, from).world()), latest,
-                  std::holds_alternative<BrokenProperty>(target)) {}
+EventSearch::EventSearch(const history::Run& run, history::BranchTime from, const SearchTarget& target,
+                         sim::Time latest)
+    : EventSearch(run, from, watch_for(target, sim::make_world(run.config()), history::replay(run, from).world()),
+                  latest, std::holds_alternative<BrokenProperty>(target)) {}
 
-EventSearch::EventSearch(const sim::Run& run, sim::Place from, NextRow row, sim::Time latest)
-    : EventSearch(run, from, OfRows{.row = std::move(row)}, latest, false) {}
+EventSearch::EventSearch(const history::Run& run, history::BranchTime from, NextRow row, sim::Time latest)
+    : EventSearch(run, from, RowWatch{.row = std::move(row)}, latest, false) {}
 
-// What safety rests on is remembered from the beginning on.
-EventSearch::EventSearch(const sim::Run& run, sim::Place from, Watch watch, sim::Time latest, bool from_beginning)
-    : inputs_(run.line(from.branch).to_vector()),
+// The safety monitor needs every event from the start of the run.
+EventSearch::EventSearch(const history::Run& run, history::BranchTime from, Watch watch, sim::Time latest,
+                         bool from_beginning)
+    : inputs_(run.inputs(from.branch).to_vector()),
       cursor_(from_beginning ? sim::Cursor(run.config()) : run.history(from.branch).keyframe_before(from.at).start),
       watch_(std::move(watch)),
       from_(from.at),
       latest_(latest),
       at_(from.at) {
-    if (auto* rules = std::get_if<OfRules>(&watch_)) { // which rules an event names can depend on earlier ones
+    if (auto* rules = std::get_if<RuleWatch>(&watch_)) { // the rules of an event can depend on earlier events
         rules->reader = run.history(from.branch).keyframe_before(from.at).derived.rule_reader;
-        cursor_.play(sim::Line(inputs_), from.at, sim::Listener(*rules));
-        rules->judged = false;
+        cursor_.play(sim::InputSequence(inputs_), from.at, sim::Listener(*rules));
+        rules->applied = false;
     } else if (!from_beginning) {
-        cursor_.play(sim::Line(inputs_), from.at);
+        cursor_.play(sim::InputSequence(inputs_), from.at);
     }
 }
 
-EventSearch::Found EventSearch::look(std::uint64_t events) {
-    const sim::Line line(inputs_);
+EventSearch::Status EventSearch::advance(std::uint64_t events) {
+    const sim::InputSequence inputs(inputs_);
     const std::uint64_t before = cursor_.world().events;
     return std::visit(
         [&](auto& watch) {
             while (cursor_.world().events - before < events) {
-                const sim::Time next = cursor_.next(line);
-                quiet_ = next == sim::kNever;
+                const sim::Time next = cursor_.next_time(inputs);
+                quiescent_ = next == sim::kNever;
                 if (next > latest_) {
-                    if constexpr (std::is_same_v<std::remove_cvref_t<decltype(watch)>, OfRows>) {
-                        if (watch.row.so_far) at_ = *watch.row.so_far;
-                        if (watch.row.so_far) return Found::There;
+                    if constexpr (std::is_same_v<std::remove_cvref_t<decltype(watch)>, RowWatch>) {
+                        if (watch.row.partial_end) at_ = *watch.row.partial_end;
+                        if (watch.row.partial_end) return Status::Found;
                     }
-                    return Found::Nowhere;
+                    return Status::NotFound;
                 }
-                cursor_.play(line, next, sim::Listener(watch));
+                cursor_.play(inputs, next, sim::Listener(watch));
                 at_ = std::max(from_, next);
                 if (next <= from_) continue;
-                if (const std::optional<sim::Time> come = watch.come(cursor_.world(), from_)) {
-                    at_ = *come;
-                    return Found::There;
+                if (const std::optional<sim::Time> time = watch.match_time(cursor_.world(), from_)) {
+                    at_ = *time;
+                    return Status::Found;
                 }
             }
-            return Found::NotYet;
+            return Status::Searching;
         },
         watch_);
+}
+
+namespace {
+
+constexpr std::int64_t kMaxEntries = 1'000'000; // as in lessons
+
+lesson::Group group_of(raft::NodeId node) {
+    lesson::Group group;
+    group.named.insert(node);
+    return group;
+}
+
+// An entry counts as committed once any node knows that it is.
+lesson::Condition is_committed(raft::Index entry, int nodes) {
+    lesson::AnyOf any;
+    for (raft::NodeId node = 0; node < nodes; ++node)
+        any.parts.emplace_back(lesson::NodesAre{.group = group_of(node), .committed = entry});
+    return any;
+}
+
+// A paused leader still leads, as everywhere else in the window.
+lesson::Condition nobody_leads() {
+    return lesson::RoleCount{.role = raft::Role::Leader, .number = 0};
+}
+
+std::variant<SearchTarget, Notice> read_custom(const std::string& text, int nodes) {
+    auto parsed = lesson::read_condition(text, nodes);
+    if (auto* condition = std::get_if<lesson::Condition>(&parsed)) return SearchTarget(std::move(*condition));
+    const auto& problem = std::get<file::Problem>(parsed);
+    const std::string where = problem.location.empty() ? std::string() : problem.location + ": ";
+    return Notice{.is_error = true, .key = "until.problem", .values = {{"what", where + problem.message}}};
+}
+
+} // namespace
+
+std::variant<SearchTarget, Notice> read_run_until_form(const RunUntilForm& draft, int nodes) {
+    switch (draft.choice) {
+        case RunUntilForm::Choice::HasLeader: return SearchTarget(lesson::Condition(lesson::Not{{nobody_leads()}}));
+        case RunUntilForm::Choice::NobodyLeads: return SearchTarget(nobody_leads());
+        case RunUntilForm::Choice::Committed: {
+            const ParsedNumber entry = parse_number(draft.entry); // 0 if it is not a number
+            if (entry.value >= 1 && entry.value <= kMaxEntries) {
+                return SearchTarget(is_committed(static_cast<raft::Index>(entry.value), nodes));
+            }
+            return Notice{.is_error = true, .key = "until.no_entry", .values = {{"most", std::to_string(kMaxEntries)}}};
+        }
+        case RunUntilForm::Choice::Value: {
+            const ParsedNumber value = parse_number(draft.value);
+            if (value.error != NumberError::None)
+                return Notice{.is_error = true, .key = "until.no_value", .values = {}};
+            return SearchTarget(
+                lesson::Condition(lesson::NodesAre{.group = {lesson::Group::Kind::All, {}}, .value = value.value}));
+        }
+        case RunUntilForm::Choice::Broken: return SearchTarget(BrokenProperty{});
+        case RunUntilForm::Choice::Custom: break;
+    }
+    return read_custom(draft.custom, nodes);
 }
 
 } // namespace app

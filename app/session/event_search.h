@@ -1,101 +1,104 @@
-// Looks for an event that is not known yet: plays on beside the run, which can then go exactly there and no further.
+// Searching ahead for an event or condition, and the form that specifies one.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <string>
 #include <utility>
 #include <variant>
 #include <vector>
 
-#include "app/actions/notice.h"
-#include "app/actions/search_target.h"
+#include "app/actions/action.h"
 #include "raft/check/invariants.h"
 #include "raft/history/event_rows.h"
-#include "raft/history/judged_rules.h"
+#include "raft/history/rule_usage.h"
 #include "raft/history/run.h"
-#include "raft/lesson/tally.h"
+#include "raft/lesson/condition.h"
 
 namespace app {
 
-// The next row of the event list, whole.
+// Searches for an event that has not been simulated yet. The search simulates ahead on a copy, so that the run can then
+// advance exactly to the event and no further.
+
+// The search target "the next complete row of the event list".
 struct NextRow {
-    sim::Highlights known;
-    sim::UnfoldedRows unfolded;
-    sim::Time after = 0; // the row is the next one after this moment, which may be before the end of what is known
-    // How far a row has come that is repeated again and again: the search ends there if that never stops.
-    std::optional<sim::Time> so_far = std::nullopt;
+    history::Highlights highlights;
+    history::ExpandedRows expanded;
+    sim::Time after = 0; // find the first row after this time, which may be before the end of the known history
+    // The end so far of a row that keeps repeating. The search ends there if the repetition never stops.
+    std::optional<sim::Time> partial_end = std::nullopt;
 };
 
 class EventSearch {
   public:
-    // After `from`, up to and including `latest`.
-    EventSearch(const sim::Run& run, sim::Place from, const SearchTarget& target, sim::Time latest);
-    EventSearch(const sim::Run& run, sim::Place from, NextRow row, sim::Time latest);
+    // Searches after `from`, up to and including `latest`.
+    EventSearch(const history::Run& run, history::BranchTime from, const SearchTarget& target, sim::Time latest);
+    EventSearch(const history::Run& run, history::BranchTime from, NextRow row, sim::Time latest);
 
-    // What to tell if it is nowhere, and whether the run then goes there at once instead of playing on to it.
-    EventSearch&& then(Notice in_vain, bool at_once = true) && {
-        in_vain_ = std::move(in_vain);
-        at_once_ = at_once;
+    // Sets the notice to show if nothing is found, and whether the run jumps to a match instead of playing to it.
+    EventSearch&& with_outcome(Notice not_found_notice, bool immediate = true) && {
+        not_found_notice_ = std::move(not_found_notice);
+        immediate_ = immediate;
         return std::move(*this);
     }
 
-    enum class Found { NotYet, There, Nowhere };
-    // Looks through about so many events.
-    Found look(std::uint64_t events);
+    enum class Status { Searching, Found, NotFound };
+    // Searches through about this many events.
+    Status advance(std::uint64_t events);
 
     sim::Time from() const { return from_; }
     sim::Time latest() const { return latest_; }
-    // There: when it is so. Else how far it has looked.
+    // Returns the time of the match if there is one, and otherwise how far the search has got.
     sim::Time at() const { return at_; }
-    // Nowhere: is it because nothing ever happens again by itself?
-    bool all_is_quiet() const { return quiet_; }
-    const Notice& in_vain() const { return in_vain_; }
-    bool at_once() const { return at_once_; }
+    // After NotFound: returns whether the cause is that nothing will ever happen again without an input.
+    bool is_quiescent() const { return quiescent_; }
+    const Notice& not_found_notice() const { return not_found_notice_; }
+    bool immediate() const { return immediate_; }
 
   private:
-    // Each listens to the events, and says after each moment whether what it waits for has come.
-    struct OfRows {
+    // Each watch observes the events. After each moment, match_time() returns the time of a match, if any.
+    struct RowWatch {
         NextRow row;
-        std::optional<sim::EventKind> kind = std::nullopt; // nothing: the next row
-        std::unique_ptr<sim::Page> page = {};
+        std::optional<history::EventKind> kind = std::nullopt; // nullopt: the next row
+        std::unique_ptr<history::Page> page = {};
 
         void operator()(const sim::World& world, const sim::TraceEvent& event);
-        std::optional<sim::Time> come(const sim::World& world, sim::Time from);
+        std::optional<sim::Time> match_time(const sim::World& world, sim::Time from);
     };
-    struct OfMessages {
+    struct MessageWatch {
         raft::NodeId to;
         bool arrived = false;
 
         void operator()(const sim::World& world, const sim::TraceEvent& event);
-        std::optional<sim::Time> come(const sim::World& world, sim::Time from);
+        std::optional<sim::Time> match_time(const sim::World& world, sim::Time from);
     };
-    struct OfRules {
-        RuleApplied by;
-        sim::RuleReader reader = {};
-        bool judged = false;
+    struct RuleWatch {
+        RuleApplied target;
+        history::RuleReader reader = {};
+        bool applied = false;
 
         void operator()(const sim::World& world, const sim::TraceEvent& event);
-        std::optional<sim::Time> come(const sim::World& world, sim::Time from);
+        std::optional<sim::Time> match_time(const sim::World& world, sim::Time from);
     };
-    struct OfSafety {
+    struct SafetyWatch {
         check::Monitor monitor;
 
-        void operator()(const sim::World& world, const sim::TraceEvent& event) { monitor.look(world, event); }
-        std::optional<sim::Time> come(const sim::World& world, sim::Time from) const;
+        void operator()(const sim::World& world, const sim::TraceEvent& event) { monitor.observe(world, event); }
+        std::optional<sim::Time> match_time(const sim::World& world, sim::Time from) const;
     };
-    struct OfCondition {
+    struct ConditionWatch {
         lesson::Condition condition;
-        lesson::Tally happened = {};
+        lesson::EventCounter tally = {};
 
-        void operator()(const sim::World& world, const sim::TraceEvent& event) { happened(world, event); }
-        std::optional<sim::Time> come(const sim::World& world, sim::Time from) const;
+        void operator()(const sim::World& world, const sim::TraceEvent& event) { tally(world, event); }
+        std::optional<sim::Time> match_time(const sim::World& world, sim::Time from) const;
     };
-    using Watch = std::variant<OfRows, OfMessages, OfRules, OfSafety, OfCondition>;
+    using Watch = std::variant<RowWatch, MessageWatch, RuleWatch, SafetyWatch, ConditionWatch>;
 
-    static Watch watch_for(const SearchTarget& target, const sim::World& beginning, const sim::World& world);
-    EventSearch(const sim::Run& run, sim::Place from, Watch watch, sim::Time latest, bool from_beginning);
+    static Watch watch_for(const SearchTarget& target, const sim::World& initial, const sim::World& world);
+    EventSearch(const history::Run& run, history::BranchTime from, Watch watch, sim::Time latest, bool from_beginning);
 
     std::vector<sim::TimedInput> inputs_;
     sim::Cursor cursor_;
@@ -103,9 +106,23 @@ class EventSearch {
     sim::Time from_;
     sim::Time latest_;
     sim::Time at_;
-    bool quiet_ = false;
-    Notice in_vain_;
-    bool at_once_ = true;
+    bool quiescent_ = false;
+    Notice not_found_notice_;
+    bool immediate_ = true;
 };
+
+// The form for "run until …": the condition as the user chose it.
+
+struct RunUntilForm {
+    enum class Choice { HasLeader, NobodyLeads, Committed, Value, Broken, Custom };
+
+    Choice choice = Choice::HasLeader;
+    std::string entry = "1";                    // Committed
+    std::string value = "5";                    // Value
+    std::string custom = R"({ "leaders": 2 })"; // a condition in the lesson file syntax
+};
+
+// Returns the search target for a cluster of `nodes` nodes, or a notice that says what is wrong.
+std::variant<SearchTarget, Notice> read_run_until_form(const RunUntilForm& draft, int nodes);
 
 } // namespace app

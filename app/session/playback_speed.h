@@ -1,30 +1,47 @@
-// How fast simulated time runs, in simulated seconds per second.
+// Playback speeds, and slow motion during elections.
 #pragma once
 
 #include <array>
 #include <string>
 
+#include "raft/sim/world.h"
+
 namespace app {
+
+// How fast simulated time runs, in simulated seconds per second.
 
 inline constexpr double kSlowest = 0.001;
 inline constexpr double kFastest = 4;
-inline constexpr double kSpeedAtStart = 0.05;
+inline constexpr double kDefaultSpeed = 0.05;
 
-// What the keys [ and ] step through.
+// The speeds that the keys [ and ] step through.
 inline constexpr std::array<double, 12> kSpeeds{0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 4};
 
 double clamp_speed(double speed);
 double next_faster(double speed);
 double next_slower(double speed);
 
-// Place on a slider: 0 for the slowest, 1 for the fastest, equal factors at equal distances.
-double slider_place(double speed);
-double speed_at(double place);
+// Returns the position on a logarithmic slider: 0 for the slowest speed, 1 for the fastest.
+double slider_position(double speed);
+double speed_at(double position);
 
-// The nearest of kSpeeds where the place is close to it, so that a hand finds the round ones.
-double snapped_speed_at(double place);
+// Like speed_at(), but snaps to a nearby entry of kSpeeds so that round speeds are easy to hit.
+double snapped_speed_at(double position);
 
 // "1/20×", "2×", "1/3.4×".
 std::string speed_name(double speed);
+
+// Plays elections in slow motion: at the speeds at which a user watches a cluster, the votes would take half a second.
+
+// Returns whether a vote request or reply is in flight for a candidate that can win. Candidates that cannot reach a
+// majority do not count, because they would slow down the run repeatedly.
+bool is_voting(const sim::World& world);
+
+// Returns whether elections are slowed at this speed. A user who plays faster wants to skip ahead.
+bool slows_elections(double speed);
+
+// Returns the effective speed if the user chose `speed`. `speed_factor` is the part of that speed which only
+// compensates for long timeouts.
+double slowed_for_votes(double speed, const sim::World& world, double speed_factor = 1);
 
 } // namespace app

@@ -1,47 +1,48 @@
-// How a session goes to a moment that has to be found first.
+// The Session actions that search for a time before going there.
 #include <algorithm>
 #include <array>
 
 #include "app/session/session.h"
 #include "app/text/short_text.h"
-#include "raft/core/overloaded.h"
+#include "raft/core/reflection.h"
 #include "raft/history/event_rows.h"
 
 namespace app {
 namespace {
 
-// One frame looks through at most about so many events.
-constexpr std::uint64_t kEventsAtOnce = 30'000;
+// The approximate number of events searched per frame.
+constexpr std::uint64_t kSearchEventsPerFrame = 30'000;
 
-// How far ahead the next row of the event list may be, and how far back the last message.
+// How far to search ahead for the next row of the event list, and back for the last message.
 constexpr sim::Time kNextRowWithin = 60 * sim::kSecond;
 constexpr sim::Time kMessageWithin = 60 * sim::kSecond;
 
-// What to say if there is none: `where` is "none" ahead, "earlier" behind.
-Notice in_vain(const SearchTarget& target, std::string_view where, sim::Time within) {
-    constexpr std::array<std::string_view, sim::kEventKindCount> kKinds{"election", "commit", "role", "fault"};
-    std::string what = "condition";
+// Returns the notice for a failed search. `direction` is "none" for a forward search and "earlier" for a backward one.
+Notice not_found_notice(const SearchTarget& target, std::string_view direction, sim::Time within) {
+    constexpr std::array<std::string_view, history::kEventKindCount> kKinds{"election", "commit", "role", "fault"};
+    std::string kind_name = "condition";
     std::string node;
-    if (const auto* kind = std::get_if<sim::EventKind>(&target)) what = kKinds.at(static_cast<std::size_t>(*kind));
+    if (const auto* kind = std::get_if<history::EventKind>(&target))
+        kind_name = kKinds.at(static_cast<std::size_t>(*kind));
     if (const auto* message = std::get_if<MessageTo>(&target)) {
-        what = "message";
+        kind_name = "message";
         node = raft::name_of(message->node);
     }
     if (const auto* applied = std::get_if<RuleApplied>(&target)) {
-        what = applied->node ? "rule_at_node" : "rule";
+        kind_name = applied->node ? "rule_at_node" : "rule";
         if (applied->node) node = raft::name_of(*applied->node);
     }
-    if (std::holds_alternative<BrokenProperty>(target)) what = "property";
-    return {.key = "sought." + std::string(where) + "_" + what,
+    if (std::holds_alternative<BrokenProperty>(target)) kind_name = "property";
+    return {.key = "sought." + std::string(direction) + "_" + kind_name,
             .values = {{"time", seconds_text(within, 0)}, {"node", node}}};
 }
 
-// The last time before a moment at which it happened; nothing: it did not.
-struct Before {
-    const sim::History& history;
+// Finds the last occurrence of a target before `now`, or nullopt.
+struct LastOccurrence {
+    const history::History& history;
     sim::Time now;
 
-    std::optional<sim::Time> operator()(sim::EventKind kind) const {
+    std::optional<sim::Time> operator()(history::EventKind kind) const {
         const auto& all = history.highlights().all();
         for (std::size_t i = history.highlights().first_after(now - 1); i-- > 0;) {
             if (all[i].is(kind)) return all[i].at;
@@ -49,15 +50,15 @@ struct Before {
         return std::nullopt;
     }
     std::optional<sim::Time> operator()(const MessageTo& message) const {
-        const sim::EventRange events = history.events(std::max<sim::Time>(0, now - kMessageWithin), now - 1);
+        const history::EventRange events = history.events(std::max<sim::Time>(0, now - kMessageWithin), now - 1);
         for (auto event = events.end(); event != events.begin();) {
-            const sim::Record& record = (*--event).record;
+            const history::Record& record = (*--event).record;
             if (record.is(sim::MessageEvent::Kind::Delivered) && record.node == message.node) return record.at;
         }
         return std::nullopt;
     }
-    std::optional<sim::Time> operator()(const RuleApplied& by) const {
-        const sim::Time last = now == 0 ? -1 : history.rules_at(now - 1).of(by.rule, by.node).last();
+    std::optional<sim::Time> operator()(const RuleApplied& applied) const {
+        const sim::Time last = now == 0 ? -1 : history.rules_at(now - 1).of(applied.rule, applied.node).last();
         return last < 0 ? std::nullopt : std::optional(last);
     }
 };
@@ -70,75 +71,76 @@ std::optional<Session::Progress> Session::progress() const {
     return Progress{search_->from(), search_->latest(), search_->at(), true};
 }
 
-Session::Result Session::take(const StepAlongRows& step) {
+Session::Result Session::handle(const StepToRow& step) {
     playing_ = false;
-    const sim::Highlights& known = history().highlights();
+    const history::Highlights& known = history().highlights();
     if (!step.forward) {
-        const auto row = row_before(known, now_, step.unfolded);
+        const auto row = history::row_before(known, now_, step.expanded);
         go_to(row ? row->to : 0);
         return {};
     }
-    const auto row = row_after(known, now_, step.unfolded);
+    const auto row = history::row_after(known, now_, step.expanded);
     if (row && !row->open) {
         go_to(row->to);
         return {};
     }
-    // In manual mode nothing goes on by itself: what the user let happen is a step, though it may be worth no row.
-    if (world_.config.pace == sim::Pace::ByHand && now_ < history().known_until()) {
-        go_to(run_.next_event(place()));
+    // In manual mode, each event that the user triggered is a step, even if it has no row.
+    if (world_.config.time_mode == sim::TimeMode::Manual && now_ < history().known_until()) {
+        go_to(run_.next_event(position()));
         return {};
     }
-    // What is repeated again and again may go on after all that is known: the whole of it is one step.
+    // A repeating row may continue beyond the known history, and all of it is one step.
     const sim::Time from = history().known_until();
-    NextRow next{.known = known,
-                 .unfolded = step.unfolded,
+    NextRow next{.highlights = known,
+                 .expanded = step.expanded,
                  .after = now_,
-                 .so_far = row ? std::optional(row->to) : std::nullopt};
-    search_ = EventSearch(run_, {shown_, from}, std::move(next), std::min(from + kNextRowWithin, sim::kLatest))
-                  .then({.key = "sought.none_row", .values = {{"time", seconds_text(kNextRowWithin, 0)}}});
-    search_on();
-    return take_news();
+                 .partial_end = row ? std::optional(row->to) : std::nullopt};
+    search_ = EventSearch(run_, {branch_, from}, std::move(next), std::min(from + kNextRowWithin, sim::kLatest))
+                  .with_outcome({.key = "sought.none_row", .values = {{"time", seconds_text(kNextRowWithin, 0)}}});
+    continue_search();
+    return take_notice();
 }
 
-Session::Result Session::take(const GoOnTo& action) {
+Session::Result Session::handle(const SeekForward& action) {
     playing_ = false;
     const sim::Time latest = std::min(now_ + action.within, sim::kLatest);
-    if (const auto* condition = std::get_if<lesson::Condition>(&action.what)) {
-        lesson::Tally nothing;
-        nothing.listen_for(*condition);
-        if (lesson::holds(*condition, {world_, nothing})) return Notice{.key = "sought.already", .values = {}};
+    if (const auto* condition = std::get_if<lesson::Condition>(&action.target)) {
+        lesson::EventCounter empty_tally;
+        empty_tally.listen_for(*condition);
+        if (lesson::holds(*condition, {world_, empty_tally})) return Notice{.key = "sought.already", .values = {}};
     }
-    search_ = EventSearch(run_, place(), action.what, latest)
-                  .then(in_vain(action.what, "none", action.within), action.at_once);
-    search_on();
-    return take_news();
+    search_ = EventSearch(run_, position(), action.target, latest)
+                  .with_outcome(not_found_notice(action.target, "none", action.within), action.immediate);
+    continue_search();
+    return take_notice();
 }
 
-Session::Result Session::take(const GoBackTo& action) {
+Session::Result Session::handle(const SeekBackward& action) {
     playing_ = false;
-    const std::optional<sim::Time> found = std::visit(Before{history(), now_}, action.what);
+    const std::optional<sim::Time> found = std::visit(LastOccurrence{history(), now_}, action.target);
     if (!found) {
-        const auto target = std::visit([](const auto& what) -> SearchTarget { return what; }, action.what);
-        return in_vain(target, "earlier", kMessageWithin);
+        const auto target =
+            std::visit([](const auto& alternative) -> SearchTarget { return alternative; }, action.target);
+        return not_found_notice(target, "earlier", kMessageWithin);
     }
     go_to(*found);
     return {};
 }
 
-// The run stands still until it is found.
-void Session::search_on() {
-    const EventSearch::Found found = search_->look(kEventsAtOnce);
-    if (found == EventSearch::Found::NotYet) return;
+// The run does not advance until the search ends.
+void Session::continue_search() {
+    const EventSearch::Status status = search_->advance(kSearchEventsPerFrame);
+    if (status == EventSearch::Status::Searching) return;
     const EventSearch search = std::move(*search_);
     search_.reset();
-    if (found == EventSearch::Found::Nowhere) {
-        // Nothing at all happens: that says more than that this event does not.
-        const bool quiet = search.all_is_quiet() && search.at() == search.from();
-        news_ = quiet ? Notice{.key = "keys.why_quiet", .values = {}} : search.in_vain();
-    } else if (search.at_once()) {
+    if (status == EventSearch::Status::NotFound) {
+        // "Nothing happens" is more informative than "this event does not happen".
+        const bool quiet = search.is_quiescent() && search.at() == search.from();
+        pending_notice_ = quiet ? Notice{.key = "keys.why_quiet", .values = {}} : search.not_found_notice();
+    } else if (search.immediate()) {
         go_to(search.at());
     } else {
-        halt_ = search.at();
+        pause_at_ = search.at();
         playing_ = true;
     }
 }

@@ -1,5 +1,5 @@
-// What the user did to a run, in order. Each action is a step from one place of the run's tree to another, so undoing
-// it is a step back.
+// The user's actions on a run, in order. Each action is a step from one position in the run's tree to another, so
+// undoing it is a step back.
 #pragma once
 
 #include <cstddef>
@@ -12,50 +12,51 @@ namespace app {
 
 class UndoHistory {
   public:
-    // Inputs, by which a branch went on or another one began; or going to another branch, or deleting some.
+    // One action: inputs that extended a branch or started a new one, a switch to another branch, or a deletion of
+    // branches.
     struct Step {
-        sim::Place before;
-        sim::BranchId after = 0;
-        std::size_t input = 0;   // the index of its first input in the line of `after`
-        std::size_t cut_off = 0; // so many later actions of the line before are not in the line after it
-        sim::Time at = 0;        // when it took effect: in manual mode later than `before`
-        std::vector<sim::BranchId> put_away = {};
+        history::BranchTime before;
+        history::BranchId after = 0;
+        std::size_t input = 0;           // the index of its first input in the inputs of `after`
+        std::size_t dropped_actions = 0; // the number of later actions on the old branch that the new branch lacks
+        sim::Time at = 0;                // when it took effect; in manual mode, later than `before`
+        std::vector<history::BranchId> deleted = {};
 
         bool began_branch() const { return before.branch != after; }
-        bool has_inputs() const { return put_away.empty() && !began_branch(); } // on the line that was shown
+        bool has_inputs() const { return deleted.empty() && !began_branch(); } // added to the current branch
     };
 
-    // Steps that were undone cannot be done again after it.
+    // Discards the steps that were undone, so they can no longer be redone.
     void add(Step step);
-    // All that is known is this, and it is done.
+    // Replaces the history with these steps, all of them done.
     void reset(std::vector<Step> steps = {});
 
     bool empty() const { return steps_.empty(); }
     bool can_undo() const { return done_ > 0; }
     bool can_redo() const { return done_ < steps_.size(); }
-    // How many actions the newest step cut off; 0: there is nothing to bring back.
-    std::size_t cut_off() const { return done_ > 0 ? steps_[done_ - 1].cut_off : 0; }
+    // Returns how many actions the latest step dropped; 0 means that there is nothing to restore.
+    std::size_t dropped_actions() const { return done_ > 0 ? steps_[done_ - 1].dropped_actions : 0; }
 
-    // Is there a step that began another branch?
+    // Returns whether any done step started another branch.
     bool began_branch() const;
 
-    // Each changes the run and gives the place to show; nothing where the user stays. There must be such a step.
-    std::optional<sim::Place> undo(sim::Run& run) { return go_to(run, done_ - 1); }
-    std::optional<sim::Place> redo(sim::Run& run) { return go_to(run, done_ + 1); }
-    // Back to before the newest step that began another branch.
-    std::optional<sim::Place> undo_branch(sim::Run& run);
+    // These change the run and return the position to show, or nullopt to stay. There must be a step to undo or redo.
+    std::optional<history::BranchTime> undo(history::Run& run) { return go_to(run, done_ - 1); }
+    std::optional<history::BranchTime> redo(history::Run& run) { return go_to(run, done_ + 1); }
+    // Undoes everything back to before the latest step that started another branch.
+    std::optional<history::BranchTime> undo_branch(history::Run& run);
 
-    // Is `shown` the line `other` without its newest actions, as undoing left it?
-    bool is_undone_part(sim::BranchId shown, sim::BranchId other) const {
-        return without_step_ == shown && can_redo() && steps_[done_].after == other;
+    // Returns whether `current` is the branch `other` without its latest actions, as created by undo.
+    bool is_undone_part(history::BranchId current, history::BranchId other) const {
+        return temporary_branch_ == current && can_redo() && steps_[done_].after == other;
     }
 
   private:
-    std::optional<sim::Place> go_to(sim::Run& run, std::size_t steps);
+    std::optional<history::BranchTime> go_to(history::Run& run, std::size_t steps);
 
     std::vector<Step> steps_;
-    std::size_t done_ = 0;                      // those before it are in force, the others undone
-    std::optional<sim::BranchId> without_step_; // a branch that only undoing made, until something is done on it
+    std::size_t done_ = 0;                              // the number of steps in effect; the rest are undone
+    std::optional<history::BranchId> temporary_branch_; // a temporary branch created by undo, until the user acts on it
 };
 
 } // namespace app

@@ -3,62 +3,62 @@
 #include <algorithm>
 #include <limits>
 
-#include "raft/core/overloaded.h"
-#include "raft/sim/log_of.h"
-#include "render/motion.h"
+#include "raft/core/reflection.h"
+#include "raft/sim/logs.h"
+#include "render/view.h"
 
 namespace app {
 namespace {
 
-constexpr sim::Time kShortestShown = 2 * sim::kMillisecond;
-constexpr sim::Time kLongestShown = 24 * 3600 * sim::kSecond;
+constexpr sim::Time kMinVisibleSpan = 2 * sim::kMillisecond;
+constexpr sim::Time kMaxVisibleSpan = 24 * 3600 * sim::kSecond;
 
-// Where the playhead rests while time runs: most of the width for what was, some for what comes.
-constexpr double kPlayheadPlace = 0.92;
+// The playhead's position during playback, as a fraction of the width: mostly past, with some space for the future.
+constexpr double kPlayheadPosition = 0.92;
 
 constexpr double kNoticeSeconds = 8;
 
-void show_times(ViewState& view_state, const ShowTimes& times) {
-    const sim::Time span = std::clamp(times.to - times.from, kShortestShown, kLongestShown);
-    view_state.shown_from = std::clamp<sim::Time>(times.from, 0, sim::kLatest);
-    view_state.shown_to = view_state.shown_from + span;
+void set_time_range(ViewState& view_state, const ShowTimeRange& range) {
+    const sim::Time span = std::clamp(range.to - range.from, kMinVisibleSpan, kMaxVisibleSpan);
+    view_state.visible_from = std::clamp<sim::Time>(range.from, 0, sim::kLatest);
+    view_state.visible_to = view_state.visible_from + span;
 }
 
-void follow(ViewState& view_state, sim::Time now) {
-    const sim::Time span = view_state.shown_to - view_state.shown_from;
-    const auto ahead = static_cast<sim::Time>(static_cast<double>(span) * kPlayheadPlace);
-    if (now >= view_state.shown_from && now <= view_state.shown_from + ahead) return;
-    view_state.shown_from = std::max<sim::Time>(0, now < view_state.shown_from ? now - span / 10 : now - ahead);
-    view_state.shown_to = view_state.shown_from + span;
+void follow_playhead(ViewState& view_state, sim::Time now) {
+    const sim::Time span = view_state.visible_to - view_state.visible_from;
+    const auto ahead = static_cast<sim::Time>(static_cast<double>(span) * kPlayheadPosition);
+    if (now >= view_state.visible_from && now <= view_state.visible_from + ahead) return;
+    view_state.visible_from = std::max<sim::Time>(0, now < view_state.visible_from ? now - span / 10 : now - ahead);
+    view_state.visible_to = view_state.visible_from + span;
 }
 
-// What was called last shows, where there is room for one of the two alone.
-void call_panel(ViewState& view_state) {
-    view_state.panel_called = view_state.panel_folds;
-    if (!view_state.both_fit) view_state.request_called = false;
+// If the panel and the request box do not both fit, the one opened last is shown.
+void reveal_panel(ViewState& view_state) {
+    view_state.panel_revealed = view_state.panel_collapsed;
+    if (!view_state.both_fit) view_state.request_revealed = false;
 }
 
-// A panel that has no room comes with its first tab and goes after its last one.
+// A collapsed panel opens at its first tab and closes after its last.
 void show_next_tab(ViewState& view_state) {
     if (view_state.tabs.empty()) return;
     const Tab first = view_state.tabs.or_first(Tab{});
     const auto next = view_state.tabs.after(view_state.tabs.or_first(view_state.tab));
-    if (!view_state.panel_folds) {
+    if (!view_state.panel_collapsed) {
         view_state.tab = next.value_or(first);
-    } else if (!view_state.panel_called) {
-        call_panel(view_state);
+    } else if (!view_state.panel_revealed) {
+        reveal_panel(view_state);
         view_state.tab = first;
     } else if (next) {
         view_state.tab = *next;
     } else {
-        view_state.panel_called = false;
+        view_state.panel_revealed = false;
     }
 }
 
-void fit_to(ViewState& view_state, const sim::World& world) {
-    if (view_state.near && *view_state.near >= world.node_count()) view_state.near.reset();
+void drop_missing_nodes(ViewState& view_state, const sim::World& world) {
+    if (view_state.zoomed_node && *view_state.zoomed_node >= world.node_count()) view_state.zoomed_node.reset();
     if (const auto node = view_state.selected_node(); node && *node >= world.node_count()) view_state.selected.reset();
-    if (view_state.several.bits() >> world.node_count() != 0) view_state.several = {};
+    if (view_state.multi_selection.bits() >> world.node_count() != 0) view_state.multi_selection = {};
     if (view_state.messages.nodes.bits() >> world.node_count() != 0) view_state.messages.nodes = {};
     if (view_state.draft.to && *view_state.draft.to >= world.node_count()) view_state.draft.to.reset();
 }
@@ -78,30 +78,31 @@ std::optional<raft::NodeId> ViewState::selected_node() const {
 }
 
 raft::NodeSet ViewState::selected_nodes() const {
-    if (!several.empty()) return several;
-    raft::NodeSet one;
-    if (const auto node = selected_node()) one.insert(*node);
-    return one;
+    if (!multi_selection.empty()) return multi_selection;
+    raft::NodeSet nodes;
+    if (const auto node = selected_node()) nodes.insert(*node);
+    return nodes;
 }
 
 raft::NodeSet ViewState::nodes_for_keys() const {
     const raft::NodeSet chosen = selected_nodes();
-    const auto under_keys = keyboard_focus ? node_of(hovered) : std::nullopt;
-    if (!under_keys || chosen.contains(*under_keys)) return chosen;
-    return raft::NodeSet{*under_keys};
+    const auto focused = keyboard_focus ? node_of(hovered) : std::nullopt;
+    if (!focused || chosen.contains(*focused)) return chosen;
+    return raft::NodeSet{*focused};
 }
 
 namespace {
 
-// The other way round for that one.
-raft::NodeSet with_or_without(raft::NodeSet nodes, raft::NodeId one) {
-    nodes.contains(one) ? nodes.remove(one) : nodes.insert(one);
+// Returns the set with `node` added or removed.
+raft::NodeSet toggled(raft::NodeSet nodes, raft::NodeId node) {
+    nodes.contains(node) ? nodes.remove(node) : nodes.insert(node);
     return nodes;
 }
 
-// One of them stays what the panels speak of: the one that was, if it is among them.
+// Selects the nodes. The panels describe one of them: `newest` if given, or else the previously selected node if it is
+// still among them.
 void select(ViewState& view_state, raft::NodeSet nodes, std::optional<raft::NodeId> newest) {
-    view_state.several = nodes.size() > 1 ? nodes : raft::NodeSet();
+    view_state.multi_selection = nodes.size() > 1 ? nodes : raft::NodeSet();
     const auto before = newest ? newest : view_state.selected_node();
     view_state.selected.reset();
     for (raft::NodeId node = 0; node < raft::kMaxNodes; ++node) {
@@ -112,57 +113,58 @@ void select(ViewState& view_state, raft::NodeSet nodes, std::optional<raft::Node
 
 } // namespace
 
-ShowTimes whole_run(const Session& session) {
+ShowTimeRange full_time_range(const Session& session) {
     const sim::Time end = std::max(session.end(), sim::kMillisecond);
-    return {0, end + part_of(end, kRoomForFuture / (1 - kRoomForFuture))};
+    return {0, end + fraction_of(end, kTrailingMargin / (1 - kTrailingMargin))};
 }
 
 void apply(ViewState& view_state, const ViewAction& action) {
     std::visit(raft::Overloaded{
                    [&](const Select& select) {
                        view_state.selected = select.target;
-                       view_state.selected_in = select.in;
-                       view_state.card = select.opens_card;
-                       view_state.several = {};
-                       // It comes into sight there, too.
+                       view_state.selected_in = select.picture;
+                       view_state.card_open = select.opens_card;
+                       view_state.multi_selection = {};
+                       // Scroll the log table to a selected entry.
                        const bool entry = select.target && std::holds_alternative<render::EntryTarget>(*select.target);
                        if (entry) view_state.logs_from = 0;
                    },
-                   [&](CloseNodeCard) { view_state.card = false; },
-                   [&](const ToggleSelected& also) {
-                       const raft::NodeSet nodes = with_or_without(view_state.selected_nodes(), also.node);
-                       const bool added = nodes.contains(also.node);
-                       select(view_state, nodes, added ? std::optional(also.node) : std::nullopt);
+                   [&](CloseNodeCard) { view_state.card_open = false; },
+                   [&](const ToggleSelected& toggle) {
+                       const raft::NodeSet nodes = toggled(view_state.selected_nodes(), toggle.node);
+                       const bool added = nodes.contains(toggle.node);
+                       select(view_state, nodes, added ? std::optional(toggle.node) : std::nullopt);
                    },
-                   [&](const SelectNodes& these) {
-                       select(view_state, view_state.selected_nodes().and_also(these.nodes), {});
+                   [&](const SelectNodes& added) {
+                       select(view_state, view_state.selected_nodes().union_with(added.nodes), {});
                    },
                    [&](const Hover& hover) {
-                       // The mouse went from one picture to another, which has said so already.
-                       if (!hover.target && hover.in != view_state.hovered_in) return;
-                       view_state.hovered_in = hover.in;
+                       // The mouse moved to another picture, which has already reported its own hover.
+                       if (!hover.target && hover.picture != view_state.hovered_in) return;
+                       view_state.hovered_in = hover.picture;
                        view_state.hovered = hover.target;
                        view_state.hovered_for = 0;
                    },
                    [&](const OpenMenu& menu) {
                        view_state.menu = menu;
-                       view_state.card = false;
+                       view_state.card_open = false;
                        view_state.open_menu = true;
                    },
                    [&](const ShowTab& show) {
                        view_state.tab = show.tab;
-                       if (view_state.hovered_in == Picture::Side) view_state.hovered.reset(); // its words are gone
-                       call_panel(view_state);
+                       // The hovered text is gone.
+                       if (view_state.hovered_in == Picture::Side) view_state.hovered.reset();
+                       reveal_panel(view_state);
                    },
                    [&](const AskWhyNot& ask) {
-                       view_state.asked = ask.claim;
-                       ++view_state.questions;
-                       view_state.asked_entry.reset();
+                       view_state.question = ask.claim;
+                       ++view_state.question_count;
+                       view_state.question_entry.reset();
                        view_state.tab = Tab::Why;
-                       call_panel(view_state);
+                       reveal_panel(view_state);
                    },
                    [&](ShowNextTab) { show_next_tab(view_state); },
-                   [&](ClosePanel) { view_state.panel_called = false; },
+                   [&](ClosePanel) { view_state.panel_revealed = false; },
                    [&](const ShowDialog& show) { view_state.dialog = show.dialog; },
                    [&](const ShowHelpPage& show) { view_state.help_page = show.page; },
                    [&](const PressedKey& pressed) {
@@ -170,78 +172,81 @@ void apply(ViewState& view_state, const ViewAction& action) {
                        view_state.pressed_for = 0;
                    },
                    [&](FocusRequestBox) {
-                       view_state.focus_request_box = view_state.request_called = true;
-                       if (!view_state.both_fit) view_state.panel_called = false;
+                       view_state.focus_request_box = view_state.request_revealed = true;
+                       if (!view_state.both_fit) view_state.panel_revealed = false;
                    },
                    [&](FocusNextPart) {
                        view_state.keyboard_focus = true;
                        view_state.focus = ViewState::Focus::NextPart;
                    },
                    [&](LeaveKeyboardFocus) { view_state.keyboard_focus = false; },
-                   [&](const ShowTimes& times) { show_times(view_state, times); },
+                   [&](const ShowTimeRange& range) { set_time_range(view_state, range); },
                    [&](const FilterLane& lane) {
                        raft::NodeSet& nodes = view_state.messages.nodes;
-                       nodes = with_or_without(nodes, lane.node);
+                       nodes = toggled(nodes, lane.node);
                    },
-                   [&](const ShowHeartbeats& show) { view_state.messages.heartbeats = show.shown; },
+                   [&](const ShowHeartbeats& show) { view_state.messages.heartbeats = show.visible; },
                    [&](ShowAllMessages) { view_state.messages = {}; },
                    [&](const ShowLogsFrom& show) { view_state.logs_from = show.index; },
-                   [&](ToggleSmallEvents) { view_state.small_events = !view_state.small_events; },
-                   [&](const FoldEvent& fold) {
-                       if (view_state.unfolded.erase(fold.number) == 0) view_state.unfolded.insert(fold.number);
+                   [&](ToggleMinorEvents) { view_state.minor_events = !view_state.minor_events; },
+                   [&](const ToggleEventExpanded& toggle) {
+                       if (view_state.expanded.erase(toggle.number) == 0) view_state.expanded.insert(toggle.number);
                    },
-                   [&](const UnfoldRule& unfold) {
-                       view_state.rule = view_state.rule == unfold.rule ? std::nullopt : std::optional(unfold.rule);
+                   [&](const ToggleRuleExpanded& toggle) {
+                       view_state.expanded_rule =
+                           view_state.expanded_rule == toggle.rule ? std::nullopt : std::optional(toggle.rule);
                    },
-                   [&](const UnfoldProperty& unfold) {
-                       view_state.property =
-                           view_state.property == unfold.property ? std::nullopt : std::optional(unfold.property);
+                   [&](const TogglePropertyExpanded& toggle) {
+                       view_state.expanded_property = view_state.expanded_property == toggle.property
+                                                          ? std::nullopt
+                                                          : std::optional(toggle.property);
                    },
-                   [&](const RememberStep& step) { view_state.step = step.kind; },
-                   [&](const ZoomToNode& look) {
-                       const bool back = !look.node || view_state.near == look.node;
-                       view_state.near = back ? std::nullopt : look.node;
+                   [&](const RememberStep& step) { view_state.step_kind = step.kind; },
+                   [&](const ZoomToNode& zoom) {
+                       const bool zooms_out = !zoom.node || view_state.zoomed_node == zoom.node;
+                       view_state.zoomed_node = zooms_out ? std::nullopt : zoom.node;
                    },
                    [&](const Compare& compare) {
-                       view_state.beside = compare.with;
-                       if (compare.with) view_state.notice.reset(); // it may offer to show the same future
-                       // It was of the other future alone.
-                       if (view_state.selected_in == Picture::StageBeside && is_message(view_state.selected))
+                       view_state.compared_branch = compare.branch;
+                       if (compare.branch) view_state.notice.reset(); // the notice may offer to show the same branch
+                       // A selected message belonged only to the other branch.
+                       if (view_state.selected_in == Picture::ComparisonStage && is_message(view_state.selected))
                            view_state.selected.reset();
                    },
-                   [&](const SelectNext& next) { view_state.next = next.input; },
+                   [&](const SelectNext& next) { view_state.selected_next = next.input; },
                    [&](DismissNotice) { view_state.notice.reset(); },
                    [&](DismissHint) { view_state.hint_closed = true; },
-                   [&](const ShowNotice& tell) { say(view_state, tell.notice); },
-                   [&](const HideClients& away) {
-                       view_state.put_away.insert(view_state.put_away.end(), away.clients.begin(), away.clients.end());
+                   [&](const ShowNotice& show) { show_notice(view_state, show.notice); },
+                   [&](const HideClients& hide) {
+                       view_state.hidden_clients.insert(view_state.hidden_clients.end(), hide.clients.begin(),
+                                                        hide.clients.end());
                    },
-                   [&](ShowAllClients) { view_state.put_away.clear(); },
-                   [&](const DrawNext& draw) {
-                       // Once the line is begun, nobody needs to hear how to draw it.
-                       if (draw.line == StageLine::None) view_state.notice.reset();
-                       view_state.next_line = draw.line;
+                   [&](ShowAllClients) { view_state.hidden_clients.clear(); },
+                   [&](const SetLineTool& draw) {
+                       // Once the line is started, the instructions for drawing it are obsolete.
+                       if (draw.tool == LineTool::None) view_state.notice.reset();
+                       view_state.line_tool = draw.tool;
                    },
                    [&](const RequestForm& draft) { view_state.draft = draft; },
                },
                action);
 }
 
-void say(ViewState& view_state, Notice notice) {
+void show_notice(ViewState& view_state, Notice notice) {
     view_state.notice = std::move(notice);
     view_state.notice_age = 0;
 }
 
-void complain(ViewState& view_state, std::string_view key, const std::string& what) {
-    say(view_state, {.trouble = true, .key = std::string(key), .values = {{"what", what}}});
+void show_error(ViewState& view_state, std::string_view key, const std::string& message) {
+    show_notice(view_state, {.is_error = true, .key = std::string(key), .values = {{"what", message}}});
 }
 
 void tick(ViewState& view_state, double seconds) {
     if (view_state.hovered) view_state.hovered_for += seconds;
     view_state.still_for += seconds;
     view_state.pressed_for += seconds;
-    // What has its place while the run is on a long way lets it wait.
-    if (!view_state.notice || view_state.on_way_for >= kWayDelay) return;
+    // A notice does not age while the seek progress is shown in its place.
+    if (!view_state.notice || view_state.seeking_for >= kSeekProgressDelay) return;
     view_state.notice_age += seconds;
     if (view_state.notice_age >= kNoticeSeconds) view_state.notice.reset();
 }
@@ -257,76 +262,78 @@ double next_change(const ViewState& view_state) {
 
 namespace {
 
-// Messages of another run or future are others, though numbered alike.
+// Another run or branch may use the same id for a different message.
 void forget_other_messages(ViewState& view_state, const Session& session) {
-    const sim::Run& run = session.run();
+    const history::Run& run = session.run();
     sim::Time common = -1;
-    for (sim::BranchId before = 0; before < run.branch_count(); ++before) {
-        if (run.identity(before) == view_state.line) common = run.common_until(before, session.place().branch);
+    for (history::BranchId before = 0; before < run.branch_count(); ++before) {
+        if (run.identity(before) == view_state.inputs_identity)
+            common = run.common_until(before, session.position().branch);
     }
     for (std::optional<render::Target>* target : {&view_state.selected, &view_state.hovered}) {
         if (!is_message(*target)) continue;
-        const sim::InFlight* here = session.world().network.find(std::get<render::MessageTarget>(**target).message);
-        if (here == nullptr || here->sent > common) target->reset();
+        const sim::InFlight* message = session.world().network.find(std::get<render::MessageTarget>(**target).message);
+        if (message == nullptr || message->sent > common) target->reset();
     }
 }
 
-struct EntryAskedAbout {
+struct QuestionEntry {
     raft::NodeId node;
     raft::Index* index;
 };
 
-std::optional<EntryAskedAbout> entry_asked_about(std::optional<why::Claim>& asked) {
-    if (!asked) return std::nullopt;
-    if (auto* committed = std::get_if<why::Committed>(&*asked))
-        return EntryAskedAbout{committed->node, &committed->index};
-    if (auto* known = std::get_if<why::KnowsCommitted>(&*asked)) return EntryAskedAbout{known->node, &known->index};
-    if (auto* safe = std::get_if<why::IsSafe>(&*asked)) return EntryAskedAbout{safe->node, &safe->index};
+std::optional<QuestionEntry> question_entry_of(std::optional<why::Claim>& question) {
+    if (!question) return std::nullopt;
+    if (auto* committed = std::get_if<why::Committed>(&*question))
+        return QuestionEntry{committed->node, &committed->index};
+    if (auto* known = std::get_if<why::KnowsCommitted>(&*question)) return QuestionEntry{known->node, &known->index};
+    if (auto* safe = std::get_if<why::IsSafe>(&*question)) return QuestionEntry{safe->node, &safe->index};
     return std::nullopt;
 }
 
-// Who asks about an entry means that one: elsewhere it may have another place, or another one may have taken its own.
-void ask_about_same_entry(ViewState& view_state, const sim::World& world) {
-    const auto about = entry_asked_about(view_state.asked);
-    if (!about) return view_state.asked_entry.reset();
-    const raft::Log& log = sim::log_of(world.servers[about->node]);
-    const bool is_there = *about->index <= log.last_index();
-    if (!view_state.asked_entry) {
-        if (is_there) view_state.asked_entry = log.at(*about->index);
+// Keeps a question about an entry attached to that entry. At another time or on another branch the entry may have a
+// different index, or may have been replaced.
+void track_question_entry(ViewState& view_state, const sim::World& world) {
+    const auto subject = question_entry_of(view_state.question);
+    if (!subject) return view_state.question_entry.reset();
+    const raft::Log& log = sim::log_of(world.servers[subject->node]);
+    const bool in_log = *subject->index <= log.last_index();
+    if (!view_state.question_entry) {
+        if (in_log) view_state.question_entry = log.at(*subject->index);
         return;
     }
-    if (is_there && log.at(*about->index) == *view_state.asked_entry) return;
+    if (in_log && log.at(*subject->index) == *view_state.question_entry) return;
     raft::Index index = log.last_index();
-    while (index > 0 && log.at(index) != *view_state.asked_entry)
+    while (index > 0 && log.at(index) != *view_state.question_entry)
         --index;
     if (index > 0) {
-        *about->index = index;
-    } else if (is_there) {
-        view_state.asked.reset();
+        *subject->index = index;
+    } else if (in_log) {
+        view_state.question.reset();
     }
 }
 
 } // namespace
 
 void follow_run(ViewState& view_state, const Session& session) {
-    ask_about_same_entry(view_state, session.world());
-    if (view_state.line != session.identity()) {
+    track_question_entry(view_state, session.world());
+    if (view_state.inputs_identity != session.identity()) {
         forget_other_messages(view_state, session);
         view_state.menu.reset();
-        view_state.unfolded.clear();
-        fit_to(view_state, session.world());
-        if (view_state.notice && view_state.notice->offers == Notice::Offer::OwnFuture) view_state.notice.reset();
+        view_state.expanded.clear();
+        drop_missing_nodes(view_state, session.world());
+        if (view_state.notice && view_state.notice->offer == Notice::Offer::UserBranch) view_state.notice.reset();
     }
-    // Undone, or left for the lesson: there is nothing to bring back any more.
-    const bool cut = view_state.notice && view_state.notice->offers == Notice::Offer::CutFuture;
-    if (cut && session.undo_history().cut_off() == 0) view_state.notice.reset();
-    const bool there = view_state.beside && session.run().has(*view_state.beside);
-    if (!there || *view_state.beside == session.place().branch) view_state.beside.reset();
-    if (view_state.now != session.now()) follow(view_state, session.now());
-    const bool changed = view_state.line != session.identity() || view_state.version != session.version() ||
+    // After an undo or a return to the lesson, there is nothing to restore.
+    const bool offers_restore = view_state.notice && view_state.notice->offer == Notice::Offer::ReplacedBranch;
+    if (offers_restore && session.undo_history().dropped_actions() == 0) view_state.notice.reset();
+    const bool exists = view_state.compared_branch && session.run().has(*view_state.compared_branch);
+    if (!exists || *view_state.compared_branch == session.position().branch) view_state.compared_branch.reset();
+    if (view_state.now != session.now()) follow_playhead(view_state, session.now());
+    const bool changed = view_state.inputs_identity != session.identity() || view_state.version != session.version() ||
                          view_state.now != session.now();
     if (changed) view_state.still_for = 0;
-    view_state.line = session.identity();
+    view_state.inputs_identity = session.identity();
     view_state.version = session.version();
     view_state.now = session.now();
 }

@@ -11,39 +11,40 @@
 #include "app/text/short_text.h"
 #include "app/text/unusual_settings_text.h"
 #include "raft/why/what_if.h"
-#include "render/short_words.h"
+#include "render/format.h"
 
 namespace app {
 namespace {
 
-using render::Words;
+using render::Catalog;
 using why::Case;
 using why::Hindrance;
 using why::Need;
-using why::Standing;
+using why::Status;
 
-std::string_view name_of(Standing standing) {
-    switch (standing) {
-        case Standing::Met: return "met";
-        case Standing::Waits: return "waits";
-        case Standing::Missing: return "missing";
+std::string_view name_of(Status status) {
+    switch (status) {
+        case Status::Met: return "met";
+        case Status::Waits: return "waits";
+        case Status::Missing: return "missing";
     }
     return {};
 }
 
-// Empty if it never happens by itself.
-std::string left_until(sim::Time due, sim::Time now) {
+// Formats the time left until `due`. Empty if it never happens on its own.
+std::string time_left_text(sim::Time due, sim::Time now) {
     if (due == sim::kNever) return {};
     return render::milliseconds(std::max<sim::Time>(0, due - now));
 }
 
-// For a condition about a leader: another one leads a later term, or a majority is in one without a leader.
+// For a condition about a leader: returns the variant for another leader in a later term, or for a majority in a later
+// term without a leader.
 std::string_view variant_of_term(const why::Condition& condition) {
     if (condition.other_term == 0) return "";
     return condition.peer == raft::kNobody ? "over" : "old";
 }
 
-// Conditions about one node, whose title says what hinders it.
+// Conditions about one node whose title names the hindrance.
 struct VariantByHindrance {
     Need need;
     Hindrance by;
@@ -78,29 +79,31 @@ constexpr std::array kVariantsByHindrance = std::to_array<VariantByHindrance>({
 std::string_view variant_of_hindrance(Need need, Hindrance by) {
     if (need == Need::IsAsked && gives_no_answer(by)) return "ignored";
     const auto* const found = std::ranges::find_if(
-        kVariantsByHindrance, [&](const VariantByHindrance& one) { return one.need == need && one.by == by; });
+        kVariantsByHindrance, [&](const VariantByHindrance& entry) { return entry.need == need && entry.by == by; });
     return found == kVariantsByHindrance.end() ? "" : found->variant;
 }
 
-// What the elections say that came instead of what was asked for.
+// Returns the variant that describes the elections that happened instead of the expected event.
 std::string_view variant_of_elections(const why::Condition& condition) {
     const why::Elections& elections = condition.elections;
-    const bool stands = elections.all > 0 || elections.open;
-    if (condition.peer != raft::kNobody) return stands ? "no_vote" : "never_asks";
-    if (condition.node != raft::kNobody) return !stands ? "never_stands" : elections.won == 0 ? "never_wins" : "";
+    const bool has_elections = elections.all > 0 || elections.open;
+    if (condition.peer != raft::kNobody) return has_elections ? "no_vote" : "never_asks";
+    if (condition.node != raft::kNobody)
+        return !has_elections ? "never_stands" : elections.won == 0 ? "never_wins" : "";
     if (elections.won > 2) return elections.winners == 1 ? "leader_returns" : "leader_changes";
     return elections.all > 0 && elections.won == 0 ? "nobody_wins" : "";
 }
 
 // "elections: 12 · votes too late: 9 · votes lost: 3", the most frequent reason first.
-void add_elections(const why::Condition& condition, const Words& words, std::vector<std::string>& parts) {
+void add_elections(const why::Condition& condition, const Catalog& catalog, std::vector<std::string>& parts) {
     const why::Elections& elections = condition.elections;
     const auto add = [&](std::string_view name, int count) {
         if (count == 0) return;
         const std::string key = "elections." + std::string(name);
-        parts.push_back(words.fill("act.part", {{"title", words.get(key)}, {"detail", std::to_string(count)}}));
+        parts.push_back(catalog.fill("act.part", {{"title", catalog.get(key)}, {"detail", std::to_string(count)}}));
     };
-    if (condition.peer != raft::kNobody) { // of one vote: the candidate may have won without it
+    // The condition is about one vote, and the candidate may have won without it.
+    if (condition.peer != raft::kNobody) {
         add("without_vote", elections.all - elections.won);
     } else {
         add("all", elections.all);
@@ -116,14 +119,14 @@ void add_elections(const why::Condition& condition, const Words& words, std::vec
     add("lost_messages", condition.lost_messages);
 }
 
-// The suffix of a variant of the text, for example if no node is concerned or if there is another reason. Empty: the
+// Returns the suffix of a text variant, for example if no node is concerned or there is another reason. Empty for the
 // usual text.
 std::string_view variant_of(const why::Condition& condition) {
-    const bool committed = condition.need == Need::IsCommitted && condition.standing == Standing::Met;
-    const bool counts = condition.needed > 0 || committed;
-    if (counts && condition.have.empty()) return "none";
-    const bool of_node = condition.need == Need::MajorityConnected || condition.need == Need::MajorityAnswered;
-    if (of_node && !condition.have.contains(condition.node)) return "others";
+    const bool committed = condition.need == Need::IsCommitted && condition.status == Status::Met;
+    const bool counts_nodes = condition.needed > 0 || committed;
+    if (counts_nodes && condition.have.empty()) return "none";
+    const bool is_about_node = condition.need == Need::MajorityConnected || condition.need == Need::MajorityAnswered;
+    if (is_about_node && !condition.have.contains(condition.node)) return "others";
     if (condition.which != Case::Usual) return why::kCaseNames[static_cast<std::size_t>(condition.which)];
     if (!condition.without.empty()) return variant_of_hindrance(condition.need, condition.without.front().by);
     switch (condition.need) {
@@ -135,7 +138,7 @@ std::string_view variant_of(const why::Condition& condition) {
             return condition.other_term == 0 ? "" : "only_old";
         case Need::HasLeader: return condition.other_term == 0 ? "" : "only_old";
         case Need::VoteIsFree:
-            return condition.standing != Standing::Met && condition.node == condition.peer ? "itself" : "";
+            return condition.status != Status::Met && condition.node == condition.peer ? "itself" : "";
         case Need::IsSentLog: return condition.peer == raft::kNobody ? "nobody" : "";
         case Need::IsDue: return condition.due == sim::kNever ? "by_hand" : "";
         case Need::PreviousMatches: return condition.index == 0 ? "start" : condition.term == 0 ? "no_term" : "";
@@ -144,8 +147,8 @@ std::string_view variant_of(const why::Condition& condition) {
     }
 }
 
-// Names each node that does not do what is required, with its reason. If the condition is about a single node, the
-// title may already name the reason.
+// Returns whether the detail lists each node that fails the condition, with its reason. If the condition is about a
+// single node, the title may already give the reason.
 bool lists_nodes(const why::Condition& condition) {
     switch (condition.need) {
         case Need::IsAsked:
@@ -161,93 +164,96 @@ bool lists_nodes(const why::Condition& condition) {
             return variant != "rule_off" && variant != "lost" && variant != "later_term" && variant != "earlier_term" &&
                    variant != "too_late" && variant != "paused";
         }
-        case Need::AsksLeader: // only if the title does not tell all
+        case Need::AsksLeader: // Only if the title is incomplete.
             return !condition.without.empty() && condition.without.front().link != Hindrance::None;
         default: return condition.needed > 0;
     }
 }
 
-std::string detail_of(const why::Condition& condition, const sim::World& world, const Words& words) {
+std::string detail_of(const why::Condition& condition, const sim::World& world, const Catalog& catalog) {
     const sim::Time now = world.now;
     std::vector<std::string> parts;
-    if (condition.needed > 0 && condition.standing != Standing::Met) {
-        const std::string_view of = condition.of == raft::Quorum::Of::OldMembers   ? "need.needed.of_old"
-                                    : condition.of == raft::Quorum::Of::NewMembers ? "need.needed.of_new"
-                                                                                   : "need.needed";
-        parts.push_back(words.fill(of, {{"needed", std::to_string(condition.needed)}}));
+    if (condition.needed > 0 && condition.status != Status::Met) {
+        const std::string_view needed_key = condition.of == raft::Quorum::Group::OldMembers   ? "need.needed.of_old"
+                                            : condition.of == raft::Quorum::Group::NewMembers ? "need.needed.of_new"
+                                                                                              : "need.needed";
+        parts.push_back(catalog.fill(needed_key, {{"needed", std::to_string(condition.needed)}}));
     }
-    if (condition.lacks_both && condition.standing != Standing::Met) {
-        const bool of_old = condition.of == raft::Quorum::Of::OldMembers;
-        parts.push_back(words.fill(
-            "need.lacks_both", {{"deciders", std::string(words.get(of_old ? "why.new_members" : "why.old_members"))}}));
+    if (condition.lacks_both && condition.status != Status::Met) {
+        const bool of_old = condition.of == raft::Quorum::Group::OldMembers;
+        parts.push_back(
+            catalog.fill("need.lacks_both",
+                         {{"deciders", std::string(catalog.get(of_old ? "why.new_members" : "why.old_members"))}}));
     }
-    if (lists_nodes(condition) && condition.standing != Standing::Met)
-        parts.push_back(hindrances_text(condition, words));
-    const std::string more = need_key(condition.need, "more");
-    const bool goes_back = condition.need != Need::PreviousMatches || condition.standing == Standing::Waits;
-    const bool unless = (condition.need == Need::Stands || condition.need == Need::HasCandidate) &&
-                        condition.peer != raft::kNobody && condition.which != Case::Overtaken;
-    // Without a rule, two entries may be committed in one place, and one that should be removed may stay.
-    const bool of_removal = condition.need == Need::PlaceIsFree || condition.need == Need::ConflictComes ||
-                            condition.need == Need::RequestIsNew;
-    const raft::RuleSet off = world.config.options.switched_off;
+    if (lists_nodes(condition) && condition.status != Status::Met) parts.push_back(hindrances_text(condition, catalog));
+    const std::string advice_key = need_key(condition.need, "more");
+    const bool is_backing_up = condition.need != Need::PreviousMatches || condition.status == Status::Waits;
+    const bool may_be_preempted = (condition.need == Need::Stands || condition.need == Need::HasCandidate) &&
+                                  condition.peer != raft::kNobody && condition.which != Case::Overtaken;
+    // With a rule disabled, two entries may be committed at one index, and an entry that should be removed may stay.
+    const bool is_about_removal = condition.need == Need::PlaceIsFree || condition.need == Need::ConflictComes ||
+                                  condition.need == Need::RequestIsNew;
+    const raft::RuleSet disabled = world.config.options.disabled_rules;
     const std::optional<raft::Rule> rule = why::rule_of(condition.need);
-    const bool certain = (!of_removal || off.empty()) && !(rule && off.contains(*rule));
+    const bool certain = (!is_about_removal || disabled.empty()) && !(rule && disabled.contains(*rule));
     const bool has_copies = condition.need != Need::EntryRemains || !condition.have.empty();
-    const bool of_entry = condition.which != Case::LeadsToo;
-    const bool is_gone = condition.need == Need::RequestIsNew && condition.later; // the copy in question
-    if (condition.standing != Standing::Met && goes_back && certain && has_copies && of_entry && !is_gone &&
-        words.contains(more))
-        parts.emplace_back(words.get(more));
+    const bool is_about_entry = condition.which != Case::LeadsToo;
+    const bool copy_is_gone = condition.need == Need::RequestIsNew && condition.later;
+    if (condition.status != Status::Met && is_backing_up && certain && has_copies && is_about_entry && !copy_is_gone &&
+        catalog.contains(advice_key))
+        parts.emplace_back(catalog.get(advice_key));
     const bool due_in_title = condition.need == Need::IsDue;
-    const bool has_time = condition.standing == Standing::Waits && !condition.later && condition.due != sim::kNever;
-    if (unless || (has_time && !due_in_title)) {
+    const bool has_time = condition.status == Status::Waits && !condition.later && condition.due != sim::kNever;
+    if (may_be_preempted || (has_time && !due_in_title)) {
         const std::string_view variant = variant_of(condition);
-        const bool again =
+        const bool is_retry =
             variant == "lost" || variant == "silence" || variant == "to_ask_again" || variant == "forgotten";
         const bool comes_first =
-            unless && !condition.later &&
+            may_be_preempted && !condition.later &&
             !(world.servers[condition.peer].up && world.servers[condition.peer].node.role == raft::Role::Leader);
-        // The timer may start anew before it runs out.
-        const bool restarts =
-            condition.need == Need::Stands && !unless && condition.due != world.servers[condition.node].timer_due;
-        const bool of_node = condition.need == Need::Stands && unless;
+        // The timer may be reset before it expires.
+        const bool restarts = condition.need == Need::Stands && !may_be_preempted &&
+                              condition.due != world.servers[condition.node].timer_due;
+        const bool is_about_node = condition.need == Need::Stands && may_be_preempted;
         const bool votes = condition.which == Case::VotesForOther;
-        const bool runs = !of_node || (world.servers[condition.node].up && !world.servers[condition.node].paused);
-        const std::string due = need_key(condition.need, votes         ? "votes_first"
-                                                         : !runs       ? "once_it_runs"
-                                                         : comes_first ? "comes_first"
-                                                         : unless      ? "unless"
-                                                         : again       ? "again"
-                                                         : restarts    ? "due_later"
-                                                                       : "due");
-        if (words.contains(due)) {
-            parts.push_back(words.fill(due, {{"left", left_until(condition.due, now)},
-                                             {"node", node_name(condition.node, words)},
-                                             {"peer", node_name(condition.peer, words)}}));
+        const bool is_up =
+            !is_about_node || (world.servers[condition.node].up && !world.servers[condition.node].paused);
+        const std::string due_key = need_key(condition.need, votes              ? "votes_first"
+                                                             : !is_up           ? "once_it_runs"
+                                                             : comes_first      ? "comes_first"
+                                                             : may_be_preempted ? "unless"
+                                                             : is_retry         ? "again"
+                                                             : restarts         ? "due_later"
+                                                                                : "due");
+        if (catalog.contains(due_key)) {
+            parts.push_back(catalog.fill(due_key, {{"left", time_left_text(condition.due, now)},
+                                                   {"node", node_name(condition.node, catalog)},
+                                                   {"peer", node_name(condition.peer, catalog)}}));
         }
     }
     if ((condition.need == Need::Stands || condition.need == Need::HasCandidate) && !condition.have.empty()) {
-        parts.push_back(words.fill("need.stands.refused_by", {{"names", spaced_names(condition.have)}}));
+        parts.push_back(catalog.fill("need.stands.refused_by", {{"names", spaced_names(condition.have)}}));
     }
-    if (condition.need == Need::ComesByItself) { // often the timing is to blame
-        add_elections(condition, words, parts);
-        const std::size_t counts = parts.size();
-        const std::vector<sim::TimingDoubt> doubts = doubts_in(world, world.config.timing);
-        for (const sim::TimingDoubt& doubt : doubts) {
-            if (doubt.kind <= sim::TimingDoubtKind::HeartbeatsLate) parts.push_back(doubt_text(doubt, words));
+    if (condition.need == Need::ComesByItself) { // The timing is often the cause.
+        add_elections(condition, catalog, parts);
+        const std::size_t size_before = parts.size();
+        const std::vector<sim::TimingWarning> warnings = timing_warnings(world, world.config.timing);
+        for (const sim::TimingWarning& warning : warnings) {
+            if (warning.kind <= sim::TimingWarningKind::HeartbeatsLate)
+                parts.push_back(timing_warning_text(warning, catalog));
         }
-        // Or lost messages, or a slow link. Elections that ended tell their reasons themselves.
-        if (parts.size() == counts && condition.elections.all == 0) {
+        // Other causes are lost messages or a slow link. Finished elections already list their own reasons.
+        if (parts.size() == size_before && condition.elections.all == 0) {
             const bool by_election = condition.elections.only_asked > 0 || condition.peer != raft::kNobody;
-            std::ranges::copy(hampering_conditions(world, by_election, words), std::back_inserter(parts));
-            // These may be to blame; which one is, if any, is not known.
-            if (parts.size() > counts) parts[counts] = words.fill("need.unusual", {{"text", parts[counts]}});
-            if (!doubts.empty()) parts.push_back(doubt_text(doubts.front(), words));
+            std::ranges::copy(obstructive_settings(world, by_election, catalog), std::back_inserter(parts));
+            // Any of these may be the cause, or none.
+            if (parts.size() > size_before)
+                parts[size_before] = catalog.fill("need.unusual", {{"text", parts[size_before]}});
+            if (!warnings.empty()) parts.push_back(timing_warning_text(warnings.front(), catalog));
         }
     }
     if (condition.resolves)
-        parts.emplace_back(words.get(condition.in_vain ? "need.resolves_in_vain" : "need.resolves"));
+        parts.emplace_back(catalog.get(condition.in_vain ? "need.resolves_in_vain" : "need.resolves"));
     std::string text;
     for (const std::string& part : parts) {
         if (part.empty()) continue;
@@ -256,144 +262,147 @@ std::string detail_of(const why::Condition& condition, const sim::World& world, 
     return text;
 }
 
-std::string title_of(const why::Condition& condition, const sim::World& world, const Words& words) {
-    const std::string key = need_key(condition.need, name_of(condition.standing));
+std::string title_of(const why::Condition& condition, const sim::World& world, const Catalog& catalog) {
+    const std::string key = need_key(condition.need, name_of(condition.status));
     const std::string_view variant = variant_of(condition);
     std::string variant_key = variant.empty() ? std::string() : need_key(condition.need, variant);
-    // Of the nodes that do not count, some may do what no member does.
+    // A node that does not count may fulfil the condition although no member does.
     const int members = condition.members.empty() ? world.node_count() : condition.members.size();
-    const bool all_count = condition.of == raft::Quorum::Of::Members && members == world.node_count();
-    if (variant == "none" && !all_count && words.contains(variant_key + "_of_members")) variant_key += "_of_members";
-    if (variant.empty() && condition.need == Need::MajorityAnswered && !all_count) {
+    const bool all_nodes_count = condition.of == raft::Quorum::Group::Members && members == world.node_count();
+    if (variant == "none" && !all_nodes_count && catalog.contains(variant_key + "_of_members"))
+        variant_key += "_of_members";
+    if (variant.empty() && condition.need == Need::MajorityAnswered && !all_nodes_count) {
         variant_key = need_key(condition.need, "of_members");
     }
     if ((variant.empty() || variant == "others") && condition.need == Need::MajorityConnected) {
         const sim::Server& server = world.servers[condition.node];
-        const std::string_view if_it_ran = variant.empty() ? "when_it_runs" : "others_when_it_runs";
-        if (!server.up || server.paused) variant_key = need_key(condition.need, if_it_ran);
+        const std::string_view when_up_variant = variant.empty() ? "when_it_runs" : "others_when_it_runs";
+        if (!server.up || server.paused) variant_key = need_key(condition.need, when_up_variant);
     }
     if (variant == "none" && condition.need == Need::MajorityConnected && condition.node != raft::kNobody) {
         variant_key = need_key(condition.need, "none_of");
     }
-    const auto end = [&](raft::NodeId node) {
-        return node == raft::kClientSide ? std::string(words.get("app.client")) : node_name(node, words);
+    const auto endpoint_name = [&](raft::NodeId node) {
+        return node == raft::kClientSide ? std::string(catalog.get("app.client")) : node_name(node, catalog);
     };
-    std::string text = words.fill(words.contains(variant_key) ? variant_key : key,
-                                  {{"node", end(condition.node)},
-                                   {"peer", end(condition.peer)},
-                                   {"term", std::to_string(condition.term)},
-                                   {"other_term", std::to_string(condition.other_term)},
-                                   {"index", std::to_string(condition.index)},
-                                   {"names", spaced_names(condition.have)},
-                                   {"deciders", std::string(words.get(deciders_key(condition.of)))},
-                                   {"count", std::to_string(condition.have.size())},
-                                   {"nodes", std::to_string(members)},
-                                   {"time", condition.due == sim::kNever ? std::string() : seconds_text(condition.due)},
-                                   {"left", left_until(condition.due, world.now)}});
-    const bool counts_some = condition.needed > 0 && !all_count && condition.need != Need::MajorityAnswered &&
-                             (variant.empty() || variant == "only_asks");
-    if (counts_some)
-        text += words.fill("need.only_of", {{"deciders", std::string(words.get(deciders_key(condition.of)))}});
-    if (condition.standing == Standing::Met && condition.of != raft::Quorum::Of::Members)
-        text += other_majority_text(condition.of == raft::Quorum::Of::OldMembers, words);
+    std::string text =
+        catalog.fill(catalog.contains(variant_key) ? variant_key : key,
+                     {{"node", endpoint_name(condition.node)},
+                      {"peer", endpoint_name(condition.peer)},
+                      {"term", std::to_string(condition.term)},
+                      {"other_term", std::to_string(condition.other_term)},
+                      {"index", std::to_string(condition.index)},
+                      {"names", spaced_names(condition.have)},
+                      {"deciders", std::string(catalog.get(deciders_key(condition.of)))},
+                      {"count", std::to_string(condition.have.size())},
+                      {"nodes", std::to_string(members)},
+                      {"time", condition.due == sim::kNever ? std::string() : seconds_text(condition.due)},
+                      {"left", time_left_text(condition.due, world.now)}});
+    const bool counts_subset = condition.needed > 0 && !all_nodes_count && condition.need != Need::MajorityAnswered &&
+                               (variant.empty() || variant == "only_asks");
+    if (counts_subset)
+        text += catalog.fill("need.only_of", {{"deciders", std::string(catalog.get(deciders_key(condition.of)))}});
+    if (condition.status == Status::Met && condition.of != raft::Quorum::Group::Members)
+        text += other_majority_text(condition.of == raft::Quorum::Group::OldMembers, catalog);
     if (!condition.later) return text;
-    return words.fill("need.later", {{"time", seconds_text(why::kTried, 0)}, {"text", text}});
+    return catalog.fill("need.later", {{"time", seconds_text(why::kTrialDuration, 0)}, {"text", text}});
 }
 
-// The things in the picture that the condition is about.
-std::vector<sim::Target> things_of(const why::Condition& condition) {
-    std::vector<sim::Target> things;
-    const bool of_entry = condition.need == Need::StoredByMajority || condition.need == Need::HeldByMajority ||
-                          condition.need == Need::PlaceIsFree || condition.need == Need::RequestIsNew;
-    for (raft::NodeId node = 0; node < raft::kMaxNodes && of_entry; ++node) {
+// Returns the objects in the picture that the condition refers to.
+std::vector<sim::Target> targets_of(const why::Condition& condition) {
+    std::vector<sim::Target> targets;
+    const bool is_about_entry = condition.need == Need::StoredByMajority || condition.need == Need::HeldByMajority ||
+                                condition.need == Need::PlaceIsFree || condition.need == Need::RequestIsNew;
+    for (raft::NodeId node = 0; node < raft::kMaxNodes && is_about_entry; ++node) {
         if (!condition.have.contains(node)) continue;
         const bool leads = node == condition.node; // the leader's entry comes first: the others are copies of it
-        things.insert(leads ? things.begin() : things.end(), sim::EntryTarget{node, condition.index});
+        targets.insert(leads ? targets.begin() : targets.end(), sim::EntryTarget{node, condition.index});
     }
-    if (!things.empty()) return things;
-    const bool of_link = condition.need == Need::LinkWorks || condition.need == Need::HearsFromLeader ||
-                         condition.need == Need::LeaderHears;
-    if (of_link && condition.node < raft::kMaxNodes && condition.peer < raft::kMaxNodes) {
+    if (!targets.empty()) return targets;
+    const bool is_about_link = condition.need == Need::LinkWorks || condition.need == Need::HearsFromLeader ||
+                               condition.need == Need::LeaderHears;
+    if (is_about_link && condition.node < raft::kMaxNodes && condition.peer < raft::kMaxNodes) {
         return {sim::LinkTarget{std::min(condition.node, condition.peer), std::max(condition.node, condition.peer)}};
     }
-    const bool of_peer = condition.node >= raft::kMaxNodes || condition.need == Need::VoteIsFree;
-    const raft::NodeId node = of_peer ? condition.peer : condition.node;
-    if (node < raft::kMaxNodes) things.emplace_back(sim::NodeTarget{node});
-    return things;
+    const bool is_about_peer = condition.node >= raft::kMaxNodes || condition.need == Need::VoteIsFree;
+    const raft::NodeId node = is_about_peer ? condition.peer : condition.node;
+    if (node < raft::kMaxNodes) targets.emplace_back(sim::NodeTarget{node});
+    return targets;
 }
 
 // "B D"; or, if the reason lies between nodes, their links: "A B – C D E".
-std::string names_of(std::vector<why::Without> group, const Words& words) {
+std::string names_of(std::vector<why::Without> group, const Catalog& catalog) {
     raft::NodeSet nodes;
     std::string text;
-    for (const why::Without& one : group) {
-        if (one.others.empty()) nodes.insert(one.node);
+    for (const why::Without& entry : group) {
+        if (entry.others.empty()) nodes.insert(entry.node);
     }
-    for (const why::Without& one : group) {
-        const raft::NodeSet others = one.others;
+    for (const why::Without& entry : group) {
+        const raft::NodeSet others = entry.others;
         if (others.empty()) continue;
-        raft::NodeSet alike;
-        for (const why::Without& each : group) {
-            if (each.others == others) alike.insert(each.node);
+        raft::NodeSet same_links;
+        for (const why::Without& member : group) {
+            if (member.others == others) same_links.insert(member.node);
         }
-        for (why::Without& each : group) { // each link is named once
-            if (alike.contains(each.node)) each.others = {};
-            if (others.contains(each.node)) each.others = each.others.without(alike);
+        for (why::Without& member : group) { // each link is named once
+            if (same_links.contains(member.node)) member.others = {};
+            if (others.contains(member.node)) member.others = member.others.without(same_links);
         }
-        text += std::string(text.empty() ? "" : words.get("act.comma")) + spaced_names(alike) + " – " +
+        text += std::string(text.empty() ? "" : catalog.get("act.comma")) + spaced_names(same_links) + " – " +
                 spaced_names(others);
     }
-    return nodes.empty() ? text : spaced_names(nodes) + std::string(text.empty() ? "" : words.get("act.comma")) + text;
+    return nodes.empty() ? text
+                         : spaced_names(nodes) + std::string(text.empty() ? "" : catalog.get("act.comma")) + text;
 }
 
 } // namespace
 
-std::string_view deciders_key(raft::Quorum::Of of) {
-    switch (of) {
-        case raft::Quorum::Of::Members: return "why.members";
-        case raft::Quorum::Of::OldMembers: return "why.old_members";
-        case raft::Quorum::Of::NewMembers: return "why.new_members";
+std::string_view deciders_key(raft::Quorum::Group group) {
+    switch (group) {
+        case raft::Quorum::Group::Members: return "why.members";
+        case raft::Quorum::Group::OldMembers: return "why.old_members";
+        case raft::Quorum::Group::NewMembers: return "why.new_members";
     }
     return {};
 }
 
-std::string need_key(Need need, std::string_view how) {
-    return "need." + std::string(why::kNeedNames[static_cast<std::size_t>(need)]) + "." + std::string(how);
+std::string need_key(Need need, std::string_view suffix) {
+    return "need." + std::string(why::kNeedNames[static_cast<std::size_t>(need)]) + "." + std::string(suffix);
 }
 
-std::string hindrances_text(const why::Condition& condition, const Words& words) {
-    const auto reason_of = [](const why::Without& one) {
-        return std::tuple(one.by, one.stopped, one.link, one.newer_log);
+std::string hindrances_text(const why::Condition& condition, const Catalog& catalog) {
+    const auto reason_of = [](const why::Without& entry) {
+        return std::tuple(entry.by, entry.stopped, entry.link, entry.newer_log);
     };
     std::map<decltype(reason_of({})), std::vector<why::Without>> groups;
-    for (const why::Without& one : condition.without) {
-        if (one.by != Hindrance::None) groups[reason_of(one)].push_back(one);
+    for (const why::Without& entry : condition.without) {
+        if (entry.by != Hindrance::None) groups[reason_of(entry)].push_back(entry);
     }
     std::string text;
     for (const auto& [group, nodes] : groups) {
         const auto [by, stopped, link, newer_log] = group;
-        std::string reason(words.get("hindrance." + std::string(why::kHindranceNames[static_cast<std::size_t>(by)])));
-        if (link == Hindrance::Cut) reason += words.get("hindrance.and_cut");
-        if (link == Hindrance::Lossy) reason += words.get("hindrance.and_lossy");
-        if (stopped) reason += words.get("hindrance.and_stopped");
-        if (newer_log) reason += words.get("hindrance.and_newer_log");
+        std::string reason(catalog.get("hindrance." + std::string(why::kHindranceNames[static_cast<std::size_t>(by)])));
+        if (link == Hindrance::Cut) reason += catalog.get("hindrance.and_cut");
+        if (link == Hindrance::Lossy) reason += catalog.get("hindrance.and_lossy");
+        if (stopped) reason += catalog.get("hindrance.and_stopped");
+        if (newer_log) reason += catalog.get("hindrance.and_newer_log");
         text += (text.empty() ? "" : " · ") +
-                words.fill("act.part", {{"title", names_of(nodes, words)}, {"detail", reason}});
+                catalog.fill("act.part", {{"title", names_of(nodes, catalog)}, {"detail", reason}});
     }
     return text;
 }
 
-ConditionText text_of(const why::Condition& condition, const sim::World& world, const Words& words) {
+ConditionText text_of(const why::Condition& condition, const sim::World& world, const Catalog& catalog) {
     const bool by_snapshot =
         condition.need == Need::EntriesCome && (condition.which == Case::Snapshot || condition.which == Case::NoAnswer);
     const auto rule = by_snapshot                          ? std::optional(raft::Rule::SendSnapshot)
                       : condition.which == Case::Conflicts ? std::optional(raft::Rule::RemoveConflicts)
                                                            : why::rule_of(condition.need);
-    return {.standing = condition.resolves ? Standing::Waits : condition.standing,
-            .title = title_of(condition, world, words),
-            .detail = detail_of(condition, world, words),
-            .citation = rule ? citation_of(*rule, words) : std::string(),
-            .things = things_of(condition)};
+    return {.status = condition.resolves ? Status::Waits : condition.status,
+            .title = title_of(condition, world, catalog),
+            .detail = detail_of(condition, world, catalog),
+            .citation = rule ? citation_of(*rule, catalog) : std::string(),
+            .targets = targets_of(condition)};
 }
 
 } // namespace app

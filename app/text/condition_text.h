@@ -1,4 +1,4 @@
-// One condition of an answer to "why not?", in words.
+// Describes one condition of an answer to "why not?".
 #pragma once
 
 #include <string>
@@ -6,27 +6,28 @@
 #include <vector>
 
 #include "raft/why/conditions.h"
-#include "render/text.h"
+#include "render/catalog.h"
 
 namespace app {
 
 struct ConditionText {
-    why::Standing standing{};
+    why::Status status{};
     std::string title;
-    std::string detail;              // may be empty
-    std::string citation;            // "Leaders · §5.3"; may be empty
-    std::vector<sim::Target> things; // the things that it is about
+    std::string detail;               // may be empty
+    std::string citation;             // "Leaders · §5.3"; may be empty
+    std::vector<sim::Target> targets; // The objects that the condition refers to.
 };
 
-ConditionText text_of(const why::Condition& condition, const sim::World& world, const render::Words& words);
+ConditionText text_of(const why::Condition& condition, const sim::World& world, const render::Catalog& catalog);
 
 // The nodes that do not fulfil a condition, and why: "C D E: link cut · B: stopped".
-std::string hindrances_text(const why::Condition& condition, const render::Words& words);
+std::string hindrances_text(const why::Condition& condition, const render::Catalog& catalog);
 
-// The key of what those are called of whom a majority is needed: "new members".
-std::string_view deciders_key(raft::Quorum::Of of);
+// Returns the catalog key for the group of which a majority is needed, such as "new members".
+std::string_view deciders_key(raft::Quorum::Group group);
 
-// A key of these texts. Tests check that every language has them. `how`: "met", "waits", "missing" and others.
-std::string need_key(why::Need need, std::string_view how);
+// Returns the catalog key for a need. Tests check that every language has these keys. `suffix` is "met", "waits",
+// "missing" or similar.
+std::string need_key(why::Need need, std::string_view suffix);
 
 } // namespace app

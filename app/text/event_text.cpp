@@ -1,27 +1,29 @@
 #include "app/text/event_text.h"
 
+#include <algorithm>
 #include <array>
 #include <optional>
 #include <string_view>
 #include <vector>
 
+#include "app/text/event_list_text.h"
 #include "app/text/short_text.h"
-#include "app/text/timing_text.h"
-#include "raft/core/letters.h"
-#include "raft/core/message_fields.h"
-#include "render/short_words.h"
-#include "render/timeline/notable.h"
+#include "raft/core/foreign_command.h"
+#include "raft/core/message.h"
+#include "render/format.h"
+#include "render/stage/message_text.h"
+#include "render/timeline/mark_groups.h"
 
 namespace app {
 namespace {
 
 using raft::Fact;
 using raft::NodeEventKind;
-using render::Words;
+using render::Catalog;
 
-// A message whose entries are all in the log already.
+// Returns whether all entries of the message are already in the log.
 bool has_all_entries(const raft::NodeEvent& event) {
-    const auto previous = value_of(event.by, Fact::PrevIndex);
+    const auto previous = value_of(event.reason, Fact::PrevIndex);
     return previous && *previous < event.index;
 }
 
@@ -30,240 +32,247 @@ std::string key_named(std::string_view name) {
 }
 
 // The key of the event's title. Some events have variants.
-std::string key_of(const raft::NodeEvent& event, const Words& words) {
+std::string key_of(const raft::NodeEvent& event, const Catalog& catalog) {
     std::string usual = event_key(event.kind);
     const bool several = event.first < event.index;
     switch (event.kind) {
-        case NodeEventKind::GrantsVote: return event.again ? "event.grants_vote_again" : usual;
-        case NodeEventKind::RecognisesRetry: return is_passed(event.by) ? "event.recognises_old_request" : usual;
+        case NodeEventKind::GrantsVote: return event.repeated ? "event.grants_vote_again" : usual;
+        case NodeEventKind::RecognizesRetry:
+            return is_superseded_request(event.reason) ? "event.recognises_old_request" : usual;
         case NodeEventKind::RedirectsClient: return event.peer == raft::kNobody ? "event.knows_no_leader" : usual;
         case NodeEventKind::AcceptsHeartbeat: return has_all_entries(event) ? "event.has_the_entries" : usual;
         case NodeEventKind::AppendsRequest:
             if (event.entry.command.op == raft::Op::Members) return "event.appends_members";
-            return event.entry.command == raft::kUntoldEntry.command ? "event.appends_untold_request" : usual;
-        case NodeEventKind::Applies: { // what other systems answer is not told, and a no-op has no answer
+            return event.entry.command == raft::kUnknownEntry.command ? "event.appends_untold_request" : usual;
+        case NodeEventKind::Applies: { // An imported trace does not report results, and a no-op has none.
             const raft::Op op = event.entry.command.op;
             if (op == raft::Op::Members) return "event.applies_members";
-            return op == raft::Op::Other || op == raft::Op::Nothing ? "event.applies_without_answer" : usual;
+            return op == raft::Op::Other || op == raft::Op::NoOp ? "event.applies_without_answer" : usual;
         }
         case NodeEventKind::AppendsEntries: return several ? "event.appends_several_entries" : usual;
-        case NodeEventKind::LeavesEntriesOut: return several ? "event.leaves_several_entries_out" : usual;
+        case NodeEventKind::SkipsEntries: return several ? "event.leaves_several_entries_out" : usual;
         case NodeEventKind::LearnsCommit: return several ? "event.learns_several_commits" : usual;
         case NodeEventKind::IgnoresRule: {
-            const std::string of_rule = usual + "." + std::string(raft::info(event.by.rule).id);
-            return words.contains(of_rule) ? of_rule : usual;
+            const std::string rule_variant = usual + "." + std::string(raft::info(event.reason.rule).id);
+            return catalog.contains(rule_variant) ? rule_variant : usual;
         }
         default: return usual;
     }
 }
 
-// The key of an event in which a leader sends; empty for other events.
-std::string key_of_sending(const sim::Record& record, int nodes) {
-    if (record.is(sim::Record::kInParts)) return "event.sends_snapshot_part";
+// Returns the key for an event in which a leader sends messages, or an empty string for other events.
+std::string key_of_sending(const history::Record& record, int nodes) {
+    if (record.is(history::Record::kInParts)) return "event.sends_snapshot_part";
     if (!record.is(NodeEventKind::SendsHeartbeat)) return {};
     if (nodes == 1) return "event.sends_heartbeat_alone";
-    if (record.is(sim::Record::kAlone)) return "event.sends_heartbeat_to_nobody";
-    if (record.waits()) return "event.sends_heartbeat_later";
-    return record.is(sim::Record::kSnapshot) ? "event.sends_heartbeat_or_snapshot" : "event.sends_heartbeat";
+    if (record.is(history::Record::kAlone)) return "event.sends_heartbeat_to_nobody";
+    if (record.waits_for_disk()) return "event.sends_heartbeat_later";
+    return record.is(history::Record::kSnapshot) ? "event.sends_heartbeat_or_snapshot" : "event.sends_heartbeat";
 }
 
-// While a slow disk delays the step: the key that says which effect of the event is still missing.
-std::string_view waiting_key(const raft::NodeEvent& event, const sim::Record& record) {
-    if (!record.waits() || record.is(sim::Record::kAlone)) return "";
+// While a slow disk delays the step, returns the key that says which effect of the event is still missing.
+std::string_view waiting_key(const raft::NodeEvent& event, const history::Record& record) {
+    if (!record.waits_for_disk() || record.is(history::Record::kAlone)) return "";
     const raft::NodeEventInfo info = raft::info(event.kind);
-    if (info.is(raft::NodeEventInfo::Persists) && !event.again) return "why.not_on_disk";
+    if (info.is(raft::NodeEventInfo::Persists) && !event.repeated) return "why.not_on_disk";
     return info.is(raft::NodeEventInfo::SendsMessage) ? "why.not_sent" : "";
 }
 
-// The last judgement before a request is appended is whether it is a retry. But the node appends it because it leads.
-raft::NodeEvent event_of(const sim::Page& page, const sim::Record& record) {
-    raft::NodeEvent event = page.deed_of(record);
-    const bool appends = event.kind == NodeEventKind::AppendsRequest && event.by.rule == raft::Rule::AppendRequestOnce;
-    if (appends && event.by.held && !event.ignored.contains(raft::Rule::AppendOnlyAsLeader)) {
-        event.by = {.rule = raft::Rule::AppendOnlyAsLeader, .held = true, .facts = {}};
+// The last rule checked before a request is appended is whether it is a retry, but the reason to show is that the node
+// is leader.
+raft::NodeEvent event_of(const history::Page& page, const history::Record& record) {
+    raft::NodeEvent event = page.node_event_of(record);
+    const bool appends =
+        event.kind == NodeEventKind::AppendsRequest && event.reason.rule == raft::Rule::AppendRequestOnce;
+    if (appends && event.reason.held && !event.ignored.contains(raft::Rule::AppendOnlyAsLeader)) {
+        event.reason = {.rule = raft::Rule::AppendOnlyAsLeader, .held = true, .facts = {}};
     }
     return event;
 }
 
 // Joint consensus begins when all new servers have caught up; the judgement names only one of them.
-bool is_of_several_new_servers(const raft::NodeEvent& event) {
-    const bool caught_up = event.by.rule == raft::Rule::CatchUpBeforeVoting && event.by.held;
+bool adds_several_servers(const raft::NodeEvent& event) {
+    const bool caught_up = event.reason.rule == raft::Rule::CatchUpBeforeVoting && event.reason.held;
     if (!caught_up || event.entry.command.op != raft::Op::Members) return false;
     const raft::Configuration configuration = raft::configuration_of(event.entry.command);
     return configuration.is_joint() && configuration.members.without(configuration.old_members).size() > 1;
 }
 
-void describe_node_event(Sentence& sentence, const sim::Page& page, const sim::Record& record, int nodes,
-                         const Words& words) {
+void describe_node_event(Sentence& sentence, const history::Page& page, const history::Record& record, int nodes,
+                         const Catalog& catalog) {
     const raft::NodeEvent event = event_of(page, record);
     const bool has_command = event.entry.term != 0 || event.entry.command.op == raft::Op::Other;
-    sentence.tone = sim::importance_of(event.kind).tone;
+    sentence.tone = history::importance_of(event.kind).tone;
     const std::string sending = key_of_sending(record, nodes);
-    sentence.title = words.fill(sending.empty() ? key_of(event, words) : sending,
-                                {{"node", node_name(sentence.node, words)},
-                                 {"peer", node_name(event.peer, words)},
-                                 {"term", std::to_string(event.term)},
-                                 {"index", std::to_string(event.index)},
-                                 {"first", std::to_string(event.first)},
-                                 {"op", has_command ? command_text(event.entry.command) : std::string()},
-                                 {"result", std::to_string(event.result)}});
-    if (!record.says_why() && !event.refused_by) {
-        sentence.detail = words.get("why.not_told");
+    sentence.title = catalog.fill(sending.empty() ? key_of(event, catalog) : sending,
+                                  {{"node", node_name(sentence.node, catalog)},
+                                   {"peer", node_name(event.peer, catalog)},
+                                   {"term", std::to_string(event.term)},
+                                   {"index", std::to_string(event.index)},
+                                   {"first", std::to_string(event.first)},
+                                   {"op", has_command ? command_text(event.entry.command) : std::string()},
+                                   {"result", std::to_string(event.result)}});
+    if (!record.has_rule() && !event.refused_by) {
+        sentence.detail = catalog.get("why.not_told");
         return;
     }
-    // No rule decides that it counts. That the answer carries no later term is no reason.
+    // No rule decides that a pre-vote counts, and "the reply has no later term" would not explain it.
     if (event.kind == NodeEventKind::CountsPreVote) return;
-    // It takes note of the wish, because it leads. It may append nothing for now, such as while it hands over.
-    if (event.kind == NodeEventKind::ChangesMembers || event.kind == NodeEventKind::HandsOver) {
-        sentence.detail = judgement_text(event.by, page.stores_of(record), nodes, words);
+    // The node accepts the request because it is leader. It may not append anything yet, for example during a
+    // leadership transfer.
+    if (event.kind == NodeEventKind::ChangesMembers || event.kind == NodeEventKind::TransfersLeadership) {
+        sentence.detail = judgement_text(event.reason, page.holders_of(record), nodes, catalog);
         return;
     }
-    sentence.citation = citation_of(event.by.rule, words);
-    sentence.rule = event.refused_by.value_or(event.by.rule);
-    if (event.kind == NodeEventKind::IgnoresRule) { // the title already says that the rule is off
-        sentence.detail = ignored_judgement_text(event.by, page.stores_of(record), nodes, words);
+    sentence.citation = citation_of(event.reason.rule, catalog);
+    sentence.rule = event.refused_by.value_or(event.reason.rule);
+    if (event.kind == NodeEventKind::IgnoresRule) { // The title already says that the rule is disabled.
+        sentence.detail = ignored_judgement_text(event.reason, page.holders_of(record), nodes, catalog);
         return;
     }
     // An election after a split vote follows from a rule for candidates (§5.2).
-    if (event.kind == NodeEventKind::StartsElection && value_of(event.by, Fact::Votes)) {
-        sentence.citation = std::string(words.get("box.candidates")) + " · §5.2";
+    if (event.kind == NodeEventKind::StartsElection && value_of(event.reason, Fact::Votes)) {
+        sentence.citation = std::string(catalog.get("box.candidates")) + " · §5.2";
     }
-    if (event.kind == NodeEventKind::InstallsSnapshot && event.by.rule == raft::Rule::KeepLogBehindSnapshot) {
-        sentence.citation = std::string(words.get("box.install_snapshot")) + " 7, 8 · §7"; // what follows if 6 does not
+    if (event.kind == NodeEventKind::InstallsSnapshot && event.reason.rule == raft::Rule::KeepLogAfterSnapshot) {
+        // Steps 7 and 8 apply if step 6 does not.
+        sentence.citation = std::string(catalog.get("box.install_snapshot")) + " 7, 8 · §7";
     }
-    sentence.detail = judgement_text(event.by, page.stores_of(record), nodes, words);
+    sentence.detail = judgement_text(event.reason, page.holders_of(record), nodes, catalog);
     if (event.refused_by) {
-        sentence.detail = words.get(refusal_key(*event.refused_by));
-        sentence.citation = citation_of(*event.refused_by, words);
+        sentence.detail = catalog.get(refusal_key(*event.refused_by));
+        sentence.citation = citation_of(*event.refused_by, catalog);
     }
-    if (is_of_several_new_servers(event)) {
-        sentence.detail = words.fill("why.all_caught_up",
-                                     {{"index", std::to_string(value_of(event.by, Fact::CommitIndex).value_or(0))}});
+    if (adds_several_servers(event)) {
+        sentence.detail = catalog.fill(
+            "why.all_caught_up", {{"index", std::to_string(value_of(event.reason, Fact::CommitIndex).value_or(0))}});
     }
-    sentence.detail += ignored_text(event.ignored, words);
+    sentence.detail += ignored_text(event.ignored, catalog);
     const std::string_view waiting = waiting_key(event, record);
-    if (!waiting.empty()) sentence.detail += words.get(waiting);
+    if (!waiting.empty()) sentence.detail += catalog.get(waiting);
 }
 
-void describe_message(Sentence& sentence, const sim::Page& page, const sim::Record& record, const Words& words) {
-    const auto kind = static_cast<sim::MessageEvent::Kind>(record.what);
-    sentence.tone = record.is(sim::MessageEvent::Kind::Lost) ? sim::Tone::Trouble : sim::Tone::Quiet;
-    const auto end = [&](raft::NodeId node) {
-        return node == raft::kClientSide ? std::string(words.get("app.client")) : node_name(node, words);
+void describe_message(Sentence& sentence, const history::Page& page, const history::Record& record,
+                      const Catalog& catalog) {
+    const auto kind = static_cast<sim::MessageEvent::Kind>(record.subkind);
+    sentence.tone = record.is(sim::MessageEvent::Kind::Lost) ? history::Tone::Trouble : history::Tone::Quiet;
+    const auto endpoint_name = [&](raft::NodeId node) {
+        return node == raft::kClientSide ? std::string(catalog.get("app.client")) : node_name(node, catalog);
     };
     const bool sent = record.is(sim::MessageEvent::Kind::Sent);
-    sentence.title = words.fill(key_named(name_of(kind)), {{"type", std::string(raft::kBodyNames[record.body])},
-                                                           {"from", end(sent ? record.node : record.peer)},
-                                                           {"to", end(sent ? record.peer : record.node)}});
+    sentence.title = catalog.fill(key_named(name_of(kind)), {{"type", std::string(raft::kBodyNames[record.body])},
+                                                             {"from", endpoint_name(sent ? record.node : record.peer)},
+                                                             {"to", endpoint_name(sent ? record.peer : record.node)}});
     if (!record.is(sim::MessageEvent::Kind::Lost)) return;
-    const sim::LostBy by = page.lost_by(record);
-    if (by == sim::LostBy::Nothing) return;
-    sentence.detail = words.fill("lost." + std::string(name_of(by)), {{"to", end(record.node)}});
+    const sim::LostBy cause = page.lost_by(record);
+    if (cause == sim::LostBy::Nothing) return;
+    sentence.detail = catalog.fill("lost." + std::string(name_of(cause)), {{"to", endpoint_name(record.node)}});
 }
 
-void describe_timer(Sentence& sentence, const sim::Record& record, const Words& words) {
-    const bool election = static_cast<raft::Timer>(record.what) == raft::Timer::Election;
-    sentence.tone = election ? sim::Tone::Candidate : sim::Tone::Leader;
-    const bool by_hand = record.is(sim::Record::kByHand);
-    const std::string_view key = election ? (by_hand ? "event.election_timer_by_hand" : "event.election_timer_fires")
-                                          : (by_hand ? "event.heartbeat_timer_by_hand" : "event.heartbeat_timer_fires");
-    sentence.title = words.fill(key, {{"node", node_name(sentence.node, words)}});
+void describe_timer(Sentence& sentence, const history::Record& record, const Catalog& catalog) {
+    const bool election = static_cast<raft::Timer>(record.subkind) == raft::Timer::Election;
+    sentence.tone = election ? history::Tone::Candidate : history::Tone::Leader;
+    const bool manual = record.is(history::Record::kManual);
+    const std::string_view key = election ? (manual ? "event.election_timer_by_hand" : "event.election_timer_fires")
+                                          : (manual ? "event.heartbeat_timer_by_hand" : "event.heartbeat_timer_fires");
+    sentence.title = catalog.fill(key, {{"node", node_name(sentence.node, catalog)}});
 }
 
-void describe_disk(Sentence& sentence, const sim::Record& record, const Words& words) {
-    sentence.tone = sim::Tone::Quiet;
+void describe_disk(Sentence& sentence, const history::Record& record, const Catalog& catalog) {
+    sentence.tone = history::Tone::Quiet;
     const std::string vote = record.peer == raft::kNobody
-                                 ? std::string(words.get("disk.no_vote"))
-                                 : words.fill("disk.vote", {{"peer", node_name(record.peer, words)}});
-    const std::string log = record.last == 0 ? std::string(words.get("disk.no_log"))
-                                             : words.fill("disk.log", {{"index", std::to_string(record.last)}});
-    sentence.title = words.fill("event.disk_written", {{"node", node_name(sentence.node, words)},
-                                                       {"term", std::to_string(record.term)},
-                                                       {"vote", vote},
-                                                       {"log", log}});
+                                 ? std::string(catalog.get("disk.no_vote"))
+                                 : catalog.fill("disk.vote", {{"peer", node_name(record.peer, catalog)}});
+    const std::string log = record.last == 0 ? std::string(catalog.get("disk.no_log"))
+                                             : catalog.fill("disk.log", {{"index", std::to_string(record.last)}});
+    sentence.title = catalog.fill("event.disk_written", {{"node", node_name(sentence.node, catalog)},
+                                                         {"term", std::to_string(record.term)},
+                                                         {"vote", vote},
+                                                         {"log", log}});
 }
 
-std::string entries_text(raft::Index first, raft::Index last, const Words& words) {
-    return words.fill(first == last ? "undone.entry" : "undone.entries",
-                      {{"first", std::to_string(first)}, {"last", std::to_string(last)}});
+std::string entries_text(raft::Index first, raft::Index last, const Catalog& catalog) {
+    return catalog.fill(first == last ? "undone.entry" : "undone.entries",
+                        {{"first", std::to_string(first)}, {"last", std::to_string(last)}});
 }
 
-// What a stopped process lost because its slow disk had not written it; empty if nothing was lost.
-std::string lost_text(const sim::Undone& undone, const Words& words) {
+// Describes what a stopped process lost because its slow disk had not written it. Empty if nothing was lost.
+std::string lost_text(const sim::UnsavedState& undone, const Catalog& catalog) {
     std::vector<std::string> parts;
-    if (undone.term != 0) parts.push_back(words.fill("undone.term", {{"term", std::to_string(undone.term)}}));
+    if (undone.term != 0) parts.push_back(catalog.fill("undone.term", {{"term", std::to_string(undone.term)}}));
     if (undone.voted_for != raft::kNobody) {
-        parts.push_back(words.fill("undone.vote", {{"peer", node_name(undone.voted_for, words)}}));
+        parts.push_back(catalog.fill("undone.vote", {{"peer", node_name(undone.voted_for, catalog)}}));
     }
-    if (undone.last != 0) parts.push_back(entries_text(undone.first, undone.last, words));
+    if (undone.last != 0) parts.push_back(entries_text(undone.first, undone.last, catalog));
     std::string text;
-    const auto add = [&](const std::string& more) {
-        text += std::string(text.empty() ? "" : words.get("undone.and")) + more;
+    const auto add = [&](const std::string& part) {
+        text += std::string(text.empty() ? "" : catalog.get("undone.and")) + part;
     };
     for (const std::string& part : parts)
         add(part);
-    if (!text.empty()) text = words.fill("undone.not_on_disk", {{"what", text}});
-    if (undone.back_last != 0) {
-        text += text.empty() ? "" : words.get("undone.then");
-        text += words.fill("undone.back", {{"what", entries_text(undone.back_first, undone.back_last, words)}});
+    if (!text.empty()) text = catalog.fill("undone.not_on_disk", {{"what", text}});
+    if (undone.restored_last != 0) {
+        text += text.empty() ? "" : catalog.get("undone.then");
+        text +=
+            catalog.fill("undone.back", {{"what", entries_text(undone.restored_first, undone.restored_last, catalog)}});
     }
     if (undone.messages != 0) {
-        text += text.empty() ? "" : words.get("undone.then");
-        text += words.fill(undone.messages == 1 ? "undone.message" : "undone.messages",
-                           {{"count", std::to_string(undone.messages)}});
+        text += text.empty() ? "" : catalog.get("undone.then");
+        text += catalog.fill(undone.messages == 1 ? "undone.message" : "undone.messages",
+                             {{"count", std::to_string(undone.messages)}});
     }
     return text;
 }
 
-void describe_client(Sentence& sentence, const sim::ClientEvent& event, const Words& words) {
+void describe_client(Sentence& sentence, const sim::ClientEvent& event, const Catalog& catalog) {
     const bool answered = event.kind < sim::ClientEvent::Kind::Failed;
-    sentence.tone = answered ? sim::Tone::Client : sim::Tone::Trouble;
+    sentence.tone = answered ? history::Tone::Client : history::Tone::Trouble;
     // A read changes nothing, and may not need an entry.
-    const bool unread = !answered && event.command.op == raft::Op::Get;
-    const std::string key = unread ? "event.client_unknown_read" : key_named(name_of(event.kind));
-    sentence.title = words.fill(key, {{"client", std::to_string(event.client)},
-                                      {"node", node_name(event.node, words)},
-                                      {"op", command_text(event.command)},
-                                      {"result", std::to_string(event.result)}});
+    const bool is_unanswered_read = !answered && event.command.op == raft::Op::Get;
+    const std::string key = is_unanswered_read ? "event.client_unknown_read" : key_named(name_of(event.kind));
+    sentence.title = catalog.fill(key, {{"client", std::to_string(event.client)},
+                                        {"node", node_name(event.node, catalog)},
+                                        {"op", command_text(event.command)},
+                                        {"result", std::to_string(event.result)}});
 }
 
 // The same colours as on the timeline.
-sim::Tone tone_of(const sim::Input& input) {
+history::Tone tone_of(const sim::Input& input) {
     switch (render::tone_of(input)) {
-        case render::InputTone::Client: return sim::Tone::Client;
-        case render::InputTone::Timer: return sim::Tone::Candidate;
-        case render::InputTone::Trouble: return sim::Tone::Trouble;
+        case render::InputTone::Client: return history::Tone::Client;
+        case render::InputTone::Timer: return history::Tone::Candidate;
+        case render::InputTone::Trouble: return history::Tone::Trouble;
         case render::InputTone::Harmless: break;
     }
-    return sim::Tone::Quiet;
+    return history::Tone::Quiet;
 }
 
-// What the user did to a message, named by type and direction instead of its number; empty if the input is not about a
-// message.
-std::string message_input_text(const sim::Page& page, const sim::Record& record, const Words& words) {
-    const auto& subject = page.message_meant(record);
+// Describes an input that acts on a message, naming the message by type and direction instead of by number. Empty for
+// other inputs.
+std::string message_input_text(const history::Page& page, const history::Record& record, const Catalog& catalog) {
+    const auto& subject = page.referenced_message(record);
     if (!subject) return {};
-    const auto end = [&](raft::NodeId node) {
-        return node == raft::kClientSide ? std::string(words.get("app.client")) : node_name(node, words);
+    const auto endpoint_name = [&](raft::NodeId node) {
+        return node == raft::kClientSide ? std::string(catalog.get("app.client")) : node_name(node, catalog);
     };
-    const std::string message =
-        std::string(raft::kBodyNames[subject->body]) + " " + end(subject->from) + " → " + end(subject->to);
+    const std::string message = std::string(raft::kBodyNames[subject->body]) + " " + endpoint_name(subject->from) +
+                                " → " + endpoint_name(subject->to);
     const sim::Input& input = page.input_of(record);
     const auto* delay = std::get_if<sim::Delay>(&input);
     const std::string key = "input." + std::string(sim::name_of(input)) + "_named";
-    return words.fill(key, {{"message", message}, {"time", delay == nullptr ? "" : render::milliseconds(delay->by)}});
+    return catalog.fill(key, {{"message", message}, {"time", delay == nullptr ? "" : render::milliseconds(delay->by)}});
 }
 
-void describe_input(Sentence& sentence, const sim::Page& page, const sim::Record& record, int nodes,
-                    const Words& words) {
+void describe_input(Sentence& sentence, const history::Page& page, const history::Record& record, int nodes,
+                    const Catalog& catalog) {
     const sim::Input& input = page.input_of(record);
     sentence.tone = tone_of(input);
-    sentence.title = message_input_text(page, record, words);
+    sentence.title = message_input_text(page, record, catalog);
     if (const auto* set = std::get_if<sim::SetTiming>(&input)) {
-        sentence.title = timing_text(&page.timing_before(record), set->timing, words);
+        sentence.title = timing_text(&page.timing_before(record), set->timing, catalog);
     }
-    if (sentence.title.empty()) sentence.title = input_text(input, nodes, words);
-    sentence.detail = lost_text(page.undone_of(record), words);
+    if (sentence.title.empty()) sentence.title = input_text(input, nodes, catalog);
+    sentence.detail = lost_text(page.unsaved_state_of(record), catalog);
 }
 
 } // namespace
@@ -276,17 +285,109 @@ std::string event_key(NodeEventKind kind) {
     return key_named(raft::name_of(kind));
 }
 
-Sentence sentence_of(const sim::Page& page, const sim::Record& record, int nodes, const Words& words) {
+Sentence sentence_of(const history::Page& page, const history::Record& record, int nodes, const Catalog& catalog) {
     Sentence sentence{.at = record.at, .number = page.number_of(record), .node = record.node};
     switch (record.kind) {
-        case sim::Record::Kind::Deed: describe_node_event(sentence, page, record, nodes, words); break;
-        case sim::Record::Kind::Message: describe_message(sentence, page, record, words); break;
-        case sim::Record::Kind::Timer: describe_timer(sentence, record, words); break;
-        case sim::Record::Kind::Disk: describe_disk(sentence, record, words); break;
-        case sim::Record::Kind::Client: describe_client(sentence, page.client_of(record), words); break;
-        case sim::Record::Kind::Taken: describe_input(sentence, page, record, nodes, words); break;
+        case history::Record::Kind::NodeEvent: describe_node_event(sentence, page, record, nodes, catalog); break;
+        case history::Record::Kind::Message: describe_message(sentence, page, record, catalog); break;
+        case history::Record::Kind::Timer: describe_timer(sentence, record, catalog); break;
+        case history::Record::Kind::Disk: describe_disk(sentence, record, catalog); break;
+        case history::Record::Kind::Client: describe_client(sentence, page.client_of(record), catalog); break;
+        case history::Record::Kind::Input: describe_input(sentence, page, record, nodes, catalog); break;
     }
     return sentence;
+}
+
+std::vector<Sentence> cause_sentences(const history::Run& run, const why::EventAt& event, sim::Time earliest,
+                                      const render::Catalog& catalog, const why::Visit& on_cause) {
+    const int nodes = run.config().options.nodes;
+    std::vector<Sentence> causes;
+    std::vector<std::size_t> input_indices; // indices of the causes that are inputs of the user
+    bool previous_was_request = false;      // Whether the previous cause was a request sent by a client.
+    why::each_cause(run, event, earliest, [&](const history::RecordedEvent& cause, std::uint64_t led_to) {
+        on_cause(cause, led_to);
+        if (cause.number() == event.number) return;
+        const auto& [page, record] = cause;
+        // The sender's event already describes the message; only a lost message is a cause of its own.
+        if (record.kind == history::Record::Kind::Message && !record.is(sim::MessageEvent::Kind::Lost)) return;
+        // "Sends heartbeats" already implies that the heartbeat timer fired.
+        const bool heartbeat = record.kind == history::Record::Kind::Timer && !record.is(history::Record::kManual) &&
+                               static_cast<raft::Timer>(record.subkind) == raft::Timer::Heartbeat;
+        if (heartbeat && !causes.empty()) return;
+        // The user's input that gives a client a request, and the client's sending of it, happen at the same time: show
+        // only the input.
+        const bool is_request = record.kind == history::Record::Kind::Client &&
+                                static_cast<sim::ClientEvent::Kind>(record.subkind) == sim::ClientEvent::Kind::Asks;
+        const bool same_request =
+            record.kind == history::Record::Kind::Input && previous_was_request && causes.back().at == record.at;
+        previous_was_request = is_request;
+        if (same_request) causes.pop_back();
+        if (record.kind == history::Record::Kind::Input) input_indices.push_back(causes.size());
+        causes.push_back(sentence_of(page, record, nodes, catalog));
+    });
+    // One user action may consist of several inputs. Use the sentence that describes the whole group.
+    for (const std::size_t index : input_indices) {
+        Sentence& cause = causes[index];
+        const MomentText moment = text_of_moment(run.history(event.position.branch), cause.at, false, catalog);
+        const auto group_sentence = std::ranges::find(moment.sentences, cause.number, &Sentence::number);
+        if (group_sentence != moment.sentences.end()) cause = *group_sentence;
+    }
+    return causes;
+}
+
+std::vector<Sentence> effect_sentences(const history::History& history, const why::EventAt& event, sim::Time until,
+                                       std::size_t max_count, const render::Catalog& catalog) {
+    constexpr std::size_t kMaxSearched = 2'000;
+    const int nodes = history.newest_world().node_count();
+    std::vector<Sentence> effects;
+    why::each_effect(history, event, until, kMaxSearched, [&](const history::RecordedEvent& effect) {
+        if (effects.size() < max_count && !history::is_minor(effect.page, effect.record)) {
+            effects.push_back(sentence_of(effect.page, effect.record, nodes, catalog));
+        }
+    });
+    return effects;
+}
+
+namespace {
+
+// The key that says whether the message will arrive, in the current state of the world.
+std::string_view arrival_key(const sim::InFlight& in_flight, const sim::World& world) {
+    if (in_flight.lost) return in_flight.cut ? "hand.lost_by_cut" : "hand.lost_by_chance";
+    const raft::NodeId to = in_flight.message.to;
+    if (to == raft::kClientSide) return "hand.arrives";
+    if (!world.servers[to].up) return "hand.lost_stopped";
+    return world.servers[to].paused ? "hand.arrives_paused" : "hand.arrives";
+}
+
+std::string arrival_text(const sim::InFlight& in_flight, const sim::World& world, const Catalog& catalog) {
+    const raft::Message& message = in_flight.message;
+    const auto endpoint_name = [&](raft::NodeId node) {
+        if (node != raft::kClientSide) return node_name(node, catalog);
+        return client_name(raft::client_of(message), catalog);
+    };
+    return catalog.fill(arrival_key(in_flight, world), {{"from", endpoint_name(message.from)},
+                                                        {"to", endpoint_name(message.to)},
+                                                        {"what", render::message_texts(world, message, catalog).full}});
+}
+
+} // namespace
+
+std::string next_event_text(const sim::Choice& choice, const sim::World& world, const Catalog& catalog) {
+    if (const auto* deliver = std::get_if<sim::Deliver>(&choice.input)) {
+        const sim::InFlight* in_flight = world.network.find(deliver->message);
+        return in_flight == nullptr ? std::string() : arrival_text(*in_flight, world, catalog);
+    }
+    if (const auto* write = std::get_if<sim::EndWrite>(&choice.input)) {
+        return catalog.fill("hand.written", {{"node", node_name(write->node, catalog)}});
+    }
+    if (const auto* retry = std::get_if<sim::Retry>(&choice.input)) {
+        const sim::Client* client = sim::find_client(world, retry->client);
+        const bool waits = client != nullptr && client->state == sim::Client::State::Waiting;
+        return catalog.fill(waits ? "hand.retry" : "hand.asks_next", {{"client", std::to_string(retry->client)}});
+    }
+    const auto& timer = std::get<sim::FireTimer>(choice.input);
+    const bool leads = world.servers[timer.node].timer == raft::Timer::Heartbeat;
+    return catalog.fill(leads ? "hand.heartbeat" : "hand.election", {{"node", node_name(timer.node, catalog)}});
 }
 
 } // namespace app

@@ -1,4 +1,4 @@
-// The text of an event: what happened, why, and by which rule of the paper.
+// The text of single events: past events with their causes and effects, and possible next events.
 #pragma once
 
 #include <optional>
@@ -7,17 +7,21 @@
 
 #include "app/text/rule_reason_text.h"
 #include "raft/core/events.h"
-#include "raft/history/event_importance.h"
+#include "raft/history/highlights.h"
 #include "raft/history/record.h"
-#include "render/text.h"
+#include "raft/sim/choices.h"
+#include "raft/why/causes.h"
+#include "render/catalog.h"
 
 namespace app {
 
+// The text of an event: what happened, why, and by which rule of the paper.
+
 struct Sentence {
     sim::Time at = 0;
-    std::uint64_t number = 0; // of the event in its history
+    std::uint64_t number = 0; // The number of the event in its history.
     raft::NodeId node = raft::kNobody;
-    sim::Tone tone = sim::Tone::Quiet;
+    history::Tone tone = history::Tone::Quiet;
     std::string title;
     std::string detail;                  // may be empty
     std::string citation;                // "AppendEntries 2 · §5.3"; may be empty
@@ -26,10 +30,27 @@ struct Sentence {
 };
 
 // Describes a record of the page; `nodes` is the size of the cluster.
-Sentence sentence_of(const sim::Page& page, const sim::Record& record, int nodes, const render::Words& words);
+Sentence sentence_of(const history::Page& page, const history::Record& record, int nodes,
+                     const render::Catalog& catalog);
 
 // The keys that sentence_of uses. Tests check that every language has them.
-std::string refusal_key(raft::Rule rule); // why a candidate did not get a vote
+std::string refusal_key(raft::Rule rule); // Explains why a candidate did not get a vote.
 std::string event_key(raft::NodeEventKind kind);
+
+// The causes and the effects of an event, as sentences.
+
+// Returns the causes of the event, newest first, back to the timers and inputs that began the chain, but not before
+// `earliest`. The event itself is not included. `on_cause` is also called for each cause, so that the expensive search
+// runs only once.
+std::vector<Sentence> cause_sentences(const history::Run& run, const why::EventAt& event, sim::Time earliest,
+                                      const render::Catalog& catalog, const why::Visit& on_cause);
+
+// Returns the first `max_count` effects of the event up to `until`, without minor ones.
+std::vector<Sentence> effect_sentences(const history::History& history, const why::EventAt& event, sim::Time until,
+                                       std::size_t max_count, const render::Catalog& catalog);
+
+// The text of an event that may happen next, in manual mode.
+
+std::string next_event_text(const sim::Choice& choice, const sim::World& world, const render::Catalog& catalog);
 
 } // namespace app

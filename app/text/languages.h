@@ -1,31 +1,37 @@
-// The languages of the program: one for each file in assets/i18n.
+// The program's languages: their catalogs, punctuation and glossaries.
 #pragma once
 
+#include <cstddef>
 #include <filesystem>
+#include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <variant>
 #include <vector>
 
-#include "render/text.h"
+#include "raft/lesson/lesson.h"
+#include "render/catalog.h"
 
 namespace app {
 
+// The languages of the program: one for each file in assets/i18n.
+
 struct Language {
     std::string code; // "en", "zh": the file's name; also used by lessons and settings
-    render::Words words;
-    // for touch screens: without shortcuts, and with the texts of the keys that end in ".finger"
-    render::Words by_finger;
+    render::Catalog catalog;
+    // For touch screens: without keyboard shortcuts, and with the texts of the keys that end in ".finger".
+    render::Catalog touch_catalog;
 
-    std::string_view name() const { return words.get("language.name"); } // "English", "中文"
-    std::string_view sign() const { return words.get("language.sign"); } // "EN", "中"
+    std::string_view name() const { return catalog.get("language.name"); }         // "English", "中文"
+    std::string_view abbreviation() const { return catalog.get("language.sign"); } // "EN", "中"
 };
 
 class Languages {
   public:
-    // Reads all languages. Returns an error in one line if English cannot be read. Another language that cannot be read
-    // is left out; its missing texts are taken from English.
+    // Reads all languages. Returns a one-line error if English cannot be read; any other unreadable language is
+    // skipped. Texts that a language lacks are taken from English.
     static std::variant<Languages, std::string> load(const std::filesystem::path& assets);
 
     // English first, then sorted by code. Never empty.
@@ -36,13 +42,50 @@ class Languages {
     const Language& after(std::string_view code) const;       // the next in all(); the first after the last
     const Language& of_locale(std::string_view locale) const; // "zh_CN.UTF-8"; English if there is none
 
-    std::string signs() const; // "EN / 中"
-    std::string codes() const; // "en or zh"
+    std::string abbreviations() const; // "EN / 中"
+    std::string codes() const;         // "en or zh"
 
   private:
     explicit Languages(std::vector<Language> all) : all_(std::move(all)) {}
 
     std::vector<Language> all_;
+};
+
+// Punctuation for Chinese text. Unicode has one code for the ellipsis and the dash in all scripts, but Chinese centres
+// them on the line. The program's fonts have the Chinese forms under codes of their own; authors of texts type the
+// ordinary characters.
+
+// Replaces the characters if `language` is a code of Chinese.
+std::string with_chinese_punctuation(std::string_view text, std::string_view language);
+
+// The text of a lesson in this language, with the right punctuation.
+std::string localized_text(const lesson::Texts& texts, std::string_view language);
+
+// Technical terms and their explanations in one language, for tooltips.
+
+struct Term {
+    std::string id;                 // the catalogue has "term.ID" and "term.ID.means"
+    std::vector<std::string> forms; // spellings in sentences; the first is the term's name
+};
+
+class Glossary {
+  public:
+    Glossary() = default;
+    explicit Glossary(const render::Catalog& catalog);
+
+    // Sorted by name.
+    std::span<const Term> all() const { return terms_; }
+
+    // The longest term that covers this byte of a text, and its position in the text.
+    struct Found {
+        const Term* term = nullptr;
+        std::size_t first = 0;
+        std::size_t size = 0;
+    };
+    std::optional<Found> at(std::string_view text, std::size_t byte) const;
+
+  private:
+    std::vector<Term> terms_;
 };
 
 } // namespace app

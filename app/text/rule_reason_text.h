@@ -8,39 +8,40 @@
 
 #include "raft/core/events.h"
 #include "raft/core/node.h"
-#include "render/text.h"
+#include "render/catalog.h"
 
 namespace app {
 
-// Was the client's request overtaken by a later request of the same client?
-bool is_passed(const raft::Judgement& judgement);
+// Returns whether the client's request was superseded by a later request of the same client.
+bool is_superseded_request(const raft::Judgement& judgement);
 
-// Example: "3 of 5 servers are known to store entry 3, and it is from its own term 2". `stores`: the nodes that store
-// the entry, as far as the deciding node knows.
+// Example: "3 of 5 servers are known to store entry 3, and it is from its own term 2". `stores` holds the nodes that
+// store the entry, as far as the deciding node knows.
 std::string judgement_text(const raft::Judgement& judgement, raft::NodeSet stores, int nodes,
-                           const render::Words& words);
+                           const render::Catalog& catalog);
 
-// Joint consensus needs two majorities, and a sentence names the one that is further away. Where that one agrees, so
-// does the other: "; a majority of the old members agrees, too". `of_old`: the one that is named is of the old members.
-std::string other_majority_text(bool of_old, const render::Words& words);
+// Joint consensus needs two majorities, and a sentence names only the one that is harder to reach. If that one is
+// reached, so is the other, and this text says so: "; a majority of the old members agrees, too". `is_old_majority`
+// says that the named majority is that of the old members.
+std::string other_majority_text(bool is_old_majority, const render::Catalog& catalog);
 
-// The same for a rule that is switched off and whose violation had no effect.
+// Like judgement_text, for a disabled rule whose violation had no effect.
 std::string ignored_judgement_text(const raft::Judgement& judgement, raft::NodeSet stores, int nodes,
-                                   const render::Words& words);
+                                   const render::Catalog& catalog);
 
-// For each of these rules: "; the rule “one vote in a term” (RequestVote 2 · §5.2) is switched off and was not kept
-// to".
-std::string ignored_text(raft::RuleSet ignored, const render::Words& words);
+// Returns one clause per rule, saying that the rule is disabled and was violated.
+std::string ignored_text(raft::RuleSet ignored, const render::Catalog& catalog);
 
 // The key of the title of a box in Figure 2.
 std::string_view box_key(raft::Box box);
 
 // Example: "Leaders · §5.4.2".
-std::string citation_of(raft::Rule rule, const render::Words& words);
+std::string citation_of(raft::Rule rule, const render::Catalog& catalog);
 
 // Keys that the functions above use. Tests check that every language has them.
 std::string rule_key(raft::Rule rule);
-// The same for a rule as this cluster has it: with Pre-Vote alone, one rule is only about pre-votes.
+// Returns the key for a rule as this cluster uses it: with Pre-Vote alone, DisregardCandidates applies only to
+// pre-votes.
 std::string rule_key(raft::Rule rule, const raft::Options& options);
 std::string judgement_key(raft::Rule rule, bool held);
 

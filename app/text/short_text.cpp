@@ -1,46 +1,46 @@
 #include "app/text/short_text.h"
 
-#include <fmt/format.h>
-
 #include <array>
 #include <string_view>
 
-#include "app/text/timing_text.h"
-#include "raft/core/letters.h"
-#include "raft/core/overloaded.h"
-#include "render/short_words.h"
+#include <fmt/format.h>
+
+#include "raft/core/foreign_command.h"
+#include "raft/core/reflection.h"
+#include "render/format.h"
 
 namespace app {
 namespace {
 
-using render::Words;
+using render::Catalog;
 
-// The messages that a fault affects: all, those from one node, to one node, or from one node to another.
-std::string reach_text(const std::optional<sim::NodeId>& from, const std::optional<sim::NodeId>& to,
-                       const Words& words) {
-    const std::string any(words.get("input.any_node"));
-    if (!from && !to) return std::string(words.get("input.everywhere"));
-    return (from ? node_name(*from, words) : any) + " → " + (to ? node_name(*to, words) : any);
+// Describes the messages that a fault affects: all, those from one node, those to one node, or those from one node to
+// another.
+std::string scope_text(const std::optional<sim::NodeId>& from, const std::optional<sim::NodeId>& to,
+                       const Catalog& catalog) {
+    const std::string any(catalog.get("input.any_node"));
+    if (!from && !to) return std::string(catalog.get("input.everywhere"));
+    return (from ? node_name(*from, catalog) : any) + " → " + (to ? node_name(*to, catalog) : any);
 }
 
-std::string link_text(const auto& link, const Words& words) {
-    return node_name(link.from, words) + (link.both ? " – " : " → ") + node_name(link.to, words);
+std::string link_text(const auto& link, const Catalog& catalog) {
+    return node_name(link.from, catalog) + (link.both ? " – " : " → ") + node_name(link.to, catalog);
 }
 
 } // namespace
 
-std::string imgui_label(const Words& words, std::string_view key, std::string_view id) {
-    return std::string(words.get(key)) + "###" + std::string(id);
+std::string imgui_label(const Catalog& catalog, std::string_view key, std::string_view id) {
+    return std::string(catalog.get(key)) + "###" + std::string(id);
 }
 
-std::string node_name(raft::NodeId node, const Words& words) {
+std::string node_name(raft::NodeId node, const Catalog& catalog) {
     if (node < raft::kMaxNodes) return {raft::name_of(node)};
-    if (node == sim::kTheLeader) return std::string(words.get("app.the_leader"));
-    return std::string(words.get("app.nobody"));
+    if (node == sim::kTheLeader) return std::string(catalog.get("app.the_leader"));
+    return std::string(catalog.get("app.nobody"));
 }
 
-std::string client_name(raft::ClientId client, const render::Words& words) {
-    return words.fill("app.client_n", {{"client", std::to_string(client)}});
+std::string client_name(raft::ClientId client, const render::Catalog& catalog) {
+    return catalog.fill("app.client_n", {{"client", std::to_string(client)}});
 }
 
 std::string spaced_names(raft::NodeSet set) {
@@ -53,14 +53,14 @@ std::string spaced_names(raft::NodeSet set) {
     return names;
 }
 
-std::string listed_names(raft::NodeSet nodes, const Words& words) {
+std::string listed_names(raft::NodeSet nodes, const Catalog& catalog) {
     std::string text;
-    int left = nodes.size();
+    int remaining = nodes.size();
     for (raft::NodeId node = 0; node < raft::kMaxNodes; ++node) {
         if (!nodes.contains(node)) continue;
-        text += node_name(node, words);
-        --left;
-        if (left > 0) text += words.get(left == 1 ? "act.and" : "act.comma");
+        text += node_name(node, catalog);
+        --remaining;
+        if (remaining > 0) text += catalog.get(remaining == 1 ? "act.and" : "act.comma");
     }
     return text;
 }
@@ -70,9 +70,9 @@ std::string command_text(const raft::Command& command) {
         case raft::Op::Set: return fmt::format("SET {}", command.number);
         case raft::Op::Add: return fmt::format("ADD {}", command.number);
         case raft::Op::Get: break;
-        case raft::Op::Nothing: return "no-op";
+        case raft::Op::NoOp: return "no-op";
         case raft::Op::Members: return render::short_command(command);
-        case raft::Op::Other: return raft::letters_of(command);
+        case raft::Op::Other: return raft::foreign_command_text(command);
     }
     return "GET";
 }
@@ -81,11 +81,11 @@ std::string seconds_text(sim::Time time, int decimals) {
     return fmt::format("{:.{}f} s", static_cast<double>(time) / static_cast<double>(sim::kSecond), decimals);
 }
 
-std::string role_name(raft::Role role, const Words& words) {
+std::string role_name(raft::Role role, const Catalog& catalog) {
     switch (role) {
-        case raft::Role::Follower: return std::string(words.get("role.follower"));
-        case raft::Role::Candidate: return std::string(words.get("role.candidate"));
-        case raft::Role::Leader: return std::string(words.get("role.leader"));
+        case raft::Role::Follower: return std::string(catalog.get("role.follower"));
+        case raft::Role::Candidate: return std::string(catalog.get("role.candidate"));
+        case raft::Role::Leader: return std::string(catalog.get("role.leader"));
     }
     return {};
 }
@@ -107,91 +107,118 @@ std::string groups_text(const sim::Partition& partition, int nodes) {
     return text;
 }
 
-std::string input_text(const sim::Input& input, int nodes, const Words& words) {
-    const auto of_node = [&](std::string_view key, raft::NodeId node) {
-        return words.fill(key, {{"node", node_name(node, words)}});
+std::string input_text(const sim::Input& input, int nodes, const Catalog& catalog) {
+    const auto node_text = [&](std::string_view key, raft::NodeId node) {
+        return catalog.fill(key, {{"node", node_name(node, catalog)}});
     };
-    const auto of_link = [&](std::string_view key, const auto& link) {
-        return words.fill(key, {{"link", link_text(link, words)}});
+    const auto link_input_text = [&](std::string_view key, const auto& link) {
+        return catalog.fill(key, {{"link", link_text(link, catalog)}});
     };
     return std::visit(
         raft::Overloaded{
-            [&](const sim::Kill& i) { return of_node("input.kill", i.node); },
-            [&](const sim::Restart& i) { return of_node("input.restart", i.node); },
-            [&](const sim::Pause& i) { return of_node("input.pause", i.node); },
-            [&](const sim::Resume& i) { return of_node("input.resume", i.node); },
-            [&](const sim::FireTimer& i) { return of_node("input.timeout", i.node); },
-            [&](const sim::TakeSnapshot& i) { return of_node("input.snapshot", i.node); },
+            [&](const sim::Kill& i) { return node_text("input.kill", i.node); },
+            [&](const sim::Restart& i) { return node_text("input.restart", i.node); },
+            [&](const sim::Pause& i) { return node_text("input.pause", i.node); },
+            [&](const sim::Resume& i) { return node_text("input.resume", i.node); },
+            [&](const sim::FireTimer& i) { return node_text("input.timeout", i.node); },
+            [&](const sim::TakeSnapshot& i) { return node_text("input.snapshot", i.node); },
             [&](const sim::SetSnapshotEvery& i) {
-                return words.fill(i.count == 0   ? "input.snapshots_by_hand"
-                                  : i.count == 1 ? "input.snapshot_every_one"
-                                                 : "input.snapshot_every",
-                                  {{"count", std::to_string(i.count)}});
+                return catalog.fill(i.count == 0   ? "input.snapshots_by_hand"
+                                    : i.count == 1 ? "input.snapshot_every_one"
+                                                   : "input.snapshot_every",
+                                    {{"count", std::to_string(i.count)}});
             },
             [&](const sim::SetClock& i) {
-                return words.fill(i.percent == 100 ? "input.clock_as_usual" : "input.clock",
-                                  {{"node", node_name(i.node, words)}, {"percent", std::to_string(i.percent)}});
+                return catalog.fill(i.percent == 100 ? "input.clock_as_usual" : "input.clock",
+                                    {{"node", node_name(i.node, catalog)}, {"percent", std::to_string(i.percent)}});
             },
-            [&](const sim::HandOver& i) { return of_node("input.hand_over", i.to); },
+            [&](const sim::TransferLeadership& i) { return node_text("input.hand_over", i.to); },
             [&](const sim::ChangeMembers& i) {
-                return words.fill(i.one_at_a_time ? "input.members" : "input.members_jointly",
-                                  {{"members", names_of(i.members)}});
+                return catalog.fill(i.one_at_a_time ? "input.members" : "input.members_jointly",
+                                    {{"members", names_of(i.members)}});
             },
-            [&](const sim::Cut& i) { return of_link("input.cut", i); },
-            [&](const sim::Mend& i) { return of_link("input.mend", i); },
+            [&](const sim::Cut& i) { return link_input_text("input.cut", i); },
+            [&](const sim::RestoreLink& i) { return link_input_text("input.mend", i); },
             [&](const sim::Partition& i) {
-                return words.fill("input.partition", {{"groups", groups_text(i, nodes)}});
+                return catalog.fill("input.partition", {{"groups", groups_text(i, nodes)}});
             },
-            [&](const sim::Isolate& i) { return of_node("input.isolate", i.node); },
-            [&](const sim::Heal&) { return std::string(words.get("input.heal")); },
+            [&](const sim::Isolate& i) { return node_text("input.isolate", i.node); },
+            [&](const sim::Heal&) { return std::string(catalog.get("input.heal")); },
             [&](const sim::Loss& i) {
-                return words.fill(i.percent == 0 ? "input.no_loss" : "input.loss",
-                                  {{"percent", std::to_string(i.percent)}, {"where", reach_text(i.from, i.to, words)}});
+                return catalog.fill(
+                    i.percent == 0 ? "input.no_loss" : "input.loss",
+                    {{"percent", std::to_string(i.percent)}, {"where", scope_text(i.from, i.to, catalog)}});
             },
             [&](const sim::Latency& i) {
-                return words.fill("input.latency", {{"range", render::milliseconds(i.range)},
-                                                    {"where", reach_text(i.from, i.to, words)}});
+                return catalog.fill("input.latency", {{"range", render::milliseconds(i.range)},
+                                                      {"where", scope_text(i.from, i.to, catalog)}});
             },
             [&](const sim::Duplicate& i) {
-                return words.fill(i.percent == 0 ? "input.no_duplicate" : "input.duplicate",
-                                  {{"percent", std::to_string(i.percent)}});
+                return catalog.fill(i.percent == 0 ? "input.no_duplicate" : "input.duplicate",
+                                    {{"percent", std::to_string(i.percent)}});
             },
             [&](const sim::Deliver& i) {
-                return words.fill("input.deliver", {{"id", std::to_string(i.message)}});
+                return catalog.fill("input.deliver", {{"id", std::to_string(i.message)}});
             },
             [&](const sim::Drop& i) {
-                return words.fill("input.drop", {{"id", std::to_string(i.message)}});
+                return catalog.fill("input.drop", {{"id", std::to_string(i.message)}});
             },
             [&](const sim::Delay& i) {
-                return words.fill("input.delay",
-                                  {{"id", std::to_string(i.message)}, {"time", render::milliseconds(i.by)}});
+                return catalog.fill("input.delay",
+                                    {{"id", std::to_string(i.message)}, {"time", render::milliseconds(i.by)}});
             },
             [&](const sim::Copy& i) {
-                return words.fill("input.copy", {{"id", std::to_string(i.message)}});
+                return catalog.fill("input.copy", {{"id", std::to_string(i.message)}});
             },
             [&](const sim::Request& i) {
-                return words.fill("input.request",
-                                  {{"client", std::to_string(i.client)},
-                                   {"op", command_text(i.command)},
-                                   {"to", i.to ? node_name(*i.to, words) : std::string(words.get("app.the_leader"))}});
+                return catalog.fill("input.request", {{"client", std::to_string(i.client)},
+                                                      {"op", command_text(i.command)},
+                                                      {"to", i.to ? node_name(*i.to, catalog)
+                                                                  : std::string(catalog.get("app.the_leader"))}});
             },
             [&](const sim::Load& i) {
-                return words.fill(i.per_second == 0 ? "input.end_load" : "input.load",
-                                  {{"client", std::to_string(i.client)},
-                                   {"rate", std::to_string(i.per_second)},
-                                   {"op", command_text(i.command)},
-                                   {"to", i.to ? node_name(*i.to, words) : std::string(words.get("app.the_leader"))}});
+                return catalog.fill(
+                    i.per_second == 0 ? "input.end_load" : "input.load",
+                    {{"client", std::to_string(i.client)},
+                     {"rate", std::to_string(i.per_second)},
+                     {"op", command_text(i.command)},
+                     {"to", i.to ? node_name(*i.to, catalog) : std::string(catalog.get("app.the_leader"))}});
             },
             [&](const sim::Retry& i) {
-                return words.fill("input.retry", {{"client", std::to_string(i.client)}});
+                return catalog.fill("input.retry", {{"client", std::to_string(i.client)}});
             },
-            [&](const sim::EndWrite& i) { return of_node("input.written", i.node); },
-            [&](const sim::SetPace& i) {
-                return std::string(words.get(i.pace == sim::Pace::ByHand ? "input.by_hand" : "input.timed"));
+            [&](const sim::EndWrite& i) { return node_text("input.written", i.node); },
+            [&](const sim::SetTimeMode& i) {
+                return std::string(catalog.get(i.time_mode == sim::TimeMode::Manual ? "input.by_hand" : "input.timed"));
             },
-            [&](const sim::SetTiming& i) { return timing_text(nullptr, i.timing, words); },
+            [&](const sim::SetTiming& i) { return timing_text(nullptr, i.timing, catalog); },
         },
         input);
+}
+
+std::string timing_text(const sim::Timing* before, const sim::Timing& timing, const render::Catalog& catalog) {
+    std::string changes;
+    const auto add = [&](const std::string& change) {
+        changes += (changes.empty() ? std::string_view() : catalog.get("undone.and"));
+        changes += change;
+    };
+    const auto add_time = [&](auto field, std::string_view key) {
+        if (before != nullptr && before->*field == timing.*field) return;
+        add(catalog.fill(key, {{"time", render::milliseconds(timing.*field)}}));
+    };
+    add_time(&sim::Timing::election, "conditions.election");
+    add_time(&sim::Timing::heartbeat, "conditions.heartbeat");
+    add_time(&sim::Timing::latency, "conditions.latency");
+    add_time(&sim::Timing::disk, "input.timing_disk");
+    if (before == nullptr || before->max_entries != timing.max_entries) {
+        add(catalog.fill(timing.max_entries == 0 ? "input.timing_any_entries" : "input.timing_most_entries",
+                         {{"count", std::to_string(timing.max_entries)}}));
+    }
+    if (before == nullptr || before->back_up != timing.back_up) {
+        const bool by_term = timing.back_up == raft::BackUp::ByTerm;
+        add(std::string(catalog.get(by_term ? "input.timing_back_by_term" : "input.timing_back_by_one")));
+    }
+    return catalog.fill("input.timing", {{"changes", changes}});
 }
 
 } // namespace app

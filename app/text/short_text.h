@@ -1,4 +1,4 @@
-// Short texts that several panels use: names, times, commands, inputs.
+// Short texts that several panels use: names, times, commands, inputs and timing changes.
 #pragma once
 
 #include <string>
@@ -7,27 +7,30 @@
 #include "raft/core/message.h"
 #include "raft/core/node.h"
 #include "raft/core/types.h"
+#include "raft/sim/config.h"
 #include "raft/sim/input.h"
 #include "raft/sim/time.h"
 #include "raft/sim/world.h"
-#include "render/text.h"
+#include "render/catalog.h"
 
 namespace app {
 
+// Short texts that several panels use: names, times, commands, inputs.
+
 // An ImGui label: the text, then "###" and an id that does not depend on the language.
-std::string imgui_label(const render::Words& words, std::string_view key, std::string_view id);
+std::string imgui_label(const render::Catalog& catalog, std::string_view key, std::string_view id);
 
 // "A", or the word for "nobody".
-std::string node_name(raft::NodeId node, const render::Words& words);
+std::string node_name(raft::NodeId node, const render::Catalog& catalog);
 
 // "Client 3".
-std::string client_name(raft::ClientId client, const render::Words& words);
+std::string client_name(raft::ClientId client, const render::Catalog& catalog);
 
 // "A B".
 std::string spaced_names(raft::NodeSet set);
 
 // "A", "A and B", "A, B and C".
-std::string listed_names(raft::NodeSet nodes, const render::Words& words);
+std::string listed_names(raft::NodeSet nodes, const render::Catalog& catalog);
 
 // "SET 5", "ADD -2", "GET": the same in every language and in files.
 std::string command_text(const raft::Command& command);
@@ -35,12 +38,17 @@ std::string command_text(const raft::Command& command);
 // "3.412 s". `time` must not be negative.
 std::string seconds_text(sim::Time time, int decimals = 3);
 
-std::string role_name(raft::Role role, const render::Words& words);
+std::string role_name(raft::Role role, const render::Catalog& catalog);
 
 // "A B | C D E".
 std::string groups_text(const sim::Partition& partition, int nodes);
 
 // Describes an input, such as "Kill C" or "Partition A B | C D E".
-std::string input_text(const sim::Input& input, int nodes, const render::Words& words);
+std::string input_text(const sim::Input& input, int nodes, const render::Catalog& catalog);
+
+// Names the settings that an input changed.
+
+// "New settings: heartbeat 20 ms". Names the settings that differ from `before`, or all of them if it is nullptr.
+std::string timing_text(const sim::Timing* before, const sim::Timing& timing, const render::Catalog& catalog);
 
 } // namespace app

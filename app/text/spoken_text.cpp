@@ -2,58 +2,60 @@
 
 #include <algorithm>
 
-#include "app/text/thing_text.h"
-#include "raft/sim/log_of.h"
-#include "raft/sim/next_heartbeat.h"
-#include "raft/sim/told_run.h"
-#include "render/short_words.h"
+#include "app/text/target_facts.h"
+#include "raft/sim/imported_trace.h"
+#include "raft/sim/leader_actions.h"
+#include "raft/sim/logs.h"
+#include "render/format.h"
 
 namespace app {
 namespace {
 
-constexpr raft::Index kMostEntries = 5; // a longer list could not be remembered
+constexpr raft::Index kMaxEntries = 5; // A listener could not remember a longer list.
 
-std::string log_text(const sim::Server& server, const render::Words& words) {
+std::string log_text(const sim::Server& server, const render::Catalog& catalog) {
     const raft::Log& log = sim::log_of(server);
     std::string entries;
     const raft::Index last = log.last_index();
     const raft::Index covered = sim::snapshot_of(server).last_index();
-    for (raft::Index i = std::max(covered, last - std::min<raft::Index>(last, kMostEntries)) + 1; i <= last; ++i)
+    for (raft::Index i = std::max(covered, last - std::min<raft::Index>(last, kMaxEntries)) + 1; i <= last; ++i)
         entries += (entries.empty() ? "" : ", ") + render::short_command(log.at(i).command);
     std::string text;
-    if (covered > 0) text = ". " + words.fill("spoken.snapshot", {{"index", std::to_string(covered)}});
-    return entries.empty() ? text : text + ". " + words.fill("spoken.log", {{"entries", entries}});
+    if (covered > 0) text = ". " + catalog.fill("spoken.snapshot", {{"index", std::to_string(covered)}});
+    return entries.empty() ? text : text + ". " + catalog.fill("spoken.log", {{"entries", entries}});
 }
 
 } // namespace
 
-std::string spoken_timer(const sim::Server& server, sim::Time now, const render::Words& words) {
+std::string spoken_timer(const sim::Server& server, sim::Time now, const render::Catalog& catalog) {
     if (!server.up || server.paused || server.timer_due == sim::kNever || server.timer_due < now) return {};
     const bool leads = server.node.role == raft::Role::Leader;
     const std::string ms = std::to_string((server.timer_due - now) / sim::kMillisecond);
-    const std::string_view beat = sim::would_send_heartbeat(server.node) ? "stage.heartbeat_in" : "stage.timer_in";
-    return ", " + words.fill(leads ? beat : "stage.election_in", {{"ms", ms}});
+    const std::string_view leader_key =
+        sim::would_send_heartbeat(server.node) ? "stage.heartbeat_in" : "stage.timer_in";
+    return ", " + catalog.fill(leads ? leader_key : "stage.election_in", {{"ms", ms}});
 }
 
-std::string spoken_text(const render::Target& target, const sim::World& world, const render::Words& words) {
-    const std::vector<FactLine> facts = facts_of(target, world, words);
+std::string spoken_text(const render::Target& target, const sim::World& world, const render::Catalog& catalog) {
+    const std::vector<FactLine> facts = facts_of(target, world, catalog);
     if (facts.empty()) return {};
-    std::string text = title_of(target, world, words) + ": ";
+    std::string text = title_of(target, world, catalog) + ": ";
     for (const FactLine& fact : facts)
         text += (&fact == &facts.front() ? "" : ", ") + fact.name + " " + fact.value;
     const auto* node = std::get_if<render::NodeTarget>(&target);
     if (node == nullptr) return text;
     const sim::Server& server = world.servers[node->node];
-    if (!world.config.told) text += spoken_timer(server, world.now, words);
-    if (sim::is_log_known(world, node->node)) text += log_text(server, words);
+    if (!world.config.imported) text += spoken_timer(server, world.now, catalog);
+    if (sim::is_log_known(world, node->node)) text += log_text(server, catalog);
     return text;
 }
 
 std::string spoken_text(const Answer& answer) {
-    std::string text = answer.title + (answer.about.empty() ? "" : " " + answer.about);
-    for (const ConditionText& one : answer.conditions) {
-        const bool asks = text.ends_with('?') || text.ends_with("？");
-        text += (asks ? " " : ". ") + one.title + (one.detail.empty() ? "" : ", " + one.detail);
+    std::string text = answer.title + (answer.details.empty() ? "" : " " + answer.details);
+    for (const ConditionText& condition : answer.conditions) {
+        const bool ends_with_question = text.ends_with('?') || text.ends_with("？");
+        text += (ends_with_question ? " " : ". ") + condition.title +
+                (condition.detail.empty() ? "" : ", " + condition.detail);
     }
     return text;
 }

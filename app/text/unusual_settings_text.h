@@ -1,30 +1,30 @@
-// Lists the settings that differ from the defaults, such as message loss, other latencies or a rule that is off. Shown
-// under the stage, so that a latecomer knows the conditions of the run.
+// Lists the settings that differ from the defaults, such as message loss, other latencies or a disabled rule. They are
+// shown under the stage, so that a viewer who joins late knows the conditions of the run.
 #pragma once
 
 #include <string>
 #include <vector>
 
-#include "raft/sim/timing_doubts.h"
+#include "raft/sim/config.h"
 #include "raft/sim/world.h"
-#include "render/text.h"
+#include "render/catalog.h"
 
 namespace app {
 
-// What a timing makes unlikely or impossible, as a sentence.
-std::string doubt_text(const sim::TimingDoubt& doubt, const render::Words& words);
+// Describes what a timing makes unlikely or impossible.
+std::string timing_warning_text(const sim::TimingWarning& warning, const render::Catalog& catalog);
 
-// The doubts about this timing in a running cluster. None where more than the timing decides: a link with its own
-// latency, a clock with its own speed, a rule that is off, manual mode.
-std::vector<sim::TimingDoubt> doubts_in(const sim::World& world, const sim::Timing& timing);
+// Returns the warnings about this timing in a running cluster. There are none if the timing alone does not decide: with
+// a per-link latency, a clock at another speed, a disabled rule, or in manual mode.
+std::vector<sim::TimingWarning> timing_warnings(const sim::World& world, const sim::Timing& timing);
 
-// Empty for a cluster with default timing and no loss.
-std::vector<std::string> conditions(const sim::World& world, const render::Words& words);
+// Returns no texts for a cluster with default timing and no loss.
+std::vector<std::string> unusual_settings(const sim::World& world, const render::Catalog& catalog);
 
-// Those of them that can keep a message from arriving and, with `elections`, an election from being won.
-std::vector<std::string> hampering_conditions(const sim::World& world, bool elections, const render::Words& words);
+// Returns the unusual settings that can keep a message from arriving and, with `elections`, an election from being won.
+std::vector<std::string> obstructive_settings(const sim::World& world, bool elections, const render::Catalog& catalog);
 
-// Does any link have a latency other than the general one?
-bool has_own_latencies(const sim::World& world);
+// Returns whether any link has a latency other than the general one.
+bool has_link_latencies(const sim::World& world);
 
 } // namespace app

@@ -9,7 +9,7 @@ bool is_modifier(ImGuiKey key) {
 
 // Collects the events of one user action, such as a key press.
 struct ActionEvents {
-    enum class Kind { None, Key, Letter, Button, Wheel };
+    enum class Kind { None, Key, Character, Button, Wheel };
     Kind kind = Kind::None;
     ImGuiKey key = ImGuiKey_None;
 
@@ -17,18 +17,18 @@ struct ActionEvents {
         switch (event.Type) {
             case ImGuiInputEventType_Key: return accepts_key(event.Key);
             // The character of a key follows directly after the key event.
-            case ImGuiInputEventType_Text: return kind == Kind::Key || begin(Kind::Letter);
+            case ImGuiInputEventType_Text: return kind == Kind::Key || begin(Kind::Character);
             case ImGuiInputEventType_MouseButton: return begin(Kind::Button);
             case ImGuiInputEventType_MouseWheel: return kind == Kind::Wheel || begin(Kind::Wheel);
-            // Mouse positions and focus changes belong to the time before an action.
+            // Mouse movements and focus changes are accepted only before an action has begun.
             default: return kind == Kind::None;
         }
     }
 
   private:
-    bool begin(Kind with) {
+    bool begin(Kind new_kind) {
         if (kind != Kind::None) return false;
-        kind = with;
+        kind = new_kind;
         return true;
     }
 
@@ -42,7 +42,7 @@ struct ActionEvents {
 
 } // namespace
 
-std::size_t events_of_one_action(std::span<const ImGuiInputEvent> events) {
+std::size_t count_events_of_first_action(std::span<const ImGuiInputEvent> events) {
     ActionEvents action;
     std::size_t count = 0;
     while (count < events.size() && action.accepts(events[count]))
@@ -54,10 +54,10 @@ void InputQueue::before_new_frame() {
     restore_queue();
     ImVector<ImGuiInputEvent>& queue = ImGui::GetCurrentContext()->InputEventsQueue;
     const std::span<const ImGuiInputEvent> queued(queue.Data, static_cast<std::size_t>(queue.Size));
-    const std::size_t taken = frames_to_settle_ > 0 ? 0 : events_of_one_action(queued);
-    if (frames_to_settle_ > 0) --frames_to_settle_;
-    held_.assign(queued.begin() + static_cast<std::ptrdiff_t>(taken), queued.end());
-    queue.resize(static_cast<int>(taken));
+    const std::size_t count = delay_frames_ > 0 ? 0 : count_events_of_first_action(queued);
+    if (delay_frames_ > 0) --delay_frames_;
+    deferred_.assign(queued.begin() + static_cast<std::ptrdiff_t>(count), queued.end());
+    queue.resize(static_cast<int>(count));
 }
 
 void InputQueue::after_new_frame() {
@@ -66,12 +66,12 @@ void InputQueue::after_new_frame() {
 
 void InputQueue::restore_queue() {
     ImVector<ImGuiInputEvent>& queue = ImGui::GetCurrentContext()->InputEventsQueue;
-    for (const ImGuiInputEvent& event : held_)
+    for (const ImGuiInputEvent& event : deferred_)
         queue.push_back(event);
-    held_.clear();
+    deferred_.clear();
 }
 
-bool InputQueue::waits() {
+bool InputQueue::has_pending_input() {
     return ImGui::GetCurrentContext()->InputEventsQueue.Size > 0;
 }
 

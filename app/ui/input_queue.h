@@ -1,5 +1,5 @@
-// Passes input to Dear ImGui in small portions: one user action per frame, such as a key press with its modifiers, a
-// character, or a click. So all actions have the same effect, even if a slow frame has let several of them accumulate.
+// Passes input to Dear ImGui one user action per frame, such as a key press with its modifiers, a character or a click.
+// Actions therefore have the same effect even if several accumulate during a slow frame.
 #pragma once
 
 #include <imgui_internal.h>
@@ -10,32 +10,32 @@
 
 namespace app {
 
-// The number of events at the front of the queue that belong to one action.
-std::size_t events_of_one_action(std::span<const ImGuiInputEvent> events);
+// Returns the number of events at the front of the queue that belong to one action.
+std::size_t count_events_of_first_action(std::span<const ImGuiInputEvent> events);
 
 class InputQueue {
   public:
-    // To be called right before ImGui::NewFrame. Removes the events from ImGui's queue that are not for this frame.
+    // Call right before ImGui::NewFrame. Removes the events that belong to later frames from ImGui's queue.
     void before_new_frame();
-    // To be called right after ImGui::NewFrame. Puts these events back: Dear ImGui compares new input with the newest
-    // events in its queue, to detect changes.
+    // Call right after ImGui::NewFrame. Puts those events back, because Dear ImGui detects changes by comparing new
+    // input with the newest events in its queue.
     void after_new_frame();
 
-    // Delays input for a few frames. To be called when a field or a dialog opens or closes: the next input is meant for
+    // Delays input for a few frames. Call when a field or a dialog opens or closes, because the next input is meant for
     // the new state.
-    void let_settle() { frames_to_settle_ = kFramesToSettle; }
+    void delay_input() { delay_frames_ = kDelayFrames; }
 
-    // Is there input that no frame has handled yet?
-    static bool waits();
+    // Returns whether there is input that no frame has handled yet.
+    static bool has_pending_input();
 
   private:
     // ImGui gives the keyboard focus to a field two frames after it was requested.
-    static constexpr int kFramesToSettle = 3;
+    static constexpr int kDelayFrames = 3;
 
     void restore_queue();
 
-    std::vector<ImGuiInputEvent> held_;
-    int frames_to_settle_ = kFramesToSettle; // the first frames have no layout yet
+    std::vector<ImGuiInputEvent> deferred_;
+    int delay_frames_ = kDelayFrames; // the first frames have no layout yet
 };
 
 } // namespace app

@@ -5,174 +5,177 @@
 #include <algorithm>
 #include <cmath>
 
-#include "app/panel_data/future_names.h"
+#include "app/panel_data/branch_data.h"
 #include "app/text/short_text.h"
-#include "app/ui/shared/buttons.h"
-#include "app/ui/shared/wrapped_text.h"
+#include "app/ui/shared/rich_text.h"
+#include "app/ui/shared/widgets.h"
 
 namespace app {
 namespace {
 
 constexpr std::string_view kDismiss = "✕";
 
-// For the card, in em.
-constexpr float kPadding = 1;         // left and right
-constexpr float kPaddingAbove = 0.1F; // above and below
-constexpr float kMargin = 0.15F;      // above the card
-constexpr float kAroundText = 0.36F;  // above and below several lines
-constexpr float kAboveNodes = 0.6F;   // that the stage leaves free anyway
+// Sizes of the card, in em.
+constexpr float kPaddingX = 1;
+constexpr float kPaddingY = 0.1F;
+constexpr float kMargin = 0.15F;         // above the card
+constexpr float kTextPaddingY = 0.36F;   // above and below multi-line text
+constexpr float kSpaceAboveNodes = 0.6F; // space that the stage leaves free anyway
 constexpr float kButtonGap = 1;
-constexpr float kSmallestText = 18; // smallest width of the text beside a button; else the button is below
-constexpr float kSmallestOnPhone = 11;
-constexpr float kBar = 0.22F; // height of the progress bar
+constexpr float kMinTextWidth = 18; // with less width beside the button, the button moves below the text
+constexpr float kMinTextWidthOnPhone = 11;
+constexpr float kProgressBarHeight = 0.22F;
 
-// For the bar with the last run, in em.
+// Sizes of the last-run bar, in em.
 constexpr float kOfferMargin = 1.3F;  // left and right
 constexpr float kOfferPadding = 0.3F; // above and below
 constexpr float kOfferGap = 0.4F;     // between its buttons
 
-// While the run takes long to reach a time, its progress is shown instead of the notice.
+// During a long seek, the progress is shown instead of the notice.
 bool shows_progress(const PanelContext& context) {
-    return context.session.progress() && context.view_state.on_way_for >= kWayDelay;
+    return context.session.progress() && context.view_state.seeking_for >= kSeekProgressDelay;
 }
 
-std::string words_of(const Style& style, const PanelContext& context) {
+std::string notice_text(const Style& style, const PanelContext& context) {
     if (!shows_progress(context))
-        return context.view_state.notice ? text_of(*context.view_state.notice, style.words) : std::string();
+        return context.view_state.notice ? text_of(*context.view_state.notice, style.catalog) : std::string();
     const Session::Progress progress = *context.session.progress();
-    return style.words.fill(progress.searches ? "app.looks_ahead" : "app.way",
-                            {{"now", seconds_text(progress.now)}, {"goal", seconds_text(progress.to)}});
+    return style.catalog.fill(progress.is_search ? "app.looks_ahead" : "app.way",
+                              {{"now", seconds_text(progress.now)}, {"goal", seconds_text(progress.to)}});
 }
 
-// The key of the button's label; empty without a button.
+// Returns the catalog key of the button's label, or an empty string if there is no button.
 std::string_view button_key(const PanelContext& context) {
     if (shows_progress(context)) return "app.stop_here";
-    switch (context.view_state.notice ? context.view_state.notice->offers : Notice::Offer::Nothing) {
-        case Notice::Offer::CutFuture: return "app.bring_back";
-        case Notice::Offer::OwnFuture: return "app.own_future";
-        case Notice::Offer::Nothing: break;
+    switch (context.view_state.notice ? context.view_state.notice->offer : Notice::Offer::None) {
+        case Notice::Offer::ReplacedBranch: return "app.bring_back";
+        case Notice::Offer::UserBranch: return "app.own_future";
+        case Notice::Offer::None: break;
     }
     return {};
 }
 
-// The future that was left can be shown beside the new one as well. With a second button the card would be higher than
-// the bar that it covers on a phone; there the menu offers the same.
-std::optional<sim::BranchId> other_to_compare(const Style& style, const PanelContext& context) {
-    const bool left = button_key(context) == "app.bring_back" && !context.led() && !covers_bar(style);
-    return left ? comparable(context.session) : std::nullopt;
+// Returns the abandoned branch if the card offers to compare it with the new one. On a phone a second button would make
+// the card taller than the bar that it covers, so only the menu offers the comparison there.
+std::optional<history::BranchId> branch_to_compare(const Style& style, const PanelContext& context) {
+    const bool offers_comparison =
+        button_key(context) == "app.bring_back" && !context.lesson_in_control() && !notice_covers_bar(style);
+    return offers_comparison ? default_comparison_branch(context.session) : std::nullopt;
 }
 
-// Of the button, or of both.
+// Returns the total width of the card's one or two buttons.
 float buttons_width(const Style& style, const PanelContext& context) {
     const std::string_view key = button_key(context);
     if (key.empty()) return 0;
-    const float first = button_width(style, style.word(key));
-    if (!other_to_compare(style, context)) return first;
-    return first + style.em * kButtonGap / 2 + button_width(style, style.word("futures.compare_button"));
+    const float first = button_width(style, style.text(key));
+    if (!branch_to_compare(style, context)) return first;
+    return first + style.em * kButtonGap / 2 + button_width(style, style.text("futures.compare_button"));
 }
 
 float progress_of(const Session::Progress& progress) {
-    const auto whole = static_cast<float>(std::max<sim::Time>(1, progress.to - progress.from));
-    return std::clamp(static_cast<float>(progress.now - progress.from) / whole, 0.0F, 1.0F);
+    const auto total = static_cast<float>(std::max<sim::Time>(1, progress.to - progress.from));
+    return std::clamp(static_cast<float>(progress.now - progress.from) / total, 0.0F, 1.0F);
 }
 
-void draw_progress(const Style& style, float part) {
+void draw_progress(const Style& style, float fraction) {
     const ImVec2 corner = ImGui::GetWindowPos();
     const ImVec2 size = ImGui::GetWindowSize();
-    const float left = corner.x + style.em * kPadding;
-    const float bar_width = size.x - style.em * 2 * kPadding;
-    const float y = corner.y + size.y - style.em * (kPaddingAbove + kBar) / 2;
+    const float left = corner.x + style.em * kPaddingX;
+    const float bar_width = size.x - style.em * 2 * kPaddingX;
+    const float y = corner.y + size.y - style.em * (kPaddingY + kProgressBarHeight) / 2;
     ImDrawList& draw = *ImGui::GetWindowDrawList();
-    const float round = style.em * kBar / 2;
-    draw.AddRectFilled({left, y - round}, {left + bar_width, y + round}, packed(style.theme.muted_text), round);
-    draw.AddRectFilled({left, y - round}, {left + bar_width * part, y + round}, packed(style.theme.surface), round);
+    const float radius = style.em * kProgressBarHeight / 2;
+    draw.AddRectFilled({left, y - radius}, {left + bar_width, y + radius}, to_u32(style.theme.muted_text), radius);
+    draw.AddRectFilled({left, y - radius}, {left + bar_width * fraction, y + radius}, to_u32(style.theme.surface),
+                       radius);
 }
 
 void handle_button(const PanelContext& context, Actions& actions) {
-    if (shows_progress(context)) return actions.push_back(StopHere{});
-    actions.emplace_back(RestoreFuture{});
+    if (shows_progress(context)) return actions.push_back(CancelSeek{});
+    actions.emplace_back(RestoreBranch{});
     actions.emplace_back(DismissNotice{});
 }
 
-// A single line of text is as high as the buttons beside it, so that both are aligned.
-float row_height(const Style& style, float text) {
-    return std::max(ImGui::GetFrameHeight(), text + 2 * std::round(style.em * kAroundText));
+// A single line of text is as tall as the buttons beside it, so that they are aligned.
+float row_height(const Style& style, float text_height) {
+    return std::max(ImGui::GetFrameHeight(), text_height + 2 * std::round(style.em * kTextPaddingY));
 }
 
-// Computes the layout for the text size `plan.size`.
+// Computes the layout for `plan.text_scale`.
 void compute_layout(NoticePlan& plan, const Style& style, const PanelContext& context, float width) {
-    const TextStyle text_style(style, plan.size);
+    const TextStyle text_style(style, plan.text_scale);
     const float em = style.em;
     const float frame = ImGui::GetFrameHeight();
     const std::string_view key = button_key(context);
     const float button = buttons_width(style, context);
-    const float dismiss = shows_progress(context) ? 0 : button_width(style, kDismiss) + em * kButtonGap / 2;
-    const float beside = key.empty() ? 0 : button + em * kButtonGap;
-    const float room = width - em * (2 * kPadding + 2) - dismiss;
-    const float smallest = em * (covers_bar(style) ? kSmallestOnPhone : kSmallestText);
-    plan.below = beside > 0 && room - beside < std::min(text_width(plan.words), smallest);
-    plan.text = std::max(em * 4, plan.below ? room : room - beside);
+    const float dismiss_width = shows_progress(context) ? 0 : button_width(style, kDismiss) + em * kButtonGap / 2;
+    const float buttons_space = key.empty() ? 0 : button + em * kButtonGap;
+    const float available_width = width - em * (2 * kPaddingX + 2) - dismiss_width;
+    const float min_text_width = em * (notice_covers_bar(style) ? kMinTextWidthOnPhone : kMinTextWidth);
+    plan.button_below =
+        buttons_space > 0 && available_width - buttons_space < std::min(text_width(plan.text), min_text_width);
+    plan.wrap_width = std::max(em * 4, plan.button_below ? available_width : available_width - buttons_space);
     float widest = 0;
-    for (const std::string_view line : wrapped_lines(plan.words, plan.text))
+    for (const std::string_view line : wrapped_lines(plan.text, plan.wrap_width))
         widest = std::max(widest, text_width(line));
-    plan.text_height = wrapped_height(plan.words, plan.text);
+    plan.text_height = wrapped_height(plan.text, plan.wrap_width);
     const float text_row = row_height(style, plan.text_height);
-    const float row = plan.below ? std::max(widest, button) : widest + beside;
-    plan.card_width = std::ceil(row + dismiss + em * 2 * kPadding);
-    plan.card_height = std::round(text_row + (plan.below ? frame + em * kPaddingAbove : 0) + em * 2 * kPaddingAbove);
+    const float row = plan.button_below ? std::max(widest, button) : widest + buttons_space;
+    plan.card_width = std::ceil(row + dismiss_width + em * 2 * kPaddingX);
+    plan.card_height = std::round(text_row + (plan.button_below ? frame + em * kPaddingY : 0) + em * 2 * kPaddingY);
 }
 
 } // namespace
 
-bool covers_bar(const Style& style) {
-    constexpr float kPhone = 42; // em
+bool notice_covers_bar(const Style& style) {
+    constexpr float kPhoneSize = 42; // em
     const ImVec2 screen = ImGui::GetIO().DisplaySize;
-    return style.finger > 0 && std::min(screen.x, screen.y) < kPhone * style.em;
+    return style.touch_size > 0 && std::min(screen.x, screen.y) < kPhoneSize * style.em;
 }
 
-float notice_room(const Style& style, const PanelContext& context) {
-    if (context.led() || context.data.comparison != nullptr || style.finger > 0) return 0;
+float reserved_notice_height(const Style& style, const PanelContext& context) {
+    if (context.lesson_in_control() || context.data.comparison != nullptr || style.touch_size > 0) return 0;
     const TextStyle text_style(style, kSmall);
-    return std::round(ImGui::GetFrameHeight() + style.em * (2 * kPaddingAbove + kMargin - kAboveNodes));
+    return std::round(ImGui::GetFrameHeight() + style.em * (2 * kPaddingY + kMargin - kSpaceAboveNodes));
 }
 
 std::optional<NoticePlan> plan_notice(const Style& style, const PanelContext& context, float width) {
-    // Without a limit, a long notice in very large text would fill the window: use smaller text for it.
-    constexpr float kMost = 0.3F; // of the window
-    NoticePlan plan{.words = words_of(style, context)};
-    if (plan.words.empty()) return std::nullopt;
+    // A long notice in very large text would fill the window, so the text shrinks until the card fits this limit.
+    constexpr float kMaxHeightFraction = 0.3F; // of the window's height
+    NoticePlan plan{.text = notice_text(style, context)};
+    if (plan.text.empty()) return std::nullopt;
     for (const float size : {kSmall, 0.8F, 0.64F, 0.5F}) {
-        plan.size = size;
+        plan.text_scale = size;
         compute_layout(plan, style, context, width);
-        if (plan.card_height <= kMost * ImGui::GetIO().DisplaySize.y) break;
+        if (plan.card_height <= kMaxHeightFraction * ImGui::GetIO().DisplaySize.y) break;
     }
     return plan;
 }
 
-void notice_card(const Style& style, const PanelContext& context, const NoticePlan& plan, ImVec2 below,
+void notice_card(const Style& style, const PanelContext& context, const NoticePlan& plan, ImVec2 anchor,
                  Actions& actions) {
     const float em = style.em;
-    const bool trouble = !shows_progress(context) && context.view_state.notice && context.view_state.notice->trouble;
-    ImGui::SetNextWindowPos({std::round(below.x - plan.card_width / 2), std::round(below.y + em * kMargin)});
+    const bool is_error = !shows_progress(context) && context.view_state.notice && context.view_state.notice->is_error;
+    ImGui::SetNextWindowPos({std::round(anchor.x - plan.card_width / 2), std::round(anchor.y + em * kMargin)});
     ImGui::SetNextWindowSize({plan.card_width, plan.card_height});
     ImGui::SetNextWindowBgAlpha(1);
-    ImGui::PushStyleColor(ImGuiCol_WindowBg, packed(trouble ? style.theme.trouble_text : style.theme.text));
+    ImGui::PushStyleColor(ImGuiCol_WindowBg, to_u32(is_error ? style.theme.trouble_text : style.theme.text));
     constexpr ImGuiWindowFlags kFlags = ImGuiWindowFlags_NoDecoration | ImGuiWindowFlags_NoMove |
                                         ImGuiWindowFlags_NoSavedSettings | ImGuiWindowFlags_NoFocusOnAppearing;
     if (ImGui::Begin("###notice", nullptr, kFlags)) {
-        const TextStyle text_style(style, plan.size);
-        const float left = em * kPadding;
-        const float above = std::round(em * kPaddingAbove);
+        const TextStyle text_style(style, plan.text_scale);
+        const float left = em * kPaddingX;
+        const float padding_y = std::round(em * kPaddingY);
         const float frame = ImGui::GetFrameHeight();
         const float row = row_height(style, plan.text_height);
-        ImGui::SetCursorPos({left, std::round(above + (row - plan.text_height) / 2)});
-        text_wrapped(plan.words, style.theme.surface, plan.text);
+        ImGui::SetCursorPos({left, std::round(padding_y + (row - plan.text_height) / 2)});
+        text_wrapped(plan.text, style.theme.surface, plan.wrap_width);
         float right = plan.card_width - left;
         if (!shows_progress(context)) {
             right -= button_width(style, kDismiss);
-            ImGui::SetCursorPos({right, std::round(above + (row - frame) / 2)});
-            ImGui::PushStyleColor(ImGuiCol_Button, packed(render::kNone));
-            ImGui::PushStyleColor(ImGuiCol_Text, packed(style.theme.surface));
+            ImGui::SetCursorPos({right, std::round(padding_y + (row - frame) / 2)});
+            ImGui::PushStyleColor(ImGuiCol_Button, to_u32(render::kNone));
+            ImGui::PushStyleColor(ImGuiCol_Text, to_u32(style.theme.surface));
             if (ImGui::Button((std::string(kDismiss) + "###dismiss").c_str(), {button_width(style, kDismiss), 0}))
                 actions.emplace_back(DismissNotice{});
             ImGui::PopStyleColor(2);
@@ -180,12 +183,12 @@ void notice_card(const Style& style, const PanelContext& context, const NoticePl
         }
         if (const std::string_view key = button_key(context); !key.empty()) {
             ImGui::SetCursorPos(
-                {plan.below ? left : right - buttons_width(style, context),
-                 std::round(plan.below ? above + row + em * kPaddingAbove : above + (row - frame) / 2)});
-            ImGui::PushStyleColor(ImGuiCol_Button, packed(style.theme.surface));
+                {plan.button_below ? left : right - buttons_width(style, context),
+                 std::round(plan.button_below ? padding_y + row + em * kPaddingY : padding_y + (row - frame) / 2)});
+            ImGui::PushStyleColor(ImGuiCol_Button, to_u32(style.theme.surface));
             const char* const id = shows_progress(context) ? "stop_here" : "bring_back";
             if (ImGui::Button(style.imgui_label(key, id).c_str())) handle_button(context, actions);
-            if (const auto other = other_to_compare(style, context)) {
+            if (const auto other = branch_to_compare(style, context)) {
                 ImGui::SameLine(0, em * kButtonGap / 2);
                 if (ImGui::Button(style.imgui_label("futures.compare_button", "compare_with_cut").c_str()))
                     actions.emplace_back(Compare{other});
@@ -207,26 +210,26 @@ void notice_card(const Style& style, const PanelContext& context, const NoticePl
 
 LastRunBarPlan plan_last_run_bar(const Style& style, const file::Scenario& recording, std::string_view name,
                                  float width) {
-    const std::string words = style.words.fill("app.last_run", {{"name", name},
-                                                                {"count", std::to_string(recording.inputs.size())},
-                                                                {"time", seconds_text(recording.until.value_or(0))}});
+    const std::string text = style.catalog.fill("app.last_run", {{"name", name},
+                                                                 {"count", std::to_string(recording.inputs.size())},
+                                                                 {"time", seconds_text(recording.until.value_or(0))}});
     const float padding = ImGui::GetStyle().FramePadding.x * 2;
-    const float buttons = text_width(style.word("app.continue_last")) + text_width(kDismiss) + padding * 2;
+    const float buttons = text_width(style.text("app.continue_last")) + text_width(kDismiss) + padding * 2;
     return {.height = std::round(ImGui::GetFrameHeight() + style.em * 2 * kOfferPadding),
-            .words = shortened(words, width - buttons - style.em * (2 * kOfferMargin + 1 + kOfferGap))};
+            .text = ellipsize(text, width - buttons - style.em * (2 * kOfferMargin + 1 + kOfferGap))};
 }
 
 void last_run_bar(const Style& style, const LastRunBarPlan& plan, Actions& actions) {
     const float em = style.em;
     ImGui::SetCursorPos({em * kOfferMargin, std::round((plan.height - ImGui::GetFrameHeight()) / 2)});
     ImGui::AlignTextToFramePadding();
-    text(plan.words, style.theme.text);
+    text_colored(plan.text, style.theme.text);
     ImGui::SameLine(0, em);
     if (raised_button(style, style.imgui_label("app.continue_last", "continue_last").c_str())) {
         actions.emplace_back(ContinueLastRun{});
     }
     ImGui::SameLine(0, em * kOfferGap);
-    if (quiet_button(style, (std::string(kDismiss) + "###dismiss_last").c_str())) {
+    if (flat_button(style, (std::string(kDismiss) + "###dismiss_last").c_str())) {
         actions.emplace_back(DismissLastRun{});
     }
 }

@@ -1,23 +1,55 @@
 #include "app/ui/responsive_layout.h"
 
 #include <algorithm>
+#include <cmath>
 
 #include "app/ui/side_panel/side_panel.h"
 #include "app/ui/stage/request_box.h"
 #include "app/ui/timeline/timeline.h"
+#include "third_party/imgui/outlines.h"
 
 namespace app {
+
+float height_of(const std::vector<Strip>& strips) {
+    float height = 0;
+    for (const Strip& entry : strips)
+        height += entry.height;
+    return height;
+}
+
+void draw_highlight(const Style& style) {
+    const float inset = std::round(style.em * 0.25F);
+    const ImVec2 min = ImGui::GetWindowPos();
+    const ImVec2 size = ImGui::GetWindowSize();
+    outlines::rect(*ImGui::GetWindowDrawList(), {min.x + inset, min.y + inset},
+                   {min.x + size.x - inset, min.y + size.y - inset}, to_u32(style.theme.accent), style.em * 0.6F,
+                   std::max(2.0F, style.em * 0.16F));
+}
+
+void draw_edge(const Style& style, Edge edge) {
+    if (edge == Edge::None) return;
+    const float thickness = std::max(1.0F, std::round(style.em / 15));
+    const ImVec2 min = ImGui::GetWindowPos();
+    const ImVec2 size = ImGui::GetWindowSize();
+    ImVec2 from = min;
+    ImVec2 to{min.x + size.x, min.y + size.y};
+    if (edge == Edge::Top) to.y = from.y + thickness;
+    if (edge == Edge::Bottom) from.y = to.y - thickness;
+    if (edge == Edge::Left) to.x = from.x + thickness;
+    ImGui::GetWindowDrawList()->AddRectFilled(from, to, to_u32(style.theme.border));
+}
+
 namespace {
 
 // In em.
-constexpr float kBar = 3.3F;
-constexpr float kRequest = 3.4F;
-constexpr float kSmallestWide = 80;  // the stage and the side panel fit beside each other
-constexpr float kSmallestWidth = 72; // the smallest window in which everything is shown; this is 1024 × 640 pixels
-constexpr float kSmallestHeight = 45;
+constexpr float kToolbarHeight = 3.3F;
+constexpr float kRequestBoxHeight = 3.4F;
+constexpr float kMinWidthForSidePanel = 80; // the stage and the side panel fit side by side
+constexpr float kMinWidth = 72;             // the smallest window that shows everything: 1024 × 640 pixels
+constexpr float kMinHeight = 45;
 
-// Height in em at which every node has its log beside it.
-float smallest_stage(int nodes) {
+// Returns the smallest height, in em, at which every node has its log beside it.
+float min_stage_height(int nodes) {
     const int rows = (nodes + 1) / 2;
     return std::max(16.0F, 6.6F * static_cast<float>(rows));
 }
@@ -25,33 +57,37 @@ float smallest_stage(int nodes) {
 } // namespace
 
 ResponsiveLayout responsive_layout(LessonFocus focus, const Style& style, const PanelContext& context, ImVec2 window,
-                                   float card) {
+                                   float card_height) {
     ResponsiveLayout result{.focus = std::move(focus)};
     result.tabs = result.focus.tabs;
-    LessonFocus& shows = result.focus;
+    LessonFocus& visible = result.focus;
     const float em = style.em;
-    const bool led = context.led();
-    const bool lesson_timeline = shows.points_at(Panel::Timeline);
+    const bool lesson_in_control = context.lesson_in_control();
+    const bool timeline_highlighted = visible.points_at(Panel::Timeline);
 
-    const bool small = window.x < kSmallestWidth * em || window.y < kSmallestHeight * em;
-    const bool folded = context.settings.folded; // by the user's setting
-    if (!style.presenting && style.enlarged <= 1 && !small && !folded) return result;
-    result.panel_folds = shows.side_panel() && (folded || style.presenting || window.x < kSmallestWide * em);
-    if (result.panel_folds && !context.view_state.panel_called) shows.tabs = shows.pointed_tabs();
+    const bool small = window.x < kMinWidth * em || window.y < kMinHeight * em;
+    const bool collapsed = context.lesson_settings_items.panels_hidden; // by the user's setting
+    if (!style.presenting && style.text_scale <= 1 && !small && !collapsed) return result;
+    result.panel_collapsible =
+        visible.side_panel() && (collapsed || style.presenting || window.x < kMinWidthForSidePanel * em);
+    if (result.panel_collapsible && !context.view_state.panel_revealed) visible.tabs = visible.pointed_tabs();
     const int nodes = context.world.node_count();
-    const float lanes = plan_timeline(style, nodes, 0).height;
-    float height_left = window.y - kBar * em - card - smallest_stage(nodes) * em;
-    // On a phone, what the text speaks of is on the stage, and larger without the timeline.
-    const bool phone = style.finger > 0 && side_panel_width(style, window.x) >= window.x;
-    if (shows.timeline && !lesson_timeline) {
-        shows.timeline = height_left >= lanes && !folded && !((style.presenting || phone) && led);
+    const float timeline_height = plan_timeline(style, nodes, 0).height;
+    float height_left = window.y - kToolbarHeight * em - card_height - min_stage_height(nodes) * em;
+    // On a phone the lesson's text refers to the stage, which is larger without the timeline.
+    const bool phone = style.touch_size > 0 && side_panel_width(style, window.x) >= window.x;
+    if (visible.timeline && !timeline_highlighted) {
+        visible.timeline =
+            height_left >= timeline_height && !collapsed && !((style.presenting || phone) && lesson_in_control);
     }
-    if (shows.timeline) height_left -= lanes;
-    if (shows.request_box && !shows.points_at(Panel::Request)) {
-        shows.request_box = height_left >= kRequest * em || context.view_state.request_called;
+    if (visible.timeline) height_left -= timeline_height;
+    if (visible.request_box && !visible.points_at(Panel::Request)) {
+        visible.request_box = height_left >= kRequestBoxHeight * em || context.view_state.request_revealed;
     }
-    result.both_fit = window.x - side_panel_width(style, window.x) >= least_request_box(style) + em;
-    if (shows.side_panel() && !result.both_fit && !shows.points_at(Panel::Request)) shows.request_box = false;
+    result.panel_and_request_box_fit =
+        window.x - side_panel_width(style, window.x) >= min_request_box_width(style) + em;
+    if (visible.side_panel() && !result.panel_and_request_box_fit && !visible.points_at(Panel::Request))
+        visible.request_box = false;
     return result;
 }
 

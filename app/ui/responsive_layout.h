@@ -1,22 +1,65 @@
-// Decides which parts of a small window are shown. The stage, the time controls and a lesson's card always are. The
-// other parts are hidden one after the other, except those at which a lesson points or which the user has opened.
+// The building blocks of the main window's layout: its strips, and which panels fit in a small window.
 #pragma once
+
+#include <functional>
+#include <optional>
+#include <utility>
+#include <vector>
 
 #include "app/lesson/lesson_focus.h"
 #include "app/ui/shared/panel_context.h"
 #include "app/ui/shared/style.h"
+#include "render/theme.h"
 
 namespace app {
 
-struct ResponsiveLayout {
-    LessonFocus focus;        // the parts that are shown
-    TabSet tabs;              // the tabs of the side panel when it is open
-    bool panel_folds = false; // there is no space for the side panel: it opens only on request
-    bool both_fit = true;     // the side panel and the request box fit beside each other
+// The window consists of strips: full-width bars above and below the stage.
+
+// The regions of the window in the order in which they get the keyboard focus: the next thing to do comes first, then
+// the stage.
+enum class Region { LessonCard, Stage, SidePanel, Branches, Timeline, TopBar };
+inline constexpr int kRegionCount = 6;
+
+// The side on which a thin line separates a region from its neighbor.
+enum class Edge { None, Top, Bottom, Left };
+
+struct Strip {
+    const char* id = "";
+    float height = 0;
+    render::Color background;
+    Edge edge = Edge::None;
+    std::function<void()> draw;
+    std::optional<Region> region = {}; // set if the strip can get the keyboard focus
+    bool highlighted = false;          // the lesson refers to it
+    float width = 0;                   // 0 means the window's width; only the lesson card beside the stage is narrower
 };
 
-// `card`: height of the lesson's card; 0 without a lesson.
+// Creates a strip that calls `draw(plan)` to draw itself.
+template <class Plan, class Draw>
+Strip make_strip(const char* id, Plan plan, render::Color background, Edge edge, Draw draw) {
+    const float height = plan.height;
+    return {id, height, background, edge, [plan = std::move(plan), draw] { draw(plan); }};
+}
+
+float height_of(const std::vector<Strip>& strips);
+
+// These draw on the border of the current ImGui window: an outline around a region that the lesson refers to, and the
+// separator line.
+void draw_highlight(const Style& style);
+void draw_edge(const Style& style, Edge edge);
+
+// Decides which panels a small window shows. The stage, the playback controls and the lesson card are always visible.
+// The other panels are hidden one by one, except those that a lesson highlights or that the user has opened.
+
+struct ResponsiveLayout {
+    LessonFocus focus;                     // the visible panels
+    TabSet tabs;                           // the tabs of the side panel when it is open
+    bool panel_collapsible = false;        // the side panel does not fit, so it opens only on request
+    bool panel_and_request_box_fit = true; // side by side
+};
+
+// `card_height` is the height of the lesson card, or 0 without a lesson.
 ResponsiveLayout responsive_layout(LessonFocus focus, const Style& style, const PanelContext& context, ImVec2 window,
-                                   float card);
+                                   float card_height);
 
 } // namespace app

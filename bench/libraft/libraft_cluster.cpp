@@ -17,26 +17,26 @@ namespace {
 
 constexpr unsigned kElectionMs = 150; // libraft draws up to twice that
 constexpr unsigned kHeartbeatMs = 50;
-constexpr std::size_t kPayload = 16; // bytes of a command, as ours
+constexpr std::size_t kPayload = 16; // bytes per command, the same as ours
 
-void must(int error) {
+void check(int error) {
     if (error != 0) std::abort();
 }
 
-void* allocated(std::size_t bytes) {
+void* allocate(std::size_t bytes) {
     void* memory = raft_malloc(bytes);
     if (memory == nullptr) std::abort();
     return memory;
 }
 
-// The receiver owns what it gets: the entries, and their data as one batch.
+// Copies entries for a receiver, which takes ownership of them and of their data as one batch.
 raft_entry* copy_of(const raft_entry* entries, unsigned count) {
     if (count == 0) return nullptr;
     std::size_t bytes = 0;
     for (unsigned i = 0; i < count; ++i)
         bytes += entries[i].buf.len;
-    auto* copies = static_cast<raft_entry*>(allocated(count * sizeof(raft_entry)));
-    auto* data = static_cast<char*>(allocated(bytes));
+    auto* copies = static_cast<raft_entry*>(allocate(count * sizeof(raft_entry)));
+    auto* data = static_cast<char*>(allocate(bytes));
     void* const batch = data;
     for (unsigned i = 0; i < count; ++i) {
         copies[i] = entries[i];
@@ -62,12 +62,12 @@ struct LibraftCluster::Impl {
         raft_buffer configuration{};
         long long value = 0;
     };
-    struct UnderWay {
+    struct InFlight {
         long due = 0;
         raft_id to = 0;
         raft_message message{};
     };
-    struct Done {
+    struct Completion {
         raft_io_send* send = nullptr;
         raft_io_append* append = nullptr;
         raft_io_send_cb send_cb = nullptr;
@@ -78,9 +78,9 @@ struct LibraftCluster::Impl {
     long now = 0;
     long next_tick = kHeartbeatMs;
     std::array<Server, kServers> servers;
-    std::vector<UnderWay> messages; // all take equally long, so they arrive as they were sent; from first on
+    std::vector<InFlight> messages; // a FIFO queue, since all have the same latency; its head is at `first`
     std::size_t first = 0;
-    std::vector<Done> done;
+    std::vector<Completion> completions;
     unsigned random = 1;
     bool answered = false;
 
@@ -92,7 +92,7 @@ struct LibraftCluster::Impl {
         raft_configuration_init(&configuration);
         for (int i = 0; i < kServers; ++i) {
             servers[i].address = std::to_string(i + 1);
-            must(raft_configuration_add(&configuration, i + 1, servers[i].address.c_str(), RAFT_VOTER));
+            check(raft_configuration_add(&configuration, i + 1, servers[i].address.c_str(), RAFT_VOTER));
         }
         for (int i = 0; i < kServers; ++i)
             start(servers[i], i + 1, configuration);
@@ -136,15 +136,15 @@ struct LibraftCluster::Impl {
         server.io.set_vote = [](raft_io*, raft_id) { return 0; };
         server.io.send = send;
         server.io.append = [](raft_io* io, raft_io_append* request, const raft_entry*, unsigned, raft_io_append_cb cb) {
-            server_of(io).cluster->done.push_back({.append = request, .append_cb = cb});
+            server_of(io).cluster->completions.push_back({.append = request, .append_cb = cb});
             return 0;
         };
         server.io.truncate = [](raft_io*, raft_index) { return 0; };
         server.io.time = [](raft_io* io) { return static_cast<raft_time>(server_of(io).cluster->now); };
-        server.io.random = [](raft_io* io, int least, int most) {
+        server.io.random = [](raft_io* io, int min, int max) {
             unsigned& state = server_of(io).cluster->random;
             state = state * 1664525U + 1013904223U;
-            return least + static_cast<int>((state >> 8U) % static_cast<unsigned>(most - least));
+            return min + static_cast<int>((state >> 8U) % static_cast<unsigned>(max - min));
         };
         server.fsm.version = 1;
         server.fsm.data = &server;
@@ -156,12 +156,12 @@ struct LibraftCluster::Impl {
             *result = &applied->value;
             return 0;
         };
-        must(raft_init(&server.node, &server.io, &server.fsm, id, server.address.c_str()));
+        check(raft_init(&server.node, &server.io, &server.fsm, id, server.address.c_str()));
         raft_set_election_timeout(&server.node, kElectionMs);
         raft_set_heartbeat_timeout(&server.node, kHeartbeatMs);
         raft_set_snapshot_threshold(&server.node, UINT_MAX);
-        must(raft_bootstrap(&server.node, &configuration));
-        must(raft_start(&server.node));
+        check(raft_bootstrap(&server.node, &configuration));
+        check(raft_start(&server.node));
     }
 
     // The first entry of every log is the configuration.
@@ -180,36 +180,36 @@ struct LibraftCluster::Impl {
     static int send(raft_io* io, raft_io_send* request, const raft_message* message, raft_io_send_cb cb) {
         Server& from = server_of(io);
         Impl& cluster = *from.cluster;
-        UnderWay& sent =
-            cluster.messages.emplace_back(UnderWay{cluster.now + cluster.latency, message->server_id, *message});
+        InFlight& sent =
+            cluster.messages.emplace_back(InFlight{cluster.now + cluster.latency, message->server_id, *message});
         sent.message.server_id = from.node.id;
         sent.message.server_address = from.address.c_str();
         if (message->type == RAFT_IO_APPEND_ENTRIES) {
             const raft_append_entries& body = message->append_entries;
             sent.message.append_entries.entries = copy_of(body.entries, body.n_entries);
         }
-        cluster.done.push_back({.send = request, .send_cb = cb});
+        cluster.completions.push_back({.send = request, .send_cb = cb});
         return 0;
     }
 
-    // What was asked of disk and network is told to be done, once the library has left off.
+    // Completes the pending disk and network requests, after the library call has returned.
     void finish_requests() {
-        for (std::size_t i = 0; i < done.size(); ++i) {
-            const Done one = done[i];
-            if (one.send != nullptr) one.send_cb(one.send, 0);
-            if (one.append != nullptr) one.append_cb(one.append, 0);
+        for (std::size_t i = 0; i < completions.size(); ++i) {
+            const Completion completion = completions[i];
+            if (completion.send != nullptr) completion.send_cb(completion.send, 0);
+            if (completion.append != nullptr) completion.append_cb(completion.append, 0);
         }
-        done.clear();
+        completions.clear();
     }
 
-    // False if nothing is due by then.
+    // Plays the next event. Returns false if none is due by `until`.
     bool play_next(long until) {
         const bool message_first = first < messages.size() && messages[first].due <= next_tick;
         const long next = message_first ? messages[first].due : next_tick;
         if (next > until) return false;
         now = next;
         if (message_first) {
-            UnderWay arrived = messages[first++];
+            InFlight arrived = messages[first++];
             if (first == messages.size() || first > 1000) {
                 messages.erase(messages.begin(), messages.begin() + static_cast<std::ptrdiff_t>(first));
                 first = 0;
@@ -237,12 +237,12 @@ struct LibraftCluster::Impl {
     void commit_one() {
         struct raft_apply request {};
         request.data = this;
-        raft_buffer buffer{.base = allocated(kPayload), .len = kPayload};
+        raft_buffer buffer{.base = allocate(kPayload), .len = kPayload};
         const std::array<long long, 2> command{1, 0};
         std::memcpy(buffer.base, command.data(), kPayload);
         answered = false;
-        must(raft_apply(&leader()->node, &request, &buffer, 1, [](struct raft_apply* applied, int status, void*) {
-            must(status);
+        check(raft_apply(&leader()->node, &request, &buffer, 1, [](struct raft_apply* applied, int status, void*) {
+            check(status);
             static_cast<Impl*>(applied->data)->answered = true;
         }));
         finish_requests();

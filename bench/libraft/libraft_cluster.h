@@ -1,5 +1,6 @@
-// Five servers of canonical libraft in memory, to measure beside ours: the same latency, the same timers, disks that
-// are done at once. What it is spared: clients are asked and answered without messages, and nothing is kept on disk.
+// Five in-memory servers of Canonical's libraft, to compare with our engine: the same latency and timers, and disk
+// writes that complete instantly. It does slightly less work than ours: client requests and replies need no messages,
+// and nothing is stored on disk.
 #pragma once
 
 #include <memory>
@@ -16,10 +17,10 @@ class LibraftCluster {
     LibraftCluster& operator=(const LibraftCluster&) = delete;
     ~LibraftCluster();
 
-    // Asks for `count` commands one after the other, each when the one before was committed and applied.
+    // Submits `count` commands in sequence, each after the previous one has been committed and applied.
     void commit(int count);
 
-    // Lets so much time pass.
+    // Advances the simulated time.
     void idle(long milliseconds);
 
   private:

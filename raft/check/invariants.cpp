@@ -3,10 +3,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "raft/check/explains.h"
-#include "raft/core/letters.h"
-#include "raft/core/log_messages.h"
-#include "raft/sim/told_run.h"
+#include "raft/core/foreign_command.h"
+#include "raft/core/message.h"
+#include "raft/sim/imported_trace.h"
 
 namespace check {
 namespace {
@@ -27,13 +26,13 @@ Index first_overwritten(const Log& before, const Log& after, Index from) {
 }
 
 // True if both logs have the same term before `index`, as far as it is known.
-bool same_before(const Log& a, const Log& b, Index index) {
-    const raft::Term one = a.term_at(index - 1);
-    const raft::Term other = b.term_at(index - 1);
-    return one == other || (index > 1 && (one == 0 || other == 0));
+bool same_previous_term(const Log& a, const Log& b, Index index) {
+    const raft::Term term_a = a.term_at(index - 1);
+    const raft::Term term_b = b.term_at(index - 1);
+    return term_a == term_b || (index > 1 && (term_a == 0 || term_b == 0));
 }
 
-// True if the property depends on facts that a run recorded by another program may lack: what is on disk.
+// Returns whether the property depends on facts that an imported trace may lack, such as the contents of disks.
 bool needs_unrecorded_facts(Property property) {
     switch (property) {
         case Property::StoredByMajority:
@@ -46,22 +45,24 @@ bool needs_unrecorded_facts(Property property) {
 } // namespace
 
 Monitor::Monitor(const sim::World& world)
-    : states_(world.servers.size()), members_{first_members(world.config.options), {}}, counted_(members_) {
-    const After after{world, world.now, world.events};
-    assume_correct(after);
+    : states_(world.servers.size()),
+      committed_configuration_{initial_members(world.config.options), {}},
+      counting_configuration_(committed_configuration_) {
+    const Context context{world, world.now, world.events};
+    assume_correct(context);
     for (const sim::Server& server : world.servers)
-        check_node(after, server.node.id);
+        check_node(context, server.node.id);
 }
 
-// Takes over the votes, the elected leaders and the committed entries that exist when the monitor is created.
-void Monitor::assume_correct(const After& after) {
+// Records the votes, elected leaders and committed entries that exist when the monitor is created.
+void Monitor::assume_correct(const Context& context) {
     const auto grant = [&](const raft::Message& message) {
         const auto* reply = std::get_if<raft::RequestVoteReply>(&message.body);
         if (reply != nullptr && reply->vote_granted) votes_.cast(message.term, message.from, message.to);
     };
-    for (const sim::InFlight* in_flight : after.world.network.in_flight())
+    for (const sim::InFlight* in_flight : context.world.network.in_flight())
         grant(in_flight->message);
-    for (const sim::Server& server : after.world.servers) {
+    for (const sim::Server& server : context.world.servers) {
         const Node& node = server.node;
         for (const auto& waiting : server.backlog)
             grant(waiting.in_flight.message);
@@ -77,12 +78,12 @@ void Monitor::assume_correct(const After& after) {
         for (Index index = committed_.size() + 1; index <= std::min(node.commit_index, node.log.last_index()); ++index)
             add_committed(node.log.at(index), node);
     }
-    std::ranges::stable_sort(leaders_, {}, &Elected::term);
+    std::ranges::stable_sort(leaders_, {}, &ElectedLeader::term);
 }
 
-void Monitor::look(const sim::World& world, const sim::TraceEvent& event) {
+void Monitor::observe(const sim::World& world, const sim::TraceEvent& event) {
     if (event.node >= states_.size()) return;
-    if (const auto* message = std::get_if<sim::MessageEvent>(&event.what)) {
+    if (const auto* message = std::get_if<sim::MessageEvent>(&event.payload)) {
         using Kind = sim::MessageEvent::Kind;
         const bool copied = message->kind == Kind::Sent && message->in_flight.duplicate; // by the network
         if (copied || message->kind == Kind::Lost) return;
@@ -90,31 +91,32 @@ void Monitor::look(const sim::World& world, const sim::TraceEvent& event) {
             return check_message({world, event.at, event.number}, world.servers[event.node],
                                  message->in_flight.message);
         }
-    } else if (const auto* taken = std::get_if<sim::InputTaken>(&event.what)) {
+    } else if (const auto* input_event = std::get_if<sim::InputApplied>(&event.payload)) {
         // A process that stops or starts only keeps what is on its disk.
-        if (std::holds_alternative<sim::Kill>(taken->input) || std::holds_alternative<sim::Restart>(taken->input)) {
+        if (std::holds_alternative<sim::Kill>(input_event->input) ||
+            std::holds_alternative<sim::Restart>(input_event->input)) {
             handle_crash(world.servers[event.node]);
         }
         return;
     }
-    if (event.number != next_of_step_ || event.cause != cause_of_step_) without_event_.clear();
+    if (event.number != next_step_event_ || event.cause != step_cause_) unattributed_.clear();
     const std::size_t before = violations_.size();
-    // Steps that another program recorded have no causes to tell them apart.
+    // The steps of an imported trace have no causes that distinguish them.
     const bool changed = check_node({world, event.at, event.number}, event.node);
-    if (changed && world.config.told) without_event_.clear();
+    if (changed && world.config.imported) unattributed_.clear();
     for (std::size_t i = before; i < violations_.size(); ++i)
-        without_event_.push_back(i);
+        unattributed_.push_back(i);
     assign_event(event);
 }
 
 // A node has already taken its whole step when the first event of the step is reported, so a violation is found there.
 // This moves it to the first event of the step that explains it.
 void Monitor::assign_event(const sim::TraceEvent& event) {
-    const auto* acted = std::get_if<sim::NodeActed>(&event.what);
-    next_of_step_ = acted != nullptr ? event.number + 1 : 0;
-    cause_of_step_ = event.cause;
-    if (acted == nullptr || without_event_.empty()) return;
-    std::erase_if(without_event_, [&](std::size_t i) {
+    const auto* acted = std::get_if<sim::NodeActed>(&event.payload);
+    next_step_event_ = acted != nullptr ? event.number + 1 : 0;
+    step_cause_ = event.cause;
+    if (acted == nullptr || unattributed_.empty()) return;
+    std::erase_if(unattributed_, [&](std::size_t i) {
         if (!explains(event.node, acted->event, violations_[i])) return false;
         violations_[i].event = event.number;
         return true;
@@ -124,7 +126,7 @@ void Monitor::assign_event(const sim::TraceEvent& event) {
 // A message makes a node's vote and promises binding, so they must be on its disk when it is sent. A slow disk that
 // wrote several changes at once may already be in a later term than the message: then the promise no longer matters.
 // The entries that a leader sends are no promise: some clusters let it write them at the same time.
-void Monitor::check_message(const After& after, const sim::Server& server, const raft::Message& message) {
+void Monitor::check_message(const Context& context, const sim::Server& server, const raft::Message& message) {
     NodeState& previous = states_[message.from];
     const raft::Disk& disk = server.disk;
     if (message.term > previous.sent_term) {
@@ -145,11 +147,11 @@ void Monitor::check_message(const After& after, const sim::Server& server, const
         if (same_term) stored = disk.voted_for != raft::kNobody;
     } else if (const auto* request = std::get_if<raft::AppendEntries>(&message.body);
                request != nullptr && !request->entries.empty() && same_term) {
-        const bool may_wait = after.world.config.options.additions.contains(raft::Rule::SendWhileWriting);
+        const bool may_wait = context.world.config.options.extensions.contains(raft::Rule::SendWhileWriting);
         stored = may_wait || disk.log.last_index() >= request->prev_log_index + request->entries.size();
     }
     if (stored) return;
-    report(after,
+    report(context,
            {.property = Property::StoredBeforeSent, .node = message.from, .other = message.to, .term = message.term});
 }
 
@@ -166,28 +168,28 @@ void Monitor::handle_crash(const sim::Server& server) {
     previous.voted_for = sent_more ? previous.sent_vote : disk.voted_for;
 }
 
-bool Monitor::check_node(const After& after, NodeId id) {
-    const sim::Server& server = after.world.servers[id];
+bool Monitor::check_node(const Context& context, NodeId id) {
+    const sim::Server& server = context.world.servers[id];
     const Node& node = server.node;
     NodeState& previous = states_[id];
-    if (node.role == Role::Leader) check_order(after, node, previous);
-    const bool same_log = is_one_memory(node.log, previous.log);
-    const bool same_disk = is_one_memory(server.disk.log, previous.disk);
+    if (node.role == Role::Leader) check_order(context, node, previous);
+    const bool same_log = shares_storage(node.log, previous.log);
+    const bool same_disk = shares_storage(server.disk.log, previous.disk);
     if (same_log && same_disk && node.role == previous.role && node.current_term == previous.term &&
         node.voted_for == previous.voted_for && node.commit_index == previous.commit_index &&
         node.last_applied == previous.last_applied && node.snapshot.last_index() <= previous.snapshot.last_index()) {
         return false;
     }
 
-    if (node.role != Role::Leader) check_order(after, node, previous);
-    check_vote(after, node, previous);
-    if (!same_log) check_log(after, node, previous);
-    if (!same_disk) check_disk(after, server, previous);
-    const bool led_before = previous.role == Role::Leader && previous.term == node.current_term;
-    if (node.role == Role::Leader && !led_before) check_election(after, node, previous);
-    if (node.commit_index > previous.commit_index) check_commit(after, node);
-    if (node.last_applied > previous.last_applied) check_applied(after, node, previous);
-    if (node.snapshot.last_index() > previous.snapshot.last_index()) check_snapshot(after, node, previous);
+    if (node.role != Role::Leader) check_order(context, node, previous);
+    check_vote(context, node, previous);
+    if (!same_log) check_log(context, node, previous);
+    if (!same_disk) check_disk(context, server, previous);
+    const bool was_leader = previous.role == Role::Leader && previous.term == node.current_term;
+    if (node.role == Role::Leader && !was_leader) check_election(context, node, previous);
+    if (node.commit_index > previous.commit_index) check_commit(context, node);
+    if (node.last_applied > previous.last_applied) check_applied(context, node, previous);
+    if (node.snapshot.last_index() > previous.snapshot.last_index()) check_snapshot(context, node, previous);
     previous.role = node.role;
     previous.term = node.current_term;
     previous.voted_for = node.voted_for;
@@ -196,31 +198,31 @@ bool Monitor::check_node(const After& after, NodeId id) {
     return true;
 }
 
-void Monitor::check_order(const After& after, const Node& node, NodeState& previous) {
+void Monitor::check_order(const Context& context, const Node& node, NodeState& previous) {
     bool in_order = node.last_applied <= node.commit_index && node.commit_index <= node.log.last_index() &&
                     node.commit_index >= previous.commit_index && node.last_applied >= previous.last_applied;
     if (node.role == Role::Leader) {
-        const bool led_before = previous.role == Role::Leader && previous.term == node.current_term;
-        // Of a server that joins again the leader forgets what it stored as a member.
-        const bool joins_at_once = node.options.switched_off.contains(raft::Rule::CatchUpBeforeVoting);
+        const bool was_leader = previous.role == Role::Leader && previous.term == node.current_term;
+        // The leader resets match_index for a server that rejoins.
+        const bool joins_at_once = node.options.disabled_rules.contains(raft::Rule::CatchUpBeforeVoting);
         const auto joins = [&](NodeId peer) {
-            return (node.wanted.contains(peer) && !node.configuration.contains(peer)) ||
+            return (node.target_members.contains(peer) && !node.configuration.contains(peer)) ||
                    (joins_at_once && node.match_index[peer] == 0);
         };
         for (NodeId peer = 0; peer < node.options.nodes; ++peer) {
             const Index match = node.match_index[peer];
             in_order &= peer == node.id || match < node.next_index[peer];
             in_order &=
-                match <= node.log.last_index() && (!led_before || match >= previous.match_index[peer] || joins(peer));
+                match <= node.log.last_index() && (!was_leader || match >= previous.match_index[peer] || joins(peer));
             previous.match_index[peer] = match;
         }
     }
-    if (!in_order) report(after, {.property = Property::NodeInOrder, .node = node.id, .term = node.current_term});
+    if (!in_order) report(context, {.property = Property::NodeInOrder, .node = node.id, .term = node.current_term});
 }
 
-void Monitor::check_vote(const After& after, const Node& node, NodeState& previous) {
+void Monitor::check_vote(const Context& context, const Node& node, NodeState& previous) {
     if (node.current_term < previous.term) {
-        report(after, {.property = Property::TermsOnlyGrow, .node = node.id, .term = node.current_term});
+        report(context, {.property = Property::TermsOnlyGrow, .node = node.id, .term = node.current_term});
     }
     if (node.current_term != previous.term) previous.erased_vote = raft::kNobody;
     if (node.current_term != previous.term || node.voted_for == previous.voted_for) return;
@@ -228,149 +230,269 @@ void Monitor::check_vote(const After& after, const Node& node, NodeState& previo
     const NodeId other = voted ? previous.voted_for : previous.erased_vote;
     previous.erased_vote = raft::kNobody;
     if (other == raft::kNobody || other == node.voted_for) return;
-    const bool erased = after.world.config.told && node.voted_for == raft::kNobody;
+    const bool erased = context.world.config.imported && node.voted_for == raft::kNobody;
     if (erased) previous.erased_vote = other;
-    report(after, {.property = Property::OneVotePerTerm,
-                   .node = node.id,
-                   .other = other,
-                   .term = node.current_term,
-                   .erased = erased});
+    report(context, {.property = Property::OneVotePerTerm,
+                     .node = node.id,
+                     .other = other,
+                     .term = node.current_term,
+                     .erased = erased});
 }
 
-void Monitor::check_log(const After& after, const Node& node, NodeState& previous) {
+void Monitor::check_log(const Context& context, const Node& node, NodeState& previous) {
     const Index changed = first_difference(node.log, previous.log);
-    const bool leads_on =
+    const bool remains_leader =
         previous.role == Role::Leader && node.role == Role::Leader && previous.term == node.current_term;
-    const Index overwritten = leads_on ? first_overwritten(previous.log, node.log, changed) : 0;
+    const Index overwritten = remains_leader ? first_overwritten(previous.log, node.log, changed) : 0;
     if (overwritten != 0) {
-        report(after, {.property = Property::LeaderAppendOnly,
-                       .node = node.id,
-                       .term = node.current_term,
-                       .index = overwritten,
-                       .expected = previous.log.at(overwritten),
-                       .found = entry_or_none(node.log, overwritten)});
+        report(context, {.property = Property::LeaderAppendOnly,
+                         .node = node.id,
+                         .term = node.current_term,
+                         .index = overwritten,
+                         .expected = previous.log.at(overwritten),
+                         .found = entry_or_none(node.log, overwritten)});
     }
-    for (Index index = std::max<Index>(changed, node.log.equal_at_start()); index <= node.log.last_index(); ++index)
-        check_entry(after, node, index);
-    previous.as_committed = std::min(previous.as_committed, changed - 1);
+    for (Index index = std::max<Index>(changed, node.log.uniform_prefix_length()); index <= node.log.last_index();
+         ++index)
+        check_entry(context, node, index);
+    previous.committed_prefix = std::min(previous.committed_prefix, changed - 1);
     previous.log = node.log;
 }
 
 // Checks Log Matching by induction: entries with the same index and term must be equal, and so must the terms of the
 // entries before them.
-void Monitor::check_entry(const After& after, const Node& node, Index index) {
+void Monitor::check_entry(const Context& context, const Node& node, Index index) {
     const Entry& entry = node.log.at(index);
-    if (entry.term == 0) return; // unknown, in a run that another program recorded
-    for (const sim::Server& server : after.world.servers) {
+    if (entry.term == 0) return; // unknown, in an imported trace
+    for (const sim::Server& server : context.world.servers) {
         const Log& log = server.node.log;
         if (server.node.id == node.id || index > log.last_index() || log.term_at(index) != entry.term) continue;
         const bool same_entry = may_be_same(log.at(index), entry);
-        if (same_entry && same_before(log, node.log, index)) continue;
+        if (same_entry && same_previous_term(log, node.log, index)) continue;
         const Index differs = same_entry ? index - 1 : index;
-        report(after, {.property = Property::LogMatching,
-                       .node = node.id,
-                       .other = server.node.id,
-                       .term = node.current_term,
-                       .index = differs,
-                       .expected = log.at(differs),
-                       .found = node.log.at(differs)});
+        report(context, {.property = Property::LogMatching,
+                         .node = node.id,
+                         .other = server.node.id,
+                         .term = node.current_term,
+                         .index = differs,
+                         .expected = log.at(differs),
+                         .found = node.log.at(differs)});
     }
 }
 
-void Monitor::check_disk(const After& after, const sim::Server& server, NodeState& previous) {
-    const Index before = previous.stored;
-    previous.stored = std::min(before, first_difference(server.disk.log, previous.disk) - 1);
-    previous.stored = count_as_committed(server.disk.log, committed_, previous.stored);
+void Monitor::check_disk(const Context& context, const sim::Server& server, NodeState& previous) {
+    const Index before = previous.disk_committed_prefix;
+    previous.disk_committed_prefix = std::min(before, first_difference(server.disk.log, previous.disk) - 1);
+    previous.disk_committed_prefix =
+        committed_prefix_length(server.disk.log, committed_, previous.disk_committed_prefix);
     previous.disk = server.disk.log;
-    if (previous.stored < before) check_majority(after, server.node.id);
+    if (previous.disk_committed_prefix < before) check_majority(context, server.node.id);
 }
 
 // Checks that all committed entries are on the disks of a majority of the members.
-void Monitor::check_majority(const After& after, NodeId id) {
+void Monitor::check_majority(const Context& context, NodeId id) {
     std::array<Index, raft::kMaxNodes> stored{};
     for (std::size_t node = 0; node < states_.size(); ++node) {
         NodeState& previous = states_[node];
-        const Log& disk = after.world.servers[node].disk.log;
-        if (is_one_memory(disk, previous.disk)) previous.stored = count_as_committed(disk, committed_, previous.stored);
+        const Log& disk = context.world.servers[node].disk.log;
+        if (shares_storage(disk, previous.disk))
+            previous.disk_committed_prefix = committed_prefix_length(disk, committed_, previous.disk_committed_prefix);
         // If a disk was written after its node was last checked, the saved count does not apply.
-        stored[node] = is_one_memory(disk, previous.disk) ? previous.stored : count_as_committed(disk, committed_, 0);
+        stored[node] = shares_storage(disk, previous.disk) ? previous.disk_committed_prefix
+                                                           : committed_prefix_length(disk, committed_, 0);
     }
     const auto is_stored = [&](Index index) {
         raft::NodeSet nodes;
         for (std::size_t node = 0; node < states_.size(); ++node) {
             if (stored[node] >= index) nodes.insert(static_cast<NodeId>(node));
         }
-        return members_.quorum(nodes).is_reached() || counted_.quorum(nodes).is_reached();
+        return committed_configuration_.quorum(nodes).is_reached() ||
+               counting_configuration_.quorum(nodes).is_reached();
     };
     Index missing = committed_.size();
     if (is_stored(missing)) return;
     while (!is_stored(missing - 1))
         --missing;
-    report(after, {.property = Property::StoredByMajority,
-                   .node = id,
-                   .other = committed_.by(missing).node,
-                   .term = after.world.servers[id].node.current_term,
-                   .index = missing,
-                   .expected = committed_.at(missing),
-                   .found = entry_or_none(after.world.servers[id].disk.log, missing)});
+    report(context, {.property = Property::StoredByMajority,
+                     .node = id,
+                     .other = committed_.first_commit(missing).node,
+                     .term = context.world.servers[id].node.current_term,
+                     .index = missing,
+                     .expected = committed_.at(missing),
+                     .found = entry_or_none(context.world.servers[id].disk.log, missing)});
 }
 
 void Monitor::add_committed(const Entry& entry, const Node& node) {
     committed_.append(entry, node.current_term, node.id);
-    if (entry.command.op == raft::Op::Members) members_ = configuration_of(entry.command);
+    if (entry.command.op == raft::Op::Members) committed_configuration_ = configuration_of(entry.command);
 }
 
 // Adds newly committed entries.
-void Monitor::check_commit(const After& after, const Node& node) {
+void Monitor::check_commit(const Context& context, const Node& node) {
     const Index last = std::min(node.commit_index, node.log.last_index());
     if (last <= committed_.size()) return;
-    committed_.skip(std::min<std::size_t>(last, node.log.equal_at_start()));
-    if (node.role == Role::Leader) counted_ = node.configuration;
+    committed_.skip(std::min<std::size_t>(last, node.log.uniform_prefix_length()));
+    if (node.role == Role::Leader) counting_configuration_ = node.configuration;
     for (Index index = committed_.size() + 1; index <= last; ++index) {
         add_committed(node.log.at(index), node);
-        check_later_leaders(after, node, index);
+        check_later_leaders(context, node, index);
     }
-    check_majority(after, node.id);
+    check_majority(context, node.id);
 }
 
 // A node only applies committed entries, so they are compared with the entries that were committed first.
-void Monitor::check_applied(const After& after, const Node& node, const NodeState& previous) {
+void Monitor::check_applied(const Context& context, const Node& node, const NodeState& previous) {
     const Index last = std::min({node.last_applied, node.log.last_index(), committed_.size()});
-    for (Index index = std::max<Index>(previous.last_applied, node.log.equal_at_start()) + 1; index <= last; ++index) {
+    for (Index index = std::max<Index>(previous.last_applied, node.log.uniform_prefix_length()) + 1; index <= last;
+         ++index) {
         const Entry& entry = node.log.at(index);
         if (may_be_same(entry, committed_.at(index))) continue;
-        report(after, {.property = Property::StateMachineSafety,
-                       .node = node.id,
-                       .other = committed_.by(index).node,
-                       .term = node.current_term,
-                       .index = index,
-                       .expected = committed_.at(index),
-                       .found = entry});
+        report(context, {.property = Property::StateMachineSafety,
+                         .node = node.id,
+                         .other = committed_.first_commit(index).node,
+                         .term = node.current_term,
+                         .index = index,
+                         .expected = committed_.at(index),
+                         .found = entry});
     }
 }
 
-// Whether a node took its snapshot or was sent it, the state is as if it had applied the entries (§7). Without all
-// rules logs may change below a snapshot; and the commands of another program cannot be applied.
-void Monitor::check_snapshot(const After& after, const Node& node, NodeState& previous) {
+// The state in a snapshot, whether taken or received, must equal the result of applying its entries (§7). This is not
+// checked with disabled rules, where covered entries may change, or for imported traces, whose commands cannot be
+// applied.
+void Monitor::check_snapshot(const Context& context, const Node& node, NodeState& previous) {
     const raft::Snapshot before = std::exchange(previous.snapshot, node.snapshot);
-    if (after.world.config.told || !node.options.switched_off.empty()) return;
+    if (context.world.config.imported || !node.options.disabled_rules.empty()) return;
     const Index last = node.snapshot.last_index();
     raft::StateMachine machine = before ? before.machine() : raft::StateMachine();
     for (Index index = before.last_index() + 1; index <= last; ++index)
         raft::apply(machine, node.snapshot.covered().at(index));
     if (machine == node.snapshot.machine() && (node.last_applied != last || machine == node.machine)) return;
-    report(after,
+    report(context,
            {.property = Property::StateMachineSafety, .node = node.id, .term = node.current_term, .index = last});
 }
 
-void Monitor::report(const After& after, Violation violation) {
-    if (after.world.config.told && needs_unrecorded_facts(violation.property)) return;
+void Monitor::report(const Context& context, Violation violation) {
+    if (context.world.config.imported && needs_unrecorded_facts(violation.property)) return;
     std::uint8_t& count = counts_[static_cast<std::size_t>(violation.property)];
-    if (count >= kMostOfOne) return;
+    if (count >= kMaxViolationsPerProperty) return;
     ++count;
-    violation.at = after.at;
-    violation.event = after.event;
+    violation.at = context.at;
+    violation.event = context.event;
     violations_.push_back(violation);
+}
+
+// The checks of elected leaders: their votes, and the logs with which they were elected.
+
+namespace {
+
+Entry entry_when_elected(const ElectedLeader& leader, Index index) {
+    return leader.log_known || index <= leader.log.last_index() ? entry_or_none(leader.log, index)
+                                                                : raft::kUnknownEntry;
+}
+
+} // namespace
+
+void Monitor::check_election(const Context& context, const Node& node, NodeState& previous) {
+    const auto position = std::ranges::upper_bound(leaders_, node.current_term, {}, &ElectedLeader::term);
+    if (position != leaders_.begin()) {
+        const ElectedLeader& before = *std::prev(position);
+        if (before.term == node.current_term && before.node != node.id) {
+            report(context, {.property = Property::ElectionSafety,
+                             .node = node.id,
+                             .other = before.node,
+                             .term = node.current_term});
+        }
+    }
+    const bool log_known = sim::is_log_known(context.world, node.id);
+    leaders_.insert(position, {node.current_term, node.id, node.log, log_known});
+    check_votes(context, node);
+    if (log_known) compare_with_committed(context, node, previous);
+    forget_old_terms(context.world);
+}
+
+void Monitor::check_votes(const Context& context, const Node& leader) {
+    Violation minority{.property = Property::ElectedByMajority, .node = leader.id, .term = leader.current_term};
+    if (const sim::SharedTrace& trace = context.world.config.imported) {
+        const sim::MinorityLeader* found = trace->find_minority_leader(leader);
+        if (found != nullptr) minority.votes = found->votes;
+        return found != nullptr ? report(context, minority) : void();
+    }
+    // A candidate votes for itself without sending a message.
+    const raft::Disk& disk = context.world.servers[leader.id].disk;
+    const bool voted = disk.current_term == leader.current_term && disk.voted_for == leader.id;
+    if (voted) votes_.cast(leader.current_term, leader.id, leader.id);
+    const raft::NodeSet voters = votes_.voters(leader.current_term, leader.id);
+    if (!leader.configuration.quorum(voters).is_reached()) report(context, minority);
+}
+
+void Monitor::compare_with_committed(const Context& context, const Node& node, NodeState& previous) {
+    previous.committed_prefix = committed_prefix_length(node.log, committed_, previous.committed_prefix);
+    for (Index index = previous.committed_prefix + 1; index <= committed_.size(); ++index) {
+        const Entry found = entry_or_none(node.log, index);
+        const CommittedLog::FirstCommit first_commit = committed_.first_commit(index);
+        if (first_commit.in_term >= node.current_term || may_be_same(found, committed_.at(index))) continue;
+        return report(context, {.property = Property::LeaderCompleteness,
+                                .node = node.id,
+                                .other = first_commit.node,
+                                .term = node.current_term,
+                                .index = index,
+                                .expected = committed_.at(index),
+                                .found = found});
+    }
+}
+
+// No leader can be elected in terms below those of all nodes and disks, even after a crash.
+void Monitor::forget_old_terms(const sim::World& world) {
+    raft::Term lowest = world.servers.front().disk.current_term;
+    for (const sim::Server& server : world.servers)
+        lowest = std::min({lowest, server.node.current_term, server.disk.current_term});
+    votes_.forget_below(lowest);
+    committed_.forget_below(lowest);
+    leaders_.erase(leaders_.begin(), std::ranges::lower_bound(leaders_, lowest, {}, &ElectedLeader::term));
+}
+
+// A leader of a higher term may already have been elected, unknown to the node that commits this entry.
+void Monitor::check_later_leaders(const Context& context, const Node& node, Index index) {
+    const Entry& entry = node.log.at(index);
+    for (auto leader = leaders_.rbegin(); leader != leaders_.rend() && leader->term > node.current_term; ++leader) {
+        const Entry found = entry_when_elected(*leader, index);
+        if (may_be_same(found, entry)) continue;
+        report(context, {.property = Property::LeaderCompleteness,
+                         .node = leader->node,
+                         .other = node.id,
+                         .term = leader->term,
+                         .index = index,
+                         .expected = entry,
+                         .found = found});
+    }
+}
+
+bool explains(NodeId node, const raft::NodeEvent& node_event, const Violation& violation) {
+    using enum raft::NodeEventKind;
+    const auto is = [&](auto... kinds) { return ((node_event.kind == kinds) || ...); };
+    // A leader of a higher term may also lack an entry that is committed after its election: then the commit is the
+    // event.
+    const bool is_other_node = node == violation.other && node != violation.node;
+    if (violation.property == Property::LeaderCompleteness && is_other_node)
+        return is(Commits, LearnsCommit, InstallsSnapshot);
+    if (node != violation.node) return false;
+    switch (violation.property) {
+        case Property::ElectionSafety:
+        case Property::ElectedByMajority:
+        case Property::LeaderCompleteness: return is(BecomesLeader);
+        case Property::LeaderAppendOnly: return is(RemovesConflict, AppendsEntries, AppendsRequest);
+        case Property::LogMatching: return is(AppendsEntries, AppendsRequest, InstallsSnapshot);
+        case Property::StateMachineSafety:
+            return (is(Applies, AppliesWithoutEffect) && node_event.index == violation.index) || is(InstallsSnapshot);
+        case Property::OneVotePerTerm: return violation.erased ? is(ErasesVote) : is(GrantsVote, StartsElection);
+        case Property::TermsOnlyGrow: return is(AdoptsTerm, StartsElection);
+        case Property::StoredByMajority:
+            return is(Commits, LearnsCommit) || (is(RemovesConflict) && node_event.index <= violation.index);
+        case Property::StoredBeforeSent:
+        case Property::NodeInOrder: return false;
+    }
+    return false;
 }
 
 } // namespace check

@@ -1,20 +1,135 @@
-// Checks a run after each event: the five properties of the paper's Figure 3, and those that they depend on.
+// The safety monitor, and its records of votes, leaders and committed entries.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <vector>
 
-#include "raft/check/committed_log.h"
 #include "raft/check/property.h"
-#include "raft/check/votes.h"
+#include "raft/core/events.h"
+#include "raft/core/foreign_command.h"
 #include "raft/core/log.h"
+#include "raft/core/node.h"
 #include "raft/core/types.h"
 #include "raft/sim/time.h"
 #include "raft/sim/trace.h"
 #include "raft/sim/world.h"
 
 namespace check {
+
+// All entries ever committed, with the term and the node of their first commit. Copies share the entries.
+
+class CommittedLog {
+  public:
+    // The first commit of an entry.
+    struct FirstCommit {
+        raft::Index from = 1; // the first of the consecutive entries that this applies to
+        raft::Term in_term = 0;
+        raft::NodeId node = raft::kNobody;
+    };
+
+    raft::Index size() const { return log_.last_index(); }
+    const raft::Entry& at(raft::Index index) const { return log_.at(index); }
+
+    void append(const raft::Entry& entry, raft::Term in_term, raft::NodeId node) {
+        log_.append(entry);
+        if (first_commits_.empty() || first_commits_.back().in_term != in_term || first_commits_.back().node != node) {
+            first_commits_.push_back({size(), in_term, node});
+        }
+    }
+
+    // Records that an imported trace reports `count` entries as committed without reporting their contents.
+    void skip(std::size_t count) {
+        if (count > size()) log_ = raft::Log(raft::kUnknownEntry, count);
+    }
+
+    // The first commit of the entry at `index`. If forget_below has removed it: kNobody in term 0.
+    FirstCommit first_commit(raft::Index index) const {
+        const auto next = std::ranges::upper_bound(first_commits_, index, {}, &FirstCommit::from);
+        return next == first_commits_.begin() ? FirstCommit{} : *std::prev(next);
+    }
+
+    // Forgets first commits in terms below this one. Call it when all nodes are in this term or a later one: then
+    // nothing depends on them any more.
+    void forget_below(raft::Term term) {
+        const auto first_kept =
+            std::ranges::find_if(first_commits_, [&](const FirstCommit& commit) { return commit.in_term >= term; });
+        first_commits_.erase(first_commits_.begin(), first_kept);
+    }
+
+  private:
+    raft::Log log_;
+    std::vector<FirstCommit> first_commits_; // sorted by `from`
+};
+
+inline raft::Entry entry_or_none(const raft::Log& log, raft::Index index) {
+    return index <= log.last_index() ? log.at(index) : raft::Entry{};
+}
+
+// The number of leading entries that equal the committed ones. The first `known` are known to be equal.
+inline raft::Index committed_prefix_length(const raft::Log& log, const CommittedLog& committed, raft::Index known) {
+    const raft::Index common_length = std::min(log.last_index(), committed.size());
+    known = std::max<raft::Index>(
+        known, std::min<raft::Index>(common_length, log.uniform_prefix_length())); // the trace did not report these
+    while (known < common_length && raft::may_be_same(log.at(known + 1), committed.at(known + 1)))
+        ++known;
+    return known;
+}
+
+// The votes and the elected leaders of all terms in which a leader can still be elected.
+
+class Votes {
+  public:
+    void cast(raft::Term term, raft::NodeId voter, raft::NodeId candidate) {
+        const auto position = find(term, candidate);
+        if (position != ballots_.end() && position->term == term && position->candidate == candidate) {
+            position->voters.insert(voter);
+        } else {
+            ballots_.insert(position, {term, candidate, {}})->voters.insert(voter);
+        }
+    }
+
+    raft::NodeSet voters(raft::Term term, raft::NodeId candidate) {
+        const auto position = find(term, candidate);
+        const bool known = position != ballots_.end() && position->term == term && position->candidate == candidate;
+        return known ? position->voters : raft::NodeSet();
+    }
+
+    // Forgets terms below this one. Call it when no node can be elected in them any more.
+    void forget_below(raft::Term term) {
+        ballots_.erase(ballots_.begin(), std::ranges::lower_bound(ballots_, term, {}, &Ballot::term));
+    }
+
+  private:
+    struct Ballot {
+        raft::Term term = 0;
+        raft::NodeId candidate = raft::kNobody;
+        raft::NodeSet voters;
+    };
+
+    // Searches from the end, where nearly all recent votes are.
+    std::vector<Ballot>::iterator find(raft::Term term, raft::NodeId candidate) {
+        auto position = ballots_.end();
+        while (position != ballots_.begin()) {
+            const auto& before = *std::prev(position);
+            if (before.term < term || (before.term == term && before.candidate < candidate)) break;
+            --position;
+        }
+        return position;
+    }
+
+    std::vector<Ballot> ballots_; // sorted by term, then candidate
+};
+
+struct ElectedLeader {
+    raft::Term term = 0;
+    raft::NodeId node = raft::kNobody;
+    raft::Log log;         // when it was elected
+    bool log_known = true; // may be false in an imported trace
+};
+
+// Checks a run after each event: the five properties of the paper's Figure 3, and those that they depend on.
 
 // Checks one run from the time at which the monitor is created; the state at that time is assumed to be correct. It
 // only checks what an event can have changed, so a heartbeat costs almost nothing. Crashes and restarts are part of a
@@ -25,15 +140,16 @@ class Monitor {
     explicit Monitor(const sim::World& world);
 
     // Must be called after every event, as sim::Listener does.
-    void look(const sim::World& world, const sim::TraceEvent& event);
+    void observe(const sim::World& world, const sim::TraceEvent& event);
 
     // The same, so that a monitor can be used as a sim::Listener.
-    void operator()(const sim::World& world, const sim::TraceEvent& event) { look(world, event); }
+    void operator()(const sim::World& world, const sim::TraceEvent& event) { observe(world, event); }
 
-    // In the order in which they were found. At most kMostOfOne of each property: a run may break it again and again.
+    // The violations in the order in which they were found. Limited to kMaxViolationsPerProperty for each property,
+    // because a run may violate one repeatedly.
     const std::vector<Violation>& violations() const { return violations_; }
 
-    static constexpr int kMostOfOne = 20;
+    static constexpr int kMaxViolationsPerProperty = 20;
 
   private:
     // The state of a node when it was last checked.
@@ -44,61 +160,66 @@ class Monitor {
         raft::Term term = 0;
         raft::Index commit_index = 0;
         raft::Index last_applied = 0;
-        raft::Index as_committed = 0; // number of entries of its log known to equal the committed ones
-        raft::Index stored = 0;       // the same for the log on its disk
+        raft::Index committed_prefix = 0;      // number of entries of its log known to equal the committed ones
+        raft::Index disk_committed_prefix = 0; // the same for the log on its disk
         raft::NodeId voted_for = raft::kNobody;
-        raft::NodeId sent_vote = raft::kNobody;   // its vote in said_term, as far as messages show it
-        raft::NodeId erased_vote = raft::kNobody; // that it gave in this term and has no more
+        raft::NodeId sent_vote = raft::kNobody;   // its vote in sent_term, as far as messages show it
+        raft::NodeId erased_vote = raft::kNobody; // a vote that it cast in this term and then lost
         raft::Term sent_term = 0; // the newest term in its messages; a crash undoes what was neither sent nor stored
         raft::Role role = raft::Role::Follower;
-        std::array<raft::Index, raft::kMaxNodes> match_index{}; // only of a leader
+        std::array<raft::Index, raft::kMaxNodes> match_index{}; // leaders only
     };
     // The world after an event, for reports.
-    struct After {
+    struct Context {
         const sim::World& world;
         sim::Time at;
         std::uint64_t event;
     };
 
-    void assume_correct(const After& after);
+    void assume_correct(const Context& context);
     void add_committed(const raft::Entry& entry, const raft::Node& node);
-    void check_message(const After& after, const sim::Server& server, const raft::Message& message);
+    void check_message(const Context& context, const sim::Server& server, const raft::Message& message);
     void handle_crash(const sim::Server& server);
-    bool check_node(const After& after, NodeId id); // true: the node had changed
-    void check_order(const After& after, const raft::Node& node, NodeState& previous);
-    void check_vote(const After& after, const raft::Node& node, NodeState& previous);
-    void check_log(const After& after, const raft::Node& node, NodeState& previous);
-    void check_entry(const After& after, const raft::Node& node, raft::Index index);
-    void check_disk(const After& after, const sim::Server& server, NodeState& previous);
-    void check_commit(const After& after, const raft::Node& node);
-    void check_applied(const After& after, const raft::Node& node, const NodeState& previous);
-    void check_snapshot(const After& after, const raft::Node& node, NodeState& previous);
-    void check_majority(const After& after, NodeId id);
+    bool check_node(const Context& context, NodeId id); // true: the node had changed
+    void check_order(const Context& context, const raft::Node& node, NodeState& previous);
+    void check_vote(const Context& context, const raft::Node& node, NodeState& previous);
+    void check_log(const Context& context, const raft::Node& node, NodeState& previous);
+    void check_entry(const Context& context, const raft::Node& node, raft::Index index);
+    void check_disk(const Context& context, const sim::Server& server, NodeState& previous);
+    void check_commit(const Context& context, const raft::Node& node);
+    void check_applied(const Context& context, const raft::Node& node, const NodeState& previous);
+    void check_snapshot(const Context& context, const raft::Node& node, NodeState& previous);
+    void check_majority(const Context& context, NodeId id);
     void assign_event(const sim::TraceEvent& event);
-    void report(const After& after, Violation violation);
+    void report(const Context& context, Violation violation);
 
-    // invariants_of_leaders.cpp
-    void check_election(const After& after, const raft::Node& node, NodeState& previous);
-    void check_votes(const After& after, const raft::Node& leader);
-    void compare_with_committed(const After& after, const raft::Node& node, NodeState& previous);
+    // Checks of elected leaders.
+    void check_election(const Context& context, const raft::Node& node, NodeState& previous);
+    void check_votes(const Context& context, const raft::Node& leader);
+    void compare_with_committed(const Context& context, const raft::Node& node, NodeState& previous);
     void forget_old_terms(const sim::World& world);
-    void check_later_leaders(const After& after, const raft::Node& node, raft::Index index);
+    void check_later_leaders(const Context& context, const raft::Node& node, raft::Index index);
 
     std::vector<NodeState> states_;
     Votes votes_;
-    std::vector<Elected> leaders_; // sorted by term; only of terms in which a node may still be
+    std::vector<ElectedLeader> leaders_; // sorted by term; only terms that a node may still be in
     CommittedLog committed_;
-    raft::Configuration members_; // the newest that is committed
-    raft::Configuration counted_; // in force where an entry was last committed by counting: it may not be committed yet
+    raft::Configuration committed_configuration_; // the newest committed configuration
+    raft::Configuration counting_configuration_;  // used for the latest commit by counting; may be uncommitted
     std::vector<Violation> violations_;
 
     // For the current step of a node: indexes of the violations whose exact event is not known yet, and how to
     // recognise the next event of the step.
-    std::vector<std::size_t> without_event_;
-    std::uint64_t next_of_step_ = 0; // the number of that event
-    std::uint64_t cause_of_step_ = 0;
+    std::vector<std::size_t> unattributed_;
+    std::uint64_t next_step_event_ = 0; // the number of that event
+    std::uint64_t step_cause_ = 0;
 
     std::array<std::uint8_t, kPropertyIds.size()> counts_{}; // number of violations of each property
 };
+
+// Finds the event of a node's step that violated a property.
+
+// Returns whether this event of the node caused the violation.
+bool explains(NodeId node, const raft::NodeEvent& node_event, const Violation& violation);
 
 } // namespace check

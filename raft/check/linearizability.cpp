@@ -12,16 +12,16 @@
 namespace check {
 namespace {
 
-constexpr std::size_t kMostStates = 200'000;
+constexpr std::size_t kMaxStates = 200'000;
 constexpr std::size_t kBits = 64;
 
 // The operations that have taken effect, as bits, and the value of the register after them.
 struct State {
-    std::vector<std::uint64_t> taken;
+    std::vector<std::uint64_t> applied;
     std::int64_t value = 0;
 
     friend bool operator<(const State& a, const State& b) {
-        return std::tie(a.taken, a.value) < std::tie(b.taken, b.value);
+        return std::tie(a.applied, a.value) < std::tie(b.applied, b.value);
     }
 };
 
@@ -40,9 +40,9 @@ class Search {
     }
 
     // Depth-first search: applies the next operation that fits, or else goes back one step.
-    bool finds_an_order() {
+    bool find_order() {
         while (!steps_.empty()) {
-            if (steps_.back().answered == answered_ || visited_.size() > kMostStates) return true;
+            if (steps_.back().answered == answered_ || visited_.size() > kMaxStates) return true;
             if (auto next = next_step(steps_.back())) {
                 if (visited_.insert(next->state).second) steps_.push_back(std::move(*next));
             } else {
@@ -60,39 +60,39 @@ class Search {
         bool tried_answered = false; // all answered operations were tried; now try the unanswered ones
     };
 
-    bool is_taken(const State& state, std::size_t place) const {
-        return (state.taken[place / kBits] >> (place % kBits) & 1U) != 0;
+    bool is_applied(const State& state, std::size_t index) const {
+        return (state.applied[index / kBits] >> (index % kBits) & 1U) != 0;
     }
 
     // The next operation must have been requested before this time: the earliest answer among operations that have not
     // taken effect yet.
-    std::uint64_t latest_request(const State& state) const {
-        std::uint64_t latest = kNotAnswered;
-        for (std::size_t place = 0; place < operations_.size(); ++place) {
-            if (operations_[place].asked >= latest) break;
-            if (!is_taken(state, place)) latest = std::min(latest, operations_[place].answered);
+    std::uint64_t request_deadline(const State& state) const {
+        std::uint64_t deadline = kNotAnswered;
+        for (std::size_t index = 0; index < operations_.size(); ++index) {
+            if (operations_[index].requested >= deadline) break;
+            if (!is_applied(state, index)) deadline = std::min(deadline, operations_[index].answered);
         }
-        return latest;
+        return deadline;
     }
 
     std::optional<Step> next_step(Step& step) const {
-        const std::uint64_t latest = latest_request(step.state);
+        const std::uint64_t deadline = request_deadline(step.state);
         while (true) {
-            const bool over = step.tried == operations_.size() || operations_[step.tried].asked >= latest;
-            if (over && step.tried_answered) return std::nullopt;
-            if (over) {
+            const bool exhausted = step.tried == operations_.size() || operations_[step.tried].requested >= deadline;
+            if (exhausted && step.tried_answered) return std::nullopt;
+            if (exhausted) {
                 step.tried = 0;
                 step.tried_answered = true;
                 continue;
             }
-            const std::size_t place = step.tried++;
-            const Operation& operation = operations_[place];
+            const std::size_t index = step.tried++;
+            const Operation& operation = operations_[index];
             const bool answered = operation.answered != kNotAnswered;
-            if (answered == step.tried_answered || is_taken(step.state, place)) continue;
+            if (answered == step.tried_answered || is_applied(step.state, index)) continue;
             const std::int64_t value = value_after(step.state.value, operation.command);
             if (answered ? value != operation.result : value == step.state.value) continue;
             Step next{step.state, step.answered + (answered ? 1U : 0U), 0, false};
-            next.state.taken[place / kBits] |= std::uint64_t{1} << (place % kBits);
+            next.state.applied[index / kBits] |= std::uint64_t{1} << (index % kBits);
             next.state.value = value;
             return next;
         }
@@ -106,9 +106,9 @@ class Search {
 
 } // namespace
 
-void ClientHistory::look(const sim::TraceEvent& event) {
+void ClientHistory::observe(const sim::TraceEvent& event) {
     using Kind = sim::ClientEvent::Kind;
-    const auto* client_event = std::get_if<sim::ClientEvent>(&event.what);
+    const auto* client_event = std::get_if<sim::ClientEvent>(&event.payload);
     if (client_event == nullptr) return;
     if (client_event->kind == Kind::Asks) {
         entries_.push_back(
@@ -120,13 +120,13 @@ void ClientHistory::look(const sim::TraceEvent& event) {
     const auto same = [&](const Entry& other) {
         return other.operation.client == client_event->client && other.operation.request == client_event->request;
     };
-    const auto asked = std::find_if(entries_.rbegin(), entries_.rend(), same);
-    if (asked == entries_.rend()) return; // the request was sent before this object received events
+    const auto entry = std::find_if(entries_.rbegin(), entries_.rend(), same);
+    if (entry == entries_.rend()) return; // the request was sent before this object received events
     if (client_event->kind == Kind::Failed) {
-        asked->failed = true;
+        entry->failed = true;
     } else {
-        asked->operation.answered = event.number;
-        asked->operation.result = client_event->result;
+        entry->operation.answered = event.number;
+        entry->operation.result = client_event->result;
     }
 }
 
@@ -139,7 +139,7 @@ std::vector<Operation> ClientHistory::operations() const {
 }
 
 bool is_linearizable(std::span<const Operation> operations, std::int64_t initial) {
-    return Search(operations, initial).finds_an_order();
+    return Search(operations, initial).find_order();
 }
 
 } // namespace check

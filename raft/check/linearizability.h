@@ -20,7 +20,7 @@ struct Operation {
     raft::ClientId client = 0;
     raft::RequestNumber request = 0;
     raft::Command command;
-    std::uint64_t asked = 0;
+    std::uint64_t requested = 0;
     std::uint64_t answered = kNotAnswered; // an unanswered request may take effect at any later time, or never
     std::int64_t result = 0;               // only if answered
 
@@ -31,7 +31,7 @@ struct Operation {
 // if one does, the results of the others no longer fit.
 class ClientHistory {
   public:
-    void look(const sim::TraceEvent& event);
+    void observe(const sim::TraceEvent& event);
 
     // Sorted by the time of the request.
     std::vector<Operation> operations() const;
@@ -45,8 +45,8 @@ class ClientHistory {
 };
 
 // Searches for a valid order (Wing and Gong, 1993) and remembers the states it has visited (Lowe, 2017). `operations`
-// must be sorted by `asked`; `initial` is the first value of the register. Returns true if the search would take too
-// long.
+// must be sorted by `requested`; `initial` is the first value of the register. Returns true if the search would take
+// too long.
 bool is_linearizable(std::span<const Operation> operations, std::int64_t initial = 0);
 
 } // namespace check

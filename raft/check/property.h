@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <string_view>
 
-#include "raft/core/enum_names.h"
+#include "raft/core/reflection.h"
 #include "raft/core/types.h"
 #include "raft/sim/time.h"
 
@@ -31,7 +31,7 @@ enum class Property : std::uint8_t {
 };
 
 // The number of properties from Figure 3. They come first.
-inline constexpr std::size_t kFigure3 = 5;
+inline constexpr std::size_t kFigure3PropertyCount = 5;
 
 // Stable ids: files and translations use them.
 constexpr std::string_view id_of(Property property) {
@@ -52,7 +52,7 @@ constexpr std::string_view id_of(Property property) {
 }
 inline constexpr auto kPropertyIds = raft::names_in_order<Property>([](Property property) { return id_of(property); });
 
-static_assert(kFigure3 == static_cast<std::size_t>(Property::StateMachineSafety) + 1);
+static_assert(kFigure3PropertyCount == static_cast<std::size_t>(Property::StateMachineSafety) + 1);
 
 // A violation of a property, with the evidence.
 struct Violation {
@@ -68,12 +68,12 @@ struct Violation {
     raft::Entry expected;         // the correct entry: the earlier one, the committed one, or the other node's
     raft::Entry found;            // the actual entry; term 0 if there is none
     bool erased = false;          // OneVotePerTerm: the vote for `other` was erased, and no second one given yet
-    std::uint8_t votes = 0;       // ElectedByMajority, in a run that another program recorded: how many there were
+    std::uint8_t votes = 0;       // ElectedByMajority, in an imported trace: the number of votes
 
     friend bool operator==(const Violation&, const Violation&) = default;
 };
 
-// What files and the command line call the violation. A vote that was erased is not yet a second vote.
+// Returns the id of the violation in files and on the command line. An erased vote is not yet a second vote.
 constexpr std::string_view id_of(const Violation& violation) {
     return violation.erased ? "vote_erased" : id_of(violation.property);
 }

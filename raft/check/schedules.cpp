@@ -16,20 +16,20 @@ using sim::kMillisecond;
 using sim::kSecond;
 using sim::Time;
 
-constexpr Time kStorm = 3 * kSecond; // the phase with faults
+constexpr Time kFaultPhaseDuration = 3 * kSecond; // the phase with faults
 // An election needs one or two timeouts, and a few more if the vote is split. Then clients retry, and each has a queue.
-constexpr Time kUntilPeace = 4 * kSecond;
-constexpr Time kAnswerInPeace = 2 * kSecond;
+constexpr Time kRecoveryDuration = 4 * kSecond;
+constexpr Time kStablePhaseDuration = 2 * kSecond;
 
 constexpr int kClients = 3;
-constexpr int kMostDeliveries = 2000;
+constexpr int kMaxDeliveries = 2000;
 
 class Dice {
   public:
     explicit Dice(std::uint64_t seed) : random_(seed) {}
 
-    int between(int least, int most) { return static_cast<int>(random_.between(least, most)); }
-    Time between(Time least, Time most) { return random_.between(least, most); }
+    int between(int min, int max) { return static_cast<int>(random_.between(min, max)); }
+    Time between(Time min, Time max) { return random_.between(min, max); }
     bool chance(int percent) { return random_.chance(percent); }
     NodeId node(int nodes) { return static_cast<NodeId>(between(0, nodes - 1)); }
     NodeId node_or_leader(int nodes) { return chance(15) ? sim::kTheLeader : node(nodes); }
@@ -39,10 +39,10 @@ class Dice {
     sim::Random random_;
 };
 
-sim::Range random_range(Dice& dice, Time least, Time most) {
-    const Time one = dice.between(least, most);
-    const Time two = dice.between(least, most);
-    return {std::min(one, two), std::max(one, two)};
+sim::Range random_range(Dice& dice, Time min, Time max) {
+    const Time first = dice.between(min, max);
+    const Time second = dice.between(min, max);
+    return {std::min(first, second), std::max(first, second)};
 }
 
 sim::Timing random_timing(Dice& dice) {
@@ -57,27 +57,27 @@ sim::Timing random_timing(Dice& dice) {
     return timing;
 }
 
-// One number decides on all, so that one more addition leaves all else of a schedule as it was.
-raft::RuleSet random_additions(Dice& dice) {
-    raft::RuleSet additions;
-    std::uint64_t coins = dice.word();
-    for (const raft::RuleInfo& rule : raft::kAdditions) {
-        if (coins % 2 == 1) additions.insert(rule.rule);
-        coins /= 2;
+// A single random number selects all extensions, so that adding an extension does not change the rest of a schedule.
+raft::RuleSet random_extensions(Dice& dice) {
+    raft::RuleSet extensions;
+    std::uint64_t bits = dice.word();
+    for (const raft::RuleInfo& rule : raft::kExtensions) {
+        if (bits % 2 == 1) extensions.insert(rule.rule);
+        bits /= 2;
     }
-    if (additions.contains(raft::Rule::ReadByLease)) additions.insert(raft::Rule::DisregardCandidates);
-    return additions;
+    if (extensions.contains(raft::Rule::ReadByLease)) extensions.insert(raft::Rule::DisregardCandidates);
+    return extensions;
 }
 
-sim::Config random_config(Dice& dice, raft::RuleSet switched_off) {
+sim::Config random_config(Dice& dice, raft::RuleSet disabled_rules) {
     sim::Config config;
     config.options.nodes = static_cast<std::uint8_t>(dice.chance(70) ? dice.between(3, 5) : dice.between(1, 9));
     config.options.replicate = dice.chance(50) ? raft::Replicate::Heartbeat : raft::Replicate::AtOnce;
-    config.options.switched_off = switched_off;
+    config.options.disabled_rules = disabled_rules;
     config.seed = dice.word();
-    if (dice.chance(50)) config.options.additions = random_additions(dice);
+    if (dice.chance(50)) config.options.extensions = random_extensions(dice);
     if (dice.chance(30)) config.options.snapshot_every = static_cast<std::uint32_t>(dice.between(1, 8));
-    if (config.seed % 4 == 0) config.options.snapshot_parts = 3; // not drawn, so that the rest stays as it was
+    if (config.seed % 4 == 0) config.options.snapshot_parts = 3; // no draw, so later random values are unchanged
     config.timing = random_timing(dice);
     return config;
 }
@@ -117,17 +117,17 @@ sim::Partition random_partition(Dice& dice) {
 }
 
 // The ends of a link: one or both may be missing, which means all nodes. Never a node and itself.
-struct Ends {
+struct Endpoints {
     std::optional<NodeId> from;
     std::optional<NodeId> to;
 };
 
-Ends random_ends(Dice& dice, int nodes) {
-    Ends ends;
-    if (dice.chance(50)) ends.from = dice.node_or_leader(nodes);
-    if (dice.chance(30)) ends.to = dice.node_or_leader(nodes);
-    if (ends.from == ends.to) ends.to.reset();
-    return ends;
+Endpoints random_endpoints(Dice& dice, int nodes) {
+    Endpoints endpoints;
+    if (dice.chance(50)) endpoints.from = dice.node_or_leader(nodes);
+    if (dice.chance(30)) endpoints.to = dice.node_or_leader(nodes);
+    if (endpoints.from == endpoints.to) endpoints.to.reset();
+    return endpoints;
 }
 
 sim::Input random_link_fault(Dice& dice, int nodes) {
@@ -135,16 +135,16 @@ sim::Input random_link_fault(Dice& dice, int nodes) {
     const auto to = static_cast<NodeId>((from + dice.between(1, std::max(1, nodes - 1))) % nodes);
     if (from == to) return sim::Heal{};
     if (dice.chance(60)) return sim::Cut{from, to, dice.chance(50)};
-    return sim::Mend{from, to, dice.chance(50)};
+    return sim::RestoreLink{from, to, dice.chance(50)};
 }
 
 sim::Input random_network_fault(Dice& dice, int nodes) {
-    const Ends ends = random_ends(dice, nodes);
+    const Endpoints endpoints = random_endpoints(dice, nodes);
     switch (dice.between(0, 3)) {
         case 0: return sim::Duplicate{dice.chance(30) ? 0 : dice.between(1, 50)};
-        case 1: return sim::Latency{random_range(dice, 0, 120 * kMillisecond), ends.from, ends.to};
+        case 1: return sim::Latency{random_range(dice, 0, 120 * kMillisecond), endpoints.from, endpoints.to};
         case 2: return sim::SetTiming{random_timing(dice)};
-        default: return sim::Loss{dice.chance(30) ? 0 : dice.between(1, 60), ends.from, ends.to};
+        default: return sim::Loss{dice.chance(30) ? 0 : dice.between(1, 60), endpoints.from, endpoints.to};
     }
 }
 
@@ -158,7 +158,7 @@ sim::Input random_message_fault(Dice& dice) {
 // Switches manual mode on or off, or ends a disk write early.
 sim::Input random_manual_input(Dice& dice, int nodes) {
     if (dice.chance(40)) return sim::EndWrite{dice.node_or_leader(nodes)};
-    return sim::SetPace{dice.chance(40) ? sim::Pace::ByHand : sim::Pace::Timed};
+    return sim::SetTimeMode{dice.chance(40) ? sim::TimeMode::Manual : sim::TimeMode::Timed};
 }
 
 sim::Input random_input(Dice& dice, int nodes) {
@@ -167,7 +167,7 @@ sim::Input random_input(Dice& dice, int nodes) {
     if (kind <= 4) return sim::TakeSnapshot{dice.node_or_leader(nodes)};
     if (kind <= 8) return random_manual_input(dice, nodes);
     if (kind <= 37) return random_request(dice, nodes);
-    if (kind <= 39) return sim::HandOver{dice.node(nodes)};
+    if (kind <= 39) return sim::TransferLeadership{dice.node(nodes)};
     if (kind <= 40) return random_load(dice, nodes);
     if (kind <= 48) return sim::Kill{dice.node_or_leader(nodes)};
     if (kind <= 58) return sim::Restart{dice.node(nodes)};
@@ -183,12 +183,15 @@ sim::Input random_input(Dice& dice, int nodes) {
 }
 
 // The inputs that end all faults.
-std::vector<sim::Input> calming_inputs(const sim::Config& config) {
+std::vector<sim::Input> recovery_inputs(const sim::Config& config) {
     const int nodes = config.options.nodes;
-    const sim::Timing usual;
-    std::vector<sim::Input> inputs{sim::SetPace{config.pace}, sim::Heal{},
-                                   sim::Loss{0, {}, {}},      sim::Duplicate{0},
-                                   sim::SetTiming{usual},     sim::Latency{usual.latency, {}, {}}};
+    const sim::Timing defaults;
+    std::vector<sim::Input> inputs{sim::SetTimeMode{config.time_mode},
+                                   sim::Heal{},
+                                   sim::Loss{0, {}, {}},
+                                   sim::Duplicate{0},
+                                   sim::SetTiming{defaults},
+                                   sim::Latency{defaults.latency, {}, {}}};
     for (NodeId node = 0; node < nodes; ++node) {
         inputs.emplace_back(sim::Restart{node});
         inputs.emplace_back(sim::Resume{node});
@@ -199,38 +202,39 @@ std::vector<sim::Input> calming_inputs(const sim::Config& config) {
     return inputs;
 }
 
-// Servers that were removed and do not know it go on asking for votes, so in the end all are members again. A leader
-// that steps down forgets what it was asked for.
+// Removed servers that do not know of their removal keep requesting votes, so all nodes become members again at the
+// end. That request is repeated, because a leader that steps down forgets it.
 void change_members(Dice& dice, Schedule& schedule) {
     const int nodes = schedule.config.options.nodes;
-    if (dice.chance(50)) schedule.config.options.first_members = random_members(dice, nodes);
-    const bool is_subject = schedule.config.options.switched_off.has_any(raft::kMemberGuards);
-    for (int i = is_subject ? dice.between(10, 40) : dice.between(1, 8); i > 0; --i) {
+    if (dice.chance(50)) schedule.config.options.initial_members = random_members(dice, nodes);
+    const bool tests_member_rules = schedule.config.options.disabled_rules.has_any(raft::kMemberGuards);
+    for (int i = tests_member_rules ? dice.between(10, 40) : dice.between(1, 8); i > 0; --i) {
         const sim::ChangeMembers change{random_members(dice, nodes), dice.chance(60)};
-        schedule.inputs.push_back({dice.between(Time{0}, kStorm), change});
+        schedule.inputs.push_back({dice.between(Time{0}, kFaultPhaseDuration), change});
     }
-    for (Time at = kStorm + 100 * kMillisecond; at < kStorm + kUntilPeace; at += 100 * kMillisecond)
+    for (Time at = kFaultPhaseDuration + 100 * kMillisecond; at < kFaultPhaseDuration + kRecoveryDuration;
+         at += 100 * kMillisecond)
         schedule.inputs.push_back({at, sim::ChangeMembers{raft::NodeSet::first(nodes)}});
 }
 
 bool reads_by_lease(const sim::Config& config) {
-    return config.options.additions.contains(raft::Rule::ReadByLease);
+    return config.options.extensions.contains(raft::Rule::ReadByLease);
 }
 
-// As often as nodes are killed: snapshots, and leaders that hand over.
-void add_snapshots_and_hand_overs(Dice& dice, Schedule& schedule) {
+// Adds snapshots and leadership transfers, about as often as nodes are killed.
+void add_snapshots_and_transfers(Dice& dice, Schedule& schedule) {
     const int nodes = schedule.config.options.nodes;
     for (int i = dice.between(1, 8); i > 0; --i) {
-        const Time at = dice.between(Time{0}, kStorm);
-        const bool hands_over = dice.chance(50);
-        schedule.inputs.push_back({at, hands_over ? sim::Input(sim::HandOver{dice.node(nodes)})
-                                                  : sim::Input(sim::TakeSnapshot{dice.node_or_leader(nodes)})});
+        const Time at = dice.between(Time{0}, kFaultPhaseDuration);
+        const bool is_transfer = dice.chance(50);
+        schedule.inputs.push_back({at, is_transfer ? sim::Input(sim::TransferLeadership{dice.node(nodes)})
+                                                   : sim::Input(sim::TakeSnapshot{dice.node_or_leader(nodes)})});
     }
     const sim::SetSnapshotEvery every{static_cast<std::uint32_t>(dice.between(0, 8))};
-    if (dice.chance(50)) schedule.inputs.push_back({dice.between(Time{0}, kStorm), every});
+    if (dice.chance(50)) schedule.inputs.push_back({dice.between(Time{0}, kFaultPhaseDuration), every});
 }
 
-// Raft needs no clock to be safe, but a lease does: there clocks differ by less than it allows for.
+// Raft's safety does not depend on clocks, but leases do. With leases, the clock drift stays within their margin.
 void set_clocks(Dice& dice, Schedule& schedule) {
     const bool lease = reads_by_lease(schedule.config);
     const int slowest = lease ? 90 : sim::kSlowestClock;
@@ -238,11 +242,11 @@ void set_clocks(Dice& dice, Schedule& schedule) {
     static_assert(110 * 100 < 90 * (100 + sim::kClockMargin));
     for (int i = dice.between(1, 8); i > 0; --i) {
         const sim::SetClock clock{dice.node(schedule.config.options.nodes), dice.between(slowest, fastest)};
-        schedule.inputs.push_back({dice.between(Time{0}, kStorm), clock});
+        schedule.inputs.push_back({dice.between(Time{0}, kFaultPhaseDuration), clock});
     }
 }
 
-// An election timer that fires by hand is a clock that runs ahead, by more than a lease allows for.
+// Firing an election timer manually is equivalent to a clock that runs faster than a lease allows.
 bool breaks_lease(const sim::Config& config, const sim::Input& input) {
     const auto* fires = std::get_if<sim::FireTimer>(&input);
     return fires != nullptr && fires->node != sim::kTheLeader && reads_by_lease(config);
@@ -250,25 +254,25 @@ bool breaks_lease(const sim::Config& config, const sim::Input& input) {
 
 Schedule timed_schedule(Dice& dice, Schedule schedule) {
     const int nodes = schedule.config.options.nodes;
-    if (dice.chance(50) || schedule.config.options.switched_off.has_any(raft::kMemberGuards))
+    if (dice.chance(50) || schedule.config.options.disabled_rules.has_any(raft::kMemberGuards))
         change_members(dice, schedule);
     if (dice.chance(25)) set_clocks(dice, schedule);
     const int count = dice.between(5, 60);
     for (int i = 0; i < count; ++i) {
-        const Time at = dice.between(Time{0}, kStorm);
+        const Time at = dice.between(Time{0}, kFaultPhaseDuration);
         const sim::Input input = random_input(dice, nodes);
         if (!breaks_lease(schedule.config, input)) schedule.inputs.push_back({at, input});
     }
-    if (dice.chance(50)) add_snapshots_and_hand_overs(dice, schedule);
+    if (dice.chance(50)) add_snapshots_and_transfers(dice, schedule);
     std::ranges::stable_sort(schedule.inputs, {}, &sim::TimedInput::at);
 
-    schedule.calm = kStorm;
-    for (const sim::Input& input : calming_inputs(schedule.config))
-        schedule.inputs.push_back({schedule.calm, input});
-    schedule.peace = schedule.calm + kUntilPeace;
+    schedule.calm_from = kFaultPhaseDuration;
+    for (const sim::Input& input : recovery_inputs(schedule.config))
+        schedule.inputs.push_back({schedule.calm_from, input});
+    schedule.stable_from = schedule.calm_from + kRecoveryDuration;
     std::ranges::stable_sort(schedule.inputs, {}, &sim::TimedInput::at);
-    schedule.inputs.push_back({schedule.peace, sim::Request{kCalmClient, std::nullopt, {raft::Op::Add, 1}}});
-    schedule.until = schedule.peace + kAnswerInPeace;
+    schedule.inputs.push_back({schedule.stable_from, sim::Request{kCalmClient, std::nullopt, {raft::Op::Add, 1}}});
+    schedule.until = schedule.stable_from + kStablePhaseDuration;
     return schedule;
 }
 
@@ -279,42 +283,43 @@ class ManualPlayer {
     ManualPlayer(Dice& dice, Schedule& schedule)
         : dice_(dice), schedule_(schedule), world_(sim::make_world(schedule.config)) {}
 
-    void storm(int steps) {
+    void run_fault_phase(int steps) {
         for (int i = 0; i < steps; ++i) {
             std::vector<sim::Choice> next = sim::choices(world_);
-            const auto under_way = std::ranges::partition_point(next, sim::is_under_way);
-            const bool arrives = under_way != next.begin() && dice_.chance(75);
-            if (arrives) next.erase(under_way, next.end());
+            const auto in_flight_end = std::ranges::partition_point(next, sim::is_in_progress);
+            const bool arrives = in_flight_end != next.begin() && dice_.chance(75);
+            if (arrives) next.erase(in_flight_end, next.end());
             if (arrives || (!next.empty() && dice_.chance(40))) {
-                act(perhaps_drop_or_copy(next[pick(next.size())].input));
+                apply_input(maybe_drop_or_copy(next[pick(next.size())].input));
             } else {
-                act(random_input(dice_, world_.node_count()));
+                apply_input(random_input(dice_, world_.node_count()));
             }
         }
     }
 
     // Ends all faults, lets one node after the other start an election, and delivers every message.
-    void calm() {
-        schedule_.calm = world_.now;
-        for (const sim::Input& input : calming_inputs(schedule_.config))
-            act(input);
+    void run_calm_phase() {
+        schedule_.calm_from = world_.now;
+        for (const sim::Input& input : recovery_inputs(schedule_.config))
+            apply_input(input);
         deliver_all();
         const int nodes = world_.node_count();
-        // Where nodes ask first or ignore candidates, some timers fire in vain until all have lost their old leader.
-        for (int node = 0; node < 2 * nodes || (node < 4 * nodes && !all_are_led()); ++node) {
-            act(sim::FireTimer{static_cast<NodeId>(node % world_.node_count())});
+        // With Pre-Vote or DisregardCandidates, timeouts have no effect until all nodes have given up on their old
+        // leader.
+        for (int node = 0; node < 2 * nodes || (node < 4 * nodes && !all_know_leader()); ++node) {
+            apply_input(sim::FireTimer{static_cast<NodeId>(node % world_.node_count())});
             deliver_all();
         }
-        schedule_.peace = world_.now;
-        act(sim::Request{kCalmClient, std::nullopt, {raft::Op::Add, 1}});
+        schedule_.stable_from = world_.now;
+        apply_input(sim::Request{kCalmClient, std::nullopt, {raft::Op::Add, 1}});
         deliver_all();
-        if (const auto leader = sim::current_leader(world_)) act(sim::FireTimer{*leader});
+        if (const auto leader = sim::current_leader(world_)) apply_input(sim::FireTimer{*leader});
         deliver_all();
         schedule_.until = world_.now;
     }
 
   private:
-    bool all_are_led() const {
+    bool all_know_leader() const {
         const auto leader = sim::current_leader(world_);
         return leader && std::ranges::all_of(world_.servers,
                                              [&](const sim::Server& server) { return server.node.leader == leader; });
@@ -325,28 +330,28 @@ class ManualPlayer {
     }
 
     // Sometimes drops or copies a message instead of delivering it.
-    sim::Input perhaps_drop_or_copy(const sim::Input& input) {
+    sim::Input maybe_drop_or_copy(const sim::Input& input) {
         const auto* deliver = std::get_if<sim::Deliver>(&input);
-        const int way = deliver == nullptr ? 0 : dice_.between(1, 100);
-        if (way > 95) return sim::Copy{deliver->message};
-        if (way > 80) return sim::Drop{deliver->message};
+        const int roll = deliver == nullptr ? 0 : dice_.between(1, 100);
+        if (roll > 95) return sim::Copy{deliver->message};
+        if (roll > 80) return sim::Drop{deliver->message};
         return input;
     }
 
-    void act(const sim::Input& input) {
-        const bool by_hand = world_.config.pace == sim::Pace::ByHand; // there are no leases then
-        if (!by_hand && breaks_lease(world_.config, input)) return;
+    void apply_input(const sim::Input& input) {
+        const bool manual = world_.config.time_mode == sim::TimeMode::Manual; // manual mode has no leases
+        if (!manual && breaks_lease(world_.config, input)) return;
         sim::advance(world_, world_.now + (dice_.chance(50) ? kMillisecond : 0));
         schedule_.inputs.push_back({world_.now, input});
         sim::apply(world_, input);
     }
 
-    // With a limit, because with rules switched off nodes may exchange messages forever.
+    // Limited, because with disabled rules nodes may exchange messages forever.
     void deliver_all() {
-        for (int i = 0; i < kMostDeliveries; ++i) {
+        for (int i = 0; i < kMaxDeliveries; ++i) {
             const std::vector<sim::Choice> next = sim::choices(world_);
-            if (next.empty() || !sim::is_under_way(next.front())) return;
-            act(next.front().input);
+            if (next.empty() || !sim::is_in_progress(next.front())) return;
+            apply_input(next.front().input);
         }
     }
 
@@ -356,19 +361,19 @@ class ManualPlayer {
 };
 
 Schedule manual_schedule(Dice& dice, Schedule schedule) {
-    schedule.config.pace = sim::Pace::ByHand;
+    schedule.config.time_mode = sim::TimeMode::Manual;
     ManualPlayer player(dice, schedule);
-    player.storm(dice.between(100, 400));
-    player.calm();
+    player.run_fault_phase(dice.between(100, 400));
+    player.run_calm_phase();
     return schedule;
 }
 
 } // namespace
 
-Schedule random_schedule(std::uint64_t seed, raft::RuleSet switched_off) {
+Schedule random_schedule(std::uint64_t seed, raft::RuleSet disabled_rules) {
     Dice dice(seed);
     Schedule schedule;
-    schedule.config = random_config(dice, switched_off);
+    schedule.config = random_config(dice, disabled_rules);
     return dice.chance(10) ? manual_schedule(dice, std::move(schedule)) : timed_schedule(dice, std::move(schedule));
 }
 

@@ -3,120 +3,127 @@
 #include <algorithm>
 #include <utility>
 
-#include "raft/core/hand_over.h"
+#include "raft/core/leadership_transfer.h"
+#include "raft/core/message.h"
 #include "raft/core/replication.h"
 
 namespace raft {
 namespace {
 
-void answer(const Node& node, const ClientReply& reply, Effects& out) {
+void reply_to_client(const Node& node, const ClientReply& reply, Effects& out) {
     out.send(node.id, kClientSide, node.current_term, reply);
 }
 
-bool is_of(const Entry& entry, ClientId client, RequestNumber request) {
+bool is_request(const Entry& entry, ClientId client, RequestNumber request) {
     return entry.client == client && entry.request == request;
 }
 
-// The newest entry of a request in the part of the log that is not applied yet, 0 if there is none. What is applied is
-// known to the client's session.
+// Returns the index of the last unapplied entry for a request, or 0 if there is none. Applied requests are tracked by
+// the client's session.
 Index find_unapplied(const Node& node, ClientId client, RequestNumber request) {
     for (Index index = node.log.last_index(); index > node.last_applied; --index) {
-        if (is_of(node.log.at(index), client, request)) return index;
+        if (is_request(node.log.at(index), client, request)) return index;
     }
     return 0;
 }
 
-// One answer is owed for a request, however often it stands in the log: where it stands last is remembered.
-void owe(Node& node, const Owed& newest) {
-    std::erase_if(node.owed,
-                  [&](const Owed& owed) { return owed.client == newest.client && owed.request == newest.request; });
-    node.owed.insert(std::ranges::upper_bound(node.owed, newest.index, {}, &Owed::index), newest);
+// Records that a request needs a reply. A request that is in the log several times gets one reply, so only its last
+// index is kept.
+void add_pending(Node& node, const PendingRequest& newest) {
+    std::erase_if(node.pending_requests, [&](const PendingRequest& pending) {
+        return pending.client == newest.client && pending.request == newest.request;
+    });
+    node.pending_requests.insert(
+        std::ranges::upper_bound(node.pending_requests, newest.index, {}, &PendingRequest::index), newest);
 }
 
-// Returns its index.
+// Returns the index of the new entry.
 Index append(Node& node, const Entry& entry, Effects& out) {
     node.log.append(entry);
     out.persist = true;
-    out.tell_entry(NodeEventKind::AppendsRequest, node.current_term, node.log.last_index(), entry);
+    out.emit_entry(NodeEventKind::AppendsRequest, node.current_term, node.log.last_index(), entry);
     return node.log.last_index();
 }
 
 void append_request(Node& node, const ClientRequest& request, Effects& out) {
     const Index index = append(node, {node.current_term, request.command, request.client, request.request}, out);
-    if (request.client != 0) owe(node, {index, request.client, request.request});
-    // Not leading: only where the rule that requests go to the leader was switched off.
-    if (node.role == Role::Leader) spread_entry(node, out);
+    if (request.client != 0) add_pending(node, {index, request.client, request.request});
+    // A node that is not the leader gets here only if AppendOnlyAsLeader is disabled.
+    if (node.role == Role::Leader) replicate_new_entry(node, out);
 }
 
 } // namespace
 
-void append_own(Node& node, const Command& command, Effects& out) {
+void append_internal(Node& node, const Command& command, Effects& out) {
     append(node, {node.current_term, command}, out);
 }
 
-void spread_entry(Node& node, Effects& out) {
+void replicate_new_entry(Node& node, Effects& out) {
     if (!node.options.slow_disk) count_own_log(node, node.log.last_index(), out);
-    send_at_once(node, out);
+    replicate_if_eager(node, out);
 }
 
-void send_at_once(Node& node, Effects& out) {
+void replicate_if_eager(Node& node, Effects& out) {
     if (node.options.replicate != Replicate::AtOnce) return;
-    // A leader that looks who answers it measures the time by its heartbeats, so nothing may put them off.
-    if (!node.options.additions.contains(Rule::StepDownUnheard)) out.arm(Timer::Heartbeat);
+    // CheckQuorum measures time in heartbeats, so they must not be postponed.
+    if (!node.options.extensions.contains(Rule::CheckQuorum)) out.arm(Timer::Heartbeat);
     send_append_entries_to_all(node, out);
 }
 
 void handle(Node& node, const Message&, const ClientRequest& request, Effects& out) {
-    const bool takes = out.judge(Rule::AppendOnlyAsLeader, node.role == Role::Leader, {{Fact::Leader, node.leader}});
-    if (!takes || node.current_term == 0) [[unlikely]] {
-        out.keep_to(Rule::AppendOnlyAsLeader); // before the first election there is no term that an entry could be of
-        out.tell(NodeEventKind::RedirectsClient, node.current_term, node.leader);
-        return answer(node,
-                      {.client = request.client,
-                       .request = request.request,
-                       .outcome = Outcome::NotLeader,
-                       .leader = node.leader,
-                       .result = 0},
-                      out);
+    const bool accepts = out.judge(Rule::AppendOnlyAsLeader, node.role == Role::Leader, {{Fact::Leader, node.leader}});
+    if (!accepts || node.current_term == 0) [[unlikely]] {
+        out.mark_obeyed(Rule::AppendOnlyAsLeader); // there is no term for an entry before the first election
+        out.emit(NodeEventKind::RedirectsClient, node.current_term, node.leader);
+        return reply_to_client(node,
+                               {.client = request.client,
+                                .request = request.request,
+                                .outcome = Outcome::NotLeader,
+                                .leader = node.leader,
+                                .result = 0},
+                               out);
     }
 
     const ClientSession* session = find_session(node.machine, request.client);
     const bool applied = session != nullptr && request.request <= session->request;
-    // An entry of an earlier term is not committed by itself (§5.4.2), and its client might wait for ever: one more of
-    // this term carries it along. The client's session sees to it that the request takes effect once.
-    const Index newest = applied ? 0 : find_unapplied(node, request.client, request.request);
-    const Index waiting = newest != 0 && node.log.term_at(newest) == node.current_term ? newest : 0;
-    if (hands_over(node) && refuses_to_append(node, request, !applied && waiting == 0, out)) [[unlikely]] {
-        out.tell(NodeEventKind::RefusesRequest, node.current_term);
-        return answer(node,
-                      {.client = request.client,
-                       .request = request.request,
-                       .outcome = Outcome::HandsOver,
-                       .leader = kNobody,
-                       .result = 0},
-                      out);
+    // An entry from an earlier term is not committed by counting replicas (§5.4.2), so its client might wait forever.
+    // Appending the request again in this term commits both entries, and the client's session ensures that it takes
+    // effect once.
+    const Index unapplied_index = applied ? 0 : find_unapplied(node, request.client, request.request);
+    const Index pending_index =
+        unapplied_index != 0 && node.log.term_at(unapplied_index) == node.current_term ? unapplied_index : 0;
+    if (is_transferring(node) && refuses_during_transfer(node, request, !applied && pending_index == 0, out))
+        [[unlikely]] {
+        out.emit(NodeEventKind::RefusesRequest, node.current_term);
+        return reply_to_client(node,
+                               {.client = request.client,
+                                .request = request.request,
+                                .outcome = Outcome::TransfersLeadership,
+                                .leader = kNobody,
+                                .result = 0},
+                               out);
     }
-    const FactValue found = applied        ? FactValue(Fact::AppliedRequest, session->request)
-                            : waiting != 0 ? FactValue(Fact::EntryIndex, waiting)
-                                           : FactValue();
-    if (out.judge(Rule::AppendRequestOnce, !applied && waiting == 0,
+    const FactValue found = applied              ? FactValue(Fact::AppliedRequest, session->request)
+                            : pending_index != 0 ? FactValue(Fact::EntryIndex, pending_index)
+                                                 : FactValue();
+    if (out.judge(Rule::AppendRequestOnce, !applied && pending_index == 0,
                   {{Fact::Client, request.client},
                    {Fact::Request, request.request},
                    {Fact::CurrentTerm, node.current_term},
                    found})) {
         return append_request(node, request, out);
     }
-    out.tell(NodeEventKind::RecognisesRetry, node.current_term, kNobody, waiting);
-    if (waiting != 0) return owe(node, {waiting, request.client, request.request});
+    out.emit(NodeEventKind::RecognizesRetry, node.current_term, kNobody, pending_index);
+    if (pending_index != 0) return add_pending(node, {pending_index, request.client, request.request});
     // A client waits only for the answer to its newest request, so older answers are not kept.
     if (session != nullptr && request.request == session->request) {
-        answer(node,
-               {.client = request.client,
-                .request = request.request,
-                .outcome = Outcome::Done,
-                .leader = node.id,
-                .result = session->result},
-               out);
+        reply_to_client(node,
+                        {.client = request.client,
+                         .request = request.request,
+                         .outcome = Outcome::Done,
+                         .leader = node.id,
+                         .result = session->result},
+                        out);
     }
 }
 
@@ -125,62 +132,203 @@ void append_no_op(Node& node, Effects& out) {
                    {{Fact::CurrentTerm, node.current_term}})) {
         return;
     }
-    const Index index = append(node, {node.current_term, {Op::Nothing, 0}}, out);
+    const Index index = append(node, {node.current_term, {Op::NoOp, 0}}, out);
     if (!node.options.slow_disk) count_own_log(node, index, out);
 }
 
 void answer_applied(Node& node, const Entry& entry, std::int64_t result, Effects& out) {
-    if (entry.client == 0 || node.owed.empty()) return;
-    const auto owed =
-        std::ranges::find_if(node.owed, [&](const Owed& waits) { return is_of(entry, waits.client, waits.request); });
-    if (owed == node.owed.end()) return;
-    node.owed.erase(owed);
+    if (entry.client == 0 || node.pending_requests.empty()) return;
+    const auto pending = std::ranges::find_if(node.pending_requests, [&](const PendingRequest& candidate) {
+        return is_request(entry, candidate.client, candidate.request);
+    });
+    if (pending == node.pending_requests.end()) return;
+    node.pending_requests.erase(pending);
     const ClientSession* session = find_session(node.machine, entry.client);
-    const bool newest = session != nullptr && session->request == entry.request;
-    if (!newest) return; // its client has gone on to another request
-    answer(node,
-           {.client = entry.client,
-            .request = entry.request,
-            .outcome = Outcome::Done,
-            .leader = node.leader,
-            .result = result},
-           out);
+    const bool is_newest = session != nullptr && session->request == entry.request;
+    if (!is_newest) return; // the client has moved on to a later request
+    reply_to_client(node,
+                    {.client = entry.client,
+                     .request = entry.request,
+                     .outcome = Outcome::Done,
+                     .leader = node.leader,
+                     .result = result},
+                    out);
 }
 
 void answer_removed(Node& node, Index first, Effects& out) {
-    const auto kept = std::ranges::lower_bound(node.owed, first, {}, &Owed::index);
-    const std::vector<Owed> removed(kept, node.owed.end());
-    node.owed.erase(kept, node.owed.end());
-    for (auto owed_for = removed.rbegin(); owed_for != removed.rend(); ++owed_for) {
-        const Owed& owed = *owed_for;
-        if (const Index left = find_unapplied(node, owed.client, owed.request)) {
-            owe(node, {left, owed.client, owed.request});
+    const auto first_removed = std::ranges::lower_bound(node.pending_requests, first, {}, &PendingRequest::index);
+    const std::vector<PendingRequest> removed(first_removed, node.pending_requests.end());
+    node.pending_requests.erase(first_removed, node.pending_requests.end());
+    for (auto it = removed.rbegin(); it != removed.rend(); ++it) {
+        const PendingRequest& pending = *it;
+        if (const Index remaining_index = find_unapplied(node, pending.client, pending.request)) {
+            add_pending(node, {remaining_index, pending.client, pending.request});
             continue;
         }
-        answer(node,
-               {.client = owed.client,
-                .request = owed.request,
-                .outcome = Outcome::Lost,
-                .leader = node.leader,
-                .result = 0},
-               out);
+        reply_to_client(node,
+                        {.client = pending.client,
+                         .request = pending.request,
+                         .outcome = Outcome::Lost,
+                         .leader = node.leader,
+                         .result = 0},
+                        out);
     }
 }
 
-// The snapshot may cover a request of which this node did not know that it was committed.
+// The snapshot may cover a request that this node did not know was committed.
 void answer_installed(Node& node, Effects& out) {
-    for (const Owed& owed : std::exchange(node.owed, {})) {
-        const ClientSession* session = find_session(node.machine, owed.client);
+    for (const PendingRequest& pending : std::exchange(node.pending_requests, {})) {
+        const ClientSession* session = find_session(node.machine, pending.client);
         const RequestNumber newest = session == nullptr ? 0 : session->request;
-        if (newest > owed.request) continue; // its client has gone on to another request
-        const bool done = newest == owed.request;
-        answer(node,
-               {.client = owed.client,
-                .request = owed.request,
-                .outcome = done ? Outcome::Done : Outcome::Lost,
-                .leader = node.leader,
-                .result = done ? session->result : 0},
-               out);
+        if (newest > pending.request) continue; // the client has moved on to a later request
+        const bool done = newest == pending.request;
+        reply_to_client(node,
+                        {.client = pending.client,
+                         .request = pending.request,
+                         .outcome = done ? Outcome::Done : Outcome::Lost,
+                         .leader = node.leader,
+                         .result = done ? session->result : 0},
+                        out);
+    }
+}
+
+namespace {
+
+bool goes_to_follower(const Message& message) {
+    return std::holds_alternative<AppendEntries>(message.body) || std::holds_alternative<InstallSnapshot>(message.body);
+}
+
+bool refuses_term(const Message& reply) {
+    if (const auto* entries = std::get_if<AppendEntriesReply>(&reply.body)) return entries->refuses_term();
+    const auto& snapshot = std::get<InstallSnapshotReply>(reply.body);
+    return snapshot.match_index == 0 && snapshot.next_part == 0;
+}
+
+void emit_read(const Node& node, NodeEventKind kind, const WaitingRead& read, Effects& out) {
+    const Entry entry{node.current_term, {Op::Get, 0}, read.client, read.request};
+    out.emit_entry(kind, node.current_term, 0, entry, kind == NodeEventKind::AnswersRead ? node.machine.value : 0);
+}
+
+void answer_read(const Node& node, const WaitingRead& read, Effects& out) {
+    emit_read(node, NodeEventKind::AnswersRead, read, out);
+    out.send(node.id, kClientSide, node.current_term,
+             ClientReply{.client = read.client,
+                         .request = read.request,
+                         .outcome = Outcome::Done,
+                         .leader = node.id,
+                         .result = node.machine.value});
+}
+
+// A read waits first for a committed entry of the leader's term, and then for a majority to confirm its round.
+bool is_confirmed(const Node& node, const WaitingRead& read, Effects& out) {
+    if (!has_committed_own_entry(node)) {
+        return out.judge(Rule::ReadIndex, false,
+                         {{Fact::CommitIndex, node.commit_index}, {Fact::CurrentTerm, node.current_term}});
+    }
+    const Quorum quorum = node.configuration.quorum(nodes_that_confirmed(node, read.round));
+    return out.judge(Rule::ReadIndex, quorum.is_reached() && node.last_applied >= read.index,
+                     {{Fact::Answered, quorum.agreeing}, majority_fact(node, quorum), {Fact::EntryIndex, read.index}});
+}
+
+// A client has one request at a time. A retry keeps the index and round of the first attempt.
+const WaitingRead& enqueue_read(Node& node, const ClientRequest& request) {
+    std::vector<WaitingRead>& waiting = node.reads.waiting;
+    const auto existing = std::ranges::find(waiting, request.client, &WaitingRead::client);
+    if (existing != waiting.end() && existing->request >= request.request) return *existing;
+    if (existing != waiting.end()) waiting.erase(existing);
+    return waiting.emplace_back(WaitingRead{.client = request.client,
+                                            .request = request.request,
+                                            .index = has_committed_own_entry(node) ? node.commit_index : 0,
+                                            .round = node.reads.round + 1});
+}
+
+void answer_reads(Node& node, Effects& out) {
+    std::vector<WaitingRead> remaining;
+    for (WaitingRead& read : std::exchange(node.reads.waiting, {})) {
+        if (read.index == 0 && has_committed_own_entry(node)) read.index = node.commit_index;
+        if (is_confirmed(node, read, out)) {
+            answer_read(node, read, out);
+        } else {
+            remaining.push_back(read);
+        }
+    }
+    node.reads.waiting = std::move(remaining);
+}
+
+void assign_rounds(Node& node, const Event& event, Effects& out) {
+    if (node.role == Role::Leader && std::ranges::any_of(out.messages, goes_to_follower)) ++node.reads.round;
+    const auto* received = std::get_if<Received>(&event);
+    for (Message& message : out.messages) {
+        if (goes_to_follower(message)) message.round = node.reads.round;
+        if (is_replication_reply(message.body) && received != nullptr) message.round = received->message.round;
+    }
+}
+
+} // namespace
+
+bool trusts_lease(const Node& leader) {
+    return !leader.reads.lease_revoked && has_committed_own_entry(leader);
+}
+
+bool has_committed_own_entry(const Node& leader) {
+    return committed_term(leader) == leader.current_term;
+}
+
+NodeSet nodes_that_confirmed(const Node& leader, Round round) {
+    NodeSet nodes{leader.id};
+    for (NodeId peer = 0; peer < leader.options.nodes; ++peer) {
+        if (leader.reads.confirmed[peer] >= round) nodes.insert(peer);
+    }
+    return nodes;
+}
+
+bool try_handle_read(Node& node, const Received& event, const ClientRequest& request, Effects& out) {
+    if (node.role != Role::Leader || request.command.op != Op::Get || is_transferring(node)) return false;
+    const RuleSet extensions = node.options.extensions;
+    if (extensions.contains(Rule::ReadByLease) &&
+        out.judge(Rule::ReadByLease, event.lease && trusts_lease(node), {{Fact::CurrentTerm, node.current_term}})) {
+        answer_read(node, {.client = request.client, .request = request.request}, out);
+        return true;
+    }
+    if (!extensions.contains(Rule::ReadIndex)) return false;
+    const WaitingRead read = enqueue_read(node, request);
+    if (is_confirmed(node, read, out)) return true; // the leader alone is a majority; finish_reads answers
+    emit_read(node, NodeEventKind::QueuesRead, read, out);
+    if (node.log.last_term() != node.current_term) {
+        append_internal(node, {Op::NoOp, 0}, out);
+        replicate_new_entry(node, out);
+    } else {
+        replicate_if_eager(node, out);
+    }
+    return true;
+}
+
+void record_read_round(Node& leader, const Message& reply) {
+    if (leader.role != Role::Leader) return; // a former leader gets here if CountOnlyCurrentReplies is disabled
+    // Rounds restart in each term. The rejection of a message from an earlier term carries the current term, but echoes
+    // a round of the earlier one.
+    if (refuses_term(reply)) return;
+    Round& newest = leader.reads.confirmed[reply.from];
+    newest = std::max(newest, reply.round);
+}
+
+void finish_reads(Node& node, const Event& event, Effects& out) {
+    if (!reads_without_entries(node.options)) return;
+    if (!node.reads.waiting.empty()) answer_reads(node, out);
+    assign_rounds(node, event, out);
+}
+
+void refuse_reads(Node& node, Effects& out) {
+    for (const WaitingRead& read : std::exchange(node.reads, {}).waiting) {
+        out.judge(Rule::AppendOnlyAsLeader, false, {{Fact::Leader, node.leader}});
+        out.mark_obeyed(Rule::AppendOnlyAsLeader); // there is no entry to append
+        out.emit(NodeEventKind::RedirectsClient, node.current_term, node.leader);
+        out.send(node.id, kClientSide, node.current_term,
+                 ClientReply{.client = read.client,
+                             .request = read.request,
+                             .outcome = Outcome::NotLeader,
+                             .leader = node.leader,
+                             .result = 0});
     }
 }
 

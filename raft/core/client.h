@@ -1,34 +1,67 @@
-// Clients (§8): requests that a leader takes into its log, and their answers.
+// Client requests (§8): commands that go through the log, and reads that do not.
 #pragma once
 
 #include "raft/core/node.h"
 
 namespace raft {
 
+// Client interaction (§8): appending requests to the leader's log and replying to them.
+
 void handle(Node& node, const Message& message, const ClientRequest& request, Effects& out);
 
-// A new leader's first entry changes nothing: with it, all that came before is committed, without waiting for a
-// request.
+// Appends a no-op at the start of a leader's term. Committing it commits all earlier entries without waiting for a
+// client request.
 void append_no_op(Node& node, Effects& out);
 
-// A leader's own entry, for which no client waits: a no-op, or a configuration.
-void append_own(Node& node, const Command& command, Effects& out);
+// Appends an entry that no client waits for: a no-op or a configuration.
+void append_internal(Node& node, const Command& command, Effects& out);
 
-// An entry was appended to the leader's log: it counts its own copy, and the others get theirs now or with the next
-// heartbeat.
-void spread_entry(Node& node, Effects& out);
+// Called after the leader appended an entry. Counts the leader's own copy; the followers get the entry now or with the
+// next heartbeat.
+void replicate_new_entry(Node& node, Effects& out);
 
-// Where new things are sent at once: does so, and the next heartbeat is due later.
-void send_at_once(Node& node, Effects& out);
+// If `replicate` is AtOnce, sends AppendEntries to all followers now and postpones the next heartbeat.
+void replicate_if_eager(Node& node, Effects& out);
 
-// An entry was applied with `result`: answers the client if it waits here.
+// Called after an entry was applied. Replies to its client if the request is pending on this node.
 void answer_applied(Node& node, const Entry& entry, std::int64_t result, Effects& out);
 
-// Entries from `first` on were removed from this node's log, and others perhaps appended: answers the clients
-// whose requests are no longer in it.
+// Called after the entries from `first` on were removed and perhaps replaced. Replies to the clients whose requests are
+// no longer in the log.
 void answer_removed(Node& node, Index first, Effects& out);
 
-// A snapshot took the place of the whole log: answers all who wait here.
+// Called after a snapshot replaced the entire log. Resolves all pending requests.
 void answer_installed(Node& node, Effects& out);
+
+// Reads without a log entry (§8, thesis 6.4). A leader may answer a GET from its state once it knows that it is still
+// the leader and has applied all committed entries. Enabled by ReadIndex or ReadByLease in Options::extensions.
+
+// Handles a GET without a log entry, now or later. Returns false if the request must go through the log.
+bool try_handle_read(Node& node, const Received& event, const ClientRequest& request, Effects& out);
+
+// Records the round that a follower's reply in the leader's term confirms.
+void record_read_round(Node& leader, const Message& reply);
+
+// Called at the end of a step. Answers the reads that are now confirmed and sets the round of outgoing messages. A
+// follower's reply echoes the round of the request.
+void finish_reads(Node& node, const Event& event, Effects& out);
+
+// Called when a leader steps down. Redirects the clients of all waiting reads.
+void refuse_reads(Node& node, Effects& out);
+
+// Returns whether ReadIndex or lease reads are enabled.
+inline bool reads_without_entries(const Options& options) {
+    return options.extensions.contains(Rule::ReadIndex) || options.extensions.contains(Rule::ReadByLease);
+}
+
+// Returns the leader and the nodes that replied to this round or a later one.
+NodeSet nodes_that_confirmed(const Node& leader, Round round);
+
+// Returns whether the leader has committed an entry of its own term. Until then its commit index may be behind (§8).
+bool has_committed_own_entry(const Node& leader);
+
+// Returns whether the leader may answer reads during its lease: it has not sent TimeoutNow, and its commit index is up
+// to date.
+bool trusts_lease(const Node& leader);
 
 } // namespace raft

@@ -4,58 +4,58 @@
 #include <utility>
 
 #include "raft/core/client.h"
-#include "raft/core/members.h"
+#include "raft/core/membership.h"
 #include "raft/core/replication.h"
 
 namespace raft {
 namespace {
 
-void reply(const Node& node, NodeId to, Index match_index, Effects& out) {
+void send_snapshot_reply(const Node& node, NodeId to, Index match_index, Effects& out) {
     out.send(node.id, to, node.current_term, InstallSnapshotReply{match_index});
 }
 
-// What the leader sends to this follower in parts. It goes on with a snapshot that it has begun to send, even if it has
-// taken a newer one since: else a follower might never have all parts of one.
-SnapshotInParts& sent_in_parts(Node& node, NodeId to) {
-    auto sending = std::ranges::find(node.sending, to, &SnapshotInParts::peer);
-    if (sending == node.sending.end()) sending = node.sending.insert(sending, {.peer = to});
-    if (sending->snapshot.last_index() < node.next_index[to]) *sending = {.peer = to, .snapshot = node.snapshot};
-    return *sending;
+// Returns the state of the multi-part transfer to this follower. The leader finishes the snapshot it started with even
+// if it has since taken a newer one; otherwise the follower might never receive all parts of any snapshot.
+SnapshotTransfer& snapshot_transfer_to(Node& node, NodeId to) {
+    auto transfer = std::ranges::find(node.outgoing_snapshots, to, &SnapshotTransfer::peer);
+    if (transfer == node.outgoing_snapshots.end()) transfer = node.outgoing_snapshots.insert(transfer, {.peer = to});
+    if (transfer->snapshot.last_index() < node.next_index[to]) *transfer = {.peer = to, .snapshot = node.snapshot};
+    return *transfer;
 }
 
-// InstallSnapshot 2 to 4: keeps the part if it is the next one. Does the node have the whole snapshot now?
-bool has_all_parts(Node& node, NodeId from, const InstallSnapshot& request, Effects& out) {
-    SnapshotInParts& receiving = node.receiving;
-    if (receiving.peer != from || receiving.snapshot != request.snapshot) {
-        receiving = {.peer = from, .snapshot = request.snapshot};
+// InstallSnapshot steps 2 to 4: stores the part if it is the next one. Returns whether the snapshot is now complete.
+bool store_part(Node& node, NodeId from, const InstallSnapshot& request, Effects& out) {
+    SnapshotTransfer& transfer = node.incoming_snapshot;
+    if (transfer.peer != from || transfer.snapshot != request.snapshot) {
+        transfer = {.peer = from, .snapshot = request.snapshot};
     }
-    if (request.part == receiving.next_part) ++receiving.next_part;
-    return out.judge(Rule::InstallOnlyWhole, receiving.next_part > request.parts,
-                     {{Fact::PartsStored, receiving.next_part - 1}, {Fact::Parts, request.parts}});
+    if (request.part == transfer.next_part) ++transfer.next_part;
+    return out.judge(Rule::InstallOnlyWhenComplete, transfer.next_part > request.parts,
+                     {{Fact::PartsStored, transfer.next_part - 1}, {Fact::Parts, request.parts}});
 }
 
-// InstallSnapshot 6: then its log is as good as the snapshot, and may go on behind it.
+// InstallSnapshot step 6: if the log has the snapshot's last entry, the node keeps its log, including later entries.
 bool has_last_entry(const Node& node, const Snapshot& snapshot, Effects& out) {
     const Index last = snapshot.last_index();
     const Term found = last <= node.log.last_index() ? node.log.term_at(last) : 0;
-    return out.judge(Rule::KeepLogBehindSnapshot, last <= node.commit_index || found == snapshot.last_term(),
+    return out.judge(Rule::KeepLogAfterSnapshot, last <= node.commit_index || found == snapshot.last_term(),
                      {{Fact::SnapshotIndex, last}, {Fact::EntryTerm, snapshot.last_term()}, {Fact::FoundTerm, found}});
 }
 
-// The follower lacks this part and those after it.
+// Handles a reply that requests `part`: the follower lacks it and all later parts.
 void send_next_part(Node& node, NodeId to, std::uint64_t part, Effects& out) {
-    if (node.next_index[to] > node.snapshot.last_index()) return; // it needs no snapshot any more
-    SnapshotInParts& sending = sent_in_parts(node, to);
-    const std::uint64_t asked_before = std::exchange(sending.next_part, part);
-    // A late answer, or one of a follower that restarted, asks for an earlier part. That goes out with the next
-    // heartbeat, so that doubled messages do not double the rest.
-    if (part > asked_before) send_snapshot(node, to, out);
+    if (node.next_index[to] > node.snapshot.last_index()) return; // it no longer needs a snapshot
+    SnapshotTransfer& transfer = snapshot_transfer_to(node, to);
+    const std::uint64_t previous_part = std::exchange(transfer.next_part, part);
+    // A late reply, or one from a follower that restarted, requests an earlier part. That part is sent with the next
+    // heartbeat, so that a duplicated message does not duplicate all later ones.
+    if (part > previous_part) send_snapshot(node, to, out);
 }
 
 } // namespace
 
 void take_snapshot(Node& node, Effects& out) {
-    // Where a class switched rules off, applied entries may be gone.
+    // With disabled rules, applied entries may have been removed.
     if (node.last_applied > node.log.last_index()) return;
     const Index covered = node.snapshot.last_index();
     if (!out.judge(Rule::TakeSnapshot, node.last_applied > covered,
@@ -64,20 +64,20 @@ void take_snapshot(Node& node, Effects& out) {
     }
     node.snapshot = Snapshot(node.log, node.last_applied, node.machine, configuration_at(node, node.last_applied));
     out.persist = true;
-    out.tell(NodeEventKind::TakesSnapshot, node.current_term, kNobody, node.last_applied);
+    out.emit(NodeEventKind::TakesSnapshot, node.current_term, kNobody, node.last_applied);
 }
 
 void send_snapshot(Node& node, NodeId to, Effects& out) {
     InstallSnapshot request{.snapshot = node.snapshot, .parts = node.options.snapshot_parts};
     if (request.parts > 1) {
-        const SnapshotInParts& sending = sent_in_parts(node, to);
-        request.snapshot = sending.snapshot;
-        request.part = sending.next_part;
+        const SnapshotTransfer& transfer = snapshot_transfer_to(node, to);
+        request.snapshot = transfer.snapshot;
+        request.part = transfer.next_part;
     }
     const Index covered = node.snapshot.last_index();
     out.judge(Rule::SendSnapshot, node.next_index[to] <= covered,
               {{Fact::NextIndex, node.next_index[to]}, {Fact::SnapshotIndex, covered}});
-    out.tell(NodeEventKind::SendsSnapshot, node.current_term, to, request.snapshot.last_index());
+    out.emit(NodeEventKind::SendsSnapshot, node.current_term, to, request.snapshot.last_index());
     out.send(node.id, to, node.current_term, request);
 }
 
@@ -86,23 +86,23 @@ void handle(Node& node, const Message& message, const InstallSnapshot& request, 
     const Index last = snapshot.last_index();
     if (!out.judge(Rule::InstallOnlyFromCurrentTerm, message.term >= node.current_term,
                    {{Fact::MessageTerm, message.term}, {Fact::CurrentTerm, node.current_term}})) {
-        out.tell(NodeEventKind::RefusesSnapshot, node.current_term, message.from, last);
-        return reply(node, message.from, 0, out);
+        out.emit(NodeEventKind::RefusesSnapshot, node.current_term, message.from, last);
+        return send_snapshot_reply(node, message.from, 0, out);
     }
-    if (!hear_leader(node, message, out)) return;
+    if (!accept_leader(node, message, out)) return;
 
-    if (request.parts > 1 && last > node.commit_index) { // else it came too late
-        const bool whole = has_all_parts(node, message.from, request, out);
-        out.tell(NodeEventKind::ReceivesPart, node.current_term, message.from, last);
-        if (!whole) {
+    if (request.parts > 1 && last > node.commit_index) { // otherwise the snapshot is outdated
+        const bool complete = store_part(node, message.from, request, out);
+        out.emit(NodeEventKind::ReceivesPart, node.current_term, message.from, last);
+        if (!complete) {
             return out.send(node.id, message.from, node.current_term,
-                            InstallSnapshotReply{.next_part = node.receiving.next_part});
+                            InstallSnapshotReply{.next_part = node.incoming_snapshot.next_part});
         }
-        node.receiving = {};
+        node.incoming_snapshot = {};
     }
     if (has_last_entry(node, snapshot, out)) {
-        out.tell(NodeEventKind::NeedsNoSnapshot, node.current_term, message.from, last);
-        return reply(node, message.from, last, out);
+        out.emit(NodeEventKind::NeedsNoSnapshot, node.current_term, message.from, last);
+        return send_snapshot_reply(node, message.from, last, out);
     }
     node.log = snapshot.covered();
     node.snapshot = snapshot;
@@ -110,16 +110,16 @@ void handle(Node& node, const Message& message, const InstallSnapshot& request, 
     node.commit_index = node.last_applied = last;
     find_configuration(node);
     out.persist = true;
-    out.tell_entries(NodeEventKind::InstallsSnapshot, node.current_term, message.from, 1, last);
+    out.emit_entries(NodeEventKind::InstallsSnapshot, node.current_term, message.from, 1, last);
     answer_installed(node, out);
-    reply(node, message.from, last, out);
+    send_snapshot_reply(node, message.from, last, out);
 }
 
 void handle(Node& node, const Message& message, const InstallSnapshotReply& reply, Effects& out) {
-    if (!counts_reply(node, message, out)) return;
+    if (!accept_reply(node, message, out)) return;
     if (reply.next_part != 0) return send_next_part(node, message.from, reply.next_part, out);
-    if (!take_acknowledgement(node, message.from, reply.match_index, out)) return;
-    if (sends_rest_at_once(node, message.from)) send_append_entries(node, message.from, out);
+    if (!record_acknowledgment(node, message.from, reply.match_index, out)) return;
+    if (sends_rest_immediately(node, message.from)) send_append_entries(node, message.from, out);
 }
 
 } // namespace raft

@@ -1,15 +1,15 @@
-// Log compaction (§7): a snapshot of what was applied takes the place of the beginning of the log, and a follower that
-// lacks entries from there gets the snapshot.
+// Log compaction (§7): a snapshot of the applied state replaces a prefix of the log. A follower that needs entries from
+// that prefix receives the snapshot.
 #pragma once
 
 #include "raft/core/node.h"
 
 namespace raft {
 
-// Takes a snapshot of all that is applied, if the newest one does not cover it.
+// Takes a snapshot up to last_applied, unless the current snapshot already covers that index.
 void take_snapshot(Node& node, Effects& out);
 
-// What the follower needs next is covered by the leader's snapshot, so it gets that.
+// Sends the snapshot to a follower whose next entry has been compacted.
 void send_snapshot(Node& node, NodeId to, Effects& out);
 
 void handle(Node& node, const Message& message, const InstallSnapshot& request, Effects& out);

@@ -1,4 +1,4 @@
-// Who decides in a cluster (§6): its members vote, and only their copies of an entry count.
+// Cluster configurations (§6). Only members vote, and only their copies of an entry count toward a majority.
 #pragma once
 
 #include <cstdint>
@@ -9,7 +9,7 @@
 
 namespace raft {
 
-// A set of nodes, as a bit for each.
+// A set of nodes, with one bit per node.
 class NodeSet {
   public:
     constexpr NodeSet() = default;
@@ -27,10 +27,12 @@ class NodeSet {
     constexpr int size() const { return __builtin_popcount(bits_); }
     constexpr std::uint16_t bits() const { return bits_; }
 
-    constexpr NodeSet and_also(NodeSet others) const {
+    constexpr NodeSet union_with(NodeSet others) const {
         return NodeSet(static_cast<std::uint16_t>(bits_ | others.bits_));
     }
-    constexpr NodeSet only(NodeSet others) const { return NodeSet(static_cast<std::uint16_t>(bits_ & others.bits_)); }
+    constexpr NodeSet intersection_with(NodeSet others) const {
+        return NodeSet(static_cast<std::uint16_t>(bits_ & others.bits_));
+    }
     constexpr NodeSet without(NodeSet others) const {
         return NodeSet(static_cast<std::uint16_t>(bits_ & ~others.bits_));
     }
@@ -41,7 +43,7 @@ class NodeSet {
     std::uint16_t bits_ = 0;
 };
 
-// Their names in order: "ACD".
+// Returns the names of the nodes in order, such as "ACD".
 inline std::string names_of(NodeSet nodes) {
     std::string names;
     for (NodeId node = 0; node < kMaxNodes; ++node) {
@@ -50,50 +52,51 @@ inline std::string names_of(NodeSet nodes) {
     return names;
 }
 
-// How many of the nodes that decide agree, and how many must.
+// How many voting members agree, and how many are needed.
 struct Quorum {
-    // Of joint consensus, the majority that is further away.
-    enum class Of : std::uint8_t { Members, OldMembers, NewMembers };
+    // The group that was counted. In joint consensus, it is the one that is further from its majority.
+    enum class Group : std::uint8_t { Members, OldMembers, NewMembers };
 
-    std::uint64_t agree = 0;
+    std::uint64_t agreeing = 0;
     std::uint64_t needed = 0;
-    int members = 0; // so many decide
-    Of of = Of::Members;
+    int members = 0; // the size of the group
+    Group group = Group::Members;
 
-    constexpr bool is_reached() const { return agree >= needed; }
+    constexpr bool is_reached() const { return agreeing >= needed; }
 };
 
 struct Configuration {
     NodeSet members;
-    NodeSet old_members; // in joint consensus the members before, of whom a majority must agree as well; else empty
+    NodeSet old_members; // in joint consensus, a majority of these must also agree; otherwise empty
 
     constexpr bool is_joint() const { return !old_members.empty(); }
     constexpr bool contains(NodeId node) const { return members.contains(node) || old_members.contains(node); }
 
-    // Do these nodes decide?
+    // Counts `nodes` against the majority that this configuration requires.
     constexpr Quorum quorum(NodeSet nodes) const {
-        if (!is_joint()) return majority(nodes, members, Quorum::Of::Members);
-        const Quorum now = majority(nodes, members, Quorum::Of::NewMembers);
-        const Quorum before = majority(nodes, old_members, Quorum::Of::OldMembers);
-        return before.needed + now.agree > now.needed + before.agree ? before : now;
+        if (!is_joint()) return majority(nodes, members, Quorum::Group::Members);
+        const Quorum new_quorum = majority(nodes, members, Quorum::Group::NewMembers);
+        const Quorum old_quorum = majority(nodes, old_members, Quorum::Group::OldMembers);
+        return old_quorum.needed + new_quorum.agreeing > new_quorum.needed + old_quorum.agreeing ? old_quorum
+                                                                                                 : new_quorum;
     }
 
     friend bool operator==(const Configuration&, const Configuration&) = default;
 
   private:
-    static constexpr Quorum majority(NodeSet nodes, NodeSet of, Quorum::Of which) {
-        return {static_cast<std::uint64_t>(nodes.only(of).size()), static_cast<std::uint64_t>(majority_of(of.size())),
-                of.size(), which};
+    static constexpr Quorum majority(NodeSet nodes, NodeSet voters, Quorum::Group group) {
+        return {static_cast<std::uint64_t>(nodes.intersection_with(voters).size()),
+                static_cast<std::uint64_t>(majority_of(voters.size())), voters.size(), group};
     }
 };
 
-// The configuration of an entry; at index 0 that with which the cluster began.
+// A configuration and the index of its entry. Index 0 means the cluster's initial configuration.
 struct ConfigurationAt {
     Index index = 0;
     Configuration configuration;
 };
 
-// A configuration is an entry of the log.
+// Encodes a configuration as the command of a log entry.
 constexpr Command command_of(const Configuration& configuration) {
     return {Op::Members, configuration.members.bits() | std::int64_t{configuration.old_members.bits()} << 16};
 }

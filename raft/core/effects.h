@@ -1,5 +1,5 @@
-// What a step of a node asks of the world around it. The buffer is reused from step to step, so that a step allocates
-// nothing once it has run for a while.
+// The outputs of one step of a node. The object is reused between steps, so a step does not allocate once the buffers
+// have grown.
 #pragma once
 
 #include <array>
@@ -15,84 +15,84 @@
 
 namespace raft {
 
-// A node has one timer: leaders wait for the next heartbeat, all others for an election timeout. The world knows the
-// ranges and draws the moment.
+// A node has one timer: the heartbeat timer on a leader, the election timer otherwise. The caller knows the ranges and
+// picks the timeout.
 enum class Timer : std::uint8_t { Election, Heartbeat };
 
 // How much a step records about itself.
-enum class Telling : std::uint8_t {
-    Nothing,
-    Events, // what happened, and by which rule
-    Facts,  // and what was looked at
+enum class TraceLevel : std::uint8_t {
+    Off,
+    Events, // what happened, and which rule caused it
+    Facts,  // also the values that the rule examined
 };
 
 class Effects {
   public:
     // By default no events are recorded.
-    explicit Effects(Telling telling = Telling::Nothing) : telling_(telling) {}
+    explicit Effects(TraceLevel trace_level = TraceLevel::Off) : trace_level_(trace_level) {}
 
-    // Asked for by the step.
+    // The actions that the step requests.
     std::vector<Message> messages;
-    bool persist = false;   // term, vote or log changed: to stable storage before any message leaves (Figure 2)
-    bool arm_timer = false; // set the node's one timer anew, as `timer` says
+    bool persist = false;   // term, vote or log changed: write them before sending any message (Figure 2)
+    bool arm_timer = false; // restart the node's timer as `timer`
     Timer timer = Timer::Election;
     std::vector<NodeEvent> events;
-    std::uint32_t told = 0; // how many events there were, gathered or not
+    std::uint32_t event_count = 0; // the number of events emitted, whether recorded or not
 
-    // Which rules were judged since the last clear_seen(), and how.
+    // The rules whose conditions were true, and false, since the last clear_seen().
     RuleSet seen_held;
     RuleSet seen_failed;
 
-    // Forgets the last step, keeps the memory.
-    void begin(RuleSet switched_off) {
+    // Clears the previous step but keeps the allocated memory.
+    void begin(RuleSet disabled_rules) {
         messages.clear();
         events.clear();
         persist = false;
         arm_timer = false;
-        told = 0;
-        switched_off_ = switched_off;
+        event_count = 0;
+        disabled_rules_ = disabled_rules;
         ignored_ = {};
-        ignored_by_.clear();
-        if (telling_ != Telling::Nothing) by_ = {};
+        ignored_judgements_.clear();
+        if (trace_level_ != TraceLevel::Off) last_judgement_ = {};
     }
 
     void clear_seen() { seen_held = seen_failed = {}; }
 
-    Telling telling() const { return telling_; }
-    void tell_of(Telling telling) { telling_ = telling; }
+    TraceLevel trace_level() const { return trace_level_; }
+    void set_trace_level(TraceLevel trace_level) { trace_level_ = trace_level; }
 
-    // Is the rule's condition true, and is the rule in force? The judgement is recorded either way. Always inline, so
-    // that a step without recording does not compute `why`.
-    [[gnu::always_inline]] bool judge(Rule rule, bool held, Why why = {}) {
+    // Records the judgement of a rule and returns `held`, its condition. A disabled guard always returns true and a
+    // disabled trigger false. Always inlined, so that `facts` is not computed when nothing is recorded.
+    [[gnu::always_inline]] bool judge(Rule rule, bool held, FactList facts = {}) {
         (held ? seen_held : seen_failed).insert(rule);
-        if (telling_ != Telling::Nothing) [[unlikely]] {
-            note(rule, held, why.a, why.b, why.c, why.d);
+        if (trace_level_ != TraceLevel::Off) [[unlikely]] {
+            record_judgement(rule, held, facts.a, facts.b, facts.c, facts.d);
         }
-        if (switched_off_.contains(rule)) [[unlikely]] {
-            const bool goes_on = info(rule).kind == RuleKind::Guard;
-            if (goes_on != held) ignore(rule);
-            return goes_on;
+        if (disabled_rules_.contains(rule)) [[unlikely]] {
+            const bool proceeds = info(rule).kind == RuleKind::Guard;
+            if (proceeds != held) ignore(rule);
+            return proceeds;
         }
         return held;
     }
 
-    // The rule is kept to although it is switched off: nothing came of it since the last event.
-    void keep_to(Rule rule) {
+    // Marks a disabled rule as obeyed: ignoring it has had no effect since the last event.
+    void mark_obeyed(Rule rule) {
         if (!ignored_.contains(rule)) return;
         ignored_.erase(rule);
-        std::erase_if(ignored_by_, [&](const Judgement& by) { return by.rule == rule; });
+        std::erase_if(ignored_judgements_, [&](const Judgement& judgement) { return judgement.rule == rule; });
     }
 
-    // Records an event as a consequence of the newest judgement; does nothing if events are not recorded.
-    void tell(NodeEventKind kind, Term term, NodeId peer = kNobody, Index index = 0) {
+    // Emits an event, with the latest judgement as its reason. If events are not recorded, it is only counted.
+    void emit(NodeEventKind kind, Term term, NodeId peer = kNobody, Index index = 0) {
         if (NodeEvent* event = next_event(kind, term)) [[unlikely]] {
             event->peer = peer;
             event->index = index;
         }
     }
 
-    // It happened to several entries, from `first` to `last`.
-    void tell_entries(NodeEventKind kind, Term term, NodeId peer, Index first, Index last) {
+    // Emits an event about the entries from `first` to `last`.
+    void emit_entries(NodeEventKind kind, Term term, NodeId peer, Index first, Index last) {
         if (NodeEvent* event = next_event(kind, term)) [[unlikely]] {
             event->peer = peer;
             event->index = last;
@@ -100,14 +100,14 @@ class Effects {
         }
     }
 
-    void tell_vote_granted(Term term, NodeId peer, bool again) {
+    void emit_vote_granted(Term term, NodeId peer, bool repeated) {
         if (NodeEvent* event = next_event(NodeEventKind::GrantsVote, term)) [[unlikely]] {
             event->peer = peer;
-            event->again = again;
+            event->repeated = repeated;
         }
     }
 
-    void tell_entry(NodeEventKind kind, Term term, Index index, const Entry& entry, std::int64_t result = 0) {
+    void emit_entry(NodeEventKind kind, Term term, Index index, const Entry& entry, std::int64_t result = 0) {
         if (NodeEvent* event = next_event(kind, term)) [[unlikely]] {
             event->index = index;
             event->entry = entry;
@@ -115,21 +115,21 @@ class Effects {
         }
     }
 
-    void tell_vote(NodeEventKind kind, Term term, NodeId peer, std::optional<Rule> refused_by) {
+    void emit_vote(NodeEventKind kind, Term term, NodeId peer, std::optional<Rule> refused_by) {
         if (NodeEvent* event = next_event(kind, term)) [[unlikely]] {
             event->peer = peer;
             event->refused_by = refused_by;
         }
     }
 
-    // The step is over: of each rule that was not kept to, and of which no event told so far, one tells.
+    // Ends the step. Emits an IgnoresRule event for each ignored rule that no event has reported yet.
     void end(Term term) {
         if (!ignored_.empty()) [[unlikely]] {
-            tell_ignored(term);
+            emit_ignored(term);
         }
     }
 
-    // `body` is built where it will be read, since messages are what a step makes most of.
+    // Constructs `body` in place, because creating messages is most of a step's work.
     template <class MessageBody>
     void send(NodeId from, NodeId to, Term term, MessageBody&& body) {
         Message& message = messages.emplace_back();
@@ -145,51 +145,51 @@ class Effects {
     }
 
   private:
-    // Takes the facts one by one, so that they need be nowhere in memory where this is not called.
-    [[gnu::noinline]] void note(Rule rule, bool held, FactValue a, FactValue b, FactValue c, FactValue d) {
-        by_.rule = rule;
-        by_.held = held;
-        by_.facts = telling_ == Telling::Facts ? std::array{a, b, c, d} : std::array<FactValue, 4>{};
+    // Takes the facts as separate arguments, so that callers need not store them in memory unless this is called.
+    [[gnu::noinline]] void record_judgement(Rule rule, bool held, FactValue a, FactValue b, FactValue c, FactValue d) {
+        last_judgement_.rule = rule;
+        last_judgement_.held = held;
+        last_judgement_.facts = trace_level_ == TraceLevel::Facts ? std::array{a, b, c, d} : std::array<FactValue, 4>{};
     }
 
-    // The next event, for the caller to complete; nullptr if events are not recorded.
+    // Returns a new event for the caller to complete, or nullptr if events are not recorded.
     NodeEvent* next_event(NodeEventKind kind, Term term) {
-        ++told;
-        if (telling_ != Telling::Nothing) return &new_event(kind, term);
-        ignored_ = {}; // told by this event
+        ++event_count;
+        if (trace_level_ != TraceLevel::Off) return &new_event(kind, term);
+        ignored_ = {}; // this event reports them
         return nullptr;
     }
 
     [[gnu::noinline]] NodeEvent& new_event(NodeEventKind kind, Term term) {
-        NodeEvent& event = events.emplace_back(kind, term, by_);
+        NodeEvent& event = events.emplace_back(kind, term, last_judgement_);
         event.ignored = std::exchange(ignored_, {});
-        ignored_by_.clear();
+        ignored_judgements_.clear();
         return event;
     }
 
     void ignore(Rule rule) {
-        if (telling_ != Telling::Nothing) {
-            std::erase_if(ignored_by_, [&](const Judgement& other) { return other.rule == rule; });
-            ignored_by_.push_back(by_);
+        if (trace_level_ != TraceLevel::Off) {
+            std::erase_if(ignored_judgements_, [&](const Judgement& other) { return other.rule == rule; });
+            ignored_judgements_.push_back(last_judgement_);
         }
         ignored_.insert(rule);
     }
 
-    [[gnu::noinline]] void tell_ignored(Term term) {
-        told += static_cast<std::uint32_t>(ignored_.size());
-        for (const Judgement& by : ignored_by_) {
-            NodeEvent& event = events.emplace_back(NodeEventKind::IgnoresRule, term, by);
-            event.ignored.insert(by.rule);
+    [[gnu::noinline]] void emit_ignored(Term term) {
+        event_count += static_cast<std::uint32_t>(ignored_.size());
+        for (const Judgement& judgement : ignored_judgements_) {
+            NodeEvent& event = events.emplace_back(NodeEventKind::IgnoresRule, term, judgement);
+            event.ignored.insert(judgement.rule);
         }
         ignored_ = {};
-        ignored_by_.clear();
+        ignored_judgements_.clear();
     }
 
-    Telling telling_;
-    RuleSet switched_off_;
-    Judgement by_;
-    RuleSet ignored_;                   // since the event before,
-    std::vector<Judgement> ignored_by_; // and their results, if events are recorded
+    TraceLevel trace_level_;
+    RuleSet disabled_rules_;
+    Judgement last_judgement_;
+    RuleSet ignored_;                           // the disabled rules ignored since the last event
+    std::vector<Judgement> ignored_judgements_; // their judgements, if events are recorded
 };
 
 } // namespace raft

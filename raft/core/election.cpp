@@ -2,9 +2,9 @@
 
 #include <optional>
 #include <tuple>
+#include <utility>
 
 #include "raft/core/client.h"
-#include "raft/core/reads.h"
 #include "raft/core/replication.h"
 
 namespace raft {
@@ -13,13 +13,13 @@ namespace {
 void become_leader(Node& node, Effects& out) {
     node.role = Role::Leader;
     node.leader = node.id;
-    // What its disk has of its vote, it has of the log as well.
+    // If its own vote is on disk, so is its log.
     const bool stored = !node.options.slow_disk || node.votes_granted.contains(node.id);
     node.votes_granted = {};
     node.votes_refused = {};
     node.pre_votes = {};
-    node.answered = {};
-    node.heartbeats = 0;
+    node.recently_active = {};
+    node.heartbeats_since_check = 0;
     node.reads = {};
     const Index last = node.log.last_index();
     for (NodeId peer = 0; peer < node.options.nodes; ++peer) {
@@ -27,24 +27,26 @@ void become_leader(Node& node, Effects& out) {
         node.match_index[peer] = 0;
     }
     node.match_index[node.id] = stored ? last : 0;
-    out.tell(NodeEventKind::BecomesLeader, node.current_term);
-    if (node.options.additions.contains(Rule::BeginTermWithNoOp)) append_no_op(node, out);
+    out.emit(NodeEventKind::BecomesLeader, node.current_term);
+    if (node.options.extensions.contains(Rule::BeginTermWithNoOp)) append_no_op(node, out);
 
     // Upon election: a heartbeat to each server, to prevent new elections (§5.2).
     out.arm(Timer::Heartbeat);
     send_append_entries_to_all(node, out);
 }
 
-void lead_with_majority(Node& node, Effects& out) {
+void become_leader_if_elected(Node& node, Effects& out) {
     const Quorum votes = node.configuration.quorum(node.votes_granted);
-    if (!out.judge(Rule::LeadWithMajority, votes.is_reached(), {{Fact::Votes, votes.agree}, needed_for(node, votes)})) {
+    if (!out.judge(Rule::LeadWithMajority, votes.is_reached(),
+                   {{Fact::Votes, votes.agreeing}, majority_fact(node, votes)})) {
         return;
     }
     become_leader(node, out);
 }
 
-// The rule by which the vote is refused; nothing: it is granted.
-std::optional<Rule> refuses(const Node& node, const Message& message, const RequestVote& request, Effects& out) {
+// Returns the rule that forbids the vote, or nullopt if the vote is granted.
+std::optional<Rule> reason_to_refuse(const Node& node, const Message& message, const RequestVote& request,
+                                     Effects& out) {
     if (!is_in_current_term(node, message, out)) return Rule::VoteOnlyInCurrentTerm;
     if (!out.judge(Rule::VoteOncePerTerm, node.voted_for == kNobody || node.voted_for == message.from,
                    {{Fact::VotedFor, node.voted_for},
@@ -75,7 +77,7 @@ bool is_up_to_date(const Node& node, const RequestVote& request, Effects& out) {
          {Fact::LastIndex, log.last_index()}});
 }
 
-void start_election(Node& node, Effects& out, bool told_by_leader) {
+void start_election(Node& node, Effects& out, bool leadership_transfer) {
     node.role = Role::Candidate;
     node.leader = kNobody;
     ++node.current_term;
@@ -85,12 +87,12 @@ void start_election(Node& node, Effects& out, bool told_by_leader) {
     node.pre_votes = {};
     out.persist = true;
     out.arm(Timer::Election);
-    out.tell(NodeEventKind::StartsElection, node.current_term);
+    out.emit(NodeEventKind::StartsElection, node.current_term);
 
     for (NodeId peer = 0; peer < node.options.nodes; ++peer) {
         if (peer == node.id || !node.configuration.contains(peer)) continue;
         out.send(node.id, peer, node.current_term,
-                 RequestVote{node.log.last_index(), node.log.last_term(), told_by_leader});
+                 RequestVote{node.log.last_index(), node.log.last_term(), leadership_transfer});
     }
     if (!node.options.slow_disk) count_own_vote(node, out);
 }
@@ -98,44 +100,44 @@ void start_election(Node& node, Effects& out, bool told_by_leader) {
 void count_own_vote(Node& node, Effects& out) {
     if (node.votes_granted.contains(node.id)) return;
     node.votes_granted.insert(node.id);
-    lead_with_majority(node, out);
+    become_leader_if_elected(node, out);
 }
 
 void handle(Node& node, const Message& message, const RequestVote& request, Effects& out) {
-    const std::optional<Rule> refused_by = refuses(node, message, request, out);
+    const std::optional<Rule> refused_by = reason_to_refuse(node, message, request, out);
     const bool granted = !refused_by;
     if (granted) {
-        out.tell_vote_granted(node.current_term, message.from, node.voted_for == message.from);
+        out.emit_vote_granted(node.current_term, message.from, node.voted_for == message.from);
         node.voted_for = message.from;
         out.persist = true;
         if (node.role != Role::Leader) out.arm(Timer::Election);
     } else {
-        out.tell(NodeEventKind::RefusesVote, node.current_term, message.from);
+        out.emit(NodeEventKind::RefusesVote, node.current_term, message.from);
     }
     out.send(node.id, message.from, node.current_term, RequestVoteReply{granted, refused_by});
 }
 
 void handle(Node& node, const Message& message, const RequestVoteReply& reply, Effects& out) {
-    // A voter refuses a request of an earlier term with its own, which may be the candidate's by now; what it says is
-    // of an election that is over, and in this one it may still vote for the candidate.
-    const bool earlier = node.role == Role::Candidate && message.term == node.current_term &&
-                         reply.refused_by == Rule::VoteOnlyInCurrentTerm;
-    if (earlier && !out.judge(Rule::CountOnlyCurrentVotes, false,
-                              {{Fact::MessageTerm, message.term}, {Fact::Candidate, node.id}})) {
-        return out.tell(NodeEventKind::IgnoresStaleReply, node.current_term, message.from);
+    // A voter refuses a request from an earlier term with its own term, which may by now be the candidate's. That
+    // refusal belongs to a past election, and the voter may still vote for the candidate in this one.
+    const bool from_earlier_election = node.role == Role::Candidate && message.term == node.current_term &&
+                                       reply.refused_by == Rule::VoteOnlyInCurrentTerm;
+    if (from_earlier_election && !out.judge(Rule::CountOnlyCurrentVotes, false,
+                                            {{Fact::MessageTerm, message.term}, {Fact::Candidate, node.id}})) {
+        return out.emit(NodeEventKind::IgnoresStaleReply, node.current_term, message.from);
     }
     if (!out.judge(Rule::CountOnlyCurrentVotes, node.role == Role::Candidate && message.term == node.current_term,
                    {{Fact::MessageTerm, message.term}, {Fact::CurrentTerm, node.current_term}})) {
         const bool late = message.term == node.current_term;
-        return out.tell(late ? NodeEventKind::IgnoresLateVote : NodeEventKind::IgnoresStaleReply, node.current_term,
+        return out.emit(late ? NodeEventKind::IgnoresLateVote : NodeEventKind::IgnoresStaleReply, node.current_term,
                         message.from);
     }
     NodeSet& votes = reply.vote_granted ? node.votes_granted : node.votes_refused;
-    if (votes.contains(message.from)) return; // the network doubled it
+    if (votes.contains(message.from)) return; // a duplicated message
     votes.insert(message.from);
-    out.tell_vote(reply.vote_granted ? NodeEventKind::CountsVote : NodeEventKind::CountsRefusal, node.current_term,
+    out.emit_vote(reply.vote_granted ? NodeEventKind::CountsVote : NodeEventKind::CountsRefusal, node.current_term,
                   message.from, reply.refused_by);
-    if (node.role != Role::Leader) lead_with_majority(node, out);
+    if (node.role != Role::Leader) become_leader_if_elected(node, out);
 }
 
 bool adopt_higher_term(Node& node, const Message& message, Effects& out) {
@@ -147,7 +149,7 @@ bool adopt_higher_term(Node& node, const Message& message, Effects& out) {
     node.voted_for = kNobody;
     node.pre_votes = {};
     out.persist = true;
-    out.tell(NodeEventKind::AdoptsTerm, node.current_term, message.from);
+    out.emit(NodeEventKind::AdoptsTerm, node.current_term, message.from);
     become_follower(node, kNobody, out);
     return true;
 }
@@ -156,21 +158,101 @@ void become_follower(Node& node, NodeId leader, Effects& out) {
     node.leader = leader;
     if (node.role == Role::Follower) return;
 
-    out.tell(NodeEventKind::StepsDown, node.current_term, leader);
-    // A candidate's election timeout goes on running; a leader had none.
+    out.emit(NodeEventKind::StepsDown, node.current_term, leader);
+    // A candidate's election timer keeps running; a leader did not have one.
     if (node.role == Role::Leader) out.arm(Timer::Election);
     node.role = Role::Follower;
     node.votes_granted = {};
     node.votes_refused = {};
     node.next_index = {};
     node.match_index = {};
-    node.answered = {};
-    node.heartbeats = 0;
-    node.wanted = {};
-    node.jointly = false;
-    node.handing_over = {};
-    node.sending.clear();
+    node.recently_active = {};
+    node.heartbeats_since_check = 0;
+    node.target_members = {};
+    node.use_joint_consensus = false;
+    node.transfer = {};
+    node.outgoing_snapshots.clear();
     refuse_reads(node, out);
+}
+
+namespace {
+
+// Returns whether the node started an election.
+bool campaign_if_pre_vote_won(Node& node, Effects& out) {
+    const Quorum votes = node.configuration.quorum(node.pre_votes.granted);
+    const bool won = out.judge(
+        Rule::PreVote, votes.is_reached(),
+        {{Fact::PreVotes, votes.agreeing}, majority_fact(node, votes), {Fact::CurrentTerm, node.current_term}});
+    if (won) start_election(node, out);
+    return won;
+}
+
+// Returns the rule that would forbid the vote, or nullopt if the node would grant it.
+std::optional<Rule> reason_to_refuse_pre_vote(const Node& node, const Received& event, const RequestPreVote& request,
+                                              Effects& out) {
+    if (!is_in_current_term(node, event.message, out)) return Rule::VoteOnlyInCurrentTerm;
+    if (disregards_candidate(node, event, out)) return Rule::DisregardCandidates;
+    if (!is_up_to_date(node, {.last_log_index = request.last_log_index, .last_log_term = request.last_log_term}, out))
+        return Rule::VoteOnlyIfUpToDate;
+    return std::nullopt;
+}
+
+} // namespace
+
+void start_pre_vote(Node& node, Effects& out) {
+    node.leader = kNobody;
+    node.pre_votes = {};
+    node.pre_votes.granted.insert(node.id);
+    if (campaign_if_pre_vote_won(node, out)) return;
+    become_follower(node, kNobody, out); // a candidate gives up its failed election
+    out.emit(NodeEventKind::RequestsPreVotes, node.current_term);
+    for (NodeId peer = 0; peer < node.options.nodes; ++peer) {
+        if (peer == node.id || !node.configuration.contains(peer)) continue;
+        out.send(node.id, peer, node.current_term, RequestPreVote{node.log.last_index(), node.log.last_term()});
+    }
+}
+
+void answer_pre_vote(const Node& node, const Received& event, const RequestPreVote& request, Effects& out) {
+    const Message& message = event.message;
+    const std::optional<Rule> refused_by = reason_to_refuse_pre_vote(node, event, request, out);
+    out.emit(refused_by ? NodeEventKind::RefusesPreVote : NodeEventKind::GrantsPreVote, node.current_term,
+             message.from);
+    // The reply's term updates a node that is behind. Otherwise it could request pre-votes forever.
+    out.send(node.id, message.from, node.current_term,
+             RequestPreVoteReply{.vote_granted = !refused_by, .refused_by = refused_by, .request_term = message.term});
+}
+
+void handle(Node& node, const Message& message, const RequestPreVoteReply& reply, Effects& out) {
+    const bool is_current = is_pre_candidate(node) && reply.request_term == node.current_term;
+    NodeSet& votes = reply.vote_granted ? node.pre_votes.granted : node.pre_votes.refused;
+    if (!is_current || votes.contains(message.from)) return;
+    votes.insert(message.from);
+    out.emit_vote(reply.vote_granted ? NodeEventKind::CountsPreVote : NodeEventKind::CountsPreVoteRefusal,
+                  node.current_term, message.from, reply.refused_by);
+    if (reply.vote_granted) campaign_if_pre_vote_won(node, out);
+}
+
+bool disregards_candidate(const Node& node, const Received& event, Effects& out) {
+    const bool is_leader = node.role == Role::Leader;
+    const bool has_current_leader =
+        is_leader || event.lease || (node.leader != kNobody && !event.election_timeout_elapsed);
+    return out.judge(
+        Rule::DisregardCandidates, has_current_leader,
+        {is_leader ? FactValue(Fact::CurrentTerm, node.current_term) : FactValue(Fact::Leader, node.leader)});
+}
+
+bool step_down_without_quorum(Node& node, Effects& out) {
+    if (++node.heartbeats_since_check < node.options.heartbeats_in_timeout) return false;
+    node.heartbeats_since_check = 0;
+    NodeSet active = std::exchange(node.recently_active, {});
+    active.insert(node.id);
+    const Quorum quorum = node.configuration.quorum(active);
+    if (!out.judge(Rule::CheckQuorum, !quorum.is_reached(),
+                   {{Fact::Answered, quorum.agreeing}, majority_fact(node, quorum)})) {
+        return false;
+    }
+    become_follower(node, kNobody, out);
+    return true;
 }
 
 } // namespace raft

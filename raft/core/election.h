@@ -1,17 +1,19 @@
-// Leader election (§5.2, §5.4.1): the parts of a step that concern terms and votes.
+// Leader election, with the Pre-Vote and CheckQuorum extensions.
 #pragma once
 
 #include "raft/core/node.h"
 
 namespace raft {
 
-// A follower or candidate heard nothing for a whole election timeout, or its leader told it to stand.
-void start_election(Node& node, Effects& out, bool told_by_leader = false);
+// Leader election (§5.2, §5.4.1): the parts of a step that concern terms and votes.
 
-// A candidate's vote for itself is on disk.
+// Starts an election, after an election timeout or on TimeoutNow from the leader.
+void start_election(Node& node, Effects& out, bool leadership_transfer = false);
+
+// Counts a candidate's vote for itself, once that vote is on disk.
 void count_own_vote(Node& node, Effects& out);
 
-// What a voter checks of a candidate (RequestVote 1 and 2): that its term is not behind, and that its log is not.
+// The voter's checks (RequestVote steps 1 and 2): neither the candidate's term nor its log may be behind.
 bool is_in_current_term(const Node& node, const Message& message, Effects& out);
 bool is_up_to_date(const Node& node, const RequestVote& request, Effects& out);
 
@@ -23,5 +25,22 @@ bool adopt_higher_term(Node& node, const Message& message, Effects& out);
 
 // Becomes a follower in the current term.
 void become_follower(Node& node, NodeId leader, Effects& out);
+
+// Extensions that keep leadership stable: a server that cannot win does not disrupt a working leader, and a leader that
+// cannot commit steps down. Each applies only if it is in Options::extensions.
+
+// Pre-Vote (thesis 9.6): after an election timeout, the node first asks whether the others would vote for it. It starts
+// an election in a new term only once a majority would. Asking changes no term or vote.
+void start_pre_vote(Node& node, Effects& out);
+void answer_pre_vote(const Node& node, const Received& event, const RequestPreVote& request, Effects& out);
+void handle(Node& node, const Message& message, const RequestPreVoteReply& reply, Effects& out);
+
+// Returns whether the node ignores a candidate, whatever its term, because it believes that a current leader exists
+// (§6).
+bool disregards_candidate(const Node& node, const Received& event, Effects& out);
+
+// CheckQuorum (thesis 6.2), called on each heartbeat. Once per election timeout, the leader steps down unless a
+// majority has replied since the previous check. Returns whether it stepped down.
+bool step_down_without_quorum(Node& node, Effects& out);
 
 } // namespace raft

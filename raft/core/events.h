@@ -1,4 +1,4 @@
-// What a node tells about itself while it works: the judgements it made by the rules, and what came of them.
+// Node events: their kinds, and the judgements that explain them.
 #pragma once
 
 #include <algorithm>
@@ -10,28 +10,179 @@
 #include <span>
 #include <string_view>
 
-#include "raft/core/enum_names.h"
-#include "raft/core/node_event_kind.h"
+#include "raft/core/reflection.h"
 #include "raft/core/rules.h"
 #include "raft/core/types.h"
 
 namespace raft {
 
-// A number that a judgement looked at. The name is stable: files and translations use it.
+// The kinds of events that a node emits, and a table of their properties.
+
+enum class NodeEventKind : std::uint8_t {
+    StartsElection,
+    GrantsVote,
+    RefusesVote,
+    CountsVote,
+    CountsRefusal,
+    BecomesLeader,
+    AdoptsTerm,
+    StepsDown,
+    SendsHeartbeat,
+    AppendsRequest,
+    RecognizesRetry,
+    RedirectsClient,
+    AcceptsHeartbeat,
+    AppendsEntries,
+    RejectsEntries,
+    RemovesConflict,
+    MatchAdvances,
+    BacksUp,
+    KeepsUncommitted, // the entry has a new replica but cannot be committed yet
+    Commits,          // the leader, by counting replicas
+    LearnsCommit,     // a follower, from the leader
+    Applies,
+    AppliesWithoutEffect, // this request, or a later one of its client, already took effect (§8)
+    IgnoresStaleReply,    // from a past term or leadership
+    IgnoresLateVote,      // from the current term, after the election was decided
+    SkipsEntries,         // AppendMissing is disabled
+    IgnoresRule,          // a disabled rule was ignored, and no other event of the step reports it
+    TakesSnapshot,        // a snapshot covers the log up to an entry (§7)
+    ErasesVote,           // only in imported traces: the node lost a vote that it cast in this term
+    // Extensions.
+    RequestsPreVotes,
+    GrantsPreVote,
+    RefusesPreVote,
+    CountsPreVote,
+    CountsPreVoteRefusal,
+    DisregardsCandidate,
+    SendsWhileWriting, // a leader sends entries that are not on its slow disk yet
+    // Snapshots.
+    SendsSnapshot,
+    InstallsSnapshot, // the snapshot replaces the node's log and state
+    NeedsNoSnapshot,  // the node already has all entries that it covers
+    RefusesSnapshot,
+    // Membership changes.
+    ChangesMembers, // a leader starts a membership change
+    UsesMembers,    // only in imported traces: the node switches to this configuration
+    // Leadership transfer.
+    TransfersLeadership, // a leader starts a transfer
+    RefusesRequest,      // during the transfer
+    SendsTimeoutNow,     // the transferee has all entries
+    IgnoresTimeoutNow,   // it is stale, or the node may not start an election
+    AbortsTransfer,      // no new leader was elected in time
+    // Reads without a log entry.
+    QueuesRead,  // the leader cannot answer a GET yet
+    AnswersRead, // from its own state
+    // Multi-part snapshots.
+    ReceivesPart,
+};
+
+class NodeEventInfo {
+  public:
+    // Properties of an event kind, as bit flags.
+    enum Trait : std::uint8_t {
+        NewTerm = 1,       // the node may be in another term after it
+        HasPeer = 2,       // it names another node
+        HasIndex = 4,      // it names the index of an entry
+        HasEntry = 8,      // it carries the entry itself
+        Persists = 16,     // it changes what must be on disk before the node answers (Figure 2)
+        SendsMessage = 32, // it sends a message, which waits for the disk
+        SendsEntries = 64  // it sends AppendEntries, which do not wait if SendWhileWriting is enabled
+    };
+
+    constexpr NodeEventInfo() = default;
+    constexpr explicit NodeEventInfo(std::string_view event_name, int traits = 0) : name(event_name), traits_(traits) {}
+
+    constexpr bool is(Trait trait) const { return (traits_ & trait) != 0; }
+
+    std::string_view name; // stable: files and translations use it
+
+  private:
+    int traits_ = 0;
+};
+
+constexpr NodeEventInfo info(NodeEventKind kind) {
+    using enum NodeEventKind;
+    using enum NodeEventInfo::Trait;
+    using Info = NodeEventInfo;
+    switch (kind) {
+        case StartsElection: return Info("starts_election", NewTerm | Persists);
+        case GrantsVote: return Info("grants_vote", HasPeer | Persists);
+        case RefusesVote: return Info("refuses_vote", HasPeer | SendsMessage);
+        case CountsVote: return Info("counts_vote", HasPeer);
+        case CountsRefusal: return Info("counts_refusal", HasPeer);
+        case BecomesLeader: return Info("becomes_leader", NewTerm | SendsMessage | SendsEntries);
+        case AdoptsTerm: return Info("adopts_term", NewTerm | Persists);
+        case StepsDown: return Info("steps_down");
+        case SendsHeartbeat: return Info("sends_heartbeat", SendsMessage | SendsEntries);
+        case AppendsRequest: return Info("appends_request", HasIndex | HasEntry | Persists);
+        case RecognizesRetry: return Info("recognises_retry");
+        case RedirectsClient: return Info("redirects_client", SendsMessage);
+        case AcceptsHeartbeat: return Info("accepts_heartbeat", HasPeer | SendsMessage);
+        case AppendsEntries: return Info("appends_entries", HasIndex | Persists);
+        case RejectsEntries: return Info("rejects_entries", HasPeer | SendsMessage);
+        case RemovesConflict: return Info("removes_conflict", HasIndex | Persists);
+        case MatchAdvances: return Info("match_advances", HasPeer | HasIndex);
+        case BacksUp: return Info("backs_up", HasPeer | HasIndex | SendsMessage | SendsEntries);
+        case KeepsUncommitted: return Info("keeps_uncommitted", HasIndex);
+        case Commits: return Info("commits", HasIndex);
+        case LearnsCommit: return Info("learns_commit", HasIndex);
+        case Applies: return Info("applies", HasIndex | HasEntry);
+        case AppliesWithoutEffect: return Info("applies_without_effect", HasIndex | HasEntry);
+        case IgnoresStaleReply: return Info("ignores_stale_reply", HasPeer);
+        case IgnoresLateVote: return Info("ignores_late_vote", HasPeer);
+        case SkipsEntries: return Info("leaves_entries_out", HasPeer | HasIndex | SendsMessage);
+        case IgnoresRule: return Info("ignores_rule");
+        case TakesSnapshot: return Info("takes_snapshot", HasIndex | Persists);
+        case ErasesVote: return Info("erases_vote");
+        case RequestsPreVotes: return Info("asks_for_pre_votes", SendsMessage);
+        case GrantsPreVote: return Info("grants_pre_vote", HasPeer | SendsMessage);
+        case RefusesPreVote: return Info("refuses_pre_vote", HasPeer | SendsMessage);
+        case CountsPreVote: return Info("counts_pre_vote", HasPeer);
+        case CountsPreVoteRefusal: return Info("counts_pre_refusal", HasPeer);
+        case DisregardsCandidate: return Info("disregards_candidate", HasPeer);
+        case SendsWhileWriting: return Info("sends_while_writing", HasIndex | SendsEntries);
+        case SendsSnapshot: return Info("sends_snapshot", HasPeer | HasIndex | SendsMessage);
+        case InstallsSnapshot: return Info("installs_snapshot", HasPeer | HasIndex | Persists);
+        case NeedsNoSnapshot: return Info("needs_no_snapshot", HasPeer | HasIndex | SendsMessage);
+        case RefusesSnapshot: return Info("refuses_snapshot", HasPeer | HasIndex | SendsMessage);
+        case ChangesMembers: return Info("changes_members", HasEntry);
+        case UsesMembers: return Info("uses_members", HasEntry);
+        case TransfersLeadership: return Info("hands_over", HasPeer);
+        case RefusesRequest: return Info("refuses_request", SendsMessage);
+        case SendsTimeoutNow: return Info("tells_to_stand", HasPeer | SendsMessage);
+        case IgnoresTimeoutNow: return Info("ignores_timeout_now", HasPeer);
+        case AbortsTransfer: return Info("leads_on", HasPeer);
+        case QueuesRead: return Info("takes_read", HasEntry);
+        case AnswersRead: return Info("answers_read", HasEntry | SendsMessage);
+        case ReceivesPart: return Info("receives_part", HasPeer | HasIndex | SendsMessage);
+    }
+    return {};
+}
+
+constexpr std::string_view name_of(NodeEventKind kind) {
+    return info(kind).name;
+}
+
+inline constexpr auto kNodeEventNames = names_in_order<NodeEventKind>([](NodeEventKind kind) { return name_of(kind); });
+
+// The events that a node emits during a step: the rules it judged and what it did as a result.
+
+// A value that a rule examined. The names are stable: files and translations use them.
 enum class Fact : std::uint8_t {
     MessageTerm, // the term that a message carries
     CurrentTerm, // the node's own
     VotedFor,    // a node number, or kNobody
     Candidate,   // a node number
     Leader,      // a node number
-    LastIndex,   // the judging node's log
+    LastIndex,   // the log of the node that judges the rule
     LastTerm,
     CandidateIndex, // the candidate's log
     CandidateTerm,
     PrevIndex, // AppendEntries' consistency check
     PrevTerm,
-    FoundTerm,  // the term that stands at PrevIndex, 0 if nothing does
-    EntryIndex, // an entry in question
+    FoundTerm,  // the term of the entry at PrevIndex, 0 if there is none
+    EntryIndex, // the entry in question
     EntryTerm,
     Votes,
     Stored, // nodes that store the entry
@@ -44,16 +195,16 @@ enum class Fact : std::uint8_t {
     Client,
     Request,
     AppliedRequest, // the newest request of the client that was applied
-    PreVotes,       // nodes that would vote for this one
-    Answered,       // nodes that answered the leader since it last looked who does
+    PreVotes,       // nodes that granted a pre-vote
+    Answered,       // nodes that replied to the leader since its last quorum check
     SnapshotIndex,  // the last entry that a snapshot covers, 0 if there is none
-    Server,         // a node number: one that is to become a member
-    // In place of Needed where not all nodes are members: how many members there are, a majority of whom is needed.
+    Server,         // a node number: a joining server or a transferee
+    // Replaces Needed if not all nodes are members: the number of members, of which a majority is needed.
     Members,
     OldMembers, // in joint consensus
     NewMembers,
-    PartsStored, // of a snapshot
-    Parts,       // in which it is sent
+    PartsStored, // snapshot parts received so far
+    Parts,       // snapshot parts in total
 };
 
 constexpr std::string_view name_of(Fact fact) {
@@ -102,8 +253,8 @@ constexpr bool names_a_node(Fact fact) {
     return fact == Fact::VotedFor || fact == Fact::Candidate || fact == Fact::Leader || fact == Fact::Server;
 }
 
-// In one word, since a step that is listened to writes down dozens of them: every number that a run can reach leaves
-// room for the fact's name in the upper bits.
+// A fact and its value, packed into one word because a traced step records dozens of them. Every value that a run can
+// reach leaves the upper bits free for the fact.
 class FactValue {
   public:
     constexpr FactValue() = default;
@@ -114,7 +265,7 @@ class FactValue {
     constexpr Fact fact() const { return static_cast<Fact>(word_ >> kShift); }
     constexpr std::uint64_t value() const { return word_ & ((std::uint64_t{1} << kShift) - 1); }
 
-    // As it is kept by a record.
+    // The packed form, in which records store it.
     constexpr std::uint64_t word() const { return word_; }
     static constexpr FactValue from_word(std::uint64_t word) {
         FactValue fact;
@@ -129,48 +280,48 @@ class FactValue {
     std::uint64_t word_ = ~std::uint64_t{0}; // none
 };
 
-// The few numbers behind one judgement, in the order in which a sentence would name them.
-struct Why {
+// The values behind one judgement, in the order in which a sentence would name them.
+struct FactList {
     FactValue a, b, c, d;
 };
 
-// One rule applied once: was its condition true, and what was looked at.
+// One judgement of a rule: whether its condition was true, and the values it examined.
 struct Judgement {
     Rule rule = Rule::StepDownOnHigherTerm;
     bool held = false;
-    std::array<FactValue, 4> facts; // as many as there are, then none
+    std::array<FactValue, 4> facts; // unused slots are empty and come last
 
-    std::span<const FactValue> why() const {
+    std::span<const FactValue> used_facts() const {
         return std::span(facts).first(static_cast<std::size_t>(std::ranges::find(facts, FactValue()) - facts.begin()));
     }
 };
 
-// What the judgement looked at, if it looked at that.
-inline std::optional<std::uint64_t> value_of(const Judgement& judgement, Fact wanted) {
-    for (const FactValue& fact : judgement.why()) {
-        if (fact.fact() == wanted) return fact.value();
+// Returns the value of a fact, if the judgement examined it.
+inline std::optional<std::uint64_t> value_of(const Judgement& judgement, Fact key) {
+    for (const FactValue& fact : judgement.used_facts()) {
+        if (fact.fact() == key) return fact.value();
     }
     return std::nullopt;
 }
 
-// Something a node did, with the judgement that decided it. `peer` is the other node involved or kNobody; `index`
-// is the entry that it is about (the last of several), 0 if none.
+// An action of a node, with the judgement that caused it. `peer` is the other node involved, or kNobody. `index` is the
+// entry concerned (the last of several), or 0.
 struct NodeEvent {
     NodeEvent() = default;
-    NodeEvent(NodeEventKind what, Term in_term, const Judgement& decided_by)
-        : kind(what), term(in_term), by(decided_by) {}
+    NodeEvent(NodeEventKind event_kind, Term event_term, const Judgement& judgement)
+        : kind(event_kind), term(event_term), reason(judgement) {}
 
     NodeEventKind kind = NodeEventKind::Applies;
     Term term = 0;
     NodeId peer = kNobody;
     Index index = 0;
-    Index first = 0; // AppendsEntries, LeavesEntriesOut, Commits, LearnsCommit: the first of several, up to `index`
-    Entry entry;     // Applies, AppliesWithoutEffect, AppendsRequest: the entry; of a read: its request
-    std::int64_t result = 0;        // Applies, AnswersRead: the state machine's answer
+    Index first = 0;         // AppendsEntries, SkipsEntries, Commits, LearnsCommit: the first entry, up to `index`
+    Entry entry;             // Applies, AppliesWithoutEffect, AppendsRequest: the entry; for a read: its request
+    std::int64_t result = 0; // Applies, AnswersRead: the state machine's answer
     std::optional<Rule> refused_by; // CountsRefusal: why the voter refused
-    bool again = false;             // GrantsVote: it has told this candidate so before, in this term
-    RuleSet ignored; // switched off, and they would have held the node back, or made it do something else
-    Judgement by;
+    bool repeated = false;          // GrantsVote: it already voted for this candidate in this term
+    RuleSet ignored;                // disabled rules that would have prevented or changed this action
+    Judgement reason;
 };
 
 } // namespace raft

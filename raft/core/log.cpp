@@ -3,6 +3,47 @@
 #include <algorithm>
 
 namespace raft {
+
+LogChunk::LogChunk(const LogChunkRef& previous) : previous_(previous) {
+    LogChunk* const parent = previous_.get();
+    if (parent == nullptr) {
+        jump_ = this;
+        return;
+    }
+    number_ = parent->number_ + 1;
+    has_configuration_ = parent->has_configuration_;
+    // Two consecutive jumps of equal length are merged into one.
+    const LogChunk* const jump_target = parent->jump_;
+    const bool equal_jumps =
+        parent->number_ - jump_target->number_ == jump_target->number_ - jump_target->jump_->number_;
+    jump_ = equal_jumps ? jump_target->jump_ : parent;
+}
+
+// Iterative, because recursion could overflow the stack for a long log.
+void LogChunk::destroy(LogChunk* chunk) {
+    while (chunk != nullptr) {
+        LogChunkRef previous = std::move(chunk->previous_);
+        if (previous.get() != nullptr && previous->next_ == chunk) previous->next_ = nullptr;
+        delete chunk;
+        const bool last_owner = previous.get() != nullptr && previous->ref_count_ == 1;
+        chunk = last_owner ? std::exchange(previous.chunk_, nullptr) : nullptr;
+    }
+}
+
+const LogChunk* LogChunk::last_common(const LogChunk* a, const LogChunk* b) {
+    if (a == nullptr || b == nullptr) return nullptr;
+    if (a->number_ > b->number_) a = a->ancestor(b->number_);
+    if (b->number_ > a->number_) b = b->ancestor(a->number_);
+    // Both chunks have the same number, and so do their jump targets. Chains with different first chunks share nothing.
+    while (a != b) {
+        if (a->is_first() || b->is_first()) return nullptr;
+        const bool can_jump = a->jump_ != b->jump_;
+        a = can_jump ? a->jump_ : a->previous();
+        b = can_jump ? b->jump_ : b->previous();
+    }
+    return a;
+}
+
 namespace {
 
 bool same_entries(const EntryRange& a, const EntryRange& b) {
@@ -27,17 +68,17 @@ Index shared_until(const Log& a, const Log& b) {
     const Index shorter = std::min(a.size_, b.size_);
     const LogChunk* common = LogChunk::last_common(a.last_.get(), b.last_.get());
     if (common != nullptr) return std::min<Index>(shorter, (common->number() + 1) * LogChunk::kEntries);
-    const Index equal = std::min(a.equal_at_start(), b.equal_at_start());
+    const Index equal = std::min(a.uniform_prefix_length(), b.uniform_prefix_length());
     return equal > 0 && a.at(1) == b.at(1) ? equal : 0;
 }
 
 Index first_difference(const Log& a, const Log& b) {
     const Index shorter = std::min(a.last_index(), b.last_index());
     const Index same = shared_until(a, b);
-    const EntryRange of_a = a.entries().first(shorter).without_first(same);
-    const EntryRange of_b = b.entries().first(shorter).without_first(same);
+    const EntryRange entries_a = a.entries().first(shorter).without_first(same);
+    const EntryRange entries_b = b.entries().first(shorter).without_first(same);
     Index index = same + 1;
-    for (auto x = of_a.begin(), y = of_b.begin(); x != of_a.end() && *x == *y; ++x, ++y)
+    for (auto x = entries_a.begin(), y = entries_b.begin(); x != entries_a.end() && *x == *y; ++x, ++y)
         ++index;
     return index;
 }
@@ -55,13 +96,13 @@ Log::Log(const Entry& entry, std::size_t count) {
         append(entry);
 }
 
-std::size_t Log::equal_at_start() const {
+std::size_t Log::uniform_prefix_length() const {
     if (size_ == 0) return 0;
-    const std::size_t number = last_->back_to(0)->number();
+    const std::size_t number = last_->ancestor(0)->number();
     return number == 0 ? 0 : std::min(size_, (number + 1) * LogChunk::kEntries);
 }
 
-// `chunk` has the last entry, or stands for the chunk that has it.
+// `chunk` holds the last entry, or represents the chunk that does.
 void Log::end_at(std::size_t size, const LogChunkRef& chunk) {
     if (chunk->number() != LogChunk::number_of(size)) {
         *this = Log(Entry(chunk->at(size)), size);
@@ -74,29 +115,29 @@ void Log::end_at(std::size_t size, const LogChunkRef& chunk) {
 LogSlice Log::slice(Index first, Index last) const {
     assert(first >= 1 && first <= last + 1 && last <= size_);
     if (first > last) return {};
-    return {LogChunkRef(last_->back_to(LogChunk::number_of(last))), first, static_cast<std::size_t>(last + 1 - first)};
+    return {LogChunkRef(last_->ancestor(LogChunk::number_of(last))), first, static_cast<std::size_t>(last + 1 - first)};
 }
 
-Index Log::newest_members(Index after, Index until) const {
-    if (until <= after || !may_have_members()) return 0;
-    const LogChunk* chunk = last_->back_to(LogChunk::number_of(until));
-    for (Index index = until; index > after && chunk->has_members_; --index) {
+Index Log::last_configuration_index(Index after, Index until) const {
+    if (until <= after || !may_have_configuration()) return 0;
+    const LogChunk* chunk = last_->ancestor(LogChunk::number_of(until));
+    for (Index index = until; index > after && chunk->has_configuration_; --index) {
         if (chunk->at(index).command.op == Op::Members) return index;
-        if (LogChunk::place_of(index) == 0) chunk = chunk->before();
+        if (LogChunk::offset_of(index) == 0) chunk = chunk->previous();
         if (chunk == nullptr) break;
     }
     return 0;
 }
 
 void Log::append(const Entry& entry) {
-    const std::size_t place = LogChunk::place_of(size_ + 1);
-    if (place == 0) {
+    const std::size_t offset = LogChunk::offset_of(size_ + 1);
+    if (offset == 0) {
         begin_chunk(entry);
-    } else if (place == last_->used_) {
+    } else if (offset == last_->used_) {
         last_->add(entry);
-    } else if (last_->entries_[place] != entry) {
-        // Another log that shares this chunk has written a different entry behind our end. An equal one, as in a run
-        // that is played again, would be shared.
+    } else if (last_->entries_[offset] != entry) {
+        // Another log that shares this chunk has written a different entry after our last one. An equal entry, as in a
+        // replayed run, would be shared.
         fork_last_chunk();
         last_->add(entry);
     }
@@ -119,7 +160,7 @@ void Log::remove_from(Index first) {
     if (first == 1) {
         *this = Log();
     } else {
-        end_at(first - 1, LogChunkRef(last_->back_to(LogChunk::number_of(first - 1))));
+        end_at(first - 1, LogChunkRef(last_->ancestor(LogChunk::number_of(first - 1))));
     }
 }
 
@@ -134,41 +175,41 @@ void Log::share_with(const Log& other) {
 }
 
 void Log::begin_chunk(const Entry& first) {
-    LogChunk* const after = size_ == 0 ? nullptr : last_->after_;
-    if (after != nullptr && after->entries_[0] == first) {
-        last_ = LogChunkRef(after);
+    LogChunk* const existing = size_ == 0 ? nullptr : last_->next_;
+    if (existing != nullptr && existing->entries_[0] == first) {
+        last_ = LogChunkRef(existing);
         return;
     }
     LogChunkRef next(new LogChunk(last_));
-    if (size_ != 0) last_->after_ = next.get();
+    if (size_ != 0) last_->next_ = next.get();
     last_ = std::move(next);
     last_->add(first);
 }
 
 void Log::fork_last_chunk() {
-    LogChunkRef own(new LogChunk(last_->before_));
-    own->used_ = static_cast<std::uint32_t>(LogChunk::place_of(size_) + 1);
-    std::copy_n(last_->entries_.begin(), own->used_, own->entries_.begin());
-    own->has_members_ = last_->has_members_;
-    if (own->before() != nullptr) own->before()->after_ = own.get();
-    last_ = std::move(own);
+    LogChunkRef copy(new LogChunk(last_->previous_));
+    copy->used_ = static_cast<std::uint32_t>(LogChunk::offset_of(size_) + 1);
+    std::copy_n(last_->entries_.begin(), copy->used_, copy->entries_.begin());
+    copy->has_configuration_ = last_->has_configuration_;
+    if (copy->previous() != nullptr) copy->previous()->next_ = copy.get();
+    last_ = std::move(copy);
 }
 
-// Is the slice's log the same as this one up to its end, and do the entries then go on there? Where both have one chunk
-// before the one in question, only that one need be compared.
+// Returns whether the slice's log starts with this entire log and the slice continues right after it. If their chunks
+// have the same predecessor, only the last chunk has to be compared.
 bool Log::continues_in(const LogSlice& slice, std::size_t skip) const {
     if (slice.first_ + skip != size_ + 1) return false;
     if (size_ == 0) return true;
-    const LogChunk* const there = slice.last_->back_to(last_->number());
-    if (there == last_.get()) return true;
-    const auto used = static_cast<std::ptrdiff_t>(LogChunk::place_of(size_) + 1);
-    return there->before() == last_->before() &&
-           std::equal(last_->entries_.begin(), last_->entries_.begin() + used, there->entries_.begin());
+    const LogChunk* const slice_chunk = slice.last_->ancestor(last_->number());
+    if (slice_chunk == last_.get()) return true;
+    const auto used = static_cast<std::ptrdiff_t>(LogChunk::offset_of(size_) + 1);
+    return slice_chunk->previous() == last_->previous() &&
+           std::equal(last_->entries_.begin(), last_->entries_.begin() + used, slice_chunk->entries_.begin());
 }
 
 void LogMemory::add(const LogChunk* chunk) {
     while (chunk != nullptr && counted_.insert(chunk).second)
-        chunk = chunk->before();
+        chunk = chunk->previous();
 }
 
 } // namespace raft

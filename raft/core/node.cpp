@@ -6,11 +6,9 @@
 #include "raft/core/client.h"
 #include "raft/core/compaction.h"
 #include "raft/core/election.h"
-#include "raft/core/hand_over.h"
-#include "raft/core/members.h"
-#include "raft/core/reads.h"
+#include "raft/core/leadership_transfer.h"
+#include "raft/core/membership.h"
 #include "raft/core/replication.h"
-#include "raft/core/stable_leader.h"
 
 namespace raft {
 namespace {
@@ -20,13 +18,12 @@ void handle(Node&, const Message&, const ClientReply&, Effects&) {
 }
 
 void handle(Node&, const Message&, const RequestPreVote&, Effects&) {
-    assert(false && "it is answered before anything changes");
+    assert(false && "a pre-vote request is answered before dispatch");
 }
 
-// By a message of a higher term a node learns that it is in a later one. Is that all that this message has to say? A
-// reply then answers a question that no longer stands; and only a node that has all entries of the leader's term is to
-// stand.
-bool says_only_its_term(const Message& message) {
+// Returns whether a message with a higher term needs no handling beyond adopting that term. A reply then refers to an
+// obsolete request, and TimeoutNow applies only to a node that has all entries of the leader's term.
+bool is_obsolete_after_term_change(const Message& message) {
     return std::holds_alternative<RequestVoteReply>(message.body) ||
            std::holds_alternative<AppendEntriesReply>(message.body) ||
            std::holds_alternative<RequestPreVoteReply>(message.body) ||
@@ -34,105 +31,105 @@ bool says_only_its_term(const Message& message) {
            std::holds_alternative<TimeoutNow>(message.body);
 }
 
-// Is the message done with, before its term is looked at?
-bool is_settled_by_additions(Node& node, const Received& event, Effects& out) {
+// Lets the extensions handle a message before its term is examined. Returns whether one of them did.
+bool is_handled_by_extensions(Node& node, const Received& event, Effects& out) {
     if (const auto* request = std::get_if<RequestPreVote>(&event.message.body)) {
-        answer(node, event, *request, out);
+        answer_pre_vote(node, event, *request, out);
         return true;
     }
     if (const auto* request = std::get_if<ClientRequest>(&event.message.body)) {
-        return take_read(node, event, *request, out);
+        return try_handle_read(node, event, *request, out);
     }
-    if (!node.options.additions.contains(Rule::DisregardCandidates)) return false;
+    if (!node.options.extensions.contains(Rule::DisregardCandidates)) return false;
     const auto* request = std::get_if<RequestVote>(&event.message.body);
-    if (request == nullptr || answers_successor(event.message, *request, out) ||
+    if (request == nullptr || is_transfer_election(event.message, *request, out) ||
         !disregards_candidate(node, event, out)) {
         return false;
     }
-    out.tell(NodeEventKind::DisregardsCandidate, node.current_term, event.message.from);
+    out.emit(NodeEventKind::DisregardsCandidate, node.current_term, event.message.from);
     return true;
 }
 
-void take(Node& node, const Received& event, Effects& out) {
+void on_event(Node& node, const Received& event, Effects& out) {
     const Message& message = event.message;
-    if (!node.options.additions.empty() && is_settled_by_additions(node, event, out)) [[unlikely]] {
+    if (!node.options.extensions.empty() && is_handled_by_extensions(node, event, out)) [[unlikely]] {
         return;
     }
-    if (adopt_higher_term(node, message, out) && says_only_its_term(message)) return;
-    // The likeliest first: a cluster spends its days with heartbeats and their replies.
+    if (adopt_higher_term(node, message, out) && is_obsolete_after_term_change(message)) return;
+    // Fast path for the most common messages: heartbeats and their replies.
     if (const auto* request = std::get_if<AppendEntries>(&message.body)) return handle(node, message, *request, out);
     if (const auto* reply = std::get_if<AppendEntriesReply>(&message.body)) return handle(node, message, *reply, out);
     std::visit([&](const auto& body) { handle(node, message, body, out); }, message.body);
 }
 
 // Only followers and candidates wait for an election timeout; a leader's timer is its heartbeat (§5.2).
-void take(Node& node, const TimerFired&, Effects& out) {
-    const bool leads = node.role == Role::Leader;
-    const bool stands = node.role == Role::Candidate; // Candidates: no majority in time (§5.2)
-    const RuleSet additions = node.options.additions;
-    assert((leads || may_stand(node)) && "others have no timer");
-    if (leads && additions.contains(Rule::StepDownUnheard) && steps_down_unheard(node, out)) return;
-    if (hands_over(node)) [[unlikely]] {
-        wait_for_successor(node, out);
+void on_event(Node& node, const TimerFired&, Effects& out) {
+    const bool is_leader = node.role == Role::Leader;
+    const bool is_candidate = node.role == Role::Candidate; // Candidates: no majority in time (§5.2)
+    const RuleSet extensions = node.options.extensions;
+    assert((is_leader || can_campaign(node)) && "other nodes have no timer");
+    if (is_leader && extensions.contains(Rule::CheckQuorum) && step_down_without_quorum(node, out)) return;
+    if (is_transferring(node)) [[unlikely]] {
+        tick_transfer(node, out);
     }
-    out.arm(leads ? Timer::Heartbeat : Timer::Election);
+    out.arm(is_leader ? Timer::Heartbeat : Timer::Election);
     const Quorum votes = node.configuration.quorum(node.votes_granted);
-    if (out.judge(Rule::StartElectionOnTimeout, !leads,
+    if (out.judge(Rule::StartElectionOnTimeout, !is_leader,
                   {{Fact::CurrentTerm, node.current_term},
-                   stands ? FactValue(Fact::Votes, votes.agree) : FactValue(),
-                   stands ? needed_for(node, votes) : FactValue()})) {
-        additions.contains(Rule::StandOnlyWithPreVotes) ? ask_before_standing(node, out) : start_election(node, out);
+                   is_candidate ? FactValue(Fact::Votes, votes.agreeing) : FactValue(),
+                   is_candidate ? majority_fact(node, votes) : FactValue()})) {
+        extensions.contains(Rule::PreVote) ? start_pre_vote(node, out) : start_election(node, out);
     }
-    if (out.judge(Rule::HeartbeatWhenDue, leads, {{Fact::CurrentTerm, node.current_term}})) {
-        out.tell(NodeEventKind::SendsHeartbeat, node.current_term);
+    if (out.judge(Rule::HeartbeatWhenDue, is_leader, {{Fact::CurrentTerm, node.current_term}})) {
+        out.emit(NodeEventKind::SendsHeartbeat, node.current_term);
         send_append_entries_to_all(node, out);
     }
 }
 
-void take(Node& node, const Started&, Effects& out) {
+void on_event(Node& node, const Started&, Effects& out) {
     assert(node.role == Role::Follower);
     out.arm(Timer::Election);
 }
 
-// A candidate's term is its own, so what it stored in this term includes its vote. A leader's log only grows, so what
-// it stored in this term is still there (if a rule is switched off, it may be less).
-void take(Node& node, const Stored& stored, Effects& out) {
+// A candidate started its term itself, so any write in this term includes its vote. A leader's log only grows, so the
+// entries it wrote in this term still exist, unless a rule is disabled.
+void on_event(Node& node, const Stored& stored, Effects& out) {
     if (stored.term != node.current_term) return;
     if (node.role == Role::Candidate) return count_own_vote(node, out);
     if (node.role == Role::Leader) count_own_log(node, std::min(stored.last_index, node.log.last_index()), out);
 }
 
-void take(Node& node, const SnapshotAsked&, Effects& out) {
+void on_event(Node& node, const SnapshotRequested&, Effects& out) {
     take_snapshot(node, out);
 }
 
-void take(Node& node, const MembersAsked& asked, Effects& out) {
-    change_members(node, asked, out);
+void on_event(Node& node, const MembershipChangeRequested& request, Effects& out) {
+    change_members(node, request, out);
 }
 
-void take(Node& node, const HandOverAsked& asked, Effects& out) {
-    hand_over(node, asked, out);
+void on_event(Node& node, const TransferRequested& request, Effects& out) {
+    transfer_leadership(node, request, out);
 }
 
 } // namespace
 
 void step(Node& node, const Event& event, Effects& out) {
     assert(node.id < node.options.nodes);
-    out.begin(node.options.switched_off);
+    out.begin(node.options.disabled_rules);
     if (const auto* received = std::get_if<Received>(&event)) {
-        take(node, *received, out);
+        on_event(node, *received, out);
     } else if (const auto* fired = std::get_if<TimerFired>(&event)) {
-        take(node, *fired, out);
+        on_event(node, *fired, out);
     } else {
-        std::visit([&](const auto& rare) { take(node, rare, out); }, event);
+        std::visit([&](const auto& other) { on_event(node, other, out); }, event);
     }
-    if (node.role == Role::Leader && (node.configuration_index != 0 || !node.wanted.empty())) [[unlikely]] {
-        go_on_with_change(node, out);
+    if (node.role == Role::Leader && (node.configuration_index != 0 || !node.target_members.empty())) [[unlikely]] {
+        continue_membership_change(node, out);
     }
-    if (node.options.slow_disk && node.options.additions.contains(Rule::SendWhileWriting)) [[unlikely]] {
+    if (node.options.slow_disk && node.options.extensions.contains(Rule::SendWhileWriting)) [[unlikely]] {
         send_while_writing(node, out);
     }
-    if (!node.options.additions.empty()) [[unlikely]] {
+    if (!node.options.extensions.empty()) [[unlikely]] {
         finish_reads(node, event, out);
     }
     out.end(node.current_term);

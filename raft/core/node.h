@@ -1,4 +1,4 @@
-// One node: Raft itself, as a pure state machine. It follows Figure 2 of the extended Raft paper in order and names.
+// One Raft node, as a pure state machine. Its order and names follow Figure 2 of the extended Raft paper.
 #pragma once
 
 #include <array>
@@ -11,39 +11,38 @@
 #include "raft/core/log.h"
 #include "raft/core/message.h"
 #include "raft/core/rules.h"
-#include "raft/core/snapshot.h"
 #include "raft/core/state_machine.h"
 #include "raft/core/types.h"
 
 namespace raft {
 
-// When a leader sends new entries. Both are Raft; the second is what most systems do.
+// When a leader sends new entries. Both are valid Raft; most systems send them at once.
 enum class Replicate : std::uint8_t { Heartbeat, AtOnce };
 
-// How a leader backs up where a follower's log does not match: entry by entry, or by the term of the entry that
-// conflicts (the end of §5.3).
+// How a leader decreases next_index after a log mismatch: by one entry, or by the entire conflicting term (end of
+// §5.3).
 enum class BackUp : std::uint8_t { ByOne, ByTerm };
 
-// What is the same for every node of a cluster.
+// Settings that are the same for every node of a cluster.
 struct Options {
     std::uint8_t nodes = 5; // 1 to kMaxNodes
     Replicate replicate = Replicate::Heartbeat;
     BackUp back_up = BackUp::ByOne;
-    std::uint32_t max_entries = 0;           // the most in one AppendEntries, 0: as many as there are
-    std::uint32_t snapshot_every = 0;        // so many applied entries a snapshot is taken, 0: only by hand
-    std::uint32_t snapshot_parts = 1;        // in so many messages a snapshot is sent, 1 or more
-    bool slow_disk = false;                  // what a step persists is on disk when Stored says so, not at once
-    RuleSet switched_off;                    // rules that a class switched off, to see what breaks
-    RuleSet additions;                       // those that apply of the rules that Figure 2 lacks
-    NodeSet first_members;                   // who are members at the beginning (§6); empty: all nodes
-    std::uint32_t heartbeats_in_timeout = 0; // in the shortest election timeout; only told to leaders that need it
+    std::uint32_t max_entries = 0;           // per AppendEntries; 0: no limit
+    std::uint32_t snapshot_every = 0;        // applied entries between snapshots; 0: only on request
+    std::uint32_t snapshot_parts = 1;        // messages per snapshot, at least 1
+    bool slow_disk = false;                  // writes complete with a Stored event, not immediately
+    RuleSet disabled_rules;                  // rules that the user disabled to see what breaks
+    RuleSet extensions;                      // the enabled rules beyond Figure 2
+    NodeSet initial_members;                 // the initial configuration (§6); empty: all nodes
+    std::uint32_t heartbeats_in_timeout = 0; // per minimum election timeout; set only if leaders need it
 
     friend bool operator==(const Options&, const Options&) = default;
 };
 
 // The members with which the cluster begins.
-inline NodeSet first_members(const Options& options) {
-    return options.first_members.empty() ? NodeSet::first(options.nodes) : options.first_members;
+inline NodeSet initial_members(const Options& options) {
+    return options.initial_members.empty() ? NodeSet::first(options.nodes) : options.initial_members;
 }
 
 // What survives a crash (Figure 2, "Persistent state on all servers").
@@ -56,49 +55,50 @@ struct Disk {
     friend bool operator==(const Disk&, const Disk&) = default;
 };
 
-// A client's request that this node took as leader and still owes an answer.
-struct Owed {
-    Index index = 0; // of its newest entry
+// A client request that this node accepted as leader and has not answered yet.
+struct PendingRequest {
+    Index index = 0; // of its last entry in the log
     ClientId client = 0;
     RequestNumber request = 0;
 
-    friend bool operator==(const Owed&, const Owed&) = default;
+    friend bool operator==(const PendingRequest&, const PendingRequest&) = default;
 };
 
-// What a leader knows that was asked to hand over (thesis 3.10).
-struct HandingOver {
-    NodeId to = kNobody;          // kNobody: it was not, and the rest says nothing
-    bool told = false;            // its successor to stand for election
-    std::uint32_t heartbeats = 0; // how many it still sends before it leads on
+// The state of a leadership transfer on the leader (thesis 3.10).
+struct LeadershipTransfer {
+    NodeId transferee = kNobody; // kNobody: no transfer is in progress
+    bool timeout_now_sent = false;
+    std::uint32_t heartbeats_left = 0; // until the transfer is aborted
 
-    friend bool operator==(const HandingOver&, const HandingOver&) = default;
+    friend bool operator==(const LeadershipTransfer&, const LeadershipTransfer&) = default;
 };
 
-// A GET that a leader answers without an entry (§8), once it has applied all up to `index` and a majority has answered
-// this round or a later one.
+// A GET that the leader answers without a log entry (§8), once it has applied the log up to `index` and a majority has
+// confirmed `round` or a later one.
 struct WaitingRead {
     ClientId client = 0;
     RequestNumber request = 0;
-    Index index = 0; // 0: not known before an entry of the leader's term is committed
-    Round round = 0; // the first that began after the request came
+    Index index = 0; // 0: unknown until an entry of the leader's term is committed
+    Round round = 0; // the first round that began after the request arrived
 
     friend bool operator==(const WaitingRead&, const WaitingRead&) = default;
 };
 
-// A snapshot on its way from a leader to a follower in several parts (Figure 13), as either of them knows it.
-struct SnapshotInParts {
-    NodeId peer = kNobody; // the other one
+// The progress of a snapshot that is sent in several parts (Figure 13), on the leader or on the follower.
+struct SnapshotTransfer {
+    NodeId peer = kNobody; // the node at the other end
     std::uint64_t next_part = 1;
     Snapshot snapshot;
 
-    friend bool operator==(const SnapshotInParts&, const SnapshotInParts&) = default;
+    friend bool operator==(const SnapshotTransfer&, const SnapshotTransfer&) = default;
 };
 
+// The leader's state for reads without a log entry.
 struct Reads {
-    Round round = 0;                         // the newest
-    std::array<Round, kMaxNodes> answered{}; // the newest that each node answered
-    std::vector<WaitingRead> waiting;        // in the order in which they came
-    bool lease_over = false;                 // the leader told another node to stand, whom no voter keeps waiting
+    Round round = 0;                          // the latest round
+    std::array<Round, kMaxNodes> confirmed{}; // the latest round that each node replied to
+    std::vector<WaitingRead> waiting;         // in order of arrival
+    bool lease_revoked = false;               // after TimeoutNow, voters no longer honor the lease
 
     friend bool operator==(const Reads&, const Reads&) = default;
 };
@@ -110,9 +110,9 @@ struct Node {
     // Persistent state on all servers.
     Term current_term = 0;
     NodeId voted_for = kNobody;
-    Log log;           // it begins behind the snapshot: nothing of what that covers is read any more, but its last term
-    Snapshot snapshot; // covers at most what is applied
-    // The newest in the log is in force, committed or not (§6). At index 0: the one with which the cluster began.
+    Log log;           // of the entries that the snapshot covers, only the last term is still read
+    Snapshot snapshot; // covers only applied entries
+    // The newest configuration in the log applies, whether or not it is committed (§6). Index 0 means the initial one.
     Configuration configuration;
     Index configuration_index = 0;
 
@@ -120,16 +120,16 @@ struct Node {
     Index commit_index = 0;
     Index last_applied = 0;
     Role role = Role::Follower;
-    NodeId leader = kNobody; // whom this node believes to lead current_term
+    NodeId leader = kNobody; // the leader of current_term, as far as this node knows
     StateMachine machine;
-    std::vector<Owed> owed;    // in order of index
-    SnapshotInParts receiving; // the newest of which it got a part; a restarted node has none
+    std::vector<PendingRequest> pending_requests; // sorted by index
+    SnapshotTransfer incoming_snapshot;           // the snapshot being received; lost on restart
 
     // Volatile state on candidates.
     NodeSet votes_granted;
     NodeSet votes_refused;
 
-    // Of a node that asks before it stands: who would vote for it, itself first, and who would not. Else empty.
+    // The replies during Pre-Vote, including the node's own pre-vote. Empty at other times.
     struct PreVotes {
         NodeSet granted;
         NodeSet refused;
@@ -137,96 +137,98 @@ struct Node {
     };
     PreVotes pre_votes;
 
-    // Volatile state on leaders, by node; unused elsewhere and then 0. The leader's own match_index is its last index
+    // Volatile state on leaders, indexed by node; all 0 in other roles. The leader's own match_index is its last index
     // on disk.
     std::array<Index, kMaxNodes> next_index{};
     std::array<Index, kMaxNodes> match_index{};
-    NodeSet answered;             // since the leader last looked who does,
-    std::uint32_t heartbeats = 0; // and how often it has sent them since
-    NodeSet wanted;               // the members that it was asked for and does not have yet; else empty
-    bool jointly = false;         // to be reached by joint consensus
-    HandingOver handing_over;
-    Reads reads;                          // only where they need no entry
-    std::vector<SnapshotInParts> sending; // at most one for each follower, not always needed still
+    NodeSet recently_active;                  // nodes that replied since the last quorum check
+    std::uint32_t heartbeats_since_check = 0; // heartbeats sent since that check
+    NodeSet target_members;                   // the goal of the membership change in progress, or empty
+    bool use_joint_consensus = false;         // for that change
+    LeadershipTransfer transfer;
+    Reads reads;                                      // used only for reads without a log entry
+    std::vector<SnapshotTransfer> outgoing_snapshots; // at most one per follower; some may be obsolete
 
     friend bool operator==(const Node&, const Node&) = default;
 };
 
-// What can happen to a node.
+// The events that a node handles.
 struct Received {
     const Message& message;
-    // The shortest election timeout is over since the node's timer was armed: what it last heard of a leader is old.
-    bool timeout_over = false;
-    // Of a leader: by its clock no other can have been elected yet. Of others: they have promised a leader not to vote
-    // yet, even if they have forgotten it since (thesis 6.4.1). Only where leaders read by lease.
+    // The minimum election timeout has elapsed since the timer was armed, so the node no longer assumes that it has a
+    // leader.
+    bool election_timeout_elapsed = false;
+    // Used only for lease reads (thesis 6.4.1). On a leader: by its clock, no other leader can have been elected yet.
+    // On other nodes: a promise not to vote yet is still binding, even if the node has forgotten it.
     bool lease = false;
 };
-struct TimerFired {}; // its one timer, whichever it is waiting for
+struct TimerFired {}; // the election or heartbeat timer
 struct Started {};    // the process starts, for the first time or after a crash
 
-struct SnapshotAsked {}; // by hand
+struct SnapshotRequested {}; // by the user
 
-struct MembersAsked { // other members are wanted; a leader cares for that (§6)
+struct MembershipChangeRequested { // only a leader acts on it (§6)
     NodeSet members;
-    bool one_at_a_time = true; // else all at once, by joint consensus
+    bool one_at_a_time = true; // otherwise all at once, by joint consensus
 };
 
-struct HandOverAsked { // a leader gives its office to this member (thesis 3.10)
+struct TransferRequested { // asks a leader to transfer leadership to a member (thesis 3.10)
     NodeId to = kNobody;
-    std::uint32_t heartbeats = 0; // in an election timeout: so long it waits for its successor
+    std::uint32_t heartbeats = 0; // per election timeout: how long to wait before aborting
 };
 
-struct Stored { // a slow disk holds what the node was in this term, when its log ended at `last_index`
+struct Stored { // a slow disk finished writing the state in `term`, with the log up to `last_index`
     Term term = 0;
     Index last_index = 0;
 };
 
-using Event = std::variant<Received, TimerFired, Started, Stored, SnapshotAsked, MembersAsked, HandOverAsked>;
+using Event = std::variant<Received, TimerFired, Started, Stored, SnapshotRequested, MembershipChangeRequested,
+                           TransferRequested>;
 
-// How many are needed for a majority, for a sentence about it.
-inline FactValue needed_for(const Node& node, const Quorum& quorum) {
-    switch (quorum.of) {
-        case Quorum::Of::OldMembers: return {Fact::OldMembers, static_cast<std::uint64_t>(quorum.members)};
-        case Quorum::Of::NewMembers: return {Fact::NewMembers, static_cast<std::uint64_t>(quorum.members)};
-        case Quorum::Of::Members: break;
+// Returns the fact that describes the required majority in an explanation.
+inline FactValue majority_fact(const Node& node, const Quorum& quorum) {
+    switch (quorum.group) {
+        case Quorum::Group::OldMembers: return {Fact::OldMembers, static_cast<std::uint64_t>(quorum.members)};
+        case Quorum::Group::NewMembers: return {Fact::NewMembers, static_cast<std::uint64_t>(quorum.members)};
+        case Quorum::Group::Members: break;
     }
     if (quorum.members == node.options.nodes) return {Fact::Needed, quorum.needed};
     return {Fact::Members, static_cast<std::uint64_t>(quorum.members)};
 }
 
-// Does this leader send its log to the server: to members, and to those that are to become members?
-inline bool reaches(const Node& node, NodeId server) {
-    return node.configuration.contains(server) || node.wanted.contains(server);
+// Returns whether the leader sends its log to the server, which it does for members and joining servers.
+inline bool replicates_to(const Node& node, NodeId server) {
+    return node.configuration.contains(server) || node.target_members.contains(server);
 }
 
-// The term of the newest entry that the node knows to be committed; 0 if there is none. With a rule switched off its
-// log may have lost it: 0 as well.
+// Returns the term of the last entry that the node knows to be committed. Returns 0 if there is none, or if a disabled
+// rule caused the log to lose it.
 inline Term committed_term(const Node& node) {
     return node.commit_index <= node.log.last_index() ? node.log.term_at(node.commit_index) : 0;
 }
 
-// Is this leader handing over?
-inline bool hands_over(const Node& node) {
-    return node.handing_over.to != kNobody;
+// Returns whether this leader is transferring leadership.
+inline bool is_transferring(const Node& node) {
+    return node.transfer.transferee != kNobody;
 }
 
-// Does it ask the others whether they would vote for it, before it stands (Pre-Vote)?
-inline bool asks_for_pre_votes(const Node& node) {
+// Returns whether the node is collecting pre-votes.
+inline bool is_pre_candidate(const Node& node) {
     return node.pre_votes.granted.contains(node.id);
 }
 
-// The one way in which a node changes. `out` then holds what the world must do for it: first persist, then send.
+// Handles one event. This is the only function that changes a node. Afterwards `out` holds what the caller must do:
+// first persist, then send.
 //
-// With a slow disk nothing that the step sends may leave before all that was persisted until then is on disk, so a node
-// never promises, acknowledges or asks for votes on the strength of what a crash could undo. Only AppendEntries leave
-// at once where the cluster has the rule SendWhileWriting. And of itself a node counts only what Stored told: its vote,
-// its own log.
+// With a slow disk, the messages of a step must wait until all earlier writes are complete, so that a node never votes,
+// acknowledges or requests votes based on state that a crash could undo. The exception is AppendEntries if
+// SendWhileWriting is enabled. A node counts its own vote and its own log only after a Stored event confirms them.
 void step(Node& node, const Event& event, Effects& out);
 
-// A node as its process finds it at start: all that was not on disk is gone.
+// Creates a node as it is when its process starts: all state that was not on disk is lost.
 Node start_from(const Disk& disk, NodeId id, const Options& options);
 
-// What of the node must be on disk before it answers.
+// Returns whether the disk holds all persistent state of the node, as it must before the node replies.
 inline bool is_on_disk(const Node& node, const Disk& disk) {
     return node.current_term == disk.current_term && node.voted_for == disk.voted_for && node.log == disk.log &&
            node.snapshot == disk.snapshot;

@@ -7,26 +7,25 @@
 #include "raft/core/client.h"
 #include "raft/core/compaction.h"
 #include "raft/core/election.h"
-#include "raft/core/hand_over.h"
-#include "raft/core/members.h"
-#include "raft/core/reads.h"
+#include "raft/core/leadership_transfer.h"
+#include "raft/core/membership.h"
 
 namespace raft {
 namespace {
 
-void reply(const Node& node, NodeId to, const AppendEntriesReply& body, Effects& out) {
+void send_reply(const Node& node, NodeId to, const AppendEntriesReply& body, Effects& out) {
     out.send(node.id, to, node.current_term, body);
 }
 
-void reject(const Node& node, const Message& message, const AppendEntries& request, const AppendEntriesReply& why,
+void reject(const Node& node, const Message& message, const AppendEntries& request, const AppendEntriesReply& rejection,
             Effects& out) {
-    out.tell(NodeEventKind::RejectsEntries, node.current_term, message.from, request.prev_log_index);
-    reply(node, message.from, why, out);
+    out.emit(NodeEventKind::RejectsEntries, node.current_term, message.from, request.prev_log_index);
+    send_reply(node, message.from, rejection, out);
 }
 
-// The first index behind the snapshot, up to `last`, whose entry is of a later term than `term`; last + 1 if none is.
-// Terms of a log go up.
-Index first_behind_term(const Node& node, Term term, Index last) {
+// Returns the first index after the snapshot, up to `last`, whose term is above `term`, or last + 1 if there is none.
+// Uses binary search, because the terms in a log never decrease.
+Index first_index_after_term(const Node& node, Term term, Index last) {
     const Log& log = node.log;
     Index first = node.snapshot.last_index() + 1;
     while (first <= last) {
@@ -40,37 +39,36 @@ Index first_behind_term(const Node& node, Term term, Index last) {
     return first;
 }
 
-AppendEntriesReply mismatch(const Node& node, const AppendEntries& request) {
+AppendEntriesReply mismatch_reply(const Node& node, const AppendEntries& request) {
     AppendEntriesReply reply{.prev_log_index = request.prev_log_index, .last_log_index = node.log.last_index()};
     if (node.options.back_up == BackUp::ByTerm && request.prev_log_index <= node.log.last_index()) {
         reply.conflict_term = node.log.term_at(request.prev_log_index);
-        reply.conflict_index = first_behind_term(node, reply.conflict_term - 1, request.prev_log_index);
+        reply.conflict_index = first_index_after_term(node, reply.conflict_term - 1, request.prev_log_index);
     }
     return reply;
 }
 
-// Where the follower's log may begin to differ, as far as its refusal tells. The leader can have stored nothing of what
-// the follower has of a term that the leader has no entry of (the end of §5.3), and nothing agrees that is of a later
-// term in the leader's log.
+// Returns the next_index to try after a rejection. If the leader has no entry of the conflicting term, none of the
+// follower's entries of that term can match (end of §5.3). The leader's entries of later terms cannot match either.
 Index next_to_try(const Node& node, const AppendEntriesReply& refusal) {
     Index next = std::min(refusal.prev_log_index, refusal.last_log_index + 1);
     if (refusal.conflict_term == 0 || next <= node.snapshot.last_index()) return next;
-    next = std::min(next, first_behind_term(node, refusal.conflict_term, std::min(next, node.log.last_index())));
+    next = std::min(next, first_index_after_term(node, refusal.conflict_term, std::min(next, node.log.last_index())));
     const bool has_term = next > 1 && node.log.term_at(next - 1) == refusal.conflict_term;
     return has_term ? next : std::min(next, refusal.conflict_index);
 }
 
-// The term of the entry that stands where the one before the new ones should, 0 if there is none. What a snapshot
-// covers is committed, and the same in every log.
-Term term_found(const Node& node, const AppendEntries& request) {
+// Returns the term of the node's entry at prev_log_index, or 0 if there is none. Entries covered by a snapshot are
+// committed, so they always match.
+Term term_at_prev_index(const Node& node, const AppendEntries& request) {
     if (request.prev_log_index < node.snapshot.last_index()) return request.prev_log_term;
     return request.prev_log_index <= node.log.last_index() ? node.log.term_at(request.prev_log_index) : 0;
 }
 
-// AppendEntries 2: does the log hold the entry just before the new ones, with the same term?
+// AppendEntries step 2: returns whether the log has an entry at prev_log_index with prev_log_term.
 bool previous_matches(const Node& node, const AppendEntries& request, Effects& out) {
     const bool present = request.prev_log_index <= node.log.last_index();
-    const Term found = term_found(node, request);
+    const Term found = term_at_prev_index(node, request);
     return out.judge(Rule::AppendOnlyIfPreviousMatches, present && found == request.prev_log_term,
                      {{Fact::PrevIndex, request.prev_log_index},
                       {Fact::PrevTerm, request.prev_log_term},
@@ -78,8 +76,8 @@ bool previous_matches(const Node& node, const AppendEntries& request, Effects& o
                       {Fact::LastIndex, node.log.last_index()}});
 }
 
-// AppendEntries 3 and 4: keeps what agrees, removes the first entry that conflicts and all behind it, appends the
-// rest.
+// AppendEntries steps 3 and 4: keeps matching entries, removes the first conflicting entry and all that follow it, and
+// appends the new ones.
 void merge_entries(Node& node, const Message& message, const AppendEntries& request, Effects& out) {
     const EntryRange entries = request.entries.entries();
     Index index = request.prev_log_index + 1;
@@ -101,7 +99,7 @@ void merge_entries(Node& node, const Message& message, const AppendEntries& requ
                   {{Fact::EntryIndex, index},
                    {Fact::FoundTerm, conflicts ? node.log.term_at(index) : 0},
                    {Fact::EntryTerm, conflicts ? entries[next].term : 0}})) {
-        out.tell(NodeEventKind::RemovesConflict, node.current_term, message.from, index);
+        out.emit(NodeEventKind::RemovesConflict, node.current_term, message.from, index);
         node.log.remove_from(index);
         if (node.configuration_index >= index) [[unlikely]] {
             find_configuration(node);
@@ -113,31 +111,32 @@ void merge_entries(Node& node, const Message& message, const AppendEntries& requ
     if (!out.judge(Rule::AppendMissing, next < entries.size(),
                    {{Fact::PrevIndex, request.prev_log_index},
                     {Fact::PrevTerm, request.prev_log_term},
-                    {Fact::FoundTerm, term_found(node, request)}})) {
+                    {Fact::FoundTerm, term_at_prev_index(node, request)}})) {
         if (removed) answer_removed(node, first, out);
         if (next == entries.size()) {
-            return out.tell(NodeEventKind::AcceptsHeartbeat, node.current_term, message.from, index - 1);
+            return out.emit(NodeEventKind::AcceptsHeartbeat, node.current_term, message.from, index - 1);
         }
-        return out.tell_entries(NodeEventKind::LeavesEntriesOut, node.current_term, message.from, index,
+        return out.emit_entries(NodeEventKind::SkipsEntries, node.current_term, message.from, index,
                                 request.prev_log_index + entries.size());
     }
-    // Where the rule that removes conflicts was switched off, what is there stays.
+    // If RemoveConflicts is disabled, existing entries stay.
     while (next < entries.size() && index <= node.log.last_index())
         ++next, ++index;
     if (next == entries.size()) return;
-    // Where the entry before them need not match, they may land earlier than the leader has them.
-    const Index lands_at = node.log.last_index() + 1;
+    // If the consistency check is disabled, the entries may get lower indexes than they have on the leader.
+    const Index first_appended = node.log.last_index() + 1;
     node.log.append_slice(request.entries, next);
-    if (node.log.may_have_members()) [[unlikely]] {
-        take_appended_configuration(node, lands_at);
+    if (node.log.may_have_configuration()) [[unlikely]] {
+        adopt_appended_configuration(node, first_appended);
     }
     out.persist = true;
-    out.tell_entries(NodeEventKind::AppendsEntries, node.current_term, message.from, lands_at, node.log.last_index());
-    // What the leader sends may bring a request back that was removed: then it is not lost.
+    out.emit_entries(NodeEventKind::AppendsEntries, node.current_term, message.from, first_appended,
+                     node.log.last_index());
+    // The new entries may include a request that was just removed; that request is not lost.
     if (removed) answer_removed(node, first, out);
 }
 
-// AppendEntries 5.
+// AppendEntries step 5.
 void follow_commit(Node& node, const AppendEntries& request, Index last_new, Effects& out) {
     if (!out.judge(Rule::CommitWhatLeaderCommitted, request.leader_commit > node.commit_index,
                    {{Fact::LeaderCommit, request.leader_commit}, {Fact::CommitIndex, node.commit_index}})) {
@@ -147,7 +146,7 @@ void follow_commit(Node& node, const AppendEntries& request, Index last_new, Eff
     if (commit <= node.commit_index) return;
     const Index first = node.commit_index + 1;
     node.commit_index = commit;
-    out.tell_entries(NodeEventKind::LearnsCommit, node.current_term, node.leader, first, commit);
+    out.emit_entries(NodeEventKind::LearnsCommit, node.current_term, node.leader, first, commit);
     apply_committed(node, out);
 }
 
@@ -160,16 +159,17 @@ Index majority_match_index(const Node& node, NodeSet members) {
         count += members.contains(peer) ? 1 : 0;
     }
     const auto end = sorted.begin() + static_cast<std::ptrdiff_t>(count);
-    const auto place = sorted.begin() + (majority_of(static_cast<int>(count)) - 1);
-    std::nth_element(sorted.begin(), place, end, std::greater<>());
-    return *place;
+    const auto median = sorted.begin() + (majority_of(static_cast<int>(count)) - 1);
+    std::nth_element(sorted.begin(), median, end, std::greater<>());
+    return *median;
 }
 
-// The highest index that those store who decide.
+// Returns the highest index that a quorum stores. In joint consensus this takes both majorities.
 Index quorum_match_index(const Node& node) {
     const Configuration& configuration = node.configuration;
-    const Index now = majority_match_index(node, configuration.members);
-    return configuration.is_joint() ? std::min(now, majority_match_index(node, configuration.old_members)) : now;
+    const Index new_index = majority_match_index(node, configuration.members);
+    return configuration.is_joint() ? std::min(new_index, majority_match_index(node, configuration.old_members))
+                                    : new_index;
 }
 
 Quorum stored_by(const Node& node, Index index) {
@@ -191,8 +191,8 @@ void send_append_entries(Node& node, NodeId to, Effects& out) {
     if (prev < node.snapshot.last_index()) [[unlikely]] {
         return send_snapshot(node, to, out);
     }
-    const Index most = node.options.max_entries;
-    const Index last = most == 0 ? node.log.last_index() : std::min(prev + most, node.log.last_index());
+    const Index max_entries = node.options.max_entries;
+    const Index last = max_entries == 0 ? node.log.last_index() : std::min(prev + max_entries, node.log.last_index());
     out.send(node.id, to, node.current_term,
              AppendEntries{.prev_log_index = prev,
                            .prev_log_term = node.log.term_at(prev),
@@ -202,13 +202,12 @@ void send_append_entries(Node& node, NodeId to, Effects& out) {
 
 void send_append_entries_to_all(Node& node, Effects& out) {
     for (NodeId peer = 0; peer < node.options.nodes; ++peer) {
-        if (peer != node.id && reaches(node, peer)) send_append_entries(node, peer, out);
+        if (peer != node.id && replicates_to(node, peer)) send_append_entries(node, peer, out);
     }
 }
 
-bool hear_leader(Node& node, const Message& message, Effects& out) {
-    // A second leader of one's own term exists only where a class switched off what prevents it; they ignore each
-    // other.
+bool accept_leader(Node& node, const Message& message, Effects& out) {
+    // Two leaders of the same term ignore each other. This is only possible with disabled rules.
     if (node.role == Role::Leader) return false;
 
     if (out.judge(Rule::FollowLeaderOfThisTerm, node.role == Role::Candidate,
@@ -226,61 +225,62 @@ void handle(Node& node, const Message& message, const AppendEntries& request, Ef
                    {{Fact::MessageTerm, message.term}, {Fact::CurrentTerm, node.current_term}})) {
         return reject(node, message, request, {}, out);
     }
-    if (!hear_leader(node, message, out)) return;
+    if (!accept_leader(node, message, out)) return;
 
-    if (!previous_matches(node, request, out)) return reject(node, message, request, mismatch(node, request), out);
+    if (!previous_matches(node, request, out))
+        return reject(node, message, request, mismatch_reply(node, request), out);
     merge_entries(node, message, request, out);
     const Index last_new = std::min(request.prev_log_index + request.entries.size(), node.log.last_index());
     follow_commit(node, request, last_new, out);
-    reply(node, message.from, {.success = true, .prev_log_index = request.prev_log_index, .match_index = last_new},
-          out);
+    send_reply(node, message.from, {.success = true, .prev_log_index = request.prev_log_index, .match_index = last_new},
+               out);
 }
 
-bool counts_reply(Node& node, const Message& message, Effects& out) {
+bool accept_reply(Node& node, const Message& message, Effects& out) {
     if (!out.judge(Rule::CountOnlyCurrentReplies, node.role == Role::Leader && message.term == node.current_term,
                    {{Fact::MessageTerm, message.term}, {Fact::CurrentTerm, node.current_term}})) {
-        out.tell(NodeEventKind::IgnoresStaleReply, node.current_term, message.from);
+        out.emit(NodeEventKind::IgnoresStaleReply, node.current_term, message.from);
         return false;
     }
-    if (!node.options.additions.empty()) [[unlikely]] {
-        if (node.options.additions.contains(Rule::StepDownUnheard)) node.answered.insert(message.from);
-        count_answer(node, message);
+    if (!node.options.extensions.empty()) [[unlikely]] {
+        if (node.options.extensions.contains(Rule::CheckQuorum)) node.recently_active.insert(message.from);
+        record_read_round(node, message);
     }
-    return node.role == Role::Leader; // counting stale replies may be switched off, but there is nothing to count for
+    return node.role == Role::Leader; // even if the rule is disabled, only a leader tracks progress
 }
 
-bool take_acknowledgement(Node& node, NodeId from, Index stored, Effects& out) {
+bool record_acknowledgment(Node& node, NodeId from, Index stored, Effects& out) {
     Index& match = node.match_index[from];
     if (!out.judge(Rule::MatchWhatIsAcknowledged, stored > match, {{Fact::MatchIndex, stored}})) return false;
     const Index first = match + 1;
     match = std::min(stored, node.log.last_index());
     node.next_index[from] = match + 1;
-    out.tell(NodeEventKind::MatchAdvances, node.current_term, from, match);
+    out.emit(NodeEventKind::MatchAdvances, node.current_term, from, match);
     advance_commit_index(node, first, match, out);
-    if (node.handing_over.to == from) [[unlikely]] {
-        tell_successor(node, out);
+    if (node.transfer.transferee == from) [[unlikely]] {
+        try_send_timeout_now(node, out);
     }
     return true;
 }
 
 void handle(Node& node, const Message& message, const AppendEntriesReply& reply, Effects& out) {
-    if (!counts_reply(node, message, out)) return;
+    if (!accept_reply(node, message, out)) return;
     Index& next = node.next_index[message.from];
     const Index match = node.match_index[message.from];
 
-    // Only the answer to the newest probe counts: a late or doubled one must not move next_index twice.
+    // Only the reply to the latest probe counts: a late or duplicated one must not move next_index again.
     if (out.judge(Rule::BackUpOnMismatch,
                   !reply.success && reply.prev_log_index + 1 == next && reply.prev_log_index > match,
                   {{Fact::PrevIndex, reply.prev_log_index}, {Fact::LastIndex, reply.last_log_index}})) {
         next = std::max(match + 1, next_to_try(node, reply));
-        out.tell(NodeEventKind::BacksUp, node.current_term, message.from, next);
+        out.emit(NodeEventKind::BacksUp, node.current_term, message.from, next);
         return send_append_entries(node, message.from, out);
     }
-    if (!take_acknowledgement(node, message.from, reply.success ? reply.match_index : 0, out)) return;
+    if (!record_acknowledgment(node, message.from, reply.success ? reply.match_index : 0, out)) return;
 
-    // What did not fit into one message goes out when the follower has taken the first part.
+    // Entries that did not fit into one message are sent once the follower acknowledges the previous batch.
     const bool bounded = node.options.max_entries != 0;
-    if (bounded && sends_rest_at_once(node, message.from)) send_append_entries(node, message.from, out);
+    if (bounded && sends_rest_immediately(node, message.from)) send_append_entries(node, message.from, out);
 }
 
 void send_while_writing(const Node& node, Effects& out) {
@@ -293,48 +293,51 @@ void send_while_writing(const Node& node, Effects& out) {
     }
     const Index stored = node.match_index[node.id];
     if (sent == 0 || !out.judge(Rule::SendWhileWriting, sent > stored, {{Fact::MatchIndex, stored}})) return;
-    out.tell(NodeEventKind::SendsWhileWriting, node.current_term, kNobody, sent);
+    out.emit(NodeEventKind::SendsWhileWriting, node.current_term, kNobody, sent);
 }
 
 void count_own_log(Node& node, Index stored, Effects& out) {
-    Index& own = node.match_index[node.id];
-    if (stored <= own) return;
-    const Index first = std::exchange(own, stored) + 1;
+    Index& own_match = node.match_index[node.id];
+    if (stored <= own_match) return;
+    const Index first = std::exchange(own_match, stored) + 1;
     advance_commit_index(node, first, stored, out);
 }
 
 void advance_commit_index(Node& node, Index first, Index last, Effects& out) {
-    if (last <= node.commit_index) return; // nothing new of what is not committed yet
+    if (last <= node.commit_index) return; // these entries are already committed
 
     Index n = node.commit_index;
     Quorum stored = stored_by(node, n + 1);
-    if (stored.is_reached()) { // else there is no need to look for the highest
+    if (stored.is_reached()) { // otherwise nothing can be committed, so skip the search
         n = quorum_match_index(node);
         stored = stored_by(node, n);
     }
-    // Where a majority stores nothing more: the first of the entries of which there is news.
-    const Index in_question = n > node.commit_index ? n : std::max(first, node.commit_index + 1);
-    if (n <= node.commit_index) stored = stored_by(node, in_question);
-    if (!out.judge(Rule::CommitOnlyOnMajority, n > node.commit_index,
-                   {{Fact::EntryIndex, in_question}, {Fact::Stored, stored.agree}, needed_for(node, stored)})) {
-        return out.tell(NodeEventKind::KeepsUncommitted, node.current_term, kNobody, in_question);
+    // If no further entry has a majority, report the first uncommitted entry that gained a replica.
+    const Index examined_index = n > node.commit_index ? n : std::max(first, node.commit_index + 1);
+    if (n <= node.commit_index) stored = stored_by(node, examined_index);
+    if (!out.judge(
+            Rule::CommitOnlyOnMajority, n > node.commit_index,
+            {{Fact::EntryIndex, examined_index}, {Fact::Stored, stored.agreeing}, majority_fact(node, stored)})) {
+        return out.emit(NodeEventKind::KeepsUncommitted, node.current_term, kNobody, examined_index);
     }
-    if (n <= node.commit_index) { // counting was switched off: whatever it has will do
+    if (n <= node.commit_index) { // CommitOnlyOnMajority is disabled: commit the entire log
         n = node.log.last_index();
         stored = stored_by(node, n);
     }
 
     const Term term = node.log.term_at(n);
-    if (!out.judge(
-            Rule::CommitOnlyCurrentTerm, term == node.current_term,
-            {{Fact::EntryIndex, n}, {Fact::Stored, stored.agree}, needed_for(node, stored), {Fact::EntryTerm, term}})) {
-        // The same of an entry of which it has learned nothing more is no news.
-        if (first <= n && n <= last) out.tell(NodeEventKind::KeepsUncommitted, node.current_term, kNobody, n);
+    if (!out.judge(Rule::CommitOnlyCurrentTerm, term == node.current_term,
+                   {{Fact::EntryIndex, n},
+                    {Fact::Stored, stored.agreeing},
+                    majority_fact(node, stored),
+                    {Fact::EntryTerm, term}})) {
+        // Report the entry only if it has just gained a replica.
+        if (first <= n && n <= last) out.emit(NodeEventKind::KeepsUncommitted, node.current_term, kNobody, n);
         return;
     }
     const Index first_committed = node.commit_index + 1;
     node.commit_index = n;
-    out.tell_entries(NodeEventKind::Commits, node.current_term, kNobody, first_committed, n);
+    out.emit_entries(NodeEventKind::Commits, node.current_term, kNobody, first_committed, n);
     apply_committed(node, out);
 }
 
@@ -345,12 +348,13 @@ void apply_committed(Node& node, Effects& out) {
         const Index index = ++node.last_applied;
         const Entry& entry = node.log.at(index);
         const Applied applied = apply(node.machine, entry);
-        out.tell_entry(applied.took_effect ? NodeEventKind::Applies : NodeEventKind::AppliesWithoutEffect,
+        out.emit_entry(applied.took_effect ? NodeEventKind::Applies : NodeEventKind::AppliesWithoutEffect,
                        node.current_term, index, entry, applied.result);
         answer_applied(node, entry, applied.result, out);
     }
-    const Index every = node.options.snapshot_every;
-    if (every != 0 && node.last_applied - node.snapshot.last_index() >= every) take_snapshot(node, out);
+    const Index snapshot_interval = node.options.snapshot_every;
+    if (snapshot_interval != 0 && node.last_applied - node.snapshot.last_index() >= snapshot_interval)
+        take_snapshot(node, out);
 }
 
 } // namespace raft

@@ -5,45 +5,45 @@
 
 namespace raft {
 
-// Does the follower get what it still lacks at once, and not with the next heartbeat?
-inline bool sends_rest_at_once(const Node& leader, NodeId follower) {
-    return (leader.options.replicate == Replicate::AtOnce || leader.handing_over.to == follower) &&
+// Returns whether the follower lacks entries and gets them now rather than with the next heartbeat.
+inline bool sends_rest_immediately(const Node& leader, NodeId follower) {
+    return (leader.options.replicate == Replicate::AtOnce || leader.transfer.transferee == follower) &&
            leader.match_index[follower] < leader.log.last_index();
 }
 
-// The leader's turn to speak: to every follower what it lacks, or nothing but the heartbeat.
+// Sends every follower the entries it lacks, or an empty heartbeat.
 void send_append_entries_to_all(Node& node, Effects& out);
 
-// To one follower. What the leader's log no longer has, its snapshot covers: then that is sent.
+// Sends one follower the entries it lacks, or the snapshot if they have been compacted.
 void send_append_entries(Node& node, NodeId to, Effects& out);
 
-// A leader of the node's term or a later one speaks to it. Returns whether it listens.
-bool hear_leader(Node& node, const Message& message, Effects& out);
+// Handles contact from a leader of the node's term or a later one. Returns whether the node accepts that leader.
+bool accept_leader(Node& node, const Message& message, Effects& out);
 
-// An answer to the leader: does it count?
-bool counts_reply(Node& node, const Message& message, Effects& out);
+// Records a follower's reply. Returns whether the leader should process it further.
+bool accept_reply(Node& node, const Message& message, Effects& out);
 
-// The follower stores the leader's log up to `stored`. Returns whether that is more than the leader knew.
-bool take_acknowledgement(Node& node, NodeId from, Index stored, Effects& out);
+// Records that the follower stores the leader's log up to `stored`. Returns whether match_index advanced.
+bool record_acknowledgment(Node& node, NodeId from, Index stored, Effects& out);
 
 void handle(Node& node, const Message& message, const AppendEntries& request, Effects& out);
 void handle(Node& node, const Message& message, const AppendEntriesReply& reply, Effects& out);
 
-// A leader need not wait for its own disk before it sends its entries (thesis, 10.2.1): tells of those that this step
-// sends and the disk still lacks.
+// A leader need not wait for its own disk before it sends entries (thesis 10.2.1). Emits an event if this step sends
+// entries that are not on disk yet.
 void send_while_writing(const Node& node, Effects& out);
 
-// The leader's own disk holds its log up to this index.
+// Records that the leader's own disk holds its log up to `stored`.
 void count_own_log(Node& node, Index stored, Effects& out);
 
-// The servers of which the leader knows that they store the entry, members or not.
+// Returns the servers that the leader knows to store the entry, whether or not they are members.
 NodeSet copies_of(const Node& leader, Index index);
 
-// A leader commits what a majority stores, but by counting only entries of its own term. It has learned of one more
-// server that stores the entries from `first` to `last`.
+// Commits the entries that a majority stores, counting replicas only for entries of the leader's term. Called when the
+// leader learns that one more server stores the entries from `first` to `last`.
 void advance_commit_index(Node& node, Index first, Index last, Effects& out);
 
-// All Servers: whatever is committed is applied, in the order of the log.
+// All Servers: applies the committed entries in log order.
 void apply_committed(Node& node, Effects& out);
 
 } // namespace raft

@@ -1,5 +1,5 @@
-// The rule registry: every rule of Raft that the engine applies, with its place in the extended Raft paper
-// (Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm", Figure 2 and the sections named).
+// The rule registry: every Raft rule that the engine applies, with its source in the extended Raft paper (Ongaro and
+// Ousterhout, "In Search of an Understandable Consensus Algorithm", Figure 2 and the sections named).
 #pragma once
 
 #include <algorithm>
@@ -34,40 +34,40 @@ enum class Rule : std::uint8_t {
     BackUpOnMismatch,
     CommitOnlyOnMajority,
     CommitOnlyCurrentTerm,
-    // Additions: see kAdditions.
+    // Extensions: see kExtensions.
     BeginTermWithNoOp,
     DisregardCandidates,
-    StepDownUnheard,
-    StandOnlyWithPreVotes,
+    CheckQuorum,
+    PreVote,
     SendWhileWriting,
-    ReadByAsking,
+    ReadIndex,
     ReadByLease,
-    // Of snapshots: see kSnapshotRules.
+    // Snapshots: see kSnapshotRules.
     TakeSnapshot,
     SendSnapshot,
     InstallOnlyFromCurrentTerm,
-    KeepLogBehindSnapshot,
-    // Of changing members: see kMemberRules.
+    KeepLogAfterSnapshot,
+    // Membership changes: see kMemberRules.
     ChangeOneAtATime,
     CommitBeforeChange,
     CatchUpBeforeVoting,
     EndJointConsensus,
     StepDownWhenRemoved,
-    // Of handing over leadership: see kHandOverRules.
-    RefuseWhileHandingOver,
-    TellOnlyWhenUpToDate,
-    StandWhenTold,
-    AnswerSuccessor,
-    LeadOnWithoutSuccessor,
-    // Of snapshots in parts: see kPartRules.
-    InstallOnlyWhole,
+    // Leadership transfer: see kTransferRules.
+    RefuseDuringTransfer,
+    TransferOnlyWhenUpToDate,
+    CampaignOnTimeoutNow,
+    AnswerTransferee,
+    AbortTransferOnTimeout,
+    // Multi-part snapshots: see kSnapshotPartRules.
+    InstallOnlyWhenComplete,
 };
 
-inline constexpr int kRuleCount = static_cast<int>(Rule::CommitOnlyCurrentTerm) + 1; // of Figure 2
+inline constexpr int kRuleCount = static_cast<int>(Rule::CommitOnlyCurrentTerm) + 1; // the rules of Figure 2
 
-// The boxes of Figure 2, of which Clients is §8. Then where additions come from: other sections of the paper, and
-// Ongaro's thesis ("Consensus: Bridging Theory and Practice"). Then log compaction (§7 and its Figure 13), members (§6)
-// and handing over leadership.
+// The groups of rules. First come the boxes of Figure 2 and Clients (§8). Extensions come from other sections of the
+// paper or from Ongaro's thesis ("Consensus: Bridging Theory and Practice"). The rest are log compaction (§7 and Figure
+// 13), membership changes (§6) and leadership transfer.
 enum class Box : std::uint8_t {
     AllServers,
     Followers,
@@ -76,22 +76,22 @@ enum class Box : std::uint8_t {
     RequestVote,
     AppendEntries,
     Clients,
-    Additions,
+    Extensions,
     Thesis,
     Compaction,
     InstallSnapshot,
     Members,
-    HandOver,
+    LeadershipTransfer,
 };
 
-// What happens when a class switches the rule off: a guard lets everything pass, a trigger never acts.
+// Determines the effect of disabling a rule: a disabled guard allows everything, and a disabled trigger never fires.
 enum class RuleKind : std::uint8_t { Guard, Trigger };
 
 struct RuleInfo {
     Rule rule;
     std::string_view id; // stable: files and translations use it
     Box box;
-    int number;               // the line in the box of Figure 2 or 13 where it is numbered there, else 0
+    int number;               // its number in the box of Figure 2 or 13, or 0 if it has none
     std::string_view section; // of the extended paper, or of the thesis
     RuleKind kind;
 };
@@ -122,27 +122,27 @@ inline constexpr std::array<RuleInfo, kRuleCount> kRules{{
     {Rule::CommitOnlyCurrentTerm, "commit_only_current_term", Box::Leaders, 0, "5.4.2", RuleKind::Guard},
 }};
 
-// Rules that Figure 2 lacks and real systems have. They apply only in a cluster that asks for them
-// (Options::additions), and cannot be switched off.
-inline constexpr std::array<RuleInfo, 7> kAdditions{{
-    {Rule::BeginTermWithNoOp, "begin_term_with_no_op", Box::Additions, 0, "8", RuleKind::Trigger},
-    {Rule::DisregardCandidates, "disregard_candidates", Box::Additions, 0, "6", RuleKind::Trigger},
-    {Rule::StepDownUnheard, "step_down_unheard", Box::Thesis, 0, "6.2", RuleKind::Trigger},
-    {Rule::StandOnlyWithPreVotes, "stand_only_with_pre_votes", Box::Thesis, 0, "9.6", RuleKind::Guard},
+// Rules that real systems add to Figure 2. They apply only if they are in Options::extensions, and cannot be put in
+// Options::disabled_rules.
+inline constexpr std::array<RuleInfo, 7> kExtensions{{
+    {Rule::BeginTermWithNoOp, "begin_term_with_no_op", Box::Extensions, 0, "8", RuleKind::Trigger},
+    {Rule::DisregardCandidates, "disregard_candidates", Box::Extensions, 0, "6", RuleKind::Trigger},
+    {Rule::CheckQuorum, "step_down_unheard", Box::Thesis, 0, "6.2", RuleKind::Trigger},
+    {Rule::PreVote, "stand_only_with_pre_votes", Box::Thesis, 0, "9.6", RuleKind::Guard},
     {Rule::SendWhileWriting, "send_while_writing", Box::Thesis, 0, "10.2.1", RuleKind::Trigger},
-    {Rule::ReadByAsking, "read_by_asking", Box::Additions, 0, "8", RuleKind::Guard},
+    {Rule::ReadIndex, "read_by_asking", Box::Extensions, 0, "8", RuleKind::Guard},
     {Rule::ReadByLease, "read_by_lease", Box::Thesis, 0, "6.4.1", RuleKind::Trigger},
 }};
 
-// Rules of snapshots (§7). They matter once a node has taken one, and cannot be switched off.
+// Snapshot rules (§7). They apply once a node has taken a snapshot, and cannot be disabled.
 inline constexpr std::array<RuleInfo, 4> kSnapshotRules{{
     {Rule::TakeSnapshot, "take_snapshot", Box::Compaction, 0, "7", RuleKind::Trigger},
     {Rule::SendSnapshot, "send_snapshot", Box::Compaction, 0, "7", RuleKind::Trigger},
     {Rule::InstallOnlyFromCurrentTerm, "install_only_from_current_term", Box::InstallSnapshot, 1, "7", RuleKind::Guard},
-    {Rule::KeepLogBehindSnapshot, "keep_log_behind_snapshot", Box::InstallSnapshot, 6, "7", RuleKind::Trigger},
+    {Rule::KeepLogAfterSnapshot, "keep_log_behind_snapshot", Box::InstallSnapshot, 6, "7", RuleKind::Trigger},
 }};
 
-// Rules of changing members (§6, and chapter 4 of the thesis). They matter once members change.
+// Membership change rules (§6, and chapter 4 of the thesis). They apply once the members change.
 inline constexpr std::array<RuleInfo, 5> kMemberRules{{
     {Rule::ChangeOneAtATime, "change_one_at_a_time", Box::Members, 0, "4.1", RuleKind::Guard},
     {Rule::CommitBeforeChange, "commit_before_change", Box::Members, 0, "4.1", RuleKind::Guard},
@@ -151,32 +151,32 @@ inline constexpr std::array<RuleInfo, 5> kMemberRules{{
     {Rule::StepDownWhenRemoved, "step_down_when_removed", Box::Members, 0, "4.2.2", RuleKind::Trigger},
 }};
 
-// Rules of handing over leadership (thesis 3.10, and 4.2.3 for the votes). They matter once a leader is asked for it,
-// and cannot be switched off.
-inline constexpr std::array<RuleInfo, 5> kHandOverRules{{
-    {Rule::RefuseWhileHandingOver, "refuse_while_handing_over", Box::HandOver, 0, "3.10", RuleKind::Trigger},
-    {Rule::TellOnlyWhenUpToDate, "tell_only_when_up_to_date", Box::HandOver, 0, "3.10", RuleKind::Guard},
-    {Rule::StandWhenTold, "stand_when_told", Box::HandOver, 0, "3.10", RuleKind::Trigger},
-    {Rule::AnswerSuccessor, "answer_successor", Box::HandOver, 0, "4.2.3", RuleKind::Trigger},
-    {Rule::LeadOnWithoutSuccessor, "lead_on_without_successor", Box::HandOver, 0, "3.10", RuleKind::Trigger},
+// Leadership transfer rules (thesis 3.10, and 4.2.3 for the votes). They apply once a transfer is requested, and cannot
+// be disabled.
+inline constexpr std::array<RuleInfo, 5> kTransferRules{{
+    {Rule::RefuseDuringTransfer, "refuse_while_handing_over", Box::LeadershipTransfer, 0, "3.10", RuleKind::Trigger},
+    {Rule::TransferOnlyWhenUpToDate, "tell_only_when_up_to_date", Box::LeadershipTransfer, 0, "3.10", RuleKind::Guard},
+    {Rule::CampaignOnTimeoutNow, "stand_when_told", Box::LeadershipTransfer, 0, "3.10", RuleKind::Trigger},
+    {Rule::AnswerTransferee, "answer_successor", Box::LeadershipTransfer, 0, "4.2.3", RuleKind::Trigger},
+    {Rule::AbortTransferOnTimeout, "lead_on_without_successor", Box::LeadershipTransfer, 0, "3.10", RuleKind::Trigger},
 }};
 
-// Rules of snapshots that are sent in several parts. They cannot be switched off.
-inline constexpr std::array<RuleInfo, 1> kPartRules{{
-    {Rule::InstallOnlyWhole, "install_only_whole", Box::InstallSnapshot, 4, "7", RuleKind::Guard},
+// Rules for snapshots that are sent in several parts. They cannot be disabled.
+inline constexpr std::array<RuleInfo, 1> kSnapshotPartRules{{
+    {Rule::InstallOnlyWhenComplete, "install_only_whole", Box::InstallSnapshot, 4, "7", RuleKind::Guard},
 }};
 
 // All rules, in the order of their enumerators.
 inline constexpr auto kAllRules = [] {
-    std::array<RuleInfo, kRules.size() + kAdditions.size() + kSnapshotRules.size() + kMemberRules.size() +
-                             kHandOverRules.size() + kPartRules.size()>
+    std::array<RuleInfo, kRules.size() + kExtensions.size() + kSnapshotRules.size() + kMemberRules.size() +
+                             kTransferRules.size() + kSnapshotPartRules.size()>
         all{};
     auto end = std::ranges::copy(kRules, all.begin()).out;
-    end = std::ranges::copy(kAdditions, end).out;
+    end = std::ranges::copy(kExtensions, end).out;
     end = std::ranges::copy(kSnapshotRules, end).out;
     end = std::ranges::copy(kMemberRules, end).out;
-    end = std::ranges::copy(kHandOverRules, end).out;
-    std::ranges::copy(kPartRules, end);
+    end = std::ranges::copy(kTransferRules, end).out;
+    std::ranges::copy(kSnapshotPartRules, end);
     return all;
 }();
 static_assert(
@@ -196,18 +196,19 @@ constexpr bool is_in_figure_2(Rule rule) {
     return static_cast<std::size_t>(rule) < kRules.size();
 }
 
-constexpr bool is_addition(Rule rule) {
-    return !is_in_figure_2(rule) && static_cast<std::size_t>(rule) < kRules.size() + kAdditions.size();
+constexpr bool is_extension(Rule rule) {
+    return !is_in_figure_2(rule) && static_cast<std::size_t>(rule) < kRules.size() + kExtensions.size();
 }
 
-// Those that a class may switch off, to see what breaks: the rules of Figure 2, and the guards of changing members.
-constexpr bool can_be_switched_off(Rule rule) {
+// Returns whether the user may disable the rule to see what breaks. This holds for the rules of Figure 2 and the guards
+// of membership changes.
+constexpr bool can_be_disabled(Rule rule) {
     return is_in_figure_2(rule) || (info(rule).box == Box::Members && info(rule).kind == RuleKind::Guard);
 }
 
 inline constexpr auto kSwitchableRules = [] {
-    std::array<RuleInfo, std::ranges::count_if(kAllRules, can_be_switched_off, &RuleInfo::rule)> rules{};
-    std::ranges::copy_if(kAllRules, rules.begin(), can_be_switched_off, &RuleInfo::rule);
+    std::array<RuleInfo, std::ranges::count_if(kAllRules, can_be_disabled, &RuleInfo::rule)> rules{};
+    std::ranges::copy_if(kAllRules, rules.begin(), can_be_disabled, &RuleInfo::rule);
     return rules;
 }();
 
@@ -217,7 +218,7 @@ constexpr std::optional<Rule> find_rule(std::string_view id) {
     return found == kAllRules.end() ? std::nullopt : std::optional(found->rule);
 }
 
-// A set of rules, for "which are switched off" and "which were seen".
+// A set of rules, such as the disabled ones or those that were judged.
 class RuleSet {
   public:
     constexpr RuleSet() = default;
@@ -245,7 +246,7 @@ class RuleSet {
     std::uint64_t bits_ = 0;
 };
 
-// The rules of changing members that can be switched off.
+// The membership change rules that can be disabled.
 inline constexpr RuleSet kMemberGuards{Rule::ChangeOneAtATime, Rule::CommitBeforeChange, Rule::CatchUpBeforeVoting};
 
 } // namespace raft

@@ -1,6 +1,7 @@
 #include "raft/core/state_machine.h"
 
 #include <algorithm>
+#include <cassert>
 
 namespace raft {
 namespace {
@@ -12,14 +13,14 @@ std::int64_t value_after(std::int64_t value, const Command& command) {
             return static_cast<std::int64_t>(static_cast<std::uint64_t>(value) +
                                              static_cast<std::uint64_t>(command.number));
         case Op::Get:
-        case Op::Nothing:
+        case Op::NoOp:
         case Op::Members:
         case Op::Other: return value;
     }
     return value;
 }
 
-auto session_place(auto& sessions, ClientId client) {
+auto session_position(auto& sessions, ClientId client) {
     return std::ranges::lower_bound(sessions, client, {}, &ClientSession::client);
 }
 
@@ -28,23 +29,37 @@ auto session_place(auto& sessions, ClientId client) {
 Applied apply(StateMachine& machine, const Entry& entry) {
     if (entry.client == 0) return {machine.value = value_after(machine.value, entry.command)};
 
-    auto place = session_place(machine.sessions, entry.client);
-    const bool known = place != machine.sessions.end() && place->client == entry.client;
-    if (known && entry.request <= place->request) return {place->result, false};
+    auto position = session_position(machine.sessions, entry.client);
+    const bool known = position != machine.sessions.end() && position->client == entry.client;
+    if (known && entry.request <= position->request) return {position->result, false};
 
     machine.value = value_after(machine.value, entry.command);
     const ClientSession session{entry.client, entry.request, machine.value};
     if (known) {
-        *place = session;
+        *position = session;
     } else {
-        machine.sessions.insert(place, session);
+        machine.sessions.insert(position, session);
     }
     return {machine.value};
 }
 
 const ClientSession* find_session(const StateMachine& machine, ClientId client) {
-    const auto place = session_place(machine.sessions, client);
-    return place != machine.sessions.end() && place->client == client ? &*place : nullptr;
+    const auto position = session_position(machine.sessions, client);
+    return position != machine.sessions.end() && position->client == client ? &*position : nullptr;
+}
+
+Snapshot::Snapshot(const Log& log, Index last_index, const StateMachine& machine,
+                   const ConfigurationAt& configuration) {
+    assert(last_index >= 1 && last_index <= log.last_index());
+    Log covered = log;
+    if (last_index < log.last_index()) covered.remove_from(last_index + 1);
+    data_ = std::make_shared<const Data>(Data{std::move(covered), machine, configuration});
+}
+
+// Two snapshots that end at the same entry cover the same log (Log Matching, §5.3).
+bool operator==(const Snapshot& a, const Snapshot& b) {
+    if (a.data_ == b.data_) return true;
+    return a && b && a.last_index() == b.last_index() && a.last_term() == b.last_term() && a.machine() == b.machine();
 }
 
 } // namespace raft

@@ -1,4 +1,4 @@
-// The words that every part of the engine shares: who, when in the log, and what is asked of the cluster.
+// The basic types of the engine: terms, indexes, node and client ids, commands and log entries.
 #pragma once
 
 #include <compare>
@@ -12,7 +12,7 @@ using Term = std::uint64_t;
 // A position in the log, counted from 1 (Figure 2). 0 is "before the first entry".
 using Index = std::uint64_t;
 
-// A leader numbers what it sends in its term, from 1, where its reads need that; see reads.h. 0: it need not.
+// If reads need it, a leader numbers its rounds of messages from 1 in each term; see client.h. 0 means unnumbered.
 using Round = std::uint32_t;
 
 // Nodes are numbered from 0 in the order of their names A, B, C…
@@ -20,7 +20,7 @@ using NodeId = std::uint8_t;
 
 inline constexpr int kMaxNodes = 9;
 
-// The sender or receiver that is no node of the cluster; the message's body names the client.
+// The sender or receiver of a message from or to a client. The message's body names the client.
 inline constexpr NodeId kClientSide = 0xFF;
 
 // No node: no vote cast in this term, no leader known.
@@ -36,18 +36,18 @@ using ClientId = std::uint32_t;
 // A client's requests carry increasing numbers from 1, by which a retry is recognised (§8).
 using RequestNumber = std::uint32_t;
 
-// Other: a command of another system's state machine, in a run that another program told; see letters.h.
-// Nothing: the no-op with which a leader may begin its term (§8); no client asks for it.
-// Members: a configuration of the cluster (§6), see configuration.h.
-enum class Op : std::uint8_t { Set, Add, Get, Other, Nothing, Members };
+// Other: a command of another system, from an imported trace; see make_foreign_command.
+// NoOp: the entry with which a leader may begin its term (§8); no client requests it.
+// Members: a cluster configuration (§6); see configuration.h.
+enum class Op : std::uint8_t { Set, Add, Get, Other, NoOp, Members };
 
-// Does a command with it have a number, as in SET 5?
+// Returns whether the operation has an operand, as in SET 5.
 constexpr bool has_number(Op op) {
     return op == Op::Set || op == Op::Add;
 }
 
-// A command for the replicated state machine, one integer. GET is an entry like the others, so that its answer is
-// linearizable, unless the cluster has another way to read (reads.h); its number is 0.
+// A command for the replicated state machine, which holds one integer. GET goes through the log like any other command
+// so that it is linearizable, unless reads without an entry are enabled (client.h). Its number is 0.
 struct Command {
     Op op = Op::Get;
     std::int64_t number = 0;

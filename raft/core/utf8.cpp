@@ -3,7 +3,7 @@
 namespace raft {
 namespace {
 
-// The number of bytes of a character that begins with this byte; 0: no character does.
+// Returns the length in bytes of a character that begins with this byte, or 0 if it is not a valid first byte.
 std::size_t length_of(unsigned char first) {
     if (first < 0x80U) return 1;
     if (first < 0xC2U) return 0;
@@ -19,32 +19,34 @@ Character first_character(std::string_view text) {
     const auto first = static_cast<unsigned char>(text.front());
     const std::size_t length = length_of(first);
     if (length == 1) return {first, 1};
-    if (length == 0 || length > text.size()) return {kBrokenCharacter, 1};
+    if (length == 0 || length > text.size()) return {kReplacementCharacter, 1};
     char32_t code = first & (0xFFU >> (length + 1));
     for (std::size_t i = 1; i < length; ++i) {
         const auto next = static_cast<unsigned char>(text[i]);
-        if ((next & 0xC0U) != 0x80U) return {kBrokenCharacter, 1};
+        if ((next & 0xC0U) != 0x80U) return {kReplacementCharacter, 1};
         code = (code << 6U) | (next & 0x3FU);
     }
     return {code, length};
 }
 
 void append_character(std::string& text, char32_t code) {
-    const auto last_bits = [&](unsigned shift) { text += static_cast<char>(0x80U | ((code >> shift) & 0x3FU)); };
+    const auto append_continuation = [&](unsigned shift) {
+        text += static_cast<char>(0x80U | ((code >> shift) & 0x3FU));
+    };
     if (code < 0x80U) {
         text += static_cast<char>(code);
     } else if (code < 0x800U) {
         text += static_cast<char>(0xC0U | (code >> 6U));
-        last_bits(0);
+        append_continuation(0);
     } else if (code < 0x10000U) {
         text += static_cast<char>(0xE0U | (code >> 12U));
-        last_bits(6);
-        last_bits(0);
+        append_continuation(6);
+        append_continuation(0);
     } else {
         text += static_cast<char>(0xF0U | (code >> 18U));
-        last_bits(12);
-        last_bits(6);
-        last_bits(0);
+        append_continuation(12);
+        append_continuation(6);
+        append_continuation(0);
     }
 }
 

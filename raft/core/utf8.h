@@ -1,4 +1,4 @@
-// The characters of a UTF-8 text, one by one.
+// Decoding and encoding of UTF-8 characters.
 #pragma once
 
 #include <cstddef>
@@ -7,14 +7,14 @@
 
 namespace raft {
 
-inline constexpr char32_t kBrokenCharacter = 0xFFFD;
+inline constexpr char32_t kReplacementCharacter = 0xFFFD;
 
 struct Character {
     char32_t code = 0;
     std::size_t bytes = 0; // 0 at the end of the text
 };
 
-// The first character. An invalid one counts as a single byte with the code kBrokenCharacter.
+// Returns the first character. An invalid one counts as a single byte with the code kReplacementCharacter.
 Character first_character(std::string_view text);
 
 void append_character(std::string& text, char32_t code);

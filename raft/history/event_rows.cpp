@@ -2,32 +2,33 @@
 
 #include <algorithm>
 
-namespace sim {
+namespace history {
 namespace {
 
 // Computes the rows and steps from one to the next.
 struct Rows {
     const Highlights& highlights;
-    const UnfoldedRows& unfolded;
+    const ExpandedRows& expanded;
 
     const SharedList<Highlight>& all() const { return highlights.all(); }
     std::size_t size() const { return all().size(); }
 
     // The row to which a highlight belongs.
-    EventRow of(std::size_t highlight) const {
+    EventRow row_of(std::size_t highlight) const {
         const std::size_t row = all()[highlight].row;
         const std::size_t end = highlights.end_of_row(row);
-        const bool serves_load = all()[row].alike == SimilarStep::LoadReplication;
-        if (end - row > 1 && unfolded.contains(all()[row].number)) {
+        const bool serves_load = all()[row].similar_step == SimilarStep::LoadReplication;
+        if (end - row > 1 && expanded.contains(all()[row].number)) {
             if (serves_load) return entry_of(highlight, row, end);
-            const Time at = all()[highlight].at;
+            const sim::Time at = all()[highlight].at;
             return {.from = at, .to = at, .first = highlight, .count = 1, .part_of_row = true};
         }
-        return {.from = all()[row].at,
-                .to = all()[end - 1].at,
-                .first = row,
-                .count = end - row,
-                .open = end == size() && (serves_load || all()[row].alike == SimilarStep::ElectionWithoutMajority)};
+        return {
+            .from = all()[row].at,
+            .to = all()[end - 1].at,
+            .first = row,
+            .count = end - row,
+            .open = end == size() && (serves_load || all()[row].similar_step == SimilarStep::ElectionWithoutMajority)};
     }
 
     // One entry of a steady load: the highlights after a commit, up to and including the next commit.
@@ -51,10 +52,10 @@ struct Rows {
     std::optional<EventRow> rounds_before(std::size_t highlight) const {
         const bool in_row = highlight > 0 && highlight < size() && all()[highlight].row == all()[highlight - 1].row;
         if (in_row) return std::nullopt;
-        const Time from = highlight == 0 ? -1 : all()[highlight - 1].at;
-        const auto rounds = highlights.rounds_between(from, highlight == size() ? kNever : all()[highlight].at);
-        if (rounds.size() < kRoundsWorthARow) return std::nullopt;
-        return EventRow{.from = rounds[kRoundsWorthARow - 1],
+        const sim::Time from = highlight == 0 ? -1 : all()[highlight - 1].at;
+        const auto rounds = highlights.rounds_between(from, highlight == size() ? sim::kNever : all()[highlight].at);
+        if (rounds.size() < kMinRoundsPerRow) return std::nullopt;
+        return EventRow{.from = rounds[kMinRoundsPerRow - 1],
                         .to = rounds.back(),
                         .first = highlight,
                         .rounds = rounds.size(),
@@ -67,7 +68,7 @@ struct Rows {
             if (auto rounds = rounds_before(after)) return rounds;
         }
         if (after == size()) return std::nullopt;
-        return of(after);
+        return row_of(after);
     }
 
     std::optional<EventRow> previous(const EventRow& row) const {
@@ -75,26 +76,26 @@ struct Rows {
             if (auto rounds = rounds_before(row.first)) return rounds;
         }
         if (row.first == 0) return std::nullopt;
-        return of(row.first - 1);
+        return row_of(row.first - 1);
     }
 
     // The last row that begins at or before a time.
-    std::optional<EventRow> at(Time now) const {
+    std::optional<EventRow> at(sim::Time now) const {
         const std::size_t after = highlights.first_after(now);
         const auto rounds = rounds_before(after);
         if (rounds && rounds->from <= now) return rounds;
         if (after == 0) return std::nullopt;
-        return of(after - 1);
+        return row_of(after - 1);
     }
 
     std::optional<EventRow> first() const {
         if (auto rounds = rounds_before(0)) return rounds;
         if (size() == 0) return std::nullopt;
-        return of(0);
+        return row_of(0);
     }
 
     // The part of a row up to and including a time; the row must have begun by then.
-    EventRow until(EventRow row, Time now) const {
+    EventRow until(EventRow row, sim::Time now) const {
         if (row.to <= now) return row;
         if (row.count == 0) {
             const auto later = highlights.rounds_between(now, row.to + 1);
@@ -108,11 +109,11 @@ struct Rows {
     }
 
     // The part of a row after a time.
-    EventRow after(EventRow row, Time now) const {
+    EventRow after(EventRow row, sim::Time now) const {
         const EventRow before = until(row, now);
         if (row.count == 0) {
             row.rounds -= before.rounds;
-            row.from = highlights.rounds_between(now, kNever).front();
+            row.from = highlights.rounds_between(now, sim::kNever).front();
         } else {
             row.first += before.count;
             row.count -= before.count;
@@ -124,9 +125,9 @@ struct Rows {
 
 } // namespace
 
-RowsAround rows_around(const Highlights& highlights, Time now, std::size_t before, std::size_t after,
-                       const UnfoldedRows& unfolded) {
-    const Rows rows{highlights, unfolded};
+RowsAround rows_around(const Highlights& highlights, sim::Time now, std::size_t before, std::size_t after,
+                       const ExpandedRows& expanded) {
+    const Rows rows{highlights, expanded};
     RowsAround found;
     const std::optional<EventRow> current = rows.at(now);
     std::optional<EventRow> later = current ? rows.next(*current) : rows.first();
@@ -143,15 +144,15 @@ RowsAround rows_around(const Highlights& highlights, Time now, std::size_t befor
     return found;
 }
 
-std::optional<EventRow> row_after(const Highlights& highlights, Time now, const UnfoldedRows& unfolded) {
-    const Rows rows{highlights, unfolded};
+std::optional<EventRow> row_after(const Highlights& highlights, sim::Time now, const ExpandedRows& expanded) {
+    const Rows rows{highlights, expanded};
     const std::optional<EventRow> row = rows.at(now);
     if (!row) return rows.first();
     return row->to > now ? row : rows.next(*row);
 }
 
-std::optional<EventRow> row_before(const Highlights& highlights, Time now, const UnfoldedRows& unfolded) {
-    const Rows rows{highlights, unfolded};
+std::optional<EventRow> row_before(const Highlights& highlights, sim::Time now, const ExpandedRows& expanded) {
+    const Rows rows{highlights, expanded};
     const std::optional<EventRow> current = rows.at(now);
     if (current && (current->open || current->count == 0)) return rows.previous(*current);
     std::optional<EventRow> row = rows.at(now - 1);
@@ -159,4 +160,4 @@ std::optional<EventRow> row_before(const Highlights& highlights, Time now, const
     return row;
 }
 
-} // namespace sim
+} // namespace history

@@ -10,22 +10,22 @@
 
 #include "raft/history/highlights.h"
 
-namespace sim {
+namespace history {
 
 struct EventRow {
-    Time from = 0;         // time of its first event
-    Time to = 0;           // time of its last event; the arrow keys go there
+    sim::Time from = 0;    // time of its first event
+    sim::Time to = 0;      // time of its last event; the arrow keys go there
     std::size_t first = 0; // its first highlight; for heartbeat rounds: the highlight after them
     std::size_t count = 0; // number of highlights; 0: the row is heartbeat rounds
     std::size_t rounds = 0;
-    bool part_of_row = false; // belongs to an unfolded row: a single highlight, or one entry of a steady load
-    bool open = false;        // the last row, of something that repeats: it may still grow
+    bool part_of_row = false; // belongs to an expanded row: a single highlight, or one entry of a steady load
+    bool open = false;        // the last row, which repeats something and may still grow
 
     friend bool operator==(const EventRow&, const EventRow&) = default;
 };
 
-// The rows that the user unfolded, by the event number of their first highlight.
-using UnfoldedRows = std::set<std::uint64_t>;
+// The rows that the user expanded, by the event number of their first highlight.
+using ExpandedRows = std::set<std::uint64_t>;
 
 // The rows around a time, in order: at most `before` that begin at or before it, and at most `after` later ones. A row
 // that spans that time is split in two, past and future; an open row is only past.
@@ -35,12 +35,12 @@ struct RowsAround {
 
     friend bool operator==(const RowsAround&, const RowsAround&) = default;
 };
-RowsAround rows_around(const Highlights& highlights, Time now, std::size_t before, std::size_t after,
-                       const UnfoldedRows& unfolded);
+RowsAround rows_around(const Highlights& highlights, sim::Time now, std::size_t before, std::size_t after,
+                       const ExpandedRows& expanded);
 
 // The row to which the arrow keys go from a time: the one that ends next after it (as far as is known), or that ended
 // last before it. From within an open row or heartbeat rounds, row_before returns the previous row.
-std::optional<EventRow> row_after(const Highlights& highlights, Time now, const UnfoldedRows& unfolded);
-std::optional<EventRow> row_before(const Highlights& highlights, Time now, const UnfoldedRows& unfolded);
+std::optional<EventRow> row_after(const Highlights& highlights, sim::Time now, const ExpandedRows& expanded);
+std::optional<EventRow> row_before(const Highlights& highlights, sim::Time now, const ExpandedRows& expanded);
 
-} // namespace sim
+} // namespace history

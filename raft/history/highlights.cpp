@@ -1,11 +1,135 @@
 #include "raft/history/highlights.h"
 
 #include <algorithm>
+#include <array>
 
 #include "raft/core/events.h"
-#include "raft/history/event_importance.h"
+#include "raft/sim/input_group.h"
 
-namespace sim {
+namespace history {
+namespace {
+
+using enum raft::NodeEventKind;
+
+// Sorted from least to most important. Sending a snapshot is minor because it repeats with each heartbeat until it is
+// answered. Counting a refusal is minor because the voter's own event already shows it.
+constexpr std::array kByWeight{
+    Importance{IgnoresStaleReply, Tone::Quiet, true},
+    Importance{IgnoresLateVote, Tone::Quiet, true},
+    Importance{IgnoresTimeoutNow, Tone::Quiet, false},
+    Importance{NeedsNoSnapshot, Tone::Quiet, true},
+    Importance{ReceivesPart, Tone::Leader, true},
+    Importance{MatchAdvances, Tone::Leader, true},
+    Importance{AcceptsHeartbeat, Tone::Follower, true},
+    Importance{SendsHeartbeat, Tone::Leader, true},
+    Importance{SendsSnapshot, Tone::Leader, true},
+    Importance{AppliesWithoutEffect, Tone::Quiet, true},
+    Importance{Applies, Tone::Leader, true},
+    Importance{AdoptsTerm, Tone::Follower, false},
+    Importance{DisregardsCandidate, Tone::Follower, false},
+    Importance{CountsPreVoteRefusal, Tone::Candidate, false},
+    Importance{CountsPreVote, Tone::Candidate, false},
+    Importance{CountsRefusal, Tone::Candidate, true},
+    Importance{CountsVote, Tone::Candidate, false},
+    Importance{KeepsUncommitted, Tone::Quiet, false},
+    Importance{RecognizesRetry, Tone::Client, false},
+    Importance{RedirectsClient, Tone::Client, false},
+    Importance{RefusesRequest, Tone::Client, false},
+    Importance{LearnsCommit, Tone::Leader, false},
+    Importance{BacksUp, Tone::Trouble, false},
+    Importance{RejectsEntries, Tone::Trouble, false},
+    Importance{RefusesSnapshot, Tone::Trouble, false},
+    Importance{RefusesPreVote, Tone::Candidate, false},
+    Importance{GrantsPreVote, Tone::Candidate, false},
+    Importance{RefusesVote, Tone::Candidate, false},
+    Importance{SkipsEntries, Tone::Trouble, false},
+    Importance{IgnoresRule, Tone::Trouble, false},
+    Importance{TakesSnapshot, Tone::Leader, false},
+    Importance{UsesMembers, Tone::Leader, false},
+    Importance{ChangesMembers, Tone::Leader, false},
+    Importance{SendsWhileWriting, Tone::Leader, false},
+    Importance{TransfersLeadership, Tone::Leader, false},
+    Importance{AbortsTransfer, Tone::Leader, false},
+    Importance{SendsTimeoutNow, Tone::Leader, false},
+    Importance{QueuesRead, Tone::Leader, false},
+    Importance{AnswersRead, Tone::Leader, false},
+    Importance{AppendsEntries, Tone::Leader, false},
+    Importance{AppendsRequest, Tone::Leader, false},
+    Importance{RemovesConflict, Tone::Trouble, false},
+    Importance{InstallsSnapshot, Tone::Leader, false},
+    Importance{ErasesVote, Tone::Trouble, false},
+    Importance{StepsDown, Tone::Follower, false},
+    Importance{GrantsVote, Tone::Candidate, false}, // a candidate that steps down may vote in the same step
+    Importance{RequestsPreVotes, Tone::Candidate, false},
+    Importance{Commits, Tone::Leader, false},
+    Importance{StartsElection, Tone::Candidate, false},
+    Importance{BecomesLeader, Tone::Leader, false},
+};
+
+constexpr std::size_t rank_of(raft::NodeEventKind kind) {
+    for (std::size_t i = 0; i < kByWeight.size(); ++i) {
+        if (kByWeight[i].kind == kind) return i;
+    }
+    return kByWeight.size();
+}
+
+constexpr auto kRanks = [] {
+    std::array<std::size_t, raft::kNodeEventNames.size()> ranks{};
+    for (std::size_t kind = 0; kind < ranks.size(); ++kind)
+        ranks[kind] = rank_of(static_cast<raft::NodeEventKind>(kind));
+    return ranks;
+}();
+static_assert(std::ranges::find(kRanks, kByWeight.size()) == kRanks.end(), "an event kind has no importance");
+
+constexpr int kInputWeight = 100; // more than any node event
+
+// Returns whether the rule is judged on every heartbeat.
+bool applies_every_heartbeat(raft::Rule rule) {
+    switch (rule) {
+        case raft::Rule::HeartbeatWhenDue:
+        case raft::Rule::CommitWhatLeaderCommitted:
+        case raft::Rule::MatchWhatIsAcknowledged:
+        case raft::Rule::BackUpOnMismatch:
+        case raft::Rule::RemoveConflicts: return true;
+        default: return false;
+    }
+}
+
+} // namespace
+
+const Importance& importance_of(raft::NodeEventKind kind) {
+    return kByWeight[kRanks[static_cast<std::size_t>(kind)]];
+}
+
+bool is_minor(const Page& page, const Record& record) {
+    switch (record.kind) {
+        case Record::Kind::NodeEvent:
+            return importance_of(static_cast<raft::NodeEventKind>(record.subkind)).minor ||
+                   (record.is(IgnoresRule) && applies_every_heartbeat(record.rule));
+        case Record::Kind::Message:
+        case Record::Kind::Timer:
+        case Record::Kind::Disk: return true;
+        // For a steady load, only failures are worth a row.
+        case Record::Kind::Client:
+            return record.is(Record::kFromLoad) &&
+                   static_cast<sim::ClientEvent::Kind>(record.subkind) <= sim::ClientEvent::Kind::Done;
+        // A request is shown by the client's own event. In manual mode, a trigger is shown by the event that it
+        // triggers.
+        case Record::Kind::Input:
+            return std::holds_alternative<sim::Request>(page.input_of(record)) ||
+                   (record.is(Record::kManual) &&
+                    sim::traits_of(page.input_of(record)).meaning == sim::InputMeaning::Trigger);
+    }
+    return false;
+}
+
+int weight_of(const Page& page, const Record& record) {
+    int weight = 1;
+    if (record.kind == Record::Kind::NodeEvent) weight = static_cast<int>(kRanks[record.subkind]) + 2;
+    if (record.kind == Record::Kind::Input) weight = kInputWeight;
+    return is_minor(page, record) ? weight : weight + 2 * kInputWeight;
+}
+
 namespace {
 
 using raft::NodeEventKind;
@@ -15,35 +139,35 @@ constexpr std::uint8_t bit_of(EventKind kind) {
 }
 
 // The role as displayed: a stopped node has none (0).
-constexpr std::uint8_t shown_role(std::uint8_t state) {
+constexpr std::uint8_t displayed_role(std::uint8_t state) {
     return (state & Record::kUp) == 0 ? 0 : static_cast<std::uint8_t>(state & (Record::kUp | Record::kRole));
 }
 
-bool leads(std::uint8_t state) {
+bool is_leader(std::uint8_t state) {
     const Record node{.state = state};
     return node.up() && node.role() == raft::Role::Leader;
 }
 
-bool is_of_election(NodeEventKind deed) {
-    switch (deed) {
+bool is_election_event(NodeEventKind kind) {
+    switch (kind) {
         case NodeEventKind::StartsElection:
         case NodeEventKind::GrantsVote:
         case NodeEventKind::RefusesVote:
         case NodeEventKind::CountsVote:
         case NodeEventKind::CountsRefusal:
-        case NodeEventKind::AsksForPreVotes:
+        case NodeEventKind::RequestsPreVotes:
         case NodeEventKind::GrantsPreVote:
         case NodeEventKind::RefusesPreVote:
         case NodeEventKind::CountsPreVote:
-        case NodeEventKind::CountsPreRefusal:
+        case NodeEventKind::CountsPreVoteRefusal:
         case NodeEventKind::AdoptsTerm:
         case NodeEventKind::StepsDown: return true;
         default: return false;
     }
 }
 
-SimilarStep alike_of(NodeEventKind deed) {
-    switch (deed) {
+SimilarStep similar_step_of(NodeEventKind kind) {
+    switch (kind) {
         case NodeEventKind::AppendsEntries: return SimilarStep::AppendsEntries;
         case NodeEventKind::LearnsCommit: return SimilarStep::LearnsCommit;
         case NodeEventKind::GrantsVote: return SimilarStep::GrantsVote;
@@ -53,7 +177,7 @@ SimilarStep alike_of(NodeEventKind deed) {
         case NodeEventKind::GrantsPreVote: return SimilarStep::GrantsPreVote;
         case NodeEventKind::RefusesPreVote: return SimilarStep::RefusesPreVote;
         case NodeEventKind::CountsPreVote: return SimilarStep::CountsPreVote;
-        case NodeEventKind::CountsPreRefusal: return SimilarStep::CountsPreRefusal;
+        case NodeEventKind::CountsPreVoteRefusal: return SimilarStep::CountsPreRefusal;
         case NodeEventKind::DisregardsCandidate: return SimilarStep::DisregardsCandidate;
         case NodeEventKind::AdoptsTerm: return SimilarStep::AdoptsTerm;
         case NodeEventKind::RejectsEntries: return SimilarStep::RejectsEntries;
@@ -67,11 +191,11 @@ SimilarStep alike_of(NodeEventKind deed) {
 
 // True if both are the same step: taken by another node, or in response to another node.
 bool is_same_step(const Highlight& a, const Highlight& b) {
-    if (a.alike != b.alike) return false;
-    switch (a.alike) {
+    if (a.similar_step != b.similar_step) return false;
+    switch (a.similar_step) {
         case SimilarStep::Nothing: return false;
         case SimilarStep::AppendsEntries:
-            // The term too: with a safety rule switched off, two leaders may have different entries at one index.
+            // Compare the term too: with a safety rule disabled, two leaders may have different entries at one index.
             return a.first == b.first && a.last == b.last && a.term == b.term && a.peer == b.peer && a.node != b.node;
         case SimilarStep::LearnsCommit:
         case SimilarStep::RemovesConflict:
@@ -98,33 +222,34 @@ bool is_same_step(const Highlight& a, const Highlight& b) {
 
 } // namespace
 
-Highlights::Highlights(const World& start) : cluster_(start), periods_(cluster_), committed_(start.committed.index) {
+Highlights::Highlights(const sim::World& start)
+    : cluster_(start), periods_(cluster_), committed_(start.committed.index) {
     find_loads(start);
 }
 
-void Highlights::find_loads(const World& world) {
+void Highlights::find_loads(const sim::World& world) {
     loads_.clear();
-    for (const Client& client : world.clients) {
-        if (client.recent.of_load) loads_.insert(client.id);
+    for (const sim::Client& client : world.clients) {
+        if (client.recent.from_load) loads_.insert(client.id);
     }
 }
 
-void Highlights::open(Time at) {
+void Highlights::open(sim::Time at) {
     moment_ = {};
     moment_.at = at;
-    moment_.summary = {.at = at, .led = cluster_.leadership(), .committed = committed_};
+    moment_.summary = {.at = at, .leadership = cluster_.leadership(), .committed = committed_};
 }
 
-void Highlights::take(const World& world, const Page& page, const Record& record) {
+void Highlights::add(const sim::World& world, const Page& page, const Record& record) {
     if (record.at != moment_.at) {
         close();
         open(record.at);
     }
-    const bool is_deed = record.kind == Record::Kind::Deed;
-    if (is_deed || record.kind == Record::Kind::Taken) update_cluster(world, page, record);
-    if (is_deed) take_node_event(world, page, record);
+    const bool is_node_event = record.kind == Record::Kind::NodeEvent;
+    if (is_node_event || record.kind == Record::Kind::Input) update_cluster(world, page, record);
+    if (is_node_event) add_node_event(world, page, record);
     if (record.kind == Record::Kind::Client) {
-        if (record.is(Record::kOfLoad)) {
+        if (record.is(Record::kFromLoad)) {
             loads_.insert(record.client);
         } else {
             loads_.erase(record.client);
@@ -133,7 +258,7 @@ void Highlights::take(const World& world, const Page& page, const Record& record
     if (is_minor(page, record) || is_routine(record)) return;
 
     moment_.only_load = moment_.only_load && serves_load(page, record);
-    if (is_deed) {
+    if (is_node_event) {
         moment_.nodes.insert(record.node);
     } else {
         moment_.other_events = true;
@@ -141,7 +266,7 @@ void Highlights::take(const World& world, const Page& page, const Record& record
     const int weight = weight_of(page, record);
     if (weight <= moment_.weight) return;
     moment_.weight = weight;
-    moment_.repeated = is_deed && (record.state & Record::kAgain) != 0;
+    moment_.repeated = is_node_event && (record.state & Record::kRepeated) != 0;
     Highlight& highlight = moment_.highlight;
     highlight.number = page.number_of(record);
     highlight.term = static_cast<std::uint32_t>(record.term);
@@ -149,13 +274,13 @@ void Highlights::take(const World& world, const Page& page, const Record& record
     highlight.last = static_cast<std::uint32_t>(record.last);
     highlight.node = record.node;
     highlight.peer = record.peer;
-    highlight.alike = SimilarStep::Nothing;
-    if (!is_deed) return;
-    const auto deed = static_cast<NodeEventKind>(record.what);
-    const bool by_leader = record.peer < raft::kMaxNodes && leads(cluster_.state(record.peer));
-    const bool follows = by_leader && (deed == NodeEventKind::AdoptsTerm || deed == NodeEventKind::StepsDown);
-    const bool without_majority = is_of_election(deed) && !follows && !cluster_.reaches_majority(record.node);
-    highlight.alike = without_majority ? SimilarStep::ElectionWithoutMajority : alike_of(deed);
+    highlight.similar_step = SimilarStep::Nothing;
+    if (!is_node_event) return;
+    const auto kind = static_cast<NodeEventKind>(record.subkind);
+    const bool by_leader = record.peer < raft::kMaxNodes && is_leader(cluster_.state(record.peer));
+    const bool follows = by_leader && (kind == NodeEventKind::AdoptsTerm || kind == NodeEventKind::StepsDown);
+    const bool without_majority = is_election_event(kind) && !follows && !cluster_.reaches_majority(record.node);
+    highlight.similar_step = without_majority ? SimilarStep::ElectionWithoutMajority : similar_step_of(kind);
 }
 
 // A leader that learns of one more copy of an entry usually commits it soon, so this is not worth a row. It is if no
@@ -166,8 +291,8 @@ bool Highlights::is_routine(const Record& record) const {
 }
 
 bool Highlights::serves_load(const Page& page, const Record& record) const {
-    if (loads_.empty() || record.kind != Record::Kind::Deed || record.last == 0) return false;
-    switch (static_cast<NodeEventKind>(record.what)) {
+    if (loads_.empty() || record.kind != Record::Kind::NodeEvent || record.last == 0) return false;
+    switch (static_cast<NodeEventKind>(record.subkind)) {
         case NodeEventKind::AppendsRequest:
         case NodeEventKind::KeepsUncommitted:
         case NodeEventKind::Commits:
@@ -178,64 +303,66 @@ bool Highlights::serves_load(const Page& page, const Record& record) const {
             break;
         default: return false;
     }
-    return loads_.contains(page.deed_of(record).entry.client);
+    return loads_.contains(page.node_event_of(record).entry.client);
 }
 
-void Highlights::update_cluster(const World& world, const Page& page, const Record& record) {
+void Highlights::update_cluster(const sim::World& world, const Page& page, const Record& record) {
     if (record.node < raft::kMaxNodes) {
         const std::uint8_t before = cluster_.state(record.node);
-        if (shown_role(before) != shown_role(record.state)) {
+        if (displayed_role(before) != displayed_role(record.state)) {
             moment_.highlight.kinds |= bit_of(EventKind::RoleChange);
-            if (leads(before)) moment_.leader_ends = true;
+            if (is_leader(before)) moment_.leader_ends = true;
         }
         cluster_.set_node(record.node, record.state, record.term);
         cluster_.set_configuration(world.servers[record.node].node);
-        if (!world.config.told) follow_change(world.servers[record.node].node, leads(record.state));
+        if (!world.config.imported) track_membership_change(world.servers[record.node].node, is_leader(record.state));
     }
-    if (record.kind != Record::Kind::Taken) return;
-    const bool asks = std::holds_alternative<Load>(page.input_of(record));
-    if (!asks && !is_minor(page, record)) moment_.highlight.kinds |= bit_of(EventKind::Fault);
-    const Groups before = cluster_.groups();
+    if (record.kind != Record::Kind::Input) return;
+    const bool is_load = std::holds_alternative<sim::Load>(page.input_of(record));
+    if (!is_load && !is_minor(page, record)) moment_.highlight.kinds |= bit_of(EventKind::Fault);
+    const sim::Groups before = cluster_.groups();
     cluster_.set_links(world);
     if (before != cluster_.groups()) moment_.summary.groups_changed = true;
 }
 
-void Highlights::follow_change(const raft::Node& node, bool leading) {
-    if (!leading && changing_.contains(node.id)) moment_.highlight.forgets_change = node.id;
-    if (leading && !node.wanted.empty() && node.wanted != node.configuration.members) {
+void Highlights::track_membership_change(const raft::Node& node, bool leading) {
+    if (!leading && changing_.contains(node.id)) moment_.highlight.abandons_change = node.id;
+    if (leading && !node.target_members.empty() && node.target_members != node.configuration.members) {
         changing_.insert(node.id);
     } else {
         changing_.remove(node.id);
     }
 }
 
-// Such a candidate is rarely elected, and often the leader leads on: its election begins no period.
-bool Highlights::stands_beside_leader(const World& world, const Record& record) const {
-    const Leadership led = cluster_.leadership();
-    if (world.config.told || led.leader == raft::kNobody || led.paused || !led.reaches) return false;
-    if (!world.servers[led.leader].node.configuration.contains(record.node)) return true;
-    return world.config.options.additions.contains(raft::Rule::DisregardCandidates) &&
-           world.servers[record.node].recent.told_in != record.term;
+// Such a candidate rarely wins and the leader often stays in place, so its election does not begin a period.
+bool Highlights::campaigns_against_live_leader(const sim::World& world, const Record& record) const {
+    const Leadership leadership = cluster_.leadership();
+    if (world.config.imported || leadership.leader == raft::kNobody || leadership.paused || !leadership.has_quorum)
+        return false;
+    if (!world.servers[leadership.leader].node.configuration.contains(record.node)) return true;
+    return world.config.options.extensions.contains(raft::Rule::DisregardCandidates) &&
+           world.servers[record.node].recent.transfer_term != record.term;
 }
 
-void Highlights::take_node_event(const World& world, const Page& page, const Record& record) {
-    switch (static_cast<NodeEventKind>(record.what)) {
+void Highlights::add_node_event(const sim::World& world, const Page& page, const Record& record) {
+    switch (static_cast<NodeEventKind>(record.subkind)) {
         case NodeEventKind::SendsHeartbeat:
             if (record.is(Record::kAlone)) return;
             if (rounds_.empty() || rounds_.back() != record.at) rounds_.push_back(record.at);
             return;
         case NodeEventKind::StartsElection:
             moment_.highlight.kinds |= bit_of(EventKind::Election);
-            moment_.highlight.stands = true;
-            if (cluster_.reaches_majority(record.node) && !stands_beside_leader(world, record)) {
-                moment_.summary.stood = std::max(moment_.summary.stood, record.term);
+            moment_.highlight.starts_election = true;
+            if (cluster_.reaches_majority(record.node) && !campaigns_against_live_leader(world, record)) {
+                moment_.summary.election_term = std::max(moment_.summary.election_term, record.term);
             }
             return;
-        case NodeEventKind::AsksForPreVotes: moment_.highlight.asks = true; return;
+        case NodeEventKind::RequestsPreVotes: moment_.highlight.starts_pre_vote = true; return;
         case NodeEventKind::BecomesLeader: {
             // In joint consensus the event counts only the votes of one of the two majorities.
-            const auto votes =
-                cluster_.is_joint(record.node) ? std::nullopt : value_of(page.deed_of(record).by, raft::Fact::Votes);
+            const auto votes = cluster_.is_joint(record.node)
+                                   ? std::nullopt
+                                   : value_of(page.node_event_of(record).reason, raft::Fact::Votes);
             moment_.highlight.wins = true;
             moment_.summary.wins.push_back({record.at, record.term, record.node, static_cast<int>(votes.value_or(0))});
             return;
@@ -249,14 +376,14 @@ void Highlights::take_node_event(const World& world, const Page& page, const Rec
 void Highlights::close() {
     if (moment_.at < 0 || moment_.weight == 0) return;
     moment_.summary.committed_after = committed_;
-    periods_.take(moment_.summary, cluster_);
+    periods_.add_moment(moment_.summary, cluster_);
     Highlight next = moment_.highlight;
     next.at = moment_.at;
     next.committed = static_cast<std::uint32_t>(committed_);
     if (moment_.nodes.size() != 1 || moment_.other_events || moment_.repeated || moment_.leader_ends) {
-        next.alike = SimilarStep::Nothing;
+        next.similar_step = SimilarStep::Nothing;
     }
-    if (moment_.only_load) next.alike = SimilarStep::LoadReplication;
+    if (moment_.only_load) next.similar_step = SimilarStep::LoadReplication;
     next.row = continues_row(next) ? all_.back().row : static_cast<std::uint32_t>(all_.size());
     all_.push_back(next);
     moment_ = {};
@@ -265,12 +392,12 @@ void Highlights::close() {
 bool Highlights::continues_row(const Highlight& next) const {
     if (all_.empty() || !is_same_step(all_.back(), next)) return false;
     if (periods_.all().back().begins > all_.back().at) return false;
-    const bool goes_on =
-        next.alike == SimilarStep::ElectionWithoutMajority || next.alike == SimilarStep::LoadReplication;
-    return goes_on || rounds_between(all_.back().at, next.at).size() < kRoundsWorthARow;
+    const bool continues =
+        next.similar_step == SimilarStep::ElectionWithoutMajority || next.similar_step == SimilarStep::LoadReplication;
+    return continues || rounds_between(all_.back().at, next.at).size() < kMinRoundsPerRow;
 }
 
-std::size_t Highlights::first_after(Time at) const {
+std::size_t Highlights::first_after(sim::Time at) const {
     return static_cast<std::size_t>(std::ranges::upper_bound(all_, at, {}, &Highlight::at) - all_.begin());
 }
 
@@ -280,13 +407,13 @@ std::size_t Highlights::end_of_row(std::size_t row) const {
     return static_cast<std::size_t>(end - all_.begin());
 }
 
-SharedList<Time>::Slice Highlights::rounds_between(Time from, Time to) const {
+SharedList<sim::Time>::Slice Highlights::rounds_between(sim::Time from, sim::Time to) const {
     const auto first = std::ranges::upper_bound(rounds_, from);
     const auto last = std::ranges::lower_bound(first, rounds_.end(), to);
     return {first, last};
 }
 
-raft::Index Highlights::committed_at(Time at) const {
+raft::Index Highlights::committed_at(sim::Time at) const {
     const std::size_t after = first_after(at);
     return after == 0 ? 0 : all_[after - 1].committed;
 }
@@ -296,4 +423,4 @@ raft::Index Highlights::committed_between(std::size_t first, std::size_t last) c
     return all_[last - 1].committed - (first == 0 ? 0 : all_[first - 1].committed);
 }
 
-} // namespace sim
+} // namespace history

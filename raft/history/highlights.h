@@ -1,17 +1,39 @@
-// The moments of a branch that are worth a row in the event list, each reduced to a few numbers, so that all of a long
-// run can be searched quickly.
+// Ranks events by importance and keeps the highlights of a branch.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
 #include <set>
 
+#include "raft/core/events.h"
 #include "raft/history/leadership_periods.h"
 #include "raft/history/record.h"
 #include "raft/history/shared_list.h"
 #include "raft/sim/time.h"
 
-namespace sim {
+namespace history {
+
+// Ranks events that happen at the same time, and classifies them for display.
+
+// The category of an event, which selects the colour next to it.
+enum class Tone : std::uint8_t { Follower, Candidate, Leader, Client, Trouble, Quiet };
+
+struct Importance {
+    raft::NodeEventKind kind;
+    Tone tone;
+    bool minor; // frequent events such as heartbeats, which get no row in the event list
+};
+const Importance& importance_of(raft::NodeEventKind kind);
+
+// Returns whether the event is too minor for a row in the event list.
+bool is_minor(const Page& page, const Record& record);
+
+// Among events at the same time, the one with the greatest weight represents all of them. The weight is at least 1, and
+// a minor event weighs less than any other.
+int weight_of(const Page& page, const Record& record);
+
+// The moments of a branch that are worth a row in the event list, each reduced to a few numbers, so that all of a long
+// run can be searched quickly.
 
 enum class EventKind : std::uint8_t {
     Election,   // a node becomes a candidate
@@ -47,7 +69,7 @@ enum class SimilarStep : std::uint8_t {
 };
 
 struct Highlight {
-    Time at = 0;
+    sim::Time at = 0;
     std::uint64_t number = 0; // the most important event at that time
     std::uint32_t row = 0;    // index of the first highlight of its row; its own index if it begins one
     std::uint32_t term = 0;   // of that event
@@ -56,27 +78,27 @@ struct Highlight {
     std::uint32_t committed = 0; // highest index that any node knew to be committed, after the event
     raft::NodeId node = raft::kNobody;
     raft::NodeId peer = raft::kNobody;
-    // A leader that ends before it has begun all changes of members that it was asked for.
-    raft::NodeId forgets_change = raft::kNobody;
-    SimilarStep alike = SimilarStep::Nothing;
-    std::uint8_t kinds = 0; // a bit for each EventKind
-    bool stands = false;    // a node starts an election
-    bool asks = false;      // a node asks who would vote for it (Pre-Vote)
-    bool wins = false;      // a node wins an election
+    // A leader that steps down or stops before it has started all requested membership changes.
+    raft::NodeId abandons_change = raft::kNobody;
+    SimilarStep similar_step = SimilarStep::Nothing;
+    std::uint8_t kinds = 0;       // a bit for each EventKind
+    bool starts_election = false; // a node starts an election
+    bool starts_pre_vote = false; // a node asks who would vote for it (Pre-Vote)
+    bool wins = false;            // a node wins an election
 
     bool is(EventKind kind) const { return (kinds >> static_cast<unsigned>(kind) & 1U) != 0; }
 };
 
-// At least so many heartbeat rounds between two highlights form a row; fewer are not listed.
-inline constexpr std::size_t kRoundsWorthARow = 5;
+// This many heartbeat rounds between two highlights form a row; fewer are not listed.
+inline constexpr std::size_t kMinRoundsPerRow = 5;
 
 class Highlights {
   public:
     // `start`: the world before the first record.
-    explicit Highlights(const World& start);
+    explicit Highlights(const sim::World& start);
 
     // Adds the next record, with the world after it.
-    void take(const World& world, const Page& page, const Record& record);
+    void add(const sim::World& world, const Page& page, const Record& record);
     // Finishes the current moment, as if nothing more happened in it.
     void close();
 
@@ -85,20 +107,20 @@ class Highlights {
     const LeadershipPeriods& periods() const { return periods_; }
 
     // The index of the first highlight after a time.
-    std::size_t first_after(Time at) const;
+    std::size_t first_after(sim::Time at) const;
     // The index after the last highlight of the row that begins at `row`.
     std::size_t end_of_row(std::size_t row) const;
     // The times of the heartbeat rounds between two times, both excluded.
-    SharedList<Time>::Slice rounds_between(Time from, Time to) const;
+    SharedList<sim::Time>::Slice rounds_between(sim::Time from, sim::Time to) const;
     // The highest committed index at a time.
-    raft::Index committed_at(Time at) const;
+    raft::Index committed_at(sim::Time at) const;
     // The number of entries committed by the highlights from `first` up to, but not including, `last`.
     raft::Index committed_between(std::size_t first, std::size_t last) const;
 
   private:
     // The moment whose records are being added.
     struct Moment {
-        Time at = -1;
+        sim::Time at = -1;
         int weight = 0; // of its most important event; 0: no event is worth a row
         Highlight highlight;
         raft::NodeSet nodes;       // nodes with an event that is worth a row
@@ -109,24 +131,24 @@ class Highlights {
         MomentSummary summary;
     };
 
-    void open(Time at);
-    void find_loads(const World& world);
+    void open(sim::Time at);
+    void find_loads(const sim::World& world);
     bool is_routine(const Record& record) const;
     bool serves_load(const Page& page, const Record& record) const;
-    void update_cluster(const World& world, const Page& page, const Record& record);
-    void follow_change(const raft::Node& node, bool leading);
-    bool stands_beside_leader(const World& world, const Record& record) const;
-    void take_node_event(const World& world, const Page& page, const Record& record);
+    void update_cluster(const sim::World& world, const Page& page, const Record& record);
+    void track_membership_change(const raft::Node& node, bool leading);
+    bool campaigns_against_live_leader(const sim::World& world, const Record& record) const;
+    void add_node_event(const sim::World& world, const Page& page, const Record& record);
     bool continues_row(const Highlight& next) const;
 
     SharedList<Highlight> all_;
-    SharedList<Time> rounds_;
+    SharedList<sim::Time> rounds_;
     ClusterSummary cluster_;
     LeadershipPeriods periods_;
     raft::Index committed_ = 0;
     std::set<raft::ClientId> loads_; // clients whose newest request belongs to a steady load
-    raft::NodeSet changing_;         // leaders that have changes of members before them
+    raft::NodeSet changing_;         // leaders with pending membership changes
     Moment moment_;
 };
 
-} // namespace sim
+} // namespace history

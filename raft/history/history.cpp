@@ -3,35 +3,35 @@
 #include <algorithm>
 #include <cassert>
 
-namespace sim {
+namespace history {
 namespace {
 
 // Events between two keyframes. Replaying them takes about a millisecond.
-constexpr std::uint64_t kSpacing = 4096;
+constexpr std::uint64_t kKeyframeSpacing = 4096;
 
 } // namespace
 
-Derived::Derived(const World& start)
+DerivedData::DerivedData(const sim::World& start)
     : outline(start), highlights(start), rules(start.node_count()), rule_reader(start.config), safety(start) {}
 
-void Derived::take(const World& world, const TraceEvent& event, const Page& page) {
+void DerivedData::add(const sim::World& world, const sim::TraceEvent& event, const Page& page) {
     const Record& record = page.records().back();
-    outline.take(world, event);
-    operations.take(event);
-    highlights.take(world, page, record);
-    roles.take(page, record);
-    if (record.kind == Record::Kind::Deed) rules.add(record.node, record.at, rule_reader.read(page, record));
-    safety.look(world, event);
+    outline.add(world, event);
+    operations.add(event);
+    highlights.add(world, page, record);
+    roles.add(page, record);
+    if (record.kind == Record::Kind::NodeEvent) rules.add(record.node, record.at, rule_reader.read(page, record));
+    safety.observe(world, event);
 }
 
 // Listens to the world and records each event.
 struct History::Writer {
     History& history;
 
-    void operator()(const World& world, const TraceEvent& event) const {
+    void operator()(const sim::World& world, const sim::TraceEvent& event) const {
         Page& page = history.keyframes_.back()->page;
         page.write(world, event);
-        history.derived_.take(world, event, page);
+        history.derived_.add(world, event, page);
     }
 };
 
@@ -44,7 +44,8 @@ EventRange::Iterator& EventRange::Iterator::go_to(std::uint64_t number) {
     return *this;
 }
 
-History::History(const Config& config) : History({Cursor(config), Derived(make_world(config)), Page()}, {}) {}
+History::History(const sim::Config& config)
+    : History({sim::Cursor(config), DerivedData(sim::make_world(config)), Page()}, {}) {}
 
 History::History(const Keyframe& from, std::vector<std::shared_ptr<Keyframe>> before)
     : keyframes_(std::move(before)), newest_(from.start), derived_(from.derived), highlights_(from.derived.highlights) {
@@ -61,40 +62,41 @@ void History::add_keyframe() {
     keyframes_.push_back(std::make_shared<Keyframe>(Keyframe{newest_, derived_, std::move(page)}));
 }
 
-History History::fork(Time t, const Line& inputs) const {
+History History::fork(sim::Time t, const sim::InputSequence& inputs) const {
     assert(t <= known_until());
-    const auto after = std::ranges::upper_bound(keyframes_, t, {}, [](const auto& one) { return one->start.now(); });
+    const auto after =
+        std::ranges::upper_bound(keyframes_, t, {}, [](const auto& frame) { return frame->start.now(); });
     const auto last = std::prev(after);
     History other(**last, {keyframes_.begin(), last});
-    while (!other.play_on(inputs.until(t), t, ~std::uint64_t{0})) {
+    while (!other.extend(inputs.until(t), t, ~std::uint64_t{0})) {
     }
     return other;
 }
 
-bool History::play_on(const Line& inputs, Time until, std::uint64_t most) {
+bool History::extend(const sim::InputSequence& inputs, sim::Time until, std::uint64_t max_events) {
     if (until < known_until()) return true;
-    // If a rule is off, a property may break at any time, so play from event to event.
-    const bool careful = !newest_world().config.options.switched_off.empty();
+    // If a rule is disabled, a property may be violated at any time, so play one event at a time.
+    const bool single_step = !newest_world().config.options.disabled_rules.empty();
     const std::uint64_t before = event_count();
     const std::size_t violations_before = violations().size();
     bool reached = false;
-    while (!reached && event_count() - before < most && violations().size() == violations_before) {
+    while (!reached && event_count() - before < max_events && violations().size() == violations_before) {
         Writer writer{*this};
         const std::size_t written = keyframes_.back()->page.size();
-        const std::uint64_t room = written < kSpacing ? kSpacing - written : 1;
-        const Time to = careful ? std::clamp(newest_.next(inputs), known_until(), until) : until;
-        reached = newest_.play_some(inputs, to, room, writer) && to == until;
+        const std::uint64_t space = written < kKeyframeSpacing ? kKeyframeSpacing - written : 1;
+        const sim::Time to = single_step ? std::clamp(newest_.next_time(inputs), known_until(), until) : until;
+        reached = newest_.play_some(inputs, to, space, writer) && to == until;
         const Keyframe& keyframe = *keyframes_.back();
-        if (keyframe.page.size() >= kSpacing && known_until() > keyframe.start.now()) add_keyframe();
+        if (keyframe.page.size() >= kKeyframeSpacing && known_until() > keyframe.start.now()) add_keyframe();
     }
     close(before);
     return reached;
 }
 
-void History::take(const TimedInput& input) {
+void History::apply_input(const sim::TimedInput& input) {
     const std::uint64_t before = event_count();
     Writer writer{*this};
-    newest_.take(input, writer);
+    newest_.apply_next(input, writer);
     close(before);
 }
 
@@ -104,21 +106,22 @@ void History::close(std::uint64_t events_before) {
     highlights_.close();
 }
 
-const History::Keyframe& History::keyframe_before(Time t) const {
-    const auto after = std::ranges::upper_bound(keyframes_, t, {}, [](const auto& one) { return one->start.now(); });
+const History::Keyframe& History::keyframe_before(sim::Time t) const {
+    const auto after =
+        std::ranges::upper_bound(keyframes_, t, {}, [](const auto& frame) { return frame->start.now(); });
     return **std::prev(after);
 }
 
 const Page& History::page_with(std::uint64_t number) const {
-    const auto first = [](const auto& one) { return one->page.first_number(); };
+    const auto first = [](const auto& frame) { return frame->page.first_number(); };
     const auto after = std::ranges::upper_bound(keyframes_, number, {}, first);
     assert(after != keyframes_.begin());
     return (*std::prev(after))->page;
 }
 
-std::uint64_t History::first_event_at(Time t) const {
+std::uint64_t History::first_event_at(sim::Time t) const {
     // A keyframe at time t may come after some events at t: start with the one before it.
-    auto keyframe = std::ranges::lower_bound(keyframes_, t, {}, [](const auto& one) { return one->start.now(); });
+    auto keyframe = std::ranges::lower_bound(keyframes_, t, {}, [](const auto& frame) { return frame->start.now(); });
     if (keyframe != keyframes_.begin()) --keyframe;
     const Page& page = (*keyframe)->page;
     const auto records = page.records();
@@ -126,37 +129,38 @@ std::uint64_t History::first_event_at(Time t) const {
     return page.first_number() + static_cast<std::uint64_t>(first - records.begin());
 }
 
-Time History::event_before(Time t) const {
+sim::Time History::event_before(sim::Time t) const {
     const std::uint64_t next = first_event_at(t);
     return next <= 1 ? 0 : event(next - 1).record.at;
 }
 
-RuleUses History::rules_at(Time t) const {
+RuleUses History::rules_at(sim::Time t) const {
     if (t >= known_until()) return derived_.rules;
     const Keyframe& keyframe = keyframe_before(t);
     RuleUses uses = keyframe.derived.rules;
     RuleReader reader = keyframe.derived.rule_reader;
     for (const Record& record : keyframe.page.records()) {
         if (record.at > t) break;
-        if (record.kind == Record::Kind::Deed) uses.add(record.node, record.at, reader.read(keyframe.page, record));
+        if (record.kind == Record::Kind::NodeEvent)
+            uses.add(record.node, record.at, reader.read(keyframe.page, record));
     }
     return uses;
 }
 
-const check::Violation* History::first_violation(check::Property property, Time until) const {
+const check::Violation* History::first_violation(check::Property property, sim::Time until) const {
     const auto found = std::ranges::find(violations(), property, &check::Violation::property);
     return found == violations().end() || found->at > until ? nullptr : &*found;
 }
 
 std::vector<const check::Violation*> History::first_violations() const {
     std::vector<const check::Violation*> first;
-    const bool is_told = static_cast<bool>(newest_world().config.told);
+    const bool is_imported = static_cast<bool>(newest_world().config.imported);
     for (const check::Violation& violation : violations()) {
-        const bool of_figure3 = static_cast<std::size_t>(violation.property) < check::kFigure3;
-        if ((of_figure3 || is_told) && first_violation(violation.property, kNever) == &violation)
+        const bool in_figure3 = static_cast<std::size_t>(violation.property) < check::kFigure3PropertyCount;
+        if ((in_figure3 || is_imported) && first_violation(violation.property, sim::kNever) == &violation)
             first.push_back(&violation);
     }
     return first;
 }
 
-} // namespace sim
+} // namespace history

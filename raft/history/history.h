@@ -12,15 +12,14 @@
 
 #include "raft/check/invariants.h"
 #include "raft/history/highlights.h"
-#include "raft/history/judged_rules.h"
 #include "raft/history/operations.h"
 #include "raft/history/outline.h"
 #include "raft/history/record.h"
-#include "raft/history/role_moves.h"
+#include "raft/history/role_changes.h"
 #include "raft/history/rule_usage.h"
 #include "raft/sim/cursor.h"
 
-namespace sim {
+namespace history {
 
 // Identifies a branch: no two branches have the same identity while either is held. The known past of a branch never
 // changes, so a value computed from events up to some time stays valid for this identity.
@@ -49,15 +48,15 @@ struct RecordedEvent {
 };
 
 // The data derived from the events, updated with each event. Copies share memory.
-struct Derived {
-    explicit Derived(const World& start);
+struct DerivedData {
+    explicit DerivedData(const sim::World& start);
 
-    void take(const World& world, const TraceEvent& event, const Page& page);
+    void add(const sim::World& world, const sim::TraceEvent& event, const Page& page);
 
     Outline outline;
     Operations operations;
     Highlights highlights;
-    RoleMoves roles;
+    RoleChanges roles;
     RuleUses rules;
     RuleReader rule_reader;
     check::Monitor safety;
@@ -115,7 +114,7 @@ class EventRange {
 class History {
   public:
     // A history without events.
-    explicit History(const Config& config);
+    explicit History(const sim::Config& config);
     History(const History&) = delete;
     History& operator=(const History&) = delete;
     History(History&&) noexcept = default;
@@ -125,62 +124,62 @@ class History {
     const Identity& identity() const { return identity_; }
 
     // Everything up to and including this time is known.
-    Time known_until() const { return newest_.now(); }
-    // The world at known_until(), and the cursor from which the branch is played on.
-    const World& newest_world() const { return newest_.world(); }
-    const Cursor& newest() const { return newest_; }
+    sim::Time known_until() const { return newest_.now(); }
+    // The world at known_until(), and the cursor from which the branch continues.
+    const sim::World& newest_world() const { return newest_.world(); }
+    const sim::Cursor& newest() const { return newest_; }
 
     // Events are numbered from 1.
     std::uint64_t event_count() const { return newest_.world().events; }
     RecordedEvent event(std::uint64_t number) const { return *EventRange::Iterator(*this, number); }
     // The number of the first event at or after a time; event_count() + 1 if there is none.
-    std::uint64_t first_event_at(Time t) const;
+    std::uint64_t first_event_at(sim::Time t) const;
     // The events between two times, both included; none if `to` is before `from`.
-    EventRange events(Time from, Time to) const {
+    EventRange events(sim::Time from, sim::Time to) const {
         return {*this, first_event_at(from), first_event_at(std::max(from, to + 1))};
     }
     // The time of the last event before `t`; 0: there is none.
-    Time event_before(Time t) const;
+    sim::Time event_before(sim::Time t) const;
 
     // Derived from all events.
     const Outline& outline() const { return derived_.outline; }
     const Operations& operations() const { return derived_.operations; }
     const Highlights& highlights() const { return highlights_; }
-    const RoleMoves& roles() const { return derived_.roles; }
+    const RoleChanges& roles() const { return derived_.roles; }
     // How often each rule decided something: in total, and up to and including a time.
     const RuleUses& rules() const { return derived_.rules; }
-    RuleUses rules_at(Time t) const;
+    RuleUses rules_at(sim::Time t) const;
     // All violations of safety properties, in the order in which they happened.
     const std::vector<check::Violation>& violations() const { return derived_.safety.violations(); }
     // The first violation of a property up to and including a time; nullptr: there is none.
-    const check::Violation* first_violation(check::Property property, Time until) const;
-    // The first violation of each of Figure 3's five properties, sorted by time. If another program recorded the run,
-    // of every property: they are bugs of that program.
+    const check::Violation* first_violation(check::Property property, sim::Time until) const;
+    // The first violation of each of Figure 3's five properties, sorted by time. For an imported trace every property
+    // is included, because each violation is a bug in the recorded program.
     std::vector<const check::Violation*> first_violations() const;
 
     // Complete worlds from which later times can be replayed, a few thousand events apart; the first is at time 0. A
     // keyframe contains everything that was due at its time; inputs at the same time may still follow.
     struct Keyframe {
-        Cursor start;
-        Derived derived; // from all events before the keyframe
-        Page page;       // the events from this keyframe to the next
+        sim::Cursor start;
+        DerivedData derived; // from all events before the keyframe
+        Page page;           // the events from this keyframe to the next
     };
     std::size_t keyframe_count() const { return keyframes_.size(); }
     const Keyframe& keyframe(std::size_t i) const { return *keyframes_[i]; }
     // The newest keyframe at or before a time.
-    const Keyframe& keyframe_before(Time t) const;
+    const Keyframe& keyframe_before(sim::Time t) const;
 
   private:
     friend class Run;
     friend class EventRange::Iterator;
 
     // A new history that knows what this one knows up to and including `t`. `inputs`: those of the new branch.
-    History fork(Time t, const Line& inputs) const;
-    // Plays on to `until` and returns true if it got there. Stops earlier after `most` events, and at each time at
-    // which a property breaks, so that nothing after it is known yet.
-    bool play_on(const Line& inputs, Time until, std::uint64_t most);
+    History fork(sim::Time t, const sim::InputSequence& inputs) const;
+    // Plays up to `until` and returns true if it got there. Stops early after `max_events` events, and whenever a
+    // property is violated, so that nothing after the violation is known yet.
+    bool extend(const sim::InputSequence& inputs, sim::Time until, std::uint64_t max_events);
     // Applies an input at the end of what is known.
-    void take(const TimedInput& input);
+    void apply_input(const sim::TimedInput& input);
 
     History(const Keyframe& from, std::vector<std::shared_ptr<Keyframe>> before);
     struct Writer;
@@ -190,10 +189,10 @@ class History {
 
     Identity identity_ = Identity::make();
     std::vector<std::shared_ptr<Keyframe>> keyframes_; // forks share all but the newest one
-    Cursor newest_;
-    Derived derived_;
+    sim::Cursor newest_;
+    DerivedData derived_;
     Highlights highlights_;      // those of derived_, closed as if nothing more happened at the newest time
-    std::uint64_t recorded_ = 0; // events that this history has recorded itself, not taken over from another
+    std::uint64_t recorded_ = 0; // events that this history recorded itself rather than inherited
 };
 
-} // namespace sim
+} // namespace history

@@ -6,19 +6,19 @@
 #include "raft/history/record.h"
 #include "raft/sim/cuts.h"
 
-namespace sim {
+namespace history {
 
-ClusterSummary::ClusterSummary(const World& world) : count_(world.node_count()) {
+ClusterSummary::ClusterSummary(const sim::World& world) : count_(world.node_count()) {
     set_links(world);
-    for (const Server& server : world.servers) {
+    for (const sim::Server& server : world.servers) {
         set_node(server.node.id, state_of(server), server.node.current_term);
         set_configuration(server.node);
     }
 }
 
-void ClusterSummary::set_links(const World& world) {
-    cuts_ = dead_ = cuts_of(world);
-    groups_ = groups_of(cuts_, count_);
+void ClusterSummary::set_links(const sim::World& world) {
+    cuts_ = dead_ = sim::cuts_of(world);
+    groups_ = sim::groups_of(cuts_, count_);
     for (raft::NodeId from = 0; from < count_; ++from) {
         for (raft::NodeId to = 0; to < count_; ++to) {
             if (from != to && world.network.link(from, to).loss_percent == 100) dead_.at(from)[to] = true;
@@ -38,17 +38,18 @@ Leadership ClusterSummary::leadership() const {
     Leadership found;
     for (raft::NodeId id = 0; id < count_; ++id) {
         const Record node{.term = nodes_.at(id).term, .state = nodes_.at(id).state};
-        const bool leads = node.up() && node.role() == raft::Role::Leader;
-        if (leads && (found.leader == raft::kNobody || node.term > found.term)) found = {id, node.term, node.paused()};
+        const bool is_leader = node.up() && node.role() == raft::Role::Leader;
+        if (is_leader && (found.leader == raft::kNobody || node.term > found.term))
+            found = {id, node.term, node.paused()};
     }
-    if (found.leader != raft::kNobody) found.reaches = reaches_majority(found.leader);
+    if (found.leader != raft::kNobody) found.has_quorum = reaches_majority(found.leader);
     return found;
 }
 
 bool ClusterSummary::has_candidate(raft::Term term) const {
-    return std::ranges::any_of(nodes_, [term](const Node& one) {
-        const Record node{.state = one.state};
-        return one.term == term && node.up() && node.role() == raft::Role::Candidate;
+    return std::ranges::any_of(nodes_, [term](const Node& entry) {
+        const Record node{.state = entry.state};
+        return entry.term == term && node.up() && node.role() == raft::Role::Candidate;
     });
 }
 
@@ -64,56 +65,56 @@ bool ClusterSummary::reaches_majority(raft::NodeId node) const {
 
 LeadershipPeriods::LeadershipPeriods(const ClusterSummary& cluster) {
     all_.push_back({.newest = cluster.newest_term(),
-                    .led = cluster.leadership(),
+                    .leadership = cluster.leadership(),
                     .groups = cluster.groups(),
                     .has_cuts = cluster.has_cuts()});
 }
 
-std::size_t LeadershipPeriods::at(Time time) const {
+std::size_t LeadershipPeriods::at(sim::Time time) const {
     const auto after = std::ranges::upper_bound(all_, time, {}, &LeadershipPeriod::begins);
     assert(after != all_.begin());
     return static_cast<std::size_t>(after - all_.begin()) - 1;
 }
 
-Time LeadershipPeriods::no_leader_since(Time at) const {
+sim::Time LeadershipPeriods::no_leader_since(sim::Time at) const {
     const auto later = std::ranges::upper_bound(lost_leader_, at);
     return later == lost_leader_.begin() ? 0 : *(later - 1);
 }
 
-void LeadershipPeriods::add(const MomentSummary& moment, const ClusterSummary& after) {
+void LeadershipPeriods::begin_period(const MomentSummary& moment, const ClusterSummary& after) {
     all_.push_back({.begins = moment.at,
                     .newest = all_.back().newest,
-                    .led = after.leadership(),
+                    .leadership = after.leadership(),
                     .groups = after.groups(),
                     .has_cuts = after.has_cuts(),
                     .committed = moment.committed});
 }
 
-void LeadershipPeriods::take(const MomentSummary& moment, const ClusterSummary& after) {
+void LeadershipPeriods::add_moment(const MomentSummary& moment, const ClusterSummary& after) {
     const bool is_won = !moment.wins.empty();
-    const bool was_led = moment.led.leader != raft::kNobody || is_won;
-    if (was_led && after.leadership().leader == raft::kNobody) lost_leader_.push_back(moment.at);
+    const bool had_leader = moment.leadership.leader != raft::kNobody || is_won;
+    if (had_leader && after.leadership().leader == raft::kNobody) lost_leader_.push_back(moment.at);
     // An election ends with the moment at which it is won.
     if (const LeadershipPeriod& last = all_.back(); !last.wins.empty()) {
         all_.push_back({.begins = last.wins.back().at + 1,
                         .newest = last.newest,
-                        .led = moment.led,
+                        .leadership = moment.leadership,
                         .groups = last.groups,
                         .has_cuts = last.has_cuts,
                         .committed = moment.committed});
     }
-    if (moment.stood > all_.back().newest && moment.stood > all_.back().led.term) {
-        add(moment, after);
+    if (moment.election_term > all_.back().newest && moment.election_term > all_.back().leadership.term) {
+        begin_period(moment, after);
         LeadershipPeriod& election = all_.change_back();
-        election.election = election.newest = moment.stood;
+        election.election = election.newest = moment.election_term;
     } else if (moment.groups_changed) {
-        add(moment, after);
+        begin_period(moment, after);
         all_.change_back().groups_changed = true;
     } else if (all_.back().election != 0 && !is_won && !after.has_candidate(all_.back().election)) {
-        add(moment, after); // its last candidate has given up or stopped
-    } else if (all_.back().election == 0 && all_.back().led != after.leadership()) {
-        add(moment, after);
-        if (moment.committed_after > moment.committed && !is_won) { // what a leader commits last is in its period
+        begin_period(moment, after); // its last candidate has given up or stopped
+    } else if (all_.back().election == 0 && all_.back().leadership != after.leadership()) {
+        begin_period(moment, after);
+        if (moment.committed_after > moment.committed && !is_won) { // a leader's last commit belongs to its own period
             all_.change_back().begins = moment.at + 1;
             all_.change_back().committed = moment.committed_after;
         }
@@ -128,10 +129,10 @@ void LeadershipPeriods::add_win(const LeadershipPeriod::Win& win, const MomentSu
         if (all_[i].election == win.term) return all_.change(i).wins.push_back(win);
     }
     // The winner became a candidate while it was not expected to win, which did not begin an election period.
-    if (all_.back().begins != moment.at || all_.back().election != 0) add(moment, after);
+    if (all_.back().begins != moment.at || all_.back().election != 0) begin_period(moment, after);
     LeadershipPeriod& won = all_.change_back();
     won.election = won.newest = win.term;
     won.wins.push_back(win);
 }
 
-} // namespace sim
+} // namespace history

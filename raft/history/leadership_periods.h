@@ -9,18 +9,18 @@
 
 #include "raft/core/types.h"
 #include "raft/history/shared_list.h"
-#include "raft/sim/groups.h"
+#include "raft/sim/network.h"
 #include "raft/sim/time.h"
 #include "raft/sim/world.h"
 
-namespace sim {
+namespace history {
 
 // The running leader of the highest term. A paused leader counts.
 struct Leadership {
     raft::NodeId leader = raft::kNobody;
     raft::Term term = 0;
     bool paused = false;
-    bool reaches = true; // the leader reaches a majority
+    bool has_quorum = true; // the leader reaches a majority
 
     friend bool operator==(const Leadership&, const Leadership&) = default;
 };
@@ -28,16 +28,16 @@ struct Leadership {
 // The roles and links of a cluster, updated from the records of a history.
 class ClusterSummary {
   public:
-    explicit ClusterSummary(const World& world);
+    explicit ClusterSummary(const sim::World& world);
 
     // `state`: as in Record::state.
     void set_node(raft::NodeId node, std::uint8_t state, raft::Term term) { nodes_.at(node) = {state, term}; }
-    void set_links(const World& world);
+    void set_links(const sim::World& world);
     void set_configuration(const raft::Node& node) { configurations_.at(node.id) = node.configuration; }
 
     std::uint8_t state(raft::NodeId node) const { return nodes_.at(node).state; }
     bool is_joint(raft::NodeId node) const { return configurations_.at(node).is_joint(); }
-    const Groups& groups() const { return groups_; }
+    const sim::Groups& groups() const { return groups_; }
     bool has_cuts() const;
     raft::Term newest_term() const;
     Leadership leadership() const;
@@ -55,36 +55,36 @@ class ClusterSummary {
     std::array<Node, raft::kMaxNodes> nodes_{};
     int count_ = 0;
     std::array<raft::Configuration, raft::kMaxNodes> configurations_{}; // by node
-    Cuts cuts_{};
-    Cuts dead_{}; // cut, or losing all messages
-    Groups groups_;
+    sim::Cuts cuts_{};
+    sim::Cuts dead_{}; // cut, or losing all messages
+    sim::Groups groups_;
 };
 
 struct LeadershipPeriod {
     struct Win {
-        Time at = 0;
+        sim::Time at = 0;
         raft::Term term = 0;
         raft::NodeId node = raft::kNobody;
         int votes = 0; // 0: not known
     };
 
-    Time begins = 0;
+    sim::Time begins = 0;
     raft::Term election = 0;     // the term of the election; 0: the period is not an election
     raft::Term newest = 0;       // the highest known term that had an election by the beginning of the period
-    Leadership led;              // at the beginning of the period
-    bool groups_changed = false; // the period began because links were cut or repaired
-    Groups groups;               // the groups of connected nodes since then
+    Leadership leadership;       // at the beginning of the period
+    bool groups_changed = false; // the period began because links were cut or restored
+    sim::Groups groups;          // the groups of connected nodes since then
     bool has_cuts = false;       // some links are cut
     raft::Index committed = 0;   // highest index that any node knew to be committed before the period
-    std::vector<Win> wins = {};  // of the election; more than one is possible if a rule is switched off
+    std::vector<Win> wins = {};  // the election's winners; there may be several if a rule is disabled
 };
 
 // The changes at one moment.
 struct MomentSummary {
-    Time at = 0;
-    raft::Term stood = 0; // highest term of a new candidate that could reach a majority; 0: there was none
+    sim::Time at = 0;
+    raft::Term election_term = 0; // highest term of a new candidate that could reach a majority; 0: there was none
     bool groups_changed = false;
-    Leadership led;            // before the moment
+    Leadership leadership;     // before the moment
     raft::Index committed = 0; // before the moment
     raft::Index committed_after = 0;
     std::vector<LeadershipPeriod::Win> wins = {};
@@ -96,20 +96,20 @@ class LeadershipPeriods {
     explicit LeadershipPeriods(const ClusterSummary& cluster);
 
     // Adds the next moment with an event, and the cluster after it.
-    void take(const MomentSummary& moment, const ClusterSummary& after);
+    void add_moment(const MomentSummary& moment, const ClusterSummary& after);
 
     // Sorted by time, without gaps.
     const SharedList<LeadershipPeriod>& all() const { return all_; }
-    std::size_t at(Time time) const;
+    std::size_t at(sim::Time time) const;
     // For a time without a leader: since when there has been none.
-    Time no_leader_since(Time at) const;
+    sim::Time no_leader_since(sim::Time at) const;
 
   private:
-    void add(const MomentSummary& moment, const ClusterSummary& after);
+    void begin_period(const MomentSummary& moment, const ClusterSummary& after);
     void add_win(const LeadershipPeriod::Win& win, const MomentSummary& moment, const ClusterSummary& after);
 
     SharedList<LeadershipPeriod> all_;
-    SharedList<Time> lost_leader_; // the times at which the last remaining leader stopped leading
+    SharedList<sim::Time> lost_leader_; // the times at which the last remaining leader stopped leading
 };
 
-} // namespace sim
+} // namespace history

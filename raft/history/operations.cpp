@@ -2,39 +2,39 @@
 
 #include <algorithm>
 
-namespace sim {
+namespace history {
 
 const ClientOperations* Operations::of(raft::ClientId client) const {
-    const auto place = std::ranges::lower_bound(clients_, client, {}, &ClientOperations::client);
-    return place != clients_.end() && place->client == client ? &*place : nullptr;
+    const auto it = std::ranges::lower_bound(clients_, client, {}, &ClientOperations::client);
+    return it != clients_.end() && it->client == client ? &*it : nullptr;
 }
 
-ClientOperations& Operations::change(raft::ClientId client) {
-    auto place = std::ranges::lower_bound(clients_, client, {}, &ClientOperations::client);
-    if (place == clients_.end() || place->client != client) {
-        place = clients_.insert(place, ClientOperations{.client = client, .all = {}, .incidents = {}});
+ClientOperations& Operations::find_or_add(raft::ClientId client) {
+    auto it = std::ranges::lower_bound(clients_, client, {}, &ClientOperations::client);
+    if (it == clients_.end() || it->client != client) {
+        it = clients_.insert(it, ClientOperations{.client = client, .all = {}, .incidents = {}});
     }
-    return *place;
+    return *it;
 }
 
-void Operations::take(const TraceEvent& event) {
-    const auto* client_event = std::get_if<ClientEvent>(&event.what);
+void Operations::add(const sim::TraceEvent& event) {
+    const auto* client_event = std::get_if<sim::ClientEvent>(&event.payload);
     if (client_event == nullptr) return;
-    ClientOperations& own = change(client_event->client);
-    if (client_event->kind == ClientEvent::Kind::Asks) {
-        return own.all.push_back({.asked = event.at, .command = client_event->command});
+    ClientOperations& operations = find_or_add(client_event->client);
+    if (client_event->kind == sim::ClientEvent::Kind::Asks) {
+        return operations.all.push_back({.started = event.at, .command = client_event->command});
     }
-    if (client_event->kind < ClientEvent::Kind::Done) return; // the client repeats the same request
+    if (client_event->kind < sim::ClientEvent::Kind::Done) return; // the client repeats the same request
     // A request that was given up may still be answered later, which changes its outcome.
-    Operation& operation = own.all.change_back();
+    Operation& operation = operations.all.change_back();
     operation.ended = event.at;
     operation.result = client_event->result;
-    operation.state = state_after(client_event->kind);
-    const auto place = static_cast<std::uint32_t>(own.all.size() - 1);
-    const bool noted = !own.incidents.empty() && own.incidents.back() == place;
-    const bool incident = operation.state != Client::State::Done;
-    if (noted && !incident) own.incidents.pop_back();
-    if (incident && !noted) own.incidents.push_back(place);
+    operation.state = sim::state_after(client_event->kind);
+    const auto index = static_cast<std::uint32_t>(operations.all.size() - 1);
+    const bool noted = !operations.incidents.empty() && operations.incidents.back() == index;
+    const bool incident = operation.state != sim::Client::State::Done;
+    if (noted && !incident) operations.incidents.pop_back();
+    if (incident && !noted) operations.incidents.push_back(index);
 }
 
-} // namespace sim
+} // namespace history

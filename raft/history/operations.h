@@ -9,14 +9,14 @@
 #include "raft/sim/client.h"
 #include "raft/sim/trace.h"
 
-namespace sim {
+namespace history {
 
 struct Operation {
-    Time asked = 0;
-    Time ended = kNever; // when it was answered or given up; kNever: it is still waiting
+    sim::Time started = 0;
+    sim::Time ended = sim::kNever; // when it was answered or given up; kNever: it is still waiting
     raft::Command command;
     std::int64_t result = 0;
-    Client::State state = Client::State::Waiting;
+    sim::Client::State state = sim::Client::State::Waiting;
 
     friend bool operator==(const Operation&, const Operation&) = default;
 };
@@ -31,16 +31,16 @@ struct ClientOperations {
 class Operations {
   public:
     // Adds the next event.
-    void take(const TraceEvent& event);
+    void add(const sim::TraceEvent& event);
 
-    const std::vector<ClientOperations>& clients() const { return clients_; } // sorted by number
+    const std::vector<ClientOperations>& clients() const { return clients_; } // sorted by id
     // nullptr: the client never sent a request.
     const ClientOperations* of(raft::ClientId client) const;
 
   private:
-    ClientOperations& change(raft::ClientId client);
+    ClientOperations& find_or_add(raft::ClientId client);
 
     std::vector<ClientOperations> clients_;
 };
 
-} // namespace sim
+} // namespace history

@@ -1,5 +1,5 @@
-// A line of time as it is seen from afar: which role each node had when, what users did, elections, partitions and
-// commits, and how much was sent. Enough to draw an hour without looking at each of its events.
+// A summary of a branch: each node's roles over time, inputs, elections, partitions, commits and traffic volume. It is
+// enough to draw an hour without visiting each event.
 #pragma once
 
 #include <array>
@@ -10,132 +10,132 @@
 #include "raft/core/types.h"
 #include "raft/history/shared_list.h"
 #include "raft/sim/cuts.h"
-#include "raft/sim/groups.h"
+#include "raft/sim/network.h"
 #include "raft/sim/time.h"
 #include "raft/sim/trace.h"
 
-namespace sim {
+namespace history {
 
-// The role of a node for as long as nothing of this changes.
+// An interval during which a node's role and state do not change.
 struct RoleSpan {
-    Time from = 0;
-    Time to = kNever; // it still lasts
+    sim::Time from = 0;
+    sim::Time to = sim::kNever; // kNever: it has not ended
     raft::Term term = 0;
     raft::Role role = raft::Role::Follower;
     bool up = true;
     bool paused = false;
-    bool member = true; // by the configuration in force (world.h)
+    bool member = true; // according to configuration_of()
 };
 
-// A partition between two nodes whose lanes are neighbours: while it lasts no message gets from one to the other.
-struct Wall {
-    NodeId above = 0; // the wall is below the lane of this node
-    Time from = 0;
-    Time to = kNever; // it still stands
+// A partition between two nodes in adjacent lanes. While it lasts, no message passes between them.
+struct PartitionLine {
+    raft::NodeId above = 0; // the line is below this node's lane
+    sim::Time from = 0;
+    sim::Time to = sim::kNever; // kNever: it has not ended
 };
 
-// What is worth a mark on the timeline: an input, a new term, and who leads it.
+// A mark on the timeline: an input, a new term, or a new leader.
 struct Mark {
     enum class Kind : std::uint8_t { ByUser, NewTerm, Leader };
     Kind kind = Kind::ByUser;
-    Time at = 0;
-    std::uint64_t number = 0; // of the event
-    NodeId node = raft::kNobody;
+    sim::Time at = 0;
+    std::uint64_t number = 0; // the event's number
+    raft::NodeId node = raft::kNobody;
     raft::Term term = 0;
-    Input input = Heal{};        // Kind::ByUser,
-    Groups groups = {};          // with the groups into which the cluster is split after it,
-    bool same_action = false;    // whether it is part of the same user action as the mark of an input before,
-    bool in_manual_mode = false; // and whether time stood still
+    sim::Input input = sim::Heal{}; // this and the following fields are only for Kind::ByUser
+    sim::Groups groups = {};        // the groups of connected nodes after the input
+    bool same_action = false;       // it belongs to the same user action as the previous input's mark
+    bool in_manual_mode = false;    // time was frozen
 };
 
-// Entries that a leader committed one soon after the other.
+// Entries that a leader committed in quick succession.
 struct CommitBurst {
-    Time from = 0;            // the first of them
-    Time to = 0;              // the last
-    std::uint64_t number = 0; // of the first event
+    sim::Time from = 0;       // the time of the first commit
+    sim::Time to = 0;         // the time of the last commit
+    std::uint64_t number = 0; // the number of the first event
     raft::Index last = 0;     // the last entry
     std::uint32_t entries = 0;
-    NodeId node = raft::kNobody;
+    raft::NodeId node = raft::kNobody;
 };
 
-// How much was sent within about two intervals of heartbeats.
+// Message counts for a bucket of about two heartbeat intervals.
 struct Traffic {
-    // By a node; messages between a client and a node are counted with the node.
-    struct OfNode {
+    // The counts of one sender. Messages from a client are counted with the receiving node.
+    struct NodeCounts {
         std::uint16_t heartbeats = 0;
         std::uint16_t entries = 0; // messages that carry entries
-        std::uint16_t others = 0;  // votes, answers, and messages of clients
-        std::uint16_t lost = 0;    // of all these, counted when they are lost
+        std::uint16_t others = 0;  // votes, replies and client messages
+        std::uint16_t lost = 0;    // messages of any kind, counted at the time of the loss
 
-        friend bool operator==(const OfNode&, const OfNode&) = default;
+        friend bool operator==(const NodeCounts&, const NodeCounts&) = default;
     };
-    Time from = 0;
-    Time to = 0;              // the last message
-    std::uint64_t before = 0; // messages that were sent earlier
-    std::array<OfNode, raft::kMaxNodes> nodes{};
+    sim::Time from = 0;
+    sim::Time to = 0;              // the time of the last message
+    std::uint64_t sent_before = 0; // messages sent before this bucket
+    std::array<NodeCounts, raft::kMaxNodes> nodes{};
 };
 
 class Outline {
   public:
     // `start`: the world at time 0.
-    explicit Outline(const World& start);
+    explicit Outline(const sim::World& start);
 
-    // The next event, with the world after it.
-    void take(const World& world, const TraceEvent& event);
+    // Adds the next event, with the world after it.
+    void add(const sim::World& world, const sim::TraceEvent& event);
 
-    // In order of time. A lane has at least one span, from time 0 on.
-    const SharedList<RoleSpan>& lane(NodeId node) const { return lanes_[node]; }
+    // Sorted by time. A lane has at least one span, which starts at time 0.
+    const SharedList<RoleSpan>& lane(raft::NodeId node) const { return lanes_[node]; }
     std::size_t node_count() const { return lanes_.size(); }
     const SharedList<Mark>& marks() const { return marks_; }
-    const SharedList<Wall>& walls() const { return walls_; }
+    const SharedList<PartitionLine>& partition_lines() const { return partition_lines_; }
     const SharedList<CommitBurst>& commits() const { return commits_; }
-    // When the node took or installed one.
-    const SharedList<Time>& snapshots(NodeId node) const { return snapshots_[node]; }
+    // The times at which the node took or installed a snapshot.
+    const SharedList<sim::Time>& snapshots(raft::NodeId node) const { return snapshots_[node]; }
     const SharedList<Traffic>& traffic() const { return traffic_; }
 
-    // The timing in force at a moment. Single links may have latencies of their own.
-    const Timing& timing_at(Time at) const;
-    // How far apart leaders send heartbeats at most between two moments.
-    Time longest_heartbeat(Time from, Time to) const;
+    // Returns the timing in effect at a time. Single links may have their own latencies.
+    const sim::Timing& timing_at(sim::Time at) const;
+    // Returns the longest heartbeat interval in effect between two times.
+    sim::Time longest_heartbeat(sim::Time from, sim::Time to) const;
 
-    // When the term was won first; kNever: it was not.
-    Time won_at(raft::Term term) const;
+    // Returns when the term was first won, or kNever.
+    sim::Time won_at(raft::Term term) const;
 
-    // Messages that were sent from `from` on and before `to`, give or take those of one piece of traffic.
-    std::uint64_t messages(Time from, Time to) const;
+    // Returns the number of messages sent in [from, to), accurate to one traffic bucket.
+    std::uint64_t messages(sim::Time from, sim::Time to) const;
 
   private:
-    struct TimingInForce {
-        Time from = 0;
-        Timing timing;
+    struct TimingChange {
+        sim::Time from = 0;
+        sim::Timing timing;
     };
     struct Win {
         raft::Term term = 0;
-        Time at = 0;
+        sim::Time at = 0;
     };
 
-    void note_members(const World& world);
-    void note_state(const World& world, NodeId node);
-    void note_input(const World& world, const TraceEvent& event, const InputTaken& taken);
-    void note_groups(const Groups& groups, Time at);
-    void note_win(const Win& win);
-    void note_commit(const TraceEvent& event, const raft::NodeEvent& deed);
-    void note_message(const World& world, const MessageEvent& event);
-    std::uint64_t messages_before(Time t) const;
+    void update_members(const sim::World& world);
+    void update_state(const sim::World& world, raft::NodeId node);
+    void add_input(const sim::World& world, const sim::TraceEvent& event, const sim::InputApplied& applied);
+    void update_groups(const sim::Groups& groups, sim::Time at);
+    void add_win(const Win& win);
+    void add_commit(const sim::TraceEvent& event, const raft::NodeEvent& node_event);
+    void add_message(const sim::World& world, const sim::MessageEvent& event);
+    std::uint64_t messages_before(sim::Time t) const;
 
-    std::vector<SharedList<RoleSpan>> lanes_; // one for each node
-    std::vector<SharedList<Time>> snapshots_; // the same
+    std::vector<SharedList<RoleSpan>> lanes_;      // one for each node
+    std::vector<SharedList<sim::Time>> snapshots_; // one for each node
     SharedList<Mark> marks_;
-    SharedList<Wall> walls_;
+    SharedList<PartitionLine> partition_lines_;
     SharedList<CommitBurst> commits_;
     SharedList<Traffic> traffic_;
-    SharedList<TimingInForce> timings_;
-    SharedList<Win> wins_; // by term, the first of each
+    SharedList<TimingChange> timings_;
+    SharedList<Win> wins_; // the first win of each term, sorted by term
     raft::Configuration members_;
-    Groups groups_;
-    Pace pace_;
-    Time traffic_ends_ = 0;
+    sim::Groups groups_;
+    sim::TimeMode pace_;
+    sim::Time traffic_ends_ = 0;
     std::uint64_t sent_ = 0;
 };
 
-} // namespace sim
+} // namespace history

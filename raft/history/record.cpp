@@ -4,40 +4,40 @@
 #include <cassert>
 
 #include "raft/sim/cuts.h"
-#include "raft/sim/message_signs.h"
+#include "raft/sim/network.h"
 #include "raft/sim/world.h"
 
-namespace sim {
+namespace history {
 namespace {
 
-// How many words the entry of a deed takes: its command, whose it is, its term, and the answer.
+// The words needed for a node event's entry: its term, its client and request, its command (two words), and the result.
 constexpr std::size_t kEntryWords = 5;
 
-// How many words a record may take: four facts, who refused, what was ignored, the entry, and who stores it.
-constexpr std::size_t kMostWords = 4 + 2 + kEntryWords + 1;
+// The maximum words per record: four facts, the refusing rule, the ignored rules, the entry, and its holders.
+constexpr std::size_t kMaxRecordWords = 4 + 2 + kEntryWords + 1;
 
-// Which nodes store the entry, as far as this one knows.
-raft::NodeSet stores(const raft::Node& node, raft::Index index) {
+// Returns the nodes that store the entry, as far as `node` knows.
+raft::NodeSet nodes_storing(const raft::Node& node, raft::Index index) {
     raft::NodeSet set;
-    for (NodeId peer = 0; peer < node.options.nodes; ++peer) {
+    for (raft::NodeId peer = 0; peer < node.options.nodes; ++peer) {
         if (node.match_index[peer] >= index) set.insert(peer);
     }
     return set;
 }
 
-std::optional<NamedMessage> named(const raft::Message* message) {
+std::optional<MessageRef> make_message_ref(const raft::Message* message) {
     if (message == nullptr) return std::nullopt;
-    return NamedMessage{static_cast<std::uint8_t>(message->body.index()), message->from, message->to};
+    return MessageRef{static_cast<std::uint8_t>(message->body.index()), message->from, message->to};
 }
 
-bool speaks_of_storing(raft::Rule rule) {
+bool depends_on_holders(raft::Rule rule) {
     return rule == raft::Rule::CommitOnlyOnMajority || rule == raft::Rule::CommitOnlyCurrentTerm;
 }
 
-// Neighbouring pages differ little: for the next one a little more room is made than the last one took. Twice as much
-// may be left over in the end, which costs less than to copy all.
+// Consecutive pages are similar in size, so reserve an eighth more than the previous one used. shrink() tolerates twice
+// that much slack, which is cheaper than copying everything.
 template <class Items>
-void reserve_like(Items& items, const Items& others) {
+void reserve_for(Items& items, const Items& others) {
     items.reserve(others.size() + others.size() / 8);
 }
 
@@ -46,33 +46,34 @@ void shrink(Items& items) {
     if (items.capacity() > items.size() + items.size() / 4) items.shrink_to_fit();
 }
 
-// Members and reads are told as entries, also where they are in no log.
+// Membership changes and reads are described as entries, even if they are in no log.
 bool is_about_entry(const Record& record) {
     return record.last != 0 || record.is(raft::NodeEventKind::ChangesMembers) ||
-           record.is(raft::NodeEventKind::UsesMembers) || record.is(raft::NodeEventKind::TakesRead) ||
+           record.is(raft::NodeEventKind::UsesMembers) || record.is(raft::NodeEventKind::QueuesRead) ||
            record.is(raft::NodeEventKind::AnswersRead);
 }
 
-// The entry that a deed is about, and who stores it where it speaks of that. Gives where the next word goes.
+// Writes the entry that a node event refers to, and its holders if the rule depends on them. Returns the next free
+// word.
 std::uint64_t* write_entry(const raft::Node& node, const raft::NodeEvent& event, std::uint64_t* word) {
-    const bool tells_entry = event.entry.term != 0 || event.index > node.log.last_index();
-    const raft::Entry& entry = tells_entry ? event.entry : node.log.at(event.index);
+    const bool event_has_entry = event.entry.term != 0 || event.index > node.log.last_index();
+    const raft::Entry& entry = event_has_entry ? event.entry : node.log.at(event.index);
     *word++ = entry.term;
     *word++ = static_cast<std::uint64_t>(entry.client) << 32U | entry.request;
     *word++ = static_cast<std::uint64_t>(entry.command.op);
     *word++ = static_cast<std::uint64_t>(entry.command.number);
     *word++ = static_cast<std::uint64_t>(event.result);
-    if (speaks_of_storing(event.by.rule)) *word++ = stores(node, event.index).bits();
+    if (depends_on_holders(event.reason.rule)) *word++ = nodes_storing(node, event.index).bits();
     return word;
 }
 
-// The flags that say what a leader sends, which its event does not.
-std::uint8_t flags_of_sending(const raft::Node& leader, raft::NodeEventKind deed) {
-    if (deed == raft::NodeEventKind::SendsSnapshot) return leader.options.snapshot_parts > 1 ? Record::kInParts : 0;
-    if (deed != raft::NodeEventKind::SendsHeartbeat && deed != raft::NodeEventKind::BecomesLeader) return 0;
+// Returns flags that describe what a leader sends, which its event does not say.
+std::uint8_t send_flags(const raft::Node& leader, raft::NodeEventKind kind) {
+    if (kind == raft::NodeEventKind::SendsSnapshot) return leader.options.snapshot_parts > 1 ? Record::kInParts : 0;
+    if (kind != raft::NodeEventKind::SendsHeartbeat && kind != raft::NodeEventKind::BecomesLeader) return 0;
     bool alone = true;
-    for (NodeId peer = 0; peer < leader.options.nodes; ++peer) {
-        if (peer == leader.id || !reaches(leader, peer)) continue;
+    for (raft::NodeId peer = 0; peer < leader.options.nodes; ++peer) {
+        if (peer == leader.id || !replicates_to(leader, peer)) continue;
         if (leader.snapshot && leader.next_index[peer] <= leader.snapshot.last_index()) return Record::kSnapshot;
         alone = false;
     }
@@ -81,82 +82,83 @@ std::uint8_t flags_of_sending(const raft::Node& leader, raft::NodeEventKind deed
 
 } // namespace
 
-std::uint8_t state_of(const Server& server) {
+std::uint8_t state_of(const sim::Server& server) {
     // A stopped node shows what is on its disk.
     const auto role = static_cast<std::uint8_t>(server.up ? server.node.role : raft::Role::Follower);
     return static_cast<std::uint8_t>(role | (server.up * Record::kUp) | (server.paused * Record::kPaused));
 }
 
-void Page::write(const World& world, const TraceEvent& event) {
+void Page::write(const sim::World& world, const sim::TraceEvent& event) {
     assert(event.number == first_number_ + records_.size() && event.cause < event.number);
-    Record& record = records_.emplace_back(); // written in its place: a copy of what was just written is slow
+    Record& record = records_.emplace_back(); // filled in place, because copying a freshly written record is slow
     record.at = event.at;
     record.node = event.node;
-    record.words = static_cast<std::uint32_t>(words_.size());
-    if (event.cause != 0) record.cause_back = static_cast<std::uint32_t>(event.number - event.cause);
-    if (const auto* message = std::get_if<MessageEvent>(&event.what)) return write_message(world, *message, record);
+    record.word_offset = static_cast<std::uint32_t>(words_.size());
+    if (event.cause != 0) record.cause_distance = static_cast<std::uint32_t>(event.number - event.cause);
+    if (const auto* message = std::get_if<sim::MessageEvent>(&event.payload))
+        return write_message(world, *message, record);
 
     if (event.node < world.servers.size()) {
         record.state = state_of(world.servers[event.node]);
         record.term = world.servers[event.node].node.current_term;
     }
-    if (const auto* acted = std::get_if<NodeActed>(&event.what)) {
-        if (acted->waits_for_disk) record.state |= Record::kWaits;
-        if (!acted->says_why) record.state |= Record::kNoRule;
-        return write_deed(world, acted->event, record);
+    if (const auto* acted = std::get_if<sim::NodeActed>(&event.payload)) {
+        if (acted->waits_for_disk) record.state |= Record::kWaitsForDisk;
+        if (!acted->has_rule) record.state |= Record::kNoRule;
+        return write_node_event(world, acted->event, record);
     }
     write_other(world, event, record);
 }
 
-void Page::write_other(const World& world, const TraceEvent& event, Record& record) {
-    if (const auto* fired = std::get_if<TimerFiredEvent>(&event.what)) {
+void Page::write_other(const sim::World& world, const sim::TraceEvent& event, Record& record) {
+    if (const auto* fired = std::get_if<sim::TimerFiredEvent>(&event.payload)) {
         record.kind = Record::Kind::Timer;
-        record.what = static_cast<std::uint8_t>(fired->timer);
-        if (fired->by_hand) record.flags |= Record::kByHand;
-    } else if (const auto* written = std::get_if<DiskWritten>(&event.what)) {
+        record.subkind = static_cast<std::uint8_t>(fired->timer);
+        if (fired->manual) record.flags |= Record::kManual;
+    } else if (const auto* written = std::get_if<sim::DiskWritten>(&event.payload)) {
         record.kind = Record::Kind::Disk;
         record.term = written->term;
         record.last = written->last_index;
         record.peer = written->voted_for;
-    } else if (const auto* client = std::get_if<ClientEvent>(&event.what)) {
+    } else if (const auto* client = std::get_if<sim::ClientEvent>(&event.payload)) {
         record.kind = Record::Kind::Client;
-        record.what = static_cast<std::uint8_t>(client->kind);
+        record.subkind = static_cast<std::uint8_t>(client->kind);
         record.client = client->client;
         record.peer = client->node;
-        if (client->of_load) record.flags |= Record::kOfLoad;
-        std::uint64_t* word = words_.room_for(kMostWords);
+        if (client->from_load) record.flags |= Record::kFromLoad;
+        std::uint64_t* word = words_.prepare(kMaxRecordWords);
         *word++ = static_cast<std::uint64_t>(client->command.op);
         *word++ = static_cast<std::uint64_t>(client->command.number);
         *word++ = client->request;
         *word++ = static_cast<std::uint64_t>(client->result);
         words_.end_at(word);
     } else {
-        record.kind = Record::Kind::Taken;
-        const auto& taken = std::get<InputTaken>(event.what);
-        record.what = static_cast<std::uint8_t>(taken.input.index());
-        if (world.config.pace == Pace::ByHand) record.flags |= Record::kByHand;
-        if (taken.same_action) record.flags |= Record::kSameAction;
-        record.words = static_cast<std::uint32_t>(inputs_.size());
-        inputs_.push_back({taken.input, taken.undone, taken.timing_before, named(taken.message), sim::cuts_of(world),
-                           sim::groups_of(world)});
+        record.kind = Record::Kind::Input;
+        const auto& applied = std::get<sim::InputApplied>(event.payload);
+        record.subkind = static_cast<std::uint8_t>(applied.input.index());
+        if (world.config.time_mode == sim::TimeMode::Manual) record.flags |= Record::kManual;
+        if (applied.same_action) record.flags |= Record::kSameAction;
+        record.word_offset = static_cast<std::uint32_t>(inputs_.size());
+        inputs_.push_back({applied.input, applied.unsaved, applied.timing_before, make_message_ref(applied.message),
+                           sim::cuts_of(world), sim::groups_of(world)});
     }
 }
 
-void Page::write_deed(const World& world, const raft::NodeEvent& event, Record& record) {
-    record.kind = Record::Kind::Deed;
-    record.what = static_cast<std::uint8_t>(event.kind);
+void Page::write_node_event(const sim::World& world, const raft::NodeEvent& event, Record& record) {
+    record.kind = Record::Kind::NodeEvent;
+    record.subkind = static_cast<std::uint8_t>(event.kind);
     record.term = event.term;
     record.peer = event.peer;
     record.last = event.index;
     record.first = event.first != 0 ? event.first : event.index;
-    record.rule = event.by.rule;
-    if (event.by.held) record.flags |= Record::kHeld;
-    // In a run that another program recorded, it is not known to whom a leader sends.
-    if (!world.config.told) record.flags |= flags_of_sending(world.servers[record.node].node, event.kind);
-    if (event.again) record.state |= Record::kAgain;
-    std::uint64_t* const words = words_.room_for(kMostWords);
+    record.rule = event.reason.rule;
+    if (event.reason.held) record.flags |= Record::kHeld;
+    // An imported trace does not say to whom a leader sends.
+    if (!world.config.imported) record.flags |= send_flags(world.servers[record.node].node, event.kind);
+    if (event.repeated) record.state |= Record::kRepeated;
+    std::uint64_t* const words = words_.prepare(kMaxRecordWords);
     std::uint64_t* word = words;
-    for (const raft::FactValue& fact : event.by.why())
+    for (const raft::FactValue& fact : event.reason.used_facts())
         *word++ = fact.word();
     record.body = static_cast<std::uint8_t>(word - words);
     if (event.refused_by) {
@@ -171,43 +173,43 @@ void Page::write_deed(const World& world, const raft::NodeEvent& event, Record& 
     words_.end_at(word);
 }
 
-void Page::write_message(const World& world, const MessageEvent& event, Record& record) {
-    const InFlight& in_flight = event.in_flight;
+void Page::write_message(const sim::World& world, const sim::MessageEvent& event, Record& record) {
+    const sim::InFlight& in_flight = event.in_flight;
     const raft::Message& message = in_flight.message;
     record.kind = Record::Kind::Message;
-    record.what = static_cast<std::uint8_t>(event.kind);
+    record.subkind = static_cast<std::uint8_t>(event.kind);
     record.term = message.term;
     record.body = static_cast<std::uint8_t>(message.body.index());
-    const bool sent = event.kind == MessageEvent::Kind::Sent;
+    const bool sent = event.kind == sim::MessageEvent::Kind::Sent;
     record.node = sent ? message.from : message.to;
     record.peer = sent ? message.to : message.from;
     if (message.from == raft::kClientSide) record.flags |= Record::kFromClient;
-    if (in_flight.lost || event.kind == MessageEvent::Kind::Lost) record.flags |= Record::kLost;
-    if (in_flight.duplicate) record.flags |= Record::kSecond;
+    if (in_flight.lost || event.kind == sim::MessageEvent::Kind::Lost) record.flags |= Record::kLost;
+    if (in_flight.duplicate) record.flags |= Record::kDuplicate;
     if (message.from < world.servers.size()) record.state = state_of(world.servers[message.from]);
-    const MessageSigns signs = signs_of(message.body);
-    record.first = signs.first;
-    record.last = signs.last;
-    record.client = signs.client;
-    if (signs.positive) record.flags |= Record::kPositive;
-    std::uint64_t* word = words_.room_for(kMostWords);
+    const sim::MessageSummary summary = sim::summarize(message.body);
+    record.first = summary.first;
+    record.last = summary.last;
+    record.client = summary.client;
+    if (summary.positive) record.flags |= Record::kPositive;
+    std::uint64_t* word = words_.prepare(kMaxRecordWords);
     *word++ = in_flight.id;
     if (sent) *word++ = static_cast<std::uint64_t>(in_flight.due);
-    if (event.kind == MessageEvent::Kind::Lost) *word++ = static_cast<std::uint64_t>(event.lost_by);
+    if (event.kind == sim::MessageEvent::Kind::Lost) *word++ = static_cast<std::uint64_t>(event.lost_by);
     words_.end_at(word);
 }
 
-raft::NodeEvent Page::deed_of(const Record& record) const {
-    assert(record.kind == Record::Kind::Deed);
-    raft::NodeEvent event(static_cast<raft::NodeEventKind>(record.what), record.term,
+raft::NodeEvent Page::node_event_of(const Record& record) const {
+    assert(record.kind == Record::Kind::NodeEvent);
+    raft::NodeEvent event(static_cast<raft::NodeEventKind>(record.subkind), record.term,
                           {.rule = record.rule, .held = record.is(Record::kHeld)});
     event.peer = record.peer;
     event.index = record.last;
     event.first = record.first;
-    event.again = (record.state & Record::kAgain) != 0;
-    std::size_t word = record.words;
+    event.repeated = (record.state & Record::kRepeated) != 0;
+    std::size_t word = record.word_offset;
     for (std::uint8_t i = 0; i < record.body; ++i)
-        event.by.facts[i] = raft::FactValue::from_word(words_[word++]);
+        event.reason.facts[i] = raft::FactValue::from_word(words_[word++]);
     if (record.is(Record::kRefusal)) event.refused_by = static_cast<raft::Rule>(words_[word++]);
     if (record.is(Record::kIgnored)) event.ignored = raft::RuleSet(words_[word++]);
     if (!is_about_entry(record)) return event;
@@ -220,38 +222,38 @@ raft::NodeEvent Page::deed_of(const Record& record) const {
     return event;
 }
 
-raft::NodeSet Page::stores_of(const Record& record) const {
-    if (record.kind != Record::Kind::Deed || record.last == 0 || !speaks_of_storing(record.rule)) return {};
+raft::NodeSet Page::holders_of(const Record& record) const {
+    if (record.kind != Record::Kind::NodeEvent || record.last == 0 || !depends_on_holders(record.rule)) return {};
     raft::NodeSet set;
-    const std::size_t before =
+    const std::size_t skipped_words =
         record.body + (record.is(Record::kRefusal) ? 1U : 0U) + (record.is(Record::kIgnored) ? 1U : 0U);
-    const std::uint64_t bits = words_[record.words + before + kEntryWords];
-    for (NodeId node = 0; node < raft::kMaxNodes; ++node) {
+    const std::uint64_t bits = words_[record.word_offset + skipped_words + kEntryWords];
+    for (raft::NodeId node = 0; node < raft::kMaxNodes; ++node) {
         if ((bits >> node & 1U) != 0) set.insert(node);
     }
     return set;
 }
 
-ClientEvent Page::client_of(const Record& record) const {
+sim::ClientEvent Page::client_of(const Record& record) const {
     assert(record.kind == Record::Kind::Client);
-    const std::uint64_t* word = &words_[record.words];
-    return {.kind = static_cast<ClientEvent::Kind>(record.what),
+    const std::uint64_t* word = &words_[record.word_offset];
+    return {.kind = static_cast<sim::ClientEvent::Kind>(record.subkind),
             .client = record.client,
             .request = static_cast<raft::RequestNumber>(word[2]),
             .command = {static_cast<raft::Op>(word[0]), static_cast<std::int64_t>(word[1])},
             .node = record.peer,
             .result = static_cast<std::int64_t>(word[3]),
-            .of_load = record.is(Record::kOfLoad)};
+            .from_load = record.is(Record::kFromLoad)};
 }
 
-std::size_t Page::memory() const {
+std::size_t Page::memory_usage() const {
     return sizeof(*this) + records_.capacity() * sizeof(Record) + words_.capacity() * sizeof(std::uint64_t) +
-           inputs_.capacity() * sizeof(Taken);
+           inputs_.capacity() * sizeof(StoredInput);
 }
 
 void Page::reserve_like(const Page& other) {
-    sim::reserve_like(records_, other.records_);
-    sim::reserve_like(words_, other.words_);
+    reserve_for(records_, other.records_);
+    reserve_for(words_, other.words_);
 }
 
 void Page::shrink_to_fit() {
@@ -260,4 +262,4 @@ void Page::shrink_to_fit() {
     shrink(inputs_);
 }
 
-} // namespace sim
+} // namespace history

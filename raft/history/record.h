@@ -1,98 +1,147 @@
-// What a chronicle keeps of an event: a few numbers side by side, so that millions of them can be held and looked
-// through.
+// Packed records of events, and the pages that store them.
 #pragma once
 
+#include <algorithm>
+#include <cassert>
+#include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <span>
+#include <utility>
 #include <variant>
 #include <vector>
 
 #include "raft/core/events.h"
 #include "raft/core/node.h"
-#include "raft/history/record_words.h"
-#include "raft/sim/groups.h"
 #include "raft/sim/input.h"
+#include "raft/sim/network.h"
 #include "raft/sim/trace.h"
+#include "raft/sim/world.h"
 
-namespace sim {
+namespace history {
 
-// One event, packed. What its kind needs beyond these numbers lies in the words of its page.
+// Contiguous storage for the 64-bit words of a page's records.
+
+// Like a vector, but it reserves space once per record and does not zero it. With millions of records, those would be
+// the main costs of writing.
+class RecordWords {
+  public:
+    std::size_t size() const { return size_; }
+    const std::uint64_t& operator[](std::size_t i) const {
+        assert(i < size_);
+        return words_[i];
+    }
+
+    // Returns space for up to `max_words` words. Call end_at() afterwards with the end of what was written.
+    std::uint64_t* prepare(std::size_t max_words) {
+        if (capacity_ - size_ < max_words) reallocate(std::max(2 * capacity_, size_ + max_words));
+        return words_.get() + size_;
+    }
+    void end_at(const std::uint64_t* end) {
+        size_ = static_cast<std::size_t>(end - words_.get());
+        assert(size_ <= capacity_);
+    }
+
+    std::size_t capacity() const { return capacity_; }
+    void reserve(std::size_t capacity) {
+        if (capacity > capacity_) reallocate(capacity);
+    }
+    void shrink_to_fit() { reallocate(size_); }
+
+  private:
+    void reallocate(std::size_t capacity) {
+        auto words = std::make_unique_for_overwrite<std::uint64_t[]>(capacity);
+        std::copy_n(words_.get(), size_, words.get());
+        words_ = std::move(words);
+        capacity_ = capacity;
+    }
+
+    std::unique_ptr<std::uint64_t[]> words_;
+    std::size_t size_ = 0;
+    std::size_t capacity_ = 0;
+};
+
+// The compact form in which a history stores events, so that millions of them can be kept and searched.
+
+// One packed event. Any further data that its kind needs is stored in the words of its page.
 struct Record {
-    enum class Kind : std::uint8_t { Deed, Message, Timer, Disk, Client, Taken }; // Taken: an input
+    enum class Kind : std::uint8_t { NodeEvent, Message, Timer, Disk, Client, Input };
 
-    Time at = 0;
-    raft::Term term = 0;          // of the node, or the message
-    raft::Index first = 0;        // the entries that it is about, from
-    raft::Index last = 0;         // to; 0 where there are none
-    std::uint32_t cause_back = 0; // its cause is the event with this many less; 0 where no event caused it
-    std::uint32_t words = 0;      // where its own begin in the page
-    raft::ClientId client = 0;    // where a client has to do with it
-    Kind kind = Kind::Deed;
-    std::uint8_t what = 0;       // NodeEventKind, MessageEvent::Kind, raft::Timer, ClientEvent::Kind, or index in Input
-    NodeId node = raft::kNobody; // who it happened to
-    NodeId peer =
-        raft::kNobody; // the other one: whom a node's deed concerns, a message's other end, whom a client asks
-    raft::Rule rule{}; // Deed: by which rule
+    sim::Time at = 0;
+    raft::Term term = 0;              // the node's or the message's term
+    raft::Index first = 0;            // the first entry that it refers to
+    raft::Index last = 0;             // the last entry; 0 if there are none
+    std::uint32_t cause_distance = 0; // this event's number minus that of its cause; 0 if it has no cause
+    std::uint32_t word_offset = 0;    // the index of its first word in the page
+    raft::ClientId client = 0;        // the client involved, if any
+    Kind kind = Kind::NodeEvent;
+    std::uint8_t subkind = 0; // NodeEventKind, MessageEvent::Kind, raft::Timer, ClientEvent::Kind, or index in Input
+    raft::NodeId node = raft::kNobody; // the affected node
+    raft::NodeId peer = raft::kNobody; // the other node in a node event, a message's other end, or a client's target
+    raft::Rule rule{};                 // NodeEvent: the deciding rule
     std::uint8_t flags = 0;
-    std::uint8_t body = 0; // Message: index in raft::Body; Deed: how many facts there are
-    // Of the node and its deed after the event, or of a message's sender when it was sent.
+    std::uint8_t body = 0; // Message: the index in raft::Body; NodeEvent: the number of facts
+    // The state of the node after the event, or of a message's sender when it was sent.
     std::uint8_t state = 0;
 
-    // flags
-    static constexpr std::uint8_t kHeld = 1;        // Deed: the rule's condition was true
-    static constexpr std::uint8_t kSameAction = 1;  // Taken: part of the same user action as the one before
-    static constexpr std::uint8_t kLost = 2;        // Message: it will be lost, or is
-    static constexpr std::uint8_t kSecond = 4;      // Message: the network's second copy
-    static constexpr std::uint8_t kAlone = 4;       // Deed: a leader has nobody to send its heartbeat to
-    static constexpr std::uint8_t kSnapshot = 8;    // Deed: a follower gets a snapshot instead of the heartbeat
-    static constexpr std::uint8_t kInParts = 16;    // Deed: one part of a snapshot is sent
+    // Bits of `flags`.
+    static constexpr std::uint8_t kHeld = 1;        // NodeEvent: the rule's condition was true
+    static constexpr std::uint8_t kSameAction = 1;  // Input: part of the same user action as the previous input
+    static constexpr std::uint8_t kLost = 2;        // Message: it is or will be lost
+    static constexpr std::uint8_t kDuplicate = 4;   // Message: the network's second copy
+    static constexpr std::uint8_t kAlone = 4;       // NodeEvent: a leader has nobody to send its heartbeat to
+    static constexpr std::uint8_t kSnapshot = 8;    // NodeEvent: a follower gets a snapshot instead of the heartbeat
+    static constexpr std::uint8_t kInParts = 16;    // NodeEvent: one part of a snapshot is sent
     static constexpr std::uint8_t kPositive = 8;    // Message: a reply that grants, accepts, or answers
-    static constexpr std::uint8_t kByHand = 16;     // Timer: the user let it fire; Taken: time stands still
+    static constexpr std::uint8_t kManual = 16;     // Timer: the user fired it; Input: in manual mode
     static constexpr std::uint8_t kFromClient = 32; // Message: it was sent by a client
-    static constexpr std::uint8_t kOfLoad = 2;      // Client: the request is one of a steady load
-    static constexpr std::uint8_t kRefusal = 64;    // Deed: a vote was refused, and the voter said by which rule
-    static constexpr std::uint8_t kIgnored = 128;   // Deed: rules that are switched off were not kept to
-    // state
+    static constexpr std::uint8_t kFromLoad = 2;    // Client: the request belongs to a steady load
+    static constexpr std::uint8_t kRefusal = 64;    // NodeEvent: a vote was refused, and the voter gave the rule
+    static constexpr std::uint8_t kIgnored = 128;   // NodeEvent: disabled rules were ignored
+    // Bits of `state`.
     static constexpr std::uint8_t kRole = 3;
     static constexpr std::uint8_t kUp = 4;
     static constexpr std::uint8_t kPaused = 8;
-    static constexpr std::uint8_t kWaits = 16;  // Deed: it waits for a slow disk
-    static constexpr std::uint8_t kAgain = 32;  // Deed: it is told once more
-    static constexpr std::uint8_t kNoRule = 64; // Deed: by which rule was not told, and `rule` says nothing
+    static constexpr std::uint8_t kWaitsForDisk = 16; // NodeEvent: it waits for a slow disk
+    static constexpr std::uint8_t kRepeated = 32;     // NodeEvent: it repeats an earlier event
+    static constexpr std::uint8_t kNoRule = 64;       // NodeEvent: no rule was reported, so `rule` is meaningless
 
     bool is(std::uint8_t flag) const { return (flags & flag) != 0; }
-    bool is(raft::NodeEventKind deed) const { return kind == Kind::Deed && what == static_cast<std::uint8_t>(deed); }
-    bool is(MessageEvent::Kind way) const { return kind == Kind::Message && what == static_cast<std::uint8_t>(way); }
-    template <class Act>
-    bool is_taken() const {
-        return kind == Kind::Taken && what == Input(Act{}).index();
+    bool is(raft::NodeEventKind event_kind) const {
+        return kind == Kind::NodeEvent && subkind == static_cast<std::uint8_t>(event_kind);
+    }
+    bool is(sim::MessageEvent::Kind message_kind) const {
+        return kind == Kind::Message && subkind == static_cast<std::uint8_t>(message_kind);
+    }
+    template <class InputType>
+    bool is_input() const {
+        return kind == Kind::Input && subkind == sim::Input(InputType{}).index();
     }
     raft::Role role() const { return static_cast<raft::Role>(state & kRole); }
     bool up() const { return (state & kUp) != 0; }
     bool paused() const { return (state & kPaused) != 0; }
-    bool waits() const { return (state & kWaits) != 0; }
-    bool says_why() const { return (state & kNoRule) == 0; }
+    bool waits_for_disk() const { return (state & kWaitsForDisk) != 0; }
+    bool has_rule() const { return (state & kNoRule) == 0; }
 };
 
-struct Server;
-// As Record::state has it.
-std::uint8_t state_of(const Server& server);
+// Returns the server's state in the format of Record::state.
+std::uint8_t state_of(const sim::Server& server);
 
-// Which message an input is about: a reader cannot know it by its number.
-struct NamedMessage {
+// Describes the message that an input refers to, since its id means nothing to a reader.
+struct MessageRef {
     std::uint8_t body = 0; // index in raft::Body
-    NodeId from = raft::kNobody;
-    NodeId to = raft::kNobody;
+    raft::NodeId from = raft::kNobody;
+    raft::NodeId to = raft::kNobody;
 };
 
-// Records of one stretch of a run, in order. The numbers of their events follow one another.
+// The records of a contiguous range of events, in order.
 class Page {
   public:
     explicit Page(std::uint64_t first_number = 1) : first_number_(first_number) {}
 
-    // Writes down the next event.
-    void write(const World& world, const TraceEvent& event);
+    // Appends the next event.
+    void write(const sim::World& world, const sim::TraceEvent& event);
 
     std::size_t size() const { return records_.size(); }
     std::span<const Record> records() const { return records_; }
@@ -102,49 +151,57 @@ class Page {
     }
     std::uint64_t first_number() const { return first_number_; }
     std::uint64_t cause_of(const Record& record) const {
-        return record.cause_back == 0 ? 0 : number_of(record) - record.cause_back;
+        return record.cause_distance == 0 ? 0 : number_of(record) - record.cause_distance;
     }
 
-    // What of a record lies in the words; `record` is one of this page, of the kind that has it.
-    MessageId message_of(const Record& record) const { return words_[record.words]; }
-    Time due_of(const Record& record) const { return static_cast<Time>(words_[record.words + 1]); }      // Sent
-    LostBy lost_by(const Record& record) const { return static_cast<LostBy>(words_[record.words + 1]); } // Lost
-    const Input& input_of(const Record& record) const { return inputs_[record.words].input; }
-    const Undone& undone_of(const Record& record) const { return inputs_[record.words].undone; }
-    const Timing& timing_before(const Record& record) const { return inputs_[record.words].timing_before; } // SetTiming
-    // Taken: nothing where it is about no message.
-    const std::optional<NamedMessage>& message_meant(const Record& record) const {
-        return inputs_[record.words].message;
+    // Accessors for the data stored outside a record. `record` must belong to this page and be of the matching kind.
+    sim::MessageId message_of(const Record& record) const { return words_[record.word_offset]; }
+    sim::Time due_of(const Record& record) const {
+        return static_cast<sim::Time>(words_[record.word_offset + 1]);
+    } // Sent
+    sim::LostBy lost_by(const Record& record) const {
+        return static_cast<sim::LostBy>(words_[record.word_offset + 1]);
+    } // Lost
+    const sim::Input& input_of(const Record& record) const { return inputs_[record.word_offset].input; }
+    const sim::UnsavedState& unsaved_state_of(const Record& record) const {
+        return inputs_[record.word_offset].unsaved;
     }
-    // Taken: which links are cut from then on, and who talks to whom.
-    const Cuts& cuts_of(const Record& record) const { return inputs_[record.words].cuts; }
-    const Groups& groups_of(const Record& record) const { return inputs_[record.words].groups; }
-    raft::NodeEvent deed_of(const Record& record) const; // its entry: the one that it is about, where there is one
-    raft::NodeSet stores_of(const Record& record) const; // who had the entry in question, as far as the node knew
-    ClientEvent client_of(const Record& record) const;
+    const sim::Timing& timing_before(const Record& record) const {
+        return inputs_[record.word_offset].timing_before;
+    } // SetTiming
+    // For an input: nullopt if it refers to no message.
+    const std::optional<MessageRef>& referenced_message(const Record& record) const {
+        return inputs_[record.word_offset].message;
+    }
+    // For an input: the cuts and the groups of connected nodes after it.
+    const sim::Cuts& cuts_of(const Record& record) const { return inputs_[record.word_offset].cuts; }
+    const sim::Groups& groups_of(const Record& record) const { return inputs_[record.word_offset].groups; }
+    raft::NodeEvent node_event_of(const Record& record) const; // includes the entry that the event refers to, if any
+    raft::NodeSet holders_of(const Record& record) const;      // the nodes that had the entry, as far as the node knew
+    sim::ClientEvent client_of(const Record& record) const;
 
-    std::size_t memory() const;
-    // Before writing: about as much will come as is in the other. And after it.
+    std::size_t memory_usage() const;
+    // reserve_like() prepares for about as much data as `other` holds. Call shrink_to_fit() after the last write.
     void reserve_like(const Page& other);
     void shrink_to_fit();
 
   private:
-    void write_deed(const World& world, const raft::NodeEvent& event, Record& record);
-    void write_message(const World& world, const MessageEvent& event, Record& record);
-    void write_other(const World& world, const TraceEvent& event, Record& record);
+    void write_node_event(const sim::World& world, const raft::NodeEvent& event, Record& record);
+    void write_message(const sim::World& world, const sim::MessageEvent& event, Record& record);
+    void write_other(const sim::World& world, const sim::TraceEvent& event, Record& record);
 
     std::uint64_t first_number_;
     std::vector<Record> records_;
     RecordWords words_;
-    struct Taken {
-        Input input;
-        Undone undone;
-        Timing timing_before;
-        std::optional<NamedMessage> message;
-        Cuts cuts;
-        Groups groups;
+    struct StoredInput {
+        sim::Input input;
+        sim::UnsavedState unsaved;
+        sim::Timing timing_before;
+        std::optional<MessageRef> message;
+        sim::Cuts cuts;
+        sim::Groups groups;
     };
-    std::vector<Taken> inputs_;
+    std::vector<StoredInput> inputs_;
 };
 
-} // namespace sim
+} // namespace history

@@ -4,17 +4,17 @@
 
 #include "raft/history/run.h"
 
-namespace sim {
+namespace history {
 
-inline Cursor replay(const Run& run, Place place) {
-    Cursor cursor = run.history(place.branch).keyframe_before(place.at).start;
-    cursor.play(run.line(place.branch), place.at);
+inline sim::Cursor replay(const Run& run, BranchTime position) {
+    sim::Cursor cursor = run.history(position.branch).keyframe_before(position.at).start;
+    cursor.play(run.inputs(position.branch), position.at);
     return cursor;
 }
 
 // The state just before anything happened at that time.
-inline Cursor replay_before(const Run& run, Place place) {
-    return place.at == 0 ? Cursor(run.config()) : replay(run, {place.branch, place.at - 1});
+inline sim::Cursor replay_before(const Run& run, BranchTime position) {
+    return position.at == 0 ? sim::Cursor(run.config()) : replay(run, {position.branch, position.at - 1});
 }
 
-} // namespace sim
+} // namespace history

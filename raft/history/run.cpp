@@ -4,77 +4,79 @@
 #include <cassert>
 #include <iterator>
 
-namespace sim {
+namespace history {
 namespace {
 
 constexpr std::size_t kAll = ~std::size_t{0};
 
-// Those of the first `count` inputs of a branch that are its own and not inherited.
-std::span<const TimedInput> own_among_first(std::size_t count, const Run::Branch& branch) {
-    const std::span<const TimedInput> own = branch.inputs;
-    return count > branch.inherited ? own.first(std::min(own.size(), count - branch.inherited)) : own.first(0);
+// Returns those of a branch's first `count` inputs that are not inherited.
+std::span<const sim::TimedInput> own_inputs_among_first(std::size_t count, const Run::Branch& branch) {
+    const std::span<const sim::TimedInput> own_inputs = branch.inputs;
+    return count > branch.inherited ? own_inputs.first(std::min(own_inputs.size(), count - branch.inherited))
+                                    : own_inputs.first(0);
 }
 
 } // namespace
 
-Run::Run(const Config& config, std::vector<TimedInput> inputs) : config_(config) {
-    begin(std::move(inputs));
+Run::Run(const sim::Config& config, std::vector<sim::TimedInput> inputs) : config_(config) {
+    add_root(std::move(inputs));
 }
 
-Run Run::with_inputs(BranchId branch, std::vector<TimedInput> inputs) const {
-    const Line before = line(branch);
+Run Run::with_inputs(BranchId branch, std::vector<sim::TimedInput> new_inputs) const {
+    const sim::InputSequence old_inputs = inputs(branch);
     std::size_t same = 0;
-    while (same < before.size() && same < inputs.size() && before[same] == inputs[same])
+    while (same < old_inputs.size() && same < new_inputs.size() && old_inputs[same] == new_inputs[same])
         ++same;
-    Time parts = history(branch).known_until() + 1;
-    if (same < before.size()) parts = std::min(parts, before[same].at);
-    if (same < inputs.size()) parts = std::min(parts, inputs[same].at);
+    sim::Time diverges_at = history(branch).known_until() + 1;
+    if (same < old_inputs.size()) diverges_at = std::min(diverges_at, old_inputs[same].at);
+    if (same < new_inputs.size()) diverges_at = std::min(diverges_at, new_inputs[same].at);
     Run other(config_);
     other.branches_.clear();
-    Branch& only = *other.branches_[other.add({.inputs = std::move(inputs)})];
-    const Line line(only.inputs);
-    only.history = parts > 0 ? history(branch).fork(parts - 1, line) : History(config_);
+    Branch& only = *other.branches_[other.add({.inputs = std::move(new_inputs)})];
+    const sim::InputSequence sequence(only.inputs);
+    only.history = diverges_at > 0 ? history(branch).fork(diverges_at - 1, sequence) : History(config_);
     only.history->identity_ = only.identity;
-    only.history->play_on(line, only.history->known_until(), 1); // inputs at the time at which it starts
+    only.history->extend(sequence, only.history->known_until(), 1); // inputs at the time at which it starts
     return other;
 }
 
 BranchId Run::add(Branch branch) {
-    if (!std::ranges::is_sorted(branch.inputs, {}, &TimedInput::at)) {
-        std::ranges::stable_sort(branch.inputs, {}, &TimedInput::at);
+    if (!std::ranges::is_sorted(branch.inputs, {}, &sim::TimedInput::at)) {
+        std::ranges::stable_sort(branch.inputs, {}, &sim::TimedInput::at);
     }
     branch.identity = Identity::make();
     branches_.push_back(std::make_unique<Branch>(std::move(branch)));
     return branches_.size() - 1;
 }
 
-BranchId Run::begin(std::vector<TimedInput> inputs, std::string name) {
+BranchId Run::add_root(std::vector<sim::TimedInput> inputs, std::string name) {
     const BranchId id = add({.name = std::move(name), .parent = std::nullopt, .inputs = std::move(inputs)});
     open(id);
     return id;
 }
 
-BranchId Run::fork(Place from, std::vector<TimedInput> inputs, std::string name) {
+BranchId Run::fork(BranchTime from, std::vector<sim::TimedInput> inputs, std::string name) {
     return add({.name = std::move(name),
                 .parent = from.branch,
-                .leaves_at = from.at,
+                .forked_at = from.at,
                 .inherited = inputs_until(from),
                 .inputs = std::move(inputs)});
 }
 
-BranchId Run::fork_before(BranchId branch, std::size_t input, std::vector<TimedInput> then) {
-    const Line all = line(branch);
-    assert(input < all.size() || !then.empty());
-    Time at = input < all.size() ? all[input].at : kNever;
-    if (!then.empty()) at = std::min(at, then.front().at);
-    // The new branch leaves just before that time, so it needs its own copy of the inputs at the same time that stay.
+BranchId Run::fork_before(BranchId branch, std::size_t input, std::vector<sim::TimedInput> replacement) {
+    const sim::InputSequence all = inputs(branch);
+    assert(input < all.size() || !replacement.empty());
+    sim::Time at = input < all.size() ? all[input].at : sim::kNever;
+    if (!replacement.empty()) at = std::min(at, replacement.front().at);
+    // The new branch forks just before that time, so it needs its own copy of the remaining inputs at that time.
     const std::size_t shared = all.count_until(at - 1);
-    std::vector<TimedInput> own;
+    std::vector<sim::TimedInput> own_inputs;
     for (std::size_t i = shared; i < input; ++i)
-        own.push_back(all[i]);
-    own.insert(own.end(), std::make_move_iterator(then.begin()), std::make_move_iterator(then.end()));
-    if (at > 0) return fork({branch, at - 1}, std::move(own));
-    return begin(std::move(own));
+        own_inputs.push_back(all[i]);
+    own_inputs.insert(own_inputs.end(), std::make_move_iterator(replacement.begin()),
+                      std::make_move_iterator(replacement.end()));
+    if (at > 0) return fork({branch, at - 1}, std::move(own_inputs));
+    return add_root(std::move(own_inputs));
 }
 
 bool Run::drop_newest(BranchId branch) {
@@ -85,87 +87,88 @@ bool Run::drop_newest(BranchId branch) {
     return true;
 }
 
-Line Run::line(BranchId id) const {
-    std::vector<std::span<const TimedInput>> pieces; // the newest first
+sim::InputSequence Run::inputs(BranchId id) const {
+    std::vector<std::span<const sim::TimedInput>> segments; // the newest first
     std::size_t count = kAll;
-    for (std::optional<BranchId> at = id; at && count > 0; at = branches_[*at]->parent) {
-        const Branch& branch = *branches_[*at];
-        pieces.push_back(own_among_first(count, branch));
+    for (std::optional<BranchId> current = id; current && count > 0; current = branches_[*current]->parent) {
+        const Branch& branch = *branches_[*current];
+        segments.push_back(own_inputs_among_first(count, branch));
         count = std::min(count, branch.inherited);
     }
-    Line line;
-    for (auto piece = pieces.rbegin(); piece != pieces.rend(); ++piece)
-        line.append(*piece);
-    return line;
+    sim::InputSequence sequence;
+    for (auto segment = segments.rbegin(); segment != segments.rend(); ++segment)
+        sequence.append(*segment);
+    return sequence;
 }
 
-// Searches from the end, where the place nearly always is, and so avoids building the whole line.
-std::size_t Run::inputs_until(Place place) const {
+// Searches from the end, where the position nearly always is, and so avoids building the whole input sequence.
+std::size_t Run::inputs_until(BranchTime position) const {
     std::size_t count = kAll;
-    for (std::optional<BranchId> at = place.branch; at && count > 0; at = branches_[*at]->parent) {
-        const Branch& branch = *branches_[*at];
-        const auto own = own_among_first(count, branch);
-        if (!own.empty() && own.front().at <= place.at) {
-            const auto after = std::ranges::upper_bound(own, place.at, {}, &TimedInput::at);
-            return branch.inherited + static_cast<std::size_t>(after - own.begin());
+    for (std::optional<BranchId> current = position.branch; current && count > 0;
+         current = branches_[*current]->parent) {
+        const Branch& branch = *branches_[*current];
+        const auto own_inputs = own_inputs_among_first(count, branch);
+        if (!own_inputs.empty() && own_inputs.front().at <= position.at) {
+            const auto after = std::ranges::upper_bound(own_inputs, position.at, {}, &sim::TimedInput::at);
+            return branch.inherited + static_cast<std::size_t>(after - own_inputs.begin());
         }
         count = std::min(count, branch.inherited);
     }
     return 0;
 }
 
-std::size_t Run::inputs_after(Place place) const {
-    const Branch& branch = *branches_[place.branch];
-    return branch.inherited + branch.inputs.size() - inputs_until(place);
+std::size_t Run::inputs_after(BranchTime position) const {
+    const Branch& branch = *branches_[position.branch];
+    return branch.inherited + branch.inputs.size() - inputs_until(position);
 }
 
-std::optional<BranchId> Run::leaves(BranchId id) const {
+std::optional<BranchId> Run::forked_from(BranchId id) const {
     const Branch& branch = *branches_[id];
-    std::optional<BranchId> left = branch.parent;
-    while (left && branches_[*left]->parent && branch.leaves_at < branches_[*left]->leaves_at)
-        left = branches_[*left]->parent;
-    return left;
+    std::optional<BranchId> origin = branch.parent;
+    while (origin && branches_[*origin]->parent && branch.forked_at < branches_[*origin]->forked_at)
+        origin = branches_[*origin]->parent;
+    return origin;
 }
 
-// A branch always has a higher number than the one that it leaves, so one pass in order finds them all.
+// A branch always has a higher id than the one it was forked from, so one pass in order finds them all.
 std::vector<BranchId> Run::with_descendants(BranchId id) const {
     std::vector<BranchId> found{id};
     for (BranchId later = id + 1; later < branches_.size(); ++later) {
-        const auto left = leaves(later);
-        if (!branches_[later]->away && left && std::ranges::binary_search(found, *left)) found.push_back(later);
+        const auto origin = forked_from(later);
+        if (!branches_[later]->deleted && origin && std::ranges::binary_search(found, *origin)) found.push_back(later);
     }
     return found;
 }
 
-void Run::set_away(const std::vector<BranchId>& branches, bool away) {
+void Run::set_deleted(const std::vector<BranchId>& branches, bool deleted) {
     for (const BranchId id : branches)
-        branches_[id]->away = away;
+        branches_[id]->deleted = deleted;
 }
 
 // Replaces the branch with the higher number by its parent until both are the same.
-Time Run::common_until(BranchId a, BranchId b) const {
-    Time common = kNever;
+sim::Time Run::common_until(BranchId a, BranchId b) const {
+    sim::Time common = sim::kNever;
     while (a != b) {
         const Branch& later = *branches_[std::max(a, b)];
         if (!later.parent) return -1;
-        common = std::min(common, later.leaves_at);
+        common = std::min(common, later.forked_at);
         (a > b ? a : b) = *later.parent;
     }
     return common;
 }
 
-BranchId Run::record(Place place, const Input& input, bool same_action) {
-    at(place);
-    const auto leaves_after = [&](const std::unique_ptr<Branch>& other) {
-        return other->parent == place.branch && other->leaves_at >= place.at;
+BranchId Run::record(BranchTime position, const sim::Input& input, bool same_action) {
+    at(position);
+    const auto forks_later = [&](const std::unique_ptr<Branch>& other) {
+        return other->parent == position.branch && other->forked_at >= position.at;
     };
-    const bool goes_on = place.at == known_until(place.branch) && inputs_after(place) == 0 &&
-                         std::ranges::none_of(branches_, leaves_after);
-    const BranchId id = goes_on ? place.branch : fork(place);
+    const bool continues = position.at == known_until(position.branch) && inputs_after(position) == 0 &&
+                           std::ranges::none_of(branches_, forks_later);
+    const BranchId id = continues ? position.branch : fork(position);
     History& history = open(id);
-    branches_[id]->inputs.push_back({place.at, input, same_action});
-    history.take(branches_[id]->inputs.back());
-    history.play_on(line(id), place.at, 1);
+    branches_[id]->inputs.push_back({position.at, input, same_action});
+    history.apply_input(branches_[id]->inputs.back());
+    history.extend(inputs(id), position.at, 1);
     return id;
 }
 
@@ -174,63 +177,110 @@ History& Run::open(BranchId id) {
     if (branch.history) return *branch.history;
     // The parent nearly always knows the whole shared past.
     std::optional<BranchId> source = branch.parent;
-    Time known = -1;
+    sim::Time known = -1;
     const auto consider = [&](BranchId other) {
         if (!branches_[other]->history) return;
-        const Time shared = std::min(common_until(id, other), branches_[other]->history->known_until());
+        const sim::Time shared = std::min(common_until(id, other), branches_[other]->history->known_until());
         if (shared > known) source = other;
         known = std::max(known, shared);
     };
     if (source) consider(*source);
-    for (BranchId other = 0; other < branches_.size() && branch.parent && known < branch.leaves_at; ++other)
+    for (BranchId other = 0; other < branches_.size() && branch.parent && known < branch.forked_at; ++other)
         consider(other);
-    branch.history = known < 0 ? History(config_) : branches_[*source]->history->fork(known, line(id));
+    branch.history = known < 0 ? History(config_) : branches_[*source]->history->fork(known, inputs(id));
     branch.history->identity_ = branch.identity;
-    branch.history->play_on(line(id), branch.history->known_until(), 1); // inputs at the time at which it starts
+    branch.history->extend(inputs(id), branch.history->known_until(), 1); // inputs at the time at which it starts
     return *branch.history;
 }
 
-Time Run::known_until(BranchId id) const {
-    Time known = kNever;
+sim::Time Run::known_until(BranchId id) const {
+    sim::Time known = sim::kNever;
     const Branch* branch = branches_[id].get();
     for (; !branch->history; branch = branches_[*branch->parent].get())
-        known = std::min(known, branch->leaves_at);
+        known = std::min(known, branch->forked_at);
     return std::min(known, branch->history->known_until());
 }
 
-Time Run::next_event(Place place) const {
-    const History& known = history(place.branch);
-    assert(place.at <= known.known_until());
-    const std::uint64_t next = known.first_event_at(place.at + 1);
-    return next <= known.event_count() ? known.event(next).record.at : known.newest().next(line(place.branch));
+sim::Time Run::next_event(BranchTime position) const {
+    const History& known = history(position.branch);
+    assert(position.at <= known.known_until());
+    const std::uint64_t next = known.first_event_at(position.at + 1);
+    return next <= known.event_count() ? known.event(next).record.at
+                                       : known.newest().next_time(inputs(position.branch));
 }
 
-std::uint64_t Run::room() const {
+std::uint64_t Run::remaining_capacity() const {
     std::uint64_t recorded = 0;
     for (const auto& branch : branches_)
         recorded += branch->history ? branch->history->recorded_ : 0;
-    return most_events_ - std::min(recorded, most_events_);
+    return max_events_ - std::min(recorded, max_events_);
 }
 
-bool Run::play_towards(Place place, std::uint64_t most) {
-    History& history = open(place.branch);
-    if (place.at <= history.known_until()) return true;
-    most = std::min(most, room());
-    return most > 0 && history.play_on(line(place.branch), place.at, most);
+bool Run::play_towards(BranchTime position, std::uint64_t max_events) {
+    History& history = open(position.branch);
+    if (position.at <= history.known_until()) return true;
+    max_events = std::min(max_events, remaining_capacity());
+    return max_events > 0 && history.extend(inputs(position.branch), position.at, max_events);
 }
 
-const World& Run::at(Place place) {
-    assert(place.at >= 0 && place.branch < branches_.size());
-    while (!play_towards(place, ~std::uint64_t{0}) && !full()) {
+const sim::World& Run::at(BranchTime position) {
+    assert(position.at >= 0 && position.branch < branches_.size());
+    while (!play_towards(position, ~std::uint64_t{0}) && !full()) {
     }
-    const History& known = history(place.branch);
-    if (place.at >= known.known_until()) return known.newest_world();
-    const Cursor& keyframe = known.keyframe_before(place.at).start;
-    const bool goes_on = view_ && view_->branch == place.branch && view_->cursor.now() <= place.at &&
-                         view_->cursor.now() >= keyframe.now();
-    if (!goes_on) view_.emplace(View{place.branch, keyframe});
-    view_->cursor.play(line(place.branch), place.at);
+    const History& known = history(position.branch);
+    if (position.at >= known.known_until()) return known.newest_world();
+    const sim::Cursor& keyframe = known.keyframe_before(position.at).start;
+    const bool continues = view_ && view_->branch == position.branch && view_->cursor.now() <= position.at &&
+                           view_->cursor.now() >= keyframe.now();
+    if (!continues) view_.emplace(View{position.branch, keyframe});
+    view_->cursor.play(inputs(position.branch), position.at);
     return view_->cursor.world();
 }
 
-} // namespace sim
+namespace {
+
+// True if the events are the same apart from their numbers. The contents of entries and messages need no comparison:
+// they follow from the clients' requests.
+bool is_same(const RecordedEvent& ours, const RecordedEvent& theirs) {
+    const Record& a = ours.record;
+    const Record& b = theirs.record;
+    const bool same = a.at == b.at && a.term == b.term && a.first == b.first && a.last == b.last &&
+                      a.client == b.client && a.kind == b.kind && a.subkind == b.subkind && a.node == b.node &&
+                      a.peer == b.peer && a.rule == b.rule && a.flags == b.flags && a.body == b.body &&
+                      a.state == b.state;
+    if (!same) return false;
+    if (a.is(sim::MessageEvent::Kind::Sent)) return ours.page.due_of(a) == theirs.page.due_of(b);
+    if (a.is(sim::MessageEvent::Kind::Lost)) return ours.page.lost_by(a) == theirs.page.lost_by(b);
+    if (a.kind == Record::Kind::Input) return ours.page.input_of(a) == theirs.page.input_of(b);
+    if (a.kind != Record::Kind::Client) return true;
+    const sim::ClientEvent our_event = ours.page.client_of(a);
+    const sim::ClientEvent their_event = theirs.page.client_of(b);
+    return our_event.request == their_event.request && our_event.command == their_event.command &&
+           our_event.result == their_event.result;
+}
+
+} // namespace
+
+std::optional<Divergence> find_divergence(const Run& run, BranchId first, BranchId second, sim::Time until) {
+    const sim::Time common = run.common_until(first, second);
+    if (common == sim::kNever) return std::nullopt;
+    const sim::Time last = std::min({until, run.known_until(first), run.known_until(second)});
+    // Start at `common` itself: one of the branches may have an input at exactly that time.
+    const EventRange first_events = run.history(first).events(std::max<sim::Time>(common, 0), last);
+    const EventRange second_events = run.history(second).events(std::max<sim::Time>(common, 0), last);
+    auto ours = first_events.begin();
+    auto theirs = second_events.begin();
+    while (ours != first_events.end() && theirs != second_events.end() && is_same(*ours, *theirs)) {
+        ++ours;
+        ++theirs;
+    }
+    const sim::Time next_in_first = ours == first_events.end() ? sim::kNever : (*ours).record.at;
+    const sim::Time next_in_second = theirs == second_events.end() ? sim::kNever : (*theirs).record.at;
+    if (next_in_first == sim::kNever && next_in_second == sim::kNever) return std::nullopt;
+    Divergence divergence{.at = std::min(next_in_first, next_in_second), .in_first = {}, .in_second = {}};
+    if (next_in_first == divergence.at) divergence.in_first = (*ours).number();
+    if (next_in_second == divergence.at) divergence.in_second = (*theirs).number();
+    return divergence;
+}
+
+} // namespace history

@@ -1,5 +1,4 @@
-// A run: a tree of branches that share the same start. Each branch is a list of inputs. Undo, redo, acting in the past,
-// a lesson's "what if" and comparison all refer to a place in this tree.
+// A run as a tree of branches, and where two branches diverge.
 #pragma once
 
 #include <cstddef>
@@ -11,124 +10,144 @@
 #include <vector>
 
 #include "raft/history/history.h"
-#include "raft/sim/line.h"
+#include "raft/sim/input.h"
 
-namespace sim {
+namespace history {
+
+// A run: a tree of branches that share the same start. Each branch is a list of inputs. Undo, redo, acting in the past,
+// a lesson's "what if" and comparison all refer to a position in this tree.
 
 // Branches are numbered in the order in which they were created; branch 0 is the one that the run was created with.
 using BranchId = std::size_t;
 
-struct Place {
+struct BranchTime {
     BranchId branch = 0;
-    Time at = 0;
+    sim::Time at = 0;
 
-    friend bool operator==(const Place&, const Place&) = default;
+    friend bool operator==(const BranchTime&, const BranchTime&) = default;
 };
 
 class Run {
   public:
     struct Branch {
         std::string name;
-        std::optional<BranchId> parent; // nullopt: the branch starts at time 0
-        Time leaves_at = 0;             // the branch shares all of its parent's past up to and including this time
-        std::size_t inherited = 0;      // number of inputs in that shared past
-        std::vector<TimedInput> inputs; // the branch's own inputs, sorted by time
-        bool away = false;              // deleted by the user; undo brings it back
+        std::optional<BranchId> parent;      // nullopt: the branch starts at time 0
+        sim::Time forked_at = 0;             // the branch shares all of its parent's past up to and including this time
+        std::size_t inherited = 0;           // number of inputs in that shared past
+        std::vector<sim::TimedInput> inputs; // the branch's own inputs, sorted by time
+        bool deleted = false;                // deleted by the user; undo restores it
         Identity identity;
         std::optional<History> history; // from time 0 on, shared past included; created when it is first needed
     };
 
     // Sorts the inputs by time; inputs at the same time keep their order.
-    explicit Run(const Config& config, std::vector<TimedInput> inputs = {});
+    explicit Run(const sim::Config& config, std::vector<sim::TimedInput> inputs = {});
 
-    const Config& config() const { return config_; }
+    const sim::Config& config() const { return config_; }
 
-    // A run of its own with these inputs, which begins as this branch does. They are sorted by time.
-    Run with_inputs(BranchId branch, std::vector<TimedInput> inputs) const;
+    // Returns a separate run with these inputs, sorted by time, which reuses the past that it shares with this branch.
+    Run with_inputs(BranchId branch, std::vector<sim::TimedInput> new_inputs) const;
 
     // The tree.
     std::size_t branch_count() const { return branches_.size(); }
     const Branch& branch(BranchId id) const { return *branches_[id]; }
     // True if the branch exists and is not deleted.
-    bool has(BranchId id) const { return id < branches_.size() && !branches_[id]->away; }
+    bool has(BranchId id) const { return id < branches_.size() && !branches_[id]->deleted; }
     // The inputs of the branch, the inherited ones included. Valid until an input is added.
-    Line line(BranchId id) const;
+    sim::InputSequence inputs(BranchId id) const;
     const Identity& identity(BranchId id) const { return branches_[id]->identity; }
 
-    // Creates a branch with all inputs up to and including that place, followed by these.
-    BranchId fork(Place from, std::vector<TimedInput> inputs = {}, std::string name = {});
+    // Creates a branch with all inputs up to and including `from`, followed by `inputs`.
+    BranchId fork(BranchTime from, std::vector<sim::TimedInput> inputs = {}, std::string name = {});
     // Creates a branch that starts at time 0 and shares nothing but the initial state with the others.
-    BranchId begin(std::vector<TimedInput> inputs, std::string name = {});
-    // Creates a copy of the branch without its input number `input` and all later ones, followed by these.
-    BranchId fork_before(BranchId branch, std::size_t input, std::vector<TimedInput> then = {});
+    BranchId add_root(std::vector<sim::TimedInput> inputs, std::string name = {});
+    // Creates a copy of the branch in which input number `input` and all later ones are replaced by `replacement`.
+    BranchId fork_before(BranchId branch, std::size_t input, std::vector<sim::TimedInput> replacement = {});
     // Removes a branch if it is the newest, so that no other branch can depend on it. Branch 0 stays.
     bool drop_newest(BranchId branch);
 
     void rename(BranchId id, std::string name) { branches_[id]->name = std::move(name); }
 
-    // The branch in whose own part (not the inherited one) this branch starts. This is an ancestor of its parent if it
-    // leaves the parent before the parent's own start. nullopt: it starts at time 0.
-    std::optional<BranchId> leaves(BranchId id) const;
+    // Returns the branch whose own part (not the inherited one) contains the fork point. This is an ancestor of the
+    // parent if the fork is earlier than the parent's own fork. Returns nullopt for a branch that starts at time 0.
+    std::optional<BranchId> forked_from(BranchId id) const;
 
-    // A branch and all branches that leave it, directly or not, sorted by number, without deleted ones.
+    // Returns a branch and all branches forked from it, directly or not, sorted by id and without deleted ones.
     std::vector<BranchId> with_descendants(BranchId id) const;
-    // Marks branches as deleted: lists and files leave them out. They keep their numbers and can be restored.
-    void put_away(const std::vector<BranchId>& branches) { set_away(branches, true); }
-    void take_back(const std::vector<BranchId>& branches) { set_away(branches, false); }
+    // Marks branches as deleted, so that lists and files omit them. They keep their ids and can be restored.
+    void mark_deleted(const std::vector<BranchId>& branches) { set_deleted(branches, true); }
+    void restore(const std::vector<BranchId>& branches) { set_deleted(branches, false); }
 
-    // Two branches have the same past up to and including this time. kNever: both are the same branch; -1: they do not
-    // even share their start.
-    Time common_until(BranchId a, BranchId b) const;
+    // Returns the time up to and including which two branches share their past: kNever if they are the same branch, -1
+    // if they do not even share their start.
+    sim::Time common_until(BranchId a, BranchId b) const;
 
-    // Adds an input at a place. If nothing is known or planned after that place, the branch continues with the input,
-    // otherwise a new branch starts there. Returns the branch that has the input. `same_action`: see TimedInput; the
-    // input before it was then recorded at the same place.
-    BranchId record(Place place, const Input& input, bool same_action = false);
+    // Adds an input at a position. If nothing is known or planned after it, the branch continues with the input;
+    // otherwise a new branch starts there. Returns the branch that has the input. For `same_action` see TimedInput; the
+    // previous input must then have been recorded at the same position.
+    BranchId record(BranchTime position, const sim::Input& input, bool same_action = false);
 
-    // The number of inputs of the branch after a place.
-    std::size_t inputs_after(Place place) const;
+    // The number of the branch's inputs after a position.
+    std::size_t inputs_after(BranchTime position) const;
 
-    // Only for a branch that was played or looked at before.
+    // The branch must have been played or viewed before.
     const History& history(BranchId id) const { return *branches_[id]->history; }
     // The time up to which the branch is known. Without a history of its own: what its ancestors know of the shared
     // past.
-    Time known_until(BranchId id) const;
-    // The time of the next event or input after a known place; kNever: nothing will ever happen again.
-    Time next_event(Place place) const;
+    sim::Time known_until(BranchId id) const;
+    // The time of the next event or input after a known position; kNever: nothing will ever happen again.
+    sim::Time next_event(BranchTime position) const;
 
-    // Plays towards a place, but at most `most` events. Returns true if the place is known then.
-    bool play_towards(Place place, std::uint64_t most);
-    // The world at a place, after everything that is due and all inputs up to and including that time. Plays on if the
-    // place is not known yet. The reference is valid until the next non-const call.
-    const World& at(Place place);
-    const World& at(Time t) { return at(Place{0, t}); } // of branch 0
+    // Plays towards a position, for at most `max_events` events. Returns true if the position is known afterwards.
+    bool play_towards(BranchTime position, std::uint64_t max_events);
+    // The world at a position, after all events and inputs up to and including that time. Plays further if the position
+    // is not known yet. The reference is valid until the next non-const call.
+    const sim::World& at(BranchTime position);
+    const sim::World& at(sim::Time t) { return at(BranchTime{0, t}); } // on branch 0
 
-    // A run keeps every event of all its branches. At this number it is full and cannot be played on. An event takes
-    // about 110 bytes, so this is a gigabyte, or 200 MB with 32-bit addresses (in a browser). Five nodes with three
-    // requests a second produce about 2.8 million events in an hour.
-    static constexpr std::uint64_t kMostEvents = sizeof(void*) > 4 ? 10'000'000 : 2'000'000;
-    void set_most_events(std::uint64_t most) { most_events_ = most; }
-    bool full() const { return room() == 0; }
+    // A run keeps every event of all its branches. At this number it is full and cannot be played further. An event
+    // takes about 110 bytes, so this is a gigabyte, or 200 MB with 32-bit addresses (in a browser). Five nodes with
+    // three requests a second produce about 2.8 million events in an hour.
+    static constexpr std::uint64_t kMaxEvents = sizeof(void*) > 4 ? 10'000'000 : 2'000'000;
+    void set_max_events(std::uint64_t max_events) { max_events_ = max_events; }
+    bool full() const { return remaining_capacity() == 0; }
 
   private:
     BranchId add(Branch branch);
-    void set_away(const std::vector<BranchId>& branches, bool away);
-    // The number of inputs of a branch up to and including a place.
-    std::size_t inputs_until(Place place) const;
+    void set_deleted(const std::vector<BranchId>& branches, bool deleted);
+    // The number of a branch's inputs up to and including a position.
+    std::size_t inputs_until(BranchTime position) const;
     // The history of a branch. If there is none yet, creates it from what other branches know of the shared past.
     History& open(BranchId id);
     // How many events may still be recorded.
-    std::uint64_t room() const;
+    std::uint64_t remaining_capacity() const;
 
-    Config config_;
+    sim::Config config_;
     std::vector<std::unique_ptr<Branch>> branches_;
-    // The last place returned by at(), if it lies in the known past: the next one is often shortly after it.
+    // The last position returned by at(), if it lies in the known past. The next call is often for a slightly later
+    // one.
     struct View {
         BranchId branch;
-        Cursor cursor;
+        sim::Cursor cursor;
     };
     std::optional<View> view_;
-    std::uint64_t most_events_ = kMostEvents;
+    std::uint64_t max_events_ = kMaxEvents;
 };
 
-} // namespace sim
+// Finds where two branches of a run differ first. Random choices have no state, so everything before that is identical,
+// and all later differences follow from different inputs.
+
+// The first event that only one of the branches has. An input without effect is not an event.
+struct Divergence {
+    sim::Time at = 0;
+    // The event's number in each branch; nullopt if only the other branch has an event at that time.
+    std::optional<std::uint64_t> in_first;
+    std::optional<std::uint64_t> in_second;
+
+    friend bool operator==(const Divergence&, const Divergence&) = default;
+};
+
+// Compares up to and including `until`, as far as both branches are known. nullopt: there is no difference.
+std::optional<Divergence> find_divergence(const Run& run, BranchId first, BranchId second, sim::Time until);
+
+} // namespace history

@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace sim {
+namespace history {
 
 template <class T>
 class SharedList {
@@ -27,34 +27,34 @@ class SharedList {
         using reference = const T&;
 
         Iterator() = default;
-        Iterator(const SharedList* list, std::size_t place) : list_(list), place_(place) {}
+        Iterator(const SharedList* list, std::size_t index) : list_(list), index_(index) {}
 
-        reference operator*() const { return (*list_)[place_]; }
-        pointer operator->() const { return &(*list_)[place_]; }
-        reference operator[](difference_type by) const { return *(*this + by); }
+        reference operator*() const { return (*list_)[index_]; }
+        pointer operator->() const { return &(*list_)[index_]; }
+        reference operator[](difference_type offset) const { return *(*this + offset); }
 
-        Iterator& operator+=(difference_type by) {
-            place_ = static_cast<std::size_t>(static_cast<difference_type>(place_) + by);
+        Iterator& operator+=(difference_type offset) {
+            index_ = static_cast<std::size_t>(static_cast<difference_type>(index_) + offset);
             return *this;
         }
-        Iterator& operator-=(difference_type by) { return *this += -by; }
+        Iterator& operator-=(difference_type offset) { return *this += -offset; }
         Iterator& operator++() { return *this += 1; }
         Iterator& operator--() { return *this += -1; }
         Iterator operator++(int) { return std::exchange(*this, *this + 1); }
         Iterator operator--(int) { return std::exchange(*this, *this - 1); }
 
-        friend Iterator operator+(Iterator one, difference_type by) { return one += by; }
-        friend Iterator operator+(difference_type by, Iterator one) { return one += by; }
-        friend Iterator operator-(Iterator one, difference_type by) { return one -= by; }
+        friend Iterator operator+(Iterator it, difference_type offset) { return it += offset; }
+        friend Iterator operator+(difference_type offset, Iterator it) { return it += offset; }
+        friend Iterator operator-(Iterator it, difference_type offset) { return it -= offset; }
         friend difference_type operator-(const Iterator& a, const Iterator& b) {
-            return static_cast<difference_type>(a.place_) - static_cast<difference_type>(b.place_);
+            return static_cast<difference_type>(a.index_) - static_cast<difference_type>(b.index_);
         }
-        friend bool operator==(const Iterator& a, const Iterator& b) { return a.place_ == b.place_; }
-        friend auto operator<=>(const Iterator& a, const Iterator& b) { return a.place_ <=> b.place_; }
+        friend bool operator==(const Iterator& a, const Iterator& b) { return a.index_ == b.index_; }
+        friend auto operator<=>(const Iterator& a, const Iterator& b) { return a.index_ <=> b.index_; }
 
       private:
         const SharedList* list_ = nullptr;
-        std::size_t place_ = 0;
+        std::size_t index_ = 0;
     };
 
     // Consecutive elements. Valid until the list changes.
@@ -78,7 +78,7 @@ class SharedList {
     bool empty() const { return size_ == 0; }
     const T& operator[](std::size_t i) const {
         assert(i < size_);
-        return (*chunks_[i / kChunk])[i % kChunk];
+        return (*chunks_[i / kChunkSize])[i % kChunkSize];
     }
     const T& front() const { return (*this)[0]; }
     const T& back() const { return (*this)[size_ - 1]; }
@@ -89,29 +89,29 @@ class SharedList {
     // A reference through which the element can be changed. Copies of the list keep the old value.
     T& change(std::size_t i) {
         assert(i < size_);
-        return own_chunk(i / kChunk)[i % kChunk];
+        return own_chunk(i / kChunkSize)[i % kChunkSize];
     }
     T& change_back() { return change(size_ - 1); }
 
     void push_back(T value) {
-        if (size_ % kChunk == 0) chunks_.push_back(std::make_shared<Chunk>());
-        own_chunk(size_ / kChunk).push_back(std::move(value));
+        if (size_ % kChunkSize == 0) chunks_.push_back(std::make_shared<Chunk>());
+        own_chunk(size_ / kChunkSize).push_back(std::move(value));
         ++size_;
     }
     void pop_back() {
         assert(size_ > 0);
         --size_;
-        if (size_ % kChunk == 0) {
+        if (size_ % kChunkSize == 0) {
             chunks_.pop_back();
         } else {
-            own_chunk(size_ / kChunk).pop_back();
+            own_chunk(size_ / kChunkSize).pop_back();
         }
     }
 
   private:
     using Chunk = std::vector<T>;
     static constexpr std::size_t kChunkBytes = 4096;
-    static constexpr std::size_t kChunk = std::bit_floor(std::max<std::size_t>(kChunkBytes / sizeof(T), 8));
+    static constexpr std::size_t kChunkSize = std::bit_floor(std::max<std::size_t>(kChunkBytes / sizeof(T), 8));
 
     Chunk& own_chunk(std::size_t number) {
         std::shared_ptr<Chunk>& chunk = chunks_[number];
@@ -123,4 +123,4 @@ class SharedList {
     std::size_t size_ = 0;
 };
 
-} // namespace sim
+} // namespace history

@@ -1,25 +1,63 @@
 #include "raft/lesson/compile.h"
 
 #include <algorithm>
+#include <cassert>
 
-#include "raft/file/milliseconds.h"
-#include "raft/lesson/found.h"
-#include "raft/lesson/player.h"
+#include "raft/file/text/numbers.h"
+#include "raft/lesson/condition.h"
+#include "raft/lesson/lesson.h"
 
 namespace lesson {
+
+Player::Player(const Setting& setting) : cursor_(setting.config), inputs_(setting.inputs) {}
+
+void Player::begin(const std::vector<sim::TimedInput>& inputs) {
+    happened_.reset_counts();
+    ineffective_inputs_.clear();
+    for (sim::TimedInput input : inputs) {
+        input.at = cursor_.now() + std::max<sim::Time>(input.at, 1);
+        inputs_.insert(std::ranges::upper_bound(inputs_, input.at, {}, &sim::TimedInput::at), input);
+    }
+}
+
+std::optional<sim::Time> Player::last_pending_input() const {
+    if (cursor_.inputs_applied() == inputs_.size()) return std::nullopt;
+    return inputs_.back().at;
+}
+
+void Player::play(sim::Time until) {
+    const sim::Listener listener(happened_, raft::TraceLevel::Events);
+    const sim::InputSequence sequence(inputs_);
+    for (std::size_t next = cursor_.inputs_applied(); next < inputs_.size() && inputs_[next].at <= until; ++next) {
+        cursor_.play(sequence.first(next), inputs_[next].at, listener);
+        if (!sim::has_effect(cursor_.world(), inputs_[next].input)) ineffective_inputs_.push_back(inputs_[next]);
+        cursor_.apply_next(inputs_[next], listener);
+    }
+    cursor_.play(sequence, until, listener);
+}
+
+bool Player::play_until(const Condition& condition, sim::Time latest) {
+    while (!holds(condition, progress())) {
+        const sim::Time next = cursor_.next_time(sim::InputSequence(inputs_));
+        if (next > latest) return false;
+        play(next);
+    }
+    return true;
+}
+
 namespace {
 
-std::string ms(sim::Time time) {
+std::string format_ms(sim::Time time) {
     return file::write_milliseconds(time) + " ms";
 }
 
-std::string element(std::string_view list, std::size_t i) {
+std::string element_path(std::string_view list, std::size_t i) {
     return std::string(list) + '[' + std::to_string(i) + ']';
 }
 
-// A question whose right answer is not known yet.
-struct OpenAsk {
-    std::size_t beat = 0;   // index in the compiled lesson
+// A question whose correct answer is not known yet.
+struct OpenQuestion {
+    std::size_t step = 0;   // index in the compiled lesson
     std::size_t number = 0; // index in the chapter
 };
 
@@ -32,45 +70,47 @@ class ChapterCompiler {
     void compile() {
         for (std::size_t s = 0; s < chapter_.episodes.size(); ++s) {
             const std::size_t end =
-                s + 1 < chapter_.episodes.size() ? chapter_.episodes[s + 1].first_beat : chapter_.beats.size();
+                s + 1 < chapter_.episodes.size() ? chapter_.episodes[s + 1].first_step : chapter_.steps.size();
             compile_episode(chapter_.episodes[s], end);
         }
     }
 
   private:
-    // Reports a flaw of a beat of this chapter. `part`: the field that is wrong.
-    void flaw(std::size_t number, const std::string& part, std::string what) {
-        const std::size_t before = out_.first_beat(index_);
-        out_.flaws.push_back(
-            {before + number, name_of_beat(out_.lesson, index_, number) + ": " + part, std::move(what)});
+    // Reports a defect in a step of this chapter. `part` is the field that is wrong.
+    void report(std::size_t number, const std::string& part, std::string message) {
+        const std::size_t before = out_.first_step(index_);
+        out_.defects.push_back(
+            {before + number, name_of_step(out_.lesson, index_, number) + ": " + part, std::move(message)});
     }
-    // Reports a flaw of the world that begins with this beat.
-    void flaw_of_world(std::size_t number, const std::string& part, std::string what) {
-        if (number > 0) return flaw(number, part, std::move(what));
-        out_.flaws.push_back({out_.first_beat(index_), element("chapters", index_) + '.' + part, std::move(what)});
+    // Reports a defect in the world that begins with this step.
+    void report_world_defect(std::size_t number, const std::string& part, std::string message) {
+        if (number > 0) return report(number, part, std::move(message));
+        out_.defects.push_back(
+            {out_.first_step(index_), element_path("chapters", index_) + '.' + part, std::move(message)});
     }
 
     void compile_episode(const Episode& episode, std::size_t end) {
         Player player(episode.setting);
         listen_for(player, episode.setting.begin);
-        for (std::size_t number = episode.first_beat; number < end; ++number)
-            listen_for(player, chapter_.beats[number]);
-        open_.clear();
+        for (std::size_t number = episode.first_step; number < end; ++number)
+            listen_for(player, chapter_.steps[number]);
+        open_questions_.clear();
         stuck_ = false;
-        const auto flaw_of_begin = [&](std::string what) {
-            flaw_of_world(episode.first_beat, "world.begin", std::move(what));
+        const auto report_begin_defect = [&](std::string message) {
+            report_world_defect(episode.first_step, "world.begin", std::move(message));
         };
-        if (episode.setting.begin) play(player, *episode.setting.begin, flaw_of_begin);
-        if (const auto late = player.last_input_ahead()) {
-            flaw_of_world(episode.first_beat, "world.inputs",
-                          "has an input at " + ms(*late) + ", expected none after the first beat begins, at " +
-                              ms(player.world().now));
+        if (episode.setting.begin) play(player, *episode.setting.begin, report_begin_defect);
+        if (const auto late = player.last_pending_input()) {
+            report_world_defect(episode.first_step, "world.inputs",
+                                "has an input at " + format_ms(*late) +
+                                    ", expected none after the first beat begins, at " + format_ms(player.world().now));
         }
-        for (std::size_t number = episode.first_beat; number < end; ++number)
-            compile_beat(player, number);
-        for (const OpenAsk& ask : open_) {
+        for (std::size_t number = episode.first_step; number < end; ++number)
+            compile_step(player, number);
+        for (const OpenQuestion& question : open_questions_) {
             if (stuck_) break;
-            flaw(ask.number, "ask.decided_at", "is no beat of the same world at or after this one, expected one");
+            report(question.number, "ask.decided_at",
+                   "is no beat of the same world at or after this one, expected one");
         }
         out_.episodes.push_back({episode.setting.config, player.inputs()});
     }
@@ -79,19 +119,20 @@ class ChapterCompiler {
         if (until && until->condition) player.listen_for(*until->condition);
     }
 
-    static void listen_for(Player& player, const Beat& beat) {
-        listen_for(player, beat.until);
-        for (const Condition& claim : beat.expect)
+    static void listen_for(Player& player, const Step& step) {
+        listen_for(player, step.until);
+        for (const Condition& claim : step.expect)
             player.listen_for(claim);
-        if (!beat.ask) return;
-        for (const Choice& choice : beat.ask->choices)
-            player.listen_for(choice.right_when);
+        if (!step.question) return;
+        for (const Choice& choice : step.question->choices)
+            player.listen_for(choice.correct_when);
     }
 
-    static std::vector<std::optional<raft::Command>> asked_entries(const Ask& ask, const sim::World& world) {
-        std::vector<std::optional<raft::Command>> entries(ask.choices.size());
+    static std::vector<std::optional<raft::Command>> choice_commands(const Question& question,
+                                                                     const sim::World& world) {
+        std::vector<std::optional<raft::Command>> entries(question.choices.size());
         for (std::size_t i = 0; i < entries.size(); ++i) {
-            const Choice& choice = ask.choices[i];
+            const Choice& choice = question.choices[i];
             if (choice.kind != Choice::Kind::Entry) continue;
             const sim::Server& server = world.servers[choice.node];
             const raft::Log& log = server.up ? server.node.log : server.disk.log;
@@ -100,146 +141,148 @@ class ChapterCompiler {
         return entries;
     }
 
-    void compile_beat(Player& player, std::size_t number) {
-        const Beat& beat = chapter_.beats[number];
-        for (const std::string& shown : beat.show)
-            hidden_.erase(shown);
-        hidden_.insert(beat.hide.begin(), beat.hide.end());
+    void compile_step(Player& player, std::size_t number) {
+        const Step& step = chapter_.steps[number];
+        for (const std::string& part : step.show)
+            hidden_.erase(part);
+        hidden_.insert(step.hide.begin(), step.hide.end());
 
-        CompiledBeat compiled{.chapter = index_, .number = number, .episode = out_.episodes.size(), .ask = {}};
+        CompiledStep compiled{.chapter = index_, .number = number, .episode = out_.episodes.size(), .question = {}};
         compiled.hidden = hidden_;
         compiled.start = compiled.end = player.world().now;
-        if (beat.ask) compiled.asked_entries = asked_entries(*beat.ask, player.world());
-        if (stuck_) return out_.beats.push_back(compiled);
-        player.begin(beat.inputs);
-        play_beat(player, beat, number);
+        if (step.question) compiled.choice_commands = choice_commands(*step.question, player.world());
+        if (stuck_) return out_.steps.push_back(compiled);
+        player.begin(step.inputs);
+        play_step(player, step, number);
         compiled.end = player.world().now;
-        compiled.came = came_.value_or(compiled.end);
-        if (beat.camera) compiled.camera = members(*beat.camera, player.world());
-        out_.beats.push_back(compiled);
+        compiled.condition_met_at = condition_met_at_.value_or(compiled.end);
+        if (step.camera) compiled.camera = members(*step.camera, player.world());
+        out_.steps.push_back(compiled);
         if (stuck_) return;
 
-        if (beat.camera && compiled.camera.empty()) {
-            flaw(number, "camera", "looks at nobody at the beat's end, expected a node that is there");
+        if (step.camera && compiled.camera.empty()) {
+            report(number, "camera", "looks at nobody at the beat's end, expected a node that is there");
         }
-        check_inputs(player, beat, compiled, number);
-        check_claims(player, beat, number);
-        check_pointers(player, beat, number);
-        if (beat.ask) open_.push_back({out_.beats.size() - 1, number});
-        answer_asks(player, beat);
+        check_inputs(player, step, compiled, number);
+        check_claims(player, step, number);
+        check_pointers(player, step, number);
+        if (step.question) open_questions_.push_back({out_.steps.size() - 1, number});
+        answer_questions(player, step);
     }
 
-    void play_beat(Player& player, const Beat& beat, std::size_t number) {
-        came_.reset();
-        const auto flaw_of_until = [&](std::string what) { flaw(number, "until", std::move(what)); };
-        if (beat.until) return play(player, *beat.until, flaw_of_until);
-        if (const auto last = player.last_input_ahead()) player.play(*last);
+    void play_step(Player& player, const Step& step, std::size_t number) {
+        condition_met_at_.reset();
+        const auto report_until_defect = [&](std::string message) { report(number, "until", std::move(message)); };
+        if (step.until) return play(player, *step.until, report_until_defect);
+        if (const auto last = player.last_pending_input()) player.play(*last);
     }
 
-    template <class ReportFlaw>
-    void play(Player& player, const Until& until, const ReportFlaw& report_flaw) {
+    template <class ReportDefect>
+    void play(Player& player, const Until& until, const ReportDefect& report_defect) {
         const sim::Time start = player.world().now;
         if (until.time) return player.play(start + *until.time);
-        // A condition that holds from the start gives the beat nothing to wait for: report it as a flaw.
+        // A condition that holds from the start gives the step nothing to wait for, which is a defect.
         stuck_ = true;
-        if (holds(*until.condition, player.so_far())) {
-            return report_flaw("is true when the beat begins, expected a condition to wait for");
+        if (holds(*until.condition, player.progress())) {
+            return report_defect("is true when the beat begins, expected a condition to wait for");
         }
         if (!player.play_until(*until.condition, start + until.within)) {
-            return report_flaw(
-                "is not met within " + ms(until.within) + " (" + describe_actual(*until.condition, player.so_far()) +
+            return report_defect(
+                "is not met within " + format_ms(until.within) + " (" +
+                describe_actual(*until.condition, player.progress()) +
                 "), expected a condition that comes true; in the end: " + describe_nodes(player.world()));
         }
         stuck_ = false;
-        came_ = player.world().now;
+        condition_met_at_ = player.world().now;
         player.play(player.world().now + until.then);
     }
 
-    void check_inputs(const Player& player, const Beat& beat, const CompiledBeat& compiled, std::size_t number) {
-        for (std::size_t i = 0; i < beat.inputs.size(); ++i) {
-            if (compiled.start + beat.inputs[i].at <= compiled.end) continue;
-            flaw(number, "inputs",
-                 "has one after " + ms(beat.inputs[i].at) + ", expected none after the beat's end, at " +
-                     ms(compiled.end - compiled.start));
+    void check_inputs(const Player& player, const Step& step, const CompiledStep& compiled, std::size_t number) {
+        for (std::size_t i = 0; i < step.inputs.size(); ++i) {
+            if (compiled.start + step.inputs[i].at <= compiled.end) continue;
+            report(number, "inputs",
+                   "has one after " + format_ms(step.inputs[i].at) + ", expected none after the beat's end, at " +
+                       format_ms(compiled.end - compiled.start));
         }
-        for (const sim::TimedInput& idle : player.idle_inputs()) {
-            flaw(number, "inputs",
-                 "has a \"" + std::string(sim::name_of(idle.input)) + "\" after " + ms(idle.at - compiled.start) +
-                     " that changes nothing, expected inputs that do");
-        }
-    }
-
-    void check_claims(const Player& player, const Beat& beat, std::size_t number) {
-        for (std::size_t i = 0; i < beat.expect.size(); ++i) {
-            if (holds(beat.expect[i], player.so_far())) continue;
-            flaw(number, element("expect", i),
-                 "is not true at the beat's end, at " + ms(player.world().now) + " of its world (" +
-                     describe_actual(beat.expect[i], player.so_far()) + "), expected a true claim");
+        for (const sim::TimedInput& input : player.ineffective_inputs()) {
+            report(number, "inputs",
+                   "has a \"" + std::string(sim::name_of(input.input)) + "\" after " +
+                       format_ms(input.at - compiled.start) + " that changes nothing, expected inputs that do");
         }
     }
 
-    void check_pointers(const Player& player, const Beat& beat, std::size_t number) {
-        for (std::size_t i = 0; i < beat.points.size(); ++i) {
-            if (!resolve(std::span(&beat.points[i], 1), player.world()).empty()) continue;
-            flaw(number, element("point", i),
-                 "points at nothing at the beat's end, at " + ms(player.world().now) +
-                     " of its world, expected something that is there");
+    void check_claims(const Player& player, const Step& step, std::size_t number) {
+        for (std::size_t i = 0; i < step.expect.size(); ++i) {
+            if (holds(step.expect[i], player.progress())) continue;
+            report(number, element_path("expect", i),
+                   "is not true at the beat's end, at " + format_ms(player.world().now) + " of its world (" +
+                       describe_actual(step.expect[i], player.progress()) + "), expected a true claim");
         }
     }
 
-    // Finds the right answers to the questions that this beat decides.
-    void answer_asks(const Player& player, const Beat& beat) {
+    void check_pointers(const Player& player, const Step& step, std::size_t number) {
+        for (std::size_t i = 0; i < step.pointers.size(); ++i) {
+            if (!resolve(std::span(&step.pointers[i], 1), player.world()).empty()) continue;
+            report(number, element_path("point", i),
+                   "points at nothing at the beat's end, at " + format_ms(player.world().now) +
+                       " of its world, expected something that is there");
+        }
+    }
+
+    // Finds the correct answers to the questions that this step decides.
+    void answer_questions(const Player& player, const Step& step) {
         bool answered = false;
-        for (const OpenAsk& open : open_) {
-            const Ask& ask = *chapter_.beats[open.number].ask;
-            if (ask.decided_at != beat.id) continue;
+        for (const OpenQuestion& open : open_questions_) {
+            const Question& question = *chapter_.steps[open.number].question;
+            if (question.decided_at != step.id) continue;
             if (answered) {
-                flaw(open.number, "ask.decided_at",
-                     "is beat \"" + beat.id +
-                         "\", which answers another question already, expected a beat that answers one");
+                report(open.number, "ask.decided_at",
+                       "is beat \"" + step.id +
+                           "\", which answers another question already, expected a beat that answers one");
             }
-            answer(player, open, ask);
+            answer(player, open, question);
             answered = true;
         }
-        std::erase_if(open_,
-                      [&](const OpenAsk& open) { return chapter_.beats[open.number].ask->decided_at == beat.id; });
+        std::erase_if(open_questions_, [&](const OpenQuestion& open) {
+            return chapter_.steps[open.number].question->decided_at == step.id;
+        });
     }
 
-    void answer(const Player& player, const OpenAsk& open, const Ask& ask) {
-        std::size_t right = 0;
+    void answer(const Player& player, const OpenQuestion& open, const Question& question) {
+        std::size_t correct = 0;
         std::size_t true_choices = 0;
-        for (std::size_t i = 0; i < ask.choices.size(); ++i) {
-            if (!holds(ask.choices[i].right_when, player.so_far())) continue;
-            right = i;
+        for (std::size_t i = 0; i < question.choices.size(); ++i) {
+            if (!holds(question.choices[i].correct_when, player.progress())) continue;
+            correct = i;
             ++true_choices;
         }
         if (true_choices != 1) {
-            return flaw(open.number, "ask.choices",
-                        std::to_string(true_choices) + " of them come true at beat \"" + ask.decided_at +
-                            "\", expected exactly one");
+            return report(open.number, "ask.choices",
+                          std::to_string(true_choices) + " of them come true at beat \"" + question.decided_at +
+                              "\", expected exactly one");
         }
-        out_.beats[open.beat].ask = CompiledAsk{right, out_.beats.size() - 1};
+        out_.steps[open.step].question = CompiledQuestion{correct, out_.steps.size() - 1};
     }
 
     CompiledLesson& out_;
     const Chapter& chapter_;
     const std::size_t index_;
     HiddenParts hidden_;
-    std::vector<OpenAsk> open_;
-    std::optional<sim::Time> came_; // when the condition that the current beat waits for became true
-    bool stuck_ = false;            // a beat of the episode never ended: later ones are not played or checked
+    std::vector<OpenQuestion> open_questions_;
+    std::optional<sim::Time> condition_met_at_; // when the current step's condition became true
+    bool stuck_ = false; // a step of the episode never ended, so later ones are not played or checked
 };
 
 } // namespace
 
-std::size_t CompiledLesson::first_beat(std::size_t chapter) const {
-    const auto place = std::ranges::find(beats, chapter, &CompiledBeat::chapter);
-    return static_cast<std::size_t>(place - beats.begin());
+std::size_t CompiledLesson::first_step(std::size_t chapter) const {
+    const auto found = std::ranges::find(steps, chapter, &CompiledStep::chapter);
+    return static_cast<std::size_t>(found - steps.begin());
 }
 
-std::optional<std::size_t> CompiledLesson::find_beat(std::string_view id) const {
-    for (std::size_t i = 0; i < beats.size(); ++i) {
-        if (beat(i).id == id) return i;
+std::optional<std::size_t> CompiledLesson::find_step(std::string_view id) const {
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        if (step(i).id == id) return i;
     }
     return std::nullopt;
 }
@@ -249,6 +292,95 @@ CompiledLesson compile(Lesson lesson) {
     out.lesson = std::move(lesson);
     for (std::size_t chapter = 0; chapter < out.lesson.chapters.size(); ++chapter)
         ChapterCompiler(out, chapter).compile();
+    return out;
+}
+
+namespace {
+
+std::size_t count_characters(std::string_view text) {
+    return static_cast<std::size_t>(
+        std::ranges::count_if(text, [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80; }));
+}
+
+std::size_t count_bold_markers(std::string_view text) {
+    std::size_t count = 0;
+    for (std::size_t at = text.find("**"); at != std::string_view::npos; at = text.find("**", at + 2))
+        ++count;
+    return count;
+}
+
+void check_text(const TextLocation& location, const Texts& texts, const std::vector<std::string>& languages,
+                std::vector<Defect>& defects) {
+    for (const std::string& language : languages) {
+        const std::string path = location.path + '.' + language;
+        if (!texts.has(language)) {
+            defects.push_back({location.step, path, "is missing, expected the text in every language of the lesson"});
+            continue;
+        }
+        const std::string text = strip_markup(texts.in(language));
+        if (text.empty()) defects.push_back({location.step, path, "is empty, expected a text"});
+        if (const std::size_t length = count_characters(text); length > kMaxTextLength) {
+            defects.push_back(
+                {location.step, path,
+                 "has " + std::to_string(length) + " characters, expected at most " + std::to_string(kMaxTextLength)});
+        }
+        if (count_bold_markers(texts.in(language)) % 2 != 0) {
+            defects.push_back({location.step, path, "has a ** without its other, expected pairs"});
+        }
+    }
+}
+
+// Returns the name of the part that displays a pointer's target, or "" for nodes, which are always visible.
+struct PartThatShows {
+    std::string_view operator()(const PointNodes& pointer) const {
+        switch (pointer.part) {
+            case sim::NodePart::Node: break;
+            case sim::NodePart::Timer: return "rings";
+            case sim::NodePart::Value: return "values";
+            case sim::NodePart::Term: return "terms";
+            case sim::NodePart::Votes: return "roles";
+            case sim::NodePart::Log: return "logs";
+        }
+        return {};
+    }
+    std::string_view operator()(const PointEntry&) const { return "logs"; }
+    std::string_view operator()(const PointMessages& pointer) const {
+        const auto& type = pointer.message.type;
+        const bool is_client_message = type == MessageType::ClientRequest || type == MessageType::ClientReply;
+        return is_client_message ? "clients" : "messages";
+    }
+    std::string_view operator()(const PointLink&) const { return "links"; }
+    std::string_view operator()(const PointClient&) const { return "clients"; }
+    std::string_view operator()(const PointPart& pointer) const { return pointer.name; }
+};
+
+void check_step(const Step& step, const HiddenParts& hidden, const TextLocation& location,
+                std::vector<Defect>& defects) {
+    if (step.until && step.until->condition && step.waits_for.empty()) {
+        defects.push_back({location.step, location.path + "waits_for",
+                           "is missing, expected a few words for what the beat waits for"});
+    }
+    for (std::size_t i = 0; i < step.pointers.size(); ++i) {
+        if (!hidden.contains(std::visit(PartThatShows{}, step.pointers[i]))) continue;
+        defects.push_back({location.step, location.path + "point[" + std::to_string(i) + ']',
+                           "points at what is hidden here, expected something that is shown"});
+    }
+}
+
+} // namespace
+
+CompiledLesson check(Lesson lesson) {
+    CompiledLesson out = compile(std::move(lesson));
+    const Lesson& checked = out.lesson;
+    for_each_text(checked, [&](const TextLocation& location, const Texts& texts) {
+        check_text(location, texts, checked.languages, out.defects);
+    });
+    for (std::size_t i = 0; i < out.steps.size(); ++i) {
+        const CompiledStep& compiled = out.steps[i];
+        const std::string name = name_of_step(checked, compiled.chapter, compiled.number);
+        check_step(out.step(i), compiled.hidden, {i, name + ": "}, out.defects);
+    }
+    std::ranges::stable_sort(out.defects, {}, &Defect::step);
     return out;
 }
 

@@ -1,70 +1,121 @@
-// Plays a lesson once, so that every beat has an exact time range in its run. Going to any beat then only means showing
-// that time of the run.
+// Plays, compiles and checks a lesson.
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <vector>
 
 #include "raft/history/run.h"
-#include "raft/lesson/flaw.h"
+#include "raft/lesson/condition.h"
 #include "raft/lesson/lesson.h"
+#include "raft/sim/cursor.h"
 
 namespace lesson {
 
-// The run of one episode, including the inputs of its beats.
+// Plays the world of one episode step by step, exactly as its run will be replayed later, and counts the events that
+// the steps refer to.
+
+class Player {
+  public:
+    explicit Player(const Setting& setting);
+
+    const sim::World& world() const { return cursor_.world(); }
+    const std::vector<sim::TimedInput>& inputs() const { return inputs_; }
+    StepProgress progress() const { return {cursor_.world(), happened_}; }
+
+    // Must be called for each condition before it is used.
+    void listen_for(const Condition& condition) { happened_.listen_for(condition); }
+
+    // Begins a step at the current time: resets the event counts and adds the step's inputs. They take effect 1 µs from
+    // now at the earliest.
+    void begin(const std::vector<sim::TimedInput>& inputs);
+
+    // The time of the last input, if there is one that has not taken effect yet.
+    std::optional<sim::Time> last_pending_input() const;
+
+    // The inputs since the start of the step that had no effect.
+    const std::vector<sim::TimedInput>& ineffective_inputs() const { return ineffective_inputs_; }
+
+    // Plays up to and including this time, which must not be in the past.
+    void play(sim::Time until);
+
+    // Plays until the condition holds, but not beyond `latest`; returns false if it does not hold by then. Returns at
+    // once if it holds already.
+    bool play_until(const Condition& condition, sim::Time latest);
+
+  private:
+    sim::Cursor cursor_;
+    std::vector<sim::TimedInput> inputs_;
+    EventCounter happened_; // since the step began
+    std::vector<sim::TimedInput> ineffective_inputs_;
+};
+
+// Plays a lesson once to give every step an exact time range in its run. Going to a step then only means showing that
+// time of the run.
+
+// The run of one episode, including the inputs of its steps.
 struct CompiledEpisode {
     sim::Config config;
     std::vector<sim::TimedInput> inputs; // sorted by time
 
-    sim::Run run() const { return sim::Run(config, inputs); }
+    history::Run run() const { return history::Run(config, inputs); }
 };
 
-struct CompiledAsk {
-    std::size_t right = 0;      // index of the choice that comes true
-    std::size_t decided_at = 0; // index of the beat at whose end it is known
+struct CompiledQuestion {
+    std::size_t correct = 0;    // index of the correct choice
+    std::size_t decided_at = 0; // index of the step at whose end the answer is known
 };
 
-// One beat with its time range. `chapter`, `number` and `episode` are indexes into the lesson and the compiled lesson.
-struct CompiledBeat {
+// One step with its time range. `chapter`, `number` and `episode` are indexes into the lesson and the compiled lesson.
+struct CompiledStep {
     std::size_t chapter = 0;
     std::size_t number = 0;  // in the chapter
     std::size_t episode = 0; // in CompiledLesson::episodes
 
-    // The beat plays its episode from `start` to `end`; if they are equal, the world does not move. The next beat of
-    // the episode starts at this one's end, and its first inputs follow at least 1 µs later: the world at `end` does
-    // not contain any effect of the next beat.
+    // The step plays its episode from `start` to `end`; if they are equal, no time passes. The next step of the episode
+    // starts at this one's end, and its first inputs follow at least 1 µs later, so the world at `end` contains no
+    // effect of the next step.
     sim::Time start = 0;
     sim::Time end = 0;
-    sim::Time came = 0; // when the condition that the beat waits for became true; `end` or somewhat earlier
+    sim::Time condition_met_at = 0; // when the step's condition became true; `end` or somewhat earlier
 
-    raft::NodeSet camera; // the nodes to zoom in on, as of the end of the beat; empty: show everything
-    HiddenParts hidden;   // after `show` and `hide` of all beats up to this one
-    std::optional<CompiledAsk> ask;
+    raft::NodeSet camera; // the nodes to zoom in on, as of the end of the step; empty: show everything
+    HiddenParts hidden;   // after `show` and `hide` of all steps up to this one
+    std::optional<CompiledQuestion> question;
     // For each choice that is a log entry: the entry's command when the question is asked, nullopt if there is none.
-    std::vector<std::optional<raft::Command>> asked_entries;
+    std::vector<std::optional<raft::Command>> choice_commands;
 };
 
 struct CompiledLesson {
     Lesson lesson;
     std::vector<CompiledEpisode> episodes; // of all chapters, in order
-    std::vector<CompiledBeat> beats;       // of all chapters, in order
+    std::vector<CompiledStep> steps;       // of all chapters, in order
 
-    // The mistakes of the lesson: conditions that are not met, false claims, pointers at nothing … It can be shown
-    // nevertheless. A beat whose condition is not met in time, and every later beat of its episode, shows the world at
-    // the time limit.
-    std::vector<Flaw> flaws;
+    // The mistakes in the lesson, such as unmet conditions, false claims and pointers at nothing. The lesson can still
+    // be shown. A step whose condition is not met in time, and every later step of its episode, shows the world at the
+    // time limit.
+    std::vector<Defect> defects;
 
-    const Beat& beat(std::size_t i) const { return lesson.chapters[beats[i].chapter].beats[beats[i].number]; }
-    const Chapter& chapter_of(std::size_t i) const { return lesson.chapters[beats[i].chapter]; }
+    const Step& step(std::size_t i) const { return lesson.chapters[steps[i].chapter].steps[steps[i].number]; }
+    const Chapter& chapter_of(std::size_t i) const { return lesson.chapters[steps[i].chapter]; }
 
-    // The first beat of a chapter.
-    std::size_t first_beat(std::size_t chapter) const;
+    // The first step of a chapter.
+    std::size_t first_step(std::size_t chapter) const;
 
-    // The beat with this id, if there is one.
-    std::optional<std::size_t> find_beat(std::string_view id) const;
+    // The step with this id, if there is one.
+    std::optional<std::size_t> find_step(std::string_view id) const;
 };
 
 // Plays the whole lesson, which takes milliseconds.
 CompiledLesson compile(Lesson lesson);
+
+// Checks a lesson for mistakes of its author.
+
+// In characters, excluding the ** markers. A longer text does not fit the lesson card in the smallest window.
+inline constexpr std::size_t kMaxTextLength = 300;
+
+// Compiles the lesson and adds further defects to those from compile(): texts that are too long or missing in a
+// language, waiting steps without `waits_for`, and pointers at hidden parts. Defects are sorted by step.
+CompiledLesson check(Lesson lesson);
 
 } // namespace lesson

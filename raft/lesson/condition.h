@@ -1,56 +1,57 @@
-// Conditions on a world, or on the events since a beat began. A beat can wait until a condition holds, and can claim
-// one.
+// The conditions of a lesson: how they are evaluated, and how a failure is explained.
 #pragma once
 
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <variant>
 #include <vector>
 
-#include "raft/lesson/group.h"
-#include "raft/lesson/message_pattern.h"
+#include "raft/lesson/selector.h"
 #include "raft/sim/client.h"
 #include "raft/sim/trace.h"
 #include "raft/why/claim.h"
 
 namespace lesson {
 
-// Each node of the group is as described (for Majority: enough nodes for a majority). False for an empty group.
+// Conditions on a world, or on the events since a step began. A step can wait until a condition holds, or assert one.
+
+// Every node of the group matches the description (for Majority, a majority does). False for an empty group.
 struct NodesAre {
     struct Log {
         std::vector<raft::Entry> entries; // only terms and commands are compared, not clients
         friend bool operator==(const Log&, const Log&) = default;
     };
-    struct Holds {
+    struct HasEntry {
         raft::Index index = 0;
         raft::Entry entry;
-        friend bool operator==(const Holds&, const Holds&) = default;
+        friend bool operator==(const HasEntry&, const HasEntry&) = default;
     };
 
     Group group;
     std::optional<bool> up;
     std::optional<bool> paused;
-    std::optional<raft::Role> role; // only of a running process
+    std::optional<raft::Role> role; // only matches a node that is up
     std::optional<raft::Term> term;
     std::optional<raft::NodeId> voted_for; // kNobody: it has not voted in its term
     std::optional<std::int64_t> value;
     std::optional<raft::Index> commit;        // the commit index
-    std::optional<raft::Index> committed;     // the least commit index
-    std::optional<raft::Index> stored;        // the least last index of the log
+    std::optional<raft::Index> committed;     // the minimum commit index
+    std::optional<raft::Index> stored;        // the minimum last index of the log
     std::optional<std::uint64_t> uncommitted; // number of uncommitted entries
     std::optional<std::uint64_t> votes;       // number of votes that a candidate has, its own included
     std::optional<Log> log;                   // the whole log
-    std::optional<Holds> holds;               // one entry of the log
+    std::optional<HasEntry> has_entry;        // one entry of the log
 
     friend bool operator==(const NodesAre&, const NodesAre&) = default;
 };
 
-// The number of running processes with a role. There may be two leaders, in different terms.
-struct Count {
+// The number of nodes that are up and have this role. There may be two leaders, in different terms.
+struct RoleCount {
     raft::Role role = raft::Role::Leader;
     int number = 0;
-    friend bool operator==(const Count&, const Count&) = default;
+    friend bool operator==(const RoleCount&, const RoleCount&) = default;
 };
 
 struct ClientIs {
@@ -67,10 +68,10 @@ struct LogsAgree {
 };
 
 // Matching messages are in flight and will arrive: `count` of them, or without a count at least one.
-struct UnderWay {
+struct InFlight {
     MessagePattern message;
     std::optional<int> count;
-    friend bool operator==(const UnderWay&, const UnderWay&) = default;
+    friend bool operator==(const InFlight&, const InFlight&) = default;
 };
 
 // Links within each group work, links between groups are cut. A single group of all nodes: no link is cut.
@@ -79,7 +80,7 @@ struct LinksAre {
     friend bool operator==(const LinksAre&, const LinksAre&) = default;
 };
 
-// A matching event happened since the beat began: `count` times, or without a count at least once. `name` is the name
+// A matching event happened since the step began: `count` times, or without a count at least once. `name` is the name
 // of a trace event ("becomes_leader", "message_delivered", "client_done", "kill" …).
 struct Happened {
     std::string name;
@@ -95,7 +96,7 @@ struct Happened {
     friend bool operator==(const Happened&, const Happened&) = default;
 };
 
-// A claim of the kind that "why not" explains is true.
+// One of the claims that "why not" can explain is true.
 struct ClaimIs {
     why::Claim claim;
     friend bool operator==(const ClaimIs&, const ClaimIs&) = default;
@@ -103,10 +104,10 @@ struct ClaimIs {
 
 struct AllOf;
 struct AnyOf;
-struct NotSo;
+struct Not;
 
 using Condition =
-    std::variant<NodesAre, Count, ClientIs, LogsAgree, UnderWay, LinksAre, ClaimIs, Happened, AllOf, AnyOf, NotSo>;
+    std::variant<NodesAre, RoleCount, ClientIs, LogsAgree, InFlight, LinksAre, ClaimIs, Happened, AllOf, AnyOf, Not>;
 
 struct AllOf {
     std::vector<Condition> parts;
@@ -116,23 +117,58 @@ struct AnyOf {
     std::vector<Condition> parts;
     friend bool operator==(const AnyOf&, const AnyOf&);
 };
-struct NotSo {
+struct Not {
     std::vector<Condition> part; // exactly one
-    friend bool operator==(const NotSo&, const NotSo&);
+    friend bool operator==(const Not&, const Not&);
 };
 
-class Tally;
+class EventCounter;
 
-// The world now, and the counted events since the beat began.
-struct BeatSoFar {
+// The current world, and the counts of events since the step began.
+struct StepProgress {
     const sim::World& world;
-    const Tally& happened;
+    const EventCounter& happened;
 };
 
-// The actual number of such processes or messages.
-int count_of(const Count& condition, const sim::World& world);
-int count_of(const UnderWay& condition, const sim::World& world);
+// Counts the nodes or messages that the condition describes.
+int count_of(const RoleCount& condition, const sim::World& world);
+int count_of(const InFlight& condition, const sim::World& world);
 
-bool holds(const Condition& condition, const BeatSoFar& so_far);
+bool holds(const Condition& condition, const StepProgress& progress);
+
+// Counts the events that conditions refer to. Each event is matched when it happens, against the world just after it.
+// So "the leader" means the leader at that time, and a long step need not be replayed for counting.
+
+class EventCounter {
+  public:
+    // Starts to count the events that this condition refers to.
+    void listen_for(const Condition& condition);
+    void operator()(const sim::World& world, const sim::TraceEvent& event);
+
+    // Sets all counts to 0.
+    void reset_counts();
+
+    // The number of matching events; 0 if listen_for was not called with this condition.
+    int count(const Happened& pattern) const;
+
+  private:
+    struct Counter {
+        Happened pattern;
+        int count = 0;
+    };
+    std::vector<Counter> counters_;
+};
+
+// Returns whether the simulator has an event with this name.
+bool is_event_name(std::string_view name);
+
+// Explains why a condition does not hold, for authors of lessons.
+
+// The actual state in a few words: "A is follower, of term 3", "it happened 2 times". Only for a condition that does
+// not hold.
+std::string describe_actual(const Condition& condition, const StepProgress& progress);
+
+// All nodes in one line: "A: leader, term 2, log [1: SET 5], commit 1; B: stopped, …".
+std::string describe_nodes(const sim::World& world);
 
 } // namespace lesson

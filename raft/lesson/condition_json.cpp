@@ -3,9 +3,10 @@
 #include <algorithm>
 #include <limits>
 
-#include "raft/file/disks_json.h"
-#include "raft/lesson/field_words.h"
-#include "raft/lesson/tally.h"
+#include "raft/file/scenario/config_json.h"
+#include "raft/file/text/json_value.h"
+#include "raft/lesson/condition.h"
+#include "raft/lesson/field_readers.h"
 #include "raft/sim/disk_check.h"
 
 namespace lesson {
@@ -14,25 +15,25 @@ namespace {
 using file::Field;
 using file::Fields;
 
-constexpr std::int64_t kMostEntries = 1'000'000;
+constexpr std::int64_t kMaxEntries = 1'000'000;
 
-constexpr std::array<Word<raft::Role>, 3> kRoles{{
+constexpr std::array<Keyword<raft::Role>, 3> kRoles{{
     {"follower", raft::Role::Follower},
     {"candidate", raft::Role::Candidate},
     {"leader", raft::Role::Leader},
 }};
 
-constexpr std::array<Word<sim::Client::State>, 4> kClientStates{{
+constexpr std::array<Keyword<sim::Client::State>, 4> kClientStates{{
     {"waiting", sim::Client::State::Waiting},
     {"done", sim::Client::State::Done},
     {"failed", sim::Client::State::Failed},
     {"unknown", sim::Client::State::Unknown},
 }};
 
-constexpr std::array<Word<bool>, 2> kAgreement{{{"agree", true}, {"differ", false}}};
+constexpr std::array<Keyword<bool>, 2> kAgreement{{{"agree", true}, {"differ", false}}};
 
 raft::Index read_index(const Field& field) {
-    return static_cast<raft::Index>(field.integer(0, kMostEntries));
+    return static_cast<raft::Index>(field.integer(0, kMaxEntries));
 }
 
 std::int64_t read_number(const Field& field) {
@@ -41,7 +42,7 @@ std::int64_t read_number(const Field& field) {
 
 raft::Entry read_entry(const Field& field) {
     const std::optional<raft::Entry> entry = file::parse_entry(field.text(file::kEntryForm));
-    if (!entry) field.refuse(file::kEntryForm);
+    if (!entry) field.reject(file::kEntryForm);
     return entry.value_or(raft::Entry{});
 }
 
@@ -53,10 +54,10 @@ NodesAre::Log read_log(const Field& field) {
     return log;
 }
 
-NodesAre::Holds read_holds(const Field& field) {
+NodesAre::HasEntry read_has_entry(const Field& field) {
     const Fields fields(field);
-    fields.allow({"index", "entry"});
-    return {static_cast<raft::Index>(fields["index"].integer(1, kMostEntries)), read_entry(fields["entry"])};
+    fields.allow_only({"index", "entry"});
+    return {static_cast<raft::Index>(fields["index"].integer(1, kMaxEntries)), read_entry(fields["entry"])};
 }
 
 raft::NodeId read_vote(const Field& field, int nodes) {
@@ -65,78 +66,79 @@ raft::NodeId read_vote(const Field& field, int nodes) {
 }
 
 Condition read_nodes_are(const Fields& fields, int nodes) {
-    fields.allow({"nodes", "up", "paused", "role", "term", "voted_for", "value", "commit", "committed", "stored",
-                  "uncommitted", "votes", "log", "holds"});
+    fields.allow_only({"nodes", "up", "paused", "role", "term", "voted_for", "value", "commit", "committed", "stored",
+                       "uncommitted", "votes", "log", "holds"});
     NodesAre condition{.group = read_group(fields["nodes"], nodes, true)};
     if (const Field up = fields["up"]; up.present()) condition.up = up.boolean();
     if (const Field paused = fields["paused"]; paused.present()) condition.paused = paused.boolean();
-    if (const Field role = fields["role"]; role.present()) condition.role = read_word(role, kRoles);
-    if (const Field term = fields["term"]; term.present()) condition.term = term.natural(0, sim::kLargestTerm);
+    if (const Field role = fields["role"]; role.present()) condition.role = read_keyword(role, kRoles);
+    if (const Field term = fields["term"]; term.present()) condition.term = term.unsigned_integer(0, sim::kMaxTerm);
     if (const Field vote = fields["voted_for"]; vote.present()) condition.voted_for = read_vote(vote, nodes);
     if (const Field value = fields["value"]; value.present()) condition.value = read_number(value);
     if (const Field commit = fields["commit"]; commit.present()) condition.commit = read_index(commit);
     if (const Field committed = fields["committed"]; committed.present()) condition.committed = read_index(committed);
     if (const Field stored = fields["stored"]; stored.present()) condition.stored = read_index(stored);
-    if (const Field open = fields["uncommitted"]; open.present()) condition.uncommitted = read_index(open);
+    if (const Field uncommitted = fields["uncommitted"]; uncommitted.present())
+        condition.uncommitted = read_index(uncommitted);
     if (const Field votes = fields["votes"]; votes.present()) {
         condition.votes = static_cast<std::uint64_t>(votes.integer(0, raft::kMaxNodes));
     }
     if (const Field log = fields["log"]; log.present()) condition.log = read_log(log);
-    if (const Field holds = fields["holds"]; holds.present()) condition.holds = read_holds(holds);
+    if (const Field holds = fields["holds"]; holds.present()) condition.has_entry = read_has_entry(holds);
     return condition;
 }
 
-// Reads { "leader": "exists" }, "none" instead, or the name of a node.
+// Reads { "leader": … } with "exists", "none" or the name of a node.
 Condition read_leader(const Fields& fields, int nodes) {
-    fields.allow({"leader"});
+    fields.allow_only({"leader"});
     const Field field = fields["leader"];
     const std::string text = field.name("exists, none or a node, " + file::node_names(nodes));
     if (text == "exists" || text == "none") {
-        Condition exists = NodesAre{.group = {Group::Which::Leader, {}}, .up = true};
+        Condition exists = NodesAre{.group = {Group::Kind::Leader, {}}, .up = true};
         if (text == "exists") return exists;
-        return NotSo{{exists}};
+        return Not{{exists}};
     }
     const raft::NodeSet node{field.node(nodes)};
-    return AllOf{{NodesAre{.group = {Group::Which::Named, node}, .role = raft::Role::Leader}}};
+    return AllOf{{NodesAre{.group = {Group::Kind::Named, node}, .role = raft::Role::Leader}}};
 }
 
 template <raft::Role kRole>
 Condition read_count(const Fields& fields, int) {
     constexpr std::string_view kKey = kRole == raft::Role::Leader ? "leaders" : "candidates";
-    fields.allow({kKey});
-    return Count{kRole, static_cast<int>(fields[kKey].integer(0, raft::kMaxNodes))};
+    fields.allow_only({kKey});
+    return RoleCount{kRole, static_cast<int>(fields[kKey].integer(0, raft::kMaxNodes))};
 }
 
 Condition read_client(const Fields& fields, int) {
-    fields.allow({"client", "state", "result"});
-    ClientIs condition{.client = static_cast<raft::ClientId>(fields["client"].integer(1, sim::kLargestClient)),
-                       .state = read_word(fields["state"], kClientStates),
+    fields.allow_only({"client", "state", "result"});
+    ClientIs condition{.client = static_cast<raft::ClientId>(fields["client"].integer(1, sim::kMaxClientId)),
+                       .state = read_keyword(fields["state"], kClientStates),
                        .result = {}};
     if (fields["result"].present()) condition.result = read_number(fields["result"]);
     return condition;
 }
 
 Condition read_logs(const Fields& fields, int nodes) {
-    fields.allow({"logs", "nodes"});
-    const bool agree = read_word(fields["logs"], kAgreement);
-    const Field of = fields["nodes"];
-    const LogsAgree condition{of.present() ? read_group(of, nodes) : Group{Group::Which::All, {}}};
+    fields.allow_only({"logs", "nodes"});
+    const bool agree = read_keyword(fields["logs"], kAgreement);
+    const Field group = fields["nodes"];
+    const LogsAgree condition{group.present() ? read_group(group, nodes) : Group{Group::Kind::All, {}}};
     if (agree) return condition;
-    return NotSo{{condition}};
+    return Not{{condition}};
 }
 
-std::optional<int> read_how_often(const Field& field) {
+std::optional<int> read_optional_count(const Field& field) {
     if (!field.present()) return std::nullopt;
-    return static_cast<int>(field.integer(0, kMostEntries));
+    return static_cast<int>(field.integer(0, kMaxEntries));
 }
 
-Condition read_under_way(const Fields& fields, int nodes) {
-    fields.allow({"under_way", "count"});
-    return UnderWay{read_message_pattern(fields["under_way"], nodes), read_how_often(fields["count"])};
+Condition read_in_flight(const Fields& fields, int nodes) {
+    fields.allow_only({"under_way", "count"});
+    return InFlight{read_message_pattern(fields["under_way"], nodes), read_optional_count(fields["count"])};
 }
 
 Condition read_links(const Fields& fields, int nodes) {
-    fields.allow({"links"});
+    fields.allow_only({"links"});
     LinksAre condition;
     const Field links = fields["links"];
     const std::size_t count = links.list("a list of groups such as [\"AB\", \"CDE\"]").size();
@@ -147,110 +149,120 @@ Condition read_links(const Fields& fields, int nodes) {
 
 // Reads { "so": "committed", "node": "B", "entry": 3 }.
 Condition read_claim(const Fields& fields, int nodes) {
-    fields.allow({"so", "node", "candidate", "entry", "client"});
+    fields.allow_only({"so", "node", "candidate", "entry", "client"});
     constexpr std::string_view kExpected = "what \"raftarium explain --why-not\" knows, such as \"committed\"";
     const auto* name = std::ranges::find(why::kClaimNames, fields["so"].name(kExpected));
     // "arrived" needs a message, and the author of a lesson cannot know its number.
-    if (name == why::kClaimNames.end() || *name == "arrived") fields["so"].refuse(kExpected);
+    if (name == why::kClaimNames.end() || *name == "arrived") fields["so"].reject(kExpected);
     why::ClaimParts parts;
     if (const Field node = fields["node"]; node.present()) parts.node = node.node(nodes);
     if (const Field candidate = fields["candidate"]; candidate.present()) parts.candidate = candidate.node(nodes);
     if (const Field entry = fields["entry"]; entry.present()) parts.index = read_index(entry);
     if (const Field client = fields["client"]; client.present()) {
-        parts.client = static_cast<raft::ClientId>(client.integer(1, sim::kLargestClient));
+        parts.client = static_cast<raft::ClientId>(client.integer(1, sim::kMaxClientId));
     }
-    return ClaimIs{why::claim_named(static_cast<std::size_t>(name - why::kClaimNames.begin()), parts)};
+    return ClaimIs{why::make_claim(static_cast<std::size_t>(name - why::kClaimNames.begin()), parts)};
 }
 
 std::optional<raft::Rule> read_rule(const Field& field) {
     if (!field.present()) return std::nullopt;
     const std::string expected = "a rule's id such as \"" + std::string(raft::kRules.front().id) + '"';
     const auto rule = raft::find_rule(field.name(expected));
-    if (!rule) field.refuse(expected);
+    if (!rule) field.reject(expected);
     return rule;
 }
 
 Condition read_event(const Fields& fields, int nodes) {
-    fields.allow({"event", "node", "peer", "index", "term", "rule", "held", "message", "client", "count"});
+    fields.allow_only({"event", "node", "peer", "index", "term", "rule", "held", "message", "client", "count"});
     Happened condition;
     const Field name = fields["event"];
     condition.name = name.name("the name of an event such as \"becomes_leader\"");
-    if (!is_event_name(condition.name)) name.refuse("the name of an event such as \"becomes_leader\"");
+    if (!is_event_name(condition.name)) name.reject("the name of an event such as \"becomes_leader\"");
     if (const Field node = fields["node"]; node.present()) condition.node = read_group(node, nodes);
     if (const Field peer = fields["peer"]; peer.present()) condition.peer = peer.node(nodes);
     if (const Field index = fields["index"]; index.present()) condition.index = read_index(index);
-    if (const Field term = fields["term"]; term.present()) condition.term = term.natural(0, sim::kLargestTerm);
+    if (const Field term = fields["term"]; term.present()) condition.term = term.unsigned_integer(0, sim::kMaxTerm);
     condition.rule = read_rule(fields["rule"]);
     if (const Field held = fields["held"]; held.present()) condition.held = held.boolean();
     if (const Field message = fields["message"]; message.present()) {
         condition.message = read_message_pattern(message, nodes);
     }
     if (const Field client = fields["client"]; client.present()) {
-        condition.client = static_cast<raft::ClientId>(client.integer(1, sim::kLargestClient));
+        condition.client = static_cast<raft::ClientId>(client.integer(1, sim::kMaxClientId));
     }
-    condition.count = read_how_often(fields["count"]);
+    condition.count = read_optional_count(fields["count"]);
     return condition;
 }
 
-std::vector<Condition> read_parts(const Field& field, int nodes) {
+std::vector<Condition> read_conditions(const Field& field, int nodes) {
     std::vector<Condition> parts;
     const std::size_t count = field.list("a list of conditions").size();
-    if (count == 0) field.refuse("one condition or more");
+    if (count == 0) field.reject("one condition or more");
     for (std::size_t i = 0; i < count; ++i)
         parts.push_back(read_condition(field.element(i), nodes));
     return parts;
 }
 
 Condition read_all(const Fields& fields, int nodes) {
-    fields.allow({"all"});
-    return AllOf{read_parts(fields["all"], nodes)};
+    fields.allow_only({"all"});
+    return AllOf{read_conditions(fields["all"], nodes)};
 }
 
 Condition read_any(const Fields& fields, int nodes) {
-    fields.allow({"any"});
-    return AnyOf{read_parts(fields["any"], nodes)};
+    fields.allow_only({"any"});
+    return AnyOf{read_conditions(fields["any"], nodes)};
 }
 
 Condition read_not(const Fields& fields, int nodes) {
-    fields.allow({"not"});
-    return NotSo{{read_condition(fields["not"], nodes)}};
+    fields.allow_only({"not"});
+    return Not{{read_condition(fields["not"], nodes)}};
 }
 
-// A kind of condition and the key that identifies it. Order matters: "logs" and "under_way" are before keys that such
-// conditions may have too.
-struct Form {
+// A kind of condition and the key that identifies it. Order matters: a kind such as "logs" must come before the kinds
+// whose keys it may also contain.
+struct ConditionKind {
     std::string_view key;
     Condition (*read)(const Fields& fields, int nodes);
 };
 
-constexpr std::array kForms{
-    Form{"all", read_all},
-    Form{"any", read_any},
-    Form{"not", read_not},
-    Form{"event", read_event},
-    Form{"so", read_claim},
-    Form{"logs", read_logs},
-    Form{"under_way", read_under_way},
-    Form{"links", read_links},
-    Form{"leader", read_leader},
-    Form{"leaders", read_count<raft::Role::Leader>},
-    Form{"candidates", read_count<raft::Role::Candidate>},
-    Form{"client", read_client},
-    Form{"nodes", read_nodes_are},
+constexpr std::array kConditionKinds{
+    ConditionKind{"all", read_all},
+    ConditionKind{"any", read_any},
+    ConditionKind{"not", read_not},
+    ConditionKind{"event", read_event},
+    ConditionKind{"so", read_claim},
+    ConditionKind{"logs", read_logs},
+    ConditionKind{"under_way", read_in_flight},
+    ConditionKind{"links", read_links},
+    ConditionKind{"leader", read_leader},
+    ConditionKind{"leaders", read_count<raft::Role::Leader>},
+    ConditionKind{"candidates", read_count<raft::Role::Candidate>},
+    ConditionKind{"client", read_client},
+    ConditionKind{"nodes", read_nodes_are},
 };
 
 } // namespace
 
 Condition read_condition(const Field& field, int nodes) {
     const Fields fields(field);
-    if (field.problem().found()) return NotSo{{Count{}}};
-    const auto* form = std::ranges::find_if(kForms, [&](const Form& each) { return fields[each.key].present(); });
-    if (form != kForms.end()) return form->read(fields, nodes);
+    if (field.problem().found()) return Not{{RoleCount{}}};
+    const auto* kind = std::ranges::find_if(
+        kConditionKinds, [&](const ConditionKind& candidate) { return fields[candidate.key].present(); });
+    if (kind != kConditionKinds.end()) return kind->read(fields, nodes);
     std::string names;
-    for (const Form& each : kForms)
-        names += std::string(names.empty() ? "" : ", ") + std::string(each.key);
-    field.refuse("a condition, with one of " + names);
-    return NotSo{{Count{}}};
+    for (const ConditionKind& candidate : kConditionKinds)
+        names += std::string(names.empty() ? "" : ", ") + std::string(candidate.key);
+    field.reject("a condition, with one of " + names);
+    return Not{{RoleCount{}}};
+}
+
+std::variant<Condition, file::Problem> read_condition(std::string_view json_text, int nodes) {
+    const auto parsed = file::parse_json(json_text);
+    if (const auto* problem = std::get_if<file::Problem>(&parsed)) return *problem;
+    file::FirstProblem problem;
+    Condition condition = read_condition(file::Field(&std::get<file::JsonValue>(parsed), "", problem), nodes);
+    if (problem.found()) return *problem.get();
+    return condition;
 }
 
 } // namespace lesson

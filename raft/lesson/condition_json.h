@@ -1,12 +1,23 @@
-// Reads a condition from a lesson file: an object with a key that says what kind it is ("nodes", "leader", "leaders",
-// "candidates", "client", "logs", "under_way", "links", "event", "so", "all", "any", "not").
+// Conditions as JSON.
 #pragma once
 
-#include "raft/file/field.h"
+#include <string_view>
+#include <variant>
+
+#include "raft/file/text/field.h"
+#include "raft/file/text/problem.h"
 #include "raft/lesson/condition.h"
 
 namespace lesson {
 
+// Reads a condition from a lesson file: an object with a key that says what kind it is ("nodes", "leader", "leaders",
+// "candidates", "client", "logs", "under_way", "links", "event", "so", "all", "any", "not").
+
 Condition read_condition(const file::Field& field, int nodes);
+
+// Reads a single condition that the user typed.
+
+// The text is JSON as in a lesson file: { "nodes": "AB", "role": "candidate" }.
+std::variant<Condition, file::Problem> read_condition(std::string_view json_text, int nodes);
 
 } // namespace lesson

@@ -1,82 +1,140 @@
-// The contents of a lesson file: chapters of beats (steps with a text) over runs that the simulator plays. compile.h
-// determines when each beat begins and ends.
+// The data model of a lesson: its texts, steps, chapters and defects.
 #pragma once
 
 #include <array>
+#include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <optional>
+#include <set>
+#include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "raft/lesson/condition.h"
-#include "raft/lesson/group.h"
-#include "raft/lesson/part_names.h"
-#include "raft/lesson/pointer.h"
-#include "raft/lesson/texts.h"
+#include "raft/lesson/selector.h"
 #include "raft/sim/config.h"
 #include "raft/sim/input.h"
 
 namespace lesson {
 
-// When a beat ends.
+// Names of the parts of the user interface that a lesson can hide or point at: layers of the picture, and panels. The
+// caller supplies them, so this folder does not depend on the user interface.
+
+struct PartNames {
+    std::span<const std::string_view> to_hide;
+    std::span<const std::string_view> to_point_at;
+};
+
+using HiddenParts = std::set<std::string, std::less<>>;
+
+// A text in all languages of a lesson.
+
+// The languages are in the order of Lesson::languages. Texts mark important words with **double stars**.
+class Texts {
+  public:
+    void add(std::string language, std::string text) { texts_.emplace_back(std::move(language), std::move(text)); }
+
+    bool empty() const { return texts_.empty(); }
+    bool has(std::string_view language) const { return find(language) != nullptr; }
+
+    // The text in that language, otherwise in the first available language; "" if there is none.
+    std::string_view in(std::string_view language) const {
+        if (const std::string* text = find(language)) return *text;
+        return texts_.empty() ? std::string_view{} : std::string_view(texts_.front().second);
+    }
+
+    const std::vector<std::pair<std::string, std::string>>& all() const { return texts_; }
+
+    friend bool operator==(const Texts&, const Texts&) = default;
+
+  private:
+    const std::string* find(std::string_view language) const {
+        for (const auto& [name, text] : texts_) {
+            if (name == language) return &text;
+        }
+        return nullptr;
+    }
+
+    std::vector<std::pair<std::string, std::string>> texts_;
+};
+
+// A part of a text in one font weight.
+struct Span {
+    std::string_view text;
+    bool bold = false;
+    friend bool operator==(const Span&, const Span&) = default;
+};
+
+// Splits a text at its double stars.
+std::vector<Span> spans(std::string_view text);
+
+// Removes the double stars from a text.
+std::string strip_markup(std::string_view text);
+
+// The contents of a lesson file: chapters of steps ("beats" in the file), each a text shown over a simulated run.
+// compile.h determines when each step begins and ends.
+
+// When a step ends.
 struct Until {
     // Exactly one of the two is set.
-    std::optional<sim::Time> time; // since the start of the beat
+    std::optional<sim::Time> time; // since the start of the step
     std::optional<Condition> condition;
 
     sim::Time then = 0;                          // how much longer to play after the condition became true
-    sim::Time within = 5000 * sim::kMillisecond; // since the start of the beat; a condition not met by then is a flaw
+    sim::Time within = 5000 * sim::kMillisecond; // since the start of the step; a condition not met by then is a defect
 
     friend bool operator==(const Until&, const Until&) = default;
 };
 
-// A possible answer to a question (Ask).
+// A possible answer to a Question.
 struct Choice {
     enum class Kind : std::uint8_t { Node, Entry, Yes, No, Text };
     Kind kind = Kind::Text;
-    raft::NodeId node = 0; // Node, Entry
-    raft::Index index = 0; // Entry
-    Texts text;            // Text
-    Condition right_when;  // the choice is right if this holds at the end of the beat `decided_at`
+    raft::NodeId node = 0;  // Node, Entry
+    raft::Index index = 0;  // Entry
+    Texts text;             // Text
+    Condition correct_when; // the choice is correct if this holds at the end of the step `decided_at`
     friend bool operator==(const Choice&, const Choice&) = default;
 };
 
-// A question asked before a beat plays. The user may skip questions or turn them off, so the texts of beats must not
+// A question asked before a step plays. The user may skip questions or turn them off, so the texts of steps must not
 // rely on them.
-struct Ask {
-    Texts question;
-    std::vector<Choice> choices; // exactly one must turn out right
-    std::string decided_at;      // the id of this beat or a later one of the same world
-    Texts why;                   // shown with the answer
+struct Question {
+    Texts text;
+    std::vector<Choice> choices; // exactly one must turn out to be correct
+    std::string decided_at;      // the id of this step or a later one in the same world
+    Texts explanation;           // shown with the answer
 
-    friend bool operator==(const Ask&, const Ask&) = default;
+    friend bool operator==(const Question&, const Question&) = default;
 };
 
-struct Beat {
+struct Step {
     std::string id; // unique in the lesson; lower-case letters, digits and dashes
     Texts text;     // one to three sentences
-    std::vector<Pointer> points;
+    std::vector<Pointer> pointers;
     bool dim_rest = false; // dim everything that is not pointed at
 
-    std::optional<Group> camera; // nodes to zoom in on during the beat; nullopt: show the whole stage
+    std::optional<Group> camera; // nodes to zoom in on during the step; nullopt: show the whole stage
 
     std::int64_t speed = 50;             // simulated ms per real second, from 1 to 4000
-    std::vector<sim::TimedInput> inputs; // `at` is relative to the start of the beat
-    std::optional<Until> until;          // nullopt: the beat ends with its last input
+    std::vector<sim::TimedInput> inputs; // `at` is relative to the start of the step
+    std::optional<Until> until;          // nullopt: the step ends with its last input
     Texts waits_for;                     // if `until` has a condition: a few words that complete "… waits for"
-    bool goes_on = false;                // start the next beat automatically after this one
+    bool auto_advance = false;           // start the next step automatically after this one
 
-    std::vector<std::string> show; // names of parts to show from this beat on
-    std::vector<std::string> hide; // names of parts to hide from this beat on
+    std::vector<std::string> show; // names of parts to show from this step on
+    std::vector<std::string> hide; // names of parts to hide from this step on
 
-    std::vector<Condition> expect; // claims of the text; must be true at the end of the beat
-    std::optional<Ask> ask;
+    std::vector<Condition> expect; // claims that the text makes; they must hold at the end of the step
+    std::optional<Question> question;
 
-    friend bool operator==(const Beat&, const Beat&) = default;
+    friend bool operator==(const Step&, const Step&) = default;
 };
 
-// The world in which beats play: the cluster at time 0, its inputs, and when the first beat begins.
+// The world in which steps play: the cluster at time 0, its inputs, and when the first step begins.
 struct Setting {
     sim::Config config;
     std::vector<sim::TimedInput> inputs;
@@ -85,10 +143,10 @@ struct Setting {
     friend bool operator==(const Setting&, const Setting&) = default;
 };
 
-// Consecutive beats that share a world.
+// Consecutive steps that share a world.
 struct Episode {
     Setting setting;
-    std::size_t first_beat = 0; // index in the chapter
+    std::size_t first_step = 0; // index in the chapter
 
     friend bool operator==(const Episode&, const Episode&) = default;
 };
@@ -96,14 +154,14 @@ struct Episode {
 struct Chapter {
     std::string id; // unique in the lesson
     Texts title;
-    HiddenParts hidden;            // at the start; early beats hide what they have not explained yet
-    std::vector<Episode> episodes; // sorted by first_beat; the first one begins at beat 0
-    std::vector<Beat> beats;       // at least one
+    HiddenParts hidden;            // at the start; early steps hide what they have not explained yet
+    std::vector<Episode> episodes; // sorted by first_step; the first one begins at step 0
+    std::vector<Step> steps;       // at least one
 
     friend bool operator==(const Chapter&, const Chapter&) = default;
 };
 
-// What the menu groups lessons by, in its order.
+// The topics by which the menu groups lessons, in menu order.
 inline constexpr std::array<std::string_view, 5> kTopics{"elections", "log", "clients", "failures", "members"};
 
 struct Lesson {
@@ -117,5 +175,55 @@ struct Lesson {
 
     friend bool operator==(const Lesson&, const Lesson&) = default;
 };
+
+// A mistake in a lesson that does not prevent reading and playing it.
+
+struct Defect {
+    std::size_t step = 0; // index over all chapters; for a chapter or the whole lesson, that of its first step
+    std::string location; // "beat 4 'after': expect[1]", "chapters[0].title.zh"
+    std::string message;  // "is …, expected …"
+};
+
+// A step's number and id: "beat 4 'after'". Steps are numbered from 1 across all chapters, as in `shot --beat`.
+std::string name_of_step(const Lesson& lesson, std::size_t chapter, std::size_t number);
+
+// Visits all texts of a lesson.
+
+// The location of a text, in the same form as in a Defect.
+struct TextLocation {
+    std::size_t step = 0;
+    std::string path; // "beat 4 'after': text"
+};
+
+// Calls `visit(location, texts)` for every text of the lesson.
+template <class Visitor>
+void for_each_text(const Lesson& lesson, const Visitor& visit) {
+    visit(TextLocation{0, "title"}, lesson.title);
+    if (!lesson.about.empty()) visit(TextLocation{0, "about"}, lesson.about);
+    for (std::size_t i = 0; i < lesson.misconceptions.size(); ++i)
+        visit(TextLocation{0, "misconceptions[" + std::to_string(i) + ']'}, lesson.misconceptions[i]);
+    std::size_t number = 0;
+    for (std::size_t c = 0; c < lesson.chapters.size(); ++c) {
+        const Chapter& chapter = lesson.chapters[c];
+        visit(TextLocation{number, "chapters[" + std::to_string(c) + "].title"}, chapter.title);
+        for (std::size_t b = 0; b < chapter.steps.size(); ++b, ++number) {
+            const Step& step = chapter.steps[b];
+            const auto visit_step_text = [&](const std::string& part, const Texts& texts) {
+                visit(TextLocation{number, name_of_step(lesson, c, b) + ": " + part}, texts);
+            };
+            visit_step_text("text", step.text);
+            if (!step.waits_for.empty()) visit_step_text("waits_for", step.waits_for);
+            if (!step.question) continue;
+            visit_step_text("ask.question", step.question->text);
+            for (std::size_t i = 0; i < step.question->choices.size(); ++i) {
+                const Choice& choice = step.question->choices[i];
+                if (choice.kind == Choice::Kind::Text) {
+                    visit_step_text("ask.choices[" + std::to_string(i) + "].text", choice.text);
+                }
+            }
+            visit_step_text("ask.why", step.question->explanation);
+        }
+    }
+}
 
 } // namespace lesson

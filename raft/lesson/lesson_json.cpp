@@ -2,86 +2,197 @@
 
 #include <algorithm>
 
-#include "raft/file/config_json.h"
-#include "raft/file/input_list.h"
-#include "raft/file/scenario.h"
-#include "raft/lesson/beat_json.h"
-#include "raft/lesson/field_words.h"
+#include "raft/file/scenario/config_json.h"
+#include "raft/file/scenario/input_json.h"
+#include "raft/file/scenario/scenario.h"
+#include "raft/file/text/field.h"
+#include "raft/lesson/condition_json.h"
+#include "raft/lesson/field_readers.h"
 
 namespace lesson {
 namespace {
 
 using file::Field;
 using file::Fields;
+
+// This limit also bounds the time needed to check a faulty lesson.
+constexpr sim::Time kMaxStepDuration = 60 * sim::kSecond;
+
+constexpr std::array<Keyword<Choice::Kind>, 2> kAnswers{{{"yes", Choice::Kind::Yes}, {"no", Choice::Kind::No}}};
+
+// Calls `read` for every element of an optional list.
+template <class Read>
+void for_each_element(const Field& list, std::string_view expected, const Read& read) {
+    if (!list.present()) return;
+    const std::size_t count = list.list(expected).size();
+    for (std::size_t i = 0; i < count && !list.problem().found(); ++i)
+        read(list.element(i));
+}
+
+Choice read_choice(const Field& field, const StepContext& context) {
+    const Fields fields(field);
+    fields.allow_only({"node", "entry", "answer", "text", "right_when"});
+    Choice choice;
+    if (fields["node"].present()) {
+        choice.kind = Choice::Kind::Node;
+        choice.node = fields["node"].node(context.nodes);
+    } else if (fields["entry"].present()) {
+        const Fields entry(fields["entry"]);
+        entry.allow_only({"node", "index"});
+        choice.kind = Choice::Kind::Entry;
+        choice.node = entry["node"].node(context.nodes);
+        choice.index = static_cast<raft::Index>(entry["index"].integer(1, 1'000'000));
+    } else if (fields["answer"].present()) {
+        choice.kind = read_keyword(fields["answer"], kAnswers);
+    } else {
+        choice.text = read_texts(fields["text"], context.languages);
+    }
+    choice.correct_when = read_condition(fields["right_when"], context.nodes);
+    return choice;
+}
+
+Question read_question(const Field& field, const StepContext& context, const std::string& step_id) {
+    const Fields fields(field);
+    fields.allow_only({"question", "choices", "decided_at", "why"});
+    Question question;
+    question.text = read_texts(fields["question"], context.languages);
+    for_each_element(fields["choices"], "a list of choices",
+                     [&](const Field& choice) { question.choices.push_back(read_choice(choice, context)); });
+    if (question.choices.size() < 2) fields["choices"].reject("a list of two choices or more");
+    question.decided_at = fields["decided_at"].present() ? read_id(fields["decided_at"]) : step_id;
+    question.explanation = read_texts(fields["why"], context.languages);
+    return question;
+}
+
+} // namespace
+
+Until read_until(const Field& field, int nodes) {
+    Until until;
+    if (field.present() && file::number_in(*field.value())) {
+        until.time = field.time(0, kMaxStepDuration);
+        return until;
+    }
+    const Fields fields(field);
+    fields.allow_only({"when", "then", "within"});
+    until.condition = read_condition(fields["when"], nodes);
+    if (fields["then"].present()) until.then = fields["then"].time(0, kMaxStepDuration);
+    if (fields["within"].present()) until.within = fields["within"].time(sim::kMillisecond, kMaxStepDuration);
+    return until;
+}
+
+std::vector<std::string> read_parts(const Field& field, const PartNames& parts) {
+    std::vector<std::string> names;
+    for_each_element(field, "a list of what is to be seen",
+                     [&](const Field& name) { names.push_back(read_name(name, parts.to_hide)); });
+    return names;
+}
+
+std::string read_id(const Field& field) {
+    constexpr std::string_view kExpected = "a name of lower-case letters, digits and dashes";
+    const std::string& id = field.text(kExpected);
+    const bool is_valid = !id.empty() && std::ranges::all_of(id, [](char c) {
+        return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-';
+    });
+    if (!is_valid) field.reject(kExpected);
+    return id;
+}
+
+Step read_step(const Field& field, const StepContext& context) {
+    const Fields fields(field);
+    fields.allow_only({"id", "world", "text", "point", "dim_rest", "camera", "speed", "inputs", "until", "waits_for",
+                       "goes_on", "show", "hide", "expect", "ask"});
+    Step step;
+    step.id = read_id(fields["id"]);
+    step.text = read_texts(fields["text"], context.languages);
+    for_each_element(fields["point"], "a list of pointers", [&](const Field& pointer) {
+        step.pointers.push_back(read_pointer(pointer, context.nodes, context.parts));
+    });
+    if (fields["dim_rest"].present()) step.dim_rest = fields["dim_rest"].boolean();
+    if (fields["camera"].present()) step.camera = read_group(fields["camera"], context.nodes);
+    if (fields["speed"].present()) step.speed = fields["speed"].integer(1, 4000);
+    step.inputs = file::read_relative_inputs(fields["inputs"], context.nodes, context.current_timing);
+    if (fields["until"].present()) step.until = read_until(fields["until"], context.nodes);
+    if (fields["waits_for"].present()) step.waits_for = read_texts(fields["waits_for"], context.languages);
+    if (fields["goes_on"].present()) step.auto_advance = fields["goes_on"].boolean();
+    step.show = read_parts(fields["show"], context.parts);
+    step.hide = read_parts(fields["hide"], context.parts);
+    for_each_element(fields["expect"], "a list of conditions",
+                     [&](const Field& claim) { step.expect.push_back(read_condition(claim, context.nodes)); });
+    if (fields["ask"].present()) step.question = read_question(fields["ask"], context, step.id);
+    return step;
+}
+
+namespace {
+
 using file::FirstProblem;
 
 // Reads language codes: "en", "zh", "pt-br".
 void read_languages(const Field& field, std::vector<std::string>& languages) {
     const std::size_t count = field.list("a list of languages such as [\"en\", \"zh\"]").size();
-    if (count == 0) field.refuse("a list of one language or more");
+    if (count == 0) field.reject("a list of one language or more");
     for (std::size_t i = 0; i < count; ++i) {
         const std::string language = read_id(field.element(i));
-        if (std::ranges::find(languages, language) != languages.end()) field.element(i).refuse("each language once");
+        if (std::ranges::find(languages, language) != languages.end()) field.element(i).reject("each language once");
         languages.push_back(language);
     }
 }
 
-Setting read_setting(const Field& field, sim::Timing& in_force) {
+Setting read_setting(const Field& field, sim::Timing& current_timing) {
     const Fields fields(field);
-    fields.allow({"nodes", "seed", "timing", "replicate", "snapshot_every", "snapshot_parts", "rules_off", "additions",
-                  "members", "disks", "inputs", "begin"});
+    fields.allow_only({"nodes", "seed", "timing", "replicate", "snapshot_every", "snapshot_parts", "rules_off",
+                       "additions", "members", "disks", "inputs", "begin"});
     Setting setting;
     setting.config = file::read_config(fields);
-    in_force = setting.config.timing;
+    current_timing = setting.config.timing;
     setting.inputs =
-        file::read_inputs(fields["inputs"], setting.config.options.nodes, in_force, file::kFormatOfLessons);
+        file::read_inputs(fields["inputs"], setting.config.options.nodes, current_timing, file::kLessonFormat);
     if (fields["begin"].present()) setting.begin = read_until(fields["begin"], setting.config.options.nodes);
     return setting;
 }
 
 // Checks that ids are unique.
-class Ids {
+class UniqueIds {
   public:
     void add(const Field& field, const std::string& id) {
-        const auto first = std::ranges::find(taken_, id, &Taken::id);
-        if (first != taken_.end()) field.refuse("a name that no other has: " + first->path + " has it");
-        taken_.push_back({id, field.path()});
+        const auto first = std::ranges::find(used_, id, &UsedId::id);
+        if (first != used_.end()) field.reject("a name that no other has: " + first->path + " has it");
+        used_.push_back({id, field.path()});
     }
 
   private:
-    struct Taken {
+    struct UsedId {
         std::string id;
         std::string path;
     };
-    std::vector<Taken> taken_;
+    std::vector<UsedId> used_;
 };
 
 Chapter read_chapter(const Field& field, const std::vector<std::string>& languages, const PartNames& names,
-                     Ids& beat_ids) {
+                     UniqueIds& step_ids) {
     const Fields fields(field);
-    fields.allow({"id", "title", "world", "hide", "beats"});
+    fields.allow_only({"id", "title", "world", "hide", "beats"});
     Chapter chapter;
     chapter.id = read_id(fields["id"]);
     chapter.title = read_texts(fields["title"], languages);
     for (std::string& name : read_parts(fields["hide"], names))
         chapter.hidden.insert(std::move(name));
 
-    sim::Timing in_force;
-    chapter.episodes.push_back({read_setting(fields["world"], in_force), 0});
-    const Field beats = fields["beats"];
-    const std::size_t count = beats.list("a list of beats").size();
-    if (count == 0) beats.refuse("one beat or more");
+    sim::Timing current_timing;
+    chapter.episodes.push_back({read_setting(fields["world"], current_timing), 0});
+    const Field steps = fields["beats"];
+    const std::size_t count = steps.list("a list of beats").size();
+    if (count == 0) steps.reject("one beat or more");
     for (std::size_t i = 0; i < count && !field.problem().found(); ++i) {
-        const Field beat = beats.element(i);
-        const Fields parts(beat);
+        const Field step = steps.element(i);
+        const Fields parts(step);
         if (const Field world = parts["world"]; world.present()) {
             if (i == 0)
                 world.problem().add(world.path(), "stands in a chapter's first beat, expected it in the chapter");
-            chapter.episodes.push_back({read_setting(world, in_force), i});
+            chapter.episodes.push_back({read_setting(world, current_timing), i});
         }
         const int nodes = chapter.episodes.back().setting.config.options.nodes;
-        chapter.beats.push_back(read_beat(beat, {names, languages, nodes, in_force}));
-        beat_ids.add(parts["id"], chapter.beats.back().id);
+        chapter.steps.push_back(read_step(step, {names, languages, nodes, current_timing}));
+        step_ids.add(parts["id"], chapter.steps.back().id);
     }
     return chapter;
 }
@@ -94,9 +205,9 @@ void read_misconceptions(const Field& field, Lesson& lesson) {
 }
 
 void read_format(const Field& format, FirstProblem& problem) {
-    if (format.integer(1, 1'000'000) > file::kFormatOfLessons) {
+    if (format.integer(1, 1'000'000) > file::kLessonFormat) {
         problem.add(format.path(),
-                    "is a newer format than this program knows, expected " + std::to_string(file::kFormatOfLessons));
+                    "is a newer format than this program knows, expected " + std::to_string(file::kLessonFormat));
     }
 }
 
@@ -107,13 +218,13 @@ std::variant<Lesson, file::Problem> read_lesson(std::string_view json_text, cons
     if (const auto* problem = std::get_if<file::Problem>(&parsed)) return *problem;
     const auto& root = std::get<file::JsonValue>(parsed);
     if (!std::holds_alternative<file::JsonValue::Object>(root.value)) {
-        return file::Problem{"lesson", "is " + file::shown(root) + ", expected an object"};
+        return file::Problem{"lesson", "is " + file::describe(root) + ", expected an object"};
     }
 
     FirstProblem problem;
     const Fields fields(Field(&root, "", problem));
     read_format(fields["raftarium"], problem);
-    fields.allow({"raftarium", "languages", "title", "about", "misconceptions", "topic", "order", "chapters"});
+    fields.allow_only({"raftarium", "languages", "title", "about", "misconceptions", "topic", "order", "chapters"});
     Lesson lesson;
     read_languages(fields["languages"], lesson.languages);
     lesson.title = read_texts(fields["title"], lesson.languages);
@@ -124,11 +235,11 @@ std::variant<Lesson, file::Problem> read_lesson(std::string_view json_text, cons
 
     const Field chapters = fields["chapters"];
     const std::size_t count = chapters.list("a list of chapters").size();
-    if (count == 0) chapters.refuse("one chapter or more");
-    Ids chapter_ids;
-    Ids beat_ids;
+    if (count == 0) chapters.reject("one chapter or more");
+    UniqueIds chapter_ids;
+    UniqueIds step_ids;
     for (std::size_t i = 0; i < count && !problem.found(); ++i) {
-        lesson.chapters.push_back(read_chapter(chapters.element(i), lesson.languages, parts, beat_ids));
+        lesson.chapters.push_back(read_chapter(chapters.element(i), lesson.languages, parts, step_ids));
         chapter_ids.add(Fields(chapters.element(i))["id"], lesson.chapters.back().id);
     }
     if (problem.found()) return *problem.get();
@@ -140,6 +251,116 @@ bool is_lesson(std::string_view json_text) {
     const auto* root = std::get_if<file::JsonValue>(&parsed);
     const auto* object = root == nullptr ? nullptr : std::get_if<file::JsonValue::Object>(&root->value);
     return object != nullptr && file::find_key(*object, "chapters") != object->end();
+}
+
+namespace {
+
+class Translator {
+  public:
+    Translator(Lesson& lesson, std::string language) : lesson_(lesson), language_(std::move(language)) {}
+
+    void read(const Fields& fields) const {
+        add(fields["title"], lesson_.title);
+        add(fields["about"], lesson_.about);
+        read_list(fields["misconceptions"], "no more texts than the lesson has", lesson_.misconceptions.size(),
+                  [this](std::size_t i, const Field& text) { add(text, lesson_.misconceptions[i]); });
+        read_each(fields["chapters"], "chapter", [this](const std::string& id, const Field& field) {
+            const auto chapter = std::ranges::find(lesson_.chapters, id, &Chapter::id);
+            if (chapter == lesson_.chapters.end()) return false;
+            read_chapter(field, *chapter);
+            return true;
+        });
+    }
+
+  private:
+    void add(const Field& field, Texts& texts) const {
+        if (field.present()) texts.add(language_, field.text("a text"));
+    }
+
+    // Reads an object whose keys are ids. `read_one` returns false if the lesson has no such id.
+    template <class ReadOne>
+    void read_each(const Field& field, std::string_view kind_name, const ReadOne& read_one) const {
+        if (!field.present()) return;
+        const Fields fields(field);
+        const auto* members = std::get_if<file::JsonValue::Object>(&field.value()->value);
+        if (members == nullptr) return;
+        for (const file::JsonMember& member : *members) {
+            if (read_one(member.key, fields[member.key])) continue;
+            field.problem().add(field.path() + '.' + file::printable(member.key),
+                                "unknown key, expected the id of a " + std::string(kind_name));
+        }
+    }
+
+    // Reads a list of at most `max_count` texts, in order.
+    template <class ReadOne>
+    static void read_list(const Field& field, std::string_view expected, std::size_t max_count,
+                          const ReadOne& read_one) {
+        if (!field.present()) return;
+        const std::size_t count = field.list("a list of texts").size();
+        for (std::size_t i = 0; i < std::min(count, max_count); ++i)
+            read_one(i, field.element(i));
+        if (count > max_count) field.element(max_count).reject(expected);
+    }
+
+    void read_chapter(const Field& field, Chapter& chapter) const {
+        const Fields fields(field);
+        fields.allow_only({"title", "beats"});
+        add(fields["title"], chapter.title);
+        read_each(fields["beats"], "beat of this chapter", [&](const std::string& id, const Field& step_field) {
+            const auto step = std::ranges::find(chapter.steps, id, &Step::id);
+            if (step == chapter.steps.end()) return false;
+            read_step(step_field, *step);
+            return true;
+        });
+    }
+
+    void read_step(const Field& field, Step& step) const {
+        const Fields fields(field);
+        fields.allow_only({"text", "waits_for", "question", "why", "choices"});
+        add(fields["text"], step.text);
+        add(fields["waits_for"], step.waits_for);
+        for (const std::string_view key : {"question", "why", "choices"}) {
+            if (!step.question && fields[key].present()) return fields[key].reject("nothing: this beat asks nothing");
+        }
+        if (!step.question) return;
+        add(fields["question"], step.question->text);
+        add(fields["why"], step.question->explanation);
+        read_choices(fields["choices"], step.question->choices);
+    }
+
+    // Reads the translations of those choices that are texts, in order.
+    void read_choices(const Field& field, std::vector<Choice>& choices) const {
+        std::vector<Choice*> texts;
+        for (Choice& choice : choices) {
+            if (choice.kind == Choice::Kind::Text) texts.push_back(&choice);
+        }
+        read_list(field, "no more texts than the question has", texts.size(),
+                  [&](std::size_t i, const Field& text) { add(text, texts[i]->text); });
+    }
+
+    Lesson& lesson_;
+    std::string language_;
+};
+
+} // namespace
+
+std::optional<file::Problem> add_translation(Lesson& lesson, std::string_view json_text) {
+    const auto parsed = file::parse_json(json_text);
+    if (const auto* problem = std::get_if<file::Problem>(&parsed)) return *problem;
+    file::FirstProblem problem;
+    const Fields fields(Field(&std::get<file::JsonValue>(parsed), "", problem));
+    fields.allow_only({"raftarium", "language", "title", "about", "misconceptions", "chapters"});
+    fields["raftarium"].integer(1, 1);
+    const std::string language = read_id(fields["language"]);
+    if (std::ranges::find(lesson.languages, language) != lesson.languages.end()) {
+        fields["language"].reject("a language that the lesson does not have yet");
+    }
+    Lesson translated = lesson;
+    translated.languages.push_back(language);
+    if (!problem.found()) Translator(translated, language).read(fields);
+    if (problem.found()) return *problem.get();
+    lesson = std::move(translated);
+    return std::nullopt;
 }
 
 } // namespace lesson

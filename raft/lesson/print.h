@@ -1,4 +1,4 @@
-// Writes a lesson as plain text, beat by beat, for reading and printing.
+// Writes a lesson as plain text, step by step, for reading and printing.
 #pragma once
 
 #include <string>
@@ -8,8 +8,8 @@
 
 namespace lesson {
 
-// The words that do not come from the lesson itself. The defaults are English.
-struct PrintWords {
+// The labels that do not come from the lesson itself. The defaults are English.
+struct PrintLabels {
     std::string question = "Ask first: ";
     std::string choices = " ({choices})"; // after the question
     std::string misconception = "Often believed, and wrong: ";
@@ -20,11 +20,11 @@ struct PrintWords {
     std::string no_entry = "Entry {index} of {node}"; // if the log has no such entry
 };
 
-// An answer to the question of beat `i`.
-std::string choice_text(const CompiledLesson& compiled, std::size_t i, std::size_t choice, const PrintWords& words,
+// Returns the text of one choice of the question of step `i`.
+std::string choice_text(const CompiledLesson& compiled, std::size_t i, std::size_t choice, const PrintLabels& labels,
                         std::string_view language);
 
-// Numbers the beats through all chapters from 1, as `shot --beat` does.
-std::string print(const CompiledLesson& compiled, std::string_view language, const PrintWords& words = {});
+// Numbers the steps from 1 across all chapters, as `shot --beat` does.
+std::string print(const CompiledLesson& compiled, std::string_view language, const PrintLabels& labels = {});
 
 } // namespace lesson

@@ -1,4 +1,4 @@
-// A moment of a run that the user marked, to find it again.
+// A moment of a run that the user marked in order to find it again.
 #pragma once
 
 #include <string>

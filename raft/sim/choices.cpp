@@ -3,32 +3,32 @@
 #include <algorithm>
 #include <tuple>
 
-#include "raft/sim/writes.h"
+#include "raft/sim/world.h"
 
 namespace sim {
 namespace {
 
-void add_under_way(const World& world, std::vector<Choice>& found) {
+void add_in_progress(const World& world, std::vector<Choice>& found) {
     found.reserve(world.network.in_flight_count() + 2 * world.servers.size() + world.clients.size());
     for (const InFlight* in_flight : world.network.in_flight())
         found.push_back({Deliver{in_flight->id}, in_flight->cause});
-    const auto messages = static_cast<std::ptrdiff_t>(found.size()); // in order, as they are numbered
+    const auto message_count = static_cast<std::ptrdiff_t>(found.size()); // already sorted, as ids increase
     for (const Server& server : world.servers) {
-        const DiskWrite* write = write_under_way(world, server.node.id);
+        const DiskWrite* write = write_in_progress(world, server.node.id);
         if (write != nullptr) found.push_back({EndWrite{server.node.id}, write->cause});
     }
-    if (found.begin() + messages == found.end()) return;
+    if (found.begin() + message_count == found.end()) return;
     std::ranges::stable_sort(found, {}, &Choice::since);
 }
 
-// Of those armed by one event, as at the very beginning, the one of which least is left.
+// Timers that were armed by the same event, as at the start of a run, are ordered by their remaining time.
 void add_timers(const World& world, std::vector<Choice>& found) {
     std::vector<const Server*> waiting;
     for (const Server& server : world.servers) {
-        if (changes(world, FireTimer{server.node.id})) waiting.push_back(&server);
+        if (has_effect(world, FireTimer{server.node.id})) waiting.push_back(&server);
     }
     std::ranges::stable_sort(waiting, {}, [](const Server* server) {
-        return std::tuple(server->timer_cause, server->timer_standing.left, server->timer_due);
+        return std::tuple(server->timer_cause, server->frozen_timer.remaining, server->timer_due);
     });
     for (const Server* server : waiting)
         found.push_back({FireTimer{server->node.id}, server->timer_cause});
@@ -37,7 +37,7 @@ void add_timers(const World& world, std::vector<Choice>& found) {
 void add_clients(const World& world, std::vector<Choice>& found) {
     std::vector<Choice> waiting;
     for (const Client& client : world.clients) {
-        if (changes(world, Retry{client.id})) waiting.push_back({Retry{client.id}, client.retry_cause});
+        if (has_effect(world, Retry{client.id})) waiting.push_back({Retry{client.id}, client.retry_cause});
     }
     std::ranges::stable_sort(waiting, {}, &Choice::since);
     found.insert(found.end(), waiting.begin(), waiting.end());
@@ -47,7 +47,7 @@ void add_clients(const World& world, std::vector<Choice>& found) {
 
 std::vector<Choice> choices(const World& world) {
     std::vector<Choice> found;
-    add_under_way(world, found);
+    add_in_progress(world, found);
     add_timers(world, found);
     add_clients(world, found);
     return found;

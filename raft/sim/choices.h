@@ -1,5 +1,5 @@
-// What may happen next in a world, each as the input that lets it happen: for manual mode, and for searches that try
-// every continuation.
+// The events that can happen next in a world, each expressed as the input that triggers it. Used by manual mode and by
+// exhaustive searches.
 #pragma once
 
 #include <cstdint>
@@ -10,21 +10,21 @@
 
 namespace sim {
 
-// Deliver: a message arrives, or is lost where it will be. EndWrite: a slow disk has written. FireTimer: a timer runs
-// out. Retry: a client waits no longer.
+// Deliver: a message arrives, or is lost if that is its fate. EndWrite: a slow disk finishes a write. FireTimer: a
+// timer expires. Retry: a client stops waiting.
 struct Choice {
     Input input;
-    std::uint64_t since = 0; // the number of the event since which it waits
+    std::uint64_t since = 0; // the number of the event since which it has been pending
 
     friend bool operator==(const Choice&, const Choice&) = default;
 };
 
-// What is under way comes first, then timers, then clients that may ask again; in each of these, what has waited
-// longest. If the first choice is always taken, the cluster elects a leader and keeps it.
+// Returns messages and writes in progress first, then timers, then clients that can retry; within each category, the
+// oldest comes first. Always taking the first choice elects a leader and keeps it.
 std::vector<Choice> choices(const World& world);
 
-// Is it what is under way, and no waiting for something that does not come?
-inline bool is_under_way(const Choice& choice) {
+// Returns whether the choice completes a message or a write, as opposed to a timeout.
+inline bool is_in_progress(const Choice& choice) {
     return std::holds_alternative<Deliver>(choice.input) || std::holds_alternative<EndWrite>(choice.input);
 }
 

@@ -1,19 +1,44 @@
-// What a world is made from.
+// The configuration of a world: its options, its timing and the warnings about it, and its imported trace, if any.
 #pragma once
 
 #include <cstdint>
+#include <memory>
+#include <utility>
 #include <vector>
 
 #include "raft/core/node.h"
 #include "raft/sim/time.h"
-#include "raft/sim/told.h"
 
 namespace sim {
 
+// A handle to an imported trace: a run recorded by another Raft implementation. A world that has one follows the trace
+// (told_run.h) instead of running the engine.
+
+struct ImportedTrace;
+
+// Copies share the same trace.
+class SharedTrace {
+  public:
+    SharedTrace() = default; // no trace: the run is simulated
+    explicit SharedTrace(std::shared_ptr<const ImportedTrace> trace) : trace_(std::move(trace)) {}
+
+    explicit operator bool() const { return trace_ != nullptr; }
+    const ImportedTrace* operator->() const { return trace_.get(); }
+    const ImportedTrace& operator*() const { return *trace_; }
+
+    // Two traces are equal if their text is identical.
+    friend bool operator==(const SharedTrace& a, const SharedTrace& b);
+
+  private:
+    std::shared_ptr<const ImportedTrace> trace_;
+};
+
+// The configuration from which a world is created.
+
 // A range of times, both ends included.
 struct Range {
-    Time least = 0;
-    Time most = 0;
+    Time min = 0;
+    Time max = 0;
 
     friend bool operator==(const Range&, const Range&) = default;
 };
@@ -23,58 +48,80 @@ struct Timing {
     Range election{150 * kMillisecond, 300 * kMillisecond};
     Time heartbeat = 50 * kMillisecond;
     Range latency{8 * kMillisecond, 15 * kMillisecond};
-    Time disk = 0; // how long a write takes before what rests on it may leave
+    Time disk = 0; // the duration of a write; messages that depend on the write wait for it
 
-    // What a leader sends, see raft::Options.
+    // How a leader sends entries; see raft::Options.
     std::uint32_t max_entries = 0;
     raft::BackUp back_up = raft::BackUp::ByOne;
 
     friend bool operator==(const Timing&, const Timing&) = default;
 };
 
-// The longest time that any of them may name, so that random draws stay within 32 bits: an hour.
-inline constexpr Time kLongestTiming = 3600 * kSecond;
+// The upper limit for every duration in Timing: one hour, which keeps random draws within 32 bits.
+inline constexpr Time kMaxTiming = 3600 * kSecond;
 
-// Are all ranges in order and within bounds: timers of 1 ms or more, latency and disk of 0 or more, nothing over an
-// hour?
+// Returns whether all ranges are ordered and within bounds: timers of at least 1 ms, non-negative latency and disk
+// time, and nothing longer than an hour.
 bool valid(const Timing& timing);
 
-enum class Pace : std::uint8_t {
+enum class TimeMode : std::uint8_t {
     Timed,  // latency and timers elapse
-    ByHand, // manual mode: every event waits until an input lets it happen; see choices.h
+    Manual, // every event waits until an input triggers it; see choices.h
 };
 
 struct Config {
     raft::Options options;
     std::uint64_t seed = 1;
     Timing timing;
-    Pace pace = Pace::Timed;
+    TimeMode time_mode = TimeMode::Timed;
 
-    // What each node finds on its disk at time 0, in order of the nodes, so that a run can begin in the midst of a
-    // story. Empty: nothing on any.
+    // The contents of each node's disk at time 0, by node, so that a run can start from a prepared state. If empty, all
+    // disks are empty.
     std::vector<raft::Disk> disks;
 
-    // What another program told of a run, if this is one: then nothing of the above but the number of nodes counts.
-    Told told;
+    // Set if the run is an imported trace. All of the above is then ignored, except for the number of nodes.
+    SharedTrace imported;
 
     friend bool operator==(const Config&, const Config&) = default;
 };
 
-// How many heartbeats make the shortest election timeout.
+// Returns the number of heartbeat intervals in the minimum election timeout, rounded up.
 inline std::uint32_t heartbeats_in_timeout(const Timing& timing) {
-    return static_cast<std::uint32_t>((timing.election.least + timing.heartbeat - 1) / timing.heartbeat);
+    return static_cast<std::uint32_t>((timing.election.min + timing.heartbeat - 1) / timing.heartbeat);
 }
 
-// The options of the nodes, with what the timing in force says of them.
-inline raft::Options options_in_force(const Config& config) {
+// Returns the nodes' options, including those that derive from the current timing.
+inline raft::Options effective_options(const Config& config) {
     raft::Options options = config.options;
     options.max_entries = config.timing.max_entries;
     options.back_up = config.timing.back_up;
     options.slow_disk = config.timing.disk > 0;
-    if (options.additions.contains(raft::Rule::StepDownUnheard)) {
+    if (options.extensions.contains(raft::Rule::CheckQuorum)) {
         options.heartbeats_in_timeout = heartbeats_in_timeout(config.timing);
     }
     return options;
 }
+
+// Warnings about a timing, derived from its numbers alone. Raft needs broadcast time ≪ election timeout (§5.6).
+
+// These assume a network without loss and without per-link latencies.
+enum class TimingWarningKind : std::uint8_t {
+    NobodyIsElected,  // even the fastest reply to RequestVote takes longer than any candidate waits
+    VotesMayBeLate,   // the slowest reply takes longer than some candidates wait
+    HeartbeatsLate,   // a follower may time out between two heartbeats that both arrive
+    OneLossIsEnough,  // a follower may time out if a single heartbeat is lost
+    TimeoutsTooClose, // timeouts differ by less than a message may take, so elections may collide
+};
+
+struct TimingWarning {
+    TimingWarningKind kind;
+    Time duration = 0; // how long the awaited event takes; TimeoutsTooClose: how long a message may take
+    Time timeout = 0;  // how long a node waits for it; TimeoutsTooClose: the spread of the timeouts
+
+    friend bool operator==(const TimingWarning&, const TimingWarning&) = default;
+};
+
+// Returns the warnings, most severe first. There are none for a single node, which never waits for another.
+std::vector<TimingWarning> timing_warnings(const Timing& timing, int nodes);
 
 } // namespace sim

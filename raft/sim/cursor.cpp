@@ -6,42 +6,42 @@
 namespace sim {
 namespace {
 
-// How far to play before looking how much happened.
+// How far to play between checks of the event count.
 constexpr Time kStride = 20 * kMillisecond;
 
 } // namespace
 
-void Cursor::play(const Line& inputs, Time until, Listener listener) {
-    assert(until >= world_.now && inputs_taken_ <= inputs.size());
-    while (inputs_taken_ < inputs.size() && inputs[inputs_taken_].at <= until) {
-        const TimedInput& next = inputs[inputs_taken_];
+void Cursor::play(const InputSequence& inputs, Time until, Listener listener) {
+    assert(until >= world_.now && inputs_applied_ <= inputs.size());
+    while (inputs_applied_ < inputs.size() && inputs[inputs_applied_].at <= until) {
+        const TimedInput& next = inputs[inputs_applied_];
         advance(world_, next.at, listener);
-        take(next, listener);
+        apply_next(next, listener);
     }
     advance(world_, until, listener);
 }
 
-bool Cursor::play_some(const Line& inputs, Time until, std::uint64_t most, Listener listener) {
-    const std::uint64_t before = world_.events;
+bool Cursor::play_some(const InputSequence& inputs, Time until, std::uint64_t max_events, Listener listener) {
+    const std::uint64_t events_before = world_.events;
     do {
-        // Nothing at all may happen for hours.
-        const Time stride = std::max(world_.now + kStride, std::min(next(inputs), kLatest));
+        // Skip idle time, which may last for hours.
+        const Time stride = std::max(world_.now + kStride, std::min(next_time(inputs), kLatest));
         play(inputs, std::min(until, stride), listener);
-    } while (world_.now < until && world_.events - before < most);
+    } while (world_.now < until && world_.events - events_before < max_events);
     return world_.now == until;
 }
 
-void Cursor::take(const TimedInput& input, Listener listener) {
-    const bool goes_on = input.same_action && action_told_;
-    const std::uint64_t before = world_.events;
-    apply(world_, input.input, listener, goes_on);
-    action_told_ = goes_on || world_.events > before;
-    ++inputs_taken_;
+void Cursor::apply_next(const TimedInput& input, Listener listener) {
+    const bool continues = input.same_action && group_had_effect_;
+    const std::uint64_t events_before = world_.events;
+    apply(world_, input.input, listener, continues);
+    group_had_effect_ = continues || world_.events > events_before;
+    ++inputs_applied_;
 }
 
-Time Cursor::next(const Line& inputs) const {
+Time Cursor::next_time(const InputSequence& inputs) const {
     const Time due = next_due(world_);
-    return inputs_taken_ < inputs.size() ? std::min(due, inputs[inputs_taken_].at) : due;
+    return inputs_applied_ < inputs.size() ? std::min(due, inputs[inputs_applied_].at) : due;
 }
 
 } // namespace sim

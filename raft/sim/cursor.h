@@ -1,16 +1,16 @@
-// The one loop that plays a run: inputs take effect and time passes, up to some moment.
+// The loop that plays a run: it applies inputs and advances time up to a given moment.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
 
-#include "raft/sim/line.h"
+#include "raft/sim/input.h"
 #include "raft/sim/trace.h"
 #include "raft/sim/world.h"
 
 namespace sim {
 
-// A moment of a line of time, from which it can be played on. A regular value.
+// A position in a branch, from which the branch can be played further. A regular value type.
 class Cursor {
   public:
     // At time 0, before any input.
@@ -19,27 +19,27 @@ class Cursor {
     const World& world() const { return world_; }
     Time now() const { return world_.now; }
 
-    // How many inputs of the line have taken effect.
-    std::size_t inputs_taken() const { return inputs_taken_; }
+    // The number of the branch's inputs that have been applied.
+    std::size_t inputs_applied() const { return inputs_applied_; }
 
-    // All that is due up to and including `until` (not before now) happens. `inputs` are those of this cursor's line,
-    // in order of time; the ones taken so far must be what they were.
-    void play(const Line& inputs, Time until, Listener listener = {});
+    // Runs everything that is due up to and including `until`, which must not be in the past. `inputs` are the branch's
+    // inputs, sorted by time; those already applied must be unchanged.
+    void play(const InputSequence& inputs, Time until, Listener listener = {});
 
-    // The same, but stops at some moment before once there were `most` events, which is at least one stride later: is
-    // `until` reached?
-    bool play_some(const Line& inputs, Time until, std::uint64_t most, Listener listener = {});
+    // Like play(), but may stop early after `max_events` events. It always plays at least one stride. Returns whether
+    // `until` was reached.
+    bool play_some(const InputSequence& inputs, Time until, std::uint64_t max_events, Listener listener = {});
 
-    // Takes one more input now, the next of its line.
-    void take(const TimedInput& input, Listener listener = {});
+    // Applies the branch's next input at the current time.
+    void apply_next(const TimedInput& input, Listener listener = {});
 
-    // When the next thing happens or the next input is, kNever if never.
-    Time next(const Line& inputs) const;
+    // Returns the time of the next event or input, or kNever.
+    Time next_time(const InputSequence& inputs) const;
 
   private:
     World world_;
-    std::size_t inputs_taken_ = 0;
-    bool action_told_ = false; // an input of the newest user action has changed something
+    std::size_t inputs_applied_ = 0;
+    bool group_had_effect_ = false; // an input of the latest input group changed something
 };
 
 } // namespace sim

@@ -2,7 +2,7 @@
 
 #include <variant>
 
-#include "raft/sim/named_nodes.h"
+#include "raft/sim/input.h"
 
 namespace sim {
 
@@ -20,8 +20,8 @@ Groups groups_of(const World& world) {
     return groups_of(cuts_of(world), world.node_count());
 }
 
-Cuts CutsAfter::with(NodeId from, NodeId to, bool both, bool cut) const {
-    Cuts cuts = now;
+Cuts CutsAfter::with_link(NodeId from, NodeId to, bool both, bool cut) const {
+    Cuts cuts = current;
     cuts[from][to] = cut;
     if (both) cuts[to][from] = cut;
     return cuts;
@@ -37,21 +37,21 @@ Cuts CutsAfter::operator()(const Partition& input) const {
 }
 
 Cuts CutsAfter::operator()(const Isolate& input) const {
-    Cuts cuts = now;
+    Cuts cuts = current;
     for (NodeId other = 0; other < nodes; ++other) {
         if (other != input.node) cuts[input.node][other] = cuts[other][input.node] = true;
     }
     return cuts;
 }
 
-std::optional<Cuts> cuts_after(const Cuts& now, int nodes, const Input& input) {
-    bool has_its_nodes = true; // "the leader" is none: only the world knows who that is
-    for_each_named_node(input,
-                        [&](const auto& node) { has_its_nodes = has_its_nodes && node < static_cast<NodeId>(nodes); });
-    if (!has_its_nodes) return std::nullopt;
+std::optional<Cuts> cuts_after(const Cuts& current, int nodes, const Input& input) {
+    bool nodes_resolved = true; // kTheLeader can only be resolved with a world
+    for_each_named_node(
+        input, [&](const auto& node) { nodes_resolved = nodes_resolved && node < static_cast<NodeId>(nodes); });
+    if (!nodes_resolved) return std::nullopt;
     return std::visit(
-        [&]<class T>(const T& one) -> std::optional<Cuts> {
-            if constexpr (ChangesLinks<T>) return CutsAfter{now, nodes}(one);
+        [&]<class T>(const T& alternative) -> std::optional<Cuts> {
+            if constexpr (ChangesLinks<T>) return CutsAfter{current, nodes}(alternative);
             return std::nullopt;
         },
         input);

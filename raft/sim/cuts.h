@@ -1,10 +1,10 @@
-// Which links are cut, each direction by itself, and what an input makes of that.
+// Which directed links are cut, and how inputs change that.
 #pragma once
 
 #include <optional>
 
-#include "raft/sim/groups.h"
-#include "raft/sim/input_traits.h"
+#include "raft/sim/input_group.h"
+#include "raft/sim/network.h"
 #include "raft/sim/world.h"
 
 namespace sim {
@@ -12,26 +12,26 @@ namespace sim {
 Cuts cuts_of(const World& world);
 Groups groups_of(const World& world);
 
-// What the inputs that cut and mend make of `now`; their nodes are named.
+// Computes the cuts after an input that cuts or restores links. The input must not contain kTheLeader.
 struct CutsAfter {
-    const Cuts& now;
+    const Cuts& current;
     int nodes;
 
-    Cuts operator()(const Cut& input) const { return with(input.from, input.to, input.both, true); }
-    Cuts operator()(const Mend& input) const { return with(input.from, input.to, input.both, false); }
+    Cuts operator()(const Cut& input) const { return with_link(input.from, input.to, input.both, true); }
+    Cuts operator()(const RestoreLink& input) const { return with_link(input.from, input.to, input.both, false); }
     Cuts operator()(const Partition& input) const;
     Cuts operator()(const Isolate& input) const;
     Cuts operator()(const Heal&) const { return {}; }
 
   private:
-    Cuts with(NodeId from, NodeId to, bool both, bool cut) const;
+    Cuts with_link(NodeId from, NodeId to, bool both, bool cut) const;
 };
 
 template <class T>
 concept ChangesLinks = kActsOn<T>
 == ActsOn::Links;
 
-// After any input; nothing where it cuts and mends no link.
-std::optional<Cuts> cuts_after(const Cuts& now, int nodes, const Input& input);
+// Returns the cuts after any input, or nullopt if the input neither cuts nor restores links.
+std::optional<Cuts> cuts_after(const Cuts& current, int nodes, const Input& input);
 
 } // namespace sim

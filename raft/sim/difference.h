@@ -1,4 +1,4 @@
-// What is otherwise in a world than in another world of the same cluster: two futures of a run at one moment.
+// Compares two worlds of the same cluster, such as two branches of a run at the same time.
 #pragma once
 
 #include "raft/sim/target.h"
@@ -6,11 +6,10 @@
 
 namespace sim {
 
-// Does this thing look different in the two worlds? A thing that is only here is different. Compared are, of a node:
-// whether it runs or is paused, its role and term, whom it votes for and who votes for it, what it knows to be
-// committed and holds as its value; of a stopped one what its disk tells of that. Its entries are things of their own.
-// Messages are the same that were sent alike at the same moment, whatever their numbers. A moment is no thing, and
-// never different.
-bool differs(const World& here, const World& there, const Target& target);
+// Returns whether the target looks different in the two worlds. A target that exists only in `world` differs. For a
+// node, this compares whether it is up or paused, its role and term, its vote and the votes it received, its commit
+// index and its value; for a stopped node, the term and vote on its disk. Log entries are separate targets. Messages
+// match if they were sent identically at the same time, whatever their ids. A TimeTarget never differs.
+bool differs(const World& world, const World& other_world, const Target& target);
 
 } // namespace sim

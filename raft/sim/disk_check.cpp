@@ -12,7 +12,7 @@ using raft::NodeId;
 using raft::Rule;
 using raft::Term;
 
-// The rules without which a run may leave what the checks refuse.
+// Each set lists the rules that a group of checks relies on. If one is disabled, those checks are skipped.
 constexpr raft::RuleSet kForOwnTerms{Rule::StepDownOnHigherTerm};
 constexpr raft::RuleSet kForEntryTerms{Rule::StepDownOnHigherTerm, Rule::AppendOnlyIfPreviousMatches,
                                        Rule::RemoveConflicts};
@@ -31,24 +31,24 @@ struct TermEntries {
     NodeId node = 0;
 };
 
-// Those of all logs in order of term, and in each term in order of node.
+// Returns the runs of entries in all logs, sorted by term and then by node.
 std::vector<TermEntries> entries_by_term(std::span<const raft::Disk> disks) {
-    std::vector<TermEntries> all;
+    std::vector<TermEntries> runs;
     for (std::size_t node = 0; node < disks.size(); ++node) {
         raft::Index index = 0;
         Term term = 0;
         for (const raft::Entry& entry : disks[node].log.entries()) {
             ++index;
-            if (index == 1 || entry.term != term) all.push_back({entry.term, index, index, static_cast<NodeId>(node)});
+            if (index == 1 || entry.term != term) runs.push_back({entry.term, index, index, static_cast<NodeId>(node)});
             term = entry.term;
-            all.back().last = index;
+            runs.back().last = index;
         }
     }
-    std::ranges::stable_sort(all, {}, &TermEntries::term);
-    return all;
+    std::ranges::stable_sort(runs, {}, &TermEntries::term);
+    return runs;
 }
 
-// The first entry of equal index and term that is not the same, with all before it; 0 if there is none.
+// Returns the first index at which both logs have the same term although they differ up to there, or 0.
 raft::Index find_mismatch(const raft::Log& a, const raft::Log& b) {
     if (a == b) return 0;
     const auto entries = b.entries();
@@ -70,64 +70,65 @@ class DiskCheck {
     explicit DiskCheck(const Config& config)
         : disks_(config.disks),
           nodes_(config.options.nodes),
-          off_(config.options.switched_off),
+          disabled_rules_(config.options.disabled_rules),
           members_change_(
-              !config.options.first_members.empty() ||
-              std::ranges::any_of(disks_, [](const raft::Disk& disk) { return disk.log.may_have_members(); })) {}
+              !config.options.initial_members.empty() ||
+              std::ranges::any_of(disks_, [](const raft::Disk& disk) { return disk.log.may_have_configuration(); })) {}
 
     std::optional<DiskProblem> find_problem() const {
         if (disks_.empty()) return std::nullopt;
         if (static_cast<int>(disks_.size()) != nodes_) return DiskProblem{.fault = DiskFault::Count};
         for (NodeId node = 0; node < nodes_; ++node) {
-            if (auto problem = in_terms(node)) return problem;
+            if (auto problem = check_terms(node)) return problem;
         }
         for (NodeId node = 0; node < nodes_; ++node) {
-            if (auto problem = in_vote(node)) return problem;
+            if (auto problem = check_vote(node)) return problem;
         }
-        if (!are_on(kForVotes)) return std::nullopt;
-        if (auto problem = in_highest_term()) return problem;
-        if (!are_on(kForEntryTerms) || !are_on(kForOneLeader)) return std::nullopt;
-        if (auto problem = between_logs()) return problem;
-        return in_leaders();
+        if (!are_enabled(kForVotes)) return std::nullopt;
+        if (auto problem = check_highest_term()) return problem;
+        if (!are_enabled(kForEntryTerms) || !are_enabled(kForOneLeader)) return std::nullopt;
+        if (auto problem = check_log_matching()) return problem;
+        return check_leaders();
     }
 
   private:
-    bool are_on(raft::RuleSet needed) const { return !needed.has_any(off_); }
+    bool are_enabled(raft::RuleSet needed) const { return !needed.has_any(disabled_rules_); }
 
-    std::optional<DiskProblem> in_terms(NodeId node) const {
+    std::optional<DiskProblem> check_terms(NodeId node) const {
         const raft::Disk& disk = disks_[node];
-        if (disk.current_term > kLargestTerm) return DiskProblem{.fault = DiskFault::TermTooLarge, .node = node};
-        Term newest = are_on({Rule::AppendOnlyAsLeader}) ? 1 : 0; // in term 0 no node leads
+        if (disk.current_term > kMaxTerm) return DiskProblem{.fault = DiskFault::TermTooLarge, .node = node};
+        Term newest = are_enabled({Rule::AppendOnlyAsLeader}) ? 1 : 0; // in term 0 no node leads
         raft::Index index = 0;
         for (const raft::Entry& entry : disk.log.entries()) {
             ++index;
-            if (entry.term > kLargestTerm) return DiskProblem{DiskFault::TermTooLarge, node, index};
-            if (entry.term < newest && are_on(kForEntryTerms)) return DiskProblem{DiskFault::EntryTerm, node, index};
+            if (entry.term > kMaxTerm) return DiskProblem{DiskFault::TermTooLarge, node, index};
+            if (entry.term < newest && are_enabled(kForEntryTerms))
+                return DiskProblem{DiskFault::EntryTerm, node, index};
             newest = std::max(newest, entry.term);
         }
-        if (index > 0 && newest > disk.current_term && are_on(kForOwnTerms))
+        if (index > 0 && newest > disk.current_term && are_enabled(kForOwnTerms))
             return DiskProblem{DiskFault::OwnTerm, node, index};
         return std::nullopt;
     }
 
-    std::optional<DiskProblem> in_vote(NodeId node) const {
+    std::optional<DiskProblem> check_vote(NodeId node) const {
         const raft::Disk& disk = disks_[node];
         const NodeId candidate = disk.voted_for;
         if (candidate == raft::kNobody) return std::nullopt;
-        const auto with = [&](DiskFault fault) {
+        const auto make_problem = [&](DiskFault fault) {
             return DiskProblem{.fault = fault, .node = node, .other = candidate, .term = disk.current_term};
         };
-        if (candidate >= nodes_) return with(DiskFault::VoteForNoNode);
-        if (!are_on(kForVotes)) return std::nullopt;
-        if (disk.current_term == 0) return with(DiskFault::VoteInTermZero);
+        if (candidate >= nodes_) return make_problem(DiskFault::VoteForNoNode);
+        if (!are_enabled(kForVotes)) return std::nullopt;
+        if (disk.current_term == 0) return make_problem(DiskFault::VoteInTermZero);
         const raft::Disk& other = disks_[candidate];
-        if (other.current_term < disk.current_term) return with(DiskFault::CandidateBehind);
+        if (other.current_term < disk.current_term) return make_problem(DiskFault::CandidateBehind);
         if (other.current_term == disk.current_term && other.voted_for != candidate)
-            return with(DiskFault::CandidateElsewhere);
+            return make_problem(DiskFault::CandidateElsewhere);
         return std::nullopt;
     }
 
-    std::optional<DiskProblem> in_highest_term() const {
+    std::optional<DiskProblem> check_highest_term() const {
         const auto highest = std::ranges::max_element(disks_, {}, &raft::Disk::current_term);
         const Term term = highest->current_term;
         if (term == 0) return std::nullopt;
@@ -138,7 +139,7 @@ class DiskCheck {
         return DiskProblem{.fault = DiskFault::NoCandidate, .node = node, .term = term};
     }
 
-    std::optional<DiskProblem> between_logs() const {
+    std::optional<DiskProblem> check_log_matching() const {
         for (NodeId a = 0; a < nodes_; ++a) {
             for (NodeId b = 0; b < a; ++b) {
                 if (const raft::Index index = find_mismatch(disks_[a].log, disks_[b].log); index != 0)
@@ -149,25 +150,25 @@ class DiskCheck {
     }
 
     // Entries of a term are evidence of its leader.
-    std::optional<DiskProblem> in_leaders() const {
-        const std::vector<TermEntries> all = entries_by_term(disks_);
+    std::optional<DiskProblem> check_leaders() const {
+        const std::vector<TermEntries> runs = entries_by_term(disks_);
         const auto differs = [](const TermEntries& a, const TermEntries& b) {
             return a.term == b.term && a.first != b.first;
         };
-        if (const auto two = std::ranges::adjacent_find(all, differs); two != all.end()) {
-            const TermEntries& other = *std::next(two);
+        if (const auto conflict = std::ranges::adjacent_find(runs, differs); conflict != runs.end()) {
+            const TermEntries& other = *std::next(conflict);
             return DiskProblem{
-                .fault = DiskFault::TwoLeaders, .node = other.node, .index = other.first, .other = two->node};
+                .fault = DiskFault::TwoLeaders, .node = other.node, .index = other.first, .other = conflict->node};
         }
-        if (!are_on(kForMajority) || members_change_) return std::nullopt;
-        for (const TermEntries& one : all) {
+        if (!are_enabled(kForMajority) || members_change_) return std::nullopt;
+        for (const TermEntries& run : runs) {
             const auto reached = static_cast<int>(
-                std::ranges::count_if(disks_, [&](const raft::Disk& disk) { return disk.current_term >= one.term; }));
+                std::ranges::count_if(disks_, [&](const raft::Disk& disk) { return disk.current_term >= run.term; }));
             if (reached >= raft::majority_of(nodes_)) continue;
             return DiskProblem{.fault = DiskFault::TooFewReached,
-                               .node = one.node,
-                               .index = one.first,
-                               .term = one.term,
+                               .node = run.node,
+                               .index = run.first,
+                               .term = run.term,
                                .reached = reached};
         }
         return std::nullopt;
@@ -175,18 +176,18 @@ class DiskCheck {
 
     std::span<const raft::Disk> disks_;
     const int nodes_;
-    const raft::RuleSet off_;
-    const bool members_change_; // then a majority may be fewer than half of all nodes
+    const raft::RuleSet disabled_rules_;
+    const bool members_change_; // if so, a majority may be less than half of all nodes
 };
 
-class Votes {
+class VoteCompleter {
   public:
-    Votes(std::vector<raft::Disk>& disks, raft::NodeSet known)
+    VoteCompleter(std::vector<raft::Disk>& disks, raft::NodeSet known)
         : disks_(disks), known_(known), entries_(entries_by_term(disks)) {}
 
     void complete() {
         for (NodeId node = 0; node < disks_.size(); ++node) {
-            if (is_named(node)) vote(node, node);
+            if (has_received_vote(node)) vote(node, node);
         }
         const Term highest = std::ranges::max_element(disks_, {}, &raft::Disk::current_term)->current_term;
         for (NodeId node = 0; node < disks_.size(); ++node) {
@@ -205,7 +206,7 @@ class Votes {
         known_.insert(node);
     }
 
-    bool is_named(NodeId node) const {
+    bool has_received_vote(NodeId node) const {
         const Term term = disks_[node].current_term;
         return std::ranges::any_of(
             disks_, [&](const raft::Disk& disk) { return disk.voted_for == node && disk.current_term == term; });
@@ -224,35 +225,36 @@ class Votes {
         return {first, end};
     }
 
-    // Of the nodes that have all entries of the term one that voted for itself then, or else the first that may have.
+    // Among the nodes that have all entries of the term, returns one that voted for itself in that term, or else the
+    // first that may have done so.
     NodeId leader_of(Term term) const {
         NodeId leader = raft::kNobody;
-        std::pair<raft::Index, bool> most{0, false};
-        for (const TermEntries& one : entries_of(term)) {
-            const raft::Disk& disk = disks_[one.node];
-            const bool voted = disk.current_term == term && disk.voted_for == one.node;
-            if (!voted && disk.current_term == term && known_.contains(one.node)) continue;
-            if (std::pair(one.last, voted) <= most) continue;
-            most = {one.last, voted};
-            leader = one.node;
+        std::pair<raft::Index, bool> best{0, false};
+        for (const TermEntries& run : entries_of(term)) {
+            const raft::Disk& disk = disks_[run.node];
+            const bool voted = disk.current_term == term && disk.voted_for == run.node;
+            if (!voted && disk.current_term == term && known_.contains(run.node)) continue;
+            if (std::pair(run.last, voted) <= best) continue;
+            best = {run.last, voted};
+            leader = run.node;
         }
         return leader;
     }
 
-    // How up to date its log was before it had entries of the term (§5.4.1): the last entry's term and index.
-    std::pair<Term, raft::Index> end_before(Term term, NodeId node) const {
+    // Returns the term and index of the node's last entry before `term`, which say how up to date its log was (§5.4.1).
+    std::pair<Term, raft::Index> last_entry_before(Term term, NodeId node) const {
         const raft::Log& log = disks_[node].log;
-        const std::span<const TermEntries> of_term = entries_of(term);
-        const auto own =
-            std::find_if(of_term.begin(), of_term.end(), [&](const auto& one) { return one.node == node; });
-        const raft::Index end = own == of_term.end() ? log.last_index() : own->first - 1;
+        const std::span<const TermEntries> term_entries = entries_of(term);
+        const auto node_entries =
+            std::find_if(term_entries.begin(), term_entries.end(), [&](const auto& run) { return run.node == node; });
+        const raft::Index end = node_entries == term_entries.end() ? log.last_index() : node_entries->first - 1;
         return {log.term_at(end), end};
     }
 
     void vote_for(NodeId candidate, Term term) {
-        const auto end = end_before(term, candidate);
+        const auto end = last_entry_before(term, candidate);
         for (NodeId node = 0; node < disks_.size(); ++node) {
-            const bool may_vote = node == candidate || end_before(term, node) <= end;
+            const bool may_vote = node == candidate || last_entry_before(term, node) <= end;
             if (disks_[node].current_term == term && may_vote) vote(node, candidate);
         }
     }
@@ -269,7 +271,7 @@ std::optional<DiskProblem> find_problem(const Config& config) {
 }
 
 void complete_votes(Config& config, raft::NodeSet known) {
-    if (!config.disks.empty()) Votes(config.disks, known).complete();
+    if (!config.disks.empty()) VoteCompleter(config.disks, known).complete();
 }
 
 } // namespace sim

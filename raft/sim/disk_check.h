@@ -1,6 +1,6 @@
-// Checks of the disks with which a run begins, for mistakes that can be seen at once: on each disk by itself, and where
-// two disks contradict each other. They do not prove that a run of Raft can leave these disks. From disks that no run
-// leaves, a property of Figure 3 may break; check::Monitor finds that while the run is played.
+// Checks the initial disks of a run for obvious mistakes, both on each disk and between disks. Passing does not prove
+// that Raft can produce these disks. Unreachable disks may violate a property of Figure 3, which check::Monitor detects
+// while the run is played.
 #pragma once
 
 #include <cstdint>
@@ -12,36 +12,36 @@
 namespace sim {
 
 enum class DiskFault : std::uint8_t {
-    Count,              // there is not one disk for each node, nor none at all
-    TermTooLarge,       // above kLargestTerm
-    EntryTerm,          // an entry's term is below the one before it, or 0
+    Count,              // the number of disks is neither zero nor the number of nodes
+    TermTooLarge,       // above kMaxTerm
+    EntryTerm,          // an entry's term is 0 or lower than that of the previous entry
     OwnTerm,            // the node's term is below that of its last entry
-    VoteForNoNode,      // for a node that the cluster does not have
+    VoteForNoNode,      // the vote is for a node that is not in the cluster
     VoteInTermZero,     // no node is a candidate in term 0
     CandidateBehind,    // the vote is for a node that never reached the term
     CandidateElsewhere, // the vote is for a node that did not vote for itself in that term
-    NoCandidate,        // no node of the highest term voted for itself, so that none began this term
-    LogsDiffer,         // entries of one index and term, and what is before them is not the same (Log Matching, §5.3)
-    TwoLeaders,         // entries of one term behind different entries: a term has one leader, which only appends
-    TooFewReached,      // fewer nodes than a majority reached the entry's term, so that it had no leader
+    NoCandidate,        // no node in the highest term voted for itself, so none can have started that term
+    LogsDiffer,         // two logs share an index and term but differ up to that index (Log Matching, §5.3)
+    TwoLeaders,         // a term's entries start at different indexes, although its only leader only appends
+    TooFewReached,      // fewer than a majority reached the entry's term, so that term had no leader
 };
 
-// What is wrong and where. What does not apply to the fault is 0 or kNobody.
+// A fault and its location. Fields that do not apply to the fault are 0 or kNobody.
 struct DiskProblem {
     DiskFault fault = DiskFault::Count;
     raft::NodeId node = raft::kNobody;
-    raft::Index index = 0;              // the entry on its disk
-    raft::NodeId other = raft::kNobody; // the node whose disk contradicts; the candidate
-    raft::Term term = 0;                // the election's
-    int reached = 0;                    // TooFewReached: by so many nodes
+    raft::Index index = 0;              // the entry on that node's disk
+    raft::NodeId other = raft::kNobody; // the node with the contradicting disk, or the candidate
+    raft::Term term = 0;                // the term of the election
+    int reached = 0;                    // TooFewReached: how many nodes reached the term
 
     friend bool operator==(const DiskProblem&, const DiskProblem&) = default;
 };
 
-// A term is counted up by each election; from here it never wraps. Every reader of JSON keeps such a number exactly.
-inline constexpr raft::Term kLargestTerm = 1'000'000'000'000;
+// Low enough that elections cannot overflow the term, and that every JSON parser represents it exactly.
+inline constexpr raft::Term kMaxTerm = 1'000'000'000'000;
 
-// The first problem, if there is one. Where rules are switched off, what they would have prevented is no problem.
+// Returns the first problem, if any. States that a disabled rule would have prevented are accepted.
 std::optional<DiskProblem> find_problem(const Config& config);
 
 // Fills in the votes of all nodes but those in `known`. Where a term has entries, its leader is a node that has all of

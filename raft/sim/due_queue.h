@@ -1,4 +1,4 @@
-// What is due when: times with numbers, the earliest first, and at equal times the lowest number.
+// A priority queue of (time, number) keys, ordered by time and then by number.
 #pragma once
 
 #include <algorithm>
@@ -15,7 +15,7 @@ class DueQueue {
   public:
     struct Key {
         Key() = default;
-        Key(Time when, std::uint64_t what) : due(when), number(what) {}
+        Key(Time time, std::uint64_t id) : due(time), number(id) {}
 
         Time due = kNever;
         std::uint64_t number = 0;
@@ -28,7 +28,7 @@ class DueQueue {
 
     DueQueue() = default;
     DueQueue(const DueQueue& other)
-        : sorted_(other.sorted_.begin() + static_cast<std::ptrdiff_t>(other.used_), other.sorted_.end()),
+        : sorted_(other.sorted_.begin() + static_cast<std::ptrdiff_t>(other.head_), other.sorted_.end()),
           heap_(other.heap_),
           next_(other.next_) {}
     DueQueue(DueQueue&&) = default;
@@ -36,71 +36,71 @@ class DueQueue {
     DueQueue& operator=(DueQueue&&) = default;
     ~DueQueue() = default;
 
-    bool empty() const { return used_ == sorted_.size() && heap_.empty(); }
-    std::size_t size() const { return sorted_.size() - used_ + heap_.size(); }
+    bool empty() const { return head_ == sorted_.size() && heap_.empty(); }
+    std::size_t size() const { return sorted_.size() - head_ + heap_.size(); }
 
-    // The earliest of all, {kNever, 0} if there is none.
+    // The earliest key, or {kNever, 0} if the queue is empty.
     const Key& next() const { return next_; }
 
     void push(Time due, std::uint64_t number) {
         const Key key(due, number);
         if (key < next_) next_ = key;
-        if (used_ == sorted_.size() || sorted_.back() < key) [[likely]] {
+        if (head_ == sorted_.size() || sorted_.back() < key) [[likely]] {
             sorted_.push_back(key);
         } else {
-            sort_in(key);
+            insert_sorted(key);
         }
     }
 
     void pop() {
         assert(!empty());
         if (heap_.empty()) [[likely]] {
-            drop_first_sorted();
+            pop_sorted();
         } else {
-            pop_first_of_both();
+            pop_earlier_of_both();
         }
-        find_next();
+        update_next();
     }
 
-    // Drops all keys of which `gone` is true.
-    template <class Gone>
-    void drop_if(Gone gone) {
-        sorted_.erase(sorted_.begin(), sorted_.begin() + static_cast<std::ptrdiff_t>(used_));
-        used_ = 0;
-        std::erase_if(sorted_, gone);
-        std::erase_if(heap_, gone);
+    // Removes all keys that satisfy the predicate.
+    template <class Predicate>
+    void erase_if(Predicate predicate) {
+        sorted_.erase(sorted_.begin(), sorted_.begin() + static_cast<std::ptrdiff_t>(head_));
+        head_ = 0;
+        std::erase_if(sorted_, predicate);
+        std::erase_if(heap_, predicate);
         std::make_heap(heap_.begin(), heap_.end(), later);
-        find_next();
+        update_next();
     }
 
   private:
     static bool later(const Key& a, const Key& b) { return b < a; }
-    void sort_in(const Key& key);
-    void pop_first_of_both();
-    void find_next() {
-        next_ = used_ == sorted_.size() ? Key{} : sorted_[used_];
+    void insert_sorted(const Key& key);
+    void pop_earlier_of_both();
+    void update_next() {
+        next_ = head_ == sorted_.size() ? Key{} : sorted_[head_];
         if (!heap_.empty()) next_ = std::min(next_, heap_.front());
     }
-    void drop_first_sorted() {
-        ++used_;
-        if (used_ == sorted_.size()) {
+    void pop_sorted() {
+        ++head_;
+        if (head_ == sorted_.size()) {
             sorted_.clear();
-            used_ = 0;
-        } else if (used_ >= kLongestUsed) {
-            drop_used();
+            head_ = 0;
+        } else if (head_ >= kMaxPopped) {
+            compact();
         }
     }
-    void drop_used();
+    void compact();
 
-    // When the used-up front is this long it is dropped, if it is half of the whole.
-    static constexpr std::size_t kLongestUsed = 64;
+    // The popped prefix is erased once it is this long and makes up at least half of sorted_.
+    static constexpr std::size_t kMaxPopped = 64;
 
-    // Most new keys come behind most others: sorting them in from the end is quicker than a heap, as long as it is not
-    // far. What would go further is in the heap.
-    std::vector<Key> sorted_; // from used_ on
+    // Most new keys are later than most existing ones, so insertion from the back is faster than a heap. Keys that
+    // would have to move far go into the heap instead.
+    std::vector<Key> sorted_; // live from head_ on
     std::vector<Key> heap_;
-    std::size_t used_ = 0;
-    Key next_; // of both, as it is asked for far more often than it changes
+    std::size_t head_ = 0;
+    Key next_; // the cached minimum of both, as it is read far more often than it changes
 };
 
 } // namespace sim

@@ -1,10 +1,16 @@
-// Everything that a user, a scenario or a lesson can do to a world. A run is its configuration and its inputs.
+// Inputs, and the sequences of them that make up a branch.
 #pragma once
 
+#include <algorithm>
 #include <array>
+#include <cstddef>
 #include <cstdint>
+#include <iterator>
 #include <optional>
+#include <span>
+#include <type_traits>
 #include <variant>
+#include <vector>
 
 #include "raft/core/types.h"
 #include "raft/sim/config.h"
@@ -12,15 +18,16 @@
 
 namespace sim {
 
+// Everything that a user, a scenario or a lesson can do to a world. A run is its configuration and its inputs.
+
 using raft::NodeId;
 using MessageId = std::uint64_t; // messages are numbered from 1 in the order of sending
 
-// In the place of a node's name: the node that leads when the input takes effect. Where none does, the input does
-// nothing.
+// A placeholder for the node that is the leader when the input takes effect. Without a leader, the input does nothing.
 inline constexpr NodeId kTheLeader = 0xFD;
 
 // Processes.
-struct Kill { // a crash: all that is not on disk is gone
+struct Kill { // a crash: everything that is not on disk is lost
     NodeId node;
     friend bool operator==(const Kill&, const Kill&) = default;
 };
@@ -48,42 +55,42 @@ struct Cut {
     bool both = true;
     friend bool operator==(const Cut&, const Cut&) = default;
 };
-struct Mend {
+struct RestoreLink {
     NodeId from;
     NodeId to;
     bool both = true;
-    friend bool operator==(const Mend&, const Mend&) = default;
+    friend bool operator==(const RestoreLink&, const RestoreLink&) = default;
 };
-struct Partition { // links within a group work, links between groups do not, whatever was before
-    std::array<std::uint8_t, raft::kMaxNodes> group{}; // of each node; the numbers only tell groups apart
+struct Partition { // replaces all cuts: links within a group work, links between groups do not
+    std::array<std::uint8_t, raft::kMaxNodes> group{}; // by node; the numbers only distinguish the groups
     friend bool operator==(const Partition&, const Partition&) = default;
 };
 struct Isolate { // cuts all links of one node
     NodeId node;
     friend bool operator==(const Isolate&, const Isolate&) = default;
 };
-struct Heal { // mends every link
+struct Heal { // restores every link
     friend bool operator==(const Heal&, const Heal&) = default;
 };
 
-// What the network does to messages. Without `from` or `to` it is meant for every sender or receiver.
+// Network behaviour. If `from` or `to` is empty, it applies to every sender or receiver.
 struct Loss {
     int percent; // 0 to 100
     std::optional<NodeId> from;
     std::optional<NodeId> to;
     friend bool operator==(const Loss&, const Loss&) = default;
 };
-struct Latency { // of messages sent from now on
+struct Latency { // applies to messages sent from now on
     Range range;
     std::optional<NodeId> from;
     std::optional<NodeId> to;
     friend bool operator==(const Latency&, const Latency&) = default;
 };
-struct Duplicate { // of messages between nodes
+struct Duplicate { // applies to messages between nodes
     int percent;   // 0 to 100
     friend bool operator==(const Duplicate&, const Duplicate&) = default;
 };
-struct Deliver { // now, without waiting any longer
+struct Deliver { // delivers the message immediately
     MessageId message;
     friend bool operator==(const Deliver&, const Deliver&) = default;
 };
@@ -91,17 +98,17 @@ struct Drop {
     MessageId message;
     friend bool operator==(const Drop&, const Drop&) = default;
 };
-struct Delay { // it arrives so much later than it would have; under a hand nothing has a time to arrive at
+struct Delay { // the message arrives this much later; no effect in manual mode, where messages have no arrival time
     MessageId message;
     Time by;
     friend bool operator==(const Delay&, const Delay&) = default;
 };
-struct Copy { // between nodes: the network sends it once more
+struct Copy { // the network sends a message between nodes a second time
     MessageId message;
     friend bool operator==(const Copy&, const Copy&) = default;
 };
 
-// A client's request to a node, or to the leader if it names none. A client has one request under way at a time and
+// A client's request to a node, or to the leader if `to` is empty. A client has one outstanding request at a time and
 // sends the next one when that is answered (§8).
 struct Request {
     raft::ClientId client;
@@ -110,15 +117,15 @@ struct Request {
     friend bool operator==(const Request&, const Request&) = default;
 };
 
-struct Retry { // the client waits no longer and asks again; or the next one of its load, where it waits for nothing
+struct Retry { // the client stops waiting and retries; an idle client sends the next request of its load
     raft::ClientId client;
     friend bool operator==(const Retry&, const Retry&) = default;
 };
 
-// The client sends this again and again, so many times a second, until it is told otherwise; see SteadyLoad.
+// The client repeats this request at a fixed rate until another Load replaces it; see SteadyLoad.
 struct Load {
     raft::ClientId client = 0;
-    std::uint16_t per_second = 1; // 0: no longer, and the rest says nothing
+    std::uint16_t per_second = 1; // 0 stops the load, and the other fields are ignored
     std::optional<NodeId> to = {};
     raft::Command command = {};
     friend bool operator==(const Load&, const Load&) = default;
@@ -129,46 +136,46 @@ struct SetTiming { // for timers armed, messages sent and writes begun from now 
     friend bool operator==(const SetTiming&, const SetTiming&) = default;
 };
 
-struct EndWrite { // the node's slow disk has written now what it is busy with
+struct EndWrite { // the node's slow disk finishes its current write now
     NodeId node;
     friend bool operator==(const EndWrite&, const EndWrite&) = default;
 };
 
-struct SetPace { // from now on: time stands still for all that takes time, or goes on where it stood; see standing.h
-    Pace pace;
-    friend bool operator==(const SetPace&, const SetPace&) = default;
+struct SetTimeMode { // freezes or resumes all timers, messages and writes; see Frozen
+    TimeMode time_mode;
+    friend bool operator==(const SetTimeMode&, const SetTimeMode&) = default;
 };
 
-struct TakeSnapshot { // the node's snapshot covers all that it has applied now (§7)
+struct TakeSnapshot { // the node takes a snapshot of everything that it has applied (§7)
     NodeId node;
     friend bool operator==(const TakeSnapshot&, const TakeSnapshot&) = default;
 };
 
-struct ChangeMembers { // the leader is asked for these members of the cluster (§6)
+struct ChangeMembers { // asks the leader to change the cluster to these members (§6)
     raft::NodeSet members;
     bool one_at_a_time = true; // else all at once, by joint consensus
     friend bool operator==(const ChangeMembers&, const ChangeMembers&) = default;
 };
 
-struct HandOver { // the leader gives its office to this member (Ongaro's thesis, 3.10)
+struct TransferLeadership { // the leader transfers leadership to this member (Ongaro's thesis, 3.10)
     NodeId to;
-    friend bool operator==(const HandOver&, const HandOver&) = default;
+    friend bool operator==(const TransferLeadership&, const TransferLeadership&) = default;
 };
 
 struct SetClock { // from now on the node's timers run at this speed
     NodeId node;
-    int percent; // kSlowestClock to kFastestClock; 100: as all others
+    int percent; // kSlowestClock to kFastestClock; 100 is normal speed
     friend bool operator==(const SetClock&, const SetClock&) = default;
 };
 
-struct SetSnapshotEvery { // from now on a node takes a snapshot when it has applied so many entries since its last one
-    std::uint32_t count;  // up to kMostBetweenSnapshots; 0: only when it is told to
+struct SetSnapshotEvery { // from now on a node takes a snapshot after applying this many entries since its last one
+    std::uint32_t count;  // up to kMaxSnapshotInterval; 0: only on request
     friend bool operator==(const SetSnapshotEvery&, const SetSnapshotEvery&) = default;
 };
 
-using Input = std::variant<Kill, Restart, Pause, Resume, FireTimer, Cut, Mend, Partition, Isolate, Heal, Loss, Latency,
-                           Duplicate, Deliver, Drop, Request, SetTiming, Retry, Delay, Copy, Load, EndWrite, SetPace,
-                           TakeSnapshot, ChangeMembers, HandOver, SetClock, SetSnapshotEvery>;
+using Input = std::variant<Kill, Restart, Pause, Resume, FireTimer, Cut, RestoreLink, Partition, Isolate, Heal, Loss,
+                           Latency, Duplicate, Deliver, Drop, Request, SetTiming, Retry, Delay, Copy, Load, EndWrite,
+                           SetTimeMode, TakeSnapshot, ChangeMembers, TransferLeadership, SetClock, SetSnapshotEvery>;
 
 struct TimedInput {
     Time at = 0;
@@ -180,13 +187,122 @@ struct TimedInput {
     friend bool operator==(const TimedInput&, const TimedInput&) = default;
 };
 
-inline constexpr raft::ClientId kLargestClient = 999;
-inline constexpr std::uint16_t kLargestLoad = 1000; // requests a second
+inline constexpr raft::ClientId kMaxClientId = 999;
+inline constexpr std::uint16_t kMaxLoadRate = 1000; // requests per second
 inline constexpr int kSlowestClock = 10;            // percent of the usual speed
 inline constexpr int kFastestClock = 1000;
-inline constexpr std::uint32_t kMostBetweenSnapshots = 1'000'000; // applied entries
+inline constexpr std::uint32_t kMaxSnapshotInterval = 1'000'000; // applied entries
 
-// Of a message that a scenario names; no run sends so many.
-inline constexpr MessageId kLargestMessage = 1'000'000'000'000;
+// The highest message id that a scenario may name. No run sends that many messages.
+inline constexpr MessageId kMaxMessageId = 1'000'000'000'000;
+
+// Access to the nodes that an input names, for example to replace "the leader" by a node.
+
+// Calls `visit` with each node that the input affects, including both ends of a link. For Loss and Latency the ends are
+// optional.
+template <class AnyInput, class Visit>
+void for_each_named_node(AnyInput& input, Visit visit) {
+    std::visit(
+        [&](auto& alternative) {
+            if constexpr (requires { alternative.node; }) visit(alternative.node);
+            if constexpr (requires { alternative.from; }) {
+                visit(alternative.from);
+                visit(alternative.to);
+            }
+            if constexpr (std::is_same_v<std::remove_cvref_t<decltype(alternative)>, TransferLeadership>)
+                visit(alternative.to);
+        },
+        input);
+}
+
+// The inputs of one branch from time 0 on: those inherited from its ancestors, followed by its own. This is a view, so
+// the underlying inputs must not change.
+
+class InputSequence {
+  public:
+    InputSequence() = default;
+    // A sequence without inherited inputs.
+    explicit InputSequence(std::span<const TimedInput> inputs) { append(inputs); }
+
+    // The new inputs must not be earlier than the existing ones.
+    void append(std::span<const TimedInput> inputs) {
+        if (inputs.empty()) return;
+        segments_.push_back({size_, inputs});
+        size_ += inputs.size();
+    }
+
+    std::size_t size() const { return size_; }
+    bool empty() const { return size_ == 0; }
+
+    const TimedInput& operator[](std::size_t i) const {
+        // Nearly all accesses are to the last segment.
+        auto segment = std::prev(segments_.end());
+        if (segment->first > i) segment = std::prev(std::ranges::upper_bound(segments_, i, {}, &Segment::first));
+        return segment->inputs[i - segment->first];
+    }
+    const TimedInput& back() const { return segments_.back().inputs.back(); }
+
+    // Returns the number of inputs up to and including time `t`.
+    std::size_t count_until(Time t) const {
+        auto segment = segments_.end();
+        if (!segments_.empty() && segments_.back().start_time() > t)
+            segment = std::ranges::upper_bound(segments_, t, {}, &Segment::start_time);
+        if (segment == segments_.begin()) return 0;
+        --segment;
+        const auto end = std::ranges::upper_bound(segment->inputs, t, {}, &TimedInput::at);
+        return segment->first + static_cast<std::size_t>(end - segment->inputs.begin());
+    }
+
+    // Returns the index after the last input of the group that contains input `i`.
+    std::size_t end_of_group(std::size_t i) const {
+        std::size_t end = i + 1;
+        while (end < size_ && (*this)[end].same_action)
+            ++end;
+        return end;
+    }
+
+    // Keeps only the first `count` inputs.
+    void truncate(std::size_t count) {
+        if (size_ <= count) return;
+        while (!segments_.empty() && segments_.back().first >= count)
+            segments_.pop_back();
+        if (!segments_.empty()) segments_.back().inputs = segments_.back().inputs.first(count - segments_.back().first);
+        size_ = count;
+    }
+    InputSequence first(std::size_t count) const {
+        InputSequence prefix = *this;
+        prefix.truncate(count);
+        return prefix;
+    }
+
+    // Returns the inputs up to and including time `t`.
+    InputSequence until(Time t) const { return first(count_until(t)); }
+
+    std::vector<TimedInput> to_vector() const {
+        std::vector<TimedInput> all;
+        all.reserve(size_);
+        for (const Segment& segment : segments_)
+            all.insert(all.end(), segment.inputs.begin(), segment.inputs.end());
+        return all;
+    }
+
+    // Returns the time mode after these inputs, given the mode before them.
+    TimeMode time_mode_after(TimeMode time_mode) const {
+        for (std::size_t i = size_; i > 0; --i) {
+            if (const auto* set = std::get_if<SetTimeMode>(&(*this)[i - 1].input)) return set->time_mode;
+        }
+        return time_mode;
+    }
+
+  private:
+    struct Segment {
+        std::size_t first; // the index of its first input in the sequence
+        std::span<const TimedInput> inputs;
+
+        Time start_time() const { return inputs.front().at; }
+    };
+    std::vector<Segment> segments_;
+    std::size_t size_ = 0;
+};
 
 } // namespace sim

@@ -1,4 +1,4 @@
-// What inputs and their fields are called, in scenarios and everywhere else.
+// The names of inputs and their fields, as used in scenarios and everywhere else.
 #pragma once
 
 #include <cstdint>
@@ -6,12 +6,12 @@
 #include <type_traits>
 #include <variant>
 
-#include "raft/core/fields.h"
+#include "raft/core/reflection.h"
 #include "raft/sim/input.h"
 
 namespace sim {
 
-// The addressee of a request: a node, or the leader if it names none.
+// The addressee of a request: a node, or the leader if empty.
 template <class MaybeNode>
 struct NodeOrLeader {
     MaybeNode& node;
@@ -19,12 +19,12 @@ struct NodeOrLeader {
 template <class MaybeNode>
 NodeOrLeader(MaybeNode&) -> NodeOrLeader<MaybeNode>;
 
-// An integer whose type does not tell its range.
+// An integer with an explicit valid range.
 template <class Integer>
 struct Bounded {
     Integer& number;
-    std::int64_t least;
-    std::int64_t most;
+    std::int64_t min;
+    std::int64_t max;
 };
 template <class Integer>
 Bounded(Integer&, std::int64_t, std::int64_t) -> Bounded<Integer>;
@@ -32,14 +32,14 @@ Bounded(Integer&, std::int64_t, std::int64_t) -> Bounded<Integer>;
 template <class>
 struct InputForm;
 
-struct OfOneNode {
+struct NodeFields {
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [node] = input;
         visit("node", node);
     }
 };
 
-struct OfLinks {
+struct LinkFields {
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [from, to, both] = input;
         visit("from", from);
@@ -48,7 +48,7 @@ struct OfLinks {
     }
 };
 
-struct OfOneMessage {
+struct MessageFields {
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [message] = input;
         visit("message", message);
@@ -56,56 +56,56 @@ struct OfOneMessage {
 };
 
 template <>
-struct InputForm<Kill> : OfOneNode {
+struct InputForm<Kill> : NodeFields {
     static constexpr std::string_view kName = "kill";
 };
 template <>
-struct InputForm<Restart> : OfOneNode {
+struct InputForm<Restart> : NodeFields {
     static constexpr std::string_view kName = "restart";
 };
 template <>
-struct InputForm<Pause> : OfOneNode {
+struct InputForm<Pause> : NodeFields {
     static constexpr std::string_view kName = "pause";
 };
 template <>
-struct InputForm<Resume> : OfOneNode {
+struct InputForm<Resume> : NodeFields {
     static constexpr std::string_view kName = "resume";
 };
 template <>
-struct InputForm<FireTimer> : OfOneNode {
+struct InputForm<FireTimer> : NodeFields {
     static constexpr std::string_view kName = "timeout";
 };
 template <>
-struct InputForm<EndWrite> : OfOneNode {
+struct InputForm<EndWrite> : NodeFields {
     static constexpr std::string_view kName = "written";
 };
 template <>
-struct InputForm<TakeSnapshot> : OfOneNode {
+struct InputForm<TakeSnapshot> : NodeFields {
     static constexpr std::string_view kName = "snapshot";
 };
 template <>
-struct InputForm<Isolate> : OfOneNode {
+struct InputForm<Isolate> : NodeFields {
     static constexpr std::string_view kName = "isolate";
 };
 template <>
-struct InputForm<Cut> : OfLinks {
+struct InputForm<Cut> : LinkFields {
     static constexpr std::string_view kName = "cut";
 };
 template <>
-struct InputForm<Mend> : OfLinks {
+struct InputForm<RestoreLink> : LinkFields {
     static constexpr std::string_view kName = "mend";
 };
 template <>
-struct InputForm<Deliver> : OfOneMessage {
+struct InputForm<Deliver> : MessageFields {
     static constexpr std::string_view kName = "deliver";
 };
 template <>
-struct InputForm<Drop> : OfOneMessage {
+struct InputForm<Drop> : MessageFields {
     static constexpr std::string_view kName = "drop";
 };
 
 template <>
-struct InputForm<Copy> : OfOneMessage {
+struct InputForm<Copy> : MessageFields {
     static constexpr std::string_view kName = "copy";
 };
 
@@ -209,7 +209,7 @@ struct InputForm<ChangeMembers> {
 };
 
 template <>
-struct InputForm<HandOver> {
+struct InputForm<TransferLeadership> {
     static constexpr std::string_view kName = "hand_over";
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [to] = input;
@@ -232,20 +232,20 @@ struct InputForm<SetSnapshotEvery> {
     static constexpr std::string_view kName = "snapshot_every";
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [count] = input;
-        visit("count", Bounded{count, 0, kMostBetweenSnapshots});
+        visit("count", Bounded{count, 0, kMaxSnapshotInterval});
     }
 };
 
 template <>
-struct InputForm<SetPace> {
+struct InputForm<SetTimeMode> {
     static constexpr std::string_view kName = "pace";
     static constexpr void each_field(auto& input, auto&& visit) {
-        auto& [pace] = input;
-        visit("pace", pace);
+        auto& [time_mode] = input;
+        visit("pace", time_mode);
     }
 };
 
-// Its field has fields of its own, which stand beside "do".
+// In a file, the fields of Timing appear directly next to "do".
 template <>
 struct InputForm<SetTiming> {
     static constexpr std::string_view kName = "timing";
@@ -255,14 +255,14 @@ struct InputForm<SetTiming> {
     }
 };
 
-// Calls `act` with a null pointer to each kind of input, until it returns true. Says whether it did.
-template <class Act, class... Kinds>
-bool any_input_kind(const std::variant<Kinds...>*, Act act) {
-    return (act(static_cast<const Kinds*>(nullptr)) || ...);
+// Calls `visit` with a null pointer to each input type until it returns true. Returns whether it did.
+template <class Visit, class... Kinds>
+bool any_input_kind(const std::variant<Kinds...>*, Visit visit) {
+    return (visit(static_cast<const Kinds*>(nullptr)) || ...);
 }
-template <class Act>
-bool any_input_kind(Act act) {
-    return any_input_kind(static_cast<const Input*>(nullptr), act);
+template <class Visit>
+bool any_input_kind(Visit visit) {
+    return any_input_kind(static_cast<const Input*>(nullptr), visit);
 }
 
 // Calls visit(name, field) for each field of an input.

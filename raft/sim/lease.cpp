@@ -1,59 +1,60 @@
 #include "raft/sim/lease.h"
 
-#include "raft/core/reads.h"
-#include "raft/sim/silence.h"
+#include "raft/core/client.h"
+#include "raft/sim/world.h"
 
 namespace sim {
 namespace {
 
-bool hears_leader(const raft::Node& node, const raft::Event& event) {
+bool is_message_from_leader(const raft::Node& node, const raft::Event& event) {
     const auto* received = std::get_if<raft::Received>(&event);
     if (received == nullptr) return false;
     const raft::Message& message = received->message;
-    const bool leaders = std::holds_alternative<raft::AppendEntries>(message.body) ||
-                         std::holds_alternative<raft::InstallSnapshot>(message.body);
-    return leaders && message.from == node.leader && message.term == node.current_term;
+    const bool is_from_leader = std::holds_alternative<raft::AppendEntries>(message.body) ||
+                                std::holds_alternative<raft::InstallSnapshot>(message.body);
+    return is_from_leader && message.from == node.leader && message.term == node.current_term;
 }
 
 } // namespace
 
-Time end_of_lease(const World& world, raft::NodeId leader) {
+Time lease_expiry(const World& world, raft::NodeId leader) {
     const Server& server = world.servers[leader];
     if (server.lease.since == kNever) return 0;
-    return server.lease.since + until_clock(server, length_of_lease(world.config.timing));
+    return server.lease.since + from_node_time(server, lease_duration(world.config.timing));
 }
 
 bool has_lease(const World& world, raft::NodeId node) {
     const Server& server = world.servers[node];
-    if (!server.node.options.additions.contains(raft::Rule::ReadByLease)) return false;
-    if (world.config.pace == Pace::ByHand) return false; // time stands still
-    if (server.node.role == raft::Role::Leader) return world.now < end_of_lease(world, node);
-    return server.lease.heard != kNever &&
-           by_clock(server, world.now - server.lease.heard) < world.config.timing.election.least;
+    if (!server.node.options.extensions.contains(raft::Rule::ReadByLease)) return false;
+    if (world.config.time_mode == TimeMode::Manual) return false; // time is frozen
+    if (server.node.role == raft::Role::Leader) return world.now < lease_expiry(world, node);
+    return server.lease.heard_at != kNever &&
+           to_node_time(server, world.now - server.lease.heard_at) < world.config.timing.election.min;
 }
 
-void keep_lease(World& world, const raft::Event& event, raft::NodeId id, raft::Round round) {
+void update_lease(World& world, const raft::Event& event, raft::NodeId id, raft::Round round) {
     Server& server = world.servers[id];
     const raft::Node& node = server.node;
     Lease& lease = server.lease;
     if (node.role != raft::Role::Leader) {
-        lease = {.heard = hears_leader(node, event) ? world.now : lease.heard};
+        lease = {.heard_at = is_message_from_leader(node, event) ? world.now : lease.heard_at};
         return;
     }
-    if (world.config.pace == Pace::ByHand) return;
-    if (lease.asked != 0 && node.configuration.quorum(raft::heard_since(node, lease.asked)).is_reached()) {
-        lease.since = lease.asked_at;
-        lease.asked = 0;
+    if (world.config.time_mode == TimeMode::Manual) return;
+    if (lease.renewal_round != 0 &&
+        node.configuration.quorum(raft::nodes_that_confirmed(node, lease.renewal_round)).is_reached()) {
+        lease.since = lease.renewal_sent_at;
+        lease.renewal_round = 0;
     }
-    if (lease.asked == 0 && node.reads.round != round) {
-        lease.asked = node.reads.round;
-        lease.asked_at = world.now;
+    if (lease.renewal_round == 0 && node.reads.round != round) {
+        lease.renewal_round = node.reads.round;
+        lease.renewal_sent_at = world.now;
     }
 }
 
-void end_leases(World& world) {
+void revoke_leases(World& world) {
     for (Server& server : world.servers)
-        server.lease = {.heard = server.lease.heard};
+        server.lease = {.heard_at = server.lease.heard_at};
 }
 
 } // namespace sim

@@ -1,7 +1,8 @@
-// Leases (thesis 6.4.1). A node that hears a leader does not vote for another one before the shortest election timeout
-// is over. So for that long after a leader sent what a majority then answered, no other can be elected, and it may
-// answer reads by itself. Each measures the time by its own clock: a leader trusts its lease for less, and that is
-// enough as long as no clock runs kClockMargin percent faster than the leader's.
+// Leases (thesis 6.4.1). A node that hears from a leader does not vote for anyone else until the minimum election
+// timeout has passed. So once a majority has acknowledged a message, no other leader can be elected for that long after
+// it was sent, and the leader may answer reads locally. Each node measures time with its own clock. The leader
+// therefore uses a shorter lease, which is safe as long as no clock runs more than kClockMargin percent faster than its
+// own.
 #pragma once
 
 #include "raft/core/node.h"
@@ -12,35 +13,35 @@ namespace sim {
 
 struct World;
 
-// By how many percent clocks may differ in speed.
+// The tolerated difference between clock speeds, in percent.
 inline constexpr int kClockMargin = 25;
 
-// Of one node, in a cluster whose leaders read by lease.
+// The lease state of one node, in a cluster that uses lease reads.
 struct Lease {
-    Time heard = kNever; // when it last heard a leader, or started anew: since then it may have promised not to vote
-    // Of a leader: since when its lease counts, kNever if it has none, and the round by whose answers it renews it.
+    Time heard_at = kNever; // when it last heard from a leader or restarted; its promise not to vote starts then
+    // For a leader: the start of its lease (kNever if it has none), and the round whose replies will renew it.
     Time since = kNever;
-    raft::Round asked = 0; // 0: the next that it sends
-    Time asked_at = 0;
+    raft::Round renewal_round = 0; // 0: the next round that it sends
+    Time renewal_sent_at = 0;
 
     friend bool operator==(const Lease&, const Lease&) = default;
 };
 
-// How long a lease lasts by the leader's clock.
-constexpr Time length_of_lease(const Timing& timing) {
-    return timing.election.least * 100 / (100 + kClockMargin);
+// Returns the duration of a lease on the leader's clock.
+constexpr Time lease_duration(const Timing& timing) {
+    return timing.election.min * 100 / (100 + kClockMargin);
 }
 
-// Until when the node leads for sure, if it has a lease; else a time that is over.
-Time end_of_lease(const World& world, raft::NodeId leader);
+// Returns when the leader's lease expires, or a time in the past if it has none.
+Time lease_expiry(const World& world, raft::NodeId leader);
 
-// What a node is told of it with each message: see raft::Received::lease.
+// Returns the value of raft::Received::lease, which the node gets with each message.
 bool has_lease(const World& world, raft::NodeId node);
 
-// After a step of this node, which began in `round`.
-void keep_lease(World& world, const raft::Event& event, raft::NodeId node, raft::Round round);
+// Updates the lease after a step of the node. `round` is the node's round before the step.
+void update_lease(World& world, const raft::Event& event, raft::NodeId node, raft::Round round);
 
-// The timing changed: what was promised under another one counts no more.
-void end_leases(World& world);
+// Revokes all leases, because promises made under a different timing no longer hold.
+void revoke_leases(World& world);
 
 } // namespace sim

@@ -2,39 +2,132 @@
 
 #include <algorithm>
 #include <cassert>
+#include <cstddef>
 #include <utility>
 
 namespace sim {
 namespace {
 
-// Where the latency of a link stands or would stand.
-auto latency_place(auto& latencies, NodeId from, NodeId to) {
-    return std::ranges::lower_bound(latencies, std::pair(from, to), {},
-                                    [](const auto& own) { return std::pair(own.from, own.to); });
+constexpr std::uint8_t kNone = raft::kMaxNodes; // larger than any group number
+
+// Adds `node` and all nodes connected to it in either direction to `group`.
+void flood_fill(const Cuts& cuts, std::size_t nodes, std::size_t node, std::uint8_t group, Groups& groups) {
+    groups.by_node[node] = group;
+    for (std::size_t other = 0; other < nodes; ++other) {
+        const bool connected = !cuts[node][other] || !cuts[other][node];
+        if (groups.by_node[other] == kNone && connected) flood_fill(cuts, nodes, other, group, groups);
+    }
 }
 
 } // namespace
 
-const Range* Network::own_latency(NodeId from, NodeId to) const {
-    const auto place = latency_place(latencies_, from, to);
-    const bool has_one = place != latencies_.end() && place->from == from && place->to == to;
-    return has_one ? &place->range : nullptr;
+Groups groups_of(const Cuts& cuts, int nodes) {
+    const auto count = static_cast<std::size_t>(nodes);
+    Groups groups{.count = 0, .by_node = {}};
+    for (std::size_t node = 0; node < count; ++node)
+        groups.by_node[node] = kNone;
+    for (std::size_t node = 0; node < count; ++node) {
+        if (groups.by_node[node] == kNone) flood_fill(cuts, count, node, groups.count++, groups);
+    }
+    return groups;
+}
+
+raft::NodeSet members_from(raft::NodeSet members, raft::NodeId first, int count) {
+    raft::NodeSet found;
+    for (int i = 0; i < raft::kMaxNodes && found.size() < count; ++i) {
+        const auto node = static_cast<raft::NodeId>((first + i) % raft::kMaxNodes);
+        if (members.contains(node)) found.insert(node);
+    }
+    return found;
+}
+
+Partition partition_members(raft::NodeSet members, raft::NodeId first, int count, int nodes) {
+    const raft::NodeSet separated = members_from(members, first, count);
+    Partition partition;
+    for (raft::NodeId node = 0; node < nodes; ++node)
+        partition.group[node] = separated.contains(node) ? 0 : 1;
+    return partition;
+}
+
+namespace {
+
+// Enough for the traffic of a few nodes, so that compaction is rare.
+constexpr std::size_t kMinCapacity = 32;
+
+// After a burst of traffic, a capacity above this is released.
+constexpr std::size_t kMaxIdleCapacity = 1024;
+
+} // namespace
+
+Progress progress_at(const InFlight& in_flight, Time now) {
+    if (in_flight.due == kNever) return in_flight.progress;
+    const Progress last =
+        in_flight.progress == Progress{} ? Progress{0, in_flight.due - in_flight.sent} : in_flight.progress;
+    const Time moved = std::clamp<Time>(now - (in_flight.due - last.remaining), 0, last.remaining);
+    return {last.elapsed + moved, last.remaining - moved};
+}
+
+MessagesInFlight::MessagesInFlight(const MessagesInFlight& other) : count_(other.count_) {
+    slots_.reserve(count_);
+    for (const Slot& slot : other.slots_) {
+        if (!slot.removed) slots_.push_back(slot);
+    }
+}
+
+const MessagesInFlight::Slot* MessagesInFlight::search(MessageId id) const {
+    const auto slot = std::ranges::lower_bound(slots_, id, {}, [](const Slot& entry) { return entry.in_flight.id; });
+    return slot != slots_.end() && slot->in_flight.id == id ? &*slot : nullptr;
+}
+
+// Compacts only if at least half of the slots are removed, so that each message moves about once at most.
+void MessagesInFlight::ensure_capacity() {
+    if (count_ == 0) {
+        slots_.clear();
+        if (slots_.capacity() > kMaxIdleCapacity) slots_.shrink_to_fit();
+    }
+    if (slots_.size() < slots_.capacity()) return;
+    if (slots_.size() >= kMinCapacity && 2 * count_ <= slots_.size()) {
+        std::erase_if(slots_, [](const Slot& slot) { return slot.removed; });
+    } else {
+        slots_.reserve(std::max(kMinCapacity, 2 * slots_.size()));
+    }
+}
+
+bool operator==(const MessagesInFlight& a, const MessagesInFlight& b) {
+    return a.size() == b.size() &&
+           std::equal(a.begin(), a.end(), b.begin(), [](const InFlight* x, const InFlight* y) { return *x == *y; });
+}
+
+namespace {
+
+// Returns the position at which the link's latency is stored or would be inserted.
+auto latency_lower_bound(auto& latencies, NodeId from, NodeId to) {
+    return std::ranges::lower_bound(latencies, std::pair(from, to), {},
+                                    [](const auto& entry) { return std::pair(entry.from, entry.to); });
+}
+
+} // namespace
+
+const Range* Network::find_latency(NodeId from, NodeId to) const {
+    const auto it = latency_lower_bound(latencies_, from, to);
+    const bool exists = it != latencies_.end() && it->from == from && it->to == to;
+    return exists ? &it->range : nullptr;
 }
 
 void Network::set_latency(NodeId from, NodeId to, const std::optional<Range>& range) {
-    const auto place = latency_place(latencies_, from, to);
-    const bool has_one = place != latencies_.end() && place->from == from && place->to == to;
-    if (has_one && range) {
-        place->range = *range;
-    } else if (has_one) {
-        latencies_.erase(place);
+    const auto it = latency_lower_bound(latencies_, from, to);
+    const bool exists = it != latencies_.end() && it->from == from && it->to == to;
+    if (exists && range) {
+        it->range = *range;
+    } else if (exists) {
+        latencies_.erase(it);
     } else if (range) {
-        latencies_.insert(place, {from, to, *range});
+        latencies_.insert(it, {from, to, *range});
     }
 }
 
 InFlight& Network::send(raft::Message&& message, Time sent, Time due, bool lost, bool duplicate) {
-    InFlight& in_flight = messages_.put(next_id_++, std::move(message));
+    InFlight& in_flight = messages_.add(next_id_++, std::move(message));
     in_flight.sent = sent;
     in_flight.due = due;
     in_flight.lost = lost;
@@ -47,19 +140,19 @@ InFlight& Network::take_next() {
     assert(!queue_.empty());
     InFlight& next = messages_.take(queue_.next().number);
     queue_.pop();
-    if (taken_queued_ > 0) forget_due();
+    if (stale_keys_ > 0) drop_stale_keys();
     return next;
 }
 
 std::optional<InFlight> Network::take(MessageId id) {
     if (find(id) == nullptr) return std::nullopt;
-    InFlight& place = messages_.take(id);
-    InFlight taken = std::move(place);
-    if (taken.due != kNever) {
-        ++taken_queued_;
-        forget_due();
+    InFlight& slot = messages_.take(id);
+    InFlight removed = std::move(slot);
+    if (removed.due != kNever) {
+        ++stale_keys_;
+        drop_stale_keys();
     }
-    return taken;
+    return removed;
 }
 
 void Network::delay(MessageId id, Time now, Time by) {
@@ -67,42 +160,42 @@ void Network::delay(MessageId id, Time now, Time by) {
     assert(in_flight.due != kNever);
     in_flight.progress = progress_at(in_flight, now);
     in_flight.due += by;
-    queue_.drop_if([id](const DueQueue::Key& key) { return key.number == id; });
+    queue_.erase_if([id](const DueQueue::Key& key) { return key.number == id; });
     queue_.push(in_flight.due, id);
-    if (taken_queued_ > 0) forget_due(); // one that was taken long ago may be first now
+    if (stale_keys_ > 0) drop_stale_keys(); // a stale key may be at the top now
 }
 
-void Network::stand(Time now) {
-    for (const InFlight* one : messages_) {
-        if (one->due == kNever) continue;
-        InFlight& in_flight = messages_.at(one->id);
+void Network::freeze(Time now) {
+    for (const InFlight* message : messages_) {
+        if (message->due == kNever) continue;
+        InFlight& in_flight = messages_.at(message->id);
         in_flight.progress = progress_at(in_flight, now);
-        in_flight.standing = {in_flight.progress.come, in_flight.due - now};
+        in_flight.frozen = {in_flight.progress.elapsed, in_flight.due - now};
         in_flight.due = kNever;
     }
     queue_ = {};
-    taken_queued_ = 0;
+    stale_keys_ = 0;
 }
 
-void Network::go_on(MessageId id, Time now, Time whole) {
+void Network::unfreeze(MessageId id, Time now, Time full_latency) {
     InFlight& in_flight = messages_.at(id);
     assert(in_flight.due == kNever);
-    if (!in_flight.standing.has_begun()) in_flight.progress = {0, whole};
-    in_flight.due = now + (in_flight.standing.has_begun() ? in_flight.standing.left : whole);
-    in_flight.standing = {};
+    if (!in_flight.frozen.has_started()) in_flight.progress = {0, full_latency};
+    in_flight.due = now + (in_flight.frozen.has_started() ? in_flight.frozen.remaining : full_latency);
+    in_flight.frozen = {};
     queue_.push(in_flight.due, id);
 }
 
-// Whatever is first in the queue is under way; and of all that is in it, at least about half.
-void Network::forget_due() {
-    const auto gone = [&](const DueQueue::Key& key) { return find(key.number) == nullptr; };
-    if (taken_queued_ > messages_.size()) {
-        queue_.drop_if(gone);
-        taken_queued_ = 0;
+// Restores the invariant: the top of the queue is live, and at most about half of the keys are stale.
+void Network::drop_stale_keys() {
+    const auto is_stale = [&](const DueQueue::Key& key) { return find(key.number) == nullptr; };
+    if (stale_keys_ > messages_.size()) {
+        queue_.erase_if(is_stale);
+        stale_keys_ = 0;
     }
-    while (!queue_.empty() && gone(queue_.next())) {
+    while (!queue_.empty() && is_stale(queue_.next())) {
         queue_.pop();
-        --taken_queued_;
+        --stale_keys_;
     }
 }
 

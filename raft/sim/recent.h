@@ -1,5 +1,5 @@
-// What happened last and the present state no longer tells, kept so that the picture can show it happening. It follows
-// from the run, and nothing of the run follows from it.
+// Recent events that the current state no longer shows, kept so that they can be animated. They are derived from the
+// run and never affect it.
 #pragma once
 
 #include <array>
@@ -8,35 +8,35 @@
 #include <vector>
 
 #include "raft/core/node.h"
-#include "raft/sim/in_flight.h"
+#include "raft/sim/network.h"
 #include "raft/sim/time.h"
 
 namespace sim {
 
-// It learned that entries are committed, and applied them.
+// The entries that the node most recently learned to be committed, and applied.
 struct RecentCommit {
-    Time at = 0; // 0: of none, since its process started
+    Time at = 0; // 0: none since the process started
     raft::Index first = 0;
     raft::Index last = 0;
-    std::int64_t value_before = 0; // the value that they found
+    std::int64_t value_before = 0; // the state machine's value before they were applied
 
     friend bool operator==(const RecentCommit&, const RecentCommit&) = default;
 };
 
-// It became the leader by these votes. (As a leader it forgets them.)
+// The votes with which the node became the leader. The core forgets them once it leads.
 struct RecentElection {
     raft::NodeSet granted;
     raft::NodeSet refused;
-    raft::NodeId decided_by = raft::kNobody; // whose vote came last; itself, where it needs no other
+    raft::NodeId decided_by = raft::kNobody; // the voter whose vote came last; the node itself if it needed no other
 
     friend bool operator==(const RecentElection&, const RecentElection&) = default;
 };
 
-// What it made of a candidate's newest request for its vote.
+// How the node responded to a candidate's latest vote request.
 struct RecentRequest {
-    raft::Term term = 0;                  // of the candidate; 0: it got none since its process started
-    bool answered = false;                // otherwise it took no notice, because it led or knew a leader
-    std::optional<raft::Rule> refused_by; // nothing: it granted its vote, or took no notice
+    raft::Term term = 0;                  // the candidate's term; 0: no request since the process started
+    bool answered = false;                // false: it ignored the request because it was the leader or knew one
+    std::optional<raft::Rule> refused_by; // nullopt: it granted its vote or ignored the request
 
     friend bool operator==(const RecentRequest&, const RecentRequest&) = default;
 };
@@ -45,12 +45,13 @@ struct Recent {
     RecentCommit commit;
     RecentElection election;
     std::array<RecentRequest, raft::kMaxNodes> requests; // by candidate
-    raft::Term told_in = 0; // in this term it stood because the leader before told it to (thesis 3.10)
+    // The term in which it started an election because of a leadership transfer (thesis 3.10).
+    raft::Term transfer_term = 0;
 
     friend bool operator==(const Recent&, const Recent&) = default;
 };
 
-// The messages that were last lost all at once: dropped by hand, or in flight on a link when it was cut.
+// The messages that were most recently lost in mid-flight: dropped by the user, or on a link when it was cut.
 struct RecentLosses {
     Time at = 0;
     std::vector<InFlight> messages;

@@ -1,4 +1,4 @@
-// A thing in a world that a lesson points at, or that the user selects or asks about. One type for all of them.
+// An item in a world that a lesson points at, or that the user selects or asks about.
 #pragma once
 
 #include <cstdint>
@@ -40,14 +40,14 @@ struct TimeTarget { // a moment at which something happened
 
 using Target = std::variant<NodeTarget, LinkTarget, MessageTarget, ClientTarget, EntryTarget, TimeTarget>;
 
-// Whose it is, for a node and its entries.
+// Returns the node of a node or entry target.
 inline std::optional<raft::NodeId> node_of(const Target& target) {
     if (const auto* node = std::get_if<NodeTarget>(&target)) return node->node;
     if (const auto* entry = std::get_if<EntryTarget>(&target)) return entry->node;
     return std::nullopt;
 }
 
-// Something that a node has; or the node as a whole.
+// A part of a node, or the whole node.
 enum class NodePart : std::uint8_t { Node, Timer, Value, Term, Votes, Log };
 struct PartTarget {
     raft::NodeId node = 0;
@@ -55,7 +55,7 @@ struct PartTarget {
     friend bool operator==(const PartTarget&, const PartTarget&) = default;
 };
 
-// What is spoken about.
+// Anything that a text can refer to.
 using Spot = std::variant<Target, PartTarget>;
 
 } // namespace sim

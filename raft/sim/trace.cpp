@@ -5,13 +5,13 @@
 namespace sim {
 namespace {
 
-struct Name {
+struct EventName {
     std::string_view operator()(const NodeActed& acted) const { return name_of(acted.event.kind); }
     std::string_view operator()(const MessageEvent& event) const { return name_of(event.kind); }
     std::string_view operator()(const TimerFiredEvent&) const { return kTimerFires; }
     std::string_view operator()(const DiskWritten&) const { return kDiskWritten; }
     std::string_view operator()(const ClientEvent& event) const { return name_of(event.kind); }
-    std::string_view operator()(const InputTaken& taken) const { return name_of(taken.input); }
+    std::string_view operator()(const InputApplied& applied) const { return name_of(applied.input); }
 };
 
 } // namespace
@@ -21,7 +21,7 @@ std::string_view name_of(const Input& input) {
 }
 
 std::string_view name_of(const TraceEvent& event) {
-    return std::visit(Name{}, event.what);
+    return std::visit(EventName{}, event.payload);
 }
 
 } // namespace sim

@@ -1,4 +1,4 @@
-// What happened in a world, event by event, for its listeners: files, the timeline, the event list, the checks.
+// The events that a world emits to its listeners: files, the timeline, the event list and the checks.
 #pragma once
 
 #include <cstdint>
@@ -17,22 +17,22 @@ namespace sim {
 struct World;
 struct InFlight;
 
-// What an event refers to is there only while the listener is called.
+// The references in an event are valid only during the call to the listener.
 
 // A node did something; see raft::NodeEventKind.
 struct NodeActed {
     const raft::NodeEvent& event;
-    bool waits_for_disk = false; // what it keeps is not on its slow disk yet, and what it sends waits for that
-    bool says_why = true;        // false: another program told it without the rule
+    bool waits_for_disk = false; // its state is not on its slow disk yet, and its messages wait for that
+    bool has_rule = true;        // false: an imported trace reported the event without its rule
 };
 
 // Why a message does not arrive.
 enum class LostBy : std::uint8_t {
-    Nothing, // it does
-    Cut,     // its link was cut when it was sent, or while it was under way
+    Nothing, // it is not lost
+    Cut,     // its link was cut when it was sent, or while it was in flight
     Chance,
     Stopped, // its receiver is stopped
-    Hand,    // the user dropped it
+    User,    // the user dropped it
 };
 constexpr std::string_view name_of(LostBy by) {
     switch (by) {
@@ -40,18 +40,18 @@ constexpr std::string_view name_of(LostBy by) {
         case LostBy::Cut: return "cut";
         case LostBy::Chance: return "chance";
         case LostBy::Stopped: return "stopped";
-        case LostBy::Hand: return "hand";
+        case LostBy::User: return "hand";
     }
     return {};
 }
 inline constexpr auto kLostByNames = raft::names_in_order<LostBy>([](LostBy by) { return name_of(by); });
 
-// A message's way.
+// A message was sent, delivered or lost.
 struct MessageEvent {
     enum class Kind : std::uint8_t { Sent, Delivered, Lost };
     Kind kind;
     const InFlight& in_flight;
-    LostBy lost_by = LostBy::Nothing; // Lost: by what
+    LostBy lost_by = LostBy::Nothing; // the reason, for Kind::Lost
 };
 constexpr std::string_view name_of(MessageEvent::Kind kind) {
     switch (kind) {
@@ -64,30 +64,30 @@ constexpr std::string_view name_of(MessageEvent::Kind kind) {
 inline constexpr auto kMessageEventNames =
     raft::names_in_order<MessageEvent::Kind>([](MessageEvent::Kind kind) { return name_of(kind); });
 
-// A slow disk has written what the node was in a term, with its log up to an index.
+// A slow disk finished writing the node's state: its term, its vote, and its log up to an index.
 struct DiskWritten {
     raft::Term term = 0;
     raft::Index last_index = 0;
     NodeId voted_for = raft::kNobody; // in that term
 };
 
-// What a process that was stopped had done and its slow disk had not written: it is as if it had never been.
-struct Undone {
-    raft::Term term = 0;              // the one it was in; 0 if that is on disk
+// The state that a process lost when it stopped, because its slow disk had not written it yet.
+struct UnsavedState {
+    raft::Term term = 0;              // its term; 0 if the term is on disk
     NodeId voted_for = raft::kNobody; // a vote that is not on disk
-    raft::Index first = 0;            // entries that are not on disk, from
-    raft::Index last = 0;             // to; 0 if there are none
-    raft::Index back_first = 0;       // entries that it had removed, and that are on disk still, from
-    raft::Index back_last = 0;        // to; 0 if there are none
-    std::uint32_t messages = 0;       // how many waited to leave
+    raft::Index first = 0;            // the first entry that is not on disk
+    raft::Index last = 0;             // the last such entry; 0 if there are none
+    raft::Index restored_first = 0;   // the first entry that it had removed but that is still on disk
+    raft::Index restored_last = 0;    // the last such entry; 0 if there are none
+    std::uint32_t messages = 0;       // the number of messages that were waiting for the disk
 
-    bool anything() const { return *this != Undone{}; }
-    friend bool operator==(const Undone&, const Undone&) = default;
+    bool any() const { return *this != UnsavedState{}; }
+    friend bool operator==(const UnsavedState&, const UnsavedState&) = default;
 };
 
 struct TimerFiredEvent {
     raft::Timer timer = raft::Timer::Election;
-    bool by_hand = false; // the user let it fire; it was not due
+    bool manual = false; // the user fired it before it was due
 };
 
 struct ClientEvent {
@@ -96,9 +96,9 @@ struct ClientEvent {
     raft::ClientId client = 0;
     raft::RequestNumber request = 0;
     raft::Command command;
-    NodeId node = raft::kNobody; // whom it asks, or who answered
+    NodeId node = raft::kNobody; // the node that it contacts, or the node that replied
     std::int64_t result = 0;
-    bool of_load = false; // it is one of a steady load, see SteadyLoad
+    bool from_load = false; // the request belongs to a SteadyLoad
 };
 constexpr std::string_view name_of(ClientEvent::Kind kind) {
     switch (kind) {
@@ -117,62 +117,63 @@ inline constexpr auto kClientEventNames =
 inline constexpr std::string_view kTimerFires = "timer_fires";
 inline constexpr std::string_view kDiskWritten = "disk_written";
 
-// An input took effect; told before what follows from it. One that changes nothing is not told.
-struct InputTaken {
+// An input took effect. This is emitted before its consequences, and not at all if the input changes nothing.
+struct InputApplied {
     const Input& input;
-    bool same_action = false;               // part of the same user action as the input that was told before it
-    Undone undone = {};                     // Kill: by it
-    Timing timing_before = {};              // SetTiming: what was in force until then
-    const raft::Message* message = nullptr; // that it is about, where it is about one
+    bool same_action = false;               // it belongs to the same user action as the previously emitted input
+    UnsavedState unsaved = {};              // Kill: the state that was lost
+    Timing timing_before = {};              // SetTiming: the previous timing
+    const raft::Message* message = nullptr; // the message that the input refers to, if any
 };
 
-// One thing that happened. Numbered from 1 in order; `node` is who it happened to, or kNobody.
+// One event. Events are numbered consecutively from 1; `node` is the affected node, or kNobody.
 //
-// `cause` is the number of the event by which it came to be, 0 where no event caused it: of what a node does and sends,
-// the delivery, timer or input by which its step began; of a delivery, the sending; of a loss, the input that dropped
-// it, cut its link or stopped its receiver, else the sending, at which it was decided; of a timer, what armed it, or
-// the input that fired it by hand; of a disk's having written, that by which the step began which persisted it; of a
-// client's asking, the input or the answer to its last request; of a client's asking again, what it waited for an
-// answer to, or the input that let it try. What waits for a slow disk keeps its cause.
+// `cause` is the number of the event that caused this one, or 0 if there is none:
+// - a node event or a send: the delivery, timer or input that triggered the step, even if it waited for a slow disk;
+// - a delivery: the send;
+// - a loss: the input that dropped the message, cut its link or stopped its receiver; otherwise the send;
+// - a timer: the event that armed it, or the input that fired it manually;
+// - a finished write: the trigger of the step that persisted the state;
+// - a client's request: the input, or the reply to its previous request;
+// - a client's retry: the event that started its wait, or the input that made it retry.
 struct TraceEvent {
     Time at = 0;
     std::uint64_t number = 0;
     std::uint64_t cause = 0;
     NodeId node = raft::kNobody;
-    std::variant<NodeActed, MessageEvent, TimerFiredEvent, DiskWritten, ClientEvent, InputTaken> what;
+    std::variant<NodeActed, MessageEvent, TimerFiredEvent, DiskWritten, ClientEvent, InputApplied> payload;
 };
 
-// The name of an input as scenario files have it: "kill", "timeout", "partition"…
+// Returns the name of an input in scenario files: "kill", "timeout", "partition"…
 std::string_view name_of(const Input& input);
 
-// The stable name of an event's kind, as files have it: "becomes_leader", "message_sent", "kill"…
+// Returns the stable name of an event's kind in files: "becomes_leader", "message_sent", "kill"…
 std::string_view name_of(const TraceEvent& event);
 
-// A listener: a reference to something that can be called with a world and an event, and how
-// much it wants to know. It is called after the world changed. What it refers to must live as long as it is used, so
-// keep the callable and hand over a Listener made of it.
+// A non-owning reference to a callable that takes a world and an event, together with the level of detail that it
+// needs. It is called after the world has changed. The callable must outlive the Listener.
 class Listener {
   public:
-    Listener() = default; // no listener: nothing is gathered
+    Listener() = default; // no listener: no events are built
 
     template <class Callable>
     requires(!std::is_same_v<std::remove_cvref_t<Callable>, Listener>)
         // A lambda becomes a listener without being named one.
         // NOLINTNEXTLINE(google-explicit-constructor, bugprone-forwarding-reference-overload)
-        Listener(Callable&& callable, raft::Telling telling = raft::Telling::Facts)
+        Listener(Callable&& callable, raft::TraceLevel trace_level = raft::TraceLevel::Facts)
         : callable_(const_cast<void*>(static_cast<const void*>(std::addressof(callable)))),
-          call_([](void* to, const World& world, const TraceEvent& event) {
-              (*static_cast<std::remove_reference_t<Callable>*>(to))(world, event);
+          call_([](void* target, const World& world, const TraceEvent& event) {
+              (*static_cast<std::remove_reference_t<Callable>*>(target))(world, event);
           }),
-          telling_(telling) {}
+          trace_level_(trace_level) {}
 
-    raft::Telling telling() const { return telling_; }
+    raft::TraceLevel trace_level() const { return trace_level_; }
     void operator()(const World& world, const TraceEvent& event) const { call_(callable_, world, event); }
 
   private:
     void* callable_ = nullptr;
     void (*call_)(void*, const World&, const TraceEvent&) = nullptr;
-    raft::Telling telling_ = raft::Telling::Nothing;
+    raft::TraceLevel trace_level_ = raft::TraceLevel::Off;
 };
 
 } // namespace sim

@@ -1,28 +1,53 @@
-// The world: a cluster, its network and its clients at one moment of virtual time. A regular value: copy it to
-// remember it, compare it to test it.
+// The state of a simulated cluster, and the functions that advance and query it.
 #pragma once
 
+#include <algorithm>
 #include <array>
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <vector>
 
 #include "raft/core/effects.h"
+#include "raft/core/message.h"
 #include "raft/core/node.h"
-#include "raft/sim/chance.h"
 #include "raft/sim/client.h"
 #include "raft/sim/config.h"
-#include "raft/sim/disk_write.h"
 #include "raft/sim/input.h"
 #include "raft/sim/lease.h"
 #include "raft/sim/network.h"
+#include "raft/sim/random.h"
 #include "raft/sim/recent.h"
-#include "raft/sim/retries.h"
-#include "raft/sim/standing.h"
 #include "raft/sim/time.h"
 #include "raft/sim/trace.h"
 
 namespace sim {
+
+// A write to a slow disk. A node's disk performs one write at a time; whatever the node persists in the meantime is
+// batched into the next write. The node's outgoing messages wait for that write.
+
+struct DiskWrite {
+    // A message that is sent when the write finishes.
+    struct HeldMessage {
+        std::uint64_t cause = 0; // the number of the event that triggered the sending step
+        raft::Message message;
+
+        friend bool operator==(const HeldMessage&, const HeldMessage&) = default;
+    };
+
+    raft::NodeId node = 0;
+    Time due = kNever;       // when it finishes; kNever: not started yet, or frozen
+    Frozen frozen;           // the remaining time in manual mode
+    bool written = false;    // it is on disk, but the process is paused and has not noticed
+    std::uint64_t cause = 0; // the event that triggered the last step in the batch; once written, the DiskWritten event
+    raft::Disk contents;
+    std::vector<HeldMessage> held;
+
+    friend bool operator==(const DiskWrite&, const DiskWrite&) = default;
+};
+
+// The world: a cluster, its network and its clients at one moment of virtual time. It is a regular value type that can
+// be copied and compared.
 
 // The process of one node, and its disk.
 struct Server {
@@ -31,41 +56,41 @@ struct Server {
     bool up = true;
     bool paused = false;
 
-    // Its one timer: what it waits for, since when, and until when (kNever: by hand, or the process is down).
+    // The node's only timer: its kind, when it was armed, and when it is due (kNever in manual mode or while stopped).
     raft::Timer timer = raft::Timer::Election;
     Time timer_armed = 0;
     Time timer_due = kNever;
-    Standing timer_standing;           // under a hand
-    std::uint64_t timer_cause = 0;     // the number of the event that armed it, or stopped it with its process
-    DrawCounts<1> timeouts;            // drawn by this node
-    DrawCounts<raft::kMaxNodes> sends; // to each other node
+    Frozen frozen_timer;                    // the remaining time in manual mode
+    std::uint64_t timer_cause = 0;          // the number of the event that armed the timer or stopped the process
+    DrawCounts<1> timeout_draws;            // for election timeouts
+    DrawCounts<raft::kMaxNodes> send_draws; // for messages, by receiver
 
     Time role_since = 0; // when the role last changed
     Time up_since = 0;   // when the process last started or stopped
     Recent recent;
-    int clock = 100; // the speed of its timers in percent
+    int clock_percent = 100; // the speed of its timers
     Lease lease;
 
-    // What arrived while the process was paused, with the time of arrival.
-    struct Backlog {
+    // A message that arrived while the process was paused.
+    struct BacklogEntry {
         Time arrived = 0;
-        std::uint64_t cause = 0; // the number of the event of its arrival
+        std::uint64_t cause = 0; // the number of its delivery event
         InFlight in_flight;
-        friend bool operator==(const Backlog&, const Backlog&) = default;
+        friend bool operator==(const BacklogEntry&, const BacklogEntry&) = default;
     };
-    std::vector<Backlog> backlog;
+    std::vector<BacklogEntry> backlog;
 
     friend bool operator==(const Server&, const Server&) = default;
 };
 
-// An entry by its place and term, which tell it from every other (§5.3).
+// An index and a term, which identify an entry uniquely (§5.3).
 struct EntryId {
     raft::Index index = 0;
     raft::Term term = 0;
     friend bool operator==(const EntryId&, const EntryId&) = default;
 };
 
-// Working memory that steps reuse; no part of the value.
+// Working memory that steps reuse. It is not part of the world's value.
 struct Scratch {
     raft::Effects effects;
 
@@ -76,14 +101,14 @@ struct Scratch {
 };
 
 struct World {
-    Config config; // its timing and its pace are the ones in force
+    Config config; // holds the current timing and time mode
     Time now = 0;
     std::vector<Server> servers; // one for each node, in order
     Network network;
-    std::vector<Client> clients;   // sorted by id
-    EntryId committed;             // the last entry that a node ever knew to be committed; only told, no rule reads it
-    Retries retries;               // of the clients
-    std::vector<DiskWrite> writes; // of slow disks; those of one node in the order in which they end
+    std::vector<Client> clients; // sorted by id
+    EntryId committed; // the last entry that any node ever knew to be committed; only for reporting, no rule reads it
+    RetryQueue retries;
+    std::vector<DiskWrite> writes; // pending writes to slow disks; each node's are in order of completion
     std::uint64_t events = 0;      // the number of the newest event, whether or not there was a listener
     RecentLosses losses;
     Scratch scratch;
@@ -93,45 +118,99 @@ struct World {
     friend bool operator==(const World&, const World&) = default;
 };
 
-// A world at time 0: every node has just started, as a follower, with what its disk holds; see disk_check.h
-// for what disks may not hold.
+// Returns a world at time 0, in which every node has just started as a follower from the contents of its disk. See
+// disk_check.h for the constraints on disks.
 World make_world(const Config& config);
 
-// What a person did takes effect at world.now. An input that changes nothing is accepted and does nothing; one that
-// names a node or client which cannot exist must not come here (see valid()).
-// `same_action`: as InputTaken has it.
+// Applies an input at world.now. An input without effect is accepted and does nothing, but the input must be valid().
+// For `same_action`, see InputApplied.
 void apply(World& world, const Input& input, Listener listener = {}, bool same_action = false);
 
-// Lets virtual time pass until `until` (not before world.now): everything due by then happens, in order.
+// Advances virtual time to `until`, which must not be in the past, and runs everything that is due by then in order.
 void advance(World& world, Time until, Listener listener = {});
 
-// When the next thing is due, kNever if nothing is.
+// Returns when the next event is due, or kNever.
 Time next_due(const World& world);
 
-// Does the input fit the world's size and the ranges of its numbers?
+// Returns whether the input's nodes exist in this world and its numbers are in range.
 bool valid(const World& world, const Input& input);
 
-// Would it change anything? Controls that would not are shown as such.
-bool changes(const World& world, const Input& input);
+// Returns whether the input would change anything. The UI uses this to mark controls that would not.
+bool has_effect(const World& world, const Input& input);
 
-// Does the server have a timer? A follower that is no member has none: it may not stand.
+// Returns whether the server has a timer. A follower that is not a member has none, as it may not start an election.
 bool has_timer(const Server& server);
 
-// Who decides, as the cluster's leader sees it. Without a leader, or if a later one has committed something: as the
-// running node does whose log is most up to date. Where a trace states no members, all its nodes are members.
+// Returns the cluster's configuration as its leader sees it. If there is no leader, or a later one has committed
+// something, the running node with the most up-to-date log is used instead. If a trace reports no members, all of its
+// nodes are members.
 raft::Configuration configuration_of(const World& world);
 
-// The running leader of the highest term.
+// Returns the leader with the highest term that is up and not paused.
 std::optional<NodeId> current_leader(const World& world);
 
-// Whom an input means that says "leader": a paused one too, or what was paused as the leader could not be resumed as
-// it.
+// Returns the node that kTheLeader refers to. A paused leader counts, so that "pause the leader" can be followed by
+// "resume the leader".
 std::optional<NodeId> leader_even_if_paused(const World& world);
 
 const Client* find_client(const World& world, raft::ClientId id);
 
-// A number that depends on everything in the world and differs for different worlds, for pinned tests; what is only
-// kept to be seen (recent.h) follows from the rest of the run and does not count.
+// Returns a hash of the whole world, for pinned tests. Display-only data (recent.h) derives from the rest of the run
+// and is excluded.
 std::uint64_t digest(const World& world);
+
+// Queries about the pending writes of a slow disk.
+
+// Returns the write that the node's disk is performing, or nullptr.
+inline const DiskWrite* write_in_progress(const World& world, NodeId node) {
+    const auto busy = std::ranges::find_if(
+        world.writes, [node](const DiskWrite& write) { return write.node == node && !write.written; });
+    return busy == world.writes.end() ? nullptr : &*busy;
+}
+
+// Returns the write that starts after the current one, or nullptr.
+inline const DiskWrite* queued_write(const World& world, NodeId node) {
+    const DiskWrite* busy = write_in_progress(world, node);
+    const auto next = std::ranges::find_if(
+        world.writes, [&](const DiskWrite& write) { return write.node == node && !write.written && &write != busy; });
+    return next == world.writes.end() ? nullptr : &*next;
+}
+
+// Returns the number of messages that are waiting for the node's writes.
+inline std::size_t count_held_messages(const World& world, NodeId node) {
+    std::size_t held = 0;
+    for (const DiskWrite& write : world.writes) {
+        if (write.node == node) held += write.held.size();
+    }
+    return held;
+}
+
+// Measures time on a node's own clock.
+
+// Converts a duration from simulated time to the node's clock.
+inline Time to_node_time(const Server& server, Time elapsed) {
+    return server.clock_percent == 100 ? elapsed : elapsed * server.clock_percent / 100;
+}
+
+// Converts a duration from the node's clock to simulated time.
+inline Time from_node_time(const Server& server, Time duration) {
+    return server.clock_percent == 100 ? duration : duration * 100 / server.clock_percent;
+}
+
+// Returns whether the minimum election timeout has passed since the node's timer was armed, which makes a follower's
+// last contact with its leader stale. In manual mode time is frozen, so only firing the node's timer ends the timeout.
+inline bool is_timeout_over(const World& world, NodeId node) {
+    const Server& server = world.servers[node];
+    const bool manual = world.config.time_mode == TimeMode::Manual;
+    const Time elapsed = manual ? server.frozen_timer.elapsed : world.now - server.timer_armed;
+    return to_node_time(server, elapsed) >= world.config.timing.election.min;
+}
+
+// Returns clients that would send a request immediately: first idle ones without a load, then new ones. Returns fewer
+// than `count` if the client ids run out.
+std::vector<raft::ClientId> free_clients(const World& world, std::size_t count);
+
+// Returns the first such client, or 0 if there is none.
+raft::ClientId free_client(const World& world);
 
 } // namespace sim

@@ -19,7 +19,8 @@ struct Attempt {
 // The numbers of the events before `before` that kept the candidate from a majority until a time: the refusals that
 // it had handled, and the messages that were lost by chance and would have brought it a vote. What had not reached it
 // changed nothing.
-std::vector<std::uint64_t> reasons_for_missing_votes(const sim::Run& run, sim::BranchId branch, const Past& past,
-                                                     const Attempt& attempt, std::uint64_t before, sim::Time until);
+std::vector<std::uint64_t> reasons_for_missing_votes(const history::Run& run, history::BranchId branch,
+                                                     const Past& past, const Attempt& attempt, std::uint64_t before,
+                                                     sim::Time until);
 
 } // namespace why

@@ -8,11 +8,11 @@ namespace why {
 Condition candidacy_of(const sim::World& world, NodeId node) {
     const sim::Server& server = world.servers[node];
     Condition condition{.need = Need::Stands, .node = node, .term = server.node.current_term};
-    const bool stands = !world.config.options.switched_off.contains(raft::Rule::StartElectionOnTimeout);
+    const bool stands = !world.config.options.disabled_rules.contains(raft::Rule::StartElectionOnTimeout);
     const bool may_stand = stands && server.up && !server.paused && server.node.role == raft::Role::Follower;
-    condition.standing = is_candidate(server) ? Standing::Met : may_stand ? Standing::Waits : Standing::Missing;
+    condition.status = is_candidate(server) ? Status::Met : may_stand ? Status::Waits : Status::Missing;
     if (server.up && server.node.role == raft::Role::Leader) condition.which = Case::Leads;
-    if (condition.standing != Standing::Waits) return condition;
+    if (condition.status != Status::Waits) return condition;
     if (!is_timed(world)) return told_to_stand(world, node).value_or(condition);
     const NextCandidacy next = next_candidacy(world, node);
     condition.due = next.at.value_or(sim::kNever);
@@ -23,11 +23,11 @@ Condition candidacy_of(const sim::World& world, NodeId node) {
         return condition;
     }
     condition.have = next.refusers;
-    const bool asks_first = world.config.options.additions.contains(raft::Rule::StandOnlyWithPreVotes);
+    const bool asks_first = world.config.options.extensions.contains(raft::Rule::PreVote);
     const NodeId by = next.votes_for != raft::kNobody ? next.votes_for : next.leader;
-    const bool asks_in_vain = asks_first && (by >= world.node_count() || asks_for_pre_votes(server.node));
+    const bool asks_in_vain = asks_first && (by >= world.node_count() || is_pre_candidate(server.node));
     if (!next.at && asks_in_vain) { // a majority would not vote for it
-        condition.standing = Standing::Missing;
+        condition.status = Status::Missing;
         const bool overtaken = next.overtaken_by != raft::kNobody && next.refusers.empty();
         condition.which = overtaken ? Case::Overtaken : Case::AsksInVain;
         if (overtaken) condition.peer = next.overtaken_by;
@@ -36,7 +36,7 @@ Condition candidacy_of(const sim::World& world, NodeId node) {
     if (next.at || by >= world.node_count()) return condition;
     condition.peer = by;
     if (next.votes_for != raft::kNobody) condition.which = Case::VotesForOther;
-    condition.standing = Standing::Missing; // it starts its timer anew
+    condition.status = Status::Missing; // it starts its timer anew
     return condition;
 }
 

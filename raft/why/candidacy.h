@@ -11,7 +11,7 @@ inline bool is_candidate(const sim::Server& server) {
 
 // True if time passes by itself, so that a copy of the world can be played on.
 inline bool is_timed(const sim::World& world) {
-    return world.config.pace == sim::Pace::Timed && !world.config.told;
+    return world.config.time_mode == sim::TimeMode::Timed && !world.config.imported;
 }
 
 // Need::Stands; or Need::ToldToStand, if a leader hands over to the node before its timer runs out.

@@ -8,33 +8,33 @@
 #include <tuple>
 #include <vector>
 
-#include "raft/why/acts.h"
+#include "raft/why/causing_inputs.h"
 #include "raft/why/outages.h"
 #include "raft/why/reasons.h"
-#include "raft/why/shorter_run.h"
+#include "raft/why/reduced_run.h"
 #include "raft/why/silence.h"
 #include "raft/why/variation.h"
 
 namespace why {
 namespace {
 
-// If no election is won, one follows the other. After this many, the chain of causes goes on with the first of them.
-constexpr int kMostElections = 4;
+// Failed elections can repeat indefinitely. After this many, the chain of causes skips to the first of them.
+constexpr int kMaxElections = 4;
 
-// Playing runs without an act takes time. After this many, the acts that are left count as causes.
-constexpr int kMostTrials = 64;
+// Replaying the run without an input takes time. After this many trials, the remaining inputs count as causes.
+constexpr int kMaxTrials = 64;
 
-// Settings that no step names are tested only if they are recent, and few.
-constexpr sim::Time kSettingsWithin = 5 * sim::kSecond;
-constexpr std::size_t kMostSettings = 6;
+// Settings that no step refers to are tested only if they are recent and few.
+constexpr sim::Time kSettingsWindow = 5 * sim::kSecond;
+constexpr std::size_t kMaxSettings = 6;
 
 struct Search {
     sim::Time earliest = 0;
-    std::size_t most = 0; // causes
-    int trials = kMostTrials;
+    std::size_t max_causes = 0;
+    int trials = kMaxTrials;
 
-    std::optional<ShorterRun> run_without(const sim::Run& run, const EventAt& event, std::uint64_t act) {
-        return trials-- > 0 ? why::run_without(run, event, {act}) : std::nullopt;
+    std::optional<ReducedRun> run_without(const history::Run& run, const EventAt& event, std::uint64_t input_number) {
+        return trials-- > 0 ? why::run_without(run, event, {input_number}) : std::nullopt;
     }
 };
 
@@ -43,44 +43,45 @@ struct Cause {
     std::uint64_t led_to = 0;
 };
 
-// Is this a step in the history of one entry? What is behind all others is the same, whichever entry is followed.
-bool may_carry_entry(const sim::Record& record) {
-    if (record.kind == sim::Record::Kind::Message || record.kind == sim::Record::Kind::Disk) return true;
-    return record.kind == sim::Record::Kind::Deed && !record.is(raft::NodeEventKind::BecomesLeader) &&
+// Returns whether the event can be a step in the history of one entry. The causes of all other events do not depend on
+// which entry is followed.
+bool may_carry_entry(const history::Record& record) {
+    if (record.kind == history::Record::Kind::Message || record.kind == history::Record::Kind::Disk) return true;
+    return record.kind == history::Record::Kind::NodeEvent && !record.is(raft::NodeEventKind::BecomesLeader) &&
            !record.is(raft::NodeEventKind::StartsElection);
 }
 
-// Who reads that a link was cut and that a message came over it later must also read that the link was mended; and who
-// reads that it was mended, that it was cut. The same for nodes that were stopped. Adds what is missing, and returns
-// whether there was any. `causes`: the newest first.
+// If the causes include a cut link and a later message over that link, they must also include the restoration of the
+// link, and vice versa. The same holds for stopped nodes. Adds the missing events to `causes`, which is sorted newest
+// first, and returns whether any were missing.
 bool complete_outages(const Past& past, std::vector<Cause>& causes) {
-    const auto is_told = [&](std::uint64_t number) {
+    const auto is_listed = [&](std::uint64_t number) {
         return std::ranges::binary_search(causes, number, std::greater(), &Cause::number);
     };
-    const auto is_told_repair = [&](std::uint64_t number) {
-        const std::optional<sim::RecordedEvent> act = is_told(number) ? past.find(number) : std::nullopt;
-        if (!act) return false;
-        const sim::Input& input = act->page.input_of(act->record);
-        return is_repair(input) || std::holds_alternative<sim::Loss>(input); // which ends an outage
+    const auto is_listed_repair = [&](std::uint64_t number) {
+        const std::optional<history::RecordedEvent> user_input = is_listed(number) ? past.find(number) : std::nullopt;
+        if (!user_input) return false;
+        const sim::Input& input = user_input->page.input_of(user_input->record);
+        return is_repair(input) || std::holds_alternative<sim::Loss>(input); // Setting the loss can also end an outage.
     };
     std::vector<Cause> missing;
     for (const Cause& cause : causes) {
-        const std::optional<sim::RecordedEvent> event = past.find(cause.number);
+        const std::optional<history::RecordedEvent> event = past.find(cause.number);
         const std::uint64_t end = event ? end_of_stop(past, *event) : 0;
-        if (end != 0 && !is_told(end)) {
-            const auto works = std::ranges::find_if(causes, [&](const Cause& later) {
-                const sim::Record record = past.history().event(later.number).record;
-                return later.number > end && record.kind == sim::Record::Kind::Deed &&
+        if (end != 0 && !is_listed(end)) {
+            const auto next_activity = std::ranges::find_if(causes, [&](const Cause& later) {
+                const history::Record record = past.history().event(later.number).record;
+                return later.number > end && record.kind == history::Record::Kind::NodeEvent &&
                        record.node == event->record.node;
             });
-            if (works != causes.end()) missing.push_back({end, works->number});
+            if (next_activity != causes.end()) missing.push_back({end, next_activity->number});
         }
-        if (!event || event->record.kind != sim::Record::Kind::Deed) continue;
-        const std::optional<sim::RecordedEvent> delivery = past.find(event->cause());
+        if (!event || event->record.kind != history::Record::Kind::NodeEvent) continue;
+        const std::optional<history::RecordedEvent> delivery = past.find(event->cause());
         if (!delivery || !delivery->record.is(sim::MessageEvent::Kind::Delivered)) continue;
         for (const Outage& outage : outages_before(past, *delivery)) {
-            if (is_told(outage.begin) && !is_told(outage.end)) missing.push_back({outage.end, cause.number});
-            if (!is_told(outage.begin) && is_told_repair(outage.end)) missing.push_back({outage.begin, outage.end});
+            if (is_listed(outage.begin) && !is_listed(outage.end)) missing.push_back({outage.end, cause.number});
+            if (!is_listed(outage.begin) && is_listed_repair(outage.end)) missing.push_back({outage.begin, outage.end});
         }
     }
     causes.insert(causes.end(), missing.begin(), missing.end());
@@ -90,92 +91,97 @@ bool complete_outages(const Past& past, std::vector<Cause>& causes) {
     return !missing.empty();
 }
 
-// The first time that the node's election timer ran out since it heard a leader.
-std::uint64_t first_election(const Past& past, const sim::RecordedEvent& timer) {
-    const Heard heard = last_heard(past, timer.record.node, timer.number());
+// Returns the node's first election timeout since it last heard from a leader.
+std::uint64_t first_election(const Past& past, const history::RecordedEvent& timer) {
+    const LeaderContact heard = last_heard(past, timer.record.node, timer.number());
     std::uint64_t first = 0;
-    past.back_from(timer.number(), [&](const sim::RecordedEvent& event) {
-        const bool fires = event.record.kind == sim::Record::Kind::Timer && event.record.node == timer.record.node;
-        if (fires && event.number() > heard.taken) first = event.number();
-        return event.number() <= heard.taken;
+    past.scan_backward(timer.number(), [&](const history::RecordedEvent& event) {
+        const bool fires = event.record.kind == history::Record::Kind::Timer && event.record.node == timer.record.node;
+        if (fires && event.number() > heard.handled) first = event.number();
+        return event.number() <= heard.handled;
     });
     return first;
 }
 
-// The event and all that is behind it by the steps between, the newest first.
-std::vector<Cause> chain_of(const sim::Run& run, const EventAt& event, sim::Time earliest, std::size_t most) {
-    struct Open {
+// Returns the event and all its direct and indirect causes, newest first.
+std::vector<Cause> chain_of(const history::Run& run, const EventAt& event, sim::Time earliest, std::size_t max_events) {
+    struct Pending {
         Reason reason;
         std::uint64_t led_to;
-        bool operator<(const Open& other) const {
-            return std::tie(reason.number, reason.about, led_to) <
-                   std::tie(other.reason.number, other.reason.about, other.led_to);
+        bool operator<(const Pending& other) const {
+            return std::tie(reason.number, reason.entry_index, led_to) <
+                   std::tie(other.reason.number, other.reason.entry_index, other.led_to);
         }
     };
-    const Past past(run.history(event.place.branch), event.place.at, earliest);
-    std::priority_queue<Open> open; // the newest event first
-    open.push({{event.number, 0}, 0});
-    Reason last; // the one before
-    int elections = 0;
-    std::uint64_t first = 0; // of those elections
+    const Past past(run.history(event.position.branch), event.position.at, earliest);
+    std::priority_queue<Pending> pending; // the newest event first
+    pending.push({{event.number, 0}, 0});
+    Reason last; // The previously processed reason.
+    int election_count = 0;
+    std::uint64_t first = 0; // The first of those elections.
     std::vector<Cause> causes;
-    while (!open.empty()) {
-        auto [reason, led_to] = open.top();
-        open.pop();
-        const std::optional<sim::RecordedEvent> found = past.find(reason.number);
-        if (!found) break; // it is before `earliest`, and so are all that are left
-        if (!may_carry_entry(found->record)) reason.about = 0;
-        const bool again = reason.number == last.number; // it led to several events
-        if (again && (reason.about == last.about || reason.about == 0)) continue;
+    while (!pending.empty()) {
+        auto [reason, led_to] = pending.top();
+        pending.pop();
+        const std::optional<history::RecordedEvent> found = past.find(reason.number);
+        if (!found) break; // This event and all remaining ones lie before `earliest`.
+        if (!may_carry_entry(found->record)) reason.entry_index = 0;
+        const bool is_repeat = reason.number == last.number; // The event caused several others.
+        if (is_repeat && (reason.entry_index == last.entry_index || reason.entry_index == 0)) continue;
         last = reason;
-        if (!again) causes.push_back({reason.number, led_to});
-        if (causes.size() == most) break;
-        const bool election = found->record.kind == sim::Record::Kind::Timer &&
-                              static_cast<raft::Timer>(found->record.what) == raft::Timer::Election;
-        if (election && reason.number != first && ++elections > kMostElections) {
+        if (!is_repeat) causes.push_back({reason.number, led_to});
+        if (causes.size() == max_events) break;
+        const bool is_election_timeout = found->record.kind == history::Record::Kind::Timer &&
+                                         static_cast<raft::Timer>(found->record.subkind) == raft::Timer::Election;
+        if (is_election_timeout && reason.number != first && ++election_count > kMaxElections) {
             if (first == 0) first = first_election(past, *found);
-            if (first != 0 && first < reason.number) open.push({{first, 0}, reason.number});
+            if (first != 0 && first < reason.number) pending.push({{first, 0}, reason.number});
             continue;
         }
-        for (const Reason& behind : reasons_for(run, event.place.branch, past, *found, reason.about))
-            open.push({behind, reason.number});
+        for (const Reason& next : reasons_for(run, event.position.branch, past, *found, reason.entry_index))
+            pending.push({next, reason.number});
     }
     while (complete_outages(past, causes)) {
     }
-    if (causes.size() > most) causes.resize(most);
+    if (causes.size() > max_events) causes.resize(max_events);
     return causes;
 }
 
-bool is_act(const sim::Record& record) {
-    const bool by_hand = record.kind == sim::Record::Kind::Timer && record.is(sim::Record::kByHand);
-    return by_hand || record.kind == sim::Record::Kind::Taken;
+bool is_user_input(const history::Record& record) {
+    const bool manual = record.kind == history::Record::Kind::Timer && record.is(history::Record::kManual);
+    return manual || record.kind == history::Record::Kind::Input;
 }
 
-// A client's request may find a node stopped that could not have answered it anyway. This is what happened to it all
-// the same.
-bool stops_asked_node(const sim::RecordedEvent& act, const sim::Record& led_to) {
-    if (led_to.kind != sim::Record::Kind::Client || act.record.kind != sim::Record::Kind::Taken) return false;
-    return stopped_by(act.page.input_of(act.record)) != raft::kNobody && act.record.node == led_to.peer;
+// Returns whether the input stopped the node that a client's request was sent to. That counts as a cause even if the
+// node could not have answered anyway.
+bool stops_requested_node(const history::RecordedEvent& user_input, const history::Record& led_to) {
+    if (led_to.kind != history::Record::Kind::Client || user_input.record.kind != history::Record::Kind::Input)
+        return false;
+    return stopped_by(user_input.page.input_of(user_input.record)) != raft::kNobody &&
+           user_input.record.node == led_to.peer;
 }
 
-bool is_repair_at(const sim::RecordedEvent& act) {
-    return act.record.kind == sim::Record::Kind::Taken && is_repair(act.page.input_of(act.record));
+bool is_repair_at(const history::RecordedEvent& user_input) {
+    return user_input.record.kind == history::Record::Kind::Input &&
+           is_repair(user_input.page.input_of(user_input.record));
 }
 
-// The acts of the user in a chain that may turn out to be needless. A repair goes with the fault that it ended: without
-// the repair alone the fault would last.
-std::vector<std::uint64_t> acts_in(const sim::History& history, const std::vector<Cause>& chain) {
-    std::vector<std::uint64_t> acts;
+// Returns the user inputs in a chain that may turn out to be unnecessary. A repair is only omitted together with its
+// fault, because the fault would otherwise persist.
+std::vector<std::uint64_t> user_inputs_in(const history::History& history, const std::vector<Cause>& chain) {
+    std::vector<std::uint64_t> user_inputs;
     for (const Cause& cause : chain) {
-        const sim::RecordedEvent event = history.event(cause.number);
-        if (cause.led_to == 0 || !is_act(event.record) || is_repair_at(event)) continue; // the first one is explained
-        if (!stops_asked_node(event, history.event(cause.led_to).record)) acts.push_back(cause.number);
+        const history::RecordedEvent event = history.event(cause.number);
+        // The first event is the one being explained.
+        if (cause.led_to == 0 || !is_user_input(event.record) || is_repair_at(event)) continue;
+        if (!stops_requested_node(event, history.event(cause.led_to).record)) user_inputs.push_back(cause.number);
     }
-    return acts;
+    return user_inputs;
 }
 
-// Those of the causes in another run that happened here, too, by their numbers in this one.
-std::vector<Cause> found_in(const sim::History& history, const sim::History& other, const std::vector<Cause>& causes) {
+// Returns the causes from another run that also happened in this one, renumbered for this run.
+std::vector<Cause> matching_causes_in(const history::History& history, const history::History& other,
+                                      const std::vector<Cause>& causes) {
     std::vector<Cause> found;
     std::map<std::uint64_t, std::uint64_t> numbers{{0, 0}};
     for (const Cause& cause : causes) {
@@ -188,85 +194,91 @@ std::vector<Cause> found_in(const sim::History& history, const sim::History& oth
     return found;
 }
 
-// Do all these causes happen in the other run, too? Acts do not count: it lacks one, and the end of a fault that it
-// does not have is nothing there.
-bool all_happen_in(const sim::History& other, const sim::History& history, const std::vector<Cause>& causes) {
+// Returns whether all these causes also happen in the other run. User inputs are ignored: the other run lacks one, and
+// repairing a fault that it does not have records nothing.
+bool all_happen_in(const history::History& other, const history::History& history, const std::vector<Cause>& causes) {
     return std::ranges::all_of(causes, [&](const Cause& cause) {
-        const sim::RecordedEvent event = history.event(cause.number);
-        return is_act(event.record) || find_same(other, event) != 0;
+        const history::RecordedEvent event = history.event(cause.number);
+        return is_user_input(event.record) || find_same(other, event) != 0;
     });
 }
 
-// Without the act others bring the event about. Would it be enough without them, too? Then those count whose steps did
-// happen; and of acts that are each enough, the first. `without`: the causes without the act.
-bool counts_all_the_same(const sim::Run& run, const EventAt& event, std::uint64_t act,
-                         const std::vector<std::uint64_t>& told, const std::vector<Cause>& without, bool by_same_steps,
-                         Search& search) {
-    std::vector<std::uint64_t> others = acts_in(run.history(event.place.branch), without);
-    std::erase_if(others, [&](std::uint64_t other) { return std::ranges::count(told, other) > 0; });
-    const bool comes_first = std::ranges::any_of(others, [&](std::uint64_t other) { return other > act; });
+// Decides whether an input counts as a cause although other inputs bring about the event without it. If it would also
+// be enough without them, the input whose steps actually happened counts; among inputs that are each enough, the first
+// counts. `causes_without` holds the causes in the run without the input.
+bool counts_despite_alternatives(const history::Run& run, const EventAt& event, std::uint64_t user_input,
+                                 const std::vector<std::uint64_t>& listed, const std::vector<Cause>& causes_without,
+                                 bool by_same_steps, Search& search) {
+    std::vector<std::uint64_t> others = user_inputs_in(run.history(event.position.branch), causes_without);
+    std::erase_if(others, [&](std::uint64_t other) { return std::ranges::count(listed, other) > 0; });
+    const bool comes_first = std::ranges::any_of(others, [&](std::uint64_t other) { return other > user_input; });
     if (others.empty() || (by_same_steps && !comes_first)) return false;
     return std::ranges::all_of(others,
                                [&](std::uint64_t other) { return search.run_without(run, event, other).has_value(); });
 }
 
-// Does an act bring the event about in the other run that changed nothing in this one, such as the same cut once more?
-bool needs_idle_act(const sim::History& history, const sim::History& other, const std::vector<Cause>& causes) {
-    return std::ranges::any_of(acts_in(other, causes),
-                               [&](std::uint64_t act) { return find_same(history, other.event(act)) == 0; });
+// Returns whether the event in the other run depends on an input that had no effect in this one, such as a repeated
+// cut.
+bool needs_ineffective_input(const history::History& history, const history::History& other,
+                             const std::vector<Cause>& causes) {
+    return std::ranges::any_of(user_inputs_in(other, causes), [&](std::uint64_t user_input) {
+        return find_same(history, other.event(user_input)) == 0;
+    });
 }
 
-// Would other acts be told in the place of one without which the event does not happen? `without`: the causes in a run
-// with fewer acts.
-bool replaces_needed_act(const sim::Run& run, const EventAt& event, const std::vector<std::uint64_t>& told,
-                         const std::vector<Cause>& without, Search& search) {
-    const std::vector<std::uint64_t> others = acts_in(run.history(event.place.branch), without);
-    const auto is_new = [&](std::uint64_t act) { return std::ranges::count(told, act) == 0; };
-    const auto is_missed = [&](std::uint64_t act) {
-        return std::ranges::count(others, act) == 0 && !search.run_without(run, event, act);
+// Returns whether other inputs would be listed instead of one that the event needs. `causes_without` holds the causes
+// in a run with fewer inputs.
+bool replaces_needed_input(const history::Run& run, const EventAt& event, const std::vector<std::uint64_t>& listed,
+                           const std::vector<Cause>& causes_without, Search& search) {
+    const std::vector<std::uint64_t> others = user_inputs_in(run.history(event.position.branch), causes_without);
+    const auto is_new = [&](std::uint64_t user_input) { return std::ranges::count(listed, user_input) == 0; };
+    const auto is_needed_but_dropped = [&](std::uint64_t user_input) {
+        return std::ranges::count(others, user_input) == 0 && !search.run_without(run, event, user_input);
     };
-    return std::ranges::any_of(others, is_new) && std::ranges::any_of(told, is_missed);
+    return std::ranges::any_of(others, is_new) && std::ranges::any_of(listed, is_needed_but_dropped);
 }
 
-// The chain without acts that had no part in it, though each step on the way from there led to the next: without such
-// an act the same event comes about, and by steps that did happen, or all the steps that are told happen as well.
-std::vector<Cause> needed_causes(const sim::Run& run, const EventAt& event, Search& search) {
-    const sim::History& history = run.history(event.place.branch);
-    std::vector<Cause> causes = chain_of(run, event, search.earliest, search.most);
-    const std::vector<std::uint64_t> acts = acts_in(history, causes);
-    for (const std::uint64_t act : acts) {
-        const std::optional<ShorterRun> shorter = search.run_without(run, event, act);
-        if (!shorter) continue;
-        const std::vector<Cause> there = needed_causes(shorter->run, shorter->event, search);
-        if (needs_idle_act(history, shorter->run.history(0), there)) continue;
-        std::vector<Cause> same = found_in(history, shorter->run.history(0), there);
-        const bool by_same_steps = same.size() == there.size();
-        if (!by_same_steps && !all_happen_in(shorter->run.history(0), history, causes)) continue;
-        if (counts_all_the_same(run, event, act, acts, same, by_same_steps, search)) continue;
-        if (replaces_needed_act(run, event, acts, same, search)) continue;
+// Returns the chain of causes without the user inputs that are linked to the event step by step but did not affect it.
+// An input is dropped if the same event happens without it, and either its causes there also happened here or all
+// listed steps also happen there.
+std::vector<Cause> needed_causes(const history::Run& run, const EventAt& event, Search& search) {
+    const history::History& history = run.history(event.position.branch);
+    std::vector<Cause> causes = chain_of(run, event, search.earliest, search.max_causes);
+    const std::vector<std::uint64_t> user_inputs = user_inputs_in(history, causes);
+    for (const std::uint64_t user_input : user_inputs) {
+        const std::optional<ReducedRun> reduced = search.run_without(run, event, user_input);
+        if (!reduced) continue;
+        const std::vector<Cause> causes_without = needed_causes(reduced->run, reduced->event, search);
+        if (needs_ineffective_input(history, reduced->run.history(0), causes_without)) continue;
+        std::vector<Cause> matching = matching_causes_in(history, reduced->run.history(0), causes_without);
+        const bool by_same_steps = matching.size() == causes_without.size();
+        if (!by_same_steps && !all_happen_in(reduced->run.history(0), history, causes)) continue;
+        if (counts_despite_alternatives(run, event, user_input, user_inputs, matching, by_same_steps, search)) continue;
+        if (replaces_needed_input(run, event, user_inputs, matching, search)) continue;
         if (!by_same_steps) {
-            std::erase_if(same, [&](const Cause& cause) {
-                const bool told = std::ranges::count(causes, cause.number, &Cause::number) != 0;
-                return !told && !is_act(history.event(cause.number).record);
+            std::erase_if(matching, [&](const Cause& cause) {
+                const bool listed = std::ranges::count(causes, cause.number, &Cause::number) != 0;
+                return !listed && !is_user_input(history.event(cause.number).record);
             });
         }
-        return same;
+        return matching;
     }
     return causes;
 }
 
-// Adds the recent settings without which the event would come at another time, or not at all. They act on every step,
-// so no single step names them. The oldest is tested first: if it is not needed, neither is one that only ends it.
-void add_settings(const sim::Run& run, const EventAt& event, const Search& search, std::vector<Cause>& causes) {
-    const sim::History& history = run.history(event.place.branch);
-    if (run.config().told || causes.empty() || is_act(history.event(event.number).record)) return;
-    const Past past(history, event.place.at, std::max(search.earliest, event.place.at - kSettingsWithin));
-    std::vector<std::uint64_t> needless;
-    for (const std::uint64_t setting : settings_before(past, event.number, kMostSettings)) {
-        if (causes.size() == search.most || std::ranges::count(causes, setting, &Cause::number) > 0) continue;
-        needless.push_back(setting);
-        if (run_without(run, event, needless)) continue;
-        needless.pop_back();
+// Adds the recent settings without which the event would happen at another time or not at all. They affect every step,
+// so no single step refers to them. The oldest is tested first: if it is not needed, neither is one that only undoes
+// it.
+void add_settings(const history::Run& run, const EventAt& event, const Search& search, std::vector<Cause>& causes) {
+    const history::History& history = run.history(event.position.branch);
+    if (run.config().imported || causes.empty() || is_user_input(history.event(event.number).record)) return;
+    const Past past(history, event.position.at, std::max(search.earliest, event.position.at - kSettingsWindow));
+    std::vector<std::uint64_t> unneeded;
+    for (const std::uint64_t setting : settings_before(past, event.number, kMaxSettings)) {
+        if (causes.size() == search.max_causes || std::ranges::count(causes, setting, &Cause::number) > 0) continue;
+        unneeded.push_back(setting);
+        if (run_without(run, event, unneeded)) continue;
+        unneeded.pop_back();
         causes.insert(std::ranges::lower_bound(causes, setting, std::greater(), &Cause::number),
                       {setting, event.number});
     }
@@ -274,47 +286,49 @@ void add_settings(const sim::Run& run, const EventAt& event, const Search& searc
 
 } // namespace
 
-bool starts_chain(const sim::Record& record) {
-    return (record.kind == sim::Record::Kind::Timer && !record.is(sim::Record::kByHand)) ||
-           (record.kind == sim::Record::Kind::Client && record.is(sim::Record::kOfLoad));
+bool starts_chain(const history::Record& record) {
+    return (record.kind == history::Record::Kind::Timer && !record.is(history::Record::kManual)) ||
+           (record.kind == history::Record::Kind::Client && record.is(history::Record::kFromLoad));
 }
 
-void each_cause(const sim::Run& run, const EventAt& event, sim::Time earliest, const Visit& visit, std::size_t most) {
+void each_cause(const history::Run& run, const EventAt& event, sim::Time earliest, const Visit& visit,
+                std::size_t max_events) {
     if (event.number == 0) return;
-    Search search{.earliest = earliest, .most = most};
+    Search search{.earliest = earliest, .max_causes = max_events};
     std::vector<Cause> causes = needed_causes(run, event, search);
     add_settings(run, event, search, causes);
     for (const Cause& cause : causes)
-        visit(run.history(event.place.branch).event(cause.number), cause.led_to);
+        visit(run.history(event.position.branch).event(cause.number), cause.led_to);
 }
 
-void each_effect(const sim::History& history, const EventAt& event, sim::Time until, std::size_t most,
-                 const std::function<void(const sim::RecordedEvent&)>& visit) {
+void each_effect(const history::History& history, const EventAt& event, sim::Time until, std::size_t max_events,
+                 const std::function<void(const history::RecordedEvent&)>& visit) {
     std::vector<std::uint64_t> chain; // sorted numbers of all events that belong to the effects
     std::size_t visited = 0;
     const auto belongs = [&](std::uint64_t cause) { return std::ranges::binary_search(chain, cause); };
-    raft::NodeId resumed = raft::kNobody; // a resumed node handles at once all messages that it received while paused
-    for (const sim::RecordedEvent one : history.events(event.place.at, until)) {
-        if (visited == most) return;
-        const auto& [page, record] = one;
-        const std::uint64_t number = one.number();
-        const std::uint64_t cause = one.cause();
+    // A resumed node immediately handles all messages that it received while paused.
+    raft::NodeId resumed = raft::kNobody;
+    for (const history::RecordedEvent candidate : history.events(event.position.at, until)) {
+        if (visited == max_events) return;
+        const auto& [page, record] = candidate;
+        const std::uint64_t number = candidate.number();
+        const std::uint64_t cause = candidate.cause();
         if (number == event.number) {
             // The other events of the same step, and its messages, have the same cause as this event.
-            const bool of_step = record.kind == sim::Record::Kind::Deed && cause != 0;
-            chain.push_back(of_step ? cause : number);
-            if (of_step) chain.push_back(number);
-            const bool resumes =
-                record.kind == sim::Record::Kind::Taken && std::holds_alternative<sim::Resume>(page.input_of(record));
+            const bool is_part_of_step = record.kind == history::Record::Kind::NodeEvent && cause != 0;
+            chain.push_back(is_part_of_step ? cause : number);
+            if (is_part_of_step) chain.push_back(number);
+            const bool resumes = record.kind == history::Record::Kind::Input &&
+                                 std::holds_alternative<sim::Resume>(page.input_of(record));
             if (resumes) resumed = record.node;
             continue;
         }
         if (number < event.number || starts_chain(record)) continue;
-        const bool missed = resumed != raft::kNobody && record.node == resumed && record.at == event.place.at;
+        const bool missed = resumed != raft::kNobody && record.node == resumed && record.at == event.position.at;
         if (!missed && !belongs(cause)) continue;
         chain.push_back(number);
         ++visited;
-        visit(one);
+        visit(candidate);
     }
 }
 

@@ -1,4 +1,4 @@
-// Finds what led to an event and what followed from it, by the recorded causes, across messages and nodes.
+// Finds the causes and effects of an event by following the recorded causes across messages and nodes.
 #pragma once
 
 #include <cstdint>
@@ -8,29 +8,29 @@
 
 namespace why {
 
-// An event of a run. `place`: its branch and time.
+// Identifies an event of a run by its branch, time and number.
 struct EventAt {
-    sim::Place place;
+    history::BranchTime position;
     std::uint64_t number = 0;
 };
 
-// `led_to`: the number of the later event to which this one led; 0 for the first event visited.
-using Visit = std::function<void(const sim::RecordedEvent&, std::uint64_t led_to)>;
+// `led_to` is the number of the later event that this one caused, or 0 for the first event visited.
+using Visit = std::function<void(const history::RecordedEvent&, std::uint64_t led_to)>;
 
-// Visits the event and then everything that led to it, the newest first: its cause, all votes of a majority, the
-// request that created an entry, what silenced a leader before an election timer fired. Stops at `earliest` and after
-// `most` events.
-inline constexpr std::size_t kMostCauses = 200;
-void each_cause(const sim::Run& run, const EventAt& event, sim::Time earliest, const Visit& visit,
-                std::size_t most = kMostCauses);
+// Visits the event and then all its causes, newest first: its direct cause, all votes of a majority, the request that
+// created an entry, and whatever silenced a leader before an election timer fired. Stops at `earliest` or after
+// `max_events` events.
+inline constexpr std::size_t kMaxCauses = 200;
+void each_cause(const history::Run& run, const EventAt& event, sim::Time earliest, const Visit& visit,
+                std::size_t max_events = kMaxCauses);
 
-// Visits all events that followed from the step to which the event belongs, in order, up to and including `until` and
-// as far as they are known; at most `most` events. What follows when a timer fires by itself is left out.
-void each_effect(const sim::History& history, const EventAt& event, sim::Time until, std::size_t most,
-                 const std::function<void(const sim::RecordedEvent&)>& visit);
+// Visits, in order, the known effects of the step that contains the event, up to and including `until` and at most
+// `max_events` of them. The effects of timers that fire on their own are not included.
+void each_effect(const history::History& history, const EventAt& event, sim::Time until, std::size_t max_events,
+                 const std::function<void(const history::RecordedEvent&)>& visit);
 
-// True for events that start a new chain of causes and effects: a timer that fires by itself, a request of a steady
-// load.
-bool starts_chain(const sim::Record& record);
+// Returns whether the event starts a new chain of causes and effects: a timer that fires on its own, or a request from
+// a steady load.
+bool starts_chain(const history::Record& record);
 
 } // namespace why

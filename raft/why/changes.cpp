@@ -19,20 +19,20 @@ class StepRecorder {
         if (event.number > event_) return;
         if (event.node < newest_.size()) {
             const std::pair step(event.node, event.cause);
-            const bool deed = std::holds_alternative<sim::NodeActed>(event.what);
-            if (!deed || step != step_) before_step_[event.node] = newest_[event.node];
+            const bool is_node_event = std::holds_alternative<sim::NodeActed>(event.payload);
+            if (!is_node_event || step != step_) before_step_[event.node] = newest_[event.node];
             step_ = step;
         }
         if (event.number == event_ && event.node < newest_.size()) {
             change_ = Change{before_step_[event.node], world.servers[event.node]};
-            const auto* taken = std::get_if<sim::InputTaken>(&event.what);
-            resumes_ = taken != nullptr && std::holds_alternative<sim::Resume>(taken->input);
+            const auto* applied = std::get_if<sim::InputApplied>(&event.payload);
+            resumes_ = applied != nullptr && std::holds_alternative<sim::Resume>(applied->input);
         }
         newest_ = world.servers;
     }
 
-    // A resumed node handles at once what it missed, which belongs to the same change.
-    std::optional<Change> take(const sim::World& end) {
+    // A resumed node immediately handles the messages that it missed, which counts as part of the same change.
+    std::optional<Change> finish(const sim::World& end) {
         if (change_ && resumes_) change_->after = end.servers[change_->after.node.id];
         return std::move(change_);
     }
@@ -48,13 +48,13 @@ class StepRecorder {
 
 } // namespace
 
-std::optional<Change> change_by(const sim::Run& run, const EventAt& event) {
-    const auto [branch, at] = event.place;
-    const sim::Line line = run.line(branch);
-    sim::Cursor cursor = sim::replay_before(run, {branch, at});
+std::optional<Change> change_by(const history::Run& run, const EventAt& event) {
+    const auto [branch, at] = event.position;
+    const sim::InputSequence line = run.inputs(branch);
+    sim::Cursor cursor = history::replay_before(run, {branch, at});
     StepRecorder recorder(cursor.world(), event.number);
     cursor.play(line, at, sim::Listener(recorder));
-    return recorder.take(cursor.world());
+    return recorder.finish(cursor.world());
 }
 
 } // namespace why

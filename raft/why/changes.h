@@ -14,7 +14,8 @@ struct Change {
     sim::Server after;
 };
 
-// The node before and after the step to which the event belongs; nullopt if the event has no node. Replays its time.
-std::optional<Change> change_by(const sim::Run& run, const EventAt& event);
+// Returns the state of the node before and after the step that contains the event, or nullopt if the event has no node.
+// Replays the run at that time.
+std::optional<Change> change_by(const history::Run& run, const EventAt& event);
 
 } // namespace why

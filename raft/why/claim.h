@@ -15,7 +15,7 @@ namespace why {
 
 using raft::NodeId;
 
-// The entry at this place in the node's log is committed, whether or not the node knows it.
+// The entry at this index of the node's log is committed, whether or not the node knows it.
 struct Committed {
     NodeId node = 0;
     raft::Index index = 0;
@@ -40,12 +40,12 @@ struct VotesFor {
     NodeId candidate = 0;
     friend bool operator==(const VotesFor&, const VotesFor&) = default;
 };
-// The node's log equals that of the leader of the highest term, which may be over (present_leader.h).
+// The node's log equals that of the leader with the highest term, even if that term has ended.
 struct HasLeadersLog {
     NodeId node = 0;
     friend bool operator==(const HasLeadersLog&, const HasLeadersLog&) = default;
 };
-// The node's value is that after all committed entries.
+// The node's value reflects all committed entries.
 struct IsUpToDate {
     NodeId node = 0;
     friend bool operator==(const IsUpToDate&, const IsUpToDate&) = default;
@@ -61,7 +61,7 @@ struct Arrives {
     friend bool operator==(const Arrives&, const Arrives&) = default;
 };
 
-// The entry at this place in the node's log can no longer be lost.
+// The entry at this index of the node's log can no longer be lost.
 struct IsSafe {
     NodeId node = 0;
     raft::Index index = 0;
@@ -72,11 +72,11 @@ struct HasSteppedDown {
     NodeId node = 0;
     friend bool operator==(const HasSteppedDown&, const HasSteppedDown&) = default;
 };
-// One more node may stop, whichever it is, and the rest can still elect a leader and commit.
+// After any one more node stops, the rest can still elect a leader and commit.
 struct SurvivesFailure {
     friend bool operator==(const SurvivesFailure&, const SurvivesFailure&) = default;
 };
-// The node, which is to join the cluster, has a vote: it is a member by the log of the present leader.
+// The joining node has a vote: it is a member according to the current leader's log.
 struct HasVote {
     NodeId node = 0;
     friend bool operator==(const HasVote&, const HasVote&) = default;
@@ -85,7 +85,7 @@ struct HasVote {
 using Claim = std::variant<Committed, KnowsCommitted, Leads, HasLeader, VotesFor, HasLeadersLog, IsUpToDate, IsAnswered,
                            Arrives, IsSafe, HasSteppedDown, SurvivesFailure, HasVote>;
 
-// Stable names in the order of Claim: commands, files and translations use them.
+// Stable names in the order of Claim, used by commands, files and translations.
 inline constexpr std::array<std::string_view, std::variant_size_v<Claim>> kClaimNames{
     "committed",    "known_committed",  "leader",   "some_leader", "voted",
     "accepted",     "up_to_date",       "answered", "arrived",     "safe",
@@ -95,7 +95,7 @@ inline std::string_view name_of(const Claim& claim) {
     return kClaimNames[claim.index()];
 }
 
-// All fields that a claim can have, to create one by its index in kClaimNames.
+// All fields that a claim can have, for creating a claim from its index in kClaimNames.
 struct ClaimParts {
     NodeId node = 0;
     NodeId candidate = 0;
@@ -103,17 +103,17 @@ struct ClaimParts {
     raft::ClientId client = 0;
     sim::MessageId message = 0;
 };
-Claim claim_named(std::size_t which, const ClaimParts& parts);
+Claim make_claim(std::size_t kind_index, const ClaimParts& parts);
 
-// True if the things that the claim refers to exist and, in a run that another program recorded, enough was told of
-// them.
-bool makes_sense(const Claim& claim, const sim::World& world);
+// Returns whether everything that the claim refers to exists and, for an imported trace, whether the trace reports
+// enough about it.
+bool is_applicable(const Claim& claim, const sim::World& world);
 
-// True if the claim is true. Requires makes_sense.
+// Returns whether the claim holds. Requires is_applicable.
 bool is_true(const Claim& claim, const sim::World& world);
 
-// Claims about a thing that the user may wonder about, the most likely first: false ones, and those whose answer is of
-// interest either way. `about` nullopt: about the cluster.
-std::vector<Claim> false_claims(const std::optional<sim::Target>& about, const sim::World& world);
+// Returns the claims about `subject` that the user may ask about, most likely first: false claims, and claims whose
+// answer is interesting either way. If `subject` is nullopt, the claims are about the cluster.
+std::vector<Claim> false_claims(const std::optional<sim::Target>& subject, const sim::World& world);
 
 } // namespace why

@@ -18,7 +18,7 @@ struct Coming {
 // Where the message is. `held`: what to say of one that waits for the disk of its sender.
 inline Hindrance way_of(const Coming& coming, Hindrance held) {
     if (coming.waits_for_disk) return held;
-    return coming.is_there ? Hindrance::IsThere : Hindrance::UnderWay;
+    return coming.is_there ? Hindrance::IsThere : Hindrance::InFlight;
 }
 
 // The message for which `is_it` is true: of those in flight the one that arrives first, else one that waits at a paused
@@ -32,12 +32,12 @@ std::optional<Coming> find_coming(const sim::World& world, IsIt is_it) {
     }
     if (first) return first;
     for (const sim::Server& server : world.servers) {
-        for (const sim::Server::Backlog& one : server.backlog) {
+        for (const sim::Server::BacklogEntry& one : server.backlog) {
             if (is_it(one.in_flight.message)) return Coming{.message = &one.in_flight.message, .is_there = true};
         }
     }
     for (const sim::DiskWrite& write : world.writes) {
-        for (const sim::DiskWrite::Held& one : write.held) {
+        for (const sim::DiskWrite::HeldMessage& one : write.held) {
             if (is_it(one.message)) return Coming{&one.message, write.due, true};
         }
     }

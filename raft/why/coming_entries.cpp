@@ -1,7 +1,7 @@
 #include "raft/why/coming_entries.h"
 
-#include "raft/core/log_messages.h"
-#include "raft/sim/log_of.h"
+#include "raft/core/message.h"
+#include "raft/sim/logs.h"
 
 namespace why {
 namespace {
@@ -9,7 +9,7 @@ namespace {
 // What the message would leave in a log. Where missing entries are not appended, only a snapshot brings any.
 std::optional<raft::SentEntries> entries_left_by(const sim::World& world, const raft::Message& message) {
     const bool appends = std::holds_alternative<raft::AppendEntries>(message.body);
-    if (appends && world.config.options.switched_off.contains(raft::Rule::AppendMissing)) return std::nullopt;
+    if (appends && world.config.options.disabled_rules.contains(raft::Rule::AppendMissing)) return std::nullopt;
     return raft::entries_sent_by(message.body);
 }
 

@@ -5,10 +5,10 @@
 #include <tuple>
 #include <utility>
 
-#include "raft/sim/log_of.h"
+#include "raft/sim/logs.h"
 #include "raft/why/coming_entries.h"
 #include "raft/why/failures.h"
-#include "raft/why/log_place.h"
+#include "raft/why/log_comparison.h"
 #include "raft/why/missing_copy.h"
 #include "raft/why/needs_of_answers.h"
 #include "raft/why/needs_of_elections.h"
@@ -28,11 +28,11 @@ using Needs = std::vector<Condition>;
 
 // What must happen before the node can lead.
 Case what_comes_first(const Threat& threat) {
-    if (threat.members != 0) return Case::OtherMembers;
+    if (threat.configuration_index != 0) return Case::OtherMembers;
     if (threat.overwritten) return Case::Overwritten;
     if (threat.after_crash) return threat.voters_crash ? Case::AllCrash : Case::Disk;
     if (threat.voters_crash) return Case::VotersCrash;
-    return threat.later ? Case::Later : Case::Usual;
+    return threat.after_delivery ? Case::Later : Case::Usual;
 }
 
 // Does the receiver learn from it that this entry is committed?
@@ -50,7 +50,7 @@ raft::Index covered_by(const raft::Message& message) {
 
 // Is a message of a later term on its way to this leader, or waiting at it, that it will take notice of?
 bool is_told_of_later_term(const sim::World& world, const raft::Node& leader) {
-    const bool disregards = world.config.options.additions.contains(raft::Rule::DisregardCandidates);
+    const bool disregards = world.config.options.extensions.contains(raft::Rule::DisregardCandidates);
     const auto coming = find_coming(world, [&](const raft::Message& one) {
         const bool ignored = std::holds_alternative<raft::RequestPreVote>(one.body) ||
                              (disregards && std::holds_alternative<raft::RequestVote>(one.body));
@@ -78,7 +78,7 @@ struct ConditionsOf {
             // Only with a rule switched off can a leader lack a committed entry.
             return {runs(world, claim.node),
                     {.need = Need::LeaderHasIt,
-                     .standing = Standing::Missing,
+                     .status = Status::Missing,
                      .peer = *leader,
                      .term = world.servers[*leader].node.current_term,
                      .index = world.committed.index}};
@@ -89,7 +89,7 @@ struct ConditionsOf {
         Needs needs = is_told  ? Needs{runs(world, claim.node),
                                       {.need = Need::EntriesCome,
                                         .which = covered_by(*brought->message) != 0 ? Case::Snapshot : Case::Usual,
-                                        .standing = Standing::Waits,
+                                        .status = Status::Waits,
                                         .node = claim.node,
                                         .peer = brought->message->from,
                                         .index = covered_by(*brought->message)}}
@@ -107,21 +107,21 @@ struct ConditionsOf {
         const sim::InFlight& one = *world.network.find(claim.message);
         const Condition about{.node = one.message.from, .peer = one.message.to, .due = one.due};
         Needs needs;
-        const auto add = [&](Need need, Standing standing) {
+        const auto add = [&](Need need, Status status) {
             Condition& condition = needs.emplace_back(about);
             condition.need = need;
-            condition.standing = standing;
+            condition.status = status;
         };
         const bool between_nodes = one.message.from != raft::kClientSide && one.message.to != raft::kClientSide;
-        if (between_nodes) add(Need::LinkWorks, one.cut ? Standing::Missing : Standing::Met);
-        if (!one.cut) add(Need::IsNotLost, one.lost ? Standing::Missing : Standing::Met);
+        if (between_nodes) add(Need::LinkWorks, one.cut ? Status::Missing : Status::Met);
+        if (!one.cut) add(Need::IsNotLost, one.lost ? Status::Missing : Status::Met);
         if (one.lost) return needs;
         const bool to_node = one.message.to != raft::kClientSide;
         // A message to a paused node arrives and waits there; only a stopped node prevents it.
         if (to_node && !world.servers[one.message.to].up) {
             needs.push_back(runs(world, one.message.to));
         } else {
-            add(Need::IsDue, Standing::Waits);
+            add(Need::IsDue, Status::Waits);
         }
         return needs;
     }
@@ -130,8 +130,8 @@ struct ConditionsOf {
         const sim::EntryId entry{claim.index, sim::log_of(world.servers[claim.node]).term_at(claim.index)};
         Needs needs;
         if (const auto instead = committed_instead(world, claim.node, claim.index)) needs.push_back(*instead);
-        if (!needs.empty() && needs.front().standing == Standing::Missing) return needs; // it will be removed
-        Condition several{.need = Need::NobodyLeadsWithout, .which = Case::Several, .standing = Standing::Missing};
+        if (!needs.empty() && needs.front().status == Status::Missing) return needs; // it will be removed
+        Condition several{.need = Need::NobodyLeadsWithout, .which = Case::Several, .status = Status::Missing};
         for (const Threat& threat : threats_to(world, entry)) {
             const sim::Server& server = world.servers[threat.node];
             // A leader of an earlier term than the entry's, or of one that is over, would first have to be elected
@@ -142,10 +142,10 @@ struct ConditionsOf {
             if (!leads && first == Case::Usual) several.have.insert(threat.node);
             needs.push_back({.need = Need::NobodyLeadsWithout,
                              .which = leads && first == Case::Usual ? Case::LeadsWithout : first,
-                             .standing = Standing::Missing,
+                             .status = Status::Missing,
                              .node = threat.node,
                              .term = leads ? server.node.current_term : 0,
-                             .index = threat.members,
+                             .index = threat.configuration_index,
                              .have = threat.voters});
         }
         if (several.have.size() < 2) return needs;
@@ -172,7 +172,7 @@ struct ConditionsOf {
             const bool leads = other.up && other.node.role == raft::Role::Leader;
             const bool answers =
                 other.node.role == raft::Role::Follower || (leads && is_sent_nothing(world, other.node.id, claim.node));
-            if (answers && !reaches(node, other.node.id)) { // it is no member, so nobody speaks first
+            if (answers && !replicates_to(node, other.node.id)) { // it is no member, so nobody speaks first
                 if (leads) add_if_sent_nothing(world, other.node.id, claim.node, needs);
                 continue;
             }
@@ -187,14 +187,12 @@ struct ConditionsOf {
             reached = true;
             hears.without.clear();
         }
-        hears.standing = reached ? Standing::Waits : Standing::Missing;
-        const bool notices = world.config.options.additions.contains(raft::Rule::StepDownUnheard) &&
-                             majority_connected(world, claim.node).standing == Standing::Missing;
+        hears.status = reached ? Status::Waits : Status::Missing;
+        const bool notices = world.config.options.extensions.contains(raft::Rule::CheckQuorum) &&
+                             majority_connected(world, claim.node).status == Status::Missing;
         if (notices) {
-            needs.push_back({.need = Need::NoticesSilence,
-                             .standing = Standing::Waits,
-                             .node = claim.node,
-                             .term = node.current_term});
+            needs.push_back(
+                {.need = Need::NoticesSilence, .status = Status::Waits, .node = claim.node, .term = node.current_term});
         }
         if (!notices || reached) needs.push_back(hears);
         return needs;
@@ -222,7 +220,7 @@ void count_late_votes(Needs& needs) {
     for (Condition& condition : needs) {
         if (condition.need != Need::HasVotes && condition.need != Need::IsAsked) continue;
         for (Without& one : condition.without) {
-            if (one.by == Hindrance::TooLate) one.by = Hindrance::UnderWay;
+            if (one.by == Hindrance::TooLate) one.by = Hindrance::InFlight;
         }
     }
 }
@@ -253,7 +251,7 @@ void add_links(const sim::World& world, Condition& condition) {
 } // namespace
 
 std::vector<Condition> conditions_of(const Claim& claim, const sim::World& world) {
-    if (world.config.told) return told_conditions(claim, world);
+    if (world.config.imported) return told_conditions(claim, world);
     if (const auto paused = needs_only_to_resume(claim, world)) return {runs(world, *paused)};
     Needs needs = std::visit(ConditionsOf{world}, claim);
     std::erase_if(needs, [&](const Condition& one) { return needs_no_majority(one, world); });
@@ -270,8 +268,8 @@ bool needs_no_majority(const Condition& condition, const sim::World& world) {
     if (condition.need != Need::MajorityConnected && condition.need != Need::HeldByMajority) return false;
     const bool commits = condition.need == Need::HeldByMajority ||
                          (condition.node != raft::kNobody && is_true(Leads{condition.node}, world));
-    return world.config.options.switched_off.contains(commits ? raft::Rule::CommitOnlyOnMajority
-                                                              : raft::Rule::LeadWithMajority);
+    return world.config.options.disabled_rules.contains(commits ? raft::Rule::CommitOnlyOnMajority
+                                                                : raft::Rule::LeadWithMajority);
 }
 
 std::optional<raft::Rule> rule_of(Need need) {
@@ -299,19 +297,19 @@ std::optional<raft::Rule> rule_of(Need need) {
         case Need::Applies: return Rule::ApplyWhatIsCommitted;
         case Need::ReadIsTaken:
         case Need::TermHasBegun:
-        case Need::MajorityAnswered: return Rule::ReadByAsking;
-        case Need::ToldToStand: return Rule::StandWhenTold;
-        case Need::NoticesSilence: return Rule::StepDownUnheard;
-        case Need::TakesRequests: return Rule::RefuseWhileHandingOver;
+        case Need::MajorityAnswered: return Rule::ReadIndex;
+        case Need::ToldToStand: return Rule::CampaignOnTimeoutNow;
+        case Need::NoticesSilence: return Rule::CheckQuorum;
+        case Need::TakesRequests: return Rule::RefuseDuringTransfer;
         default: return std::nullopt;
     }
 }
 
 void count_members(Condition& counted, const raft::Configuration& configuration) {
-    using Of = raft::Quorum::Of;
+    using Of = raft::Quorum::Group;
     const auto count_only = [&counted](raft::NodeSet deciders, Of of) {
         Condition only = counted;
-        only.have = counted.have.only(deciders);
+        only.have = counted.have.intersection_with(deciders);
         only.needed = raft::majority_of(deciders.size());
         only.members = deciders;
         only.of = of;
@@ -328,17 +326,17 @@ void count_members(Condition& counted, const raft::Configuration& configuration)
     const auto lacks = [&](const Condition& one) {
         const auto lasting = std::ranges::count_if(one.without, [](const Without& of) { return needs_repair(of.by); });
         const bool for_good = std::ssize(one.without) - lasting + one.have.size() < one.needed;
-        return std::tuple(standing_of(one) == Standing::Missing, for_good, one.needed - one.have.size());
+        return std::tuple(standing_of(one) == Status::Missing, for_good, one.needed - one.have.size());
     };
     const bool lacks_both = old.have.size() < old.needed && now.have.size() < now.needed;
     counted = lacks(old) > lacks(now) ? std::move(old) : std::move(now);
     counted.lacks_both = lacks_both;
 }
 
-Standing standing_of(const Condition& counted) {
-    if (counted.have.size() >= counted.needed) return Standing::Met;
+Status standing_of(const Condition& counted) {
+    if (counted.have.size() >= counted.needed) return Status::Met;
     const auto may_come = std::ranges::count_if(counted.without, [](const Without& one) { return passes(one.by); });
-    return counted.have.size() + may_come >= counted.needed ? Standing::Waits : Standing::Missing;
+    return counted.have.size() + may_come >= counted.needed ? Status::Waits : Status::Missing;
 }
 
 } // namespace why

@@ -14,7 +14,7 @@
 
 namespace why {
 
-enum class Standing : std::uint8_t {
+enum class Status : std::uint8_t {
     Met,
     Waits,   // not met, but may become so without an act of the user
     Missing, // cannot be met in the present state
@@ -37,7 +37,7 @@ struct Without {
 struct Condition {
     Need need{};
     Case which{};
-    Standing standing{};
+    Status status{};
     NodeId node = raft::kNobody;
     NodeId peer = raft::kNobody;
     raft::Term term = 0;
@@ -47,19 +47,19 @@ struct Condition {
     raft::NodeSet have{};           // nodes that do what is required
     int needed = 0;                 // how many nodes must do it; 0: the condition is not about a number of nodes
     raft::NodeSet members{};        // and of which; empty: of all
-    raft::Quorum::Of of{};          // in joint consensus: of which members
+    raft::Quorum::Group of{};       // in joint consensus: of which members
     bool lacks_both = false;        // in joint consensus: a majority of the other members is missing, too
     std::vector<Without> without{}; // nodes that do not do it
     Elections elections{};
     int lost_messages = 0; // of the client that waits for an answer
     bool resolves = false; // Missing, but the run goes on to a state in which it is met or no longer needed
     bool in_vain = false;  // it resolves, but something else is missing then
-    bool later = false;    // Missing only after the run has been played on for kTried (outlook.h)
+    bool later = false;    // Missing only after the run has been played on for kTrialDuration (outlook.h)
     friend bool operator==(const Condition&, const Condition&) = default;
 };
 
 // The conditions of a claim in the order in which a reader would check them. If the claim is true already, they are all
-// met, or the list is empty. Conditions of rules that are switched off are left out. Requires makes_sense(claim,
+// met, or the list is empty. Conditions of rules that are switched off are left out. Requires is_applicable(claim,
 // world).
 std::vector<Condition> conditions_of(const Claim& claim, const sim::World& world);
 
@@ -74,6 +74,6 @@ std::optional<raft::Rule> rule_of(Need need);
 void count_members(Condition& counted, const raft::Configuration& configuration);
 
 // The standing of a condition about a number of nodes; Waits if enough of `without` may still follow by themselves.
-Standing standing_of(const Condition& counted);
+Status standing_of(const Condition& counted);
 
 } // namespace why

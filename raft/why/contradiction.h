@@ -1,4 +1,4 @@
-// For a broken safety property: the two facts that contradict each other, and where to see them.
+// Finds the two contradicting facts behind a safety violation, and where they can be seen.
 #pragma once
 
 #include "raft/check/property.h"
@@ -8,9 +8,9 @@ namespace why {
 
 struct Contradiction {
     struct Side {
-        sim::Time at = 0; // when it can be seen
+        sim::Time at = 0; // The time at which the fact is visible.
         raft::NodeId node = raft::kNobody;
-        raft::Index index = 0; // the log entry in question; 0: the node itself
+        raft::Index index = 0; // The log entry in question, or 0 for the node itself.
 
         friend bool operator==(const Side&, const Side&) = default;
     };
@@ -21,6 +21,6 @@ struct Contradiction {
 };
 
 // Searches the history for the time at which each fact arose.
-Contradiction contradiction_of(const sim::History& history, const check::Violation& violation);
+Contradiction contradiction_of(const history::History& history, const check::Violation& violation);
 
 } // namespace why

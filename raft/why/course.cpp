@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "raft/sim/log_of.h"
+#include "raft/sim/logs.h"
 #include "raft/why/coming_votes.h"
-#include "raft/why/log_place.h"
+#include "raft/why/log_comparison.h"
 #include "raft/why/missing_copy.h"
 #include "raft/why/missing_vote.h"
 
@@ -26,7 +26,7 @@ template <class Election>
 NoWinner reason_of(const Election& election, const raft::Configuration& deciders) {
     raft::NodeSet voters = election.counted;
     for (std::size_t reason = 0; reason < place_of(NoWinner::NoAnswer); ++reason) {
-        voters = voters.and_also(election.not_counted[reason]);
+        voters = voters.union_with(election.not_counted[reason]);
         if (deciders.quorum(voters).is_reached()) return static_cast<NoWinner>(reason);
     }
     return NoWinner::NoAnswer;
@@ -62,7 +62,7 @@ void Course::start(const sim::World& world) {
             if (election.counted.contains(id) || request == nullptr) continue;
             // With a rule off, a vote may arrive and not count.
             const NoWinner missed =
-                world.config.options.switched_off.empty() ? NoWinner::VotesLost : NoWinner::NoAnswer;
+                world.config.options.disabled_rules.empty() ? NoWinner::VotesLost : NoWinner::NoAnswer;
             const NoWinner reason = !request->answered ? NoWinner::HearsLeader
                                     : request->refused_by
                                         ? reason_of_refusal(world, *request->refused_by, candidate.id, id)
@@ -89,11 +89,11 @@ void Course::end_newest(raft::NodeId candidate, bool won) {
 void Course::take(raft::NodeId node, const raft::NodeEvent& event, const sim::World& world) {
     // A voter may refuse in a later term than that of the request.
     const auto answers = [&](NoWinner reason) {
-        const raft::Term term = value_of(event.by, raft::Fact::MessageTerm).value_or(event.term);
+        const raft::Term term = value_of(event.reason, raft::Fact::MessageTerm).value_or(event.term);
         Election* asked = find(event.peer, term);
         // Where a rule is off, its reason does not tell that it is in a later term.
         if (asked == nullptr && event.kind == NodeEventKind::RefusesVote &&
-            !value_of(event.by, raft::Fact::MessageTerm)) {
+            !value_of(event.reason, raft::Fact::MessageTerm)) {
             asked = newest_of(event.peer);
             if (asked == nullptr || asked->term >= event.term) return;
             reason = NoWinner::LaterTerm;
@@ -103,7 +103,7 @@ void Course::take(raft::NodeId node, const raft::NodeEvent& event, const sim::Wo
         if (counts) asked->not_counted[place_of(reason)].insert(node);
     };
     switch (event.kind) {
-        case NodeEventKind::AsksForPreVotes:
+        case NodeEventKind::RequestsPreVotes:
             if (asks_.contains(node)) ++only_asked_[node]; // the time before was in vain
             asks_.insert(node);
             break;
@@ -125,11 +125,11 @@ void Course::take(raft::NodeId node, const raft::NodeEvent& event, const sim::Wo
             if (Election* own = find(node, event.term)) own->counted.insert(event.peer);
             break;
         case NodeEventKind::GrantsVote: { // unless it is counted. With a rule off, it may be of another term
-            const bool of_term = value_of(event.by, raft::Fact::MessageTerm).value_or(event.term) == event.term;
+            const bool of_term = value_of(event.reason, raft::Fact::MessageTerm).value_or(event.term) == event.term;
             answers(of_term ? NoWinner::VotesLate : NoWinner::NoAnswer);
             break;
         }
-        case NodeEventKind::RefusesVote: answers(reason_of_refusal(world, event.by.rule, event.peer, node)); break;
+        case NodeEventKind::RefusesVote: answers(reason_of_refusal(world, event.reason.rule, event.peer, node)); break;
         case NodeEventKind::DisregardsCandidate: // whatever the term of the request, of which it does not speak
             if (Election* asked = newest_of(event.peer))
                 asked->not_counted[place_of(NoWinner::HearsLeader)].insert(node);
@@ -168,8 +168,8 @@ void Course::lose(const raft::Message& message, sim::LostBy by, const sim::World
 }
 
 void Course::operator()(const sim::World& world, const sim::TraceEvent& event) {
-    if (const auto* acted = std::get_if<sim::NodeActed>(&event.what)) return take(event.node, acted->event, world);
-    const auto* way = std::get_if<sim::MessageEvent>(&event.what);
+    if (const auto* acted = std::get_if<sim::NodeActed>(&event.payload)) return take(event.node, acted->event, world);
+    const auto* way = std::get_if<sim::MessageEvent>(&event.payload);
     const bool lost = way != nullptr && way->kind == sim::MessageEvent::Kind::Lost;
     if (lost) lose(way->in_flight.message, way->lost_by, world);
 }

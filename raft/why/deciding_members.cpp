@@ -3,11 +3,10 @@
 #include <algorithm>
 #include <tuple>
 
-#include "raft/core/members.h"
-#include "raft/sim/commitment.h"
-#include "raft/sim/log_of.h"
+#include "raft/core/membership.h"
+#include "raft/sim/logs.h"
 #include "raft/why/hindrance.h"
-#include "raft/why/log_place.h"
+#include "raft/why/log_comparison.h"
 #include "raft/why/present_leader.h"
 
 namespace why {
@@ -16,19 +15,19 @@ namespace {
 // The index of the newest committed entry that changes the members; 0: there is none.
 raft::Index newest_committed_change(const sim::World& world) {
     const raft::Log* committed = sim::Commitments(world).log();
-    return committed == nullptr ? 0 : committed->newest_members(0, world.committed.index);
+    return committed == nullptr ? 0 : committed->last_configuration_index(0, world.committed.index);
 }
 
 } // namespace
 
 bool answers_in_time(const sim::World& world, raft::NodeId candidate, raft::NodeId voter) {
-    if (world.config.pace == sim::Pace::ByHand) return true; // no timer runs out by itself
+    if (world.config.time_mode == sim::TimeMode::Manual) return true; // no timer runs out by itself
     const sim::Timing& timing = world.config.timing;
     const auto fastest = [&](raft::NodeId from, raft::NodeId to) {
         const sim::Range* own = world.network.latency(from, to);
-        return own != nullptr ? own->least : timing.latency.least;
+        return own != nullptr ? own->min : timing.latency.min;
     };
-    const sim::Time waits = timing.election.most * 100 / world.servers[candidate].clock;
+    const sim::Time waits = timing.election.max * 100 / world.servers[candidate].clock_percent;
     if (candidate == voter) return timing.disk <= waits;
     // Each of them first writes the vote to its disk.
     return fastest(candidate, voter) + fastest(voter, candidate) + 2 * timing.disk <= waits;
@@ -60,7 +59,7 @@ std::array<raft::NodeSet, raft::kMaxNodes> possible_voters(const sim::World& wor
 }
 
 raft::Configuration deciding_members(const sim::World& world) {
-    if (world.config.told) return sim::configuration_of(world);
+    if (world.config.imported) return sim::configuration_of(world);
     if (const auto leader = present_leader(world)) {
         const raft::Configuration& its = world.servers[*leader].node.configuration;
         raft::NodeSet linked{*leader};
@@ -72,7 +71,7 @@ raft::Configuration deciding_members(const sim::World& world) {
     const auto voters = possible_voters(world);
     for (const sim::Server& server : world.servers) {
         const raft::Configuration& its = server.node.configuration;
-        const bool may_lead = server.up && raft::may_stand(server.node);
+        const bool may_lead = server.up && raft::can_campaign(server.node);
         if (may_lead && its.quorum(voters[server.node.id]).is_reached()) return its;
     }
     // Nobody can win now. What most of those know that are still in touch is in force, unless a later change is
@@ -88,7 +87,7 @@ raft::Configuration deciding_members(const sim::World& world) {
     const raft::Index changed = newest_committed_change(world);
     const bool knows = newest.up && newest.node.configuration_index >= changed;
     if (changed != 0 && !knows) return raft::configuration_of(sim::Commitments(world).log()->at(changed).command);
-    return newest.up ? newest.node.configuration : raft::Configuration{raft::first_members(world.config.options), {}};
+    return newest.up ? newest.node.configuration : raft::Configuration{raft::initial_members(world.config.options), {}};
 }
 
 std::vector<MembersInLogs> members_in_logs(const sim::World& world) {

@@ -4,8 +4,8 @@
 #include <array>
 
 #include "raft/history/replay.h"
-#include "raft/sim/log_of.h"
-#include "raft/sim/told_run.h"
+#include "raft/sim/imported_trace.h"
+#include "raft/sim/logs.h"
 
 namespace why {
 namespace {
@@ -15,7 +15,7 @@ using raft::Log;
 using raft::NodeSet;
 using raft::Rule;
 
-// A log of this world that contains the entry; nullptr: there is none.
+// Returns a log in this world that contains the entry, or nullptr.
 const Log* log_with(const sim::World& world, const sim::EntryId& entry) {
     for (const sim::Server& server : world.servers) {
         const Log& log = sim::log_of(server);
@@ -28,12 +28,13 @@ void add_state_before(const sim::World& before, Win& win) {
     win.log = sim::log_of(before.servers[win.leader]);
     if (before.committed.index == 0) return;
     const Log* log = log_with(before, before.committed);
-    if (log == nullptr) return; // only possible with a rule switched off
-    win.newest = before.committed.index;
-    win.committed = log->at(win.newest);
+    if (log == nullptr) return; // Only possible with a rule disabled.
+    win.commit_index = before.committed.index;
+    win.committed_entry = log->at(win.commit_index);
     for (const sim::Server& server : before.servers) {
-        const Log& own = sim::log_of(server);
-        if (own.last_index() >= win.newest && own.at(win.newest) == win.committed) win.stored.insert(server.node.id);
+        const Log& server_log = sim::log_of(server);
+        if (server_log.last_index() >= win.commit_index && server_log.at(win.commit_index) == win.committed_entry)
+            win.stored_on.insert(server.node.id);
     }
 }
 
@@ -42,32 +43,38 @@ void add_state_before(const sim::World& before, Win& win) {
 NodeSet Win::overlap() const {
     NodeSet both;
     for (raft::NodeId node = 0; node < raft::kMaxNodes; ++node) {
-        if (voters.contains(node) && stored.contains(node)) both.insert(node);
+        if (voters.contains(node) && stored_on.contains(node)) both.insert(node);
     }
     return both;
 }
 
-Win win_of(const sim::Run& run, sim::BranchId branch, const sim::RoleMoves::Win& won) {
-    Win win{.at = won.at, .term = won.term, .leader = won.node, .voters = {}, .log = {}, .committed = {}, .stored = {}};
-    // Much may happen at one time, so the world is kept at each event up to the step in which the node wins.
-    sim::Cursor cursor = sim::replay_before(run, {branch, won.at});
+Win win_of(const history::Run& run, history::BranchId branch, const history::RoleChanges::Win& won) {
+    Win win{.at = won.at,
+            .term = won.term,
+            .leader = won.node,
+            .voters = {},
+            .log = {},
+            .committed_entry = {},
+            .stored_on = {}};
+    // Many events can share one time, so the world is saved at each event up to the step in which the node wins.
+    sim::Cursor cursor = history::replay_before(run, {branch, won.at});
     sim::World before = cursor.world();
     bool has_won = false;
-    const auto keep = [&](const sim::World& world, const sim::TraceEvent& event) {
-        if (const auto* acted = std::get_if<sim::NodeActed>(&event.what)) {
+    const auto track_world = [&](const sim::World& world, const sim::TraceEvent& event) {
+        if (const auto* acted = std::get_if<sim::NodeActed>(&event.payload)) {
             const bool wins = acted->event.kind == raft::NodeEventKind::BecomesLeader;
             has_won = has_won || (wins && event.node == won.node && acted->event.term == won.term);
-        } else if (!has_won && !world.config.told) {
+        } else if (!has_won && !world.config.imported) {
             before = world;
         }
     };
-    cursor.play(run.line(branch), won.at, sim::Listener(keep));
+    cursor.play(run.inputs(branch), won.at, sim::Listener(track_world));
     add_state_before(before, win);
-    const sim::World& then = cursor.world();
-    if (!leads(then, win)) return win;
-    win.voters = then.servers[win.leader].recent.election.granted;
-    // A candidate that is no member votes for itself, but that vote does not count (thesis, 4.2.2).
-    if (!then.servers[win.leader].node.configuration.contains(win.leader)) win.voters.remove(win.leader);
+    const sim::World& after = cursor.world();
+    if (!leads(after, win)) return win;
+    win.voters = after.servers[win.leader].recent.election.granted;
+    // A candidate that is not a member votes for itself, but that vote does not count (thesis, 4.2.2).
+    if (!after.servers[win.leader].node.configuration.contains(win.leader)) win.voters.remove(win.leader);
     return win;
 }
 
@@ -82,11 +89,11 @@ std::optional<SharedEntry> shared_entry(const sim::World& world) {
     const Log* log = nullptr;
     for (std::size_t a = 0; a < world.servers.size(); ++a) {
         for (std::size_t b = 0; b < a; ++b) {
-            const Log& one = sim::log_of(world.servers[a]);
-            const Index same = first_difference(one, sim::log_of(world.servers[b])) - 1;
-            if (same <= shared.index) continue;
-            shared.index = same;
-            log = &one;
+            const Log& candidate_log = sim::log_of(world.servers[a]);
+            const Index common_length = first_difference(candidate_log, sim::log_of(world.servers[b])) - 1;
+            if (common_length <= shared.index) continue;
+            shared.index = common_length;
+            log = &candidate_log;
         }
     }
     if (log == nullptr) return std::nullopt;
@@ -100,7 +107,7 @@ std::optional<SharedEntry> shared_entry(const sim::World& world) {
 std::optional<AppliedEntry> applied_entry(const sim::World& world) {
     std::array<Index, raft::kMaxNodes> applied{};
     for (const sim::Server& server : world.servers) {
-        // With a rule switched off, a log may have lost entries that were applied.
+        // With a rule disabled, a log may have lost entries that were applied.
         if (server.up) applied[server.node.id] = std::min(server.node.last_applied, server.node.log.last_index());
     }
     std::array<Index, raft::kMaxNodes> sorted = applied;
@@ -121,39 +128,41 @@ std::optional<AppliedEntry> applied_entry(const sim::World& world) {
 bool can_be_judged(check::Property property, const sim::World& world) {
     using sim::Detail;
     if (property == check::Property::ElectionSafety) return true;
-    const bool logs = std::ranges::all_of(
+    const bool logs_known = std::ranges::all_of(
         world.servers, [&](const sim::Server& server) { return sim::is_log_known(world, server.node.id); });
-    if (!logs || property == check::Property::LeaderAppendOnly || property == check::Property::LogMatching) return logs;
+    if (!logs_known || property == check::Property::LeaderAppendOnly || property == check::Property::LogMatching)
+        return logs_known;
     return sim::is_known(world, Detail::Commit) || sim::is_known(world, Detail::Applied);
 }
 
 // Each property needs the rules of those before it: two leaders of one term, for example, put different entries at the
 // same index.
 raft::RuleSet guards_of(check::Property property, const sim::World& world) {
-    const raft::RuleSet one_leader{Rule::VoteOncePerTerm, Rule::LeadWithMajority, Rule::CountOnlyCurrentVotes};
-    raft::RuleSet one_log{Rule::AppendOnlyAsLeader, Rule::AppendOnlyIfPreviousMatches, Rule::RemoveConflicts};
-    one_log.insert_all(one_leader);
-    raft::RuleSet nothing_lost{Rule::VoteOnlyIfUpToDate, Rule::AppendOnlyFromCurrentTerm, Rule::CountOnlyCurrentReplies,
+    const raft::RuleSet election_rules{Rule::VoteOncePerTerm, Rule::LeadWithMajority, Rule::CountOnlyCurrentVotes};
+    raft::RuleSet log_rules{Rule::AppendOnlyAsLeader, Rule::AppendOnlyIfPreviousMatches, Rule::RemoveConflicts};
+    log_rules.insert_all(election_rules);
+    raft::RuleSet commit_rules{Rule::VoteOnlyIfUpToDate, Rule::AppendOnlyFromCurrentTerm, Rule::CountOnlyCurrentReplies,
                                Rule::CommitOnlyOnMajority, Rule::CommitOnlyCurrentTerm};
-    nothing_lost.insert_all(one_log);
-    // Who votes depends on the log, once members change.
+    commit_rules.insert_all(log_rules);
+    // Once the membership changes, the set of voters depends on the log.
     const bool members_change = std::ranges::any_of(
-        world.servers, [](const sim::Server& server) { return server.node.log.may_have_members(); });
+        world.servers, [](const sim::Server& server) { return server.node.log.may_have_configuration(); });
     if (members_change) {
-        nothing_lost.insert_all({Rule::ChangeOneAtATime, Rule::CommitBeforeChange});
-        one_log = nothing_lost; // two leaders of one term may each append an entry at the same index
+        commit_rules.insert_all({Rule::ChangeOneAtATime, Rule::CommitBeforeChange});
+        log_rules = commit_rules; // two leaders of one term may each append an entry at the same index
     }
     switch (property) {
-        case check::Property::ElectionSafety: return members_change ? nothing_lost : one_leader;
+        case check::Property::ElectionSafety: return members_change ? commit_rules : election_rules;
         case check::Property::LogMatching: {
-            // A node takes it on trust that what its snapshot covers is the same in every log, because it is committed.
-            const bool trusts = std::ranges::any_of(
+            // A node assumes that the entries covered by its snapshot are the same in every log, because they are
+            // committed.
+            const bool has_snapshot = std::ranges::any_of(
                 world.servers, [](const sim::Server& server) { return static_cast<bool>(sim::snapshot_of(server)); });
-            return trusts ? nothing_lost : one_log;
+            return has_snapshot ? commit_rules : log_rules;
         }
         case check::Property::LeaderCompleteness:
-        case check::Property::StateMachineSafety: return nothing_lost;
-        default: return {}; // LeaderAppendOnly: no switch lets a leader change its own log
+        case check::Property::StateMachineSafety: return commit_rules;
+        default: return {}; // LeaderAppendOnly: no disabled rule lets a leader change its own log.
     }
 }
 

@@ -1,5 +1,5 @@
-// For Figure 3's five properties: the facts of a run that show why each property holds at some time. The results are
-// plain data, for text and for drawing.
+// Collects the facts of a run that show why each of the five properties of Figure 3 holds at a given time. The results
+// are plain data, used for text and for drawing.
 #pragma once
 
 #include <optional>
@@ -8,7 +8,7 @@
 #include "raft/core/log.h"
 #include "raft/core/node.h"
 #include "raft/core/rules.h"
-#include "raft/history/role_moves.h"
+#include "raft/history/role_changes.h"
 #include "raft/history/run.h"
 
 namespace why {
@@ -18,20 +18,21 @@ struct Win {
     sim::Time at = 0;
     raft::Term term = 0;
     raft::NodeId leader = raft::kNobody;
-    raft::NodeSet voters; // the nodes that elected it; empty if its process stopped at the same time
+    raft::NodeSet voters; // The nodes that elected the leader. Empty if its process stopped at the same time.
 
     // Just before the election was won:
-    raft::Log log;          // the leader's log
-    raft::Index newest = 0; // the last entry that any node knew to be committed; 0: none
-    raft::Entry committed;  // that entry
-    raft::NodeSet stored;   // the nodes that stored it; stopped nodes count with their disks
+    raft::Log log;                // the leader's log
+    raft::Index commit_index = 0; // the last entry that any node knew to be committed; 0: none
+    raft::Entry committed_entry;  // that entry
+    raft::NodeSet stored_on;      // the nodes that stored it; stopped nodes count with their disks
 
-    // The nodes that both stored the entry and voted. Without the entry, the leader would not have got their votes.
+    // Returns the nodes that both stored the entry and voted. Without the entry, the leader would not have received
+    // their votes.
     raft::NodeSet overlap() const;
 };
 
-// The details of an election that RoleMoves found. Replays the time around it.
-Win win_of(const sim::Run& run, sim::BranchId branch, const sim::RoleMoves::Win& won);
+// Returns the details of an election win recorded in RoleMoves. Replays the run around that time.
+Win win_of(const history::Run& run, history::BranchId branch, const history::RoleChanges::Win& won);
 
 // The newest entry up to which at least two logs are equal. Stopped nodes count with their disks.
 struct SharedEntry {
@@ -44,7 +45,7 @@ struct SharedEntry {
 std::optional<SharedEntry> shared_entry(const sim::World& world);
 
 // The newest entry that at least two running nodes have applied, or else the newest that one node has applied. `nodes`
-// is empty if their logs differ there, which is only possible with a rule switched off.
+// is empty if their logs differ at that index, which is only possible with a rule disabled.
 struct AppliedEntry {
     raft::Index index = 0;
     raft::Entry entry;
@@ -57,7 +58,7 @@ std::optional<AppliedEntry> applied_entry(const sim::World& world);
 // True if the winner still leads in that term. A paused leader counts.
 bool leads(const sim::World& world, const Win& win);
 
-// True if all facts that the property needs are known. In a run that another program recorded, some may be missing.
+// Returns whether all facts that the property needs are known. An imported trace may lack some.
 bool can_be_judged(check::Property property, const sim::World& world);
 
 // The rules that protect the property in this world.

@@ -1,15 +1,16 @@
-// How many more nodes may fail, and why not more.
+// Computes how many more node failures the cluster tolerates, and what limits that number.
 #pragma once
 
 #include "raft/why/conditions.h"
 
 namespace why {
 
-// How many more nodes may stop, whichever they are, so that the others can still elect a leader and commit; -1: they
-// cannot even now.
+// Returns how many more arbitrary nodes may stop while the others can still elect a leader and commit, or -1 if they
+// already cannot.
 int failures_survived(const sim::World& world);
 
-// Need::MoreThanMajority or Need::AnyMajority, with what is wrong with nodes and links. Requires that no node may fail.
+// Returns Need::MoreThanMajority or Need::AnyMajority, with the faults of nodes and links. Requires that no further
+// failure is tolerated.
 Condition need_to_survive(const sim::World& world);
 
 } // namespace why

@@ -2,10 +2,9 @@
 
 #include <algorithm>
 
-#include "raft/sim/commitment.h"
-#include "raft/sim/log_of.h"
+#include "raft/sim/logs.h"
 #include "raft/why/deciding_members.h"
-#include "raft/why/log_place.h"
+#include "raft/why/log_comparison.h"
 #include "raft/why/present_leader.h"
 #include "raft/why/threats.h"
 
@@ -16,7 +15,7 @@ std::optional<Goal> Goal::of(const Claim& claim, const sim::World& world) {
         return Goal(claim, {answered->client, sim::find_client(world, answered->client)->request, 0, 0});
     }
     if (std::holds_alternative<IsUpToDate>(claim)) {
-        // Up to the entry that is committed now: another future may have fewer committed entries.
+        // The target is the entry that is committed now, because another branch may have fewer committed entries.
         const raft::Log* log = sim::Commitments(world).log();
         if (log == nullptr || world.committed.index == 0) return std::nullopt;
         const raft::Entry& newest = log->at(world.committed.index);
@@ -24,9 +23,9 @@ std::optional<Goal> Goal::of(const Claim& claim, const sim::World& world) {
         return Goal(claim, {newest.client, newest.request, term, world.committed.index});
     }
     if (const auto* arrives = std::get_if<Arrives>(&claim)) {
-        const sim::InFlight& one = *world.network.find(arrives->message);
+        const sim::InFlight& in_flight = *world.network.find(arrives->message);
         Goal goal(claim, {});
-        if (!one.lost) goal.receiver_ = one.message.to;
+        if (!in_flight.lost) goal.receiver_ = in_flight.message.to;
         return goal;
     }
     if (const auto* safe = std::get_if<IsSafe>(&claim)) {
@@ -42,12 +41,12 @@ std::optional<Goal> Goal::of(const Claim& claim, const sim::World& world) {
     const raft::Index index = committed != nullptr ? committed->index : known->index;
     const raft::Entry& entry = sim::log_of(world.servers[node]).at(index);
     Goal goal(claim, {entry.client, entry.request, entry.term, index});
-    goal.by_index_ = world.config.options.switched_off.contains(raft::Rule::AppendRequestOnce);
+    goal.by_index_ = world.config.options.disabled_rules.contains(raft::Rule::AppendRequestOnce);
     return goal;
 }
 
 void Goal::begin(const sim::World& world, bool same_past) {
-    // Then it has the very entry, which may repeat the request of an earlier one.
+    // With the same past, the branch has this exact entry, which may repeat the request of an earlier one.
     if (same_past && std::holds_alternative<IsUpToDate>(claim_)) by_index_ = true;
     // For claims about a node's knowledge, the entry may have been committed long ago.
     searched_until_ = is_about_knowledge() ? 0 : world.committed.index;
@@ -55,7 +54,7 @@ void Goal::begin(const sim::World& world, bool same_past) {
         searched_of_[server.node.id] = is_about_knowledge() ? 0 : server.node.commit_index;
 }
 
-bool Goal::is_meant(const raft::Entry& entry, raft::Index index) const {
+bool Goal::is_target_entry(const raft::Entry& entry, raft::Index index) const {
     if (request_.term != 0 && entry.term != request_.term) return false;
     if (entry.client != request_.client || entry.request != request_.number) return false;
     return (entry.client != 0 && !by_index_) || index == request_.index;
@@ -67,7 +66,7 @@ bool Goal::committed_by_any(const sim::World& world) {
         const raft::Index last = server.up ? std::min(server.node.commit_index, server.node.log.last_index()) : 0;
         while (searched < last) {
             const raft::Entry& entry = server.node.log.at(++searched);
-            if (!is_meant(entry, searched)) continue;
+            if (!is_target_entry(entry, searched)) continue;
             found_ = {searched, entry.term};
             return true;
         }
@@ -76,13 +75,13 @@ bool Goal::committed_by_any(const sim::World& world) {
 }
 
 bool Goal::committed(const sim::World& world) {
-    if (!world.config.options.switched_off.empty()) return committed_by_any(world);
+    if (!world.config.options.disabled_rules.empty()) return committed_by_any(world);
     if (world.committed.index <= searched_until_) return false;
     const raft::Log* log = sim::Commitments(world).log();
     if (log == nullptr) return false;
     while (searched_until_ < std::min(world.committed.index, log->last_index())) {
         const raft::Entry& entry = log->at(++searched_until_);
-        if (!is_meant(entry, searched_until_)) continue;
+        if (!is_target_entry(entry, searched_until_)) continue;
         found_ = {searched_until_, entry.term};
         return true;
     }
@@ -102,12 +101,12 @@ bool Goal::answered(const sim::World& world) const {
     const sim::Client* client = sim::find_client(world, request_.client);
     if (client == nullptr) return false;
     if (client->request == request_.number) return client->state == sim::Client::State::Done;
-    return std::ranges::any_of(client->recent.past, [&](const sim::Client::Past& past) {
+    return std::ranges::any_of(client->recent.past, [&](const sim::Client::PastRequest& past) {
         return past.request == request_.number && past.state == sim::Client::State::Done;
     });
 }
 
-// A vote may be given when the candidate has gone on to a later term, in which it may come too late again.
+// The vote may be granted after the candidate has moved on to a later term, where a vote may again come too late.
 bool Goal::voted(const sim::World& world, const VotesFor& claim) const {
     const raft::Node& voter = world.servers[claim.node].node;
     const bool late = voter.voted_for == claim.candidate && voter.current_term >= request_.term;
@@ -115,19 +114,19 @@ bool Goal::voted(const sim::World& world, const VotesFor& claim) const {
 }
 
 bool Goal::arrived(const sim::World& world) const {
-    if (receiver_ == raft::kNobody || makes_sense(claim_, world)) return false;
+    if (receiver_ == raft::kNobody || is_applicable(claim_, world)) return false;
     return receiver_ == raft::kClientSide || world.servers[receiver_].up;
 }
 
-bool Goal::is_gone(const sim::World& world) const {
+bool Goal::is_entry_lost(const sim::World& world) const {
     return std::holds_alternative<IsSafe>(claim_) &&
            std::ranges::none_of(world.servers, [&](const sim::Server& server) {
                return holds(sim::log_of(server), sim::EntryId{request_.index, request_.term});
            });
 }
 
-void Goal::take(const sim::TraceEvent& event) {
-    const auto* acted = std::get_if<sim::NodeActed>(&event.what);
+void Goal::observe(const sim::TraceEvent& event) {
+    const auto* acted = std::get_if<sim::NodeActed>(&event.payload);
     const auto* leads = std::get_if<Leads>(&claim_);
     const bool wins = acted != nullptr && acted->event.kind == raft::NodeEventKind::BecomesLeader;
     has_led_ = has_led_ || (wins && leads != nullptr && leads->node == event.node);
@@ -142,12 +141,14 @@ bool Goal::reached(const sim::World& world) {
     if (const auto* claim = std::get_if<VotesFor>(&claim_)) return voted(world, *claim);
     if (const auto* claim = std::get_if<HasVote>(&claim_)) {
         const auto leader = present_leader(world);
-        const raft::Configuration its = leader ? world.servers[*leader].node.configuration : deciding_members(world);
-        return its.contains(claim->node);
+        const raft::Configuration configuration =
+            leader ? world.servers[*leader].node.configuration : deciding_members(world);
+        return configuration.contains(claim->node);
     }
     if (std::holds_alternative<IsSafe>(claim_)) return threats_to(world, {request_.index, request_.term}).empty();
-    if (std::holds_alternative<HasSteppedDown>(claim_)) return is_true(claim_, world); // it knows the later term then
-    return has_led_ || (makes_sense(claim_, world) && is_true(claim_, world));
+    // By then the node knows the later term.
+    if (std::holds_alternative<HasSteppedDown>(claim_)) return is_true(claim_, world);
+    return has_led_ || (is_applicable(claim_, world) && is_true(claim_, world));
 }
 
 } // namespace why

@@ -23,7 +23,7 @@ enum class Hindrance : std::uint8_t {
     Lost,         // the request or the reply was lost and will not be repeated
     EarlierTerm,  // it stays in an earlier term because a rule is off, so its replies do not count
     Disk,         // what it did or answers waits for its slow disk
-    UnderWay,     // the request or the reply is in flight
+    InFlight,     // the request or the reply is in flight
     Unknown,      // it has the entry, but the leader does not know this yet
     ToBeSent,     // the message for it will be sent; an earlier one may have been lost
     TooLate,      // its reply arrives when the candidate's election has ended (§5.6)

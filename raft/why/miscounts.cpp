@@ -4,21 +4,21 @@
 
 namespace why {
 
+using history::Record;
 using raft::NodeEventKind;
-using sim::Record;
 
-raft::RuleSet rules_against_count(const sim::History& history, const sim::RecordedEvent& event) {
+raft::RuleSet rules_against_count(const history::History& history, const history::RecordedEvent& event) {
     const Record& made = event.record;
     const bool elected = made.is(NodeEventKind::BecomesLeader);
     raft::RuleSet rules;
     if (!elected && !made.is(NodeEventKind::Commits)) return rules;
     const NodeEventKind counts = elected ? NodeEventKind::CountsVote : NodeEventKind::MatchAdvances;
     const NodeEventKind begins = elected ? NodeEventKind::StartsElection : NodeEventKind::BecomesLeader;
-    Past(history, made.at, 0).back_from(event.number(), [&](const sim::RecordedEvent& before) {
+    Past(history, made.at, 0).scan_backward(event.number(), [&](const history::RecordedEvent& before) {
         const Record& one = before.record;
         if (one.node != made.node) return false;
         const bool counted = one.is(counts) && one.is(Record::kIgnored) && (elected || one.last >= made.last);
-        if (counted) rules.insert_all(before.page.deed_of(one).ignored);
+        if (counted) rules.insert_all(before.page.node_event_of(one).ignored);
         return one.is(begins);
     });
     return rules;

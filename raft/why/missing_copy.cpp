@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "raft/core/log_messages.h"
-#include "raft/sim/log_of.h"
-#include "raft/sim/writes.h"
+#include "raft/core/message.h"
+#include "raft/sim/logs.h"
+#include "raft/sim/world.h"
 #include "raft/why/coming_entries.h"
 
 namespace why {
@@ -12,7 +12,7 @@ namespace why {
 bool sends_nothing(const sim::World& world, raft::NodeId leader, raft::NodeId node) {
     if (!is_off(world, raft::Rule::HeartbeatWhenDue)) return false;
     return !find_coming(world, [&](const raft::Message& one) {
-        const bool of_log = raft::entries_sent_by(one.body) || raft::answers_leader(one.body);
+        const bool of_log = raft::entries_sent_by(one.body) || raft::is_replication_reply(one.body);
         return of_log && ((one.from == leader && one.to == node) || (one.from == node && one.to == leader));
     });
 }
@@ -81,9 +81,9 @@ Hindrance reason_without_acknowledgement(const sim::World& world, const raft::No
     if (!has_it && is_off(world, raft::Rule::AppendMissing)) return Hindrance::RuleOff;
     // After a snapshot the leader goes on only when it has the answer.
     const bool sends_snapshot = leader.next_index[follower] <= leader.snapshot.last_index();
-    if (sends_snapshot && sim::messages_held(world, follower) > 0) return Hindrance::Disk;
+    if (sends_snapshot && sim::count_held_messages(world, follower) > 0) return Hindrance::Disk;
     if (!has_it) return needs_snapshot(world, leader, follower) ? Hindrance::GetsSnapshot : Hindrance::ToBeSent;
-    return sim::messages_held(world, follower) > 0 ? Hindrance::Disk : Hindrance::Unknown;
+    return sim::count_held_messages(world, follower) > 0 ? Hindrance::Disk : Hindrance::Unknown;
 }
 
 } // namespace

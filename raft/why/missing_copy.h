@@ -7,7 +7,7 @@
 namespace why {
 
 inline bool is_off(const sim::World& world, raft::Rule rule) {
-    return world.config.options.switched_off.contains(rule);
+    return world.config.options.disabled_rules.contains(rule);
 }
 
 // True if the leader sends the node nothing until the next request or reply comes: it sends no heartbeats.

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "raft/sim/log_of.h"
+#include "raft/sim/logs.h"
 #include "raft/why/coming.h"
 #include "raft/why/coming_votes.h"
-#include "raft/why/log_place.h"
+#include "raft/why/log_comparison.h"
 #include "raft/why/refusal.h"
 
 namespace why {
@@ -41,13 +41,13 @@ Hindrance reason_without_reply(const sim::World& world, const raft::Node& candid
     const Hindrance way = hindrance_between(world, candidate.id, voter);
     if (way != Hindrance::None && (request == nullptr || request->answered)) return way;
     const bool stays_behind = server.node.current_term < candidate.current_term &&
-                              world.config.options.switched_off.contains(raft::Rule::StepDownOnHigherTerm);
+                              world.config.options.disabled_rules.contains(raft::Rule::StepDownOnHigherTerm);
     if (stays_behind) return Hindrance::EarlierTerm;
     if (request != nullptr && !request->answered) {
         return server.node.role == raft::Role::Leader ? Hindrance::Leads : Hindrance::Ignored;
     }
     if (request == nullptr && server.up_since > world.servers[candidate.id].timer_armed) return Hindrance::WasStopped;
-    return world.config.options.switched_off.empty() ? Hindrance::Lost : Hindrance::NoAnswer;
+    return world.config.options.disabled_rules.empty() ? Hindrance::Lost : Hindrance::NoAnswer;
 }
 
 namespace {
@@ -77,7 +77,7 @@ Hindrance reason_without_vote(const sim::World& world, const raft::Node& candida
             // The voter confirms its vote to a copy of the request, and that answer may be faster.
             const auto copy = coming_request(world, candidate, voter);
             const bool in_time = copy && !is_too_late(world.servers[candidate.id], copy->due);
-            return in_time ? Hindrance::UnderWay : Hindrance::TooLate;
+            return in_time ? Hindrance::InFlight : Hindrance::TooLate;
         }
         return way_of(*reply, world.servers[voter].paused ? Hindrance::Paused : Hindrance::Disk);
     }
@@ -101,7 +101,7 @@ Hindrance reason_without_vote(const sim::World& world, const raft::Node& candida
 } // namespace
 
 void add_newer_logs(const sim::World& world, const raft::Node& candidate, Condition& votes) {
-    if (world.config.options.switched_off.contains(raft::Rule::VoteOnlyIfUpToDate)) return;
+    if (world.config.options.disabled_rules.contains(raft::Rule::VoteOnlyIfUpToDate)) return;
     for (Without& one : votes.without) {
         one.newer_log = (needs_repair(one.by) || gives_no_answer(one.by) || one.by == Hindrance::Lost ||
                          one.by == Hindrance::OtherVote) &&
@@ -118,7 +118,7 @@ Condition votes_so_far(const sim::World& world, const raft::Node& candidate) {
     }
     add_newer_logs(world, candidate, votes);
     count_members(votes, candidate.configuration);
-    votes.standing = standing_of(votes);
+    votes.status = standing_of(votes);
     return votes;
 }
 

@@ -4,7 +4,7 @@
 #include <iterator>
 #include <utility>
 
-#include "raft/sim/log_of.h"
+#include "raft/sim/logs.h"
 #include "raft/why/coming.h"
 #include "raft/why/missing_copy.h"
 #include "raft/why/needs_of_elections.h"
@@ -18,7 +18,7 @@ namespace why {
 
 void add_if_not_applied(const sim::World& world, NodeId node, std::vector<Condition>& needs) {
     if (!is_off(world, raft::Rule::ApplyWhatIsCommitted)) return;
-    needs.push_back({.need = Need::Applies, .standing = Standing::Missing, .node = node});
+    needs.push_back({.need = Need::Applies, .status = Status::Missing, .node = node});
 }
 
 namespace {
@@ -37,7 +37,7 @@ std::optional<Coming> coming_of(const sim::World& world, const sim::Client& clie
 
 // When the client asks again; kNever: it gives up instead.
 sim::Time next_try(const sim::Client& client) {
-    return !client.pausing && client.tries >= sim::kMostTries ? sim::kNever : client.retry_at;
+    return !client.backing_off && client.attempts >= sim::kMaxAttempts ? sim::kNever : client.retry_at;
 }
 
 raft::Outcome outcome_of(const Coming& answer) {
@@ -47,8 +47,8 @@ raft::Outcome outcome_of(const Coming& answer) {
 // The client asks only one node, which sends it on to a former leader each time: it is no member, and nobody tells it
 // of another one. That former leader.
 std::optional<NodeId> sends_astray(const sim::World& world, const sim::Client& client) {
-    if (!client.named) return std::nullopt;
-    const sim::Server& named = world.servers[*client.named];
+    if (!client.pinned_node) return std::nullopt;
+    const sim::Server& named = world.servers[*client.pinned_node];
     const raft::NodeId told = named.node.leader;
     const bool answers = named.up && !named.paused && named.node.role == raft::Role::Follower && told != raft::kNobody;
     if (!answers || told == named.node.id || !never_stands(world, named.node.id)) return std::nullopt;
@@ -78,24 +78,24 @@ Condition asks_leader(const sim::World& world, const sim::Client& client) {
     const bool leads = asked.up && asked.node.role == raft::Role::Leader;
     if (leads) add_later_term(world, asks);
     if (leads && !asked.paused) return asks;
-    asks.standing = Standing::Waits; // the client will retry, or be redirected to the leader
+    asks.status = Status::Waits; // the client will retry, or be redirected to the leader
     // With that rule off it neither answers nor sends the client on: only a leader answers.
     const bool took_it = asked.up && !asked.paused && is_off(world, raft::Rule::AppendOnlyAsLeader);
     if (took_it && entry_of(asked.node.log, client) != 0) {
         asks.which = Case::TookIt;
-        asks.standing = Standing::Missing;
+        asks.status = Status::Missing;
         return asks;
     }
     if (!asked.up || asked.paused) {
         asks.without = {{client.target, asked.up ? Hindrance::Paused : Hindrance::Stopped}};
         // If the user chose this node, the client does not retry elsewhere.
-        if (client.named == client.target) asks.standing = Standing::Missing;
+        if (client.pinned_node == client.target) asks.status = Status::Missing;
     }
     // A node that knows no leader cannot send the client on.
     const auto leader = running_leader(world);
     const auto answer = coming_of<raft::ClientReply>(world, client);
     const bool sent_on = answer && std::get<raft::ClientReply>(answer->message->body).leader != raft::kNobody;
-    const bool asks_only_it = asked.up && !asked.paused && !leads && client.named == client.target && !sent_on;
+    const bool asks_only_it = asked.up && !asked.paused && !leads && client.pinned_node == client.target && !sent_on;
     if (asks_only_it && asked.node.leader == raft::kNobody) {
         const Without way = leader ? Without{*leader, hindrance_of_link(world, *leader, client.target)}
                                    : deaf_to_all(world, client.target);
@@ -104,13 +104,13 @@ Condition asks_leader(const sim::World& world, const sim::Client& client) {
         if (!hears_it) asks.without = {{client.target, way.by}};
         if (!hears_it) asks.peer = way.node;
         if (outside) asks.which = Case::KnowsNobody;
-        if (!hears_it || outside) asks.standing = Standing::Missing;
+        if (!hears_it || outside) asks.status = Status::Missing;
     }
     if (const auto told = sends_astray(world, client)) {
         return {.need = Need::AsksLeader,
                 .which = Case::Astray,
-                .standing = Standing::Missing,
-                .node = *client.named,
+                .status = Status::Missing,
+                .node = *client.pinned_node,
                 .peer = *told};
     }
     const bool will_be_sent_on = asked.up && !asked.paused && coming_of<raft::ClientRequest>(world, client);
@@ -120,16 +120,15 @@ Condition asks_leader(const sim::World& world, const sim::Client& client) {
 }
 
 Condition answer_comes(const sim::World& world, const sim::Client& client) {
-    Condition comes{
-        .need = Need::AnswerComes, .standing = Standing::Waits, .node = client.target, .due = next_try(client)};
+    Condition comes{.need = Need::AnswerComes, .status = Status::Waits, .node = client.target, .due = next_try(client)};
     if (const auto answer = coming_of<raft::ClientReply>(world, client)) {
         comes.node = answer->message->from; // the client may have asked another node since
         comes.due = answer->waits_for_disk ? sim::kNever : answer->due;
-        comes.without = {{comes.node, answer->waits_for_disk ? Hindrance::Disk : Hindrance::UnderWay}};
+        comes.without = {{comes.node, answer->waits_for_disk ? Hindrance::Disk : Hindrance::InFlight}};
         return comes;
     }
     if (world.network.client_loss_percent == 100) {
-        comes.standing = Standing::Missing;
+        comes.status = Status::Missing;
         comes.without = {{comes.node, Hindrance::Lossy}};
         return comes;
     }
@@ -148,25 +147,25 @@ Condition answer_comes(const sim::World& world, const sim::Client& client) {
 
 // Whether this leader has the request, which is in no entry of its log.
 Condition gets_request(const sim::World& world, const sim::Client& client, NodeId leader) {
-    Condition taken{.need = Need::RequestIsTaken, .standing = Standing::Waits, .node = leader, .due = next_try(client)};
+    Condition taken{.need = Need::RequestIsTaken, .status = Status::Waits, .node = leader, .due = next_try(client)};
     const auto by = [&](Hindrance hindrance) {
         taken.without = {{leader, hindrance}};
         return taken;
     };
     if (const auto request = coming_of<raft::ClientRequest>(world, client)) {
         taken.due = request->due;
-        return by(Hindrance::UnderWay);
+        return by(Hindrance::InFlight);
     }
     if (const auto answer = coming_of<raft::ClientReply>(world, client)) {
         taken.due = answer->due;
         const bool refuses = answer->message->from == leader && outcome_of(*answer) != raft::Outcome::Lost;
-        return by(refuses ? Hindrance::Refused : Hindrance::UnderWay);
+        return by(refuses ? Hindrance::Refused : Hindrance::InFlight);
     }
     if (world.network.client_loss_percent == 100) {
-        taken.standing = Standing::Missing;
+        taken.status = Status::Missing;
         return by(Hindrance::Lossy);
     }
-    if (client.pausing) return by(Hindrance::ToBeSent);
+    if (client.backing_off) return by(Hindrance::ToBeSent);
     // What a node had not written to its disk is gone when it stops.
     return by(world.servers[leader].up_since > client.since ? Hindrance::Restarted : Hindrance::Lost);
 }
@@ -184,13 +183,13 @@ Condition end_of(const sim::World& world, const sim::Client& client) {
     const bool failed = client.state == sim::Client::State::Failed;
     // A client that asks only one node ends its request when that node has removed the entry. Else it gives up only
     // after its last try, or in manual mode after redirects.
-    const bool gives_up =
-        client.tries >= sim::kMostTries || (world.config.pace == sim::Pace::ByHand && client.redirects > 0);
-    const bool removed = client.named && !gives_up;
+    const bool gives_up = client.attempts >= sim::kMaxAttempts ||
+                          (world.config.time_mode == sim::TimeMode::Manual && client.redirects > 0);
+    const bool removed = client.pinned_node && !gives_up;
     Condition ended{.need = failed    ? Need::RequestAccepted
                             : removed ? Need::EntryRemains
                                       : Need::StillAsks,
-                    .standing = Standing::Missing,
+                    .status = Status::Missing,
                     .node = client.target,
                     .due = client.ended};
     for (const sim::Server& server : world.servers) {
@@ -204,10 +203,10 @@ std::vector<Condition> needs_without_leader(const sim::World& world, const sim::
     std::vector<Condition> needs{std::move(asks)};
     // A node that runs would have sent the client on.
     const sim::Server& asked = world.servers[client.target];
-    const bool waits = needs.back().standing == Standing::Waits && asked.up && !asked.paused;
+    const bool waits = needs.back().status == Status::Waits && asked.up && !asked.paused;
     const bool silent = !coming_of<raft::ClientRequest>(world, client) && !coming_of<raft::ClientReply>(world, client);
     const bool has_it = entry_of(asked.node.log, client) != 0; // since it led
-    if (waits && silent && !has_it && !client.pausing) needs = {gets_request(world, client, client.target)};
+    if (waits && silent && !has_it && !client.backing_off) needs = {gets_request(world, client, client.target)};
     // What the node answered before it stopped still arrives.
     const auto answer = coming_of<raft::ClientReply>(world, client);
     const bool sends_on = answer && !answer->waits_for_disk && outcome_of(*answer) != raft::Outcome::Lost &&
@@ -216,9 +215,9 @@ std::vector<Condition> needs_without_leader(const sim::World& world, const sim::
         needs.insert(needs.begin(), gets_request(world, client, client.target));
     // A client that asks only this node gains nothing by another leader.
     const auto running = running_leader(world);
-    const bool helps = needs.back().standing == Standing::Waits && !running;
+    const bool helps = needs.back().status == Status::Waits && !running;
     if (helps) std::ranges::copy(needs_of_any_leader(world), std::back_inserter(needs));
-    const bool asks_only_it = needs.back().standing == Standing::Missing && client.named == client.target;
+    const bool asks_only_it = needs.back().status == Status::Missing && client.pinned_node == client.target;
     if (asks_only_it && (!asked.up || asked.paused)) {
         std::ranges::copy(lacks_when_it_runs(world, client.target, true), std::back_inserter(needs));
     } else if (asks_only_it) { // it hears no leader; nor would the leader get far that it could hear
@@ -227,16 +226,16 @@ std::vector<Condition> needs_without_leader(const sim::World& world, const sim::
             needs.push_back(*instead);
         }
         Condition talks = running ? majority_connected(world, *running) : most_that_talk(world);
-        if (talks.standing == Standing::Missing) needs.push_back(std::move(talks));
+        if (talks.status == Status::Missing) needs.push_back(std::move(talks));
     }
     if (!running) return needs;
     // The leader may have the request already, and answers when that is committed, if the client has asked it or will.
     const raft::Node& leader = world.servers[*running].node;
     const raft::Index taken = entry_of(leader.log, client);
-    const bool was_asked = std::ranges::any_of(leader.owed, [&](const raft::Owed& owed) {
+    const bool was_asked = std::ranges::any_of(leader.pending_requests, [&](const raft::PendingRequest& owed) {
         return owed.client == client.id && owed.request == client.request;
     });
-    const bool will_ask_it = needs.back().standing == Standing::Waits;
+    const bool will_ask_it = needs.back().status == Status::Waits;
     if (!will_ask_it && was_asked) needs.clear();
     if (taken != 0 && (will_ask_it || was_asked)) add_taken(world, *running, taken, needs);
     add_if_not_applied(world, *running, needs);
@@ -257,7 +256,7 @@ std::vector<Condition> needs_to_answer(const sim::World& world, const sim::Clien
         return {answer_comes(world, client)};
     }
     std::vector<Condition> needs{asks_leader(world, client)};
-    if (needs.back().standing != Standing::Met) return needs_without_leader(world, client, std::move(needs.back()));
+    if (needs.back().status != Status::Met) return needs_without_leader(world, client, std::move(needs.back()));
     const raft::Node& leader = world.servers[client.target].node;
     const raft::WaitingRead* read = waiting_read(leader, client);
     const raft::Index index = read == nullptr ? entry_of(leader.log, client) : 0;
@@ -266,17 +265,17 @@ std::vector<Condition> needs_to_answer(const sim::World& world, const sim::Clien
     } else if (index != 0) {
         add_taken(world, leader.id, index, needs);
     } else {
-        if (hands_over(leader)) {
+        if (is_transferring(leader)) {
             needs.push_back({.need = Need::TakesRequests,
-                             .standing = Standing::Waits,
+                             .status = Status::Waits,
                              .node = leader.id,
-                             .peer = leader.handing_over.to});
+                             .peer = leader.transfer.transferee});
         }
         needs.push_back(gets_request(world, client, leader.id));
         const bool by_lease =
-            client.command.op == raft::Op::Get && world.config.options.additions.contains(raft::Rule::ReadByLease);
+            client.command.op == raft::Op::Get && world.config.options.extensions.contains(raft::Rule::ReadByLease);
         Condition talks = majority_connected(world, leader.id); // to commit it
-        if (!by_lease && talks.standing == Standing::Missing) needs.push_back(std::move(talks));
+        if (!by_lease && talks.status == Status::Missing) needs.push_back(std::move(talks));
     }
     add_if_not_applied(world, leader.id, needs);
     const bool answers = index != 0 && leader.commit_index >= index && needs.back().need != Need::Applies;

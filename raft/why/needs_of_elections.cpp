@@ -31,7 +31,7 @@ Condition connected_to(const sim::World& world, NodeId node, const raft::Configu
         }
     }
     count_members(talks, members);
-    talks.standing = talks.have.size() >= talks.needed ? Standing::Met : Standing::Missing;
+    talks.status = talks.have.size() >= talks.needed ? Status::Met : Status::Missing;
     return talks;
 }
 
@@ -51,9 +51,9 @@ bool is_a_member(const sim::World& world, NodeId node) {
 // A voter that is asked now may refuse when the request arrives, so the election is played to its end.
 Condition votes_of(const sim::World& world, const raft::Node& candidate) {
     Condition votes = votes_so_far(world, candidate);
-    if (votes.standing == Standing::Met || !is_timed(world) || world.servers[candidate.id].paused) return votes;
+    if (votes.status == Status::Met || !is_timed(world) || world.servers[candidate.id].paused) return votes;
     const PlayedElection played = play_on(world, candidate.id);
-    votes.standing = played.won ? Standing::Waits : Standing::Missing;
+    votes.status = played.won ? Status::Waits : Status::Missing;
     if (played.won) votes.due = played.world.now;
     for (Without& one : votes.without) {
         const bool comes = played.won || played.votes.contains(one.node);
@@ -65,9 +65,7 @@ Condition votes_of(const sim::World& world, const raft::Node& candidate) {
 } // namespace
 
 Condition most_that_talk(const sim::World& world) {
-    const auto rank = [](const Condition& talks) {
-        return std::pair(talks.standing == Standing::Met, talks.have.size());
-    };
+    const auto rank = [](const Condition& talks) { return std::pair(talks.status == Status::Met, talks.have.size()); };
     std::optional<Condition> best;
     for (const sim::Server& server : world.servers) {
         if (!server.up || server.paused || !is_a_member(world, server.node.id)) continue;
@@ -76,7 +74,7 @@ Condition most_that_talk(const sim::World& world) {
     }
     if (best) return *best;
     const raft::Configuration members = deciding_members(world);
-    Condition none{.need = Need::MajorityConnected, .standing = Standing::Missing};
+    Condition none{.need = Need::MajorityConnected, .status = Status::Missing};
     for (const sim::Server& server : world.servers) {
         const NodeId node = server.node.id;
         if (!server.up || server.paused) {
@@ -93,7 +91,7 @@ Condition runs(const sim::World& world, NodeId node) {
     const sim::Server& server = world.servers[node];
     Condition condition{.need = Need::Runs, .node = node};
     if (server.up && !server.paused) return condition;
-    condition.standing = Standing::Missing;
+    condition.status = Status::Missing;
     condition.without = {{node, server.up ? Hindrance::Paused : Hindrance::Stopped}};
     return condition;
 }
@@ -128,7 +126,7 @@ std::vector<Condition> needs_to_lead(const sim::World& world, NodeId node) {
         const auto leader = server.paused ? present_leader(world) : std::nullopt; // it has not heard of that one
         if (leader && world.servers[*leader].node.current_term > server.node.current_term) {
             needs.push_back({.need = Need::LeaderNotBehind,
-                             .standing = Standing::Missing,
+                             .status = Status::Missing,
                              .node = *leader,
                              .peer = node,
                              .term = server.node.current_term,
@@ -142,12 +140,12 @@ std::vector<Condition> needs_to_lead(const sim::World& world, NodeId node) {
         if (needs.back().need == Need::ToldToStand)
             return needs; // nodes answer it otherwise than if it stood by itself
         if (auto votes = votes_if_it_stood(world, server.node.id)) needs.push_back(std::move(*votes));
-    } else if (const auto leader = running_leader(world); leader && reaches(world.servers[*leader].node, node) &&
+    } else if (const auto leader = running_leader(world); leader && replicates_to(world.servers[*leader].node, node) &&
                                                           !is_to_take_over(world, node) &&
                                                           would_hear(world, *leader, node)) {
         // Once it runs, the leader keeps it from standing.
-        needs.push_back({.need = Need::Stands, .standing = Standing::Missing, .node = node, .peer = *leader});
-    } else if (Condition talks = majority_connected(world, node); talks.standing == Standing::Missing) {
+        needs.push_back({.need = Need::Stands, .status = Status::Missing, .node = node, .peer = *leader});
+    } else if (Condition talks = majority_connected(world, node); talks.status == Status::Missing) {
         needs.push_back(std::move(talks));
     }
     return needs;
@@ -159,8 +157,7 @@ namespace {
 void add_paused_candidate(const sim::World& world, std::vector<Condition>& needs) {
     for (const sim::Server& server : world.servers) {
         if (!is_candidate(server) || !server.paused) continue;
-        if (votes_so_far(world, server.node).standing != Standing::Missing)
-            needs.push_back(runs(world, server.node.id));
+        if (votes_so_far(world, server.node).status != Status::Missing) needs.push_back(runs(world, server.node.id));
     }
 }
 
@@ -182,8 +179,8 @@ std::vector<Condition> needs_of_any_leader(const sim::World& world) {
         if (next == nullptr || server.timer_due < next->timer_due) next = &server;
         if (!is_candidate(server) || left_unaware(world, server.node.id)) continue;
         const auto rank = [&](const Condition& one) {
-            const bool talks = majority_connected(world, one.node).standing == Standing::Met;
-            return std::tuple(one.standing != Standing::Missing, talks, -one.due, one.have.size());
+            const bool talks = majority_connected(world, one.node).status == Status::Met;
+            return std::tuple(one.status != Status::Missing, talks, -one.due, one.have.size());
         };
         Condition its = votes_of(world, server.node);
         if (!votes || rank(its) > rank(*votes)) votes = std::move(its);
@@ -196,8 +193,8 @@ std::vector<Condition> needs_of_any_leader(const sim::World& world) {
         needs.push_back(std::move(*votes));
         return needs;
     }
-    const bool stands = !world.config.options.switched_off.contains(raft::Rule::StartElectionOnTimeout);
-    somebody.standing = next != nullptr && stands ? Standing::Waits : Standing::Missing;
+    const bool stands = !world.config.options.disabled_rules.contains(raft::Rule::StartElectionOnTimeout);
+    somebody.status = next != nullptr && stands ? Status::Waits : Status::Missing;
     if (next != nullptr) {
         somebody.node = next->node.id;
         somebody.due = next->timer_due;
@@ -211,7 +208,7 @@ std::vector<Condition> needs_of_any_leader(const sim::World& world) {
     } else if (next != nullptr && stands && is_timed(world)) {
         // A leader whose term is over keeps them from standing, or a majority would not vote for them (Pre-Vote).
         const NodeId heard = next_candidacy(world, next->node.id).leader;
-        somebody = {.need = Need::HasCandidate, .standing = Standing::Missing, .peer = heard};
+        somebody = {.need = Need::HasCandidate, .status = Status::Missing, .peer = heard};
     }
     const bool outsider = std::ranges::any_of(world.servers, [&](const sim::Server& server) {
         return server.up && left_unaware(world, server.node.id) && !never_stands(world, server.node.id);
@@ -227,7 +224,7 @@ std::vector<Condition> needs_of_any_leader(const sim::World& world) {
         if (!server.up || server.paused || server.node.role == raft::Role::Leader) continue;
         if (never_stands(world, server.node.id)) continue;
         auto its = votes_if_it_stood(world, server.node.id);
-        if (its && its->standing == Standing::Met) return needs;
+        if (its && its->status == Status::Met) return needs;
         if (its && (!most || chance(*its) > chance(*most))) most = std::move(its);
     }
     if (most) needs.push_back(std::move(*most));
@@ -239,14 +236,14 @@ std::vector<Condition> lacks_when_it_runs(const sim::World& world, NodeId node, 
     std::vector<Condition> lacks;
     if (leader && hindrance_of_link(world, *leader, node) != Hindrance::None) {
         lacks.push_back({.need = Need::HearsFromLeader,
-                         .standing = Standing::Missing,
+                         .status = Status::Missing,
                          .node = node,
                          .peer = *leader,
                          .without = {{node, hindrance_of_link(world, *leader, node)}}});
     }
     add_if_sent_nothing(world, leader, node, lacks);
     Condition talks = leader ? majority_connected(world, *leader) : most_that_talk(world);
-    if ((commits || !leader) && talks.standing == Standing::Missing) lacks.push_back(std::move(talks));
+    if ((commits || !leader) && talks.status == Status::Missing) lacks.push_back(std::move(talks));
     return lacks;
 }
 

@@ -4,10 +4,9 @@
 #include <iterator>
 #include <optional>
 
-#include "raft/core/letters.h"
-#include "raft/core/members.h"
-#include "raft/sim/commitment.h"
-#include "raft/sim/log_of.h"
+#include "raft/core/foreign_command.h"
+#include "raft/core/membership.h"
+#include "raft/sim/logs.h"
 #include "raft/why/coming_entries.h"
 #include "raft/why/deciding_members.h"
 #include "raft/why/missing_copy.h"
@@ -45,7 +44,7 @@ Condition stored_by_majority(const sim::World& world, const raft::Node& leader, 
         }
     }
     count_members(stored, leader.configuration);
-    stored.standing = standing_of(stored);
+    stored.status = standing_of(stored);
     return stored;
 }
 
@@ -90,11 +89,11 @@ Condition held_by_majority(const sim::World& world, const sim::EntryId& entry, c
         }
         if (comes) held.without.push_back({node, way_of(*comes, Hindrance::SendersDisk)});
         const bool may_lead = !led && (has_it || comes) && is_running(server);
-        copied = copied || (may_lead && majority_connected(world, node).standing == Standing::Met);
+        copied = copied || (may_lead && majority_connected(world, node).status == Status::Met);
     }
     count_members(held, members);
-    held.standing = standing_of(held);
-    if (copied && held.standing == Standing::Missing) held.standing = Standing::Waits;
+    held.status = standing_of(held);
+    if (copied && held.status == Status::Missing) held.status = Status::Waits;
     return held;
 }
 
@@ -118,12 +117,12 @@ Condition of_own_term(const sim::World& world, const raft::Node& leader, raft::I
                         .index = index};
     if (own != 0 && own <= index) return condition;
     if (own == 0) {
-        condition.standing = Standing::Missing;
+        condition.status = Status::Missing;
         return condition;
     }
     condition.need = Need::CarriedAlong;
     condition.index = own;
-    condition.standing = stored_by_majority(world, leader, own).standing;
+    condition.status = stored_by_majority(world, leader, own).status;
     return condition;
 }
 
@@ -148,19 +147,19 @@ void add_old_leader(const sim::World& world, Condition& condition) {
 }
 
 void add_if_cut_off(const sim::World& world, NodeId leader, std::vector<Condition>& needs) {
-    if (needs.back().standing == Standing::Met) return;
+    if (needs.back().status == Status::Met) return;
     const Condition talks = majority_connected(world, leader);
-    if (talks.standing == Standing::Missing) needs.push_back(talks);
+    if (talks.status == Status::Missing) needs.push_back(talks);
 }
 
 void add_carried_by_next(const sim::World& world, raft::Term term, std::vector<Condition>& needs) {
     if (begins_with_no_op(world) || is_off(world, raft::Rule::CommitOnlyCurrentTerm)) return;
     const bool requested = std::ranges::any_of(world.clients, [&](const sim::Client& client) {
-        const bool asks_in_vain = client.named && !world.servers[*client.named].up;
-        return !asks_in_vain && (client.state == sim::Client::State::Waiting || client.load.on());
+        const bool asks_in_vain = client.pinned_node && !world.servers[*client.pinned_node].up;
+        return !asks_in_vain && (client.state == sim::Client::State::Waiting || client.load.is_active());
     });
     needs.push_back(
-        {.need = Need::CarriedByNext, .standing = requested ? Standing::Waits : Standing::Missing, .other_term = term});
+        {.need = Need::CarriedByNext, .status = requested ? Status::Waits : Status::Missing, .other_term = term});
 }
 
 // Terms in a log never decrease, so a binary search works.
@@ -180,7 +179,7 @@ std::vector<Condition> needs_to_count(const sim::World& world, NodeId leader, ra
     std::vector<Condition> needs;
     if (!is_off(world, raft::Rule::CommitOnlyOnMajority)) needs.push_back(stored_by_majority(world, node, index));
     if (!is_off(world, raft::Rule::CommitOnlyCurrentTerm)) {
-        const bool stored = needs.empty() || needs.back().standing != Standing::Missing;
+        const bool stored = needs.empty() || needs.back().status != Status::Missing;
         needs.push_back(of_own_term(world, node, index));
         if (stored) add_if_cut_off(world, leader, needs);
     }
@@ -196,7 +195,7 @@ std::optional<NodeId> committing_old_leader(const sim::World& world, NodeId node
         const bool leads =
             server.up && !server.paused && server.node.role == raft::Role::Leader && server.node.current_term == term;
         if (!leads || server.node.log.last_index() < index || later_term(world, server.node.id) == 0) continue;
-        if (stored_by_majority(world, server.node, index).standing != Standing::Missing) return server.node.id;
+        if (stored_by_majority(world, server.node, index).status != Status::Missing) return server.node.id;
     }
     return std::nullopt;
 }
@@ -218,8 +217,8 @@ std::vector<Condition> needs_of_leader(const sim::World& world, NodeId node, raf
     if (!leader) {
         const auto other = present_leader(world);
         const Condition talks = most_that_talk(world);
-        const bool comes = !other && talks.standing == Standing::Met;
-        led.standing = comes ? Standing::Waits : Standing::Missing;
+        const bool comes = !other && talks.status == Status::Met;
+        led.status = comes ? Status::Waits : Status::Missing;
         if (other) {
             led.peer = *other;
             led.term = world.servers[*other].node.current_term;
@@ -230,7 +229,8 @@ std::vector<Condition> needs_of_leader(const sim::World& world, NodeId node, raf
         if (!other && !comes) needs.push_back(talks);
         // A leader that has the entry also has a change of members that comes with it.
         const raft::ConfigurationAt newest = newest_configuration(world.servers[node]);
-        const bool changes = newest.index != 0 && sim::Commitments(world).of(node, newest.index) == sim::Commitment::No;
+        const bool changes =
+            newest.index != 0 && sim::Commitments(world).of(node, newest.index) == sim::Commitment::NotCommitted;
         const raft::Configuration members = changes ? newest.configuration : deciding_members(world);
         needs.push_back(held_by_majority(world, entry, members, other.has_value()));
         if (!other) add_stopped_holders(world, holders(world, entry), needs);
@@ -269,13 +269,14 @@ sim::EntryId committed_request(const sim::World& world, const raft::Log& committ
 std::optional<Condition> committed_instead(const sim::World& world, NodeId node, raft::Index index) {
     const raft::Entry& entry = sim::log_of(world.servers[node]).at(index);
     const raft::Log* committed = sim::Commitments(world).log();
-    if (committed == nullptr || sim::Commitments(world).of(node, index) != sim::Commitment::No) return std::nullopt;
+    if (committed == nullptr || sim::Commitments(world).of(node, index) != sim::Commitment::NotCommitted)
+        return std::nullopt;
     // An entry goes with those before it: where one of them conflicts with a committed one, it is removed as well.
     const raft::Log& log = sim::log_of(world.servers[node]);
     const sim::EntryId newest{world.committed.index, committed->term_at(world.committed.index)};
     const bool has_place = world.committed.index >= index;
     const bool conflicts = !has_place && newest.index > 0 && !holds(log, newest);
-    const bool taken = has_place || (conflicts && world.config.options.switched_off.empty());
+    const bool taken = has_place || (conflicts && world.config.options.disabled_rules.empty());
     // The search takes long, and most entries are the only one with their request.
     const bool may_be = taken || is_applied(world, entry);
     const sim::EntryId same = may_be ? committed_request(world, *committed, entry) : sim::EntryId{};
@@ -284,7 +285,7 @@ std::optional<Condition> committed_instead(const sim::World& world, NodeId node,
     const sim::EntryId other = same.index != 0 ? same : sim::EntryId{place, committed->term_at(place)};
     return Condition{.need = same.index != 0 ? Need::RequestIsNew : Need::PlaceIsFree,
                      .which = same.index == 0 && place != index ? Case::Before : Case::Usual,
-                     .standing = taken ? Standing::Missing : Standing::Met,
+                     .status = taken ? Status::Missing : Status::Met,
                      .node = place != index ? node : raft::kNobody,
                      .other_term = other.term,
                      .index = other.index,
@@ -295,7 +296,7 @@ std::vector<Condition> needs_to_commit(const sim::World& world, NodeId node, raf
     std::vector<Condition> needs;
     const auto instead = committed_instead(world, node, index);
     if (instead) needs.push_back(*instead);
-    const bool taken = instead && instead->standing == Standing::Missing;
+    const bool taken = instead && instead->status == Status::Missing;
     for (Condition& one : needs_of_leader(world, node, index)) {
         const bool comes = !taken || one.need != Need::CarriedByNext; // if taken, no new leader can have the entry
         if (comes) needs.push_back(std::move(one));

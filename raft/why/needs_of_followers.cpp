@@ -3,16 +3,15 @@
 #include <algorithm>
 #include <iterator>
 
-#include "raft/core/letters.h"
-#include "raft/sim/commitment.h"
-#include "raft/sim/log_of.h"
+#include "raft/core/foreign_command.h"
+#include "raft/sim/logs.h"
 #include "raft/why/coming_entries.h"
 #include "raft/why/missing_copy.h"
 #include "raft/why/needs_of_elections.h"
 #include "raft/why/needs_of_entries.h"
 #include "raft/why/needs_of_members.h"
 #include "raft/why/present_leader.h"
-#include "raft/why/sent_again.h"
+#include "raft/why/retransmission.h"
 
 namespace why {
 namespace {
@@ -27,7 +26,7 @@ Condition hears(const sim::World& world, NodeId node, NodeId leader) {
         if (loses_some) condition.which = Case::LosesSome;
         return condition;
     }
-    condition.standing = Standing::Missing;
+    condition.status = Status::Missing;
     condition.without = {{node, way}};
     return condition;
 }
@@ -38,7 +37,7 @@ Condition leader_not_behind(const sim::World& world, NodeId node, NodeId leader)
     const raft::Term own = world.servers[node].node.current_term;
     const bool refuses = term < own && !is_off(world, raft::Rule::AppendOnlyFromCurrentTerm);
     return {.need = Need::LeaderNotBehind,
-            .standing = refuses ? Standing::Missing : Standing::Met,
+            .status = refuses ? Status::Missing : Status::Met,
             .node = node,
             .peer = leader,
             .term = term,
@@ -50,9 +49,9 @@ Condition leader_not_behind(const sim::World& world, NodeId node, NodeId leader)
 std::optional<Condition> kept_back(const sim::World& world, const raft::Node& leader, NodeId follower,
                                    raft::Index index) {
     const Hindrance by = reason_without_progress(world, leader, follower);
-    if (by == Hindrance::None || brings(world, leader, follower, index)) return std::nullopt;
+    if (by == Hindrance::None || next_send_covers(world, leader, follower, index)) return std::nullopt;
     return Condition{.need = Need::LeaderHears,
-                     .standing = Standing::Missing,
+                     .status = Status::Missing,
                      .node = follower,
                      .peer = leader.id,
                      .without = {{follower, by}}};
@@ -72,7 +71,7 @@ bool add_if_outside(const sim::World& world, std::optional<NodeId> leader, NodeI
 // does and sends the node its log.
 bool add_leader(const sim::World& world, std::vector<Condition>& needs, std::optional<NodeId> leader, NodeId node) {
     const bool leads = leader && !world.servers[*leader].paused;
-    Condition condition{.need = Need::HasLeader, .standing = leads ? Standing::Met : Standing::Waits};
+    Condition condition{.need = Need::HasLeader, .status = leads ? Status::Met : Status::Waits};
     if (leads) {
         condition.peer = *leader;
         condition.term = world.servers[*leader].node.current_term;
@@ -92,7 +91,7 @@ std::optional<NodeId> teller_of(const sim::World& world, NodeId node, const sim:
     const auto tells = [&](const sim::Server& server) {
         const bool knows = server.up && !server.paused && server.node.role == raft::Role::Leader &&
                            server.node.commit_index >= entry.index && holds(server.node.log, entry);
-        return knows && reaches(server.node, node) &&
+        return knows && replicates_to(server.node, node) &&
                server.node.current_term >= world.servers[node].node.current_term &&
                hindrance_to(world, server.node.id, node) == Hindrance::None;
     };
@@ -106,7 +105,7 @@ std::optional<NodeId> teller_of(const sim::World& world, NodeId node, const sim:
 // since.
 std::optional<NodeId> is_being_told(const sim::World& world, NodeId node, const sim::EntryId& entry) {
     const raft::Node& receiver = world.servers[node].node;
-    if (!world.config.options.switched_off.empty() || !holds(receiver.log, entry)) return std::nullopt;
+    if (!world.config.options.disabled_rules.empty() || !holds(receiver.log, entry)) return std::nullopt;
     const auto coming = find_coming(world, [&](const raft::Message& one) {
         const auto* request = std::get_if<raft::AppendEntries>(&one.body);
         return request != nullptr && one.to == node && one.term >= receiver.current_term &&
@@ -133,10 +132,10 @@ bool has_sent_all_before_fault(const sim::World& world, NodeId leader, NodeId fo
 
 std::vector<Condition> needs_to_know(const sim::World& world, NodeId node, raft::Index index) {
     Condition committed{.need = Need::IsCommitted, .index = index};
-    if (sim::Commitments(world).of(node, index) == sim::Commitment::No) {
+    if (sim::Commitments(world).of(node, index) == sim::Commitment::NotCommitted) {
         std::vector<Condition> needs = needs_to_commit(world, node, index);
-        const bool comes = std::ranges::find(needs, Standing::Missing, &Condition::standing) == needs.end();
-        committed.standing = comes ? Standing::Waits : Standing::Missing;
+        const bool comes = std::ranges::find(needs, Status::Missing, &Condition::status) == needs.end();
+        committed.status = comes ? Status::Waits : Status::Missing;
         // With a rule switched off, a node may have it in the place of an entry that was committed.
         const sim::EntryId entry{index, sim::log_of(world.servers[node]).term_at(index)};
         const bool seems_committed = std::ranges::any_of(world.servers, [&](const sim::Server& server) {
@@ -147,7 +146,7 @@ std::vector<Condition> needs_to_know(const sim::World& world, NodeId node, raft:
         const auto leader = running_leader(world);
         if (!leader || leader == node || add_if_outside(world, leader, node, needs)) return needs;
         const Condition heard = hears(world, node, *leader); // to learn it afterwards
-        if (heard.standing == Standing::Missing) needs.push_back(heard);
+        if (heard.status == Status::Missing) needs.push_back(heard);
         return needs;
     }
     const sim::EntryId entry{index, sim::log_of(world.servers[node]).term_at(index)};
@@ -160,14 +159,14 @@ std::vector<Condition> needs_to_know(const sim::World& world, NodeId node, raft:
     std::vector<Condition> needs{committed, runs(world, node)};
     // A node that knows it applies it at once, unless that rule is off.
     if (committed.have.contains(node)) return needs;
-    if (needs.back().standing != Standing::Met) {
+    if (needs.back().status != Status::Met) {
         const auto leader = running_leader(world);
         const bool knows = leader && world.servers[*leader].node.commit_index >= index;
         std::ranges::copy(lacks_when_it_runs(world, node, !knows), std::back_inserter(needs));
         return needs;
     }
     if (const auto from = is_being_told(world, node, entry)) {
-        needs.push_back({.need = Need::HearsFromLeader, .standing = Standing::Waits, .node = node, .peer = *from});
+        needs.push_back({.need = Need::HearsFromLeader, .status = Status::Waits, .node = node, .peer = *from});
         return needs;
     }
     const auto teller = teller_of(world, node, entry);
@@ -180,7 +179,7 @@ std::vector<Condition> needs_to_know(const sim::World& world, NodeId node, raft:
     const NodeId leader = *teller;
     if (!holds(world.servers[leader].node.log, entry)) { // only possible with a rule switched off
         needs.back() = {.need = Need::LeaderHasIt,
-                        .standing = Standing::Missing,
+                        .status = Status::Missing,
                         .peer = leader,
                         .term = world.servers[leader].node.current_term,
                         .index = index};
@@ -191,7 +190,7 @@ std::vector<Condition> needs_to_know(const sim::World& world, NodeId node, raft:
         const bool counts =
             first_of_own_term(world.servers[leader].node) != 0 || is_off(world, raft::Rule::CommitOnlyCurrentTerm);
         needs.push_back({.need = Need::LeaderKnows,
-                         .standing = counts ? Standing::Waits : Standing::Missing,
+                         .status = counts ? Status::Waits : Status::Missing,
                          .node = leader,
                          .term = world.servers[leader].node.current_term,
                          .index = index});
@@ -199,19 +198,19 @@ std::vector<Condition> needs_to_know(const sim::World& world, NodeId node, raft:
     }
     if (leader == node) return needs;
     needs.push_back(hears(world, node, leader));
-    if (is_off(world, raft::Rule::CommitWhatLeaderCommitted) && needs.back().standing == Standing::Met) {
-        needs.back().standing = Standing::Missing;
+    if (is_off(world, raft::Rule::CommitWhatLeaderCommitted) && needs.back().status == Status::Met) {
+        needs.back().status = Status::Missing;
         needs.back().which = Case::RuleOff;
         return needs;
     }
     const Condition accepts = leader_not_behind(world, node, leader);
-    if (accepts.standing == Standing::Missing) {
+    if (accepts.status == Status::Missing) {
         needs.push_back(accepts);
-    } else if (needs.back().standing == Standing::Met) {
+    } else if (needs.back().status == Status::Met) {
         const auto kept = kept_back(world, world.servers[leader].node, node, index);
         if (kept) needs.push_back(*kept);
         if (!kept) {
-            needs.back().standing = Standing::Waits; // the next message tells it
+            needs.back().status = Status::Waits; // the next message tells it
             // A node that has all that the snapshot covers learns nothing from it.
             if (needs.back().which == Case::Usual && lacks_what_is_covered(world, world.servers[leader].node, node)) {
                 needs.back().which = Case::Snapshot;
@@ -224,7 +223,7 @@ std::vector<Condition> needs_to_know(const sim::World& world, NodeId node, raft:
 std::vector<Condition> needs_of_log(const sim::World& world, NodeId follower, std::optional<NodeId> of_leader) {
     std::vector<Condition> needs{runs(world, follower)};
     if (of_leader && has_sent_all_before_fault(world, *of_leader, follower)) {
-        needs.push_back({.need = Need::EntriesCome, .standing = Standing::Waits, .node = follower, .peer = *of_leader});
+        needs.push_back({.need = Need::EntriesCome, .status = Status::Waits, .node = follower, .peer = *of_leader});
         return needs;
     }
     if (!add_leader(world, needs, of_leader, follower)) return needs;
@@ -234,22 +233,22 @@ std::vector<Condition> needs_of_log(const sim::World& world, NodeId follower, st
     if (leads_too) { // only possible with a rule switched off
         return {{.need = Need::LeaderHasIt,
                  .which = Case::LeadsToo,
-                 .standing = Standing::Missing,
+                 .status = Status::Missing,
                  .peer = follower,
                  .term = leader.current_term}};
     }
     needs.push_back(hears(world, follower, leader.id));
-    const bool arrives = needs.back().standing == Standing::Met;
+    const bool arrives = needs.back().status == Status::Met;
     if (!is_off(world, raft::Rule::AppendOnlyFromCurrentTerm)) {
         needs.push_back(leader_not_behind(world, follower, leader.id));
-        if (needs.back().standing == Standing::Missing) return needs; // its refusal makes this leader step down
+        if (needs.back().status == Status::Missing) return needs; // its refusal makes this leader step down
     }
     // What the follower needs next is in the leader's log no more: it gets the snapshot, until its answer arrives.
     const raft::Index covered = leader.snapshot.last_index();
     const bool lacks_it = lacks_what_is_covered(world, leader, follower);
     Condition snapshot_comes{.need = Need::EntriesCome,
                              .which = Case::Snapshot,
-                             .standing = Standing::Waits,
+                             .status = Status::Waits,
                              .node = follower,
                              .peer = leader.id,
                              .index = covered};
@@ -258,12 +257,12 @@ std::vector<Condition> needs_of_log(const sim::World& world, NodeId follower, st
     const bool needs_none = (!lacks_it && coming_acknowledgement(world, leader, follower, covered)) ||
                             (brought && std::holds_alternative<raft::AppendEntries>(brought->message->body));
     if (leader.next_index[follower] <= covered && needs_none) {
-        needs.push_back({.need = Need::EntriesCome, .standing = Standing::Waits, .node = follower, .peer = leader.id});
+        needs.push_back({.need = Need::EntriesCome, .status = Status::Waits, .node = follower, .peer = leader.id});
         return needs;
     }
     if (leader.next_index[follower] <= covered) {
         // In parts it may still send an earlier one.
-        const raft::SnapshotInParts* parts = sent_in_parts(leader, follower);
+        const raft::SnapshotTransfer* parts = snapshot_in_progress(leader, follower);
         const raft::Index begun = parts == nullptr ? 0 : parts->snapshot.last_index();
         const bool has_that = holds(node.log, sim::EntryId{begun, leader.log.term_at(begun)});
         if (begun >= leader.next_index[follower] && !has_that) snapshot_comes.index = begun;
@@ -280,7 +279,7 @@ std::vector<Condition> needs_of_log(const sim::World& world, NodeId follower, st
         const bool comes = needs_no_answer || back == Hindrance::None || on_its_way;
         if (!comes) {
             snapshot_comes.which = Case::NoAnswer;
-            snapshot_comes.standing = Standing::Missing;
+            snapshot_comes.status = Status::Missing;
             snapshot_comes.without = {{follower, back}};
         }
         needs.push_back(snapshot_comes);
@@ -302,9 +301,9 @@ std::vector<Condition> needs_of_log(const sim::World& world, NodeId follower, st
             return needs;
         }
         needs.push_back({.need = Need::PreviousMatches,
-                         .standing = matches                              ? Standing::Met
-                                     : hears_back && !content && backs_up ? Standing::Waits
-                                                                          : Standing::Missing,
+                         .status = matches                              ? Status::Met
+                                   : hears_back && !content && backs_up ? Status::Waits
+                                                                        : Status::Missing,
                          .node = follower,
                          .peer = leader.id,
                          .term = before.term,
@@ -317,7 +316,7 @@ std::vector<Condition> needs_of_log(const sim::World& world, NodeId follower, st
     if (conflicts && is_off(world, raft::Rule::RemoveConflicts)) {
         needs.push_back({.need = Need::EntriesCome,
                          .which = Case::Keeps,
-                         .standing = Standing::Missing,
+                         .status = Status::Missing,
                          .node = follower,
                          .peer = leader.id});
         return needs;
@@ -330,7 +329,7 @@ std::vector<Condition> needs_of_log(const sim::World& world, NodeId follower, st
     }
     if (node.log.last_index() > last && sim::holds(node.log, {last, leader.log.last_term()})) {
         needs.push_back({.need = Need::ConflictComes,
-                         .standing = Standing::Missing,
+                         .status = Status::Missing,
                          .node = follower,
                          .peer = leader.id,
                          .index = last + 1});
@@ -343,7 +342,7 @@ std::vector<Condition> needs_of_log(const sim::World& world, NodeId follower, st
                      .which = ignores                 ? Case::RuleOff
                               : conflicts && !content ? Case::Conflicts
                                                       : Case::Usual,
-                     .standing = content || ignores ? Standing::Missing : Standing::Waits,
+                     .status = content || ignores ? Status::Missing : Status::Waits,
                      .node = follower,
                      .peer = leader.id});
     return needs;

@@ -28,17 +28,17 @@ bool will_obey(const sim::World& world, NodeId node) {
 
 bool hands_over_to(const sim::World& world, NodeId leader, NodeId node) {
     const sim::Server& server = world.servers[leader];
-    return server.up && server.node.role == raft::Role::Leader && server.node.handing_over.to == node;
+    return server.up && server.node.role == raft::Role::Leader && server.node.transfer.transferee == node;
 }
 
 std::optional<Condition> told_to_stand(const sim::World& world, NodeId node) {
     for (const sim::Server& server : world.servers) {
         const raft::Node& leader = server.node;
-        const bool will_tell = hands_over_to(world, leader.id, node) && !leader.handing_over.told && !server.paused &&
-                               world.servers[node].node.current_term <= leader.current_term &&
+        const bool will_tell = hands_over_to(world, leader.id, node) && !leader.transfer.timeout_now_sent &&
+                               !server.paused && world.servers[node].node.current_term <= leader.current_term &&
                                hindrance_between(world, leader.id, node) == Hindrance::None;
         if (will_tell)
-            return Condition{.need = Need::ToldToStand, .standing = Standing::Waits, .node = node, .peer = leader.id};
+            return Condition{.need = Need::ToldToStand, .status = Status::Waits, .node = node, .peer = leader.id};
     }
     const auto told = find_coming(world, [&](const raft::Message& one) {
         return one.to == node && one.term == world.servers[node].node.current_term &&
@@ -47,7 +47,7 @@ std::optional<Condition> told_to_stand(const sim::World& world, NodeId node) {
     if (!told) return std::nullopt;
     return Condition{.need = Need::ToldToStand,
                      .which = hands_over_to(world, told->message->from, node) ? Case::Usual : Case::Told,
-                     .standing = Standing::Waits,
+                     .status = Status::Waits,
                      .node = node,
                      .peer = told->message->from};
 }
@@ -56,20 +56,20 @@ std::optional<Condition> not_told_to_stand(const sim::World& world, NodeId node,
     for (const sim::Server& server : world.servers) {
         const raft::Node& leader = server.node;
         if (!hands_over_to(world, leader.id, node) || server.paused) continue;
-        if (world.servers[node].recent.told_in > leader.current_term) continue; // it stood, and did not win
+        if (world.servers[node].recent.transfer_term > leader.current_term) continue; // it stood, and did not win
         if (will_obey(world, node)) continue;
         const bool later = world.servers[node].node.current_term > leader.current_term; // it takes no notice
         const bool tells = told_to_stand(world, node).has_value();
         if (tells && !gives_up) continue;
         const bool too_early =
             world.servers[node].node.current_term < leader.current_term && is_timeout_now_coming(world, node);
-        const Hindrance by = later                      ? Hindrance::LaterTerm
-                             : too_early                ? Hindrance::EarlierTerm
-                             : tells                    ? Hindrance::TooLate
-                             : leader.handing_over.told ? Hindrance::Lost
-                                                        : hindrance_between(world, leader.id, node);
+        const Hindrance by = later                              ? Hindrance::LaterTerm
+                             : too_early                        ? Hindrance::EarlierTerm
+                             : tells                            ? Hindrance::TooLate
+                             : leader.transfer.timeout_now_sent ? Hindrance::Lost
+                                                                : hindrance_between(world, leader.id, node);
         return Condition{.need = Need::ToldToStand,
-                         .standing = Standing::Missing,
+                         .status = Status::Missing,
                          .node = node,
                          .peer = leader.id,
                          .without = {{node, by}}};

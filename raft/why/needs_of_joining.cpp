@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
-#include "raft/sim/log_of.h"
+#include "raft/sim/logs.h"
 #include "raft/why/missing_copy.h"
 #include "raft/why/needs_of_elections.h"
 #include "raft/why/needs_of_entries.h"
@@ -14,7 +14,7 @@ namespace {
 
 // Does the leader first have to go back in its log, or to send its snapshot?
 bool takes_long(const Condition& one) {
-    return (one.need == Need::PreviousMatches && one.standing == Standing::Waits) ||
+    return (one.need == Need::PreviousMatches && one.status == Status::Waits) ||
            (one.need == Need::EntriesCome && (one.which == Case::Snapshot || one.which == Case::NoAnswer));
 }
 
@@ -30,26 +30,26 @@ std::vector<Condition> needs_to_join(const sim::World& world, NodeId server, Nod
                                        waits_for_change ? asked.configuration_index : 0);
     if (asked.commit_index < first) {
         std::vector<Condition> counted = needs_to_count(world, leader, first);
-        const bool missing = std::ranges::count(counted, Standing::Missing, &Condition::standing) > 0;
+        const bool missing = std::ranges::count(counted, Status::Missing, &Condition::status) > 0;
         const bool is_own = first == asked.configuration_index && asked.configuration.contains(server);
         needs.push_back({.need = Need::ChangeMayBegin,
                          .which = is_own ? Case::Own : Case::Usual,
-                         .standing = missing ? Standing::Missing : Standing::Waits,
+                         .status = missing ? Status::Missing : Status::Waits,
                          .node = leader,
                          .peer = is_own ? server : raft::kNobody,
                          .index = first});
         std::ranges::move(counted, std::back_inserter(needs));
     }
-    if (hands_over(asked)) {
+    if (is_transferring(asked)) {
         needs.push_back(
-            {.need = Need::TakesRequests, .standing = Standing::Waits, .node = leader, .peer = asked.handing_over.to});
+            {.need = Need::TakesRequests, .status = Status::Waits, .node = leader, .peer = asked.transfer.transferee});
     }
     if (is_off(world, raft::Rule::CatchUpBeforeVoting)) return needs;
     // All who join at once have to catch up.
     const raft::Index committed = std::min(asked.commit_index, asked.log.last_index()); // a rule may be off
     const raft::Index last = std::max(committed, first);
     const raft::NodeSet joining =
-        asked.jointly ? asked.wanted.without(asked.configuration.members) : raft::NodeSet{server};
+        asked.use_joint_consensus ? asked.target_members.without(asked.configuration.members) : raft::NodeSet{server};
     for (const sim::Server& one : world.servers) {
         const NodeId node = one.node.id;
         if (!joining.contains(node) || asked.match_index[node] >= last) continue;
@@ -59,7 +59,7 @@ std::vector<Condition> needs_to_join(const sim::World& world, NodeId server, Nod
         const bool has_it = unheard || sim::holds(sim::log_of(one), {last, asked.log.term_at(last)});
         needs.push_back({.need = Need::HasCaughtUp,
                          .which = has_it ? Case::Usual : Case::Lacks,
-                         .standing = passes(by) ? Standing::Waits : Standing::Missing,
+                         .status = passes(by) ? Status::Waits : Status::Missing,
                          .node = leader,
                          .peer = node,
                          .index = last,

@@ -2,10 +2,9 @@
 
 #include <algorithm>
 
-#include "raft/core/log_messages.h"
-#include "raft/core/members.h"
-#include "raft/sim/commitment.h"
-#include "raft/sim/log_of.h"
+#include "raft/core/membership.h"
+#include "raft/core/message.h"
+#include "raft/sim/logs.h"
 #include "raft/why/coming.h"
 #include "raft/why/deciding_members.h"
 #include "raft/why/present_leader.h"
@@ -29,10 +28,11 @@ bool is_member_unknown_to(const sim::World& world, NodeId node, NodeId lacking) 
 
 std::optional<Condition> never_stands(const sim::World& world, NodeId node) {
     const sim::Server& server = world.servers[node];
-    if (world.config.told || server.node.role != raft::Role::Follower || may_stand(server.node)) return std::nullopt;
+    if (world.config.imported || server.node.role != raft::Role::Follower || can_campaign(server.node))
+        return std::nullopt;
     return Condition{.need = Need::IsMember,
                      .which = is_member_unknown_to(world, node, node) ? Case::Unaware : Case::Usual,
-                     .standing = Standing::Missing,
+                     .status = Status::Missing,
                      .node = node};
 }
 
@@ -44,7 +44,7 @@ bool gets_the_rest(const sim::World& world, NodeId leader, NodeId node) {
     const raft::Options& options = world.servers[leader].node.options;
     if (options.max_entries == 0 && options.snapshot_parts == 1) return false;
     const auto of_log = [&](const raft::Message& one) {
-        return (raft::answers_leader(one.body) && one.from == node && one.to == leader) ||
+        return (raft::is_replication_reply(one.body) && one.from == node && one.to == leader) ||
                (raft::entries_sent_by(one.body) && one.from == leader && one.to == node);
     };
     return find_coming(world, of_log).has_value();
@@ -53,11 +53,11 @@ bool gets_the_rest(const sim::World& world, NodeId leader, NodeId node) {
 } // namespace
 
 bool is_sent_nothing(const sim::World& world, std::optional<NodeId> leader, NodeId node) {
-    if (world.config.told || leader == node) return false;
+    if (world.config.imported || leader == node) return false;
     if (leader && gets_the_rest(world, *leader, node)) return false;
-    if (leader) return !reaches(world.servers[*leader].node, node);
+    if (leader) return !replicates_to(world.servers[*leader].node, node);
     const auto paused = present_leader(world); // it may resume
-    if (paused && world.servers[*paused].paused && reaches(world.servers[*paused].node, node)) return false;
+    if (paused && world.servers[*paused].paused && replicates_to(world.servers[*paused].node, node)) return false;
     const auto counts_it = [node](const MembersInLogs& some) { // or it may be the next leader itself
         return some.configuration.contains(node) || some.nodes.contains(node);
     };
@@ -68,7 +68,7 @@ bool add_if_sent_nothing(const sim::World& world, std::optional<NodeId> leader, 
                          std::vector<Condition>& needs) {
     if (!is_sent_nothing(world, leader, node)) return false;
     needs.push_back(
-        {.need = Need::IsSentLog, .standing = Standing::Missing, .node = node, .peer = leader.value_or(raft::kNobody)});
+        {.need = Need::IsSentLog, .status = Status::Missing, .node = node, .peer = leader.value_or(raft::kNobody)});
     return true;
 }
 
@@ -76,15 +76,16 @@ std::optional<Condition> is_not_asked(const sim::World& world, NodeId candidate,
     if (world.servers[candidate].node.configuration.contains(voter)) return std::nullopt;
     return Condition{.need = Need::IsMember,
                      .which = is_member_unknown_to(world, voter, candidate) ? Case::Unknown : Case::NotAsked,
-                     .standing = Standing::Missing,
+                     .status = Status::Missing,
                      .node = voter,
                      .peer = candidate};
 }
 
 std::optional<Condition> left_unaware(const sim::World& world, NodeId node) {
     const raft::Log* committed = sim::Commitments(world).log();
-    if (world.config.told || committed == nullptr || !world.config.options.switched_off.empty()) return std::nullopt;
-    const raft::Index removed = committed->newest_members(0, world.committed.index);
+    if (world.config.imported || committed == nullptr || !world.config.options.disabled_rules.empty())
+        return std::nullopt;
+    const raft::Index removed = committed->last_configuration_index(0, world.committed.index);
     if (removed == 0 || configuration_of(committed->at(removed).command).contains(node)) return std::nullopt;
     // Logs that have the newest committed entry have all before it.
     const raft::Log& log = sim::log_of(world.servers[node]);
@@ -93,11 +94,11 @@ std::optional<Condition> left_unaware(const sim::World& world, NodeId node) {
     const bool knows = sim::holds(log, {removed, committed->term_at(removed)});
     const raft::Index index = knows ? newest : removed;
     return Condition{
-        .need = Need::IsMember, .which = Case::Left, .standing = Standing::Missing, .node = node, .index = index};
+        .need = Need::IsMember, .which = Case::Left, .status = Status::Missing, .node = node, .index = index};
 }
 
 bool begins_with_no_op(const sim::World& world) {
-    if (world.config.options.additions.contains(raft::Rule::BeginTermWithNoOp)) return true;
+    if (world.config.options.extensions.contains(raft::Rule::BeginTermWithNoOp)) return true;
     return std::ranges::any_of(world.servers, [](const sim::Server& server) {
         return server.node.configuration_index > server.node.commit_index;
     });

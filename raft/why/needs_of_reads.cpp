@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
-#include "raft/core/reads.h"
+#include "raft/core/client.h"
 #include "raft/why/coming.h"
 #include "raft/why/needs_of_elections.h"
 #include "raft/why/needs_of_entries.h"
@@ -35,7 +35,7 @@ Hindrance reason_without_answer(const sim::World& world, const raft::Node& leade
 }
 
 Condition heard_by_leader(const sim::World& world, const raft::Node& leader, raft::Round round) {
-    Condition heard{.need = Need::MajorityAnswered, .node = leader.id, .have = heard_since(leader, round)};
+    Condition heard{.need = Need::MajorityAnswered, .node = leader.id, .have = nodes_that_confirmed(leader, round)};
     for (const sim::Server& server : world.servers) {
         const NodeId node = server.node.id;
         if (!heard.have.contains(node)) {
@@ -43,7 +43,7 @@ Condition heard_by_leader(const sim::World& world, const raft::Node& leader, raf
         }
     }
     count_members(heard, leader.configuration);
-    heard.standing = standing_of(heard);
+    heard.status = standing_of(heard);
     return heard;
 }
 
@@ -58,7 +58,7 @@ const raft::WaitingRead* waiting_read(const raft::Node& leader, const sim::Clien
 
 bool found_no_lease(const sim::World& world, const sim::Client& client) {
     const bool reads = client.state == sim::Client::State::Waiting && client.command.op == raft::Op::Get;
-    if (!reads || !world.config.options.additions.contains(raft::Rule::ReadByLease)) return false;
+    if (!reads || !world.config.options.extensions.contains(raft::Rule::ReadByLease)) return false;
     const raft::Node& asked = world.servers[client.target].node;
     const bool waits = waiting_read(asked, client) != nullptr || entry_of(asked.log, client) != 0;
     return asked.role == raft::Role::Leader && waits;
@@ -72,7 +72,7 @@ std::vector<Condition> needs_of_read(const sim::World& world, NodeId id, const r
     while (first > 1 && leader.log.term_at(first - 1) == leader.current_term)
         --first;
     needs.push_back({.need = Need::TermHasBegun,
-                     .standing = begun ? Standing::Met : Standing::Waits,
+                     .status = begun ? Status::Met : Status::Waits,
                      .node = id,
                      .term = leader.current_term,
                      .index = first});

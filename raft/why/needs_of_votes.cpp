@@ -5,7 +5,7 @@
 
 #include "raft/why/candidacy.h"
 #include "raft/why/coming_votes.h"
-#include "raft/why/log_place.h"
+#include "raft/why/log_comparison.h"
 #include "raft/why/missing_vote.h"
 #include "raft/why/needs_of_elections.h"
 #include "raft/why/needs_of_hand_over.h"
@@ -30,7 +30,7 @@ std::optional<Condition> would_refuse(const sim::World& world, NodeId candidate,
     if (without == votes->without.end() || !is_of_leader(without->by)) return std::nullopt;
     return Condition{.need = Need::VoteIsGranted,
                      .which = Case::WouldRefuse,
-                     .standing = Standing::Missing,
+                     .status = Status::Missing,
                      .node = voter,
                      .peer = candidate,
                      .without = {{voter, without->by}}};
@@ -42,10 +42,10 @@ std::vector<Condition> needs_of_vote(const sim::World& world, NodeId voter, Node
     const raft::Node& candidate_node = world.servers[candidate].node;
     const sim::Server& server = world.servers[voter];
     const raft::Node& voter_node = server.node;
-    const raft::RuleSet off = world.config.options.switched_off;
-    const raft::RuleSet additions = world.config.options.additions;
+    const raft::RuleSet off = world.config.options.disabled_rules;
+    const raft::RuleSet extensions = world.config.options.extensions;
     const Condition behind{
-        .need = Need::CandidateUpToDate, .standing = Standing::Missing, .node = voter, .peer = candidate};
+        .need = Need::CandidateUpToDate, .status = Status::Missing, .node = voter, .peer = candidate};
     const bool newer =
         more_up_to_date(voter_node.log, candidate_node.log) && !off.contains(raft::Rule::VoteOnlyIfUpToDate);
     std::vector<Condition> needs;
@@ -67,22 +67,22 @@ std::vector<Condition> needs_of_vote(const sim::World& world, NodeId voter, Node
             needs.push_back(*not_told);
         }
         needs.push_back(candidacy);
-        if (candidacy.standing != Standing::Met) {
+        if (candidacy.status != Status::Met) {
             if (newer) needs.push_back(behind);
             if (const auto refuses = would_refuse(world, candidate, voter)) needs.push_back(*refuses);
             // It asks first who would vote for it, and a majority would not.
-            const bool asks_in_vain = candidacy.standing == Standing::Missing && may_stand &&
+            const bool asks_in_vain = candidacy.status == Status::Missing && may_stand &&
                                       candidacy.peer == raft::kNobody && candidacy.which != Case::Leads &&
-                                      additions.contains(raft::Rule::StandOnlyWithPreVotes);
+                                      extensions.contains(raft::Rule::PreVote);
             auto votes = asks_in_vain ? votes_if_it_stood(world, candidate) : std::nullopt;
             if (votes) needs.push_back(std::move(*votes));
             // The vote is given whether or not its answer comes back; but one that asks first needs answers.
-            const bool asks_first = additions.contains(raft::Rule::StandOnlyWithPreVotes);
+            const bool asks_first = extensions.contains(raft::Rule::PreVote);
             const Hindrance way =
                 asks_first ? hindrance_between(world, candidate, voter) : hindrance_to(world, candidate, voter);
             if (way == Hindrance::Cut || way == Hindrance::Lossy) {
                 needs.push_back({.need = Need::IsAsked,
-                                 .standing = Standing::Missing,
+                                 .status = Status::Missing,
                                  .node = voter,
                                  .peer = candidate,
                                  .without = {{voter, way}}});
@@ -106,18 +106,18 @@ std::vector<Condition> needs_of_vote(const sim::World& world, NodeId voter, Node
             by = is_of_leader(by_now) ? by_now : Hindrance::LeaderComes;
             comes = false;
         }
-        asked.standing = comes ? Standing::Waits : Standing::Missing;
+        asked.status = comes ? Status::Waits : Status::Missing;
         asked.without = {{voter, by}};
     }
     needs.push_back(asked);
     // To mend the link, or to deliver the request by hand, is not enough where the voter hears a leader.
     const Hindrance ignores = refusal(world, candidate_node, candidate_node.current_term, voter);
     const bool waits =
-        !refused && (needs_repair(asked.without.front().by) || (!is_timed(world) && asked.standing == Standing::Waits));
+        !refused && (needs_repair(asked.without.front().by) || (!is_timed(world) && asked.status == Status::Waits));
     if (waits && is_of_leader(ignores) && server.up && !server.paused) {
         needs.push_back({.need = Need::VoteIsGranted,
                          .which = Case::WouldRefuse,
-                         .standing = Standing::Missing,
+                         .status = Status::Missing,
                          .node = voter,
                          .peer = candidate,
                          .without = {{voter, ignores}}});
@@ -129,7 +129,7 @@ std::vector<Condition> needs_of_vote(const sim::World& world, NodeId voter, Node
         // If the voter has refused, only the rule by which it did matters, and a log that it refuses in any term.
         const bool decided = refused_by && rule != *refused_by && (met || rule != raft::Rule::VoteOnlyIfUpToDate);
         if (off.contains(rule) || decided) return;
-        condition.standing = met ? Standing::Met : Standing::Missing;
+        condition.status = met ? Status::Met : Status::Missing;
         needs.push_back(condition);
     };
     add(raft::Rule::VoteOnlyInCurrentTerm, candidate_node.current_term >= voter_node.current_term,
@@ -151,11 +151,11 @@ std::vector<Condition> needs_of_vote(const sim::World& world, NodeId voter, Node
              .term = voted ? voter_node.current_term : std::max(voter_node.current_term, candidate_node.current_term)});
     }
     add(raft::Rule::VoteOnlyIfUpToDate, !newer, behind);
-    const auto missing = [](const Condition& one) { return one.standing == Standing::Missing; };
+    const auto missing = [](const Condition& one) { return one.status == Status::Missing; };
     if (taken && taken->refused_by && std::ranges::none_of(needs, missing)) {
         needs.push_back({.need = Need::VoteIsGranted,
                          .which = Case::WillRefuse,
-                         .standing = Standing::Missing,
+                         .status = Status::Missing,
                          .node = voter,
                          .peer = candidate,
                          .term = candidate_node.current_term,
@@ -163,7 +163,7 @@ std::vector<Condition> needs_of_vote(const sim::World& world, NodeId voter, Node
     }
     if (refused && std::ranges::none_of(needs, missing)) { // the voter has changed since
         needs.push_back({.need = Need::VoteIsGranted,
-                         .standing = Standing::Missing,
+                         .status = Status::Missing,
                          .node = voter,
                          .peer = candidate,
                          .term = candidate_node.current_term});

@@ -3,16 +3,16 @@
 #include <algorithm>
 #include <iterator>
 
-#include "raft/why/acts.h"
-#include "raft/why/event_behind.h"
+#include "raft/why/causing_inputs.h"
 #include "raft/why/outages.h"
+#include "raft/why/sending_event.h"
 #include "raft/why/variation.h"
 
 namespace why {
 namespace {
 
+using history::Record;
 using sim::ClientEvent;
-using sim::Record;
 
 bool may_delay_answer(const sim::Input& input) {
     return is_fault_or_timing(input) ||
@@ -23,14 +23,14 @@ bool may_delay_answer(const sim::Input& input) {
 // earlier fault may have been enough as well, but this is what happened to the request.
 std::uint64_t stop_of_asked(const Past& past, std::uint64_t before, std::uint64_t asked, raft::ClientId client) {
     std::uint64_t stop = 0;
-    past.back_from(before, [&](const sim::RecordedEvent& one) {
+    past.scan_backward(before, [&](const history::RecordedEvent& one) {
         const Record& record = one.record;
-        if (!is_about<raft::ClientRequest>(record) || record.client != client) return one.number() <= asked;
+        if (!has_body<raft::ClientRequest>(record) || record.client != client) return one.number() <= asked;
         if (record.is(sim::MessageEvent::Kind::Lost) && one.page.lost_by(record) == sim::LostBy::Stopped)
             stop = last_stop(past, one.number(), record.node);
         const std::uint64_t paused =
             record.is(sim::MessageEvent::Kind::Sent) ? lasting_stop(past, before, record.peer) : 0;
-        const std::optional<sim::RecordedEvent> pause = past.find(paused);
+        const std::optional<history::RecordedEvent> pause = past.find(paused);
         if (pause && pause->record.at <= one.page.due_of(record)) stop = paused;
         return one.number() <= asked;
     });
@@ -39,9 +39,9 @@ std::uint64_t stop_of_asked(const Past& past, std::uint64_t before, std::uint64_
 
 } // namespace
 
-std::vector<std::uint64_t> reasons_for_no_answer(const sim::Run& run, sim::BranchId branch, const Past& past,
-                                                 const sim::RecordedEvent& event) {
-    const std::optional<sim::RecordedEvent> asked = past.find(event.cause());
+std::vector<std::uint64_t> reasons_for_no_answer(const history::Run& run, history::BranchId branch, const Past& past,
+                                                 const history::RecordedEvent& event) {
+    const std::optional<history::RecordedEvent> asked = past.find(event.cause());
     // Its own asking is the cause only where nothing came since.
     if (event.record.kind != Record::Kind::Client || !asked || asked->record.kind != Record::Kind::Client) return {};
     const ClientEvent done = event.page.client_of(event.record);
@@ -49,27 +49,27 @@ std::vector<std::uint64_t> reasons_for_no_answer(const sim::Run& run, sim::Branc
         return one.client == done.client && one.request == done.request;
     };
     const auto happens = [=](const sim::TraceEvent& one) {
-        const auto* client = std::get_if<ClientEvent>(&one.what);
+        const auto* client = std::get_if<ClientEvent>(&one.payload);
         return client != nullptr && is_same(*client) && client->kind == done.kind;
     };
     const auto hears = [=](const sim::TraceEvent& one) {
-        const auto* client = std::get_if<ClientEvent>(&one.what);
+        const auto* client = std::get_if<ClientEvent>(&one.payload);
         return client != nullptr && is_same(*client) &&
                (client->kind == ClientEvent::Kind::Done || client->kind == ClientEvent::Kind::Redirected);
     };
     const sim::Time since = asked->record.at;
-    const ActSearch search{.place = {branch, event.record.at},
-                           .happens = happens,
-                           .not_before = since,
-                           .may_be_behind = may_delay_answer,
-                           .since = since,
-                           .comes_too_late = hears};
-    std::vector<std::uint64_t> reasons = find_acts_and_faults(run, past, search, since);
+    const InputSearch search{.position = {branch, event.record.at},
+                             .matches = happens,
+                             .not_before = since,
+                             .may_be_cause = may_delay_answer,
+                             .since = since,
+                             .preempts = hears};
+    std::vector<std::uint64_t> reasons = find_causing_inputs_and_faults(run, past, search, since);
     std::ranges::copy(find_causing_settings(run, past, search, reasons), std::back_inserter(reasons));
     const std::uint64_t stop = stop_of_asked(past, event.number(), asked->number(), done.client);
     if (stop != 0 && std::ranges::count(reasons, stop) == 0) reasons.push_back(stop);
-    past.back_from(event.number(), [&](const sim::RecordedEvent& one) {
-        const bool of_client = is_about<raft::ClientRequest>(one.record) || is_about<raft::ClientReply>(one.record);
+    past.scan_backward(event.number(), [&](const history::RecordedEvent& one) {
+        const bool of_client = has_body<raft::ClientRequest>(one.record) || has_body<raft::ClientReply>(one.record);
         const bool lost = one.record.is(sim::MessageEvent::Kind::Lost) && of_client &&
                           one.record.client == done.client && one.page.lost_by(one.record) == sim::LostBy::Chance;
         if (lost) reasons.push_back(one.number());

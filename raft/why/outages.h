@@ -1,5 +1,5 @@
-// What kept messages between two nodes away for a while: a link was cut or lost everything, a node was stopped or
-// paused.
+// Finds outages that interrupted the messages between two nodes: a link was cut or dropped everything, or a node was
+// stopped or paused.
 #pragma once
 
 #include <cstdint>
@@ -9,42 +9,45 @@
 
 namespace why {
 
-// The numbers of the events by which it began and ended.
+// The numbers of the events that began and ended an outage.
 struct Outage {
     std::uint64_t begin = 0;
     std::uint64_t end = 0;
 };
 
-// The last outages on the way of a message to a node that were over when it came through; at most one of each kind.
-// `delivery`: the event of its delivery.
-std::vector<Outage> outages_before(const Past& past, const sim::RecordedEvent& delivery);
+// Returns the last outages on a message's path that had ended by the time it got through, at most one of each kind.
+// `delivery` is the event of its delivery.
+std::vector<Outage> outages_before(const Past& past, const history::RecordedEvent& delivery);
 
-// Did the outage keep a message away, although there had been reason for one since the event with this number?
-bool kept_away(const Past& past, const sim::RecordedEvent& delivery, const Outage& outage, std::uint64_t since);
+// Returns whether the outage blocked a message that had been due since the event numbered `since`.
+bool blocked_message(const Past& past, const history::RecordedEvent& delivery, const Outage& outage,
+                     std::uint64_t since);
 
-// The number of the newest event before another one by which the node was killed or paused; 0: there is none.
+// Returns the number of the newest event before `before` that killed or paused the node, or 0 if there is none.
 std::uint64_t last_stop(const Past& past, std::uint64_t before, raft::NodeId node);
 
-// The same, if the node has not worked again since.
+// Like last_stop, but returns 0 if the node has come back since.
 std::uint64_t lasting_stop(const Past& past, std::uint64_t before, raft::NodeId node);
 
-// The number of the act that cut the way from one node to the other, if it is still cut; 0: it is not.
+// Returns the event number of the input that cut the link from `from` to `to`, or 0 if the link is not cut.
 std::uint64_t lasting_cut(const Past& past, std::uint64_t before, raft::NodeId from, raft::NodeId to);
 
-// What the node does may be done once more, because a crash had undone it. The number of the event by which the node
-// crashed last, if that undid anything; else 0.
-std::uint64_t crash_behind(const Past& past, const sim::RecordedEvent& event);
+// A node may repeat something because a crash undid it. Returns the number of the node's last crash if that crash undid
+// anything, or 0.
+std::uint64_t causing_crash(const Past& past, const history::RecordedEvent& event);
 
-// For a message that was lost by chance: the number of the event by which its link came to lose messages; else 0.
-std::uint64_t loss_behind(const Past& past, const sim::RecordedEvent& event);
+// For a message that was lost at random, returns the number of the event that made its link lossy. Otherwise returns 0.
+std::uint64_t causing_loss(const Past& past, const history::RecordedEvent& event);
 
-// For the restart of a node, or its resuming: the number of the event that had stopped it. 0: it is another event.
-std::uint64_t stop_before(const Past& past, const sim::RecordedEvent& event);
+// For a restart or resume, returns the number of the event that had stopped the node. Otherwise returns 0.
+std::uint64_t stop_before(const Past& past, const history::RecordedEvent& event);
 
-// The other way round: for an act that stopped a node, the number of the next one that let it work again; else 0.
-std::uint64_t end_of_stop(const Past& past, const sim::RecordedEvent& event);
+// For an input that stopped a node, returns the number of the next event that restarted or resumed it. Otherwise
+// returns 0.
+std::uint64_t end_of_stop(const Past& past, const history::RecordedEvent& event);
 
-// A node that is resumed does at once what it missed. If the node did this then, the number of its resuming; else 0.
-std::uint64_t resume_behind(const Past& past, const sim::RecordedEvent& event);
+// A resumed node immediately catches up on what it missed. If this event was part of that, returns the number of the
+// resume event. Otherwise returns 0.
+std::uint64_t causing_resume(const Past& past, const history::RecordedEvent& event);
 
 } // namespace why

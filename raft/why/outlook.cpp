@@ -6,9 +6,8 @@
 #include <utility>
 
 #include "raft/history/replay.h"
-#include "raft/sim/commitment.h"
-#include "raft/sim/log_of.h"
-#include "raft/why/log_place.h"
+#include "raft/sim/logs.h"
+#include "raft/why/log_comparison.h"
 #include "raft/why/needs_of_elections.h"
 #include "raft/why/needs_of_entries.h"
 #include "raft/why/present_leader.h"
@@ -20,7 +19,7 @@ namespace {
 using Needs = std::vector<Condition>;
 
 bool is_missing(const Condition& condition) {
-    return condition.standing == Standing::Missing;
+    return condition.status == Status::Missing;
 }
 
 // True if a vote is only missing in this term.
@@ -101,7 +100,7 @@ bool is_missed(NodeId node, const Outlook& outlook) {
 // The condition is missing now, and not when the run has gone on.
 void resolve(Condition& condition) {
     if (condition.need == Need::HeldByMajority) {
-        condition.standing = Standing::Waits; // it still matters then, and is met
+        condition.status = Status::Waits; // it still matters then, and is met
     } else {
         condition.resolves = true;
     }
@@ -125,14 +124,14 @@ std::vector<Condition> missing_later(const Claim& claim, const sim::World& now, 
             return entry->index <= log.last_index() ? log.term_at(entry->index) : 0;
         };
         if (term_in(later) != term_in(now)) {
-            Needs needs{{.need = Need::StaysInLog, .standing = Standing::Missing, .node = entry->node}};
+            Needs needs{{.need = Need::StaysInLog, .status = Status::Missing, .node = entry->node}};
             const raft::Entry& lost = sim::log_of(now.servers[entry->node]).at(entry->index);
             const raft::Log* committed = sim::Commitments(later).log(); // where the client's next try may be
             const sim::EntryId same =
                 committed == nullptr ? sim::EntryId{} : committed_request(later, *committed, lost);
             if (same.index != 0) {
                 needs.push_back({.need = Need::RequestIsNew,
-                                 .standing = Standing::Missing,
+                                 .status = Status::Missing,
                                  .other_term = same.term,
                                  .index = same.index});
             }
@@ -143,16 +142,16 @@ std::vector<Condition> missing_later(const Claim& claim, const sim::World& now, 
         const sim::Client& client = *sim::find_client(later, answered->client);
         const raft::RequestNumber request = sim::find_client(now, answered->client)->request;
         if (client.request != request) { // the client has gone on to another one
-            const auto past = std::ranges::find(client.recent.past, request, &sim::Client::Past::request);
+            const auto past = std::ranges::find(client.recent.past, request, &sim::Client::PastRequest::request);
             if (past == client.recent.past.end()) return {};
             const bool failed = past->state == sim::Client::State::Failed;
             return {{.need = failed ? Need::RequestAccepted : Need::StillAsks,
-                     .standing = Standing::Missing,
+                     .status = Status::Missing,
                      .due = past->ended}};
         }
     }
-    if (std::holds_alternative<HasVote>(claim) && !makes_sense(claim, later)) {
-        return {{.need = Need::ChangeIsWanted, .standing = Standing::Missing, .node = *present_leader(now)}};
+    if (std::holds_alternative<HasVote>(claim) && !is_applicable(claim, later)) {
+        return {{.need = Need::ChangeIsWanted, .status = Status::Missing, .node = *present_leader(now)}};
     }
     const auto leader = running_leader(later);
     if (const auto behind = leader ? node_to_catch_up(claim, later) : std::nullopt) {
@@ -160,20 +159,21 @@ std::vector<Condition> missing_later(const Claim& claim, const sim::World& now, 
         const raft::Log& after = later.servers[*leader].node.log;
         const sim::EntryId last{before.last_index(), before.last_term()};
         const bool gets_all = sim::holds(sim::log_of(later.servers[*behind]), last);
-        const bool goes_on = reaches(later.servers[*leader].node, *behind) &&
-                             std::ranges::any_of(later.clients, [](const sim::Client& one) { return one.load.on(); });
+        const bool goes_on =
+            replicates_to(later.servers[*leader].node, *behind) &&
+            std::ranges::any_of(later.clients, [](const sim::Client& one) { return one.load.is_active(); });
         if (gets_all && goes_on && after.last_index() > last.index && leader == running_leader(now)) {
-            return {{.need = Need::NoNewEntries, .standing = Standing::Missing, .node = *behind, .peer = *leader}};
+            return {{.need = Need::NoNewEntries, .status = Status::Missing, .node = *behind, .peer = *leader}};
         }
     }
     std::vector<Condition> conditions;
-    if (makes_sense(claim, later) && !is_true(claim, later)) conditions = conditions_of(claim, later);
+    if (is_applicable(claim, later) && !is_true(claim, later)) conditions = conditions_of(claim, later);
     // The last refusal may have had another reason.
     if (const auto* votes = std::get_if<VotesFor>(&claim);
-        votes != nullptr && !later.config.options.switched_off.contains(raft::Rule::VoteOnlyIfUpToDate) &&
+        votes != nullptr && !later.config.options.disabled_rules.contains(raft::Rule::VoteOnlyIfUpToDate) &&
         more_up_to_date(sim::log_of(later.servers[votes->node]), sim::log_of(later.servers[votes->candidate]))) {
         conditions.push_back({.need = Need::CandidateUpToDate,
-                              .standing = Standing::Missing,
+                              .status = Status::Missing,
                               .node = votes->node,
                               .peer = votes->candidate});
     }
@@ -194,11 +194,8 @@ std::optional<Condition> end_of_leader(const Course& course, const sim::World& n
     const auto leader = running_leader(now);
     const sim::Time at = leader ? course.stepped_down(*leader) : sim::kNever;
     if (at == sim::kNever) return std::nullopt;
-    return Condition{.need = Need::LeaderChanges,
-                     .which = Case::StepsDown,
-                     .standing = Standing::Missing,
-                     .node = *leader,
-                     .due = at};
+    return Condition{
+        .need = Need::LeaderChanges, .which = Case::StepsDown, .status = Status::Missing, .node = *leader, .due = at};
 }
 
 // True if the condition waits for what the present leader sends or takes, or for the answers to that.
@@ -206,12 +203,12 @@ bool waits_for_leader(const Condition& one) {
     const bool sends = one.need == Need::EntriesCome || one.need == Need::PreviousMatches ||
                        one.need == Need::HearsFromLeader || one.need == Need::StoredByMajority ||
                        one.need == Need::MajorityAnswered || one.need == Need::RequestIsTaken;
-    return sends && one.standing == Standing::Waits;
+    return sends && one.status == Status::Waits;
 }
 
 // What is said to be missing if nothing else explains why the claim has not become true.
 Condition hindered_by(const Course& course, const Claim& claim, bool led) {
-    Condition hindered{.need = Need::ComesByItself, .standing = Standing::Missing};
+    Condition hindered{.need = Need::ComesByItself, .status = Status::Missing};
     if (const auto* leads = std::get_if<Leads>(&claim)) {
         hindered.node = leads->node;
         hindered.elections = course.of(leads->node);
@@ -233,14 +230,15 @@ Condition hindered_by(const Course& course, const Claim& claim, bool led) {
 
 } // namespace
 
-std::optional<Outlook> outlook_of(const sim::Run& run, sim::Place place, const Claim& claim, std::uint64_t most) {
-    const sim::World world = sim::replay(run, place).world();
-    if (world.config.pace == sim::Pace::ByHand || world.config.told) return std::nullopt;
+std::optional<Outlook> outlook_of(const history::Run& run, history::BranchTime position, const Claim& claim,
+                                  std::uint64_t most) {
+    const sim::World world = history::replay(run, position).world();
+    if (world.config.time_mode == sim::TimeMode::Manual || world.config.imported) return std::nullopt;
     const std::optional<Goal> goal = Goal::of(claim, world);
     if (!goal) return std::nullopt;
-    const Variation nothing_more{.keep = run.line(place.branch).count_until(place.at)};
-    Trial trial(run, place.branch, nothing_more, *goal, place.at, place.at + kTried);
-    if (!trial.look(most)) return std::nullopt;
+    const Variation nothing_more{.keep = run.inputs(position.branch).count_until(position.at)};
+    Trial trial(run, position.branch, nothing_more, *goal, position.at, position.at + kTrialDuration);
+    if (!trial.advance(most)) return std::nullopt;
     return outlook_after(trial, claim, world);
 }
 
@@ -286,8 +284,8 @@ void settle(std::vector<Condition>& conditions, const Outlook& outlook) {
         if (first == conditions.end() || outlook.new_leader == raft::kNobody) return;
         first->resolves = true;
         conditions.erase(std::next(first), conditions.end());
-        if (outlook.deposed) conditions.emplace_back(*outlook.deposed).standing = Standing::Waits;
-        conditions.push_back({.need = Need::LeaderChanges, .standing = Standing::Waits, .peer = outlook.new_leader});
+        if (outlook.deposed) conditions.emplace_back(*outlook.deposed).status = Status::Waits;
+        conditions.push_back({.need = Need::LeaderChanges, .status = Status::Waits, .peer = outlook.new_leader});
         return;
     }
     const bool new_reason = outlook.new_leader != raft::kNobody && !outlook.missing.empty();

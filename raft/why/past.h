@@ -1,4 +1,4 @@
-// The events before some time, searched from the newest to the oldest.
+// A range of past events, searched from newest to oldest.
 #pragma once
 
 #include <algorithm>
@@ -11,38 +11,38 @@ namespace why {
 class Past {
   public:
     // The events from `earliest` up to and including `last`.
-    Past(const sim::History& history, sim::Time last, sim::Time earliest)
+    Past(const history::History& history, sim::Time last, sim::Time earliest)
         : history_(history),
           earliest_(std::min(earliest, last)),
           first_(history.first_event_at(earliest_)),
           end_(history.first_event_at(last + 1)) {}
 
     // The event with this number; nullopt if it is outside this range of time.
-    std::optional<sim::RecordedEvent> find(std::uint64_t number) const {
+    std::optional<history::RecordedEvent> find(std::uint64_t number) const {
         if (number < first_ || number >= end_) return std::nullopt;
         return history_.event(number);
     }
 
-    // Calls `look(event)` for the events before `number`, the newest first, until it returns true.
-    template <class Look>
-    void back_from(std::uint64_t number, Look look) const {
+    // Calls `visit(event)` for the events before `number`, newest first, until it returns true.
+    template <class Visitor>
+    void scan_backward(std::uint64_t number, Visitor visit) const {
         number = std::min(number, end_);
         if (number <= first_) return;
-        const sim::EventRange events(history_, first_, number);
+        const history::EventRange events(history_, first_, number);
         for (auto event = events.end(); event != events.begin();) {
-            if (look(*--event)) return;
+            if (visit(*--event)) return;
         }
     }
 
-    // The number of the newest event; 0: there is none.
+    // Returns the number of the newest event, or 0 if there is none.
     std::uint64_t last_number() const { return end_ - 1; }
 
     sim::Time earliest() const { return earliest_; }
     const sim::Timing& timing_at(sim::Time at) const { return history_.outline().timing_at(at); }
-    const sim::History& history() const { return history_; }
+    const history::History& history() const { return history_; }
 
   private:
-    const sim::History& history_;
+    const history::History& history_;
     sim::Time earliest_;
     std::uint64_t first_;
     std::uint64_t end_; // the number after the newest event

@@ -5,7 +5,7 @@
 #include <utility>
 #include <variant>
 
-#include "raft/sim/silence.h"
+#include "raft/sim/world.h"
 #include "raft/why/coming_votes.h"
 #include "raft/why/missing_vote.h"
 #include "raft/why/needs_of_members.h"
@@ -17,10 +17,10 @@ namespace {
 // Until when a node shows whether it stands by itself: its timer has run out, which takes long on a slow clock, or some
 // leader has started it anew.
 sim::Time until_it_shows(const sim::Server& server, const sim::World& world) {
-    const sim::Time two_timeouts = world.now + 2 * world.config.timing.election.most;
+    const sim::Time two_timeouts = world.now + 2 * world.config.timing.election.max;
     const bool waits = server.up && !server.paused && server.timer == raft::Timer::Election;
     if (!waits || server.timer_due == sim::kNever) return two_timeouts;
-    const sim::Time asking = sim::until_clock(server, world.config.timing.election.most); // it may ask first
+    const sim::Time asking = sim::from_node_time(server, world.config.timing.election.max); // it may ask first
     return std::max(two_timeouts, server.timer_due + asking);
 }
 
@@ -33,8 +33,8 @@ struct PreVoteRefusals {
             of[server.node.id] = server.node.pre_votes.refused;
     }
     void operator()(const sim::World&, const sim::TraceEvent& event) {
-        const auto* acted = std::get_if<sim::NodeActed>(&event.what);
-        const bool refused = acted != nullptr && acted->event.kind == raft::NodeEventKind::CountsPreRefusal;
+        const auto* acted = std::get_if<sim::NodeActed>(&event.payload);
+        const bool refused = acted != nullptr && acted->event.kind == raft::NodeEventKind::CountsPreVoteRefusal;
         if (refused) of[event.node].insert(acted->event.peer);
     }
 };
@@ -48,10 +48,10 @@ PlayedElection finish(PlayedElection played, raft::NodeId node) {
     // The votes come from the messages: a node forgets them when it becomes the leader.
     const auto count = [&](const sim::World&, const sim::TraceEvent& event) {
         // It may hear of a later term at the same moment, and step down.
-        const auto* acted = std::get_if<sim::NodeActed>(&event.what);
+        const auto* acted = std::get_if<sim::NodeActed>(&event.payload);
         const bool wins = acted != nullptr && acted->event.kind == raft::NodeEventKind::BecomesLeader;
         if (wins && event.node == node) played.won = true;
-        const auto* way = std::get_if<sim::MessageEvent>(&event.what);
+        const auto* way = std::get_if<sim::MessageEvent>(&event.payload);
         if (way == nullptr || way->kind != sim::MessageEvent::Kind::Delivered) return;
         const raft::Message& message = way->in_flight.message;
         const auto* reply = std::get_if<raft::RequestVoteReply>(&message.body);
@@ -86,11 +86,11 @@ bool stands_after_asking(PlayedElection& played, raft::NodeId node) {
     played.candidate = server.node; // as it asks
     bool asks = true;
     const auto look = [&](const sim::World&, const sim::TraceEvent& event) {
-        const auto* way = std::get_if<sim::MessageEvent>(&event.what);
+        const auto* way = std::get_if<sim::MessageEvent>(&event.payload);
         if (way == nullptr || way->kind != sim::MessageEvent::Kind::Delivered) return;
         const raft::Message& message = way->in_flight.message;
         const auto* reply = std::get_if<raft::RequestPreVoteReply>(&message.body);
-        if (reply == nullptr || message.to != node || reply->asked_in != played.candidate.current_term) return;
+        if (reply == nullptr || message.to != node || reply->request_term != played.candidate.current_term) return;
         if (!reply->vote_granted) {
             played.refusals.push_back({message.from, reply->refused_by});
         } else if (asks) {
@@ -104,7 +104,7 @@ bool stands_after_asking(PlayedElection& played, raft::NodeId node) {
         const sim::Time next = sim::next_due(played.world);
         // When its timer runs out it asks again, which is another question.
         if (next == sim::kNever || next >= std::min(until, server.timer_due)) break;
-        asks = asks && asks_for_pre_votes(server.node); // not any more when it hears a leader
+        asks = asks && is_pre_candidate(server.node); // not any more when it hears a leader
         sim::advance(played.world, next, look);
     }
     return server.node.role != raft::Role::Follower;
@@ -113,10 +113,10 @@ bool stands_after_asking(PlayedElection& played, raft::NodeId node) {
 } // namespace
 
 std::optional<PlayedElection> play_election(const sim::World& world, raft::NodeId node) {
-    if (world.config.options.switched_off.contains(raft::Rule::StartElectionOnTimeout)) return std::nullopt;
+    if (world.config.options.disabled_rules.contains(raft::Rule::StartElectionOnTimeout)) return std::nullopt;
     PlayedElection played{.world = world, .candidate = {}, .votes = {}, .refusals = {}};
     sim::apply(played.world, sim::FireTimer{node});
-    if (asks_for_pre_votes(played.world.servers[node].node)) {
+    if (is_pre_candidate(played.world.servers[node].node)) {
         if (!stands_after_asking(played, node)) return played;
         played.refusals.clear();
     }
@@ -160,8 +160,8 @@ NextCandidacy next_candidacy(const sim::World& world, raft::NodeId node) {
     PreVoteRefusals refusals(world);
     const auto look = [&](const sim::World& then, const sim::TraceEvent& event) {
         refusals(then, event);
-        asked = asked || (event.node == node && std::holds_alternative<sim::TimerFiredEvent>(event.what));
-        const auto* way = std::get_if<sim::MessageEvent>(&event.what);
+        asked = asked || (event.node == node && std::holds_alternative<sim::TimerFiredEvent>(event.payload));
+        const auto* way = std::get_if<sim::MessageEvent>(&event.payload);
         if (way == nullptr || event.node != node || way->kind != sim::MessageEvent::Kind::Delivered) return;
         const raft::Message& message = way->in_flight.message;
         if (std::holds_alternative<raft::TimeoutNow>(message.body)) told_by = message.from;
@@ -183,7 +183,7 @@ NextCandidacy next_candidacy(const sim::World& world, raft::NodeId node) {
             next.refusers = refusals.of[node];
             return next;
         }
-        const bool asks = asks_for_pre_votes(server.node);
+        const bool asks = is_pre_candidate(server.node);
         const raft::Term term = server.node.current_term;
         sim::advance(played, then, look);
         if (asks && server.node.current_term > term && server.node.voted_for != node &&
@@ -199,7 +199,7 @@ NextCandidacy next_candidacy(const sim::World& world, raft::NodeId node) {
             next.leader = heard;
         }
     }
-    const bool told = server.recent.told_in == server.node.current_term;
+    const bool told = server.recent.transfer_term == server.node.current_term;
     return {.at = played.now, .told_by = told ? told_by : raft::kNobody, .refusers = refusals.of[node]};
 }
 
@@ -210,7 +210,7 @@ std::optional<sim::RecentRequest> played_request(const sim::World& world, const 
     if (!request) return std::nullopt;
     const sim::Timing& timing = world.config.timing;
     const sim::Time arrives = request->due == sim::kNever ? world.now : request->due;
-    const sim::Time until = arrives + timing.latency.most + timing.disk + timing.election.most;
+    const sim::Time until = arrives + timing.latency.max + timing.disk + timing.election.max;
     // It may have taken no notice of an earlier copy.
     played.servers[voter].recent.requests[candidate.id] = {};
     while (request_of(played, candidate, voter) == nullptr) {

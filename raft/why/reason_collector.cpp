@@ -4,63 +4,64 @@
 #include <iterator>
 
 #include "raft/history/replay.h"
-#include "raft/why/event_behind.h"
 #include "raft/why/outages.h"
+#include "raft/why/sending_event.h"
 #include "raft/why/silence.h"
 #include "raft/why/variation.h"
 
 namespace why {
 
+using history::Record;
 using raft::NodeEventKind;
-using sim::Record;
 
 namespace {
 
-// Of more, only the newest are followed.
-constexpr std::size_t kMostEntries = 3;
+// If an event covers more entries, only the newest are followed.
+constexpr std::size_t kMaxEntries = 3;
 
 bool commits(const Record& record, raft::NodeId node, raft::Index index) {
-    const bool deed = record.is(NodeEventKind::Commits) || record.is(NodeEventKind::LearnsCommit) ||
-                      record.is(NodeEventKind::InstallsSnapshot);
-    return deed && record.node == node && record.first <= index && index <= record.last;
+    const bool is_commit = record.is(NodeEventKind::Commits) || record.is(NodeEventKind::LearnsCommit) ||
+                           record.is(NodeEventKind::InstallsSnapshot);
+    return is_commit && record.node == node && record.first <= index && index <= record.last;
 }
 
 } // namespace
 
-// For the acts since then without which this event would not have happened.
-ActSearch ReasonCollector::search_for(sim::Time since, std::function<bool(const sim::Input&)> may_be_behind) const {
-    const bool any_term = !record_.is(NodeEventKind::AppendsRequest); // a later leader has other reasons to append
-    const auto happens = [this, any_term](const sim::TraceEvent& event) {
-        const auto* acted = std::get_if<sim::NodeActed>(&event.what);
-        const bool of_peer = record_.is(NodeEventKind::GrantsVote) || record_.is(NodeEventKind::RefusesVote) ||
-                             record_.is(NodeEventKind::RedirectsClient);
-        if (acted == nullptr || (of_peer && acted->event.peer != record_.peer)) return false;
-        return event.node == record_.node && acted->event.kind == deed_.kind &&
-               (any_term || acted->event.term == record_.term) && acted->event.by.rule == deed_.by.rule &&
-               acted->event.entry.client == deed_.entry.client && acted->event.entry.request == deed_.entry.request;
+// Returns a search for the inputs after `since` without which this event would not have happened.
+InputSearch ReasonCollector::search_for(sim::Time since, std::function<bool(const sim::Input&)> may_be_cause) const {
+    const bool any_term = !record_.is(NodeEventKind::AppendsRequest); // A later leader has other reasons to append.
+    const auto is_same_event = [this, any_term](const sim::TraceEvent& event) {
+        const auto* acted = std::get_if<sim::NodeActed>(&event.payload);
+        const bool peer_matters = record_.is(NodeEventKind::GrantsVote) || record_.is(NodeEventKind::RefusesVote) ||
+                                  record_.is(NodeEventKind::RedirectsClient);
+        if (acted == nullptr || (peer_matters && acted->event.peer != record_.peer)) return false;
+        return event.node == record_.node && acted->event.kind == node_event_.kind &&
+               (any_term || acted->event.term == record_.term) && acted->event.reason.rule == node_event_.reason.rule &&
+               acted->event.entry.client == node_event_.entry.client &&
+               acted->event.entry.request == node_event_.entry.request;
     };
-    return {.place = {branch_, record_.at},
-            .happens = happens,
+    return {.position = {branch_, record_.at},
+            .matches = is_same_event,
             .not_before = since,
-            .may_be_behind = std::move(may_be_behind),
+            .may_be_cause = std::move(may_be_cause),
             .since = since};
 }
 
-// Adds the faults since then without which this event would not have happened, and earlier ones that still lasted at
-// `moment`.
+// Adds the faults after `since` without which this event would not have happened, and earlier faults that still lasted
+// at `moment`.
 void ReasonCollector::add_faults(sim::Time since, sim::Time moment,
-                                 std::function<bool(const sim::Input&)> may_be_behind) {
-    const ActSearch search = search_for(since, std::move(may_be_behind));
-    const std::vector<std::uint64_t> found = find_acts_and_faults(run_, past_, search, moment);
-    add_acts(found);
-    add_acts(find_causing_settings(run_, past_, search, found));
+                                 std::function<bool(const sim::Input&)> may_be_cause) {
+    const InputSearch search = search_for(since, std::move(may_be_cause));
+    const std::vector<std::uint64_t> found = find_causing_inputs_and_faults(run_, past_, search, moment);
+    add_all(found);
+    add_all(find_causing_settings(run_, past_, search, found));
 }
 
-sim::Time ReasonCollector::begin_of_leadership() const {
+sim::Time ReasonCollector::leadership_start() const {
     sim::Time begin = 0;
-    past_.back_from(number_, [&](const sim::RecordedEvent& before) {
-        const bool wins = before.record.is(NodeEventKind::BecomesLeader) && before.record.node == record_.node;
-        if (wins) begin = before.record.at;
+    past_.scan_backward(number_, [&](const history::RecordedEvent& earlier) {
+        const bool wins = earlier.record.is(NodeEventKind::BecomesLeader) && earlier.record.node == record_.node;
+        if (wins) begin = earlier.record.at;
         return wins;
     });
     return begin;
@@ -68,105 +69,107 @@ sim::Time ReasonCollector::begin_of_leadership() const {
 
 void ReasonCollector::add_commit(raft::NodeId node, raft::Index index) {
     if (node >= raft::kMaxNodes) return;
-    add_newest(index, [=](const Record& one) { return commits(one, node, index); });
+    add_newest(index, [=](const Record& record) { return commits(record, node, index); });
 }
 
-// Adds the restart by which the node forgot that this entry is committed, if it had known that.
-void ReasonCollector::add_forgetting(raft::Index index) {
+// Adds the restart that made the node forget that this entry is committed, if it had known that.
+void ReasonCollector::add_restart_that_lost_commit(raft::Index index) {
     const std::uint64_t stop = last_stop(past_, number_, record_.node);
-    past_.back_from(stop, [&](const sim::RecordedEvent& before) {
-        const bool knew = commits(before.record, record_.node, index);
+    past_.scan_backward(stop, [&](const history::RecordedEvent& earlier) {
+        const bool knew = commits(earlier.record, record_.node, index);
         if (knew) {
-            add_newest(0,
-                       [this](const Record& one) { return one.is_taken<sim::Restart>() && one.node == record_.node; });
+            add_newest(0, [this](const Record& record) {
+                return record.is_input<sim::Restart>() && record.node == record_.node;
+            });
         }
         return knew;
     });
 }
 
-// Adds how the node got the snapshot that the event is about.
+// Adds the event in which the node took or installed the snapshot that this event refers to.
 void ReasonCollector::add_snapshot(raft::NodeId node) {
-    add_newest(0, [=, last = record_.last](const Record& one) {
-        const bool gets = one.is(NodeEventKind::TakesSnapshot) || one.is(NodeEventKind::InstallsSnapshot);
-        return gets && one.node == node && one.last == last;
+    add_newest(0, [=, last = record_.last](const Record& record) {
+        const bool obtains = record.is(NodeEventKind::TakesSnapshot) || record.is(NodeEventKind::InstallsSnapshot);
+        return obtains && record.node == node && record.last == last;
     });
 }
 
-// Whom the node counted before this event.
+// Returns the members of the node's configuration just before this event.
 raft::NodeSet ReasonCollector::members_before() const {
-    if (run_.config().told) return raft::NodeSet::first(raft::kMaxNodes); // its configuration is not known at all times
-    const sim::Cursor before = sim::replay_before(run_, {branch_, record_.at});
+    // An imported trace does not always report the configuration.
+    if (run_.config().imported) return raft::NodeSet::first(raft::kMaxNodes);
+    const sim::Cursor before = history::replay_before(run_, {branch_, record_.at});
     const raft::Configuration& configuration = before.world().servers[record_.node].node.configuration;
-    return configuration.members.and_also(configuration.old_members);
+    return configuration.members.union_with(configuration.old_members);
 }
 
-// Adds how the leader that sent the message came to lead. Two logs differ only where the leader changed.
+// Adds the election of the leader that sent the message. Two logs can only diverge where the leader changed.
 void ReasonCollector::add_election_of_sender() {
-    add_newest(0, [=, peer = record_.peer, term = record_.term](const Record& one) {
-        return one.is(NodeEventKind::BecomesLeader) && one.node == peer && one.term == term;
+    add_newest(0, [=, peer = record_.peer, term = record_.term](const Record& record) {
+        return record.is(NodeEventKind::BecomesLeader) && record.node == peer && record.term == term;
     });
 }
 
-// Adds the acts without which the leader would have committed the entry at least a heartbeat earlier.
-void ReasonCollector::add_delay_of_copies() {
+// Adds the inputs without which the leader would have committed the entry at least one heartbeat interval earlier.
+void ReasonCollector::add_replication_delay() {
     const sim::Time heartbeat = past_.timing_at(record_.at).heartbeat;
     sim::Time begin = record_.at;
-    past_.back_from(number_, [&](const sim::RecordedEvent& before) {
+    past_.scan_backward(number_, [&](const history::RecordedEvent& earlier) {
         const bool appends =
-            before.record.is(NodeEventKind::AppendsRequest) && takes_in(before.record, record_.node, record_.last);
-        if (appends) begin = before.record.at;
-        return appends || before.record.is(NodeEventKind::BecomesLeader);
+            earlier.record.is(NodeEventKind::AppendsRequest) && adds_entry(earlier.record, record_.node, record_.last);
+        if (appends) begin = earlier.record.at;
+        return appends || earlier.record.is(NodeEventKind::BecomesLeader);
     });
     if (record_.at - begin <= 2 * heartbeat) return;
     const auto commits_before = [this](const sim::TraceEvent& event, sim::Time before) {
-        const auto* acted = std::get_if<sim::NodeActed>(&event.what);
+        const auto* acted = std::get_if<sim::NodeActed>(&event.payload);
         return acted != nullptr && acted->event.kind == NodeEventKind::Commits && event.node == record_.node &&
                acted->event.index >= record_.last && event.at < before;
     };
-    ActSearch search = search_for(begin, is_fault_or_timing);
-    search.happens = [=](const sim::TraceEvent& event) { return commits_before(event, sim::kNever); };
-    search.comes_too_late = [=, at = record_.at](const sim::TraceEvent& event) {
+    InputSearch search = search_for(begin, is_fault_or_timing);
+    search.matches = [=](const sim::TraceEvent& event) { return commits_before(event, sim::kNever); };
+    search.preempts = [=, at = record_.at](const sim::TraceEvent& event) {
         return commits_before(event, at - heartbeat);
     };
-    add_acts(find_acts_and_faults(run_, past_, search, begin));
+    add_all(find_causing_inputs_and_faults(run_, past_, search, begin));
 }
 
-// Of the entries that the event is about: the one whose history is followed or, if that is not among them, the newest.
+// Returns the followed entry if this event covers it, and otherwise the newest entries that the event covers.
 std::vector<raft::Index> ReasonCollector::followed_entries() const {
-    if (record_.first <= about_ && about_ <= record_.last) return {about_};
+    if (record_.first <= entry_index_ && entry_index_ <= record_.last) return {entry_index_};
     std::vector<raft::Index> entries{record_.last};
-    while (entries.back() > record_.first && entries.size() < kMostEntries)
+    while (entries.back() > record_.first && entries.size() < kMaxEntries)
         entries.push_back(entries.back() - 1);
     return entries;
 }
 
-// Does the node do this because the user told it to?
-bool ReasonCollector::is_by_hand() const {
-    const std::optional<sim::RecordedEvent> cause = past_.find(event_.cause());
-    return cause && cause->record.kind == sim::Record::Kind::Taken;
+// Returns whether a user input directly triggered this event.
+bool ReasonCollector::is_manual() const {
+    const std::optional<history::RecordedEvent> cause = past_.find(event_.cause());
+    return cause && cause->record.kind == history::Record::Kind::Input;
 }
 
-// By hand, one that is committed is enough. Else so many must be since the last snapshot.
-std::vector<raft::Index> ReasonCollector::entries_behind_snapshot() const {
+// A manual snapshot needs only one committed entry. An automatic one needs enough entries since the last snapshot.
+std::vector<raft::Index> ReasonCollector::entries_triggering_snapshot() const {
     std::vector<raft::Index> entries{record_.last};
-    const raft::Index before = value_of(deed_.by, raft::Fact::SnapshotIndex).value_or(0);
-    while (!is_by_hand() && entries.back() > before + 1 && entries.size() < kMostEntries)
+    const raft::Index previous_snapshot = value_of(node_event_.reason, raft::Fact::SnapshotIndex).value_or(0);
+    while (!is_manual() && entries.back() > previous_snapshot + 1 && entries.size() < kMaxEntries)
         entries.push_back(entries.back() - 1);
     return entries;
 }
 
-// Adds the act by which nodes take snapshots as often as they do, if this one is not taken by hand.
+// Adds the input that set the snapshot interval, unless this snapshot was taken manually.
 void ReasonCollector::add_snapshot_setting() {
-    if (is_by_hand()) return;
+    if (is_manual()) return;
     const auto& marks = past_.history().outline().marks();
-    for (auto mark = std::ranges::lower_bound(marks, number_, {}, &sim::Mark::number); mark != marks.begin();) {
+    for (auto mark = std::ranges::lower_bound(marks, number_, {}, &history::Mark::number); mark != marks.begin();) {
         if (std::holds_alternative<sim::SetSnapshotEvery>((--mark)->input)) return add(mark->number);
     }
 }
 
-// Adds how the entry that removes this leader came to be, and to be committed.
+// Adds the events that appended and committed the entry that removes this leader.
 void ReasonCollector::add_removal() {
-    const raft::Index entry = value_of(deed_.by, raft::Fact::EntryIndex).value_or(0);
+    const raft::Index entry = value_of(node_event_.reason, raft::Fact::EntryIndex).value_or(0);
     add_commit(record_.node, entry);
     add_arrival(record_.node, entry);
 }
@@ -174,66 +177,66 @@ void ReasonCollector::add_removal() {
 void ReasonCollector::add_reasons_of_node_event() {
     const raft::Index last = record_.last;
     const std::vector<raft::Index> entries = followed_entries();
-    first_own_ = reasons_.size();
-    switch (static_cast<NodeEventKind>(record_.what)) {
+    first_event_reason_ = reasons_.size();
+    switch (static_cast<NodeEventKind>(record_.subkind)) {
         case NodeEventKind::BecomesLeader: return add_votes();
         case NodeEventKind::Commits:
             std::ranges::copy(reasons_for_commit(past_, event_, entries.front(), members_before()),
                               std::back_inserter(reasons_));
             for (const raft::Index entry : entries)
                 add_arrival(record_.node, entry);
-            return add_delay_of_copies();
+            return add_replication_delay();
         case NodeEventKind::AppendsRequest:
-            add_end_of_hand_over();
-            return deed_.entry.command.op == raft::Op::Get ? add_end_of_lease() : add_wish();
+            add_aborted_transfer();
+            return node_event_.entry.command.op == raft::Op::Get ? add_end_of_lease() : add_membership_request();
         case NodeEventKind::GrantsVote:
-            add(crash_behind(past_, event_));
+            add(causing_crash(past_, event_));
             add_missed_entries();
             [[fallthrough]];
-        case NodeEventKind::GrantsPreVote: return add_what_let_it_vote();
+        case NodeEventKind::GrantsPreVote: return add_leader_silence();
         case NodeEventKind::RedirectsClient: return add_lack_of_leader();
         case NodeEventKind::LearnsCommit:
             for (const raft::Index entry : entries)
                 add_commit(record_.peer, entry);
-            return add_forgetting(entries.back());
+            return add_restart_that_lost_commit(entries.back());
         case NodeEventKind::TakesSnapshot:
-            for (const raft::Index entry : entries_behind_snapshot())
+            for (const raft::Index entry : entries_triggering_snapshot())
                 add_commit(record_.node, entry);
             return add_snapshot_setting();
         case NodeEventKind::Applies: return add_commit(record_.node, last);
         case NodeEventKind::AppendsEntries:
-            if (about_ != 0 && entries.front() != about_) return;
-            add(crash_behind(past_, event_));
+            if (entry_index_ != 0 && entries.front() != entry_index_) return;
+            add(causing_crash(past_, event_));
             for (const raft::Index entry : entries)
                 add_arrival(record_.peer, entry);
             return;
-        case NodeEventKind::RemovesConflict: // of all entries from `last` on
+        case NodeEventKind::RemovesConflict: // All entries from `last` on are removed.
             add_arrival(record_.peer, last);
             add_election_of_sender();
-            return add_arrival(record_.node, std::max(last, about_));
+            return add_arrival(record_.node, std::max(last, entry_index_));
         case NodeEventKind::StartsElection:
             add_joining(record_.node);
-            return record_.rule == raft::Rule::StandOnlyWithPreVotes ? add_pre_votes() : void();
+            return record_.rule == raft::Rule::PreVote ? add_pre_votes() : void();
         case NodeEventKind::StepsDown:
-            if (record_.rule == raft::Rule::StepDownUnheard) return add_what_kept_answers_away();
+            if (record_.rule == raft::Rule::CheckQuorum) return add_causes_of_lost_quorum();
             if (record_.rule != raft::Rule::StepDownWhenRemoved) {
                 add_candidacy();
                 return add_term_of_sender();
             }
             return add_removal();
-        case NodeEventKind::AdoptsTerm: add(crash_behind(past_, event_)); return add_term_of_sender();
-        case NodeEventKind::HandsOver: return add_joining(record_.peer);
-        case NodeEventKind::TellsToStand: return add(begin_of_hand_over());
-        case NodeEventKind::IgnoresTimeoutNow: add_term_of(record_.node); return add_delay_of_message();
+        case NodeEventKind::AdoptsTerm: add(causing_crash(past_, event_)); return add_term_of_sender();
+        case NodeEventKind::TransfersLeadership: return add_joining(record_.peer);
+        case NodeEventKind::SendsTimeoutNow: return add(transfer_start_event());
+        case NodeEventKind::IgnoresTimeoutNow: add_term_of(record_.node); return add_message_delay();
         case NodeEventKind::RefusesRequest:
-        case NodeEventKind::LeadsOn: return add_what_kept_successor_away();
-        case NodeEventKind::RecognisesRetry: return add_first_copy();
+        case NodeEventKind::AbortsTransfer: return add_causes_of_stalled_transfer();
+        case NodeEventKind::RecognizesRetry: return add_original_request();
         case NodeEventKind::SendsWhileWriting:
         case NodeEventKind::KeepsUncommitted: return add_arrival(record_.node, last);
-        case NodeEventKind::TakesRead: add_end_of_hand_over(); return add_end_of_lease();
+        case NodeEventKind::QueuesRead: add_aborted_transfer(); return add_end_of_lease();
         case NodeEventKind::AnswersRead: return add_read();
-        case NodeEventKind::SendsSnapshot: return about_ == kNoEntry ? void() : add_snapshot(record_.node);
-        case NodeEventKind::InstallsSnapshot: return about_ == kNoEntry ? void() : add_snapshot(record_.peer);
+        case NodeEventKind::SendsSnapshot: return entry_index_ == kNoEntry ? void() : add_snapshot(record_.node);
+        case NodeEventKind::InstallsSnapshot: return entry_index_ == kNoEntry ? void() : add_snapshot(record_.peer);
         case NodeEventKind::RejectsEntries:
         case NodeEventKind::RefusesSnapshot:
         case NodeEventKind::RefusesPreVote:
@@ -243,15 +246,19 @@ void ReasonCollector::add_reasons_of_node_event() {
     }
 }
 
-// Adds the repairs that let the message through to which the node reacts, if what led to the event was there before.
+// Adds the repairs that let the triggering message through, if the other causes of the event already existed during the
+// outage.
 void ReasonCollector::add_repairs() {
-    add(resume_behind(past_, event_));
-    const std::optional<sim::RecordedEvent> delivery = past_.find(event_.cause());
-    if (!delivery || !is_between_nodes(delivery->record) || first_own_ == reasons_.size()) return;
-    const std::vector<Reason> own(reasons_.begin() + static_cast<std::ptrdiff_t>(first_own_), reasons_.end());
+    add(causing_resume(past_, event_));
+    const std::optional<history::RecordedEvent> delivery = past_.find(event_.cause());
+    if (!delivery || !is_between_nodes(delivery->record) || first_event_reason_ == reasons_.size()) return;
+    const std::vector<Reason> event_reasons(reasons_.begin() + static_cast<std::ptrdiff_t>(first_event_reason_),
+                                            reasons_.end());
     for (const Outage& outage : outages_before(past_, *delivery)) {
-        const auto waited = [&](const Reason& reason) { return kept_away(past_, *delivery, outage, reason.number); };
-        if (std::ranges::any_of(own, waited)) add(outage.end);
+        const auto was_delayed = [&](const Reason& reason) {
+            return blocked_message(past_, *delivery, outage, reason.number);
+        };
+        if (std::ranges::any_of(event_reasons, was_delayed)) add(outage.end);
     }
 }
 

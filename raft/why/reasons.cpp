@@ -2,20 +2,20 @@
 
 #include <algorithm>
 
-#include "raft/why/event_behind.h"
 #include "raft/why/invitation.h"
 #include "raft/why/lacked_entry.h"
 #include "raft/why/no_answer.h"
 #include "raft/why/outages.h"
 #include "raft/why/reason_collector.h"
-#include "raft/why/request_behind.h"
+#include "raft/why/request_origin.h"
+#include "raft/why/sending_event.h"
 #include "raft/why/silence.h"
 
 namespace why {
 namespace {
 
+using history::Record;
 using raft::NodeEventKind;
-using sim::Record;
 
 bool refuses_for_term(const Record& record) {
     return record.is(NodeEventKind::RejectsEntries) && record.rule == raft::Rule::AppendOnlyFromCurrentTerm;
@@ -23,99 +23,105 @@ bool refuses_for_term(const Record& record) {
 
 bool adopts_term(const Record& record) {
     const bool follows = record.is(NodeEventKind::AdoptsTerm) || record.is(NodeEventKind::StepsDown);
-    return follows && record.rule != raft::Rule::StepDownWhenRemoved && record.rule != raft::Rule::StepDownUnheard;
+    return follows && record.rule != raft::Rule::StepDownWhenRemoved && record.rule != raft::Rule::CheckQuorum;
 }
 
-// For a message that left later than it was made: the end of the write for which it waited; 0: there is none.
-std::uint64_t write_behind(const Past& past, const sim::RecordedEvent& sending) {
+// For a message that was held back, returns the end of the disk write that it waited for, or 0 if there is none.
+std::uint64_t awaited_write(const Past& past, const history::RecordedEvent& sending) {
     std::uint64_t write = 0;
-    past.back_from(sending.number(), [&](const sim::RecordedEvent& event) {
-        const Record& one = event.record;
-        if (one.at < sending.record.at) return true;
-        if (one.kind == Record::Kind::Disk && one.node == sending.record.node) write = event.number();
+    past.scan_backward(sending.number(), [&](const history::RecordedEvent& event) {
+        const Record& record = event.record;
+        if (record.at < sending.record.at) return true;
+        if (record.kind == Record::Kind::Disk && record.node == sending.record.node) write = event.number();
         return write != 0;
     });
     return write;
 }
 
-// Adds the acts by which the message came later.
-void add_delays(const Past& past, const sim::RecordedEvent& delivery, ReasonCollector& collector) {
+// Adds the inputs that delayed the message.
+void add_delays(const Past& past, const history::RecordedEvent& delivery, ReasonCollector& collector) {
     const sim::MessageId message = delivery.page.message_of(delivery.record);
-    const std::optional<sim::RecordedEvent> sending = past.find(delivery.cause());
+    const std::optional<history::RecordedEvent> sending = past.find(delivery.cause());
     if (!sending) return;
     const auto& marks = past.history().outline().marks();
-    auto mark = std::ranges::lower_bound(marks, sending->number(), {}, &sim::Mark::number);
+    auto mark = std::ranges::lower_bound(marks, sending->number(), {}, &history::Mark::number);
     for (; mark != marks.end() && mark->number < delivery.number(); ++mark) {
         const auto* delay = std::get_if<sim::Delay>(&mark->input);
         if (delay != nullptr && delay->message == message) collector.add(mark->number);
     }
 }
 
-// A leader steps down when the entry is committed that removed it, whatever else is committed then.
-std::optional<raft::Index> entry_behind(const sim::RecordedEvent& event) {
+// A leader steps down when the entry that removed it is committed, whatever else is committed with it.
+std::optional<raft::Index> removal_entry(const history::RecordedEvent& event) {
     if (event.record.rule != raft::Rule::StepDownWhenRemoved || !event.record.is(NodeEventKind::StepsDown)) return {};
-    return value_of(event.page.deed_of(event.record).by, raft::Fact::EntryIndex);
+    return value_of(event.page.node_event_of(event.record).reason, raft::Fact::EntryIndex);
 }
 
 } // namespace
 
-std::vector<Reason> reasons_for(const sim::Run& run, sim::BranchId branch, const Past& past,
-                                const sim::RecordedEvent& event, raft::Index about) {
+std::vector<Reason> reasons_for(const history::Run& run, history::BranchId branch, const Past& past,
+                                const history::RecordedEvent& event, raft::Index entry_index) {
     const Record record = event.record;
     const std::uint64_t cause = event.cause();
-    if (about == kNoEntry && record.is(NodeEventKind::AppendsRequest)) return {}; // the next heartbeat would have done
-    if (about == kNoEntry && record.kind == Record::Kind::Disk) { // only that it took so long, or was ended by hand
-        const std::optional<sim::RecordedEvent> act = past.find(cause);
-        const bool by_hand = act && act->record.kind == Record::Kind::Taken && act->record.at == record.at;
-        return by_hand ? std::vector<Reason>{{cause, 0}} : std::vector<Reason>();
+    // The next heartbeat would have had the same effect.
+    if (entry_index == kNoEntry && record.is(NodeEventKind::AppendsRequest)) return {};
+    // Only the duration of the write matters, or that the user completed it.
+    if (entry_index == kNoEntry && record.kind == Record::Kind::Disk) {
+        const std::optional<history::RecordedEvent> cause_event = past.find(cause);
+        const bool manual =
+            cause_event && cause_event->record.kind == Record::Kind::Input && cause_event->record.at == record.at;
+        return manual ? std::vector<Reason>{{cause, 0}} : std::vector<Reason>();
     }
-    ReasonCollector collector(run, branch, past, event, about);
+    ReasonCollector collector(run, branch, past, event, entry_index);
     collector.add(stop_before(past, event));
-    collector.add(loss_behind(past, event));
+    collector.add(causing_loss(past, event));
     if (record.kind == Record::Kind::Timer) {
         // Timers that the user fired need no explanation. Neither do heartbeat timers, unless they were late.
-        if (record.is(Record::kByHand)) return {};
-        collector.add(resume_behind(past, event));
-        if (static_cast<raft::Timer>(record.what) != raft::Timer::Election) return collector.take();
+        if (record.is(Record::kManual)) return {};
+        collector.add(causing_resume(past, event));
+        if (static_cast<raft::Timer>(record.subkind) != raft::Timer::Election) return collector.take_reasons();
         for (const std::uint64_t number : reasons_for_silence(run, branch, past, event))
             collector.add(number);
-        return collector.take();
+        return collector.take_reasons();
     }
     if (record.kind == Record::Kind::Client && begins_request(past, record, cause)) {
-        collector.add(request_behind(past, event));
-        return collector.take();
+        collector.add(request_origin(past, event));
+        return collector.take_reasons();
     }
     const bool sent = record.is(sim::MessageEvent::Kind::Sent) && cause != 0;
-    const std::uint64_t behind = sent ? event_behind(past, event) : cause;
-    const std::optional<sim::RecordedEvent> deed = past.find(behind);
-    const bool answers = is_about<raft::ClientReply>(record) && deed;
-    const bool removed = answers && deed->record.is(NodeEventKind::RemovesConflict);
-    const bool replaced = answers && deed->record.is(NodeEventKind::InstallsSnapshot);
-    const Reason own = removed || replaced ? append_of(past, event, record.node, record.client) : Reason{};
-    // What was in a message that got lost, or of which only the term counted, did not matter.
-    const bool unread = refuses_for_term(record) || adopts_term(record) || record.is(sim::MessageEvent::Kind::Lost);
-    collector.add(behind, removed ? own.about : unread ? kNoEntry : entry_behind(event).value_or(about));
-    if (sent && deed && deed->record.at < record.at) collector.add(write_behind(past, event), kNoEntry);
+    const std::uint64_t direct_cause = sent ? sending_event(past, event) : cause;
+    const std::optional<history::RecordedEvent> cause_event = past.find(direct_cause);
+    const bool is_client_reply = has_body<raft::ClientReply>(record) && cause_event;
+    const bool removed = is_client_reply && cause_event->record.is(NodeEventKind::RemovesConflict);
+    const bool replaced = is_client_reply && cause_event->record.is(NodeEventKind::InstallsSnapshot);
+    const Reason client_append = removed || replaced ? append_of(past, event, record.node, record.client) : Reason{};
+    // The entries of a message do not matter if it was lost or if only its term counted.
+    const bool entries_irrelevant =
+        refuses_for_term(record) || adopts_term(record) || record.is(sim::MessageEvent::Kind::Lost);
+    collector.add(direct_cause, removed              ? client_append.entry_index
+                                : entries_irrelevant ? kNoEntry
+                                                     : removal_entry(event).value_or(entry_index));
+    if (sent && cause_event && cause_event->record.at < record.at) collector.add(awaited_write(past, event), kNoEntry);
     if (record.is(sim::MessageEvent::Kind::Delivered)) add_delays(past, event, collector);
-    if (replaced) collector.add(own.number, own.about);
-    if (answers && sends_waiting_client_on(past, *deed)) {
+    if (replaced) collector.add(client_append.number, client_append.entry_index);
+    if (is_client_reply && redirects_waiting_client(past, *cause_event)) {
         collector.add(waiting_read_of(past, event, record.node, record.client));
     }
-    if (record.kind == Record::Kind::Client && deed && deed->record.kind == Record::Kind::Taken) {
-        collector.add(last_asking(past, event)); // the client is told to ask again
+    if (record.kind == Record::Kind::Client && cause_event && cause_event->record.kind == Record::Kind::Input) {
+        collector.add(previous_attempt(past, event)); // The user makes the client retry.
     }
     for (const std::uint64_t number : reasons_for_no_answer(run, branch, past, event))
         collector.add(number);
-    if (record.kind == Record::Kind::Deed) {
+    if (record.kind == Record::Kind::NodeEvent) {
         collector.add_reasons_of_node_event();
-        if (about != kNoEntry) {
+        if (entry_index != kNoEntry) {
             for (const std::uint64_t number : reasons_for_lacked_entry(run, branch, past, event))
                 collector.add(number);
         }
         collector.add(invitation_behind(run, branch, past, event));
         collector.add_repairs();
     }
-    return collector.take();
+    return collector.take_reasons();
 }
 
 } // namespace why

@@ -11,17 +11,17 @@
 
 namespace why {
 
-// What a message carried did not matter: only that it came, or its term.
+// Marks a message whose entries did not matter, only its arrival or its term.
 inline constexpr raft::Index kNoEntry = std::numeric_limits<raft::Index>::max();
 
 struct Reason {
-    std::uint64_t number = 0; // the number of the event
-    raft::Index about = 0;    // the entry whose history is followed; 0: that of all; or kNoEntry
+    std::uint64_t number = 0;    // the number of the event
+    raft::Index entry_index = 0; // The entry whose history is followed: an index, 0 for all entries, or kNoEntry.
 };
 
-// The earlier events that led to this one; empty if a chain of causes starts with it. May test acts by replaying the
-// run.
-std::vector<Reason> reasons_for(const sim::Run& run, sim::BranchId branch, const Past& past,
-                                const sim::RecordedEvent& event, raft::Index about);
+// Returns the earlier events that led to this one, or nothing if it starts a chain of causes. May test inputs by
+// replaying the run.
+std::vector<Reason> reasons_for(const history::Run& run, history::BranchId branch, const Past& past,
+                                const history::RecordedEvent& event, raft::Index entry_index);
 
 } // namespace why

@@ -1,220 +1,227 @@
-// The part of ReasonCollector that is about terms, votes and leaders.
+// The part of ReasonCollector that deals with terms, votes and leaders.
 #include "raft/why/reason_collector.h"
 
 #include <algorithm>
 
-#include "raft/why/event_behind.h"
 #include "raft/why/lacked_entry.h"
+#include "raft/why/sending_event.h"
 #include "raft/why/silence.h"
 #include "raft/why/variation.h"
 
 namespace why {
 
+using history::Record;
 using raft::NodeEventKind;
-using sim::Record;
 
 // Adds the votes that were counted before the deciding one, and repairs without which the nodes could not communicate.
 void ReasonCollector::add_votes() {
-    std::uint64_t stood = number_;
-    past_.back_from(number_, [&](const sim::RecordedEvent& before) {
-        const Record& deed = before.record;
-        if (deed.kind != Record::Kind::Deed || deed.node != record_.node) return false;
-        if (deed.term != record_.term) return true;
-        if (deed.is(NodeEventKind::CountsVote)) add(before.cause());
-        if (deed.is(NodeEventKind::StartsElection)) stood = before.number();
-        return deed.is(NodeEventKind::StartsElection);
+    std::uint64_t election_start = number_;
+    past_.scan_backward(number_, [&](const history::RecordedEvent& earlier) {
+        const Record& node_event = earlier.record;
+        if (node_event.kind != Record::Kind::NodeEvent || node_event.node != record_.node) return false;
+        if (node_event.term != record_.term) return true;
+        if (node_event.is(NodeEventKind::CountsVote)) add(earlier.cause());
+        if (node_event.is(NodeEventKind::StartsElection)) election_start = earlier.number();
+        return node_event.is(NodeEventKind::StartsElection);
     });
-    add(stood < number_ ? stood : 0); // a vote may be of an earlier term, where a rule is off
-    const sim::Time since = last_heard(past_, record_.node, stood).sent_at;
-    add_acts(find_causing_acts(run_, past_, search_for(since, is_repair)));
+    add(election_start < number_ ? election_start : 0); // With a rule disabled, a vote may be from an earlier term.
+    const sim::Time since = last_heard(past_, record_.node, election_start).sent_at;
+    add_all(find_causing_inputs(run_, past_, search_for(since, is_repair)));
 }
 
-// Adds the answers to its question that were counted before the deciding one, how it came to ask, and repairs without
-// which it would not have stood.
+// Adds the pre-votes that were counted before the deciding one, the start of the Pre-Vote round, and repairs without
+// which the node would not have started the election.
 void ReasonCollector::add_pre_votes() {
-    std::uint64_t asked = number_;
-    past_.back_from(number_, [&](const sim::RecordedEvent& before) {
-        const Record& deed = before.record;
-        if (deed.kind != Record::Kind::Deed || deed.node != record_.node) return false;
-        if (deed.is(NodeEventKind::CountsPreVote)) add(before.cause());
-        const bool asks = deed.is(NodeEventKind::AsksForPreVotes);
-        if (asks) asked = before.number();
-        return asks;
+    std::uint64_t pre_vote_start = number_;
+    past_.scan_backward(number_, [&](const history::RecordedEvent& earlier) {
+        const Record& node_event = earlier.record;
+        if (node_event.kind != Record::Kind::NodeEvent || node_event.node != record_.node) return false;
+        if (node_event.is(NodeEventKind::CountsPreVote)) add(earlier.cause());
+        const bool starts_pre_vote = node_event.is(NodeEventKind::RequestsPreVotes);
+        if (starts_pre_vote) pre_vote_start = earlier.number();
+        return starts_pre_vote;
     });
-    add(asked);
-    const sim::Time since = last_heard(past_, record_.node, asked).sent_at;
-    add_acts(find_causing_acts(run_, past_, search_for(since, is_repair)));
+    add(pre_vote_start);
+    const sim::Time since = last_heard(past_, record_.node, pre_vote_start).sent_at;
+    add_all(find_causing_inputs(run_, past_, search_for(since, is_repair)));
 }
 
-// Adds the reason for a refusal: how the node came to its term, the vote that it had already given, how it got the last
-// entry of its log, or the leader's message that it heard, depending on the rule. What it lost in a crash is not the
-// reason.
+// Adds the reason for a refusal. Depending on the rule, that is how the node reached its term, the vote that it had
+// already granted, how it got its last log entry, or the message that it heard from the leader. State that it lost in a
+// crash is not a reason.
 void ReasonCollector::add_refusal() {
     const raft::NodeId node = record_.node;
     if (record_.rule == raft::Rule::DisregardCandidates && record_.role() != raft::Role::Leader) {
-        const Heard heard = last_heard(past_, node, number_);
+        const LeaderContact heard = last_heard(past_, node, number_);
         std::uint64_t restarted = 0;
-        past_.back_from(number_, [&](const sim::RecordedEvent& before) {
-            const bool restarts = before.record.is_taken<sim::Restart>() && before.record.node == node;
-            if (restarts) restarted = before.number();
-            return restarts || before.number() <= heard.taken;
+        past_.scan_backward(number_, [&](const history::RecordedEvent& earlier) {
+            const bool restarts = earlier.record.is_input<sim::Restart>() && earlier.record.node == node;
+            if (restarts) restarted = earlier.number();
+            return restarts || earlier.number() <= heard.handled;
         });
-        if (restarted != 0) return add(restarted); // what it heard before is forgotten
-        add(heard.taken, kNoEntry);                // any message would have done
-        const ActSearch search = search_for(heard.at, sets_clock);
-        const std::vector<std::uint64_t> acts = find_causing_acts(run_, past_, search);
-        add_acts(acts);
-        return add_acts(find_causing_settings(run_, past_, search, acts));
+        if (restarted != 0) return add(restarted); // It has forgotten what it heard before.
+        add(heard.handled, kNoEntry);              // Any message would have had the same effect.
+        const InputSearch search = search_for(heard.at, sets_clock);
+        const std::vector<std::uint64_t> clock_inputs = find_causing_inputs(run_, past_, search);
+        add_all(clock_inputs);
+        return add_all(find_causing_settings(run_, past_, search, clock_inputs));
     }
-    if (record_.is(Record::kHeld) || !record_.says_why()) return;
+    if (record_.is(Record::kHeld) || !record_.has_rule()) return;
     if (record_.rule == raft::Rule::VoteOnlyIfUpToDate) {
         return add_arrival(node, first_newer_entry(run_, branch_, event_));
     }
     if (record_.rule == raft::Rule::AppendOnlyIfPreviousMatches) {
-        // In the history of a later entry it does not matter where this one came from.
-        const raft::Index previous = value_of(deed_.by, raft::Fact::PrevIndex).value_or(0);
-        return about_ == 0 ? add_arrival(record_.peer, previous) : void();
+        // When a later entry is followed, the origin of this one does not matter.
+        const raft::Index previous = value_of(node_event_.reason, raft::Fact::PrevIndex).value_or(0);
+        return entry_index_ == 0 ? add_arrival(record_.peer, previous) : void();
     }
-    const bool of_term = record_.rule == raft::Rule::VoteOnlyInCurrentTerm ||
-                         record_.rule == raft::Rule::AppendOnlyFromCurrentTerm ||
-                         record_.rule == raft::Rule::InstallOnlyFromCurrentTerm;
-    if (!of_term && record_.rule != raft::Rule::VoteOncePerTerm) return;
-    of_term ? add_delay_of_message() : add_delay_of_candidate();
-    const NodeEventKind came = of_term ? NodeEventKind::AdoptsTerm : NodeEventKind::GrantsVote;
-    const auto is_own = [=](const Record& one) { return one.kind == Record::Kind::Deed && one.node == node; };
+    const bool is_stale_term = record_.rule == raft::Rule::VoteOnlyInCurrentTerm ||
+                               record_.rule == raft::Rule::AppendOnlyFromCurrentTerm ||
+                               record_.rule == raft::Rule::InstallOnlyFromCurrentTerm;
+    if (!is_stale_term && record_.rule != raft::Rule::VoteOncePerTerm) return;
+    is_stale_term ? add_message_delay() : add_candidate_delay();
+    const NodeEventKind entry_kind = is_stale_term ? NodeEventKind::AdoptsTerm : NodeEventKind::GrantsVote;
+    const auto is_by_node = [=](const Record& record) {
+        return record.kind == Record::Kind::NodeEvent && record.node == node;
+    };
     add_newest(
         0,
-        [=, term = record_.term](const Record& one) {
-            return is_own(one) && one.term == term && (one.is(NodeEventKind::StartsElection) || one.is(came));
+        [=, term = record_.term](const Record& record) {
+            return is_by_node(record) && record.term == term &&
+                   (record.is(NodeEventKind::StartsElection) || record.is(entry_kind));
         },
-        [=, term = record_.term](const Record& one) { return is_own(one) && one.term < term; });
+        [=, term = record_.term](const Record& record) { return is_by_node(record) && record.term < term; });
 }
 
-// Adds the acts without which the message would have come before the node went on to its later term.
-void ReasonCollector::add_delay_of_message() {
-    const std::optional<sim::RecordedEvent> delivery = past_.find(event_.cause());
-    const std::optional<sim::RecordedEvent> sending = delivery ? past_.find(delivery->cause()) : std::nullopt;
+// Adds the inputs without which the message would have arrived before the node moved to its later term.
+void ReasonCollector::add_message_delay() {
+    const std::optional<history::RecordedEvent> delivery = past_.find(event_.cause());
+    const std::optional<history::RecordedEvent> sending = delivery ? past_.find(delivery->cause()) : std::nullopt;
     if (!sending) return;
-    sim::Time since = sending->record.at; // the sender did not know of the later term by then
-    past_.back_from(number_, [&](const sim::RecordedEvent& before) {
-        const bool stands = before.record.is(NodeEventKind::StartsElection) && before.record.term == record_.term;
-        if (stands) since = std::min(since, before.record.at);
-        return stands;
+    sim::Time since = sending->record.at; // The sender did not yet know the later term.
+    past_.scan_backward(number_, [&](const history::RecordedEvent& earlier) {
+        const bool starts_election =
+            earlier.record.is(NodeEventKind::StartsElection) && earlier.record.term == record_.term;
+        if (starts_election) since = std::min(since, earlier.record.at);
+        return starts_election;
     });
     add_faults(since, since);
 }
 
-// Adds why the node knows no leader, or an old one: by what it lost the last one, and the acts without which it would
-// know another.
+// Adds why the node knows no leader, or an outdated one: the event that made it forget its last leader, and the inputs
+// without which it would know another.
 void ReasonCollector::add_lack_of_leader() {
     if (record_.peer == raft::kNobody) add(loss_of_leader(past_, record_.node, number_));
-    ActSearch search = search_for(last_heard(past_, record_.node, number_).sent_at, is_fault);
-    const std::optional<sim::RecordedEvent> delivery = past_.find(event_.cause());
-    const std::optional<sim::RecordedEvent> asked = delivery ? past_.find(delivery->cause()) : std::nullopt;
-    if (asked) search.not_before = asked->record.at; // it may have answered the same before
-    add_acts(find_acts_and_faults(run_, past_, search, search.since));
+    InputSearch search = search_for(last_heard(past_, record_.node, number_).sent_at, is_fault);
+    const std::optional<history::RecordedEvent> delivery = past_.find(event_.cause());
+    const std::optional<history::RecordedEvent> request = delivery ? past_.find(delivery->cause()) : std::nullopt;
+    if (request) search.not_before = request->record.at; // It may have given the same answer before.
+    add_all(find_causing_inputs_and_faults(run_, past_, search, search.since));
     if (record_.peer == raft::kNobody) return;
-    search.since = 0; // a repair that let it hear of this leader
-    search.may_be_behind = is_repair;
-    add_acts(find_causing_acts(run_, past_, search));
+    search.since = 0; // Look for a repair that let it hear from this leader.
+    search.may_be_cause = is_repair;
+    add_all(find_causing_inputs(run_, past_, search));
 }
 
-// Adds the entry by which the node became a member, unless it always was one.
+// Adds the entry that made the node a member, unless it has always been one.
 void ReasonCollector::add_joining(raft::NodeId node) {
-    const raft::NodeSet first = run_.config().options.first_members;
-    bool was_none = !first.empty() && !first.contains(node);
+    const raft::NodeSet initial_members = run_.config().options.initial_members;
+    bool was_outside = !initial_members.empty() && !initial_members.contains(node);
     std::uint64_t joined = 0;
-    past_.back_from(number_, [&](const sim::RecordedEvent& before) {
-        const std::optional<raft::Configuration> members = requested_members(before);
+    past_.scan_backward(number_, [&](const history::RecordedEvent& earlier) {
+        const std::optional<raft::Configuration> members = requested_members(earlier);
         if (!members) return false;
-        const bool is_in = members->contains(node);
-        if (is_in) joined = before.number();
-        was_none = was_none || !is_in;
-        return !is_in;
+        const bool is_member = members->contains(node);
+        if (is_member) joined = earlier.number();
+        was_outside = was_outside || !is_member;
+        return !is_member;
     });
-    if (was_none) add(joined);
+    if (was_outside) add(joined);
 }
 
-// Adds the acts without which the candidate would have asked before the voter gave its vote to another one.
-void ReasonCollector::add_delay_of_candidate() {
-    const auto stands = [this](const Record& one) {
-        return one.is(NodeEventKind::StartsElection) && one.node == record_.peer && one.term == record_.term;
+// Adds the inputs without which the candidate's request would have arrived before the voter voted for another node.
+void ReasonCollector::add_candidate_delay() {
+    const auto starts_election = [this](const Record& record) {
+        return record.is(NodeEventKind::StartsElection) && record.node == record_.peer && record.term == record_.term;
     };
-    past_.back_from(number_, [&](const sim::RecordedEvent& before) {
-        const bool found = stands(before.record);
-        if (found) add_faults(before.record.at, before.record.at);
+    past_.scan_backward(number_, [&](const history::RecordedEvent& earlier) {
+        const bool found = starts_election(earlier.record);
+        if (found) add_faults(earlier.record.at, earlier.record.at);
         return found;
     });
 }
 
-// Adds how a node came to the term of this event.
+// Adds the event in which a node entered the term of this event.
 void ReasonCollector::add_term_of(raft::NodeId node) {
-    add_newest(0, [=, term = record_.term](const Record& one) {
-        return one.node == node && one.term == term &&
-               (one.is(NodeEventKind::StartsElection) || one.is(NodeEventKind::AdoptsTerm));
+    add_newest(0, [=, term = record_.term](const Record& record) {
+        return record.node == node && record.term == term &&
+               (record.is(NodeEventKind::StartsElection) || record.is(NodeEventKind::AdoptsTerm));
     });
 }
 
-// Adds how the node came to be a candidate, if it is one until now.
+// Adds the start of the node's election, if it was a candidate until this event.
 void ReasonCollector::add_candidacy() {
-    const auto is_own = [this](const Record& one) {
-        return one.kind == Record::Kind::Deed && one.node == record_.node;
+    const auto is_by_node = [this](const Record& record) {
+        return record.kind == Record::Kind::NodeEvent && record.node == record_.node;
     };
     add_newest(
-        0, [=](const Record& one) { return is_own(one) && one.is(NodeEventKind::StartsElection); },
-        [=](const Record& one) {
-            return is_own(one) && (one.is(NodeEventKind::BecomesLeader) || one.is(NodeEventKind::StepsDown));
+        0, [=](const Record& record) { return is_by_node(record) && record.is(NodeEventKind::StartsElection); },
+        [=](const Record& record) {
+            return is_by_node(record) &&
+                   (record.is(NodeEventKind::BecomesLeader) || record.is(NodeEventKind::StepsDown));
         });
 }
 
-// Adds how the sender of the message had come to its term, which the node adopts, or in which it does not lead.
+// Adds the event in which the sender of the message entered its term: the term that this node adopts, or in which it is
+// not the leader.
 void ReasonCollector::add_term_of_sender() {
-    const std::optional<sim::RecordedEvent> delivery = past_.find(event_.cause());
+    const std::optional<history::RecordedEvent> delivery = past_.find(event_.cause());
     if (delivery && is_between_nodes(delivery->record)) add_term_of(delivery->record.peer);
 }
 
-// Adds the acts without which the voter would have a newer log than the candidate.
+// Adds the inputs without which the voter would have a newer log than the candidate.
 void ReasonCollector::add_missed_entries() {
     const sim::Time since = last_heard(past_, record_.node, number_).sent_at;
-    add_acts(find_causing_acts(run_, past_, search_for(since, is_fault)));
+    add_all(find_causing_inputs(run_, past_, search_for(since, is_fault)));
 }
 
-// Adds what kept the leader from this node, if it would else have disregarded the candidate.
-void ReasonCollector::add_what_let_it_vote() {
-    const bool disregards = run_.config().options.additions.contains(raft::Rule::DisregardCandidates);
+// Adds the causes of this node not hearing from the leader, if it would otherwise have ignored the candidate.
+void ReasonCollector::add_leader_silence() {
+    const bool disregards = run_.config().options.extensions.contains(raft::Rule::DisregardCandidates);
     if (!disregards && !record_.is(NodeEventKind::GrantsPreVote)) return;
     for (const std::uint64_t number : reasons_to_hear_candidate(run_, branch_, past_, event_))
         add(number);
 }
 
-// Adds the acts without which a majority would have answered this leader. Nodes that were gone before it led are
-// missing as well; it looks at least once in an election timeout.
-void ReasonCollector::add_what_kept_answers_away() {
-    const sim::Time since = begin_of_leadership();
-    const auto keeps_away = [members = members_before()](const sim::Input& input) {
+// Adds the inputs without which a majority would have answered this leader. Nodes that failed before it was elected
+// count too. The leader checks at least once per election timeout.
+void ReasonCollector::add_causes_of_lost_quorum() {
+    const sim::Time since = leadership_start();
+    const auto may_block_replies = [members = members_before()](const sim::Input& input) {
         const raft::NodeId stopped = stopped_by(input);
         const bool counts = stopped >= raft::kMaxNodes || members.contains(stopped);
-        // With other members, other answers are missing.
+        // A membership change alters which replies are needed.
         return (is_fault_or_timing(input) && counts) || std::holds_alternative<sim::ChangeMembers>(input);
     };
-    add_faults(since, std::max(since, record_.at - past_.timing_at(record_.at).election.most), keeps_away);
+    add_faults(since, std::max(since, record_.at - past_.timing_at(record_.at).election.max), may_block_replies);
 }
 
-// The newest event at which this leader began to hand over.
-std::uint64_t ReasonCollector::begin_of_hand_over() const {
+// Returns the newest event in which this leader began a leadership transfer.
+std::uint64_t ReasonCollector::transfer_start_event() const {
     std::uint64_t found = 0;
-    past_.back_from(number_, [&](const sim::RecordedEvent& before) {
-        if (before.record.is(NodeEventKind::HandsOver) && before.record.node == record_.node) found = before.number();
+    past_.scan_backward(number_, [&](const history::RecordedEvent& earlier) {
+        if (earlier.record.is(NodeEventKind::TransfersLeadership) && earlier.record.node == record_.node)
+            found = earlier.number();
         return found != 0;
     });
     return found;
 }
 
-// Adds that the leader was to hand over, and the acts without which there would be a new one.
-void ReasonCollector::add_what_kept_successor_away() {
-    const std::uint64_t begin = begin_of_hand_over();
+// Adds the start of the leadership transfer, and the inputs without which there would be a new leader.
+void ReasonCollector::add_causes_of_stalled_transfer() {
+    const std::uint64_t begin = transfer_start_event();
     add(begin);
-    const std::optional<sim::RecordedEvent> began = past_.find(begin);
+    const std::optional<history::RecordedEvent> began = past_.find(begin);
     if (began) add_faults(began->record.at, began->record.at);
 }
 

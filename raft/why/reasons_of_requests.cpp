@@ -1,93 +1,103 @@
-// The part of ReasonCollector that is about what clients and the user ask of a leader.
+// The part of ReasonCollector that deals with requests from clients and from the user.
 #include "raft/why/reason_collector.h"
 
 #include <algorithm>
 
 namespace why {
 
+using history::Record;
 using raft::NodeEventKind;
-using sim::Record;
 
-// Adds that the leader gave up handing over, if it had refused this request because of that.
-void ReasonCollector::add_end_of_hand_over() {
-    std::uint64_t leads_on = 0;
-    past_.back_from(number_, [&](const sim::RecordedEvent& before) {
-        const Record& deed = before.record;
-        if (deed.kind != Record::Kind::Deed || deed.node != record_.node) return false;
-        if (deed.is(NodeEventKind::LeadsOn)) leads_on = before.number();
-        const bool refuses = deed.is(NodeEventKind::RefusesRequest) &&
-                             value_of(before.page.deed_of(deed).by, raft::Fact::Client) == deed_.entry.client;
-        if (refuses) add(leads_on);
-        return refuses || deed.is(NodeEventKind::BecomesLeader);
+// Adds the end of an aborted leadership transfer, if the leader had refused this request because of the transfer.
+void ReasonCollector::add_aborted_transfer() {
+    std::uint64_t transfer_aborted = 0;
+    past_.scan_backward(number_, [&](const history::RecordedEvent& earlier) {
+        const Record& node_event = earlier.record;
+        if (node_event.kind != Record::Kind::NodeEvent || node_event.node != record_.node) return false;
+        if (node_event.is(NodeEventKind::AbortsTransfer)) transfer_aborted = earlier.number();
+        const bool refuses =
+            node_event.is(NodeEventKind::RefusesRequest) &&
+            value_of(earlier.page.node_event_of(node_event).reason, raft::Fact::Client) == node_event_.entry.client;
+        if (refuses) add(transfer_aborted);
+        return refuses || node_event.is(NodeEventKind::BecomesLeader);
     });
 }
 
-// For a repeated request: adds how the entry that carries it arrived or, if none waits, the event at which the request,
-// or a later one of the client, was applied.
-void ReasonCollector::add_first_copy() {
+// For a repeated request, adds the arrival of the entry that carries it. If no such entry is pending, adds the event
+// that applied this request or a later one of the client.
+void ReasonCollector::add_original_request() {
     if (record_.last != 0) return add_arrival(record_.node, record_.last);
-    const auto client = value_of(deed_.by, raft::Fact::Client);
-    const auto request = value_of(deed_.by, raft::Fact::AppliedRequest);
+    const auto client = value_of(node_event_.reason, raft::Fact::Client);
+    const auto request = value_of(node_event_.reason, raft::Fact::AppliedRequest);
     if (!client || !request) return;
-    past_.back_from(number_, [&](const sim::RecordedEvent& before) {
-        const Record& deed = before.record;
-        if (!deed.is(NodeEventKind::Applies) || deed.node != record_.node) return false;
-        const raft::Entry& entry = before.page.deed_of(deed).entry;
+    past_.scan_backward(number_, [&](const history::RecordedEvent& earlier) {
+        const Record& node_event = earlier.record;
+        if (!node_event.is(NodeEventKind::Applies) || node_event.node != record_.node) return false;
+        const raft::Entry& entry = earlier.page.node_event_of(node_event).entry;
         const bool found = entry.client == *client && entry.request == *request;
-        if (found) reasons_.push_back({before.number(), deed.last});
+        if (found) reasons_.push_back({earlier.number(), node_event.last});
         return found;
     });
 }
 
-// Adds that the leader was asked for other members: what it waited for is the nearer cause of a step towards them.
-void ReasonCollector::add_wish() {
+// Adds the request for a membership change. The direct cause of each step of the change is only the event that the
+// leader was waiting for.
+void ReasonCollector::add_membership_request() {
     // Before it changes the members, a leader commits an entry of its own term.
-    const bool prepares = deed_.entry.command.op == raft::Op::Nothing && record_.rule != raft::Rule::BeginTermWithNoOp;
-    if (deed_.entry.command.op != raft::Op::Members && !prepares) return;
-    // The end of a joint configuration belongs to the wish that began it; there may be a newer one.
+    const bool prepares =
+        node_event_.entry.command.op == raft::Op::NoOp && record_.rule != raft::Rule::BeginTermWithNoOp;
+    if (node_event_.entry.command.op != raft::Op::Members && !prepares) return;
+    // The end of a joint configuration belongs to the request that began it, although there may be a newer request.
     if (record_.rule == raft::Rule::EndJointConsensus) {
-        return add_arrival(record_.node, value_of(deed_.by, raft::Fact::EntryIndex).value_or(0));
+        return add_arrival(record_.node, value_of(node_event_.reason, raft::Fact::EntryIndex).value_or(0));
     }
-    past_.back_from(number_, [&](const sim::RecordedEvent& before) {
-        const Record& deed = before.record;
-        if (deed.kind != Record::Kind::Deed || deed.node != record_.node) return false;
-        const bool asked = deed.is(NodeEventKind::ChangesMembers);
-        if (asked) add(before.cause());
-        return asked || deed.term != record_.term;
+    past_.scan_backward(number_, [&](const history::RecordedEvent& earlier) {
+        const Record& node_event = earlier.record;
+        if (node_event.kind != Record::Kind::NodeEvent || node_event.node != record_.node) return false;
+        const bool is_request = node_event.is(NodeEventKind::ChangesMembers);
+        if (is_request) add(earlier.cause());
+        return is_request || node_event.term != record_.term;
     });
 }
 
-// Adds how the leader came to wait before it answered the read; or the acts without which its lease would be over.
+// Adds the event in which the leader queued the read or, for a lease read, the inputs without which its lease would
+// have expired.
 void ReasonCollector::add_read() {
     if (record_.rule == raft::Rule::ReadByLease) {
-        // A fault may end the lease that a slow clock lengthens, so each is looked for by itself.
-        add_acts(find_causing_acts(run_, past_, search_for(begin_of_leadership(), sets_clock)));
-        return add_acts(find_causing_acts(run_, past_, search_for(begin_of_leadership(), is_fault)));
+        // A fault may end a lease that a slow clock extends, so the two are searched for separately.
+        add_all(find_causing_inputs(run_, past_, search_for(leadership_start(), sets_clock)));
+        return add_all(find_causing_inputs(run_, past_, search_for(leadership_start(), is_fault)));
     }
-    if (record_.rule != raft::Rule::ReadByAsking) return;
-    past_.back_from(number_, [&](const sim::RecordedEvent& before) {
-        const Record& deed = before.record;
-        if (deed.kind != Record::Kind::Deed || deed.node != record_.node) return false;
-        const bool taken = deed.is(NodeEventKind::TakesRead) &&
-                           before.page.deed_of(deed).entry.client == deed_.entry.client &&
-                           before.page.deed_of(deed).entry.request == deed_.entry.request;
-        if (taken) add(before.number());
-        if (taken) add_acts(find_causing_acts(run_, past_, search_for(deed.at, is_repair)));
-        return taken || deed.term != record_.term;
+    if (record_.rule != raft::Rule::ReadIndex) return;
+    past_.scan_backward(number_, [&](const history::RecordedEvent& earlier) {
+        const Record& node_event = earlier.record;
+        if (node_event.kind != Record::Kind::NodeEvent || node_event.node != record_.node) return false;
+        const bool is_this_read = node_event.is(NodeEventKind::QueuesRead) &&
+                                  earlier.page.node_event_of(node_event).entry.client == node_event_.entry.client &&
+                                  earlier.page.node_event_of(node_event).entry.request == node_event_.entry.request;
+        if (is_this_read) add(earlier.number());
+        if (is_this_read) add_all(find_causing_inputs(run_, past_, search_for(node_event.at, is_repair)));
+        return is_this_read || node_event.term != record_.term;
     });
 }
 
-// With a lease the leader would have answered the read at once. It has none if no majority answers it.
+// Adds why the leader had no lease, with which it would have answered the read immediately. It has none if no majority
+// answers it.
 void ReasonCollector::add_end_of_lease() {
-    if (!run_.config().options.additions.contains(raft::Rule::ReadByLease)) return;
-    // Nor for the rest of its term, once it has told a successor to stand.
-    const std::size_t before = reasons_.size();
+    if (!run_.config().options.extensions.contains(raft::Rule::ReadByLease)) return;
+    // It also has none for the rest of its term after sending TimeoutNow.
+    const std::size_t previous_count = reasons_.size();
     add_newest(
-        0, [this](const Record& one) { return one.is(NodeEventKind::TellsToStand) && one.node == record_.node; },
-        [this](const Record& one) { return one.is(NodeEventKind::BecomesLeader) && one.node == record_.node; });
-    if (reasons_.size() > before) return;
-    const sim::Time since = std::max(begin_of_leadership(), record_.at - past_.timing_at(record_.at).election.most);
-    add_faults(since, since); // an election timeout is longer than a lease
+        0,
+        [this](const Record& record) {
+            return record.is(NodeEventKind::SendsTimeoutNow) && record.node == record_.node;
+        },
+        [this](const Record& record) {
+            return record.is(NodeEventKind::BecomesLeader) && record.node == record_.node;
+        });
+    if (reasons_.size() > previous_count) return;
+    const sim::Time since = std::max(leadership_start(), record_.at - past_.timing_at(record_.at).election.max);
+    add_faults(since, since); // An election timeout is longer than a lease.
 }
 
 } // namespace why

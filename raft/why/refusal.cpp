@@ -1,8 +1,8 @@
 #include "raft/why/refusal.h"
 
 #include "raft/sim/lease.h"
-#include "raft/sim/silence.h"
-#include "raft/why/log_place.h"
+#include "raft/sim/world.h"
+#include "raft/why/log_comparison.h"
 
 namespace why {
 
@@ -10,31 +10,30 @@ namespace {
 
 // Does the node only ask who would vote for it?
 bool asks_first(const sim::World& world, const raft::Node& node) {
-    return node.role != raft::Role::Candidate &&
-           world.config.options.additions.contains(raft::Rule::StandOnlyWithPreVotes);
+    return node.role != raft::Role::Candidate && world.config.options.extensions.contains(raft::Rule::PreVote);
 }
 
 } // namespace
 
 // A pre-vote is refused by all that know a leader, a candidate only where that rule is in force.
 Hindrance known_leader(const sim::World& world, const raft::Node& candidate, raft::NodeId voter) {
-    const bool disregards = world.config.options.additions.contains(raft::Rule::DisregardCandidates);
+    const bool disregards = world.config.options.extensions.contains(raft::Rule::DisregardCandidates);
     if (!disregards && !asks_first(world, candidate)) return Hindrance::None;
     // Nobody disregards a candidate whom the leader told to stand.
-    const bool told = world.servers[candidate.id].recent.told_in == candidate.current_term;
+    const bool told = world.servers[candidate.id].recent.transfer_term == candidate.current_term;
     if (told && candidate.role == raft::Role::Candidate) return Hindrance::None;
     const sim::Server& server = world.servers[voter];
     if (server.node.role == raft::Role::Leader) return Hindrance::Leads;
     const bool knows_leader = server.node.leader != raft::kNobody;
     if (sim::has_lease(world, voter)) {
-        return server.lease.heard == server.up_since ? Hindrance::Restarted : Hindrance::HearsLeader;
+        return server.lease.heard_at == server.up_since ? Hindrance::Restarted : Hindrance::HearsLeader;
     }
     return knows_leader && !sim::is_timeout_over(world, voter) ? Hindrance::HearsLeader : Hindrance::None;
 }
 
 Hindrance refusal(const sim::World& world, const raft::Node& candidate, raft::Term term, raft::NodeId voter) {
     const raft::Node& node = world.servers[voter].node;
-    const raft::RuleSet off = world.config.options.switched_off;
+    const raft::RuleSet off = world.config.options.disabled_rules;
     if (node.current_term > term) return Hindrance::LaterTerm;
     // The voter looks at other things first, but its log also keeps it from voting when they are over.
     const bool newer = more_up_to_date(node.log, candidate.log);

@@ -3,91 +3,96 @@
 #include <algorithm>
 #include <optional>
 
-#include "raft/sim/free_client.h"
-#include "raft/why/acts.h"
+#include "raft/sim/world.h"
+#include "raft/why/causing_inputs.h"
 
 namespace why {
 namespace {
 
-using Act = std::vector<sim::Input>;
+using Remedy = std::vector<sim::Input>;
 
-bool is_cut(const Without& one) {
-    return one.by == Hindrance::Cut || one.by == Hindrance::CutLater;
+bool is_cut(const Without& missing) {
+    return missing.by == Hindrance::Cut || missing.by == Hindrance::CutLater;
 }
 
-// The same input, whichever of the two nodes is named first.
-sim::Mend mending(NodeId one, NodeId other) {
-    return {std::min(one, other), std::max(one, other), true};
+// Returns the same input regardless of the order of the two nodes.
+sim::RestoreLink restore_link(NodeId a, NodeId b) {
+    return {std::min(a, b), std::max(a, b), true};
 }
 
-// The input that makes this node work together with the other again.
-std::optional<sim::Input> repair_of(const Without& one, NodeId other) {
-    if (one.stopped) return sim::Restart{one.node};
-    switch (one.by) {
-        case Hindrance::Stopped: return sim::Restart{one.node};
-        case Hindrance::Paused: return sim::Resume{one.node};
+// Returns the input that lets this node communicate with `other` again.
+std::optional<sim::Input> repair_of(const Without& missing, NodeId other) {
+    if (missing.stopped) return sim::Restart{missing.node};
+    switch (missing.by) {
+        case Hindrance::Stopped: return sim::Restart{missing.node};
+        case Hindrance::Paused: return sim::Resume{missing.node};
         case Hindrance::Cut:
-        case Hindrance::CutLater: return mending(other, one.node);
-        default: return one.link == Hindrance::Cut ? std::optional(mending(other, one.node)) : std::nullopt;
+        case Hindrance::CutLater: return restore_link(other, missing.node);
+        default:
+            return missing.link == Hindrance::Cut ? std::optional(restore_link(other, missing.node)) : std::nullopt;
     }
 }
 
-// For an act that heals all links.
-void leave_out_mends(Act& act) {
-    std::erase_if(act, [](const sim::Input& input) { return std::holds_alternative<sim::Mend>(input); });
+// Used for a remedy that heals all links anyway.
+void remove_link_restores(Remedy& remedy) {
+    std::erase_if(remedy, [](const sim::Input& input) { return std::holds_alternative<sim::RestoreLink>(input); });
 }
 
 // Repairs only as many nodes as are needed. Several cut links are repaired by one Heal.
-Act remedy_for_number(const Condition& counted) {
-    Act act;
-    int nodes = 0;
-    int links = 0;
-    bool alone = false;                             // a node is cut off from all that could help
-    std::vector<Without> without = counted.without; // a paused node has lost nothing, so it helps soonest
-    std::stable_partition(without.begin(), without.end(),
-                          [](const Without& one) { return one.by == Hindrance::Paused; });
-    for (const Without& one : without) {
-        if (counted.have.size() + nodes >= counted.needed) break;
-        if (counted.node == raft::kNobody && is_cut(one)) {
-            ++nodes;
-            alone = true;
+Remedy remedy_for_quorum(const Condition& condition) {
+    Remedy remedy;
+    int repaired_nodes = 0;
+    int cut_links = 0;
+    bool isolated = false;                                  // A node is cut off from all nodes that could help.
+    std::vector<Without> missing_nodes = condition.without; // A paused node has lost nothing, so it helps soonest.
+    std::stable_partition(missing_nodes.begin(), missing_nodes.end(),
+                          [](const Without& missing) { return missing.by == Hindrance::Paused; });
+    for (const Without& missing : missing_nodes) {
+        if (condition.have.size() + repaired_nodes >= condition.needed) break;
+        if (condition.node == raft::kNobody && is_cut(missing)) {
+            ++repaired_nodes;
+            isolated = true;
             continue;
         }
-        const auto input = repair_of(one, counted.node);
+        const auto input = repair_of(missing, condition.node);
         if (!input) continue;
-        ++nodes;
-        act.push_back(*input);
-        if (is_cut(one)) ++links;
-        if (one.link != Hindrance::Cut) continue;
-        ++links;
-        alone = alone || counted.node == raft::kNobody;
-        if (!alone) act.emplace_back(mending(counted.node, one.node));
+        ++repaired_nodes;
+        remedy.push_back(*input);
+        if (is_cut(missing)) ++cut_links;
+        if (missing.link != Hindrance::Cut) continue;
+        ++cut_links;
+        isolated = isolated || condition.node == raft::kNobody;
+        if (!isolated) remedy.emplace_back(restore_link(condition.node, missing.node));
     }
-    if (links < 2 && !alone) return act;
-    leave_out_mends(act);
-    act.emplace_back(sim::Heal{});
-    return act;
+    if (cut_links < 2 && !isolated) return remedy;
+    remove_link_restores(remedy);
+    remedy.emplace_back(sim::Heal{});
+    return remedy;
 }
 
-Act remedy_for(const Condition& condition, const sim::World& world) {
-    if (condition.standing == Standing::Met) return {};
+Remedy remedy_for(const Condition& condition, const sim::World& world) {
+    if (condition.status == Status::Met) return {};
     if (condition.needed > 0) {
-        Act act = remedy_for_number(condition);
-        const bool split =
+        Remedy remedy = remedy_for_quorum(condition);
+        const bool is_split_vote =
             std::ranges::find(condition.without, Hindrance::OtherVote, &Without::by) != condition.without.end();
-        if (act.empty() && condition.need == Need::HasVotes && split) act = {sim::FireTimer{condition.node}};
-        return act;
+        if (remedy.empty() && condition.need == Need::HasVotes && is_split_vote)
+            remedy = {sim::FireTimer{condition.node}};
+        return remedy;
     }
     switch (condition.need) {
         case Need::AnyMajority:
         case Need::MoreThanMajority: {
-            Act act;
-            for (const Without& one : condition.without) {
-                if (const auto input = repair_of(one, one.node); input && !is_cut(one)) act.push_back(*input);
+            Remedy remedy;
+            for (const Without& missing : condition.without) {
+                if (const auto input = repair_of(missing, missing.node); input && !is_cut(missing))
+                    remedy.push_back(*input);
             }
-            const auto has_cut = [](const Without& one) { return is_cut(one) || one.link == Hindrance::Cut; };
-            if (std::ranges::any_of(condition.without, has_cut)) act.emplace_back(sim::Heal{});
-            return act;
+            const auto has_cut = [](const Without& missing) {
+                return is_cut(missing) || missing.link == Hindrance::Cut;
+            };
+            if (std::ranges::any_of(condition.without, has_cut)) remedy.emplace_back(sim::Heal{});
+            return remedy;
         }
         case Need::Stands:
         case Need::HasCandidate:
@@ -106,11 +111,11 @@ Act remedy_for(const Condition& condition, const sim::World& world) {
         case Need::IsMember:
         case Need::IsSentLog: {
             const auto leader = sim::current_leader(world);
-            const bool of_vote = condition.which == Case::NotAsked; // one more does not change that
-            const bool is_one = condition.which == Case::Unaware || condition.which == Case::Unknown;
-            if (!leader || of_vote || is_one) return {};
+            const bool is_about_vote = condition.which == Case::NotAsked; // Adding a member does not change that.
+            const bool is_already_member = condition.which == Case::Unaware || condition.which == Case::Unknown;
+            if (!leader || is_about_vote || is_already_member) return {};
             const raft::Node& node = world.servers[*leader].node;
-            sim::ChangeMembers change{node.wanted.empty() ? node.configuration.members : node.wanted};
+            sim::ChangeMembers change{node.target_members.empty() ? node.configuration.members : node.target_members};
             change.members.insert(condition.node);
             return {change};
         }
@@ -118,54 +123,56 @@ Act remedy_for(const Condition& condition, const sim::World& world) {
     }
     // One message of a later term is enough.
     const bool one_is_enough = condition.need == Need::HearsOfLaterTerm;
-    std::vector<Without> without = condition.without;
-    if (one_is_enough) std::stable_partition(without.begin(), without.end(), is_cut); // those nodes run
-    Act act;
-    for (const Without& one : without) {
-        if (one_is_enough && !act.empty()) break;
-        const bool of_node = one_is_enough || condition.peer == one.node;
-        const NodeId other = of_node ? condition.node : condition.peer;
-        const bool linked = !is_cut(one) || other != raft::kNobody;
-        if (const auto input = repair_of(one, other); input && linked) act.push_back(*input);
-        if (one.link != Hindrance::Cut) continue;
-        act.push_back(other != raft::kNobody ? sim::Input(mending(other, one.node)) : sim::Heal{});
+    std::vector<Without> missing_nodes = condition.without;
+    // Nodes behind a cut link are still up.
+    if (one_is_enough) std::stable_partition(missing_nodes.begin(), missing_nodes.end(), is_cut);
+    Remedy remedy;
+    for (const Without& missing : missing_nodes) {
+        if (one_is_enough && !remedy.empty()) break;
+        const bool is_peer = one_is_enough || condition.peer == missing.node;
+        const NodeId other = is_peer ? condition.node : condition.peer;
+        const bool is_link_known = !is_cut(missing) || other != raft::kNobody;
+        if (const auto input = repair_of(missing, other); input && is_link_known) remedy.push_back(*input);
+        if (missing.link != Hindrance::Cut) continue;
+        remedy.push_back(other != raft::kNobody ? sim::Input(restore_link(other, missing.node)) : sim::Heal{});
     }
-    return act;
+    return remedy;
 }
 
-// All repairs at once: one alone may not be enough. Nothing if there is only one.
-Act all_repairs(std::span<const Act> acts) {
-    Act all;
+// Combines all repairs, since one alone may not be enough. Returns nothing if there is only one.
+Remedy all_repairs(std::span<const Remedy> remedies) {
+    Remedy all;
     int count = 0;
-    for (const Act& act : acts) {
-        if (!std::ranges::all_of(act, is_repair)) continue;
+    for (const Remedy& remedy : remedies) {
+        if (!std::ranges::all_of(remedy, is_repair)) continue;
         ++count;
-        for (const sim::Input& input : act) {
+        for (const sim::Input& input : remedy) {
             if (std::ranges::find(all, input) == all.end()) all.push_back(input);
         }
     }
-    if (std::ranges::count(all, sim::Input(sim::Heal{})) > 0) leave_out_mends(all);
-    return count > 1 && std::ranges::find(acts, all) == acts.end() ? all : Act();
+    if (std::ranges::count(all, sim::Input(sim::Heal{})) > 0) remove_link_restores(all);
+    return count > 1 && std::ranges::find(remedies, all) == remedies.end() ? all : Remedy();
 }
 
 } // namespace
 
-std::vector<Act> remedies_for(std::span<const Condition> conditions, const sim::World& world) {
-    std::vector<Act> acts;
+std::vector<Remedy> remedies_for(std::span<const Condition> conditions, const sim::World& world) {
+    std::vector<Remedy> remedies;
     for (const Condition& condition : conditions) {
-        Act act;
+        Remedy remedy;
         for (const sim::Input& input : remedy_for(condition, world)) {
-            if (std::ranges::find(act, input) == act.end()) act.push_back(input);
+            if (std::ranges::find(remedy, input) == remedy.end()) remedy.push_back(input);
         }
-        std::erase_if(act, [&](const sim::Input& input) { return !sim::changes(world, input); });
-        const bool of_group = condition.need == Need::AnyMajority || condition.need == Need::MoreThanMajority;
-        for (const sim::Input& input : act) {
-            if (of_group && act.size() > 1) acts.push_back({input}); // one of them may be enough
+        std::erase_if(remedy, [&](const sim::Input& input) { return !sim::has_effect(world, input); });
+        const bool is_about_majority = condition.need == Need::AnyMajority || condition.need == Need::MoreThanMajority;
+        for (const sim::Input& input : remedy) {
+            if (is_about_majority && remedy.size() > 1) remedies.push_back({input}); // one of them may be enough
         }
-        if (!act.empty() && std::ranges::find(acts, act) == acts.end()) acts.push_back(std::move(act));
+        if (!remedy.empty() && std::ranges::find(remedies, remedy) == remedies.end())
+            remedies.push_back(std::move(remedy));
     }
-    if (Act all = all_repairs(acts); !all.empty()) acts.push_back(std::move(all));
-    return acts;
+    if (Remedy all = all_repairs(remedies); !all.empty()) remedies.push_back(std::move(all));
+    return remedies;
 }
 
 } // namespace why

@@ -8,8 +8,8 @@
 
 namespace why {
 
-// Returns a list of acts (each a list of inputs), in the order of the conditions, without acts that would change
-// nothing. It is not checked whether they help.
+// Returns input groups in the order of the conditions, omitting those that would change nothing. Does not check whether
+// they help.
 std::vector<std::vector<sim::Input>> remedies_for(std::span<const Condition> conditions, const sim::World& world);
 
 } // namespace why

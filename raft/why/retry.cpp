@@ -2,8 +2,7 @@
 
 #include <optional>
 
-#include "raft/sim/commitment.h"
-#include "raft/sim/log_of.h"
+#include "raft/sim/logs.h"
 
 namespace why {
 namespace {
@@ -14,8 +13,8 @@ bool leads(const sim::World& world, raft::NodeId node) {
 
 // A client that names a node asks only this one, which may send it on to the leader that it knows.
 std::optional<raft::NodeId> asked_again(const sim::World& world, const sim::Client& client) {
-    if (!client.named) return sim::current_leader(world);
-    const sim::Server& named = world.servers[*client.named];
+    if (!client.pinned_node) return sim::current_leader(world);
+    const sim::Server& named = world.servers[*client.pinned_node];
     const raft::NodeId next = named.node.role == raft::Role::Leader ? named.node.id : named.node.leader;
     return named.up && leads(world, next) ? std::optional(next) : std::nullopt;
 }
@@ -36,11 +35,11 @@ bool would_append_again(const sim::World& world, raft::NodeId node, raft::Index 
     const sim::Client* client = sim::find_client(world, entry.client);
     const bool waits = client != nullptr && client->state == sim::Client::State::Waiting;
     if (!waits || client->request != entry.request) return false;
-    if (sim::Commitments(world).of(node, index) != sim::Commitment::No) return false;
+    if (sim::Commitments(world).of(node, index) != sim::Commitment::NotCommitted) return false;
     const auto asked = asked_again(world, *client);
     const bool lost = world.committed.index >= index; // another entry is committed in its place
     if (!asked || lost) return false;
-    if (world.config.options.switched_off.contains(raft::Rule::AppendRequestOnce)) return true;
+    if (world.config.options.disabled_rules.contains(raft::Rule::AppendRequestOnce)) return true;
     // A leader recognises a request that it has committed, or has in an entry of its own term.
     const raft::Node& leader = world.servers[*asked].node;
     const raft::Index newest = entry_of(leader.log, *client);

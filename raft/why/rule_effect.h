@@ -1,17 +1,18 @@
-// When a rule that is switched off first makes a difference.
+// Finds the first time at which a disabled rule makes a difference.
 #pragma once
 
 #include "raft/sim/config.h"
-#include "raft/sim/line.h"
+#include "raft/sim/input.h"
 
 namespace why {
 
 struct RuleEffect {
     bool matters = false;
-    sim::Time at = 0; // when a node first acts against the rule; otherwise until when none does
+    sim::Time at = 0; // When a node first violates the rule or, if none does, how far the run was played.
 };
 
-// Plays the run, in whose configuration the rule is off. A long one is not played up to `until`.
-RuleEffect effect_of_rule(raft::Rule rule, const sim::Config& config, const sim::Line& inputs, sim::Time until);
+// Plays the run, whose configuration has the rule disabled. A long run may stop before `until`.
+RuleEffect effect_of_rule(raft::Rule rule, const sim::Config& config, const sim::InputSequence& inputs,
+                          sim::Time until);
 
 } // namespace why

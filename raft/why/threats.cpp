@@ -5,9 +5,9 @@
 #include <tuple>
 #include <utility>
 
-#include "raft/core/log_messages.h"
-#include "raft/core/members.h"
-#include "raft/sim/log_of.h"
+#include "raft/core/membership.h"
+#include "raft/core/message.h"
+#include "raft/sim/logs.h"
 #include "raft/why/coming_entries.h"
 #include "raft/why/coming_votes.h"
 #include "raft/why/deciding_members.h"
@@ -15,16 +15,16 @@
 namespace why {
 namespace {
 
-// By the members that the node's log names.
+// Uses the configuration in the node's log.
 bool is_majority(const sim::Server& server, raft::NodeSet nodes) {
     return server.node.configuration.quorum(nodes).is_reached();
 }
 
-// What the node may find on its disk after a crash: what is there now, or after any of the writes that have begun.
+// Returns the states that the node's disk may have after a crash: the current one, or the result of any pending write.
 std::vector<const raft::Disk*> disks_of(const sim::World& world, const sim::Server& server) {
     std::vector<const raft::Disk*> disks{&server.disk};
     for (const sim::DiskWrite& write : world.writes) {
-        if (write.node == server.node.id && !write.written) disks.push_back(&write.what);
+        if (write.node == server.node.id && !write.written) disks.push_back(&write.contents);
     }
     return disks;
 }
@@ -36,19 +36,20 @@ LogEnd end_of(const raft::Log& log) {
     return {log.last_term(), log.last_index()};
 }
 
-// The nodes whose votes a candidate has or may still get in its term. It asks each node once. `crash`: what a voter has
-// not written to its disk is gone.
+// Returns the nodes whose votes a candidate has or may still get in its term. It asks each node only once. With
+// `crash`, voters lose everything that they have not written to disk.
 raft::NodeSet possible_votes(const sim::World& world, const sim::Server& candidate, bool crash) {
     const raft::Term term = candidate.node.current_term;
     raft::NodeSet votes = candidate.node.votes_granted;
     votes.insert(candidate.node.id);
     for (const sim::Server& voter : world.servers) {
-        const raft::Term own = crash ? voter.disk.current_term : voter.node.current_term;
+        const raft::Term voter_term = crash ? voter.disk.current_term : voter.node.current_term;
         const raft::NodeId voted_for = crash ? voter.disk.voted_for : voter.node.voted_for;
-        const bool free = own < term || (own == term && voted_for == raft::kNobody);
-        const bool grants = free && end_of(crash ? voter.disk.log : sim::log_of(voter)) <= end_of(candidate.node.log);
-        const bool asked = grants && coming_request(world, candidate.node, voter.node.id);
-        if (asked || is_vote_coming(world, candidate.node, voter.node.id)) votes.insert(voter.node.id);
+        const bool can_vote = voter_term < term || (voter_term == term && voted_for == raft::kNobody);
+        const bool grants =
+            can_vote && end_of(crash ? voter.disk.log : sim::log_of(voter)) <= end_of(candidate.node.log);
+        const bool will_be_asked = grants && coming_request(world, candidate.node, voter.node.id);
+        if (will_be_asked || is_vote_coming(world, candidate.node, voter.node.id)) votes.insert(voter.node.id);
     }
     return votes;
 }
@@ -58,7 +59,7 @@ bool may_lead_its_term(const sim::World& world, const sim::Server& server) {
     return server.node.role == raft::Role::Leader || is_majority(server, possible_votes(world, server, true));
 }
 
-// The log up to the entry before those that are sent, and then these.
+// Returns the log up to `prev_index`, followed by the sent entries.
 raft::Log log_with(raft::Log log, const raft::SentEntries& sent) {
     if (sent.prev_index < log.last_index()) log.remove_from(sent.prev_index + 1);
     for (const raft::Entry& entry : sent.entries)
@@ -66,46 +67,48 @@ raft::Log log_with(raft::Log log, const raft::SentEntries& sent) {
     return log;
 }
 
-// The log that a request on its way would leave to a node. Another log shows what stands before its entries. nullopt:
-// none does.
+// Returns the log that a node would have after an in-flight request. The part before the request's entries is taken
+// from another log. Returns nullopt if no log has that part.
 std::optional<raft::Log> log_after(const sim::World& world, const raft::SentEntries& sent) {
-    const auto shows = [&](const sim::Server& server) {
+    const auto has_previous = [&](const sim::Server& server) {
         return sim::holds(sim::log_of(server), {sent.prev_index, sent.prev_term});
     };
-    const auto found = std::ranges::find_if(world.servers, shows);
+    const auto found = std::ranges::find_if(world.servers, has_previous);
     return found == world.servers.end() ? std::nullopt : std::optional(log_with(sim::log_of(*found), sent));
 }
 
-// Calls `look` with the entries of each request on its way that would leave the node a log without this one.
-template <class Look>
-void each_request_without(const sim::World& world, const sim::Server& server, const sim::EntryId& entry, Look look) {
-    find_coming(world, [&](const raft::Message& one) {
-        const auto sent = raft::entries_sent_by(one.body);
-        const bool counts =
-            sent && one.to == server.node.id && one.term >= server.disk.current_term && !sent->entries.empty();
-        if (!counts) return false;
-        const auto shows_lack = [&](const sim::Server& other) {
+// Calls `visit` with the entries of each in-flight request that would leave the node with a log that lacks this entry.
+template <class Visitor>
+void each_request_without(const sim::World& world, const sim::Server& server, const sim::EntryId& entry,
+                          Visitor visit) {
+    find_coming(world, [&](const raft::Message& message) {
+        const auto sent = raft::entries_sent_by(message.body);
+        const bool is_relevant =
+            sent && message.to == server.node.id && message.term >= server.disk.current_term && !sent->entries.empty();
+        if (!is_relevant) return false;
+        const auto has_previous_but_not_entry = [&](const sim::Server& other) {
             return sim::holds(sim::log_of(other), {sent->prev_index, sent->prev_term}) &&
                    !sim::holds(sim::log_of(other), entry);
         };
-        if (sent->prev_index >= entry.index && std::ranges::none_of(world.servers, shows_lack)) return false;
+        if (sent->prev_index >= entry.index && std::ranges::none_of(world.servers, has_previous_but_not_entry))
+            return false;
         raft::Index index = sent->prev_index;
         for (const raft::Entry& next : sent->entries) {
             if (++index == entry.index && next.term == entry.term) return false;
         }
-        look(*sent);
-        return false; // look at all of them
+        visit(*sent);
+        return false; // Keep visiting.
     });
 }
 
-// The newest entry that changes the members; index 0: there is none.
+// Returns the newest configuration entry, or index 0 if there is none.
 sim::EntryId newest_members(const raft::Log& log) {
-    const raft::Index index = log.newest_members(0, log.last_index());
+    const raft::Index index = log.last_configuration_index(0, log.last_index());
     return {index, log.term_at(index)};
 }
 
-// The end of the best log without the entry that a request on its way would leave to the node, as long as the same
-// members decide.
+// Returns the end of the most up-to-date log without the entry that an in-flight request could give the node, without
+// changing its configuration.
 LogEnd end_after_requests(const sim::World& world, const sim::Server& server, const sim::EntryId& entry) {
     LogEnd best;
     each_request_without(world, server, entry, [&](const raft::SentEntries& sent) {
@@ -119,8 +122,8 @@ LogEnd end_after_requests(const sim::World& world, const sim::Server& server, co
     return best;
 }
 
-// The best log without the entry with which the node can stand for election now. A leader may first append entries of
-// its own term.
+// Returns the end of the most up-to-date log without the entry with which the node can start an election now. A leader
+// may first append entries of its own term.
 LogEnd best_end(const sim::World& world, const sim::Server& server) {
     const LogEnd end = end_of(sim::log_of(server));
     return may_lead_its_term(world, server) ? LogEnd{server.node.current_term, end.second + 1} : end;
@@ -129,12 +132,12 @@ LogEnd best_end(const sim::World& world, const sim::Server& server) {
 // Voters for a node, itself included.
 struct Voters {
     raft::NodeSet nodes;
-    bool crash = false; // some of them vote for it only after a crash
-    bool later = false; // they vote for it only when it has got what is on its way to it
+    bool crash = false;          // Some of them vote for it only after a crash.
+    bool after_delivery = false; // They vote for it only after its in-flight requests have arrived.
 };
 
-// The nodes that vote for this one if its log ends like that; and if others crash first, which takes away what they
-// have not written to their disks.
+// Returns the nodes that would vote for this one if its log ended at `end`: first as they are now, and second after
+// crashes that lose everything not written to disk.
 std::pair<Voters, Voters> voters_by_log(const sim::World& world, raft::NodeId node, LogEnd end) {
     Voters now;
     Voters after_crash{.crash = true};
@@ -147,15 +150,16 @@ std::pair<Voters, Voters> voters_by_log(const sim::World& world, raft::NodeId no
     return {now, after_crash};
 }
 
-// The nodes with whose votes this one could lead without the entry.
+// Returns the nodes whose votes could make this one leader without the entry.
 Voters voters_for(const sim::World& world, const sim::Server& server, const sim::EntryId& entry) {
-    // A leader of an earlier term than the entry's replaces nothing: who has the entry refuses it.
-    const bool stands = server.node.role == raft::Role::Candidate && server.node.current_term > entry.term;
-    // Nor does one that wins its term when so many have entries of a later one that it is never elected again.
-    const auto may_last = [&] {
+    // A leader of a term before the entry's replaces nothing, because the nodes that have the entry reject it.
+    const bool is_later_candidate = server.node.role == raft::Role::Candidate && server.node.current_term > entry.term;
+    // Nor does a node that wins its term while so many others have entries of a later term that it can never be elected
+    // again.
+    const auto may_be_reelected = [&] {
         return is_majority(server, voters_by_log(world, server.node.id, best_end(world, server)).second.nodes);
     };
-    if (stands && may_lead_its_term(world, server) && may_last()) {
+    if (is_later_candidate && may_lead_its_term(world, server) && may_be_reelected()) {
         const raft::NodeSet now = possible_votes(world, server, false);
         if (is_majority(server, now)) return {now};
         // In a later term it may need no crash.
@@ -166,33 +170,34 @@ Voters voters_for(const sim::World& world, const sim::Server& server, const sim:
     const LogEnd end = best_end(world, server);
     auto [now, after_crash] = voters_by_log(world, server.node.id, end);
     if (is_majority(server, now.nodes)) return now;
-    const LogEnd later = end_after_requests(world, server, entry);
-    if (is_majority(server, after_crash.nodes) || later <= end) return after_crash;
-    std::tie(now, after_crash) = voters_by_log(world, server.node.id, later);
-    now.later = after_crash.later = true;
+    const LogEnd later_end = end_after_requests(world, server, entry);
+    if (is_majority(server, after_crash.nodes) || later_end <= end) return after_crash;
+    std::tie(now, after_crash) = voters_by_log(world, server.node.id, later_end);
+    now.after_delivery = after_crash.after_delivery = true;
     return is_majority(server, now.nodes) ? now : after_crash;
 }
 
-// Could the node lead if its log were this one, by the members that it names?
+// Returns a threat if the node could become leader with this log and the configuration in it.
 std::optional<Threat> threat_with_log(const sim::World& world, const sim::Server& server, const raft::Log& log) {
-    raft::Node later = server.node;
-    later.log = log;
-    raft::find_configuration(later);
-    if (!may_stand(later)) return std::nullopt;
+    raft::Node updated = server.node;
+    updated.log = log;
+    raft::find_configuration(updated);
+    if (!can_campaign(updated)) return std::nullopt;
     const auto [now, after_crash] = voters_by_log(world, server.node.id, end_of(log));
-    const Voters& voters = later.configuration.quorum(now.nodes).is_reached() ? now : after_crash;
-    if (!later.configuration.quorum(voters.nodes).is_reached()) return std::nullopt;
-    const raft::NodeSet members = later.configuration.members.and_also(later.configuration.old_members);
-    const bool changes = later.configuration_index > server.node.configuration_index;
+    const Voters& voters = updated.configuration.quorum(now.nodes).is_reached() ? now : after_crash;
+    if (!updated.configuration.quorum(voters.nodes).is_reached()) return std::nullopt;
+    const raft::NodeSet members = updated.configuration.members.union_with(updated.configuration.old_members);
+    const bool changes = updated.configuration_index > server.node.configuration_index;
     return Threat{.node = server.node.id,
-                  .voters = voters.nodes.only(members),
+                  .voters = voters.nodes.intersection_with(members),
                   .voters_crash = voters.crash,
-                  .later = !changes,
-                  .members = changes ? later.configuration_index : 0};
+                  .after_delivery = !changes,
+                  .configuration_index = changes ? updated.configuration_index : 0};
 }
 
-// A node may get entries before this one without it, and with them other members or a newer log: a message on its way
-// ends there, or the next one has no room for more. A node that has the entry sends it, as it leads or may do so.
+// A node may receive earlier entries without this one, and with them another configuration or a newer log. That happens
+// if an in-flight message ends there or the next message is full. The sender is a node that has the entry and is, or
+// may become, leader.
 std::optional<Threat> threat_with_more_entries(const sim::World& world, const sim::Server& server,
                                                const sim::EntryId& entry) {
     std::optional<Threat> threat;
@@ -203,20 +208,21 @@ std::optional<Threat> threat_with_more_entries(const sim::World& world, const si
     if (threat || world.config.timing.max_entries == 0) return threat;
     for (const sim::Server& sender : world.servers) {
         const raft::Log& log = sim::log_of(sender);
-        const bool sends = (sender.node.role == raft::Role::Leader || may_stand(sender.node)) &&
-                           reaches(sender.node, server.node.id) && sender.node.id != server.node.id;
+        const bool sends = (sender.node.role == raft::Role::Leader || can_campaign(sender.node)) &&
+                           replicates_to(sender.node, server.node.id) && sender.node.id != server.node.id;
         if (!sends || !sim::holds(log, entry)) continue;
         for (raft::Index last = entry.index - 1; last > 0 && !threat;) {
-            raft::Log first = log;
-            first.remove_from(last + 1);
-            if (!sim::holds(server.node.log, {last, log.term_at(last)})) threat = threat_with_log(world, server, first);
-            last = std::max<raft::Index>(log.newest_members(0, last), 1) - 1;
+            raft::Log prefix = log;
+            prefix.remove_from(last + 1);
+            if (!sim::holds(server.node.log, {last, log.term_at(last)}))
+                threat = threat_with_log(world, server, prefix);
+            last = std::max<raft::Index>(log.last_configuration_index(0, last), 1) - 1;
         }
     }
     return threat;
 }
 
-// A leader that lacks the entry may still commit its joint configuration, and then appends the new members alone (§6).
+// A leader that lacks the entry may still commit its joint configuration and then append C_new (§6).
 std::optional<Threat> threat_after_joint(const sim::World& world, const sim::Server& server) {
     const raft::Node& leader = server.node;
     if (!server.up || leader.role != raft::Role::Leader || !leader.configuration.is_joint()) return std::nullopt;
@@ -234,7 +240,7 @@ std::optional<Threat> threat_after_joint(const sim::World& world, const sim::Ser
     return threat_with_log(world, server, log);
 }
 
-// The node when it has started from this disk.
+// Returns the server as it would be after restarting from this disk.
 sim::Server restarted(const sim::Server& server, const raft::Disk& disk) {
     sim::Server after = server;
     after.disk = disk;
@@ -243,18 +249,22 @@ sim::Server restarted(const sim::Server& server, const raft::Disk& disk) {
     return after;
 }
 
-// `server` lacks the entry.
+// Requires that `server` lacks the entry.
 std::optional<Threat> threat_by(const sim::World& world, const sim::Server& server, const sim::EntryId& entry) {
-    if (server.node.role == raft::Role::Follower && !may_stand(server.node)) return std::nullopt;
+    if (server.node.role == raft::Role::Follower && !can_campaign(server.node)) return std::nullopt;
     const Voters voters = voters_for(world, server, entry);
     if (!is_majority(server, voters.nodes)) return std::nullopt;
     // A candidate asks only members.
     const raft::Configuration& configuration = server.node.configuration;
-    const raft::NodeSet asked = voters.nodes.only(configuration.members.and_also(configuration.old_members));
-    return Threat{.node = server.node.id, .voters = asked, .voters_crash = voters.crash, .later = voters.later};
+    const raft::NodeSet member_voters =
+        voters.nodes.intersection_with(configuration.members.union_with(configuration.old_members));
+    return Threat{.node = server.node.id,
+                  .voters = member_voters,
+                  .voters_crash = voters.crash,
+                  .after_delivery = voters.after_delivery};
 }
 
-// A crash takes the entry from a node, or the members by which it decides now.
+// A crash may cost a node the entry, or its current configuration.
 std::optional<Threat> threat_after_crash(const sim::World& world, const sim::Server& server,
                                          const sim::EntryId& entry) {
     for (const raft::Disk* disk : disks_of(world, server)) {
@@ -267,16 +277,17 @@ std::optional<Threat> threat_after_crash(const sim::World& world, const sim::Ser
     return std::nullopt;
 }
 
-// A node that stores the entry loses it by a request on its way, of an earlier leader, whose entries conflict.
+// A node that stores the entry may lose it to an in-flight request with conflicting entries from an earlier leader.
 std::optional<Threat> threat_after_conflict(const sim::World& world, const sim::Server& server,
                                             const sim::EntryId& entry) {
     std::optional<Threat> threat;
     each_request_without(world, server, entry, [&](const raft::SentEntries& sent) {
-        const raft::Log& own = sim::log_of(server);
-        if (threat || !sim::holds(own, {sent.prev_index, sent.prev_term})) return;
+        const raft::Log& current_log = sim::log_of(server);
+        if (threat || !sim::holds(current_log, {sent.prev_index, sent.prev_term})) return;
         raft::Disk after = server.disk;
-        after.log = log_with(own, sent);
-        const bool conflicts = raft::first_difference(after.log, own) <= std::min(after.log.last_index(), entry.index);
+        after.log = log_with(current_log, sent);
+        const bool conflicts =
+            raft::first_difference(after.log, current_log) <= std::min(after.log.last_index(), entry.index);
         if (conflicts) threat = threat_by(world, restarted(server, after), entry);
     });
     if (threat) threat->overwritten = true;
@@ -288,11 +299,11 @@ std::optional<Threat> threat_after_conflict(const sim::World& world, const sim::
 std::vector<Threat> threats_to(const sim::World& world, const sim::EntryId& entry) {
     std::vector<Threat> threats;
     for (const sim::Server& server : world.servers) {
-        const bool has_it = sim::holds(sim::log_of(server), entry);
-        auto threat = has_it ? threat_after_conflict(world, server, entry) : threat_by(world, server, entry);
+        const bool has_entry = sim::holds(sim::log_of(server), entry);
+        auto threat = has_entry ? threat_after_conflict(world, server, entry) : threat_by(world, server, entry);
         if (!threat) threat = threat_after_crash(world, server, entry);
         if (!threat && !sim::holds(server.disk.log, entry)) threat = threat_with_more_entries(world, server, entry);
-        if (!threat && !has_it) threat = threat_after_joint(world, server);
+        if (!threat && !has_entry) threat = threat_after_joint(world, server);
         if (threat) threats.push_back(*threat);
     }
     return threats;
@@ -300,7 +311,8 @@ std::vector<Threat> threats_to(const sim::World& world, const sim::EntryId& entr
 
 bool is_committed_unnoticed(const sim::World& world, const sim::EntryId& entry) {
     raft::NodeSet copies;
-    const sim::Server* newest = nullptr; // who commits it has it, and counts by its own log
+    // A node that commits the entry has it, and uses the configuration in its own log.
+    const sim::Server* newest = nullptr;
     for (const sim::Server& server : world.servers) {
         if (!sim::holds(server.disk.log, entry)) continue;
         copies.insert(server.node.id);

@@ -1,4 +1,5 @@
-// Whether an entry can still be lost: the nodes that could lead without it, and would remove it.
+// Decides whether an entry can still be lost, by finding the nodes that could become leader without it and would then
+// remove it.
 #pragma once
 
 #include <vector>
@@ -12,20 +13,21 @@ namespace why {
 struct Threat {
     raft::NodeId node = raft::kNobody;
     raft::NodeSet voters;
-    bool after_crash = false;  // it has the entry, but not on its disk yet
-    bool voters_crash = false; // the same is true of a voter, which refuses until then
-    bool later = false;        // only when a request has arrived that is on its way to it
-    bool overwritten = false;  // it stores the entry, until a request has arrived that is on its way to it
-    raft::Index members = 0;   // it first gets this entry, which changes who has to vote for it; 0: it needs none
+    bool after_crash = false;    // The node has the entry, but not on its disk yet.
+    bool voters_crash = false;   // A voter has the entry, but not on its disk yet, and refuses until it crashes.
+    bool after_delivery = false; // The threat arises only after an in-flight request reaches the node.
+    bool overwritten = false;    // The node stores the entry, but an in-flight request would overwrite it.
+    // The node must first get this entry, which changes whose votes it needs. 0 if it needs none.
+    raft::Index configuration_index = 0;
     friend bool operator==(const Threat&, const Threat&) = default;
 };
 
-// Assumes that any node may stop and start, and any message may be lost or late. An entry without a threat stays for
-// ever (§5.4). Requires that no rule is switched off.
+// Assumes that any node may stop and restart, and that any message may be lost or late. An entry without a threat stays
+// forever (§5.4). Requires that no rule is disabled.
 std::vector<Threat> threats_to(const sim::World& world, const sim::EntryId& entry);
 
-// True if the entry is committed, whether or not a node has found that out: a majority's disks hold it, and it stays
-// for ever. Requires that no rule is switched off.
+// Returns whether the entry is committed, even if no node knows it yet: a majority's disks hold it, and it stays
+// forever. Requires that no rule is disabled.
 bool is_committed_unnoticed(const sim::World& world, const sim::EntryId& entry);
 
 } // namespace why

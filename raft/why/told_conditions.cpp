@@ -3,11 +3,10 @@
 #include <algorithm>
 #include <optional>
 
-#include "raft/core/letters.h"
-#include "raft/sim/commitment.h"
-#include "raft/sim/log_of.h"
-#include "raft/sim/told_run.h"
-#include "raft/why/log_place.h"
+#include "raft/core/foreign_command.h"
+#include "raft/sim/imported_trace.h"
+#include "raft/sim/logs.h"
+#include "raft/why/log_comparison.h"
 #include "raft/why/needs_of_elections.h"
 #include "raft/why/needs_of_entries.h"
 
@@ -33,7 +32,7 @@ struct IsToldEnough {
         };
         // Where its place is committed, somebody must tell with which entry.
         const bool is_open = index <= world.committed.index && std::ranges::none_of(world.servers, tells_committed) &&
-                             sim::Commitments(world).of(node, index) == sim::Commitment::No &&
+                             sim::Commitments(world).of(node, index) == sim::Commitment::NotCommitted &&
                              !taken_by(world, node, index);
         return sim::is_log_known(world, node) && sim::is_known(world, sim::Detail::Commit) &&
                sim::log_of(world.servers[node]).term_at(index) != 0 && !is_open;
@@ -69,7 +68,7 @@ bool knows_ends(const sim::World& world, NodeId a, NodeId b) {
 Condition stands(const sim::Server& server) {
     const bool is_candidate = server.up && server.node.role == raft::Role::Candidate;
     return {.need = Need::Stands,
-            .standing = is_candidate ? Standing::Met : Standing::Missing,
+            .status = is_candidate ? Status::Met : Status::Missing,
             .node = server.node.id,
             .term = server.node.current_term};
 }
@@ -93,7 +92,7 @@ struct ConditionsOfTold {
     // What is not told does not come by itself.
     static Condition judged(Condition counted, const raft::Configuration& configuration) {
         count_members(counted, configuration);
-        counted.standing = counted.have.size() >= counted.needed ? Standing::Met : Standing::Missing;
+        counted.status = counted.have.size() >= counted.needed ? Status::Met : Status::Missing;
         return counted;
     }
 
@@ -116,15 +115,14 @@ struct ConditionsOfTold {
         std::vector<Condition> needs{runs(world, claim.node)};
         if (!one.up) return needs;
         if (one.node.role == raft::Role::Follower && !one.node.configuration.contains(claim.node)) {
-            needs.push_back({.need = Need::IsMember, .standing = Standing::Missing, .node = claim.node});
+            needs.push_back({.need = Need::IsMember, .status = Status::Missing, .node = claim.node});
             return needs;
         }
         needs.push_back(stands(one));
-        if (needs.back().standing == Standing::Met) needs.push_back(votes_of(one.node));
+        if (needs.back().status == Status::Met) needs.push_back(votes_of(one.node));
         const auto leader = sim::leader_even_if_paused(world);
-        if (leader && !reaches(server(*leader).node, claim.node)) { // it was removed, and does not know
-            needs.push_back(
-                {.need = Need::IsSentLog, .standing = Standing::Missing, .node = claim.node, .peer = *leader});
+        if (leader && !replicates_to(server(*leader).node, claim.node)) { // it was removed, and does not know
+            needs.push_back({.need = Need::IsSentLog, .status = Status::Missing, .node = claim.node, .peer = *leader});
         }
         return needs;
     }
@@ -135,8 +133,8 @@ struct ConditionsOfTold {
             const bool is_candidate = one.up && one.node.role == raft::Role::Candidate;
             if (is_candidate && (best == nullptr || one.node.current_term > best->current_term)) best = &one.node;
         }
-        if (best == nullptr) return {{.need = Need::HasCandidate, .standing = Standing::Missing}};
-        return {{.need = Need::HasCandidate, .standing = Standing::Met, .node = best->id, .term = best->current_term},
+        if (best == nullptr) return {{.need = Need::HasCandidate, .status = Status::Missing}};
+        return {{.need = Need::HasCandidate, .status = Status::Met, .node = best->id, .term = best->current_term},
                 votes_of(*best)};
     }
 
@@ -145,7 +143,7 @@ struct ConditionsOfTold {
         const raft::Node& candidate = server(claim.candidate).node;
         std::vector<Condition> needs{runs(world, claim.node)};
         const auto add = [&](bool met, Condition condition) {
-            condition.standing = met ? Standing::Met : Standing::Missing;
+            condition.status = met ? Status::Met : Status::Missing;
             condition.node = voter.id;
             needs.push_back(std::move(condition));
         };
@@ -168,7 +166,7 @@ struct ConditionsOfTold {
         if (const auto taken = taken_by(world, claim.node, index)) return {*taken};
         const raft::Term term = sim::log_of(server(claim.node)).term_at(index);
         const auto leader = sim::leader_even_if_paused(world);
-        Condition led{.need = Need::LeaderHasIt, .standing = Standing::Missing, .index = index};
+        Condition led{.need = Need::LeaderHasIt, .status = Status::Missing, .index = index};
         Condition held{.need = Need::HeldByMajority, .index = index};
         for (const sim::Server& one : world.servers) {
             const NodeId node = one.node.id;
@@ -190,15 +188,15 @@ struct ConditionsOfTold {
             led.peer = node.id;
             return {led, held};
         }
-        led.standing = Standing::Met;
+        led.status = Status::Met;
         led.node = node.id;
         Condition own{.need = Need::OfLeadersTerm,
-                      .standing = term == node.current_term ? Standing::Met : Standing::Missing,
+                      .status = term == node.current_term ? Status::Met : Status::Missing,
                       .node = node.id,
                       .term = node.current_term,
                       .other_term = term,
                       .index = index};
-        if (own.standing == Standing::Met || node.log.last_term() != node.current_term) return {led, held, own};
+        if (own.status == Status::Met || node.log.last_term() != node.current_term) return {led, held, own};
         // A later entry of its own term will carry this one along.
         own.need = Need::CarriedAlong;
         own.index = node.log.last_index();
@@ -208,7 +206,7 @@ struct ConditionsOfTold {
         for (const sim::Server& one : world.servers) {
             if (sim::holds(sim::log_of(one), {own.index, node.current_term})) copies.insert(one.node.id);
         }
-        own.standing = node.configuration.quorum(copies).is_reached() ? Standing::Met : Standing::Waits;
+        own.status = node.configuration.quorum(copies).is_reached() ? Status::Met : Status::Waits;
         return {led, held, own};
     }
 
@@ -220,7 +218,7 @@ struct ConditionsOfTold {
             if (knows) known.have.insert(one.node.id);
         }
         if (!known.have.empty()) return {runs(world, claim.node), known};
-        known.standing = Standing::Missing;
+        known.status = Status::Missing;
         if (const auto taken = taken_by(world, claim.node, claim.index)) {
             return {runs(world, claim.node), *taken, known};
         }
@@ -232,27 +230,26 @@ struct ConditionsOfTold {
         const sim::Server& follower = server(claim.node);
         const raft::Log& log = sim::log_of(follower);
         const raft::Term term = follower.node.current_term;
-        Condition matches{
-            .need = Need::PreviousMatches, .standing = Standing::Met, .node = claim.node, .peer = leader.id};
+        Condition matches{.need = Need::PreviousMatches, .status = Status::Met, .node = claim.node, .peer = leader.id};
         Index parts = raft::first_difference(log, leader.log);
         while (parts <= std::min(log.last_index(), leader.log.last_index()) &&
                raft::may_be_same(log.at(parts), leader.log.at(parts)))
             ++parts;
         matches.index = parts - 1;
         matches.term = log.term_at(matches.index); // 0: not told
-        if (!reaches(leader, claim.node)) {
-            matches = {.need = Need::IsSentLog, .standing = Standing::Missing, .node = claim.node, .peer = leader.id};
+        if (!replicates_to(leader, claim.node)) {
+            matches = {.need = Need::IsSentLog, .status = Status::Missing, .node = claim.node, .peer = leader.id};
         } else if (const Index covered = leader.snapshot.last_index(); parts <= covered) {
             matches = {.need = Need::EntriesCome,
                        .which = Case::Snapshot,
-                       .standing = Standing::Waits,
+                       .status = Status::Waits,
                        .node = claim.node,
                        .peer = leader.id,
                        .index = covered};
         }
         return {runs(world, claim.node),
                 {.need = Need::LeaderNotBehind,
-                 .standing = leader.current_term >= term ? Standing::Met : Standing::Missing,
+                 .status = leader.current_term >= term ? Status::Met : Status::Missing,
                  .node = claim.node,
                  .peer = leader.id,
                  .term = leader.current_term,

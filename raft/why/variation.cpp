@@ -1,6 +1,6 @@
 #include "raft/why/variation.h"
 
-#include "raft/sim/input_traits.h"
+#include "raft/sim/input_group.h"
 
 namespace why {
 
@@ -29,50 +29,51 @@ bool sets_clock(const sim::Input& input) {
 }
 
 sim::Timing with_change(sim::Timing timing, const sim::Timing& before, const sim::Timing& after) {
-    const auto change = [&](auto... parts) {
-        ((timing.*parts = before.*parts == after.*parts ? timing.*parts : after.*parts), ...);
+    const auto change = [&](auto... fields) {
+        ((timing.*fields = before.*fields == after.*fields ? timing.*fields : after.*fields), ...);
     };
     using T = sim::Timing;
     change(&T::election, &T::heartbeat, &T::latency, &T::disk, &T::max_entries, &T::back_up);
     return timing;
 }
 
-std::vector<sim::TimedInput> left_out(const sim::Line& line, const std::vector<bool>& out, const sim::Timing& start) {
-    std::vector<sim::TimedInput> kept;
-    sim::Timing with_all = start;
-    sim::Timing with_kept = start;
-    for (std::size_t i = 0; i < line.size(); ++i) {
+std::vector<sim::TimedInput> without_inputs(const sim::InputSequence& original, const std::vector<bool>& omitted,
+                                            const sim::Timing& initial_timing) {
+    std::vector<sim::TimedInput> remaining;
+    sim::Timing with_all = initial_timing;
+    sim::Timing with_remaining = initial_timing;
+    for (std::size_t i = 0; i < original.size(); ++i) {
         const sim::Timing before = with_all;
-        const auto* set = std::get_if<sim::SetTiming>(&line[i].input);
-        const auto* slow = std::get_if<sim::Latency>(&line[i].input);
-        const bool slows_all = slow != nullptr && !slow->from && !slow->to;
+        const auto* set = std::get_if<sim::SetTiming>(&original[i].input);
+        const auto* latency = std::get_if<sim::Latency>(&original[i].input);
+        const bool sets_all_links = latency != nullptr && !latency->from && !latency->to;
         if (set != nullptr) with_all = set->timing;
-        if (slows_all) with_all.latency = slow->range;
-        if (out[i]) continue;
-        with_kept = with_change(with_kept, before, with_all);
-        if (slows_all) with_kept.latency = slow->range;
-        kept.push_back(line[i]);
-        if (set != nullptr) kept.back().input = sim::SetTiming{with_kept};
+        if (sets_all_links) with_all.latency = latency->range;
+        if (omitted[i]) continue;
+        with_remaining = with_change(with_remaining, before, with_all);
+        if (sets_all_links) with_remaining.latency = latency->range;
+        remaining.push_back(original[i]);
+        if (set != nullptr) remaining.back().input = sim::SetTiming{with_remaining};
     }
-    return kept;
+    return remaining;
 }
 
-Variation changed(const std::vector<sim::TimedInput>& line, std::size_t first, std::size_t size,
-                  const std::vector<sim::Input>& act, sim::Time at) {
-    std::vector<sim::TimedInput> inputs = line;
-    const auto out = inputs.begin() + static_cast<std::ptrdiff_t>(first);
-    inputs.erase(out, out + static_cast<std::ptrdiff_t>(size));
-    auto place = std::ranges::upper_bound(inputs, at, {}, &sim::TimedInput::at);
-    for (const sim::Input& input : act)
-        place = std::next(inputs.insert(place, {at, input, &input != &act.front()}));
-    const auto same = std::ranges::mismatch(inputs, line);
-    const auto keep = static_cast<std::size_t>(same.in1 - inputs.begin());
-    return {.keep = keep, .then = {same.in1, inputs.end()}};
+Variation make_variation(const std::vector<sim::TimedInput>& original, std::size_t first, std::size_t size,
+                         const std::vector<sim::Input>& group, sim::Time at) {
+    std::vector<sim::TimedInput> inputs = original;
+    const auto removed = inputs.begin() + static_cast<std::ptrdiff_t>(first);
+    inputs.erase(removed, removed + static_cast<std::ptrdiff_t>(size));
+    auto position = std::ranges::upper_bound(inputs, at, {}, &sim::TimedInput::at);
+    for (const sim::Input& input : group)
+        position = std::next(inputs.insert(position, {at, input, &input != &group.front()}));
+    const auto mismatch = std::ranges::mismatch(inputs, original);
+    const auto keep = static_cast<std::size_t>(mismatch.in1 - inputs.begin());
+    return {.keep = keep, .then = {mismatch.in1, inputs.end()}};
 }
 
-sim::Cursor cursor_before(const sim::Run& run, sim::BranchId branch, sim::Time parts) {
-    if (parts == 0) return sim::Cursor(run.config());
-    return run.history(branch).keyframe_before(parts - 1).start;
+sim::Cursor cursor_before(const history::Run& run, history::BranchId branch, sim::Time diverges_at) {
+    if (diverges_at == 0) return sim::Cursor(run.config());
+    return run.history(branch).keyframe_before(diverges_at - 1).start;
 }
 
 } // namespace why

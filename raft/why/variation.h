@@ -1,4 +1,4 @@
-// The inputs of a branch with a change, to play another future.
+// A branch's inputs with a change, for playing an alternative run.
 #pragma once
 
 #include <algorithm>
@@ -9,7 +9,7 @@
 
 namespace why {
 
-// The first `keep` inputs of the original line, followed by `then`.
+// The first `keep` inputs of the original sequence, followed by `then`.
 struct Variation {
     std::size_t keep = 0;
     std::vector<sim::TimedInput> then;
@@ -17,42 +17,44 @@ struct Variation {
     friend bool operator==(const Variation&, const Variation&) = default;
 };
 
-// The first time at which the variation may differ from the original line; kNever: they are equal.
-inline sim::Time differs_from(const Variation& variation, const sim::Line& line) {
-    const sim::Time left = variation.keep < line.size() ? line[variation.keep].at : sim::kNever;
-    return variation.then.empty() ? left : std::min(left, variation.then.front().at);
+// Returns the first time at which the variation may differ from the original sequence, or kNever if they are equal.
+inline sim::Time differs_from(const Variation& variation, const sim::InputSequence& original) {
+    const sim::Time first_dropped_at = variation.keep < original.size() ? original[variation.keep].at : sim::kNever;
+    return variation.then.empty() ? first_dropped_at : std::min(first_dropped_at, variation.then.front().at);
 }
 
-inline std::vector<sim::TimedInput> inputs_of(const Variation& variation, const sim::Line& line) {
-    std::vector<sim::TimedInput> inputs = line.first(variation.keep).to_vector();
+inline std::vector<sim::TimedInput> inputs_of(const Variation& variation, const sim::InputSequence& original) {
+    std::vector<sim::TimedInput> inputs = original.first(variation.keep).to_vector();
     inputs.insert(inputs.end(), variation.then.begin(), variation.then.end());
     return inputs;
 }
 
-// True for inputs that do harm and that the user could have left out or done at another time.
+// Returns whether the input is a fault: a harmful input that the user could have omitted or applied at another time.
 bool is_fault(const sim::Input& input);
-// True for all that can keep messages away, or make them late.
+// Returns whether the input can block or delay messages.
 bool is_fault_or_timing(const sim::Input& input);
 
-// `timing`, changed in those parts in which `after` differs from `before`.
+// Returns `timing` with those fields changed in which `after` differs from `before`.
 sim::Timing with_change(sim::Timing timing, const sim::Timing& before, const sim::Timing& after);
 
-// The inputs without those that `out` marks. A SetTiming repeats what earlier inputs have set; here it repeats only
-// what those have set that are kept. `start`: the timing before all of them.
-std::vector<sim::TimedInput> left_out(const sim::Line& line, const std::vector<bool>& out, const sim::Timing& start);
+// Returns the inputs that `omitted` does not mark. A SetTiming repeats what earlier inputs have set, so it is rewritten
+// to repeat only what the remaining inputs have set. `initial_timing` is the timing before all inputs.
+std::vector<sim::TimedInput> without_inputs(const sim::InputSequence& original, const std::vector<bool>& omitted,
+                                            const sim::Timing& initial_timing);
 
-// The node that the input stops, or makes run again; kNobody: it does neither. Of a kill of "the leader": kTheLeader.
+// Return the node that the input stops or brings back, respectively, or kNobody. A kill of "the leader" gives
+// kTheLeader.
 raft::NodeId stopped_by(const sim::Input& input);
 raft::NodeId resumed_by(const sim::Input& input);
 
 bool sets_clock(const sim::Input& input);
 
-// The line without `size` inputs from index `first` on, and with the inputs `act` at a time, after all others of that
-// time.
-Variation changed(const std::vector<sim::TimedInput>& line, std::size_t first, std::size_t size,
-                  const std::vector<sim::Input>& act, sim::Time at);
+// Returns the variation that removes `size` inputs from index `first` on and inserts `group` at `at`, after all other
+// inputs of that time.
+Variation make_variation(const std::vector<sim::TimedInput>& original, std::size_t first, std::size_t size,
+                         const std::vector<sim::Input>& group, sim::Time at);
 
-// A recorded cursor before `parts`, from which a variation that differs from then on can be played.
-sim::Cursor cursor_before(const sim::Run& run, sim::BranchId branch, sim::Time parts);
+// Returns a recorded cursor before `diverges_at`, from which a variation that differs from then on can be played.
+sim::Cursor cursor_before(const history::Run& run, history::BranchId branch, sim::Time diverges_at);
 
 } // namespace why

@@ -4,7 +4,7 @@
 
 #include "raft/why/coming.h"
 #include "raft/why/coming_votes.h"
-#include "raft/why/log_place.h"
+#include "raft/why/log_comparison.h"
 #include "raft/why/missing_vote.h"
 #include "raft/why/needs_of_members.h"
 #include "raft/why/played_election.h"
@@ -64,24 +64,25 @@ Hindrance reason_at_end(const sim::World& now, const PlayedElection& played, raf
     if (by != Hindrance::None) return by;
     if (is_asking(played.world, candidate.id, voter)) return Hindrance::TooLate;
     const raft::Options& options = now.config.options;
-    const bool answers = options.switched_off.empty() && !options.additions.contains(raft::Rule::DisregardCandidates);
+    const bool answers =
+        options.disabled_rules.empty() && !options.extensions.contains(raft::Rule::DisregardCandidates);
     return answers ? Hindrance::Lost : Hindrance::NoAnswer;
 }
 
 std::optional<Condition> votes_if_it_stood(const sim::World& world, raft::NodeId node) {
     // In manual mode it depends on what the user lets happen meanwhile.
-    const bool by_hand = world.config.pace == sim::Pace::ByHand;
-    const auto played = by_hand ? std::nullopt : play_election(world, node);
-    if (!by_hand && !played) return std::nullopt;
+    const bool manual = world.config.time_mode == sim::TimeMode::Manual;
+    const auto played = manual ? std::nullopt : play_election(world, node);
+    if (!manual && !played) return std::nullopt;
     const raft::Node& candidate = world.servers[node].node;
     // A node that asks first does so in its present term.
-    const bool asks_first = world.config.options.additions.contains(raft::Rule::StandOnlyWithPreVotes);
+    const bool asks_first = world.config.options.extensions.contains(raft::Rule::PreVote);
     const raft::Term term = candidate.current_term + (asks_first ? 0 : 1);
     Condition votes{.need = Need::WouldGetVotes, .node = node};
     for (const sim::Server& server : world.servers) {
         const raft::NodeId voter = server.node.id;
         Hindrance by = Hindrance::None;
-        if (by_hand && voter != node) {
+        if (manual && voter != node) {
             by = hindrance_between(world, node, voter);
             if (by == Hindrance::None) by = refusal(world, candidate, term, voter);
         } else if (played && !played->votes.contains(voter)) {
@@ -102,7 +103,7 @@ std::optional<Condition> votes_if_it_stood(const sim::World& world, raft::NodeId
         if (std::ranges::count(votes.without, Hindrance::TooLate, &Without::by) > 0) return std::nullopt;
         votes.which = Case::OnlyAsks;
     }
-    votes.standing = wins ? Standing::Met : Standing::Missing;
+    votes.status = wins ? Status::Met : Status::Missing;
     return votes;
 }
 

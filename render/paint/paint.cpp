@@ -6,9 +6,8 @@
 #include <span>
 #include <vector>
 
-#include "render/paint/dashes.h"
-#include "render/paint/hatching.h"
-#include "render/text_measure.h"
+#include "render/paint/line_patterns.h"
+#include "render/text_layout.h"
 #include "third_party/fonts/font_metrics.h"
 #include "third_party/imgui/outlines.h"
 
@@ -27,16 +26,16 @@ bool is_visible(const Stroke& stroke) {
 
 // The number of segments with which the polygon stays within a tenth of a pixel of the circle. (ImGui's own choice has
 // a limit that is too low for big rings.)
-int segments_for(float radius, float part) {
-    const float most = kTurn / (2 * std::acos(1 - 0.1F / std::max(radius, 0.5F)));
-    return std::clamp(static_cast<int>(std::ceil(most * part)), 6, 512);
+int segments_for(float radius, float fraction) {
+    const float full_circle_segments = kTurn / (2 * std::acos(1 - 0.1F / std::max(radius, 0.5F)));
+    return std::clamp(static_cast<int>(std::ceil(full_circle_segments * fraction)), 6, 512);
 }
 
-// Visits the vector `arm` at `segments` positions while it turns clockwise by `part` of a full turn, without the end.
-// Rotates the previous vector each time: a sine per point would be most of the cost of a circle.
+// Visits the vector `arm` at `segments` positions while it turns clockwise by `fraction` of a full turn, without the
+// end. Rotates the previous vector each time: a sine per point would be most of the cost of a circle.
 template <class Visit>
-void for_each_turn(Point arm, float part, int segments, Visit visit) {
-    const float angle = kTurn * part / static_cast<float>(segments);
+void for_each_rotation(Point arm, float fraction, int segments, Visit visit) {
+    const float angle = kTurn * fraction / static_cast<float>(segments);
     const float sine = std::sin(angle);
     const float cosine = std::cos(angle);
     for (int i = 0; i < segments; ++i) {
@@ -83,7 +82,7 @@ class Painter {
             outlines::path(draw_, packed(circle.stroke.color), circle.stroke.width, ImDrawFlags_Closed);
         } else {
             stroke_path(arc_points(circle.center, circle.radius, 0, 1),
-                        with_whole_dashes(circle.stroke, kTurn * circle.radius), false);
+                        with_fitted_dashes(circle.stroke, kTurn * circle.radius), false);
         }
     }
 
@@ -120,7 +119,7 @@ class Painter {
         const float width = text.align == Align::Left ? 0 : text_width(text.text, text.size, text.weight);
         const float shift = text.align == Align::Center ? width / 2 : width;
         const ImVec2 at = to_imgui({text.at.x - shift, text.at.y - fonts::kAscent * text.size});
-        // Whole pixels keep the letters sharp.
+        // Whole pixels keep the glyphs sharp.
         draw_.AddText(font, fonts::imgui_size(text.size), ImVec2(std::round(at.x), std::round(at.y)),
                       packed(text.color), text.text.data(), text.text.data() + text.text.size());
     }
@@ -145,7 +144,7 @@ class Painter {
 
     void trace_circle(Point center, float radius, int segments) {
         draw_.PathClear();
-        for_each_turn({radius, 0}, 1, segments, [&](Point arm) { draw_.PathLineTo(to_imgui(center + arm)); });
+        for_each_rotation({radius, 0}, 1, segments, [&](Point arm) { draw_.PathLineTo(to_imgui(center + arm)); });
     }
 
     void fill_disk(Point center, float radius, Color color, int segments) {
@@ -167,7 +166,7 @@ class Painter {
 
     // Changes dash and gap so that a whole number of them fits: otherwise a circle would show a short dash at its
     // start.
-    static Stroke with_whole_dashes(Stroke stroke, float length) {
+    static Stroke with_fitted_dashes(Stroke stroke, float length) {
         const float count = std::max(1.0F, std::round(length / (stroke.dash + stroke.gap)));
         const float scale = length / count / (stroke.dash + stroke.gap);
         stroke.dash *= scale;
@@ -180,7 +179,7 @@ class Painter {
         std::vector<Point> path;
         path.reserve(static_cast<std::size_t>(segments) + 1);
         const Point first{radius * std::sin(kTurn * from), -radius * std::cos(kTurn * from)};
-        for_each_turn(first, to - from, segments, [&](Point arm) { path.push_back(center + arm); });
+        for_each_rotation(first, to - from, segments, [&](Point arm) { path.push_back(center + arm); });
         path.push_back(center + Point{radius * std::sin(kTurn * to), -radius * std::cos(kTurn * to)});
         return path;
     }

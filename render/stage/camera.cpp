@@ -4,16 +4,16 @@
 #include <cmath>
 #include <variant>
 
-#include "render/pen.h"
-#include "render/text_measure.h"
+#include "render/draw.h"
+#include "render/text_layout.h"
 
 namespace render {
 
 namespace {
 
-constexpr float kMargin = 1.6F;  // em around the nodes to zoom in on
-constexpr float kClosest = 2;    // largest magnification
-constexpr float kWorthIt = 1.2F; // for less magnification it is better to keep everything visible
+constexpr float kMargin = 1.6F; // in em, around the nodes to zoom in on
+constexpr float kMaxZoom = 2;
+constexpr float kMinUsefulZoom = 1.2F; // below this zoom factor, the whole stage stays visible
 
 Rect union_of(Rect a, Rect b) {
     const float x = std::min(a.x, b.x);
@@ -21,36 +21,38 @@ Rect union_of(Rect a, Rect b) {
     return {x, y, std::max(a.right(), b.right()) - x, std::max(a.bottom(), b.bottom()) - y};
 }
 
-// The rectangle of a node with all its text.
-Rect whole_node(const StagePlaces& places, const NodePlace& place) {
-    const float out = places.outside();
-    return union_of({place.center.x - out, place.center.y - out, 2 * out, 2 * out}, shown_label(places, place));
+// Returns the bounding box of a node and its label.
+Rect node_bounds(const StageLayout& layout, const NodeLayout& node_layout) {
+    const float radius = layout.outer_radius();
+    return union_of({node_layout.center.x - radius, node_layout.center.y - radius, 2 * radius, 2 * radius},
+                    label_bounds(layout, node_layout));
 }
 
-Frame frame_on(raft::NodeSet nodes, const StagePlaces& places, Rect area) {
+Viewport viewport_around(raft::NodeSet nodes, const StageLayout& layout, Rect area) {
     Rect visible;
-    bool any = false;
-    for (std::size_t i = 0; i < places.nodes.size(); ++i) {
+    bool has_node = false;
+    for (std::size_t i = 0; i < layout.nodes.size(); ++i) {
         if (!nodes.contains(static_cast<raft::NodeId>(i))) continue;
-        const Rect node = whole_node(places, places.nodes[i]);
-        visible = any ? union_of(visible, node) : node;
-        any = true;
+        const Rect node = node_bounds(layout, layout.nodes[i]);
+        visible = has_node ? union_of(visible, node) : node;
+        has_node = true;
     }
-    if (!any) return {area.center(), 1};
-    const float margin = 2 * kMargin * places.em;
-    const float fits = std::min(area.width / (visible.width + margin), area.height / (visible.height + margin));
-    if (fits < kWorthIt) return {area.center(), 1};
-    const float zoom = std::min(fits, kClosest);
-    const Point half{0.5F * area.width / zoom, 0.5F * area.height / zoom};
-    return {{std::clamp(visible.center().x, area.x + half.x, area.right() - half.x),
-             std::clamp(visible.center().y, area.y + half.y, area.bottom() - half.y)},
+    if (!has_node) return {area.center(), 1};
+    const float margin = 2 * kMargin * layout.em;
+    const float fitting_zoom = std::min(area.width / (visible.width + margin), area.height / (visible.height + margin));
+    if (fitting_zoom < kMinUsefulZoom) return {area.center(), 1};
+    const float zoom = std::min(fitting_zoom, kMaxZoom);
+    const Point half_size{0.5F * area.width / zoom, 0.5F * area.height / zoom};
+    return {{std::clamp(visible.center().x, area.x + half_size.x, area.right() - half_size.x),
+             std::clamp(visible.center().y, area.y + half_size.y, area.bottom() - half_size.y)},
             zoom};
 }
 
-// Moves and enlarges all parts of a scene.
-class Lens {
+// A visitor that translates and scales the shapes of a scene.
+class ZoomTransform {
   public:
-    Lens(const Frame& frame, Rect area) : zoom_(frame.zoom), shift_(area.center() - frame.middle * frame.zoom) {}
+    ZoomTransform(const Viewport& viewport, Rect area)
+        : zoom_(viewport.zoom), shift_(area.center() - viewport.center * viewport.zoom) {}
 
     void operator()(Point& point) const { point = point * zoom_ + shift_; }
     void operator()(Rect& rect) const {
@@ -100,8 +102,8 @@ class Lens {
     void operator()(HitArea& area) const {
         (*this)(area.a);
         (*this)(area.b);
-        area.reach *= zoom_;
-        area.aim *= zoom_;
+        area.radius *= zoom_;
+        area.aim_radius *= zoom_;
         if (area.rect) (*this)(*area.rect);
     }
 
@@ -112,24 +114,24 @@ class Lens {
 
 } // namespace
 
-Frame frame_of(const Camera& camera, const StagePlaces& places, Rect area) {
-    const Frame from = frame_on(camera.from, places, area);
-    const Frame to = frame_on(camera.to, places, area);
-    const float way = std::clamp(camera.way, 0.0F, 1.0F);
-    const float eased = way * way * (3 - 2 * way);
-    // The zoom changes by equal factors in equal times, which looks even.
+Viewport viewport_of(const Camera& camera, const StageLayout& layout, Rect area) {
+    const Viewport from = viewport_around(camera.from, layout, area);
+    const Viewport to = viewport_around(camera.to, layout, area);
+    const float progress = std::clamp(camera.progress, 0.0F, 1.0F);
+    const float eased = progress * progress * (3 - 2 * progress);
+    // Interpolate the zoom geometrically, so that its speed looks constant.
     const float zoom = from.zoom * std::pow(to.zoom / from.zoom, eased);
-    return {between(from.middle, to.middle, eased), zoom};
+    return {between(from.center, to.center, eased), zoom};
 }
 
-void look_closer(Scene& scene, const Frame& frame) {
-    const Lens lens(frame, scene.area);
+void apply_zoom(Scene& scene, const Viewport& viewport) {
+    const ZoomTransform transform(viewport, scene.area);
     for (Shape& shape : scene.shapes)
-        std::visit(lens, shape);
+        std::visit(transform, shape);
     for (HitArea& hit : scene.hits)
-        lens(hit);
-    for (Rect& pointed : scene.pointed)
-        lens(pointed);
+        transform(hit);
+    for (Rect& halo : scene.halos)
+        transform(halo);
 }
 
 } // namespace render

@@ -1,24 +1,24 @@
-// Zooms in on a part of the stage: moves and enlarges the finished picture as a whole.
+// Zooms in on a part of the stage by translating and scaling the finished scene.
 #pragma once
 
 #include "render/scene.h"
-#include "render/stage/node_places.h"
+#include "render/stage/node_layout.h"
 #include "render/view.h"
 
 namespace render {
 
-// The visible part: the point at the centre of the area, and the magnification.
-struct Frame {
-    Point middle;
+// The visible part of the stage: the point shown at the center of the area, and the zoom factor.
+struct Viewport {
+    Point center;
     float zoom = 1; // at least 1
 
-    friend bool operator==(const Frame&, const Frame&) = default;
+    friend bool operator==(const Viewport&, const Viewport&) = default;
 };
 
-// The frame at the camera's current position. It never extends beyond the area.
-Frame frame_of(const Camera& camera, const StagePlaces& places, Rect area);
+// Returns the viewport at the camera's current position. It never extends beyond the area.
+Viewport viewport_of(const Camera& camera, const StageLayout& layout, Rect area);
 
-// Moves and enlarges the scene, which fills its area, so that it shows only the frame.
-void look_closer(Scene& scene, const Frame& frame);
+// Translates and scales a scene that fills its area, so that the area shows only the viewport.
+void apply_zoom(Scene& scene, const Viewport& viewport);
 
 } // namespace render

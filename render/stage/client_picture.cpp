@@ -7,33 +7,32 @@
 #include <tuple>
 #include <utility>
 
-#include "render/color.h"
-#include "render/pen.h"
-#include "render/short_words.h"
-#include "render/stage/halo.h"
-#include "render/stage/request_number.h"
-#include "render/text_measure.h"
-#include "render/text_sizes.h"
+#include "render/draw.h"
+#include "render/format.h"
+#include "render/stage/annotations.h"
+#include "render/stage/message_text.h"
+#include "render/text_layout.h"
+#include "render/theme.h"
 
 namespace render {
 
 namespace {
 
 // In em.
-constexpr float kLine = 1.2F;    // between two lines of a client's text
-constexpr float kOneLine = 7.6F; // a narrower column has no room for the longest state in one line
+constexpr float kLineHeight = 1.2F;         // distance between two lines of a client's text
+constexpr float kMinSingleLineWidth = 7.6F; // a narrower column cannot show the longest state in one line
 
-bool has_third_line(const StagePlaces& places) {
-    return places.clients.width < kOneLine * places.em;
+bool has_third_line(const StageLayout& layout) {
+    return layout.client_column.width < kMinSingleLineWidth * layout.em;
 }
 
 // The distance between the centres of two clients.
-float slot_of(const StagePlaces& places) {
-    return (has_third_line(places) ? 7.1F : 6.5F) * places.em;
+float client_spacing(const StageLayout& layout) {
+    return (has_third_line(layout) ? 7.1F : 6.5F) * layout.em;
 }
 
-std::size_t room_for_clients(const StagePlaces& places) {
-    const float slots = places.clients.height / slot_of(places);
+std::size_t client_capacity(const StageLayout& layout) {
+    const float slots = layout.client_column.height / client_spacing(layout);
     return static_cast<std::size_t>(std::max(slots, 1.0F));
 }
 
@@ -42,85 +41,86 @@ std::vector<const sim::Client*> visible_clients(const sim::World& world, const V
     std::vector<const sim::Client*> all;
     all.reserve(world.clients.size());
     for (const sim::Client& client : world.clients) {
-        if (!is_hidden(view.put_away, client)) all.push_back(&client);
+        if (!is_hidden(view.hidden_clients, client)) all.push_back(&client);
     }
     return all;
 }
 
-// The most important clients, as many as there is room for. Clients with a steady load alternate quickly between
-// waiting and not waiting, so their order does not depend on it.
-std::vector<const sim::Client*> most_important(std::vector<const sim::Client*> all, const View& view,
-                                               std::size_t room) {
-    if (all.size() <= room) return all;
+// Returns the `capacity` clients with the highest priority. Clients with a steady load alternate quickly between
+// waiting and not waiting, so their order does not depend on their state.
+std::vector<const sim::Client*> highest_priority(std::vector<const sim::Client*> all, const View& view,
+                                                 std::size_t capacity) {
+    if (all.size() <= capacity) return all;
     const auto rank = [&](const sim::Client* c) {
         const bool selected = view.selected == Target(ClientTarget{c->id});
-        const bool waits = c->state == sim::Client::State::Waiting;
-        const int group = selected ? 0 : c->load.on() ? 2 : waits ? 1 : 3;
-        return std::tuple(group, c->load.on() ? 0 : -std::max(c->since, c->ended), c->id);
+        const bool is_waiting = c->state == sim::Client::State::Waiting;
+        const int group = selected ? 0 : c->load.is_active() ? 2 : is_waiting ? 1 : 3;
+        return std::tuple(group, c->load.is_active() ? 0 : -std::max(c->since, c->ended), c->id);
     };
     std::sort(all.begin(), all.end(), [&](const auto* a, const auto* b) { return rank(a) < rank(b); });
-    all.resize(room);
+    all.resize(capacity);
     return all;
 }
 
-Point hidden_clients(const StagePlaces& places) {
-    return {places.clients.center().x, places.clients.bottom() - 0.6F * places.em};
+Point overflow_point(const StageLayout& layout) {
+    return {layout.client_column.center().x, layout.client_column.bottom() - 0.6F * layout.em};
 }
 
-struct StateWords {
+struct StateLabel {
     std::string text;
     Color color;
 };
 
-StateWords state_words(const StageCanvas& canvas, const sim::Client& client) {
+StateLabel state_label(const StageCanvas& canvas, const sim::Client& client) {
     const Theme& theme = canvas.theme;
     switch (client.state) {
-        case sim::Client::State::Waiting: return {std::string(canvas.words.get("stage.waiting")), theme.muted_text};
+        case sim::Client::State::Waiting: return {std::string(canvas.catalog.get("stage.waiting")), theme.muted_text};
         case sim::Client::State::Done:
-            return {canvas.words.fill("stage.done", {{"result", short_number(client.result)}}), theme.leader_text};
-        case sim::Client::State::Failed: return {std::string(canvas.words.get("stage.failed")), theme.trouble_text};
-        case sim::Client::State::Unknown: return {std::string(canvas.words.get("stage.unknown")), theme.trouble_text};
+            return {canvas.catalog.fill("stage.done", {{"result", short_number(client.result)}}), theme.leader_text};
+        case sim::Client::State::Failed: return {std::string(canvas.catalog.get("stage.failed")), theme.trouble_text};
+        case sim::Client::State::Unknown: return {std::string(canvas.catalog.get("stage.unknown")), theme.trouble_text};
     }
     return {};
 }
 
-bool fits_in_column(const StageCanvas& canvas, const std::string& words, float size) {
-    return text_width(words, crisp_size(canvas.em(size)), Weight::SemiBold) <= canvas.places.clients.width;
+bool fits_in_column(const StageCanvas& canvas, const std::string& text, float size) {
+    return text_width(text, crisp_size(canvas.em(size)), Weight::SemiBold) <= canvas.layout.client_column.width;
 }
 
-// "SET 5 → C", or "SET 5 #2 → C" for a repeated request. What is too wide for the column loses digits, then the node.
-std::string request_words(const StageCanvas& canvas, const sim::Client& client) {
+// Returns "SET 5 → C", or "SET 5 #2 → C" for a retried request. Text that is too wide for the column first loses
+// digits, then the node.
+std::string request_text(const StageCanvas& canvas, const sim::Client& client) {
     const std::string number = number_suffix(canvas.world, client.id, client.request);
     const std::string brief = brief_command(client.command) + number;
     const auto with_node = [&](const std::string& command) {
-        return canvas.words.fill("stage.client_request", {{"op", command}, {"node", node_name(client.target)}});
+        return canvas.catalog.fill("stage.client_request", {{"op", command}, {"node", node_name(client.target)}});
     };
-    std::string whole = with_node(short_command(client.command) + number);
-    if (fits_in_column(canvas, whole, kText)) return whole;
-    return fits_in_column(canvas, with_node(brief), kRemark) ? with_node(brief) : brief;
+    std::string full = with_node(short_command(client.command) + number);
+    if (fits_in_column(canvas, full, kNormalText)) return full;
+    return fits_in_column(canvas, with_node(brief), kSmallText) ? with_node(brief) : brief;
 }
 
-// Cuts the words where the longer part is shortest.
-std::pair<std::string, std::string> in_two_lines(const std::string& words) {
-    std::size_t best = words.size();
-    for (std::size_t i = words.find(' '); i != std::string::npos; i = words.find(' ', i + 1)) {
-        if (std::max(i, words.size() - i) < std::max(best, words.size() - best)) best = i;
+// Splits the text at the space that makes the longer line as short as possible.
+std::pair<std::string, std::string> split_in_two_lines(const std::string& text) {
+    std::size_t best = text.size();
+    for (std::size_t i = text.find(' '); i != std::string::npos; i = text.find(' ', i + 1)) {
+        if (std::max(i, text.size() - i) < std::max(best, text.size() - best)) best = i;
     }
-    return {words.substr(0, best), best < words.size() ? words.substr(best + 1) : std::string()};
+    return {text.substr(0, best), best < text.size() ? text.substr(best + 1) : std::string()};
 }
 
 // Reduces the text size if the column is a little too narrow.
-void write_fitting(const StageCanvas& canvas, Point at, const std::string& words, Color color) {
-    const float wanted = crisp_size(canvas.em(kText));
-    const float fit = canvas.places.clients.width / text_width(words, wanted, Weight::SemiBold);
-    write(canvas.scene, at, words, {wanted * std::min(fit, 1.0F), Weight::SemiBold, Align::Center, color});
+void write_fitting(const StageCanvas& canvas, Point at, const std::string& text, Color color) {
+    const float size = crisp_size(canvas.em(kNormalText));
+    const float scale = canvas.layout.client_column.width / text_width(text, size, Weight::SemiBold);
+    write(canvas.scene, at, text, {size * std::min(scale, 1.0F), Weight::SemiBold, Align::Center, color});
 }
 
 void draw_client(const StageCanvas& canvas, const sim::Client& client, Point center) {
     const Theme& theme = canvas.theme;
-    const float radius = client_radius(canvas.places);
+    const float radius = client_radius(canvas.layout);
     const ClientTarget target{client.id};
-    if (canvas.is_highlighted(target)) halo_around(canvas, center, radius, 0.44F);
+    if (canvas.is_highlighted(target)) draw_halo(canvas, center, radius, 0.44F);
     const bool selected = canvas.is_selected(target);
     if (selected || canvas.is_hovered(target)) {
         canvas.scene.shapes.emplace_back(
@@ -132,153 +132,154 @@ void draw_client(const StageCanvas& canvas, const sim::Client& client, Point cen
     Stroke outline{theme.client, canvas.em(0.18F)};
     if (client.state == sim::Client::State::Unknown) outline.dash = outline.gap = canvas.em(0.3F);
     canvas.scene.shapes.emplace_back(Circle{center, radius, theme.surface, outline});
-    const float size = crisp_size(canvas.em(kText));
+    const float size = crisp_size(canvas.em(kNormalText));
     write(canvas.scene, {center.x, center.y + 0.5F * kCapHeight * size}, std::to_string(client.id),
           {size, Weight::Bold, Align::Center, theme.client_text});
 
-    const StateWords state = state_words(canvas, client);
-    const float first = center.y + radius + canvas.em(1.36F); // below the halo
-    write_fitting(canvas, {center.x, first}, request_words(canvas, client), theme.client_text);
-    const Point second{center.x, first + canvas.em(kLine)};
-    if (!has_third_line(canvas.places) || fits_in_column(canvas, state.text, kRemark)) {
-        write_fitting(canvas, second, state.text, state.color);
+    const StateLabel state = state_label(canvas, client);
+    const float first_baseline = center.y + radius + canvas.em(1.36F); // below the halo
+    write_fitting(canvas, {center.x, first_baseline}, request_text(canvas, client), theme.client_text);
+    const Point second_line{center.x, first_baseline + canvas.em(kLineHeight)};
+    if (!has_third_line(canvas.layout) || fits_in_column(canvas, state.text, kSmallText)) {
+        write_fitting(canvas, second_line, state.text, state.color);
     } else {
-        const auto [upper, lower] = in_two_lines(state.text);
-        write_fitting(canvas, second, upper, state.color);
-        write_fitting(canvas, second + Point{0, canvas.em(kLine)}, lower, state.color);
+        const auto [upper, lower] = split_in_two_lines(state.text);
+        write_fitting(canvas, second_line, upper, state.color);
+        write_fitting(canvas, second_line + Point{0, canvas.em(kLineHeight)}, lower, state.color);
     }
 
-    canvas.space.take(client_box(canvas.places, center));
-    canvas.scene.hits.push_back({.target = target, .a = center, .b = center, .reach = radius, .rect = {}});
+    canvas.space.occupy(client_box(canvas.layout, center));
+    canvas.scene.hits.push_back({.target = target, .a = center, .b = center, .radius = radius, .rect = {}});
 }
 
 } // namespace
 
-float client_radius(const StagePlaces& places) {
-    return 1.4F * places.em;
+float client_radius(const StageLayout& layout) {
+    return 1.4F * layout.em;
 }
 
-Rect words_of_client(const StagePlaces& places, Point center) {
-    const float half = places.clients.width / 2;
-    const float radius = client_radius(places);
-    return {center.x - half, center.y + radius, 2 * half, (has_third_line(places) ? 2.9F + kLine : 2.9F) * places.em};
+Rect client_text_rect(const StageLayout& layout, Point center) {
+    const float half = layout.client_column.width / 2;
+    const float radius = client_radius(layout);
+    return {center.x - half, center.y + radius, 2 * half,
+            (has_third_line(layout) ? 2.9F + kLineHeight : 2.9F) * layout.em};
 }
 
-Rect client_box(const StagePlaces& places, Point center) {
-    const Rect words = words_of_client(places, center);
-    const float radius = client_radius(places);
-    return {words.x, center.y - radius, words.width, words.bottom() - center.y + radius};
+Rect client_box(const StageLayout& layout, Point center) {
+    const Rect text_rect = client_text_rect(layout, center);
+    const float radius = client_radius(layout);
+    return {text_rect.x, center.y - radius, text_rect.width, text_rect.bottom() - center.y + radius};
 }
 
 namespace {
 
-// The range of the clients' centres, and the least distance between two of them.
+// The range in which the centers of the clients lie.
 struct Column {
     float top = 0;
     float bottom = 0;
-    float slot = 0; // the least distance between two clients
+    float spacing = 0; // minimum distance between two clients
 };
 
-// The y coordinate nearest to the wanted one that has enough distance from the clients already placed.
-std::optional<float> nearest_free(const Column& column, const std::vector<ClientPlace>& taken, float wanted) {
-    std::vector<float> places{std::clamp(wanted, column.top, column.bottom)};
-    for (const ClientPlace& other : taken) {
-        places.push_back(other.center.y + column.slot);
-        places.push_back(other.center.y - column.slot);
+// Returns the y coordinate nearest to `preferred` that is far enough from the clients already placed.
+std::optional<float> nearest_free_y(const Column& column, const std::vector<ClientPosition>& placed, float preferred) {
+    std::vector<float> candidates{std::clamp(preferred, column.top, column.bottom)};
+    for (const ClientPosition& other : placed) {
+        candidates.push_back(other.center.y + column.spacing);
+        candidates.push_back(other.center.y - column.spacing);
     }
-    constexpr float kRounding = 0.01F;
-    std::erase_if(places, [&](float y) {
-        return y < column.top - kRounding || y > column.bottom + kRounding ||
-               std::any_of(taken.begin(), taken.end(), [&](const ClientPlace& other) {
-                   return std::abs(other.center.y - y) < column.slot - kRounding;
+    constexpr float kEpsilon = 0.01F;
+    std::erase_if(candidates, [&](float y) {
+        return y < column.top - kEpsilon || y > column.bottom + kEpsilon ||
+               std::any_of(placed.begin(), placed.end(), [&](const ClientPosition& other) {
+                   return std::abs(other.center.y - y) < column.spacing - kEpsilon;
                });
     });
-    if (places.empty()) return std::nullopt;
-    return *std::min_element(places.begin(), places.end(), [&](float a, float b) {
-        const float nearer = std::abs(a - wanted) - std::abs(b - wanted);
-        return std::abs(nearer) > kRounding ? nearer < 0 : a > b; // if both are equally near, the lower one
+    if (candidates.empty()) return std::nullopt;
+    return *std::min_element(candidates.begin(), candidates.end(), [&](float a, float b) {
+        const float difference = std::abs(a - preferred) - std::abs(b - preferred);
+        return std::abs(difference) > kEpsilon ? difference < 0 : a > b; // if both are equally near, the lower one
     });
 }
 
-// Places the clients by number, each as near as possible to the node that it addresses. So no client moves when one
-// with a higher number appears. Returns an empty list if there is no room for one of them.
-std::vector<ClientPlace> placed_by_number(const Column& column, std::vector<ClientPlace> wanted) {
-    std::vector<ClientPlace> placed;
-    placed.reserve(wanted.size());
-    std::ranges::sort(wanted, {}, &ClientPlace::client);
-    for (const ClientPlace& place : wanted) {
-        const std::optional<float> y = nearest_free(column, placed, place.center.y);
+// Places the clients in order of their numbers, each as near as possible to its target node, so that no client moves
+// when one with a higher number appears. Returns an empty list if one of them does not fit.
+std::vector<ClientPosition> place_by_number(const Column& column, std::vector<ClientPosition> preferred) {
+    std::vector<ClientPosition> placed;
+    placed.reserve(preferred.size());
+    std::ranges::sort(preferred, {}, &ClientPosition::client);
+    for (const ClientPosition& position : preferred) {
+        const std::optional<float> y = nearest_free_y(column, placed, position.center.y);
         if (!y) return {};
-        placed.push_back({place.client, {place.center.x, *y}});
+        placed.push_back({position.client, {position.center.x, *y}});
     }
     return placed;
 }
 
-// Places the clients in the order of the nodes that they address, and pushes them apart: downwards first, then upwards
-// from the end of the column.
-std::vector<ClientPlace> pushed_apart(const Column& column, std::vector<ClientPlace> wanted) {
-    std::ranges::sort(wanted, [](const ClientPlace& a, const ClientPlace& b) {
+// Places the clients in the order of their target nodes and pushes them apart: first downwards, then upwards from the
+// end of the column.
+std::vector<ClientPosition> push_apart(const Column& column, std::vector<ClientPosition> preferred) {
+    std::ranges::sort(preferred, [](const ClientPosition& a, const ClientPosition& b) {
         return std::tuple(a.center.y, a.client) < std::tuple(b.center.y, b.client);
     });
     float next = column.top;
-    for (ClientPlace& place : wanted) {
-        place.center.y = std::max(place.center.y, next);
-        next = place.center.y + column.slot;
+    for (ClientPosition& position : preferred) {
+        position.center.y = std::max(position.center.y, next);
+        next = position.center.y + column.spacing;
     }
     next = column.bottom;
-    for (auto place = wanted.rbegin(); place != wanted.rend(); ++place) {
-        place->center.y = std::min(place->center.y, next);
-        next = place->center.y - column.slot;
+    for (auto position = preferred.rbegin(); position != preferred.rend(); ++position) {
+        position->center.y = std::min(position->center.y, next);
+        next = position->center.y - column.spacing;
     }
-    return wanted;
+    return preferred;
 }
 
 } // namespace
 
-std::vector<ClientPlace> place_clients(const sim::World& world, const StagePlaces& places, const View& view) {
+std::vector<ClientPosition> place_clients(const sim::World& world, const StageLayout& layout, const View& view) {
     std::vector<const sim::Client*> all = visible_clients(world, view);
     const std::size_t count = all.size();
-    std::size_t room = room_for_clients(places);
-    if (count > room && room > 1) --room; // for the text that says how many more there are
-    const std::vector<const sim::Client*> clients = most_important(std::move(all), view, room);
+    std::size_t capacity = client_capacity(layout);
+    if (count > capacity && capacity > 1) --capacity; // leave a slot for the number of clients that do not fit
+    const std::vector<const sim::Client*> clients = highest_priority(std::move(all), view, capacity);
 
-    std::vector<ClientPlace> shown;
-    shown.reserve(clients.size());
+    std::vector<ClientPosition> positions;
+    positions.reserve(clients.size());
     for (const sim::Client* client : clients) {
-        const float y = client->target < places.nodes.size() ? places.nodes[client->target].center.y : 0;
-        shown.push_back({client->id, {places.clients.center().x, y - places.em}});
+        const float y = client->target < layout.nodes.size() ? layout.nodes[client->target].center.y : 0;
+        positions.push_back({client->id, {layout.client_column.center().x, y - layout.em}});
     }
-    const float slot = slot_of(places);
-    const float top = places.clients.y + client_radius(places) + 0.3F * places.em;
-    float lowest = places.clients.bottom() - slot + client_radius(places) + 0.6F * places.em;
-    if (count > shown.size()) lowest -= 1.6F * places.em;
-    const Column column{top, std::max(lowest, top), slot};
-    std::vector<ClientPlace> placed = placed_by_number(column, shown);
-    return placed.empty() ? pushed_apart(column, std::move(shown)) : placed;
+    const float spacing = client_spacing(layout);
+    const float top = layout.client_column.y + client_radius(layout) + 0.3F * layout.em;
+    float lowest = layout.client_column.bottom() - spacing + client_radius(layout) + 0.6F * layout.em;
+    if (count > positions.size()) lowest -= 1.6F * layout.em;
+    const Column column{top, std::max(lowest, top), spacing};
+    std::vector<ClientPosition> placed = place_by_number(column, positions);
+    return placed.empty() ? push_apart(column, std::move(positions)) : placed;
 }
 
-Point client_point(const std::vector<ClientPlace>& shown, const StagePlaces& places, raft::ClientId client) {
-    const auto found =
-        std::find_if(shown.begin(), shown.end(), [client](const ClientPlace& p) { return p.client == client; });
-    return found == shown.end() ? hidden_clients(places) : found->center;
+Point client_point(const std::vector<ClientPosition>& positions, const StageLayout& layout, raft::ClientId client) {
+    const auto found = std::find_if(positions.begin(), positions.end(),
+                                    [client](const ClientPosition& p) { return p.client == client; });
+    return found == positions.end() ? overflow_point(layout) : found->center;
 }
 
-void draw_clients(const StageCanvas& canvas, const std::vector<ClientPlace>& shown) {
-    for (const ClientPlace& place : shown) {
-        if (const sim::Client* client = sim::find_client(canvas.world, place.client)) {
-            draw_client(canvas.for_thing(ClientTarget{place.client}), *client, place.center);
+void draw_clients(const StageCanvas& canvas, const std::vector<ClientPosition>& positions) {
+    for (const ClientPosition& position : positions) {
+        if (const sim::Client* client = sim::find_client(canvas.world, position.client)) {
+            draw_client(canvas.for_target(ClientTarget{position.client}), *client, position.center);
         }
     }
-    const std::size_t hidden = visible_clients(canvas.world, canvas.view).size() - shown.size();
+    const std::size_t hidden = visible_clients(canvas.world, canvas.view).size() - positions.size();
     if (hidden == 0) return;
-    const Text more{hidden_clients(canvas.places),
-                    canvas.words.fill("stage.more_clients", {{"count", std::to_string(hidden)}}),
-                    crisp_size(canvas.em(kText)),
-                    Weight::SemiBold,
-                    Align::Center,
-                    canvas.themes.quiet.client_text};
-    canvas.space.take(text_box(more));
-    canvas.scene.shapes.emplace_back(more);
+    const Text overflow_label{overflow_point(canvas.layout),
+                              canvas.catalog.fill("stage.more_clients", {{"count", std::to_string(hidden)}}),
+                              crisp_size(canvas.em(kNormalText)),
+                              Weight::SemiBold,
+                              Align::Center,
+                              canvas.themes.dimmed.client_text};
+    canvas.space.occupy(text_box(overflow_label));
+    canvas.scene.shapes.emplace_back(overflow_label);
 }
 
 } // namespace render

@@ -7,22 +7,22 @@
 
 namespace render {
 
-struct ClientPlace {
+struct ClientPosition {
     raft::ClientId client = 0;
     Point center;
 };
 
-// Chooses and places the clients for which there is room: the selected one first, then waiting ones, those with a
-// steady load, and those with the most recent event.
-std::vector<ClientPlace> place_clients(const sim::World& world, const StagePlaces& places, const View& view);
+// Chooses and positions the clients that fit in the column. In order of priority: the selected client, waiting clients,
+// clients with a steady load, and those with the most recent event.
+std::vector<ClientPosition> place_clients(const sim::World& world, const StageLayout& layout, const View& view);
 
-float client_radius(const StagePlaces& places);
-Rect words_of_client(const StagePlaces& places, Point center); // the text below its circle
-Rect client_box(const StagePlaces& places, Point center);      // circle and text
+float client_radius(const StageLayout& layout);
+Rect client_text_rect(const StageLayout& layout, Point center); // the text below its circle
+Rect client_box(const StageLayout& layout, Point center);       // circle and text
 
-// The place where messages to and from a client begin and end. Clients for which there is no room share one place.
-Point client_point(const std::vector<ClientPlace>& shown, const StagePlaces& places, raft::ClientId client);
+// Returns the point where messages to and from a client start and end. Clients that do not fit share one point.
+Point client_point(const std::vector<ClientPosition>& positions, const StageLayout& layout, raft::ClientId client);
 
-void draw_clients(const StageCanvas& canvas, const std::vector<ClientPlace>& shown);
+void draw_clients(const StageCanvas& canvas, const std::vector<ClientPosition>& positions);
 
 } // namespace render

@@ -5,55 +5,55 @@
 #include <variant>
 
 #include "raft/sim/difference.h"
-#include "raft/sim/log_of.h"
-#include "render/color.h"
+#include "raft/sim/logs.h"
+#include "render/theme.h"
 
 namespace render {
 
 namespace {
 
-constexpr float kFaint = 0.6F; // part of a colour that remains
+constexpr float kFaintStrength = 0.6F; // share of a colour that remains
 
-// True if highlighting this thing also highlights the node.
-bool is_of_node(raft::NodeId node, const Target& pointed) {
-    if (const auto* entry = std::get_if<EntryTarget>(&pointed)) return entry->node == node;
-    return pointed == Target(NodeTarget{node});
+// Returns whether highlighting this target also highlights the node.
+bool belongs_to_node(raft::NodeId node, const Target& highlighted) {
+    if (const auto* entry = std::get_if<EntryTarget>(&highlighted)) return entry->node == node;
+    return highlighted == Target(NodeTarget{node});
 }
 
-// A dimmed text colour that is still readable on each of these backgrounds.
-Color quiet_ink(Color ink, const Theme& theme, std::initializer_list<Color> grounds) {
-    constexpr double kReadable = 4.5;
-    for (const float left : {0.8F, 0.85F, 0.9F, 0.95F, 1.0F}) {
-        const Color quiet = mixed(ink, theme.background, left);
-        if (std::all_of(grounds.begin(), grounds.end(),
-                        [&](Color ground) { return contrast(quiet, ground) >= kReadable; }))
-            return quiet;
+// Returns a dimmed text colour that is still readable on each of the backgrounds.
+Color dimmed_text_color(Color text_color, const Theme& theme, std::initializer_list<Color> backgrounds) {
+    constexpr double kMinContrast = 4.5;
+    for (const float strength : {0.8F, 0.85F, 0.9F, 0.95F, 1.0F}) {
+        const Color dimmed = mixed(text_color, theme.background, strength);
+        if (std::all_of(backgrounds.begin(), backgrounds.end(),
+                        [&](Color background) { return contrast(dimmed, background) >= kMinContrast; }))
+            return dimmed;
     }
     return theme.text;
 }
 
 class IsVisible {
   public:
-    IsVisible(const Shows& shows, const sim::World& world) : shows_(shows), world_(world) {}
+    IsVisible(const VisibleParts& shows, const sim::World& world) : shows_(shows), world_(world) {}
 
-    bool operator()(const NodeTarget& node) const { return has(node.node); }
-    bool operator()(const LinkTarget& link) const { return shows_.links && has(link.from) && has(link.to); }
+    bool operator()(const NodeTarget& node) const { return has_node(node.node); }
+    bool operator()(const LinkTarget& link) const { return shows_.links && has_node(link.from) && has_node(link.to); }
     bool operator()(const ClientTarget& client) const {
         return shows_.clients && sim::find_client(world_, client.client) != nullptr;
     }
     bool operator()(const EntryTarget& entry) const {
-        return shows_.logs && has(entry.node) && entry.index >= 1 &&
+        return shows_.logs && has_node(entry.node) && entry.index >= 1 &&
                entry.index <= log_of(world_.servers[entry.node]).last_index();
     }
     bool operator()(const MessageTarget& message) const {
         const sim::InFlight* found = world_.network.find(message.message);
-        return found != nullptr && is_shown(shows_, found->message);
+        return found != nullptr && is_message_visible(shows_, found->message);
     }
     bool operator()(const TimeTarget&) const { return false; }
     bool operator()(const Target& target) const { return std::visit(*this, target); }
 
     bool operator()(const PartTarget& part) const {
-        if (!has(part.node)) return false;
+        if (!has_node(part.node)) return false;
         const sim::Server& server = world_.servers[part.node];
         switch (part.part) {
             case NodePart::Node: return true;
@@ -67,9 +67,9 @@ class IsVisible {
     }
 
   private:
-    bool has(raft::NodeId node) const { return node < world_.servers.size(); }
+    bool has_node(raft::NodeId node) const { return node < world_.servers.size(); }
 
-    const Shows& shows_;
+    const VisibleParts& shows_;
     const sim::World& world_;
 };
 
@@ -77,59 +77,64 @@ class IsVisible {
 
 bool is_highlighted(const View& view, const Target& target) {
     const auto* node = std::get_if<NodeTarget>(&target);
-    return std::any_of(view.pointed.begin(), view.pointed.end(), [&](const auto& pointed) {
-        if (const auto* part = std::get_if<PartTarget>(&pointed)) return node != nullptr && part->node == node->node;
-        const Target& other = std::get<Target>(pointed);
-        return other == target || (node != nullptr && is_of_node(node->node, other));
+    return std::any_of(view.highlighted.begin(), view.highlighted.end(), [&](const auto& highlighted) {
+        if (const auto* part = std::get_if<PartTarget>(&highlighted))
+            return node != nullptr && part->node == node->node;
+        const Target& other = std::get<Target>(highlighted);
+        return other == target || (node != nullptr && belongs_to_node(node->node, other));
     });
 }
 
 bool is_highlighted(const View& view, raft::NodeId node, NodePart part) {
-    return std::any_of(view.pointed.begin(), view.pointed.end(), [&](const auto& pointed) {
-        if (const auto* one = std::get_if<PartTarget>(&pointed)) return *one == PartTarget{node, part};
-        return part == NodePart::Node && std::get<Target>(pointed) == Target(NodeTarget{node});
+    return std::any_of(view.highlighted.begin(), view.highlighted.end(), [&](const auto& highlighted) {
+        if (const auto* part_target = std::get_if<PartTarget>(&highlighted))
+            return *part_target == PartTarget{node, part};
+        return part == NodePart::Node && std::get<Target>(highlighted) == Target(NodeTarget{node});
     });
 }
 
-bool is_emphasised(const View& view, const sim::World& world, const Target& target) {
-    return is_highlighted(view, target) || (view.beside != nullptr && sim::differs(world, *view.beside, target));
+bool is_emphasized(const View& view, const sim::World& world, const Target& target) {
+    return is_highlighted(view, target) ||
+           (view.compared_with != nullptr && sim::differs(world, *view.compared_with, target));
 }
 
-bool is_with_client(const raft::Message& message) {
+bool is_client_message(const raft::Message& message) {
     return message.from == raft::kClientSide || message.to == raft::kClientSide;
 }
 
-bool is_shown(const Shows& shows, const raft::Message& message) {
-    return is_with_client(message) ? shows.clients : shows.messages;
+bool is_message_visible(const VisibleParts& shows, const raft::Message& message) {
+    return is_client_message(message) ? shows.clients : shows.messages;
 }
 
 bool highlights_anything(const View& view, const sim::World& world) {
-    return std::any_of(view.pointed.begin(), view.pointed.end(),
-                       [&](const auto& pointed) { return std::visit(IsVisible(view.shows, world), pointed); });
+    return std::any_of(view.highlighted.begin(), view.highlighted.end(), [&](const auto& highlighted) {
+        return std::visit(IsVisible(view.visible, world), highlighted);
+    });
 }
 
-Theme quiet_theme(const Theme& theme, float left) {
-    Theme quiet = theme;
-    for (Color* color : {&quiet.surface, &quiet.sunken, &quiet.border, &quiet.link, &quiet.ring_track, &quiet.follower,
-                         &quiet.candidate, &quiet.leader, &quiet.stopped, &quiet.follower_fill, &quiet.candidate_fill,
-                         &quiet.leader_fill, &quiet.stopped_fill, &quiet.client, &quiet.trouble}) {
-        *color = mixed(*color, theme.background, left);
-    }
-    for (Color* color : {&quiet.text, &quiet.muted_text}) {
-        *color = quiet_ink(*color, theme,
-                           {theme.background, quiet.surface, quiet.follower_fill, quiet.candidate_fill,
-                            quiet.leader_fill, quiet.stopped_fill});
-    }
+Theme dimmed_theme(const Theme& theme, float strength) {
+    Theme dimmed = theme;
     for (Color* color :
-         {&quiet.follower_text, &quiet.candidate_text, &quiet.leader_text, &quiet.client_text, &quiet.trouble_text}) {
-        *color = quiet_ink(*color, theme, {theme.background, quiet.surface});
+         {&dimmed.surface, &dimmed.sunken, &dimmed.border, &dimmed.link, &dimmed.ring_track, &dimmed.follower,
+          &dimmed.candidate, &dimmed.leader, &dimmed.stopped, &dimmed.follower_fill, &dimmed.candidate_fill,
+          &dimmed.leader_fill, &dimmed.stopped_fill, &dimmed.client, &dimmed.trouble}) {
+        *color = mixed(*color, theme.background, strength);
     }
-    for (TermColors& term : quiet.terms) {
-        term.fill = mixed(term.fill, theme.background, left);
-        term.on = quiet_ink(term.on, theme, {term.fill});
-        term.ink = quiet_ink(term.ink, theme, {theme.background, quiet.surface});
+    for (Color* color : {&dimmed.text, &dimmed.muted_text}) {
+        *color = dimmed_text_color(*color, theme,
+                                   {theme.background, dimmed.surface, dimmed.follower_fill, dimmed.candidate_fill,
+                                    dimmed.leader_fill, dimmed.stopped_fill});
     }
-    return quiet;
+    for (Color* color : {&dimmed.follower_text, &dimmed.candidate_text, &dimmed.leader_text, &dimmed.client_text,
+                         &dimmed.trouble_text}) {
+        *color = dimmed_text_color(*color, theme, {theme.background, dimmed.surface});
+    }
+    for (TermColors& term : dimmed.terms) {
+        term.fill = mixed(term.fill, theme.background, strength);
+        term.on_fill = dimmed_text_color(term.on_fill, theme, {term.fill});
+        term.text = dimmed_text_color(term.text, theme, {theme.background, dimmed.surface});
+    }
+    return dimmed;
 }
 
 Theme neutral_theme(const Theme& theme) {
@@ -141,10 +146,10 @@ Theme neutral_theme(const Theme& theme) {
 }
 
 StageThemes stage_themes(const View& view, const sim::World& world) {
-    const Theme plain = view.shows.roles ? *view.theme : neutral_theme(*view.theme);
-    const bool highlights = view.dim_rest && highlights_anything(view, world);
-    if (!highlights && view.beside == nullptr) return {plain, plain, plain};
-    return {plain, quiet_theme(plain, kFaint), quiet_theme(plain)};
+    const Theme normal = view.visible.roles ? *view.theme : neutral_theme(*view.theme);
+    const bool has_highlight = view.dim_rest && highlights_anything(view, world);
+    if (!has_highlight && view.compared_with == nullptr) return {normal, normal, normal};
+    return {normal, dimmed_theme(normal, kFaintStrength), dimmed_theme(normal)};
 }
 
 } // namespace render

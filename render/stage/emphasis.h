@@ -1,4 +1,4 @@
-// Decides which things of a picture are highlighted, and computes quieter colours for the rest.
+// Decides which items of a picture are highlighted, and computes dimmed colours for the rest.
 #pragma once
 
 #include "raft/sim/world.h"
@@ -7,31 +7,32 @@
 
 namespace render {
 
-// True if the view highlights this thing. A node also counts if a part of it or an entry of its log is highlighted.
+// Returns whether the view highlights the target. A node also counts if one of its parts or log entries is highlighted.
 bool is_highlighted(const View& view, const Target& target);
 bool is_highlighted(const View& view, raft::NodeId node, NodePart part);
 
-// True if the thing keeps its colours while others are dimmed: it is highlighted, or differs from View::beside.
-bool is_emphasised(const View& view, const sim::World& world, const Target& target);
+// Returns whether the target keeps its colours while others are dimmed, because it is highlighted or differs from the
+// compared world.
+bool is_emphasized(const View& view, const sim::World& world, const Target& target);
 
-bool is_with_client(const raft::Message& message);
-bool is_shown(const Shows& shows, const raft::Message& message);
+bool is_client_message(const raft::Message& message);
+bool is_message_visible(const VisibleParts& shows, const raft::Message& message);
 
-// True if at least one highlighted thing is visible in this world.
+// Returns whether at least one highlighted item is visible in this world.
 bool highlights_anything(const View& view, const sim::World& world);
 
-// Mixes every colour with the background; `left` (0 to 1) is the part that remains. The result is opaque, so that
-// screen and SVG show the same.
-Theme quiet_theme(const Theme& theme, float left = 0.35F);
+// Mixes every colour with the background; `strength` (0 to 1) is the share of the colour that remains. The result is
+// opaque, so that the screen and SVG files look the same.
+Theme dimmed_theme(const Theme& theme, float strength = 0.35F);
 
 // The theme for nodes that are drawn as databases, without colours for roles.
 Theme neutral_theme(const Theme& theme);
 
 // The themes of one picture.
 struct StageThemes {
-    Theme plain;
-    Theme faint; // for links to highlighted things
-    Theme quiet; // for everything else that is dimmed
+    Theme normal;
+    Theme faint;  // for links to highlighted nodes
+    Theme dimmed; // for everything else that is dimmed
 };
 StageThemes stage_themes(const View& view, const sim::World& world);
 

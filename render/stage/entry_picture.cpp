@@ -3,52 +3,54 @@
 #include <algorithm>
 #include <string>
 
-#include "render/color.h"
-#include "render/motion.h"
-#include "render/pen.h"
-#include "render/short_words.h"
-#include "render/text_measure.h"
-#include "render/text_sizes.h"
+#include "raft/sim/imported_trace.h"
+#include "raft/sim/logs.h"
+#include "render/draw.h"
+#include "render/format.h"
+#include "render/text_layout.h"
+#include "render/theme.h"
+#include "render/view.h"
 
 namespace render {
 
 namespace {
 
 void draw_tick(const StageCanvas& canvas, Rect box, Color color) {
-    const float unit = std::min(canvas.em(0.11F), 0.062F * box.height); // in a low box it would lie on the command
+    // Smaller in a flat box, to stay clear of the command.
+    const float unit = std::min(canvas.em(0.11F), 0.062F * box.height);
     const Point at{box.right() - 4.6F * unit, box.y + 2.7F * unit};
     canvas.scene.shapes.emplace_back(
         Polyline{.points = {at, at + Point{1.2F * unit, 1.2F * unit}, at + Point{3.4F * unit, -1.2F * unit}},
                  .stroke = {color, 0.8F * unit}});
 }
 
-// The look of an entry, see the header.
-struct EntryLook {
+// The style of an entry, as described in the header.
+struct EntryStyle {
     Color fill;
-    Color ink;
+    Color text_color;
     bool dashed = false;
 };
 
-EntryLook look_of(const Theme& theme, sim::Commitment commitment, const TermColors& term) {
+EntryStyle style_of(const Theme& theme, sim::Commitment commitment, const TermColors& term) {
     switch (commitment) {
-        case sim::Commitment::Known: return {term.fill, term.on};
-        case sim::Commitment::NotKnownHere: return {pale(theme, term), theme.text};
-        case sim::Commitment::No: break;
+        case sim::Commitment::Known: return {term.fill, term.on_fill};
+        case sim::Commitment::NotKnownHere: return {pale_fill(theme, term), theme.text};
+        case sim::Commitment::NotCommitted: break;
     }
-    return {theme.surface, term.ink, true};
+    return {theme.surface, term.text, true};
 }
 
-// The strength (1 to 0) of the signs that the node has just learned of the commit.
-float newness(const EntryState& state) {
-    return state.commitment == sim::Commitment::Known ? 1 - state.swept : 0;
+// Returns the strength of the effect that shows that the node has just learned of the commit. It falls from 1 to 0.
+float commit_effect_strength(const EntryState& state) {
+    return state.commitment == sim::Commitment::Known ? 1 - state.fill_progress : 0;
 }
 
 // Draws the part of the box that the full colour has not filled yet. The corners are cut off to stay within the rounded
 // corners of the box.
 void draw_unfilled_part(const StageCanvas& canvas, const EntryState& state, Rect inside, float corner,
                         const TermColors& term) {
-    if (newness(state) <= 0) return;
-    const float left = inside.x + state.swept * inside.width;
+    if (commit_effect_strength(state) <= 0) return;
+    const float left = inside.x + state.fill_progress * inside.width;
     const float right = inside.right();
     const float cut = std::min(corner, right - left);
     const float left_cut = std::max(0.0F, corner - (left - inside.x));
@@ -60,15 +62,16 @@ void draw_unfilled_part(const StageCanvas& canvas, const EntryState& state, Rect
                                                         {right - cut, inside.bottom()},
                                                         {left + left_cut, inside.bottom()},
                                                         {left, inside.bottom() - left_cut}},
-                                             .fill = fresh(term),
+                                             .fill = just_committed_fill(term),
                                              .stroke = {}});
 }
 
-void draw_text(const StageCanvas& canvas, Rect box, const std::string& text, float wanted, float beside, Color ink) {
-    const float fit = text_width(text, wanted, Weight::Bold);
-    const float size = std::min(wanted, wanted * (box.width - beside) / std::max(fit, 1.0F));
+void draw_text(const StageCanvas& canvas, Rect box, const std::string& text, float max_size, float padding,
+               Color text_color) {
+    const float width = text_width(text, max_size, Weight::Bold);
+    const float size = std::min(max_size, max_size * (box.width - padding) / std::max(width, 1.0F));
     write(canvas.scene, {box.center().x, box.center().y + 0.5F * kCapHeight * size + canvas.em(0.06F)}, text,
-          {size, Weight::Bold, Align::Center, ink});
+          {size, Weight::Bold, Align::Center, text_color});
 }
 
 } // namespace
@@ -78,50 +81,82 @@ EntryState entry_state(const StageCanvas& canvas, const sim::Commitments& commit
     const sim::RecentCommit& commit = server.recent.commit;
     const bool recent = commit.first <= entry.index && entry.index <= commit.last;
     return {commitments.of(entry.node, entry.index), server.up && entry.index <= server.node.last_applied,
-            recent ? effect_progress(canvas.view, canvas.world.now, commit.at, kCommits) : 1};
+            recent ? effect_progress(canvas.view, canvas.world.now, commit.at, kCommitDuration) : 1};
 }
 
 void draw_full_entry(const StageCanvas& canvas, const raft::Entry& entry, EntryState state, Rect box) {
     const Theme& theme = canvas.theme;
     const TermColors& term = term_colors(theme, entry.term);
-    const EntryLook look = look_of(theme, state.commitment, term);
+    const EntryStyle style = style_of(theme, state.commitment, term);
     canvas.scene.shapes.emplace_back(Box{
         .rect = box,
         .rounding = canvas.em(0.3F),
-        .fill = look.fill,
-        .stroke = {term.fill, canvas.em(0.1F + 0.12F * newness(state)), look.dashed ? canvas.em(0.26F) : 0,
-                   canvas.em(0.19F)},
+        .fill = style.fill,
+        .stroke = {term.fill, canvas.em(0.1F + 0.12F * commit_effect_strength(state)),
+                   style.dashed ? canvas.em(0.26F) : 0, canvas.em(0.19F)},
     });
     draw_unfilled_part(canvas, state, grown(box, canvas.em(-0.05F)), canvas.em(0.14F), term);
-    draw_text(canvas, box, short_command(entry.command), canvas.em(kText * canvas.places.lines.entry_text),
-              canvas.em(0.3F), look.ink);
-    if (state.applied) draw_tick(canvas, box, look.ink);
+    draw_text(canvas, box, short_command(entry.command), canvas.em(kNormalText * canvas.layout.lines.entry_text_scale),
+              canvas.em(0.3F), style.text_color);
+    if (state.applied) draw_tick(canvas, box, style.text_color);
 }
 
 void draw_compact_entry(const StageCanvas& canvas, const raft::Entry& entry, EntryState state, Rect box) {
     const Theme& theme = canvas.theme;
     const TermColors& term = term_colors(theme, entry.term);
     const float line = canvas.em(0.08F);
-    const EntryLook look = look_of(theme, state.commitment, term);
+    const EntryStyle style = style_of(theme, state.commitment, term);
     canvas.scene.shapes.emplace_back(Box{
         .rect = {box.x + line / 2, box.y + line / 2, box.width - line, box.height - line},
         .rounding = canvas.em(0.12F),
-        .fill = look.fill,
-        .stroke = {term.fill, line, look.dashed ? canvas.em(0.22F) : 0, canvas.em(0.16F)},
+        .fill = style.fill,
+        .stroke = {term.fill, line, style.dashed ? canvas.em(0.22F) : 0, canvas.em(0.16F)},
     });
     draw_unfilled_part(canvas, state, grown(box, -line), canvas.em(0.06F), term);
-    const std::string text = entry.term == 0 ? "?" : std::to_string(entry.term); // 0: unknown in a recorded run
-    draw_text(canvas, box, text, canvas.em(kText), canvas.em(0.18F), look.ink);
-    if (state.applied) draw_tick(canvas, box, look.ink);
+    const std::string text = entry.term == 0 ? "?" : std::to_string(entry.term); // 0: unknown in an imported trace
+    draw_text(canvas, box, text, canvas.em(kNormalText), canvas.em(0.18F), style.text_color);
+    if (state.applied) draw_tick(canvas, box, style.text_color);
 }
 
-void draw_entry_focus(const StageCanvas& canvas, const EntryTarget& entry, Rect box, float out) {
+void draw_entry_focus(const StageCanvas& canvas, const EntryTarget& entry, Rect box, float margin) {
     const bool selected = canvas.is_selected(entry);
     if (!selected && !canvas.is_hovered(entry)) return;
     canvas.scene.shapes.emplace_back(
-        Box{.rect = grown(box, out),
-            .rounding = out / 0.35F,
+        Box{.rect = grown(box, margin),
+            .rounding = margin / 0.35F,
             .stroke = {faded(canvas.theme.text, selected ? 1 : 0.55F), canvas.em(selected ? 0.14F : 0.1F)}});
+}
+
+std::string snapshot_text(const sim::World& world, const raft::Snapshot& snapshot) {
+    if (!sim::is_known(world, sim::Detail::Value)) return "…";
+    return "= " + short_number(snapshot.machine().value);
+}
+
+void draw_snapshot(const StageCanvas& canvas, const raft::Snapshot& snapshot, Rect box) {
+    const TermColors& term = term_colors(canvas.theme, snapshot.last_term());
+    const CardStyle cards{.offset = std::min(canvas.em(0.14F), 0.08F * box.height),
+                          .rounding = canvas.em(0.3F),
+                          .line_width = canvas.em(0.1F)};
+    const Rect top = draw_card_stack(canvas.scene, box, cards, term.fill, canvas.theme.surface);
+    const std::string text = snapshot_text(canvas.world, snapshot);
+    const float available_width = top.width - canvas.em(0.3F);
+    const float max_size = canvas.em(kNormalText * canvas.layout.lines.entry_text_scale);
+    const float size =
+        std::min(max_size, max_size * available_width / std::max(1.0F, text_width(text, max_size, Weight::Bold)));
+    write(canvas.scene, {top.center().x, top.center().y + 0.5F * kCapHeight * size + canvas.em(0.06F)}, text,
+          {size, Weight::Bold, Align::Center, term.on_fill});
+}
+
+void draw_snapshot(const StageCanvas& canvas, raft::NodeId node, const std::vector<LogColumn>& columns, Rect row) {
+    const raft::Snapshot& snapshot = sim::snapshot_of(canvas.world.servers[node]);
+    const raft::Index first = columns.front().index;
+    if (snapshot.last_index() < first) return;
+    const LogColumn& last = columns[std::min<std::size_t>(snapshot.last_index() - first, columns.size() - 1)];
+    const Rect box{row.x, row.y, last.x + last.width - row.x, row.height};
+    draw_snapshot(canvas, snapshot, box);
+    const EntryTarget target{node, snapshot.last_index()};
+    draw_entry_focus(canvas, target, box, canvas.em(0.1F));
+    canvas.scene.hits.push_back({.target = target, .a = {}, .b = {}, .radius = 0, .rect = box});
 }
 
 } // namespace render

@@ -1,21 +1,28 @@
-// Draws a log entry. The colour shows its term. The outline is dashed if it is not committed; the fill is pale if it is
-// committed but its node does not know it yet, and full if the node knows. When the node learns it, the full colour
-// fills the box from left to right.
+// Draws the elements of a log: entries and snapshots.
 #pragma once
 
-#include "raft/sim/commitment.h"
+#include <string>
+
+#include "raft/core/state_machine.h"
+#include "raft/sim/logs.h"
+#include "render/log_table.h"
 #include "render/stage/canvas.h"
 
 namespace render {
 
+// Draws a log entry. The colour shows its term. The outline is dashed if it is not committed; the fill is pale if it is
+// committed but its node does not know it yet, and full if the node knows. When the node learns it, the full colour
+// fills the box from left to right.
+
 // The state of an entry on its node.
 struct EntryState {
-    sim::Commitment commitment = sim::Commitment::No;
+    sim::Commitment commitment = sim::Commitment::NotCommitted;
     bool applied = false;
-    float swept = 1; // how much of the box the full colour has filled since the node learned of the commit, 0 to 1
+    // 0 to 1: how much of the box the full colour has filled since the node learned of the commit
+    float fill_progress = 1;
 };
 
-// The node's log must have the entry.
+// The node's log must contain the entry.
 EntryState entry_state(const StageCanvas& canvas, const sim::Commitments& commitments, const EntryTarget& entry);
 
 // Draws the entry with its command.
@@ -24,7 +31,18 @@ void draw_full_entry(const StageCanvas& canvas, const raft::Entry& entry, EntryS
 // Draws the entry with its term only. The outline is inside the box, so that it does not touch the next entry's.
 void draw_compact_entry(const StageCanvas& canvas, const raft::Entry& entry, EntryState state, Rect box);
 
-// Draws an outline around a selected or hovered entry, `out` pixels outside its box.
-void draw_entry_focus(const StageCanvas& canvas, const EntryTarget& entry, Rect box, float out);
+// Draws an outline around a selected or hovered entry, `margin` pixels outside its box.
+void draw_entry_focus(const StageCanvas& canvas, const EntryTarget& entry, Rect box, float margin);
+
+// Draws a snapshot at the beginning of a log: a pile of entries that have become one value.
+
+// Returns the snapshot's value as "= 12", or "…" if an imported trace does not report it.
+std::string snapshot_text(const sim::World& world, const raft::Snapshot& snapshot);
+
+void draw_snapshot(const StageCanvas& canvas, const raft::Snapshot& snapshot, Rect box);
+
+// Draws a snapshot in a table of logs, across all columns that it covers. `row` is the box of the node's first visible
+// entry. Draws nothing if the visible columns start after the snapshot.
+void draw_snapshot(const StageCanvas& canvas, raft::NodeId node, const std::vector<LogColumn>& columns, Rect row);
 
 } // namespace render

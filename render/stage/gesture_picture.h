@@ -1,8 +1,8 @@
-// Draws the user's mouse gestures on the stage: a slash through links, which cuts or repairs them, and a lasso, which
-// selects nodes. While the user draws, the picture shows what will change, based on the hit areas of the scene.
+// Draws mouse gestures: their preview on the stage, and their illustrations in the help.
 #pragma once
 
 #include <span>
+#include <string_view>
 #include <vector>
 
 #include "raft/core/node.h"
@@ -11,22 +11,42 @@
 
 namespace render {
 
+// Draws the user's mouse gestures on the stage: a slash through links, which cuts or restores them, and a lasso, which
+// selects nodes. While the user drags, the picture previews the change, based on the hit areas of the scene.
+
 std::vector<LinkTarget> links_crossed(const Scene& scene, Point from, Point to);
 
-// The nodes whose centre is inside the line, which is closed from its end to its beginning.
+// Returns the nodes whose center is inside the line, which is treated as a closed polygon.
 raft::NodeSet nodes_within(const Scene& scene, std::span<const Point> line);
 
-// The fraction (0 to 1) of a link at which a point lies, seen from its first node; 0.5 if there is no such link.
-float part_of_link(const Scene& scene, const LinkTarget& link, Point at);
+// Returns the position of a point along a link, as a fraction (0 to 1) from its first node; 0.5 if there is no such
+// link.
+float fraction_along_link(const Scene& scene, const LinkTarget& link, Point at);
 
-struct GestureLook {
+struct GestureStyle {
     const Theme& theme;
     float em = 16;
 };
 
-// `links`: those that will change. `mends`: the slash repairs them instead of cutting them.
-void draw_slash(Scene& scene, const GestureLook& look, Point from, Point to, std::span<const LinkTarget> links,
-                bool mends);
-void draw_lasso(Scene& scene, const GestureLook& look, std::span<const Point> line, raft::NodeSet nodes);
+// `links` are the links that will change. If `restores` is set, the slash restores them instead of cutting them.
+void draw_slash(Scene& scene, const GestureStyle& style, Point from, Point to, std::span<const LinkTarget> links,
+                bool restores);
+void draw_lasso(Scene& scene, const GestureStyle& style, std::span<const Point> line, raft::NodeSet nodes);
+
+// Draws the mouse gestures for the help: the keys to hold, the mouse button, and the effect on a small stage or
+// timeline.
+
+struct GestureHelp {
+    std::string_view text_key; // key of the text that describes the effect
+    void (*draw)(Scene& scene, const Theme& theme, Rect area, float em);
+    enum class Press { None, Click, DoubleClick, RightClick, Drag, RightDrag, Wheel } press = Press::Click;
+    bool ctrl = false;
+    bool shift = false;
+};
+
+std::span<const GestureHelp> gesture_helps();
+
+// The picture fills `area`, which should be at least 15 by 6 em.
+Scene gesture_help_scene(const GestureHelp& gesture, const Theme& theme, Rect area, float em);
 
 } // namespace render

@@ -1,16 +1,65 @@
 #include "render/stage/links_picture.h"
 
 #include <algorithm>
+#include <optional>
 
-#include "render/color.h"
-#include "render/pen.h"
-#include "render/stage/halo.h"
+#include "render/draw.h"
+#include "render/stage/annotations.h"
+#include "render/theme.h"
 
 namespace render {
 
 namespace {
 
-// Thin, because its colour has to be seen against the ground, and there are many links.
+constexpr float kHalf = 0.5F;
+
+// Returns the fraction of the segment a–b at which the segment c–d crosses it, or nullopt if they do not cross.
+std::optional<float> crossing(Point a, Point b, Point c, Point d) {
+    const Point u = b - a;
+    const Point v = d - c;
+    const float determinant = u.x * v.y - u.y * v.x;
+    if (determinant == 0) return std::nullopt;
+    const Point w = c - a;
+    const float on_first = (w.x * v.y - w.y * v.x) / determinant;
+    const float on_second = (w.x * u.y - w.y * u.x) / determinant;
+    if (on_first < 0 || on_first > 1 || on_second < 0 || on_second > 1) return std::nullopt;
+    return on_first;
+}
+
+std::optional<float> partition_crossing(const LinkEnds& link, const std::vector<std::vector<Point>>& partition_lines) {
+    for (const std::vector<Point>& partition_line : partition_lines) {
+        for (std::size_t i = 1; i < partition_line.size(); ++i) {
+            if (const auto fraction = crossing(link.from, link.to, partition_line[i - 1], partition_line[i]))
+                return fraction;
+        }
+    }
+    return std::nullopt;
+}
+
+} // namespace
+
+CutPositions::CutPositions() {
+    for (auto& row : fractions_)
+        row.fill(kHalf);
+}
+
+CutPositions::CutPositions(const StageLayout& layout, const Groups& groups,
+                           const std::vector<std::vector<Point>>& partition_lines)
+    : CutPositions() {
+    for (raft::NodeId a = 0; a < layout.nodes.size(); ++a) {
+        for (auto b = static_cast<raft::NodeId>(a + 1); b < layout.nodes.size(); ++b) {
+            if (groups.by_node[a] == groups.by_node[b]) continue;
+            const std::optional<float> fraction = partition_crossing(link_ends(layout, a, b), partition_lines);
+            if (!fraction) continue;
+            fractions_[a][b] = std::clamp(*fraction, 0.12F, 0.88F);
+            fractions_[b][a] = 1 - fractions_[a][b];
+        }
+    }
+}
+
+namespace {
+
+// The stroke is thin, because its colour must contrast with the background and there are many links.
 Stroke working_stroke(const StageCanvas& canvas) {
     return {canvas.theme.link, canvas.em(0.08F)};
 }
@@ -20,33 +69,33 @@ Stroke cut_stroke(const StageCanvas& canvas) {
 }
 
 void draw_cross(const StageCanvas& canvas, Point at) {
-    const float reach = canvas.em(0.31F);
-    cross(canvas.scene, at, reach, {canvas.theme.trouble, canvas.em(0.13F)});
-    canvas.space.take({at.x - reach, at.y - reach, 2 * reach, 2 * reach});
+    const float extent = canvas.em(0.31F);
+    cross(canvas.scene, at, extent, {canvas.theme.trouble, canvas.em(0.13F)});
+    canvas.space.occupy({at.x - extent, at.y - extent, 2 * extent, 2 * extent});
 }
 
-// Draws a link that is cut in one direction. Each direction has its own line, on the side where its messages move: with
-// an arrow if it works, and with a cross at the place where messages are lost.
-void draw_half_cut(const StageCanvas& canvas, Point sender, Point receiver, float part) {
+// Draws a link that is cut in one direction. Each direction has its own line, on the side where its messages travel.
+// The working one has an arrow, and the cut one has a cross where messages are lost.
+void draw_one_way_cut(const StageCanvas& canvas, Point sender, Point receiver, float fraction) {
     const Point along = direction(sender, receiver);
-    const Point aside = Point{-along.y, along.x} * canvas.em(0.26F);
+    const Point side_offset = Point{-along.y, along.x} * canvas.em(0.26F);
     const Stroke working_line = working_stroke(canvas);
-    const Point tip = sender - aside + along * canvas.em(0.15F);
-    canvas.scene.shapes.emplace_back(Line{receiver - aside, tip + along * canvas.em(0.4F), working_line});
-    arrow_head(canvas.scene, receiver - aside, tip, canvas.em(0.75F), canvas.theme.muted_text);
-    canvas.scene.shapes.emplace_back(Line{sender + aside, receiver + aside, cut_stroke(canvas)});
+    const Point tip = sender - side_offset + along * canvas.em(0.15F);
+    canvas.scene.shapes.emplace_back(Line{receiver - side_offset, tip + along * canvas.em(0.4F), working_line});
+    arrow_head(canvas.scene, receiver - side_offset, tip, canvas.em(0.75F), canvas.theme.muted_text);
+    canvas.scene.shapes.emplace_back(Line{sender + side_offset, receiver + side_offset, cut_stroke(canvas)});
     for (const float side : {1.0F, -1.0F})
-        canvas.space.take_line(sender + aside * side, receiver + aside * side);
-    draw_cross(canvas, between(sender, receiver, part) + aside);
+        canvas.space.add_line(sender + side_offset * side, receiver + side_offset * side);
+    draw_cross(canvas, between(sender, receiver, fraction) + side_offset);
 }
 
-void draw_link(const StageCanvas& canvas, raft::NodeId a, raft::NodeId b, const CutPlaces& cuts) {
-    const bool there = canvas.world.network.link(a, b).cut;
-    const bool back = canvas.world.network.link(b, a).cut;
-    const LinkEnds ends = link_ends(canvas.places, a, b);
+void draw_link(const StageCanvas& canvas, raft::NodeId a, raft::NodeId b, const CutPositions& cuts) {
+    const bool forward_cut = canvas.world.network.link(a, b).cut;
+    const bool backward_cut = canvas.world.network.link(b, a).cut;
+    const LinkEnds ends = link_ends(canvas.layout, a, b);
     const LinkTarget target{a, b};
-    canvas.space.take_line(ends.from, ends.to);
-    if (canvas.is_highlighted(target)) halo_along(canvas, ends.from, ends.to);
+    canvas.space.add_line(ends.from, ends.to);
+    if (canvas.is_highlighted(target)) draw_link_halo(canvas, ends.from, ends.to);
     const bool selected = canvas.is_selected(target);
     if (selected || canvas.is_hovered(target)) {
         // Draw an edge on both sides, so that the link itself remains visible.
@@ -54,37 +103,39 @@ void draw_link(const StageCanvas& canvas, raft::NodeId a, raft::NodeId b, const 
         canvas.scene.shapes.emplace_back(Line{ends.from, ends.to, {edge, canvas.em(0.86F)}});
         canvas.scene.shapes.emplace_back(Line{ends.from, ends.to, {canvas.theme.background, canvas.em(0.6F)}});
     }
-    if (there && back) {
+    if (forward_cut && backward_cut) {
         canvas.scene.shapes.emplace_back(Line{ends.from, ends.to, cut_stroke(canvas)});
-        draw_cross(canvas, between(ends.from, ends.to, cuts.part(a, b)));
-    } else if (there) {
-        draw_half_cut(canvas, ends.from, ends.to, cuts.part(a, b));
-    } else if (back) {
-        draw_half_cut(canvas, ends.to, ends.from, cuts.part(b, a));
+        draw_cross(canvas, between(ends.from, ends.to, cuts.fraction(a, b)));
+    } else if (forward_cut) {
+        draw_one_way_cut(canvas, ends.from, ends.to, cuts.fraction(a, b));
+    } else if (backward_cut) {
+        draw_one_way_cut(canvas, ends.to, ends.from, cuts.fraction(b, a));
     } else {
         canvas.scene.shapes.emplace_back(Line{ends.from, ends.to, working_stroke(canvas)});
     }
-    canvas.scene.hits.push_back({.target = target, .a = ends.from, .b = ends.to, .reach = canvas.em(0.5F), .rect = {}});
+    canvas.scene.hits.push_back(
+        {.target = target, .a = ends.from, .b = ends.to, .radius = canvas.em(0.5F), .rect = {}});
 }
 
 // Links to highlighted nodes are dimmed less than others.
 const Theme& theme_of(const StageCanvas& canvas, const LinkTarget& link) {
-    if (is_emphasised(canvas.view, canvas.world, link)) return canvas.themes.plain;
-    const bool leads_there = canvas.is_highlighted(NodeTarget{link.from}) || canvas.is_highlighted(NodeTarget{link.to});
-    return leads_there ? canvas.themes.faint : canvas.themes.quiet;
+    if (is_emphasized(canvas.view, canvas.world, link)) return canvas.themes.normal;
+    const bool touches_highlighted_node =
+        canvas.is_highlighted(NodeTarget{link.from}) || canvas.is_highlighted(NodeTarget{link.to});
+    return touches_highlighted_node ? canvas.themes.faint : canvas.themes.dimmed;
 }
 
 } // namespace
 
-LinkEnds link_ends(const StagePlaces& places, raft::NodeId from, raft::NodeId to) {
-    const Point a = places.nodes[from].center;
-    const Point b = places.nodes[to].center;
+LinkEnds link_ends(const StageLayout& layout, raft::NodeId from, raft::NodeId to) {
+    const Point a = layout.nodes[from].center;
+    const Point b = layout.nodes[to].center;
     const Point along = direction(a, b);
-    const float off = std::min(places.outside(), 0.45F * distance(a, b));
-    return {a + along * off, b - along * off};
+    const float inset = std::min(layout.outer_radius(), 0.45F * distance(a, b));
+    return {a + along * inset, b - along * inset};
 }
 
-void draw_links(const StageCanvas& canvas, const CutPlaces& cuts) {
+void draw_links(const StageCanvas& canvas, const CutPositions& cuts) {
     const int nodes = canvas.world.node_count();
     for (int a = 0; a < nodes; ++a) {
         for (int b = a + 1; b < nodes; ++b) {

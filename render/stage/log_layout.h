@@ -1,9 +1,9 @@
 // Chooses how the logs on the stage are drawn, and which entries of each are visible. All logs have the same form, so
 // that they can be compared.
 //
-// In the full form an entry is a box with its command, and of a long log only the newest entries are visible. In the
-// compact form, that of the paper's Figure 7, entries are narrow cells with their terms, so that long logs fit. The
-// compact form is used if the full form would hide an important entry:
+// In the full form an entry is a box with its command, and a long log shows only its newest entries. In the compact
+// form, that of the paper's Figure 7, entries are narrow cells with their terms, so that long logs fit. The compact
+// form is used if the full form would hide an important entry:
 // * a highlighted or selected entry;
 // * an entry that conflicts with the one at the same index in another log (a log that is just shorter does not
 // conflict: that is normal while entries are in flight);
@@ -23,21 +23,22 @@ namespace render {
 
 // The visible entries of a log.
 struct LogWindow {
-    raft::Index begin = 1; // where the log begins; where a snapshot covers its beginning, that stands at its last index
+    raft::Index log_start = 1; // first index of the log; the last index of its snapshot, if it has one
     raft::Index first = 1;
-    std::size_t shown = 0;
-    std::size_t later = 0; // number of entries after the visible ones; only if older ones are highlighted or selected
-    float lead = 0;        // pixels before the entries, for the number of earlier ones
-    float trail = 0;       // pixels after the entries, for the number of later ones
+    std::size_t visible_count = 0;
+    // Entries after the visible ones; nonzero only if older ones are highlighted or selected.
+    std::size_t later_count = 0;
+    float leading_width = 0;   // pixels before the entries, for the number of earlier ones
+    float trailing_width = 0;  // pixels after the entries, for the number of later ones
     std::vector<float> widths; // of the entries in the full form; each depends on its command
 
-    std::size_t earlier() const { return first == begin ? 0 : first - 1; }
+    std::size_t earlier_count() const { return first == log_start ? 0 : first - 1; }
 };
 
 struct LogLayout {
     bool compact = false;
-    float entry = 0; // width of an entry in pixels, in the compact form
-    float gap = 0;   // between entries
+    float entry_width = 0; // width of an entry in pixels, in the compact form
+    float gap = 0;         // between entries
     std::vector<LogWindow> windows;
 
     // The width of a visible entry, its distance from the first one's left edge, and the width of the whole window.
@@ -48,16 +49,16 @@ struct LogLayout {
 
 LogLayout layout_logs(const StageCanvas& canvas);
 
-struct WantedEntries {
+struct EntryRange {
     raft::Index first = 0;
     raft::Index last = 0;
 };
 
-// From the first to the last of the node's entries that are highlighted or selected.
-std::optional<WantedEntries> wanted_entries(const StageCanvas& canvas, raft::NodeId node);
+// Returns the range from the first to the last of the node's entries that are highlighted or selected.
+std::optional<EntryRange> focused_entries(const StageCanvas& canvas, raft::NodeId node);
 
 // "…+8" and "+3…": the number of entries that are not visible.
-std::string earlier_entries(const StageCanvas& canvas, std::size_t count);
-std::string later_entries(const StageCanvas& canvas, std::size_t count);
+std::string earlier_entries_text(const StageCanvas& canvas, std::size_t count);
+std::string later_entries_text(const StageCanvas& canvas, std::size_t count);
 
 } // namespace render

@@ -1,15 +1,15 @@
-// Draws the logs in rows, one below the other, with a column for each index: on a small stage, where they do not fit
-// beside the nodes.
+// Draws the logs in rows, one below the other, with a column for each index. This is for small stages, where the logs
+// do not fit beside the nodes.
 #pragma once
 
 #include "render/stage/canvas.h"
 
 namespace render {
 
-// In em.
+// Returns the height in em.
 float log_rows_height(int nodes);
 
-// In StagePlaces::logs.
+// Draws into StageLayout::log_rows.
 void draw_log_rows(const StageCanvas& canvas);
 
 } // namespace render

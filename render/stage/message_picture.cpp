@@ -2,167 +2,397 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
+#include <cstddef>
+#include <optional>
+#include <string>
 #include <utility>
 #include <variant>
 
-#include "render/color.h"
-#include "render/pen.h"
-#include "render/stage/halo.h"
-#include "render/stage/message_labels.h"
-#include "render/stage/role_looks.h"
+#include "render/draw.h"
+#include "render/stage/annotations.h"
+#include "render/stage/canvas.h"
+#include "render/stage/role_style.h"
+#include "render/text_layout.h"
+#include "render/theme.h"
 
 namespace render {
 
 namespace {
 
-constexpr float kAim = 1.5F; // em; the target is then about as large as a fingertip
+enum class Form { Full, Brief };
 
-struct MessageLook {
+constexpr float kDotGap = 0.3F;       // em between a dot and its label
+constexpr float kLabelSpacing = 0.6F; // em between two labels on one line
+constexpr float kDistanceStep = 0.7F; // em between the distances to try
+constexpr float kFarDistance = 1.6F;  // em; a label further from its message may seem to belong to a node
+constexpr int kDistanceSteps = 3;     // number of distances to try
+constexpr int kDistanceStepsIfFocused = 6;
+constexpr std::size_t kMaxLabels = 24;    // more labels are unreadable, and positioning each takes time
+constexpr std::size_t kCrowdedCount = 10; // with more messages than this, a sender's repeated text is written only once
+
+// A position for a label: the side of the dot, and the fractions of the label to the left of and above that point.
+struct Anchor {
+    Point side; // multiplied by the distance from the dot
+    float left = 0;
+    float above = 0;
+};
+constexpr std::array<Anchor, 12> kAnchors{{{{0.8F, -0.5F}, 0, 1},
+                                           {{0.8F, 0.5F}, 0, 0},
+                                           {{-0.8F, -0.5F}, 1, 1},
+                                           {{-0.8F, 0.5F}, 1, 0},
+                                           {{0, -1}, 0.5F, 1},
+                                           {{0, 1}, 0.5F, 0},
+                                           {{1, 0}, 0, 0.5F},
+                                           {{-1, 0}, 1, 0.5F},
+                                           {{0, -1}, 0.25F, 1},
+                                           {{0, 1}, 0.25F, 0},
+                                           {{0, -1}, 0.75F, 1},
+                                           {{0, 1}, 0.75F, 0}}};
+
+struct Label {
+    const LabeledMessage* message = nullptr;
+    const std::string* text = nullptr;
+    Rect box;
+};
+
+const std::string& text_of(const LabeledMessage& message, Form form) {
+    return form == Form::Full ? message.texts.full : message.texts.brief;
+}
+
+const raft::Message& content(const LabeledMessage& message) {
+    return message.position->message->message;
+}
+
+// True if the label of one message also applies to the other: same path, same text, and near each other.
+bool shares_label(const LabeledMessage& message, const LabeledMessage& other, float sharing_distance) {
+    return content(message).from == content(other).from && content(message).to == content(other).to &&
+           message.texts.full == other.texts.full &&
+           distance(message.position->at, other.position->at) < sharing_distance;
+}
+
+class Labels {
+  public:
+    Labels(const StageCanvas& canvas, const std::vector<LabeledMessage>& messages)
+        : canvas_(canvas), messages_(messages), size_(crisp_size(canvas.em(kNormalText))) {}
+
+    void draw_arrows() {
+        std::vector<const LabeledMessage*> done;
+        for (const LabeledMessage& message : messages_) {
+            if (!canvas_.is_highlighted(MessageTarget{message.position->message->id})) continue;
+            const bool has_arrow = std::ranges::any_of(
+                done, [&](const LabeledMessage* other) { return shares_label(*other, message, sharing_distance()); });
+            if (has_arrow) continue;
+            done.push_back(&message);
+            point_at_message(canvas_, message.position->at, message.radius, [&](Point tail) {
+                return is_unambiguous({tail.x, tail.y, 0, 0}, message);
+            });
+        }
+    }
+
+    // Positions the labels of all messages whose `focused` flag has this value. More important kinds of messages come
+    // first.
+    void place_labels(bool focused) {
+        std::vector<const LabeledMessage*> candidates;
+        for (const LabeledMessage& message : messages_) {
+            if (message.focused == focused && (focused || !message.is_minor)) candidates.push_back(&message);
+        }
+        const auto is_before = [](const LabeledMessage* a, const LabeledMessage* b) {
+            if (a->texts.priority != b->texts.priority) return a->texts.priority > b->texts.priority;
+            return content(*a).body.index() < content(*b).body.index();
+        };
+        std::ranges::stable_sort(candidates, is_before);
+        const bool is_crowded = !focused && candidates.size() > kCrowdedCount;
+        candidates.resize(std::min(candidates.size(), kMaxLabels));
+        for (auto similar = candidates.begin(); similar != candidates.end();) {
+            const auto next = std::upper_bound(similar, candidates.end(), *similar, is_before);
+            place_similar({similar, next}, is_crowded);
+            similar = next;
+        }
+    }
+
+    void draw() const {
+        for (const Label& label : placed_) {
+            write_over_links(canvas_, {label.box.x, label.box.y + 0.86F * size_}, *label.text,
+                             {size_, Weight::SemiBold, Align::Left, label.message->color});
+        }
+    }
+
+  private:
+    float sharing_distance() const { return canvas_.em(3); }
+
+    bool has_label(const LabeledMessage& message, bool once_per_sender) const {
+        return std::ranges::any_of(placed_, [&](const Label& label) {
+            if (shares_label(*label.message, message, sharing_distance())) return true;
+            return once_per_sender && content(*label.message).from == content(message).from &&
+                   label.message->texts.full == message.texts.full;
+        });
+    }
+
+    // True if the label cannot be mistaken for that of another message. Messages in the same colour need more
+    // distance.
+    bool is_unambiguous(const Rect& box, const LabeledMessage& message) const {
+        const auto gap = [&](const LabeledMessage& candidate) {
+            const Point at = candidate.position->at;
+            const float x = std::max({box.x - at.x, at.x - box.right(), 0.0F});
+            const float y = std::max({box.y - at.y, at.y - box.bottom(), 0.0F});
+            return std::hypot(x, y) - candidate.radius;
+        };
+        const float own_gap = gap(message) + canvas_.em(0.2F);
+        return std::ranges::none_of(messages_, [&](const LabeledMessage& other) {
+            const float min_gap = other.color == message.color ? own_gap : 0.5F * own_gap;
+            return &other != &message && gap(other) < min_gap && !shares_label(message, other, sharing_distance());
+        });
+    }
+
+    // True if the label is so far from its message that it seems to belong to the name of another node.
+    bool is_near_other_node(const Rect& box, const LabeledMessage& message, float offset) const {
+        if (offset < canvas_.em(kFarDistance)) return false;
+        for (std::size_t i = 0; i < canvas_.layout.nodes.size(); ++i) {
+            const auto node = static_cast<raft::NodeId>(i);
+            if (node == content(message).from || node == content(message).to) continue;
+            const NodeLayout& position = canvas_.layout.nodes[i];
+            if (overlap(grown(box, offset), label_bounds(canvas_.layout, position))) return true;
+        }
+        return false;
+    }
+
+    std::optional<Label> find_position(const FreeSpace& space, const LabeledMessage& message, Form form) const {
+        const std::string& text = text_of(message, form);
+        const float width = text_width(text, size_, Weight::SemiBold);
+        const float height = 1.1F * size_;
+        const bool highlighted = canvas_.is_highlighted(MessageTarget{message.position->message->id});
+        const float min_offset = message.radius + canvas_.em(highlighted ? kMessageHalo + 0.1F : kDotGap);
+        const Point at = message.position->at;
+        const int steps = message.focused ? kDistanceStepsIfFocused : kDistanceSteps;
+        // Try the right side of the path first, at every distance: a label that changes sides is hard to read.
+        const Point right{-message.position->heading.y, message.position->heading.x};
+        for (const bool on_right : {true, false}) {
+            for (int step = 0; step < steps; ++step) {
+                const float offset = min_offset + canvas_.em(kDistanceStep * static_cast<float>(step));
+                for (const bool on_links : {false, true}) {
+                    for (const Anchor& anchor : kAnchors) {
+                        if ((anchor.side.x * right.x + anchor.side.y * right.y > 0) != on_right) continue;
+                        const Rect box{at.x + offset * anchor.side.x - width * anchor.left,
+                                       at.y + offset * anchor.side.y - height * anchor.above, width, height};
+                        if (!space.is_free(box) || (!on_links && space.is_crossed(box))) continue;
+                        if (is_near_other_node(box, message, offset - message.radius)) continue;
+                        if (is_unambiguous(box, message)) return Label{&message, &text, box};
+                    }
+                }
+            }
+        }
+        return std::nullopt;
+    }
+
+    void add_label(FreeSpace& space, const Label& label) {
+        const float spacing = canvas_.em(kLabelSpacing);
+        space.occupy({label.box.x - spacing, label.box.y, label.box.width + 2 * spacing, label.box.height});
+        placed_.push_back(label);
+    }
+
+    // Places the labels of similar messages in one form: the full form if all of them fit, otherwise the form in which
+    // fewer are omitted.
+    void place_similar(const std::vector<const LabeledMessage*>& similar, bool once_per_sender) {
+        const std::size_t old_count = placed_.size();
+        const auto try_all = [&](Form form, FreeSpace& space) {
+            int omitted = 0;
+            for (const LabeledMessage* message : similar) {
+                if (has_label(*message, once_per_sender)) continue;
+                if (const std::optional<Label> label = find_position(space, *message, form)) {
+                    add_label(space, *label);
+                } else {
+                    ++omitted;
+                }
+            }
+            return omitted;
+        };
+        FreeSpace space_if_full = canvas_.space;
+        const int omitted = try_all(Form::Full, space_if_full);
+        const bool has_brief = std::ranges::any_of(
+            similar, [](const LabeledMessage* message) { return message->texts.brief != message->texts.full; });
+        if (omitted > 0 && has_brief) {
+            const std::vector<Label> full_labels{placed_.begin() + static_cast<std::ptrdiff_t>(old_count),
+                                                 placed_.end()};
+            placed_.resize(old_count);
+            FreeSpace space_if_brief = canvas_.space;
+            if (try_all(Form::Brief, space_if_brief) < omitted) {
+                canvas_.space = std::move(space_if_brief);
+                return;
+            }
+            placed_.resize(old_count);
+            placed_.insert(placed_.end(), full_labels.begin(), full_labels.end());
+        }
+        canvas_.space = std::move(space_if_full);
+    }
+
+    const StageCanvas& canvas_;
+    const std::vector<LabeledMessage>& messages_;
+    float size_;
+    std::vector<Label> placed_;
+};
+
+} // namespace
+
+void draw_message_labels(const StageCanvas& canvas, const std::vector<LabeledMessage>& messages) {
+    Labels labels(canvas, messages);
+    labels.place_labels(true);
+    labels.draw_arrows();
+    labels.place_labels(false);
+    labels.draw();
+}
+
+namespace {
+
+constexpr float kAimRadius = 1.5F; // in em; makes the hit area about as large as a fingertip
+
+struct MessageStyle {
     float radius = 0;
-    LookColors colors;
+    RoleColors colors;
     bool hollow = false;
     bool positive = true; // only for hollow ones: + or −
 };
 
-LookColors sender_colors(const StageCanvas& canvas, const sim::InFlight& in_flight) {
+RoleColors sender_colors(const StageCanvas& canvas, const sim::InFlight& in_flight) {
     const raft::Message& message = in_flight.message;
     const Theme& theme = canvas.theme;
-    if (is_with_client(message)) return {theme.client, theme.surface, theme.client_text};
+    if (is_client_message(message)) return {theme.client, theme.surface, theme.client_text};
     // The role when the message was sent; the sender may have another one now.
-    return colors_of(theme, look_of(in_flight.sender_role, true));
+    return colors_of(theme, displayed_role_of(in_flight.sender_role, true));
 }
 
-MessageLook look_of_message(const StageCanvas& canvas, const sim::InFlight& in_flight) {
+MessageStyle message_style(const StageCanvas& canvas, const sim::InFlight& in_flight) {
     const raft::Message& message = in_flight.message;
-    MessageLook look{.radius = canvas.em(0.5F), .colors = sender_colors(canvas, in_flight)};
+    MessageStyle style{.radius = canvas.em(0.5F), .colors = sender_colors(canvas, in_flight)};
     if (const auto* append = std::get_if<raft::AppendEntries>(&message.body)) {
-        look.radius = canvas.em(append->entries.empty() ? 0.36F : 0.56F);
+        style.radius = canvas.em(append->entries.empty() ? 0.36F : 0.56F);
     } else if (const auto* appended = std::get_if<raft::AppendEntriesReply>(&message.body)) {
-        look = {canvas.em(0.44F), look.colors, true, appended->success};
+        style = {canvas.em(0.44F), style.colors, true, appended->success};
     } else if (std::holds_alternative<raft::InstallSnapshot>(message.body)) {
-        look.radius = canvas.em(0.95F);
+        style.radius = canvas.em(0.95F);
     } else if (const auto* installed = std::get_if<raft::InstallSnapshotReply>(&message.body)) {
-        look = {canvas.em(0.44F), look.colors, true, installed->match_index != 0 || installed->next_part != 0};
+        style = {canvas.em(0.44F), style.colors, true, installed->match_index != 0 || installed->next_part != 0};
     } else if (const auto* vote = std::get_if<raft::RequestVoteReply>(&message.body)) {
-        look = {canvas.em(0.5F), look.colors, true, vote->vote_granted};
+        style = {canvas.em(0.5F), style.colors, true, vote->vote_granted};
     } else if (const auto* pre_vote = std::get_if<raft::RequestPreVoteReply>(&message.body)) {
-        look = {canvas.em(0.5F), look.colors, true, pre_vote->vote_granted};
+        style = {canvas.em(0.5F), style.colors, true, pre_vote->vote_granted};
     } else if (const auto* answer = std::get_if<raft::ClientReply>(&message.body)) {
-        look = {canvas.em(0.5F), look.colors, true, answer->outcome == raft::Outcome::Done};
+        style = {canvas.em(0.5F), style.colors, true, answer->outcome == raft::Outcome::Done};
     }
-    return look;
+    return style;
 }
 
-// How far a message is on its way to being lost: from 0 to 1, where it is lost. 0 if it will arrive.
-float loss_of(const MessagePlace& place) {
-    if (place.gone) return 1;
-    return place.message->lost ? place.progress : 0;
+// Returns how close a message is to being lost, from 0 to 1, where it is lost. Returns 0 for a message that will
+// arrive.
+float loss_progress(const MessagePosition& position) {
+    if (position.just_lost) return 1;
+    return position.message->lost ? position.progress : 0;
 }
 
 // Lost messages fade until they reach their end.
-float opacity_of(const MessagePlace& place) {
-    return 1 - 0.75F * loss_of(place);
+float opacity_of(const MessagePosition& position) {
+    return 1 - 0.75F * loss_progress(position);
 }
 
-void draw_trail(const StageCanvas& canvas, const MessagePlace& place, const MessageLook& look) {
-    if (place.waits || place.gone || look.hollow) return;
+void draw_trail(const StageCanvas& canvas, const MessagePosition& position, const MessageStyle& style) {
+    if (position.is_waiting || position.just_lost || style.hollow) return;
     constexpr std::array kOpacity{0.29F, 0.23F, 0.17F, 0.11F, 0.05F};
-    const float travelled = std::min(canvas.em(5) * place.progress, place.straight);
+    const float traveled = std::min(canvas.em(5) * position.progress, position.since_bend);
     for (std::size_t i = 0; i < kOpacity.size(); ++i) {
         const float step = static_cast<float>(i + 1);
-        const float back = std::min(canvas.em(0.38F), travelled / 5) * step;
-        canvas.scene.shapes.emplace_back(Circle{place.at - place.heading * back,
-                                                look.radius * (0.88F - 0.13F * step),
-                                                faded(look.colors.line, kOpacity[i] * opacity_of(place)),
+        const float offset = std::min(canvas.em(0.38F), traveled / 5) * step;
+        canvas.scene.shapes.emplace_back(Circle{position.at - position.heading * offset,
+                                                style.radius * (0.88F - 0.13F * step),
+                                                faded(style.colors.line, kOpacity[i] * opacity_of(position)),
                                                 {}});
     }
 }
 
-void draw_sign(const StageCanvas& canvas, Point at, float radius, bool positive, Color color) {
+void draw_plus_or_minus(const StageCanvas& canvas, Point at, float radius, bool positive, Color color) {
     const Stroke stroke{color, 0.26F * radius};
     const float half = 0.5F * radius;
     canvas.scene.shapes.emplace_back(Line{at - Point{half, 0}, at + Point{half, 0}, stroke});
     if (positive) canvas.scene.shapes.emplace_back(Line{at - Point{0, half}, at + Point{0, half}, stroke});
 }
 
-void draw_loss(const StageCanvas& canvas, const MessagePlace& place) {
-    constexpr float kShows = 0.7F; // fraction of the path after which the cross appears
-    const float loss = loss_of(place);
-    if (loss < kShows) return;
-    const float grown = (loss - kShows) / (1 - kShows);
-    cross(canvas.scene, place.at, canvas.em(0.2F + 0.22F * grown),
-          {faded(canvas.theme.trouble, 0.4F + 0.6F * grown), canvas.em(0.15F)});
+void draw_loss(const StageCanvas& canvas, const MessagePosition& position) {
+    constexpr float kCrossStart = 0.7F; // fraction of the path after which the cross appears
+    const float loss = loss_progress(position);
+    if (loss < kCrossStart) return;
+    const float growth = (loss - kCrossStart) / (1 - kCrossStart);
+    cross(canvas.scene, position.at, canvas.em(0.2F + 0.22F * growth),
+          {faded(canvas.theme.trouble, 0.4F + 0.6F * growth), canvas.em(0.15F)});
 }
 
-void draw_dot(const StageCanvas& canvas, const MessagePlace& place, const MessageLook& look) {
-    const float opacity = opacity_of(place);
-    const MessageTarget target{place.message->id};
-    if (canvas.is_highlighted(target)) halo_around(canvas, place.at, look.radius, kMessageHalo);
+void draw_dot(const StageCanvas& canvas, const MessagePosition& position, const MessageStyle& style) {
+    const float opacity = opacity_of(position);
+    const MessageTarget target{position.message->id};
+    if (canvas.is_highlighted(target)) draw_halo(canvas, position.at, style.radius, kMessageHalo);
     const bool selected = canvas.is_selected(target);
     if (selected || canvas.is_hovered(target)) {
-        canvas.scene.shapes.emplace_back(Circle{place.at,
-                                                look.radius + canvas.em(0.3F),
+        canvas.scene.shapes.emplace_back(Circle{position.at,
+                                                style.radius + canvas.em(0.3F),
                                                 kNone,
                                                 {faded(canvas.theme.text, selected ? 1 : 0.55F), canvas.em(0.12F)}});
     }
-    draw_trail(canvas, place, {std::min(look.radius, canvas.em(0.56F)), look.colors, look.hollow});
-    const Color color = faded(look.colors.line, opacity);
-    if (look.hollow) {
+    draw_trail(canvas, position, {std::min(style.radius, canvas.em(0.56F)), style.colors, style.hollow});
+    const Color color = faded(style.colors.line, opacity);
+    if (style.hollow) {
         canvas.scene.shapes.emplace_back(
-            Circle{place.at, look.radius, faded(canvas.theme.surface, opacity), {color, canvas.em(0.13F)}});
-        draw_sign(canvas, place.at, look.radius, look.positive, faded(look.colors.text, opacity));
+            Circle{position.at, style.radius, faded(canvas.theme.surface, opacity), {color, canvas.em(0.13F)}});
+        draw_plus_or_minus(canvas, position.at, style.radius, style.positive, faded(style.colors.text, opacity));
     } else {
-        if (std::holds_alternative<raft::InstallSnapshot>(place.message->message.body)) {
-            const Point half{0.9F * look.radius, 0.75F * look.radius};
-            pile(canvas.scene, {place.at.x - half.x, place.at.y - half.y, 2 * half.x, 2 * half.y}, color,
-                 faded(canvas.theme.surface, opacity));
+        if (std::holds_alternative<raft::InstallSnapshot>(position.message->message.body)) {
+            const Point half{0.9F * style.radius, 0.75F * style.radius};
+            draw_card_stack(canvas.scene, {position.at.x - half.x, position.at.y - half.y, 2 * half.x, 2 * half.y},
+                            color, faded(canvas.theme.surface, opacity));
         } else {
-            canvas.scene.shapes.emplace_back(Circle{place.at, look.radius, color, {}});
+            canvas.scene.shapes.emplace_back(Circle{position.at, style.radius, color, {}});
         }
-        if (place.message->duplicate) {
+        if (position.message->duplicate) {
             // Mark the second copy of a duplicated message with an inner ring.
             canvas.scene.shapes.emplace_back(
-                Circle{place.at, 0.5F * look.radius, kNone, {canvas.theme.surface, canvas.em(0.1F)}});
+                Circle{position.at, 0.5F * style.radius, kNone, {canvas.theme.surface, canvas.em(0.1F)}});
         }
     }
-    draw_loss(canvas, place);
-    if (place.gone) return;
+    draw_loss(canvas, position);
+    if (position.just_lost) return;
     canvas.scene.hits.push_back({.target = target,
-                                 .a = place.at,
-                                 .b = place.at,
-                                 .reach = std::max(look.radius, canvas.em(0.5F)) + canvas.em(0.2F),
+                                 .a = position.at,
+                                 .b = position.at,
+                                 .radius = std::max(style.radius, canvas.em(0.5F)) + canvas.em(0.2F),
                                  .rect = {},
-                                 .aim = canvas.em(kAim)});
+                                 .aim_radius = canvas.em(kAimRadius)});
 }
 
 } // namespace
 
-void draw_messages(const StageCanvas& canvas, const std::vector<MessagePlace>& messages) {
-    constexpr float kOut = 0.08F; // fraction of the path before which the label would cover the sender
-    std::vector<LabelledMessage> shown;
-    shown.reserve(messages.size());
-    for (const MessagePlace& place : messages) {
-        const raft::Message& message = place.message->message;
-        if (!is_shown(canvas.view.shows, message)) continue;
-        const MessageTarget target{place.message->id};
-        const StageCanvas own = canvas.for_thing(target);
-        const MessageLook look = look_of_message(own, *place.message);
-        draw_dot(own, place, look);
+void draw_messages(const StageCanvas& canvas, const std::vector<MessagePosition>& messages) {
+    constexpr float kLabelStart = 0.08F; // fraction of the path; before it, the label would cover the sender
+    std::vector<LabeledMessage> labeled;
+    labeled.reserve(messages.size());
+    for (const MessagePosition& position : messages) {
+        const raft::Message& message = position.message->message;
+        if (!is_message_visible(canvas.view.visible, message)) continue;
+        const MessageTarget target{position.message->id};
+        const StageCanvas themed = canvas.for_target(target);
+        const MessageStyle style = message_style(themed, *position.message);
+        draw_dot(themed, position, style);
         // The cross of a lost message is larger than a small dot.
-        const float radius = std::max(look.radius, loss_of(place) > 0 ? canvas.em(0.5F) : 0);
-        canvas.space.take({place.at.x - radius, place.at.y - radius, 2 * radius, 2 * radius});
-        if (place.gone) continue;
-        MessageWords words = message_words(canvas.world, message, canvas.words);
-        const bool routine = words.weight == Weightiness::Routine && look.hollow;
-        shown.push_back(
-            {.place = &place,
+        const float radius = std::max(style.radius, loss_progress(position) > 0 ? canvas.em(0.5F) : 0);
+        canvas.space.occupy({position.at.x - radius, position.at.y - radius, 2 * radius, 2 * radius});
+        if (position.just_lost) continue;
+        MessageTexts texts = message_texts(canvas.world, message, canvas.catalog);
+        const bool routine = texts.priority == MessagePriority::Routine && style.hollow;
+        labeled.push_back(
+            {.position = &position,
              .radius = radius,
-             .ink = look.colors.text,
-             .words = std::move(words),
+             .color = style.colors.text,
+             .texts = std::move(texts),
              .focused = canvas.is_highlighted(target) || canvas.is_selected(target) || canvas.is_hovered(target),
-             .quiet = routine || (place.progress < kOut && !place.waits)});
+             .is_minor = routine || (position.progress < kLabelStart && !position.is_waiting)});
     }
-    draw_message_labels(canvas, shown);
+    draw_message_labels(canvas, labeled);
 }
 
 } // namespace render

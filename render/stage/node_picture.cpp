@@ -5,47 +5,174 @@
 #include <numbers>
 #include <string>
 
-#include "raft/core/members.h"
-#include "raft/sim/told_run.h"
-#include "render/color.h"
-#include "render/motion.h"
-#include "render/pen.h"
-#include "render/short_words.h"
-#include "render/stage/disk_sign.h"
-#include "render/stage/halo.h"
+#include "raft/core/membership.h"
+#include "raft/sim/imported_trace.h"
+#include "raft/sim/leader_actions.h"
+#include "raft/sim/world.h"
+#include "render/draw.h"
+#include "render/format.h"
+#include "render/stage/annotations.h"
+#include "render/stage/canvas.h"
 #include "render/stage/node_numbers.h"
-#include "render/stage/node_signs.h"
-#include "render/stage/role_looks.h"
-#include "render/stage/timer_ring.h"
-#include "render/stage/vote_pips.h"
-#include "render/stage/words.h"
-#include "render/text_measure.h"
-#include "render/text_sizes.h"
+#include "render/stage/role_style.h"
+#include "render/stage/tally_picture.h"
+#include "render/text_layout.h"
+#include "render/theme.h"
+#include "render/view.h"
 
 namespace render {
 
 namespace {
 
+// The time left on the timer; 0: it is due. In manual mode it does not change.
+sim::Time time_left(const StageCanvas& canvas, const sim::Server& server) {
+    if (server.frozen_timer.has_started()) return server.frozen_timer.remaining;
+    return std::max<sim::Time>(server.timer_due - canvas.world.now, 0);
+}
+
+} // namespace
+
+void draw_timer_ring(const StageCanvas& canvas, raft::NodeId node) {
+    const sim::Server& server = canvas.world.servers[node];
+    const Point center = canvas.layout_of(node).center;
+    const float radius = canvas.layout.ring_radius;
+    const float width = canvas.layout.ring_width();
+    canvas.scene.shapes.emplace_back(Circle{center, radius, kNone, {canvas.theme.ring_track, width}});
+    const bool has_time = server.timer_due != sim::kNever || server.frozen_timer.has_started();
+    if (!server.up || !has_time) return;
+
+    // All nodes use the largest timeout as the full ring, so that different random timeouts look different.
+    const sim::Timing& timing = canvas.world.config.timing;
+    const sim::Time full_time = server.timer == raft::Timer::Heartbeat ? timing.heartbeat : timing.election.max;
+    const double fraction =
+        static_cast<double>(time_left(canvas, server)) / static_cast<double>(std::max<sim::Time>(full_time, 1));
+    if (fraction <= 0) return;
+    const Color color = colors_of(canvas.theme, displayed_role_of(server)).line;
+    canvas.scene.shapes.emplace_back(Arc{.center = center,
+                                         .radius = radius,
+                                         .from = 0,
+                                         .to = static_cast<float>(std::min(fraction, 1.0)),
+                                         .stroke = {faded(color, server.paused ? 0.4F : 1), width}});
+}
+
+std::string timer_text(const StageCanvas& canvas, raft::NodeId node) {
+    const sim::Server& server = canvas.world.servers[node];
+    const Catalog& catalog = canvas.catalog;
+    if (!server.up) return std::string(catalog.get("stage.on_disk"));
+    if (server.paused && server.backlog.empty()) return std::string(catalog.get("stage.paused"));
+    if (server.paused) {
+        return catalog.fill("stage.paused_backlog", {{"count", std::to_string(server.backlog.size())}});
+    }
+    if (canvas.world.config.imported) return {}; // an imported trace has no timers
+    if (!sim::has_timer(server)) return {};
+    const bool heartbeat = server.timer == raft::Timer::Heartbeat;
+    if (server.timer_due == sim::kNever) {
+        return std::string(catalog.get(heartbeat ? "stage.heartbeat_by_hand" : "stage.election_by_hand"));
+    }
+    const sim::Time ms = (time_left(canvas, server) + sim::kMillisecond / 2) / sim::kMillisecond;
+    const std::string_view heartbeat_key =
+        sim::would_send_heartbeat(server.node) ? "stage.heartbeat_in" : "stage.timer_in";
+    return catalog.fill(heartbeat ? heartbeat_key : "stage.election_in", {{"ms", std::to_string(ms)}});
+}
+
+namespace {
+
+// Adds half an ellipse, from its right end to its left end. `side` is 1 for the lower half and -1 for the upper half.
+void add_half_ellipse(std::vector<Point>& points, Point middle, float radius_x, float radius_y, float side) {
+    constexpr int kSteps = 10;
+    for (int i = 0; i <= kSteps; ++i) {
+        const float angle = std::numbers::pi_v<float> * static_cast<float>(i) / kSteps;
+        points.push_back(middle + Point{radius_x * std::cos(angle), side * radius_y * std::sin(angle)});
+    }
+}
+
+} // namespace
+
+void draw_disk_icon(const StageCanvas& canvas, raft::NodeId node) {
+    if (sim::write_in_progress(canvas.world, node) == nullptr) return;
+    const float ring = canvas.layout.ring_radius;
+    const float radius = 0.26F * ring;
+    const Theme& theme = canvas.theme;
+    const Point at = canvas.layout_of(node).center + Point{-0.71F * ring, 0.71F * ring};
+    canvas.scene.shapes.emplace_back(Circle{at, radius, theme.text, {theme.background, 0.05F * ring}});
+
+    const float radius_x = 0.48F * radius;
+    const float radius_y = 0.36F * radius_x;
+    const Point top = at - Point{0, 0.42F * radius};
+    const Point bottom = at + Point{0, 0.42F * radius};
+    Polygon drum{.points = {}, .fill = theme.surface, .stroke = {}};
+    add_half_ellipse(drum.points, bottom, radius_x, radius_y, 1);
+    std::vector<Point> lid;
+    add_half_ellipse(lid, top, radius_x, radius_y, -1);
+    drum.points.insert(drum.points.end(), lid.rbegin(), lid.rend());
+    canvas.scene.shapes.emplace_back(std::move(drum));
+    // The front edge of the lid, and a line below it.
+    for (const float down : {0.0F, 0.42F}) {
+        Polyline edge{{}, {theme.text, 0.12F * radius}};
+        add_half_ellipse(edge.points, top + Point{0, down * radius}, radius_x, radius_y, 1);
+        canvas.scene.shapes.emplace_back(std::move(edge));
+    }
+}
+
+namespace {
+
+// Draws a disc on the ring, in the given direction from the node's center, and returns the center of the disc.
+Point draw_icon_disc(const StageCanvas& canvas, raft::NodeId node, Point direction) {
+    const float ring = canvas.layout.ring_radius;
+    const Point at = canvas.layout_of(node).center + Point{0.71F * ring * direction.x, 0.71F * ring * direction.y};
+    canvas.scene.shapes.emplace_back(
+        Circle{at, 0.26F * ring, canvas.theme.text, {canvas.theme.background, 0.05F * ring}});
+    return at;
+}
+
+} // namespace
+
+void draw_clock_icon(const StageCanvas& canvas, raft::NodeId node) {
+    const sim::Server& server = canvas.world.servers[node];
+    if (!server.up || server.clock_percent == 100) return;
+    const Point at = draw_icon_disc(canvas, node, {-1, -1});
+    const float radius = 0.26F * canvas.layout.ring_radius;
+    const Stroke stroke{canvas.theme.surface, 0.14F * radius};
+    canvas.scene.shapes.emplace_back(Circle{at, 0.66F * radius, kNone, stroke});
+    canvas.scene.shapes.emplace_back(
+        Polyline{{at - Point{0, 0.48F * radius}, at, at + Point{0.34F * radius, 0.12F * radius}}, stroke});
+}
+
+void draw_read_icon(const StageCanvas& canvas, raft::NodeId node) {
+    const sim::Server& server = canvas.world.servers[node];
+    if (!server.up || server.node.reads.waiting.empty()) return;
+    const Point at = draw_icon_disc(canvas, node, {1, 1});
+    const float size = 0.4F * canvas.layout.ring_radius;
+    canvas.scene.shapes.emplace_back(Text{.at = {at.x, at.y + 0.36F * size},
+                                          .text = "?",
+                                          .size = size,
+                                          .weight = Weight::Bold,
+                                          .align = Align::Center,
+                                          .color = canvas.theme.surface});
+}
+
+namespace {
+
 constexpr float kNodeHalo = 0.5F; // em; narrow enough not to touch the label
 
-// Draws rays around a node whose role changed or whose process started or stopped. The three signs stay distinguishable
-// in a still picture: rays for changes, a ring for selection, a band for highlighting.
+// Draws rays around a node whose role changed or whose process started or stopped. The three marks stay distinguishable
+// in a still picture: rays for changes, a ring for selection, and a halo for highlighting.
 void draw_pulse(const StageCanvas& canvas, raft::NodeId node, Color color) {
     constexpr int kRays = 24;
     const sim::Server& server = canvas.world.servers[node];
     // If roles are hidden, their changes are hidden, too.
-    const sim::Time since = canvas.view.shows.roles ? std::max(server.role_since, server.up_since) : server.up_since;
-    const float done = effect_progress(canvas.view, canvas.world.now, since);
-    if (done >= 1) return;
-    const Point center = canvas.place(node).center;
-    const float from = canvas.places.outside() + canvas.em(0.14F + 0.26F * done);
-    const float to = from + canvas.em(0.34F - 0.18F * done); // ends before the label
-    canvas.space.take_disc(center, to);
+    const sim::Time since = canvas.view.visible.roles ? std::max(server.role_since, server.up_since) : server.up_since;
+    const float progress = effect_progress(canvas.view, canvas.world.now, since);
+    if (progress >= 1) return;
+    const Point center = canvas.layout_of(node).center;
+    const float from = canvas.layout.outer_radius() + canvas.em(0.14F + 0.26F * progress);
+    const float to = from + canvas.em(0.34F - 0.18F * progress); // ends before the label
+    canvas.space.occupy_disc(center, to);
     for (int i = 0; i < kRays; ++i) {
         const float angle = 2 * std::numbers::pi_v<float> * (static_cast<float>(i) + 0.5F) / kRays;
-        const Point out{std::cos(angle), std::sin(angle)};
+        const Point outward{std::cos(angle), std::sin(angle)};
         canvas.scene.shapes.emplace_back(
-            Line{center + out * from, center + out * to, {faded(color, 1 - done), canvas.em(0.15F)}});
+            Line{center + outward * from, center + outward * to, {faded(color, 1 - progress), canvas.em(0.15F)}});
     }
 }
 
@@ -53,22 +180,22 @@ void draw_focus(const StageCanvas& canvas, raft::NodeId node) {
     const bool selected = canvas.is_selected(NodeTarget{node});
     if (!selected && !canvas.is_hovered(NodeTarget{node})) return;
     canvas.scene.shapes.emplace_back(
-        Circle{.center = canvas.place(node).center,
-               .radius = canvas.places.outside() + canvas.em(0.2F),
+        Circle{.center = canvas.layout_of(node).center,
+               .radius = canvas.layout.outer_radius() + canvas.em(0.2F),
                .fill = kNone,
                .stroke = {faded(canvas.theme.text, selected ? 1 : 0.55F), canvas.em(selected ? 0.16F : 0.1F)}});
 }
 
-// A server that has no vote has a dotted border.
-Stroke border_of(const StageCanvas& canvas, Look look, bool is_member, float emphasis) {
-    const float unit = std::min(canvas.places.body() / 46, canvas.em(0.08F)); // not thicker on a larger stage
-    const Color color = colors_of(canvas.theme, look).line;
-    if (!is_member && look != Look::Stopped) return {color, 3 * unit, 3 * unit, 5 * unit};
-    switch (look) {
-        case Look::Follower: return {color, (2.6F + emphasis) * unit};
-        case Look::Candidate: return {color, (4 + emphasis) * unit, 8 * unit, 4.4F * unit};
-        case Look::Leader: return {color, (5.2F + emphasis) * unit};
-        case Look::Stopped: return {color, 2.6F * unit};
+// A server that is not a voting member has a dotted border.
+Stroke border_of(const StageCanvas& canvas, DisplayedRole role, bool is_member, float emphasis) {
+    const float unit = std::min(canvas.layout.body_radius() / 46, canvas.em(0.08F)); // not thicker on a larger stage
+    const Color color = colors_of(canvas.theme, role).line;
+    if (!is_member && role != DisplayedRole::Stopped) return {color, 3 * unit, 3 * unit, 5 * unit};
+    switch (role) {
+        case DisplayedRole::Follower: return {color, (2.6F + emphasis) * unit};
+        case DisplayedRole::Candidate: return {color, (4 + emphasis) * unit, 8 * unit, 4.4F * unit};
+        case DisplayedRole::Leader: return {color, (5.2F + emphasis) * unit};
+        case DisplayedRole::Stopped: return {color, 2.6F * unit};
     }
     return {};
 }
@@ -77,51 +204,52 @@ bool is_member(const sim::World& world, raft::NodeId node) {
     return sim::configuration_of(world).contains(node);
 }
 
-// Is the server on its way to become a member?
+// Returns whether the leader is about to add the server as a member.
 bool is_learner(const sim::World& world, raft::NodeId node) {
     const auto leader = sim::current_leader(world);
-    return !is_member(world, node) && leader && world.servers[*leader].node.wanted.contains(node);
+    return !is_member(world, node) && leader && world.servers[*leader].node.target_members.contains(node);
 }
 
-// Is the server left out by an entry that is not committed, and may yet be lost?
+// Returns whether the server is removed by a configuration entry that is not committed yet and may still be lost.
 bool is_being_removed(const sim::World& world, raft::NodeId node) {
-    if (world.config.told) return false;
-    const raft::Configuration in_force = sim::configuration_of(world);
+    if (world.config.imported) return false;
+    const raft::Configuration current = sim::configuration_of(world);
     return std::ranges::any_of(world.servers, [&](const sim::Server& server) {
-        const raft::Node& its = server.node;
-        const raft::Index committed = std::max(world.committed.index, its.snapshot.last_index());
-        return its.configuration == in_force && its.configuration_index > committed &&
-               raft::configuration_at(its, committed).configuration.contains(node);
+        const raft::Node& state = server.node;
+        const raft::Index committed = std::max(world.committed.index, state.snapshot.last_index());
+        return state.configuration == current && state.configuration_index > committed &&
+               raft::configuration_at(state, committed).configuration.contains(node);
     });
 }
 
-// Is the server no part of the cluster, and not about to be?
-bool is_outside(const sim::World& world, raft::NodeId node) {
+// Returns whether the server is up, but neither a member nor about to become one.
+bool is_outside_cluster(const sim::World& world, raft::NodeId node) {
     return world.servers[node].up && !is_member(world, node) && !is_learner(world, node);
 }
 
-void draw_body(const StageCanvas& canvas, raft::NodeId node, Look look) {
+void draw_body(const StageCanvas& canvas, raft::NodeId node, DisplayedRole role) {
     const sim::Server& server = canvas.world.servers[node];
-    const float done = canvas.view.shows.roles ? effect_progress(canvas.view, canvas.world.now, server.role_since) : 1;
-    const Point center = canvas.place(node).center;
-    const float radius = canvas.places.body();
-    const LookColors colors = colors_of(canvas.theme, look);
+    const float progress =
+        canvas.view.visible.roles ? effect_progress(canvas.view, canvas.world.now, server.role_since) : 1;
+    const Point center = canvas.layout_of(node).center;
+    const float radius = canvas.layout.body_radius();
+    const RoleColors colors = colors_of(canvas.theme, role);
     Color hatch = kNone;
-    if (look == Look::Stopped) hatch = faded(colors.line, 0.35F);
+    if (role == DisplayedRole::Stopped) hatch = faded(colors.line, 0.35F);
     canvas.scene.shapes.emplace_back(Circle{center, radius, canvas.theme.surface, {}});
-    // Only who belongs to the cluster, or soon will, is filled.
-    const bool outside = look == Look::Follower && is_outside(canvas.world, node);
+    // Only members and learners are filled.
+    const bool outside = role == DisplayedRole::Follower && is_outside_cluster(canvas.world, node);
     canvas.scene.shapes.emplace_back(Circle{.center = center,
                                             .radius = radius * 0.93F,
                                             .fill = outside ? canvas.theme.background : colors.fill,
                                             .stroke = {hatch, hatch == kNone ? 0 : canvas.em(0.08F)},
-                                            .hatched = look == Look::Stopped});
+                                            .hatched = role == DisplayedRole::Stopped});
     canvas.scene.shapes.emplace_back(
-        Circle{center, radius, kNone, border_of(canvas, look, is_member(canvas.world, node), 3 * (1 - done))});
+        Circle{center, radius, kNone, border_of(canvas, role, is_member(canvas.world, node), 3 * (1 - progress))});
 }
 
-void draw_pause_sign(const StageCanvas& canvas, Point center) {
-    const float ring = canvas.places.ring;
+void draw_pause_icon(const StageCanvas& canvas, Point center) {
+    const float ring = canvas.layout.ring_radius;
     const Point at = center + Point{0.71F * ring, 0.71F * ring};
     const float radius = 0.26F * ring;
     canvas.scene.shapes.emplace_back(Circle{at, radius, canvas.theme.text, {canvas.theme.background, 0.05F * ring}});
@@ -133,121 +261,123 @@ void draw_pause_sign(const StageCanvas& canvas, Point center) {
 }
 
 // If roles are hidden, all running nodes look the same.
-Look shown_look(const StageCanvas& canvas, const sim::Server& server) {
-    const Look look = look_of(server);
-    return canvas.view.shows.roles || look == Look::Stopped ? look : Look::Follower;
+DisplayedRole visible_role(const StageCanvas& canvas, const sim::Server& server) {
+    const DisplayedRole role = displayed_role_of(server);
+    return canvas.view.visible.roles || role == DisplayedRole::Stopped ? role : DisplayedRole::Follower;
 }
 
-// Draws the sign of a database, a small drum above the value.
-void draw_database(const StageCanvas& canvas, Point node) {
+// Draws a database icon, a small drum above the value.
+void draw_database(const StageCanvas& canvas, Point center) {
     constexpr int kSteps = 24;
     constexpr float kTurn = 6.2831853F;
-    const float half = 0.17F * canvas.places.body();
-    const float flat = 0.35F * half;
-    const Point top = node - Point{0, 0.74F * canvas.places.body()};
-    const Stroke stroke{canvas.theme.muted_text, 0.05F * canvas.places.body()};
-    // Part of an ellipse, starting at its right end. `turns`: fraction of a full turn.
+    const float radius_x = 0.17F * canvas.layout.body_radius();
+    const float radius_y = 0.35F * radius_x;
+    const Point top = center - Point{0, 0.74F * canvas.layout.body_radius()};
+    const Stroke stroke{canvas.theme.muted_text, 0.05F * canvas.layout.body_radius()};
+    // Returns part of an ellipse, starting at its right end. `turns` is the fraction of a full turn.
     const auto rim = [&](float y, float turns) {
         std::vector<Point> points;
         for (int i = 0; i <= kSteps; ++i) {
             const float angle = turns * kTurn * static_cast<float>(i) / kSteps;
-            points.push_back({top.x + half * std::cos(angle), top.y + y + flat * std::sin(angle)});
+            points.push_back({top.x + radius_x * std::cos(angle), top.y + y + radius_y * std::sin(angle)});
         }
         return points;
     };
-    const float height = 1.5F * half;
-    std::vector<Point> wall = rim(height, 0.5F);
-    wall.insert(wall.begin(), top + Point{half, 0});
-    wall.push_back(top - Point{half, 0});
+    const float height = 1.5F * radius_x;
+    std::vector<Point> body = rim(height, 0.5F);
+    body.insert(body.begin(), top + Point{radius_x, 0});
+    body.push_back(top - Point{radius_x, 0});
     canvas.scene.shapes.emplace_back(Polygon{.points = rim(0, 1.0F - 1.0F / kSteps), .fill = kNone, .stroke = stroke});
     canvas.scene.shapes.emplace_back(Polyline{rim(height / 2, 0.5F), stroke});
-    canvas.scene.shapes.emplace_back(Polyline{std::move(wall), stroke});
+    canvas.scene.shapes.emplace_back(Polyline{std::move(body), stroke});
 }
 
-void draw_inside(const StageCanvas& canvas, raft::NodeId node, Look look) {
-    const Point center = canvas.place(node).center;
-    const float radius = canvas.places.body();
-    draw_numbers(canvas, node);
-    if (!canvas.view.shows.roles && look != Look::Stopped) draw_database(canvas, center);
-    const bool asks = raft::asks_for_pre_votes(canvas.world.servers[node].node);
-    if (asks && look != Look::Stopped) {
+void draw_inside(const StageCanvas& canvas, raft::NodeId node, DisplayedRole role) {
+    const Point center = canvas.layout_of(node).center;
+    const float radius = canvas.layout.body_radius();
+    draw_term_and_value(canvas, node);
+    if (!canvas.view.visible.roles && role != DisplayedRole::Stopped) draw_database(canvas, center);
+    const bool is_pre_candidate = raft::is_pre_candidate(canvas.world.servers[node].node);
+    if (is_pre_candidate && role != DisplayedRole::Stopped) {
         draw_pre_vote_pips(canvas, node);
-    } else if (look == Look::Candidate && sim::is_known(canvas.world, sim::Detail::Votes)) {
+    } else if (role == DisplayedRole::Candidate && sim::is_known(canvas.world, sim::Detail::Votes)) {
         draw_vote_pips(canvas, node);
     }
-    if (look == Look::Leader && !draw_deciding_votes(canvas, node))
+    if (role == DisplayedRole::Leader && !draw_deciding_votes(canvas, node))
         star(canvas.scene, center - Point{0, 0.61F * radius}, 0.19F * radius, canvas.theme.leader);
 }
 
-void draw_name(const StageCanvas& canvas, raft::NodeId node, Look look) {
-    const NodePlace& place = canvas.place(node);
-    const LabelLines& lines = canvas.places.lines;
-    const float y = place.label.y + canvas.em(lines.name);
-    const float size = crisp_size(canvas.em(kLarge));
+void draw_name(const StageCanvas& canvas, raft::NodeId node, DisplayedRole role) {
+    const NodeLayout& node_layout = canvas.layout_of(node);
+    const LabelLines& lines = canvas.layout.lines;
+    const float y = node_layout.label.y + canvas.em(lines.name);
+    const float size = crisp_size(canvas.em(kLargeText));
     const std::string name = node_name(node);
     const float gap = canvas.em(0.4F);
-    const bool knows_role = canvas.view.shows.roles && sim::is_state_known(canvas.world, node);
-    const bool has_room = canvas.places.detail != Detail::OnlyLetter; // else only the picture tells the role
-    const bool tells_role = has_room && (knows_role || look == Look::Stopped);
-    const std::string role = tells_role ? std::string(canvas.words.get(role_word(canvas.world, node))) : std::string();
-    const Ink role_ink{canvas.em(kText), Weight::SemiBold, Align::Left, colors_of(canvas.theme, look).text};
+    const bool knows_role = canvas.view.visible.roles && sim::is_state_known(canvas.world, node);
+    const bool role_fits = canvas.layout.detail != Detail::OnlyInitial; // otherwise only the circle shows the role
+    const bool shows_role = role_fits && (knows_role || role == DisplayedRole::Stopped);
+    const std::string role_text =
+        shows_role ? std::string(canvas.catalog.get(role_label_key(canvas.world, node))) : std::string();
+    const TextFormat role_style{canvas.em(kNormalText), Weight::SemiBold, Align::Left,
+                                colors_of(canvas.theme, role).text};
     const float name_width = text_width(name, size, Weight::Bold);
-    const float role_width = tells_role ? gap + text_width(role, role_ink.size, Weight::SemiBold) : 0;
+    const float role_width = shows_role ? gap + text_width(role_text, role_style.size, Weight::SemiBold) : 0;
 
-    const bool left = place.side == Side::Left;
-    const Align align = left ? Align::Right : Align::Left;
-    float x = left ? place.label.right() : place.label.x;
-    if (place.side == Side::Below) {
+    const bool on_left = node_layout.side == Side::Left;
+    const Align align = on_left ? Align::Right : Align::Left;
+    float x = on_left ? node_layout.label.right() : node_layout.label.x;
+    if (node_layout.side == Side::Below) {
         // Centred, but a long role at the edge stays on the stage.
         const float width = name_width + role_width;
         const Rect& area = canvas.scene.area;
-        x = std::max(std::min(place.label.center().x - width / 2, area.right() - gap - width), area.x + gap);
+        x = std::max(std::min(node_layout.label.center().x - width / 2, area.right() - gap - width), area.x + gap);
     }
-    write_clear(canvas, {x, y}, name, {size, Weight::Bold, align, canvas.theme.text});
-    if (tells_role) {
-        const float after = name_width + gap;
-        write_clear(canvas, {left ? x - after : x + after, y}, role,
-                    {role_ink.size, role_ink.weight, align, role_ink.color});
+    write_over_links(canvas, {x, y}, name, {size, Weight::Bold, align, canvas.theme.text});
+    if (shows_role) {
+        const float role_offset = name_width + gap;
+        write_over_links(canvas, {on_left ? x - role_offset : x + role_offset, y}, role_text,
+                         {role_style.size, role_style.weight, align, role_style.color});
     }
     if (lines.timer <= 0) return;
-    write_clear(canvas, {x, place.label.y + canvas.em(lines.timer)}, timer_words(canvas, node),
-                {canvas.em(kRemark), Weight::Regular, align, canvas.theme.muted_text});
+    write_over_links(canvas, {x, node_layout.label.y + canvas.em(lines.timer)}, timer_text(canvas, node),
+                     {canvas.em(kSmallText), Weight::Regular, align, canvas.theme.muted_text});
 }
 
 } // namespace
 
-std::string_view role_word(const sim::World& world, raft::NodeId node) {
+std::string_view role_label_key(const sim::World& world, raft::NodeId node) {
     const sim::Server& server = world.servers[node];
-    const Look look = look_of(server);
-    if (look == Look::Leader && hands_over(server.node)) return "role.hands_over";
-    if (look != Look::Follower || is_member(world, node)) return word_of(look);
+    const DisplayedRole role = displayed_role_of(server);
+    if (role == DisplayedRole::Leader && is_transferring(server.node)) return "role.hands_over";
+    if (role != DisplayedRole::Follower || is_member(world, node)) return role_key(role);
     if (is_learner(world, node)) return "role.learner";
     return is_being_removed(world, node) ? "role.leaves" : "role.no_member";
 }
 
 void draw_node(const StageCanvas& stage, raft::NodeId node) {
-    const StageCanvas canvas = stage.for_thing(NodeTarget{node});
+    const StageCanvas canvas = stage.for_target(NodeTarget{node});
     const sim::Server& server = canvas.world.servers[node];
-    const Look look = shown_look(canvas, server);
-    const Point center = canvas.place(node).center;
-    const bool ring = canvas.view.shows.rings && canvas.is_highlighted(node, NodePart::Timer);
-    if (ring || canvas.is_highlighted(node, NodePart::Node))
-        halo_around(canvas, center, canvas.places.outside(), kNodeHalo);
+    const DisplayedRole role = visible_role(canvas, server);
+    const Point center = canvas.layout_of(node).center;
+    const bool timer_highlighted = canvas.view.visible.rings && canvas.is_highlighted(node, NodePart::Timer);
+    if (timer_highlighted || canvas.is_highlighted(node, NodePart::Node))
+        draw_halo(canvas, center, canvas.layout.outer_radius(), kNodeHalo);
     draw_focus(canvas, node);
-    draw_pulse(canvas, node, colors_of(canvas.theme, look).line);
-    // A server outside waits for nothing. One that was removed may not know it, and still times out.
-    const bool waits = sim::has_timer(server) || !is_outside(canvas.world, node);
-    if (canvas.view.shows.rings && waits) draw_timer_ring(canvas, node);
-    draw_body(canvas, node, look);
-    draw_inside(canvas, node, look);
-    if (server.paused) draw_pause_sign(canvas, center);
-    draw_disk_sign(canvas, node);
-    draw_clock_sign(canvas, node);
-    draw_read_sign(canvas, node);
-    draw_name(canvas, node, look);
+    draw_pulse(canvas, node, colors_of(canvas.theme, role).line);
+    // A server outside the cluster has no timer. One that was removed may not know it, and still times out.
+    const bool has_ring = sim::has_timer(server) || !is_outside_cluster(canvas.world, node);
+    if (canvas.view.visible.rings && has_ring) draw_timer_ring(canvas, node);
+    draw_body(canvas, node, role);
+    draw_inside(canvas, node, role);
+    if (server.paused) draw_pause_icon(canvas, center);
+    draw_disk_icon(canvas, node);
+    draw_clock_icon(canvas, node);
+    draw_read_icon(canvas, node);
+    draw_name(canvas, node, role);
 
     canvas.scene.hits.push_back(
-        {.target = NodeTarget{node}, .a = center, .b = center, .reach = canvas.places.outside(), .rect = {}});
+        {.target = NodeTarget{node}, .a = center, .b = center, .radius = canvas.layout.outer_radius(), .rect = {}});
 }
 
 } // namespace render

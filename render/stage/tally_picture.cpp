@@ -3,57 +3,58 @@
 #include <algorithm>
 #include <array>
 #include <string>
+#include <vector>
 
 #include "raft/core/replication.h"
-#include "raft/sim/told_run.h"
-#include "render/motion.h"
-#include "render/pen.h"
-#include "render/stage/role_looks.h"
-#include "render/stage/words.h"
-#include "render/text_measure.h"
-#include "render/text_sizes.h"
+#include "raft/sim/imported_trace.h"
+#include "render/draw.h"
+#include "render/stage/annotations.h"
+#include "render/stage/canvas.h"
+#include "render/stage/role_style.h"
+#include "render/text_layout.h"
+#include "render/view.h"
 
 namespace render {
 
 namespace {
 
 constexpr float kPitch = 1.25F;      // em between two dots
-constexpr float kLeastPitch = 0.56F; // em; closer dots cannot be counted, so a number stands for them
-constexpr float kRadius = 0.4F;      // of the pitch
-constexpr float kRowPitch = 1.05F;   // em between two dots where two rows stand one below the other
+constexpr float kMinPitch = 0.56F;   // in em; closer dots cannot be counted, so a number replaces them
+constexpr float kDotRadius = 0.4F;   // relative to the pitch
+constexpr float kRowPitch = 1.05F;   // in em, between two dots if there are two rows
 constexpr float kRowStep = 1.25F;    // em from the upper to the lower row
-constexpr float kMark = 0.62F;       // em that the mark of a majority reaches up and down
+constexpr float kMarkExtent = 0.62F; // in em; how far the majority mark extends up and down
 
 bool is_counted(const StageCanvas& canvas, const sim::Server& server, raft::Index index) {
-    const bool leads = server.up && server.node.role == raft::Role::Leader && canvas.view.shows.roles;
-    if (!leads || index == 0 || canvas.world.node_count() < 2 || !sim::is_known(canvas.world, sim::Detail::Match)) {
+    const bool is_leader = server.up && server.node.role == raft::Role::Leader && canvas.view.visible.roles;
+    if (!is_leader || index == 0 || canvas.world.node_count() < 2 || !sim::is_known(canvas.world, sim::Detail::Match)) {
         return false;
     }
     if (index > server.node.commit_index) return true;
     const sim::RecentCommit& commit = server.recent.commit;
     return commit.first <= index && index <= commit.last &&
-           effect_progress(canvas.view, canvas.world.now, commit.at, kCommits) < 1;
+           effect_progress(canvas.view, canvas.world.now, commit.at, kCommitDuration) < 1;
 }
 
-// Only the members' copies count. Of joint consensus: those of the majority that is further away.
-raft::Quorum stored_by(const raft::Node& leader, raft::Index index) {
+// Only replicas on members count. In joint consensus, returns the majority that is further from being reached.
+raft::Quorum replication_quorum(const raft::Node& leader, raft::Index index) {
     return leader.configuration.quorum(raft::copies_of(leader, index));
 }
 
 // Both majorities of joint consensus, the old members first.
-std::array<raft::Quorum, 2> both_quorums(const raft::Configuration& joint, raft::NodeSet agree) {
-    std::array both{raft::Configuration{joint.old_members, {}}.quorum(agree),
-                    raft::Configuration{joint.members, {}}.quorum(agree)};
-    both[0].of = raft::Quorum::Of::OldMembers;
-    both[1].of = raft::Quorum::Of::NewMembers;
+std::array<raft::Quorum, 2> both_quorums(const raft::Configuration& joint, raft::NodeSet agreeing) {
+    std::array both{raft::Configuration{joint.old_members, {}}.quorum(agreeing),
+                    raft::Configuration{joint.members, {}}.quorum(agreeing)};
+    both[0].group = raft::Quorum::Group::OldMembers;
+    both[1].group = raft::Quorum::Group::NewMembers;
     return both;
 }
 
-std::string copies_text(const StageCanvas& canvas, const raft::Quorum& stored) {
-    const bool is_joint = stored.of != raft::Quorum::Of::Members;
-    const bool old = stored.of == raft::Quorum::Of::OldMembers;
-    return canvas.words.fill(is_joint ? (old ? "stage.copies_old" : "stage.copies_new") : "stage.copies",
-                             {{"count", std::to_string(stored.agree)}, {"nodes", std::to_string(stored.members)}});
+std::string quorum_text(const StageCanvas& canvas, const raft::Quorum& stored) {
+    const bool is_joint = stored.group != raft::Quorum::Group::Members;
+    const bool is_old = stored.group == raft::Quorum::Group::OldMembers;
+    return canvas.catalog.fill(is_joint ? (is_old ? "stage.copies_old" : "stage.copies_new") : "stage.copies",
+                               {{"count", std::to_string(stored.agreeing)}, {"nodes", std::to_string(stored.members)}});
 }
 
 // The dots of a tally, from the left.
@@ -75,47 +76,49 @@ void draw_dots(const StageCanvas& canvas, const Dots& dots, int stored, Color co
     for (int i = 0; i < dots.count; ++i) {
         const bool full = i < stored;
         canvas.scene.shapes.emplace_back(Circle{.center = dots.first + Point{dots.pitch * static_cast<float>(i), 0},
-                                                .radius = kRadius * dots.pitch,
+                                                .radius = kDotRadius * dots.pitch,
                                                 .fill = full ? color : kNone,
                                                 .stroke = {full ? color : theme.muted_text, line}});
     }
     const float majority = static_cast<float>(raft::majority_of(dots.count)) - 0.5F;
     const Point mark = dots.first + Point{dots.pitch * majority, 0};
-    const Point reach{0, std::min(canvas.em(kMark), 0.72F * dots.pitch)};
-    canvas.scene.shapes.emplace_back(Line{mark - reach, mark + reach, {theme.text, canvas.em(0.12F)}});
+    const Point extent{0, std::min(canvas.em(kMarkExtent), 0.72F * dots.pitch)};
+    canvas.scene.shapes.emplace_back(Line{mark - extent, mark + extent, {theme.text, canvas.em(0.12F)}});
 }
 
-// In joint consensus one row of dots for the old members and one for the new ones, so that a class sees which majority
-// is still missing. False if there is no room for them: the lower row reaches below the label.
-bool draw_two_tallies(const StageCanvas& canvas, raft::NodeId node, raft::NodeSet agree, Rect box) {
+// In joint consensus, draws one row of dots for the old members and one for the new members, so that students see which
+// majority is still missing. Returns false if they do not fit; the lower row extends below the label.
+bool draw_two_tallies(const StageCanvas& canvas, raft::NodeId node, raft::NodeSet agreeing, Rect box) {
     const sim::Server& server = canvas.world.servers[node];
-    const std::array both = both_quorums(server.node.configuration, agree);
-    const LookColors colors = colors_of(canvas.theme, look_of(server));
-    const Rect& label = canvas.place(node).label;
+    const std::array both = both_quorums(server.node.configuration, agreeing);
+    const RoleColors colors = colors_of(canvas.theme, displayed_role_of(server));
+    const Rect& label = canvas.layout_of(node).label;
     const float pitch = canvas.em(kRowPitch);
-    const float size = crisp_size(remark_size(canvas));
-    const float beside = canvas.em(0.5F);
-    const float dots = pitch * static_cast<float>(std::max(both[0].members, both[1].members));
-    float words = 0;
+    const float size = crisp_size(small_text_size(canvas));
+    const float gap = canvas.em(0.5F);
+    const float dots_width = pitch * static_cast<float>(std::max(both[0].members, both[1].members));
+    float text_column_width = 0;
     for (const raft::Quorum& stored : both)
-        words = std::max(words, text_width(copies_text(canvas, stored), size, Weight::SemiBold));
-    const float width = dots + beside + words;
-    const float top = label.y + canvas.em(canvas.places.lines.position + kTallyBelow);
+        text_column_width =
+            std::max(text_column_width, text_width(quorum_text(canvas, stored), size, Weight::SemiBold));
+    const float width = dots_width + gap + text_column_width;
+    const float top = label.y + canvas.em(canvas.layout.lines.index_line + kTallyBelow);
     const float left = std::clamp(box.center().x - width / 2, label.x, std::max(label.x, label.right() - width));
     const Rect area{left, top - pitch / 2, width, canvas.em(kRowStep) + pitch};
-    const auto is_in_the_way = [&](const NodePlace& place) {
-        return &place != &canvas.place(node) && overlap(shown_label(canvas.places, place), area);
+    const auto overlaps_tallies = [&](const NodeLayout& node_layout) {
+        return &node_layout != &canvas.layout_of(node) && overlap(label_bounds(canvas.layout, node_layout), area);
     };
     const bool fits = width <= label.width && area.bottom() <= canvas.scene.area.bottom();
-    if (!fits || std::ranges::any_of(canvas.places.nodes, is_in_the_way)) return false;
+    if (!fits || std::ranges::any_of(canvas.layout.nodes, overlaps_tallies)) return false;
 
-    canvas.space.take(area);
+    canvas.space.occupy(area);
     float y = top;
     for (const raft::Quorum& stored : both) {
-        draw_dots(canvas, {{left + pitch / 2, y}, pitch, stored.members}, static_cast<int>(stored.agree), colors.line);
-        write_clear(canvas, {left + dots + beside, y + 0.5F * kCapHeight * size}, copies_text(canvas, stored),
-                    {remark_size(canvas), Weight::SemiBold, Align::Left,
-                     stored.is_reached() ? colors.text : canvas.theme.text});
+        draw_dots(canvas, {{left + pitch / 2, y}, pitch, stored.members}, static_cast<int>(stored.agreeing),
+                  colors.line);
+        write_over_links(canvas, {left + dots_width + gap, y + 0.5F * kCapHeight * size}, quorum_text(canvas, stored),
+                         {small_text_size(canvas), Weight::SemiBold, Align::Left,
+                          stored.is_reached() ? colors.text : canvas.theme.text});
         y += canvas.em(kRowStep);
     }
     return true;
@@ -123,65 +126,196 @@ bool draw_two_tallies(const StageCanvas& canvas, raft::NodeId node, raft::NodeSe
 
 } // namespace
 
-bool tally_for_position(const StagePlaces& places) {
-    return places.detail != Detail::Whole;
+bool tally_replaces_index(const StageLayout& layout) {
+    return layout.detail != Detail::Full;
 }
 
 bool has_tally(const StageCanvas& canvas, raft::NodeId node, raft::Index index) {
-    return canvas.view.shows.logs && is_counted(canvas, canvas.world.servers[node], index);
+    return canvas.view.visible.logs && is_counted(canvas, canvas.world.servers[node], index);
 }
 
-std::string copies_of_newest(const StageCanvas& canvas, raft::NodeId node) {
+std::string newest_replica_count_text(const StageCanvas& canvas, raft::NodeId node) {
     const raft::Node& leader = canvas.world.servers[node].node;
     if (!has_tally(canvas, node, leader.log.last_index())) return {};
-    return copies_text(canvas, stored_by(leader, leader.log.last_index()));
+    return quorum_text(canvas, replication_quorum(leader, leader.log.last_index()));
 }
 
 void draw_joint_votes(const StageCanvas& canvas, raft::NodeId node) {
     const sim::Server& server = canvas.world.servers[node];
-    const bool counts = look_of(server) == Look::Candidate && canvas.view.shows.roles &&
-                        sim::is_known(canvas.world, sim::Detail::Votes, node);
-    if (!counts || !server.node.configuration.is_joint() || tally_for_position(canvas.places)) return;
-    draw_two_tallies(canvas, node, server.node.votes_granted, canvas.place(node).label);
+    const bool is_counting_votes = displayed_role_of(server) == DisplayedRole::Candidate && canvas.view.visible.roles &&
+                                   sim::is_known(canvas.world, sim::Detail::Votes, node);
+    if (!is_counting_votes || !server.node.configuration.is_joint() || tally_replaces_index(canvas.layout)) return;
+    draw_two_tallies(canvas, node, server.node.votes_granted, canvas.layout_of(node).label);
 }
 
 void draw_tally(const StageCanvas& canvas, raft::NodeId node, raft::Index index, Rect box, bool first) {
     const sim::Server& server = canvas.world.servers[node];
-    const raft::Quorum stored = stored_by(server.node, index);
+    const raft::Quorum stored = replication_quorum(server.node, index);
     const int nodes = stored.members;
-    const Rect& label = canvas.place(node).label;
-    const bool low = tally_for_position(canvas.places);
-    const float position = label.y + canvas.em(canvas.places.lines.position);
-    const float y = low ? position - 0.5F * kCapHeight * remark_size(canvas) : position + canvas.em(kTallyBelow);
+    const Rect& label = canvas.layout_of(node).label;
+    const bool replaces_index = tally_replaces_index(canvas.layout);
+    const float index_baseline = label.y + canvas.em(canvas.layout.lines.index_line);
+    const float y = replaces_index ? index_baseline - 0.5F * kCapHeight * small_text_size(canvas)
+                                   : index_baseline + canvas.em(kTallyBelow);
 
-    const std::string text = copies_text(canvas, stored);
-    const Ink ink{remark_size(canvas), Weight::SemiBold, Align::Left, canvas.theme.leader_text};
-    const float size = crisp_size(ink.size);
-    const float width = text_width(text, size, ink.weight);
+    const std::string text = quorum_text(canvas, stored);
+    const TextFormat style{small_text_size(canvas), Weight::SemiBold, Align::Left, canvas.theme.leader_text};
+    const float size = crisp_size(style.size);
+    const float width = text_width(text, size, style.weight);
     const float baseline = y + 0.5F * kCapHeight * size;
-    const float beside = canvas.em(0.5F);
+    const float gap = canvas.em(0.5F);
 
-    // Several tallies stand below their entries and must not touch each other. One alone has the whole line. Joint
-    // consensus needs it for one entry: the first, which is committed next.
-    const bool joint = server.node.configuration.is_joint() && !low;
+    // Several tallies are drawn below their entries and must not touch each other. A single tally can use the whole
+    // line. Joint consensus needs the whole line for one entry: the first, which is committed next.
+    const bool joint = server.node.configuration.is_joint() && !replaces_index;
     if (joint && (!first || draw_two_tallies(canvas, node, raft::copies_of(server.node, index), box))) return;
-    const bool alone = first && (joint || index == server.node.log.last_index()) && !low;
-    const float room = alone ? label.width - width - beside : box.width;
-    const float pitch = std::min(canvas.em(kPitch), room / static_cast<float>(nodes));
-    if (pitch < canvas.em(kLeastPitch)) {
-        write_clear(canvas, {box.center().x - width / 2, baseline}, text, ink);
+    const bool has_whole_line = first && (joint || index == server.node.log.last_index()) && !replaces_index;
+    const float available_width = has_whole_line ? label.width - width - gap : box.width;
+    const float pitch = std::min(canvas.em(kPitch), available_width / static_cast<float>(nodes));
+    if (pitch < canvas.em(kMinPitch)) {
+        write_over_links(canvas, {box.center().x - width / 2, baseline}, text, style);
         return;
     }
-    const float all = pitch * static_cast<float>(nodes);
-    float left = box.center().x - all / 2;
-    if (alone) left = std::clamp(left, label.x, std::max(label.x, label.right() - all));
-    draw_dots(canvas, {{left + pitch / 2, y}, pitch, nodes}, static_cast<int>(stored.agree), canvas.theme.leader);
-    if (!first || low) return;
-    if (alone && left + all + beside + width <= label.right()) {
-        write_clear(canvas, {left + all + beside, baseline}, text, ink);
-    } else if (left - beside - width >= label.x) {
-        write_clear(canvas, {left - beside - width, baseline}, text, ink);
+    const float dots_width = pitch * static_cast<float>(nodes);
+    float left = box.center().x - dots_width / 2;
+    if (has_whole_line) left = std::clamp(left, label.x, std::max(label.x, label.right() - dots_width));
+    draw_dots(canvas, {{left + pitch / 2, y}, pitch, nodes}, static_cast<int>(stored.agreeing), canvas.theme.leader);
+    if (!first || replaces_index) return;
+    if (has_whole_line && left + dots_width + gap + width <= label.right()) {
+        write_over_links(canvas, {left + dots_width + gap, baseline}, text, style);
+    } else if (left - gap - width >= label.x) {
+        write_over_links(canvas, {left - gap - width, baseline}, text, style);
     }
+}
+
+namespace {
+
+// The positions of the pips for one set of voters: in one row or, if they would be too small, in two rows of which the
+// upper one is a majority.
+struct Pips {
+    raft::NodeSet voters;
+    int nodes = 0;
+    int first_row_count = 0;
+    float pitch = 0;
+    float radius = 0;      // of a pip
+    Point center;          // of the first row
+    float mark_extent = 0; // how far the majority mark extends up and down, in radii
+
+    int rows() const { return first_row_count < nodes ? 2 : 1; }
+    Point at(int pip) const {
+        const bool below = pip >= first_row_count;
+        const int count = below ? nodes - first_row_count : first_row_count;
+        const float column =
+            static_cast<float>(below ? pip - first_row_count : pip) - static_cast<float>(count - 1) / 2;
+        return center + Point{pitch * column, below ? row_pitch() : 0};
+    }
+    float row_pitch() const { return 2.6F * radius; }
+};
+
+// Joint consensus needs two majorities: the upper row is that of the old members.
+std::vector<Pips> pips_of(const StageCanvas& canvas, raft::NodeId node) {
+    constexpr float kRadiusPerPitch = 0.36F;
+    constexpr float kMinRadius = 0.13F; // of a pip, in em
+    const raft::Configuration& configuration = canvas.world.servers[node].node.configuration;
+    const raft::NodeSet members = configuration.members;
+    const int nodes = members.size();
+    const float body = canvas.layout.body_radius();
+    const Point center = canvas.layout_of(node).center;
+    const auto pitch_of = [&](int count, float width) {
+        return std::min(0.3F * body, width * body / static_cast<float>(count));
+    };
+    if (configuration.is_joint()) {
+        const int old_count = configuration.old_members.size();
+        const float joint_pitch = std::min(0.24F * body, pitch_of(std::max(nodes, old_count), 0.98F));
+        const float radius = 0.3F * joint_pitch;
+        const Point lower = center - Point{0, 0.48F * body + 1.2F * radius}; // just above the numbers
+        const Point upper = lower - Point{0, 2.8F * radius};
+        return {{configuration.old_members, old_count, old_count, joint_pitch, radius, upper, 1.2F},
+                {members, nodes, nodes, joint_pitch, radius, lower, 1.2F}};
+    }
+    const float pitch = pitch_of(nodes, 1.3F);
+    // From the last row of a lecture hall, many pips in one row cannot be distinguished.
+    constexpr int kMaxInOneRow = 5;
+    const bool allows_one_row = !canvas.view.presenting || nodes <= kMaxInOneRow;
+    if (allows_one_row && kRadiusPerPitch * pitch >= canvas.em(kMinRadius))
+        return {{members, nodes, nodes, pitch, kRadiusPerPitch * pitch, center - Point{0, 0.64F * body}, 1.9F}};
+    const int majority = raft::majority_of(nodes);
+    const float two_row_pitch = std::min(0.2F * body, pitch_of(majority, 1.14F));
+    const float radius = 0.43F * two_row_pitch;
+    // Place the lower row just above the numbers.
+    return {{members, nodes, majority, two_row_pitch, radius, center - Point{0, 0.44F * body + 3.5F * radius}, 1.3F}};
+}
+
+// Draws a bar through the granted votes of one row.
+void draw_bar(const StageCanvas& canvas, const Pips& pips, int first, int end, Color color) {
+    if (end - first < 2) return;
+    canvas.scene.shapes.emplace_back(Line{pips.at(first), pips.at(end - 1), {color, 0.8F * pips.radius}});
+}
+
+void draw_pips(const StageCanvas& canvas, const Pips& pips, raft::NodeSet granting, raft::NodeSet refusing,
+               Color color) {
+    const int granted = granting.intersection_with(pips.voters).size();
+    const int refused = refusing.intersection_with(pips.voters).size();
+    const int nodes = pips.nodes;
+    const Theme& theme = canvas.theme;
+    const float radius = pips.radius;
+    draw_bar(canvas, pips, 0, std::min(granted, pips.first_row_count), color);
+    draw_bar(canvas, pips, pips.first_row_count, granted, color);
+    for (int i = 0; i < nodes; ++i) {
+        const Point at = pips.at(i);
+        if (i >= nodes - refused) {
+            // A refusal is not a fault, so it does not have the colour of faults.
+            cross(canvas.scene, at, 0.75F * radius, {theme.muted_text, 0.4F * radius});
+            continue;
+        }
+        canvas.scene.shapes.emplace_back(Circle{
+            .center = at, .radius = radius, .fill = i < granted ? color : kNone, .stroke = {color, 0.35F * radius}});
+    }
+    const Point mark = pips.at(0) + Point{pips.pitch * (static_cast<float>(raft::majority_of(nodes)) - 0.5F), 0};
+    const Point extent{0, pips.mark_extent * radius};
+    canvas.scene.shapes.emplace_back(Line{mark - extent, mark + extent, {theme.text, 0.3F * radius}});
+}
+
+} // namespace
+
+void draw_vote_pips(const StageCanvas& canvas, raft::NodeId node) {
+    const raft::Node& candidate = canvas.world.servers[node].node;
+    for (const Pips& pips : pips_of(canvas, node)) {
+        if (canvas.is_highlighted(node, NodePart::Votes)) {
+            const float half_width = pips.pitch * static_cast<float>(pips.first_row_count) / 2 + pips.radius;
+            const float half_height = 2 * pips.radius;
+            const float extra_height = pips.rows() == 1 ? 0 : pips.row_pitch();
+            draw_halo(canvas,
+                      Rect{pips.center.x - half_width, pips.center.y - half_height, 2 * half_width,
+                           2 * half_height + extra_height},
+                      half_height);
+        }
+        draw_pips(canvas, pips, candidate.votes_granted, candidate.votes_refused, canvas.theme.candidate);
+    }
+}
+
+void draw_pre_vote_pips(const StageCanvas& canvas, raft::NodeId node) {
+    const raft::Node::PreVotes& votes = canvas.world.servers[node].node.pre_votes;
+    for (const Pips& pips : pips_of(canvas, node))
+        draw_pips(canvas, pips, votes.granted, votes.refused, canvas.theme.muted_text);
+}
+
+bool draw_deciding_votes(const StageCanvas& canvas, raft::NodeId leader) {
+    const sim::Server& server = canvas.world.servers[leader];
+    if (effect_progress(canvas.view, canvas.world.now, server.role_since, kVoteLingerDuration) >= 1) return false;
+    const sim::RecentElection& votes = server.recent.election;
+    if (votes.granted.empty()) return false; // unknown in an imported trace
+    const Color color = canvas.theme.leader;
+    for (const Pips& pips : pips_of(canvas, leader)) {
+        draw_pips(canvas, pips, votes.granted, votes.refused, color);
+        const raft::NodeSet granted = votes.granted.intersection_with(pips.voters);
+        if (!granted.contains(votes.decided_by)) continue;
+        canvas.scene.shapes.emplace_back(Circle{.center = pips.at(granted.size() - 1),
+                                                .radius = 1.7F * pips.radius,
+                                                .fill = kNone,
+                                                .stroke = {color, 0.35F * pips.radius}});
+    }
+    return true;
 }
 
 } // namespace render

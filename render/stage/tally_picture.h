@@ -1,6 +1,4 @@
-// Draws below a leader's entry how many nodes store it, as far as the leader knows: a dot for each node, and a mark
-// where a majority is reached. A majority alone does not commit an entry of an earlier term (§5.4.2): its dots are full
-// beyond the mark, but the entry stays dashed.
+// Draws progress towards a majority: the replicas of a leader's entry, and the votes of a candidate.
 #pragma once
 
 #include <string>
@@ -9,23 +7,39 @@
 
 namespace render {
 
+// Draws, below a leader's entry, how many nodes the leader knows to store it: a dot for each node, and a mark where a
+// majority is reached. A majority alone does not commit an entry of an earlier term (§5.4.2): its dots are filled
+// beyond the mark, but the entry stays dashed.
+
 // In em: from the baseline of index and term down to the middle of the dots.
 inline constexpr float kTallyBelow = 1.2F;
 
-// True in low labels, where the dots take the place of index and term.
-bool tally_for_position(const StagePlaces& places);
+// Returns true for flat labels, where the dots replace the index and term.
+bool tally_replaces_index(const StageLayout& layout);
 
-// True if the node leads and has not known for a while that the entry is committed.
+// Returns whether the node is a leader that has not committed the entry, or has only just committed it.
 bool has_tally(const StageCanvas& canvas, raft::NodeId node, raft::Index index);
 
-// "2 of 5": how many nodes store the leader's newest entry; empty if it has no tally.
-std::string copies_of_newest(const StageCanvas& canvas, raft::NodeId node);
+// Returns how many nodes store the leader's newest entry, as "2 of 5"; empty if the entry has no tally.
+std::string newest_replica_count_text(const StageCanvas& canvas, raft::NodeId node);
 
-// The votes of a candidate in joint consensus, in the place of a tally, if there is room: those in its circle are
-// small.
+// Draws the votes of a candidate in joint consensus where a tally would be, if they fit, because the pips in its circle
+// are small.
 void draw_joint_votes(const StageCanvas& canvas, raft::NodeId node);
 
-// For an entry that has a tally. `box`: of the entry. `first`: no entry that is shown before it has one.
+// The entry must have a tally. `box` is the entry's box. `first` means that no earlier visible entry has a tally.
 void draw_tally(const StageCanvas& canvas, raft::NodeId node, raft::Index index, Rect box, bool first);
+
+// Draws the votes of a candidate: a pip for each node, filled (granted), empty (no reply yet) or crossed (refused), and
+// a mark where a majority is reached. A bar connects the granted votes; it crosses the mark when the candidate wins.
+
+void draw_vote_pips(const StageCanvas& canvas, raft::NodeId node);
+
+// The same for a node that collects pre-votes. Its pips are grey, because nothing is decided yet.
+void draw_pre_vote_pips(const StageCanvas& canvas, raft::NodeId node);
+
+// Draws the votes that elected a leader for a short time, instead of its star, with a ring around the deciding vote.
+// Returns false if there is nothing to show.
+bool draw_deciding_votes(const StageCanvas& canvas, raft::NodeId leader);
 
 } // namespace render

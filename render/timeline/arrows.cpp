@@ -1,29 +1,292 @@
 #include "render/timeline/arrows.h"
 
 #include <algorithm>
+#include <cmath>
+#include <cstdint>
+#include <limits>
+#include <type_traits>
+#include <variant>
 #include <vector>
 
-#include "render/color.h"
-#include "render/pen.h"
-#include "render/stage/role_looks.h"
-#include "render/timeline/rounds.h"
-#include "render/timeline/ticks.h"
+#include "raft/core/message.h"
+#include "render/draw.h"
+#include "render/stage/role_style.h"
+#include "render/theme.h"
 
 namespace render {
 
 namespace {
 
-// Distances between the centres of two crosses, as multiples of their size: losses nearer than the first are never
-// drawn separately. Between both values it depends on their times, see draw_losses.
-constexpr float kClosest = 2;
-constexpr float kCrossesApart = 3;
+template <class Alternative, class... Bodies>
+constexpr std::size_t index_of(std::type_identity<std::variant<Bodies...>>) {
+    std::size_t index = 0;
+    static_cast<void>((... && (!std::is_same_v<Alternative, Bodies> && ++index > 0)));
+    return index;
+}
+
+template <class Alternative>
+bool is(const MessageArrow& arrow) {
+    return arrow.body == index_of<Alternative>(std::type_identity<raft::Body>());
+}
+
+bool is_refusal(const MessageArrow& arrow) {
+    return is<raft::AppendEntriesReply>(arrow) && !arrow.positive;
+}
+
+// The minimum distance between two rounds, in em.
+float min_round_gap(MessageCategory category) {
+    switch (category) {
+        case MessageCategory::Vote: return 0.15F;
+        case MessageCategory::Client: return 0.3F;
+        case MessageCategory::Entries: return 0.5F;
+        case MessageCategory::Heartbeat: break; // only the interval counts, so that all heartbeats look the same
+    }
+    return 0;
+}
+
+// The minimum width in em of a heartbeat interval whose heartbeats are drawn as arrows. More nodes mean more messages
+// per round.
+float min_heartbeat_width(std::size_t nodes) {
+    return 1 + 0.3F * static_cast<float>(std::max<std::size_t>(nodes, 2) - 1);
+}
+
+} // namespace
+
+MessageCategory category_of(const MessageArrow& arrow) {
+    if (is<raft::RequestVote>(arrow) || is<raft::RequestVoteReply>(arrow)) return MessageCategory::Vote;
+    if (is<raft::RequestPreVote>(arrow) || is<raft::RequestPreVoteReply>(arrow)) return MessageCategory::Vote;
+    if (is<raft::TimeoutNow>(arrow)) return MessageCategory::Vote; // it starts an election
+    if (is<raft::ClientRequest>(arrow) || is<raft::ClientReply>(arrow)) return MessageCategory::Client;
+    const bool is_snapshot = is<raft::InstallSnapshot>(arrow) || is<raft::InstallSnapshotReply>(arrow);
+    return arrow.carries_entries || is_snapshot || is_refusal(arrow) ? MessageCategory::Entries
+                                                                     : MessageCategory::Heartbeat;
+}
+
+bool is_reply(const MessageArrow& arrow) {
+    return is<raft::RequestVoteReply>(arrow) || is<raft::RequestPreVoteReply>(arrow) ||
+           is<raft::AppendEntriesReply>(arrow) || is<raft::InstallSnapshotReply>(arrow) || is<raft::ClientReply>(arrow);
+}
+
+bool is_routine_reply(const MessageArrow& arrow) {
+    return is_reply(arrow) && !is_refusal(arrow);
+}
+
+// Replies to heartbeats and to entries cannot be distinguished, so both requests count as one category.
+std::optional<bool>& Rounds::last_request(const MessageArrow& arrow, raft::NodeId from, raft::NodeId to) {
+    const MessageCategory category =
+        category_of(arrow) == MessageCategory::Entries ? MessageCategory::Heartbeat : category_of(arrow);
+    return last_requests_[static_cast<std::size_t>(category)][end_of(from)][end_of(to)];
+}
+
+bool Rounds::fits(const MessageArrow& arrow) {
+    if (is_routine_reply(arrow)) {
+        const std::optional<bool> request = last_request(arrow, arrow.to, arrow.from);
+        if (request) return *request;
+        // The request predates the messages that were read.
+        if (category_of(arrow) != MessageCategory::Heartbeat) return true;
+    }
+    const bool as_arrow = round_fits(arrow);
+    if (!is_reply(arrow)) last_request(arrow, arrow.from, arrow.to) = as_arrow;
+    return as_arrow;
+}
+
+bool Rounds::round_fits(const MessageArrow& arrow) {
+    const MessageCategory category = category_of(arrow);
+    if (category == MessageCategory::Heartbeat) {
+        const float interval = canvas_.width_of(canvas_.timeline.outline->timing_at(arrow.sent).heartbeat);
+        return interval >= canvas_.em(min_heartbeat_width(canvas_.timeline.outline->node_count()));
+    }
+    const raft::NodeId node = arrow.from < raft::kMaxNodes ? arrow.from : arrow.to;
+    Round& round = rounds_[static_cast<std::size_t>(category)][end_of(node)];
+    if (round.sent == arrow.sent) return round.fits;
+    round.fits = !round.sent || canvas_.width_of(arrow.sent - *round.sent) >= canvas_.em(min_round_gap(category));
+    round.sent = arrow.sent;
+    return round.fits;
+}
+
+namespace {
+
+constexpr float kHeartbeatOpacity = 0.45F;  // opacity of heartbeat ticks
+constexpr float kBandOpacity = 0.25F;       // opacity of the band into which they merge
+constexpr float kMinBandWidth = 3;          // pixels
+constexpr float kDimmedTickOpacity = 0.25F; // opacity of dimmed messages
+
+// The height of ticks above and below the lane, in pixels. Heartbeat ticks are the shortest.
+float half_height(const TimelineCanvas& canvas, MessageCategory category) {
+    return canvas.pitch() * (category == MessageCategory::Heartbeat ? 0.27F : 0.4F);
+}
+
+Color color_of(const TimelineCanvas& canvas, MessageCategory category) {
+    switch (category) {
+        case MessageCategory::Vote: return canvas.theme.candidate;
+        case MessageCategory::Client: return canvas.theme.client;
+        case MessageCategory::Entries: return canvas.theme.leader;
+        case MessageCategory::Heartbeat: return faded(canvas.theme.leader, kHeartbeatOpacity);
+    }
+    return kNone;
+}
+
+void draw_bar(const TimelineCanvas& canvas, float left, float right, float top, float bottom, Color color) {
+    canvas.scene.shapes.emplace_back(
+        Box{.rect = {left, top, right - left, bottom - top}, .rounding = 0, .fill = color, .stroke = {}});
+}
+
+} // namespace
+
+MessageTicks::MessageTicks(const TimelineCanvas& canvas) : canvas_(canvas) {
+    for (Positions& positions : last_) {
+        for (auto& lanes : positions)
+            lanes.fill(canvas.scene.area.x - canvas.lanes.width);
+    }
+}
+
+void MessageTicks::draw(const MessageArrow& arrow) {
+    const raft::NodeId node = arrow.from < canvas_.timeline.outline->node_count() ? arrow.from : arrow.to;
+    if (!canvas_.is_visible(arrow.sent) || is_routine_reply(arrow)) return;
+    const MessageCategory category = category_of(arrow);
+    const float width = std::max(1.0F, canvas_.em(category == MessageCategory::Heartbeat ? 0.07F : 0.11F));
+    const float x = canvas_.x_of(arrow.sent);
+    const bool is_dimmed = canvas_.filter.is_dimmed(arrow.from, arrow.to);
+    float& last = last_[is_dimmed ? 1 : 0][static_cast<std::size_t>(category)][node];
+    if (x - last < width) return;
+    last = x;
+    const float y = canvas_.y_of(node);
+    const float half = half_height(canvas_, category);
+    // Ticks of clients are only above the lane.
+    draw_bar(canvas_, x - width / 2, x + width / 2, y - half, category == MessageCategory::Client ? y : y + half,
+             faded(color_of(canvas_, category), is_dimmed ? kDimmedTickOpacity : 1));
+}
+
+namespace {
+
+struct SentCounts {
+    std::uint64_t heartbeats = 0;
+    std::uint64_t entries = 0;
+    std::uint64_t lost = 0;
+
+    void add(const history::Traffic::NodeCounts& node) {
+        heartbeats += node.heartbeats;
+        entries += node.entries;
+        lost += node.lost;
+    }
+};
+
+// The intensity of a band, quantised so that parts with nearly the same intensity become one band.
+struct Level {
+    bool sent = false;
+    int entries = 0; // from 0 to kSteps
+    int lost = 0;
+
+    friend bool operator==(const Level&, const Level&) = default;
+};
+constexpr int kSteps = 8;
+
+// The step for a number of messages per heartbeat interval. Any message gives at least step 1; twice as many are one
+// step more.
+int step_of(std::uint64_t count, double intervals) {
+    if (count == 0) return 0;
+    const double steps = 3 + std::log2(static_cast<double>(count) / std::max(intervals, 1.0));
+    return static_cast<int>(std::lround(std::clamp(steps, 1.0, static_cast<double>(kSteps))));
+}
+
+// Draws the band of one lane from left to right and joins parts of the same level.
+class Band {
+  public:
+    void add(const TimelineCanvas& canvas, raft::NodeId node, float left, float right, Level level) {
+        if (level != level_ || left > right_ + 0.01F) {
+            flush(canvas, node);
+            left_ = left;
+            level_ = level;
+        }
+        right_ = right;
+    }
+
+    void flush(const TimelineCanvas& canvas, raft::NodeId node) {
+        const bool is_dimmed = canvas.filter.is_dimmed(node, node);
+        const Color leader = faded(canvas.theme.leader, is_dimmed ? kDimmedTickOpacity : 1);
+        const float y = canvas.y_of(node);
+        if (level_.sent)
+            draw_around(canvas, y, half_height(canvas, MessageCategory::Heartbeat), faded(leader, kBandOpacity));
+        const float max_half_height = half_height(canvas, MessageCategory::Entries);
+        if (level_.entries > 0)
+            draw_around(canvas, y, max_half_height * fraction_of(level_.entries), faded(leader, 2 * kBandOpacity));
+        if (level_.lost > 0) {
+            const float edge = y + 0.46F * canvas.pitch();
+            draw_bar(canvas, left_, right_, edge - 0.4F * max_half_height * fraction_of(level_.lost), edge,
+                     faded(canvas.theme.trouble, is_dimmed ? kDimmedTickOpacity : 1));
+        }
+        level_ = {};
+    }
+
+  private:
+    static float fraction_of(int steps) { return static_cast<float>(steps) / kSteps; }
+    void draw_around(const TimelineCanvas& canvas, float y, float half, Color color) const {
+        draw_bar(canvas, left_, right_, y - half, y + half, color);
+    }
+
+    float left_ = 0;
+    float right_ = 0;
+    Level level_;
+};
+
+// How many traffic buckets are drawn as one. Buckets are always grouped from the start of the run, so the picture does
+// not change when the timeline scrolls. Each bucket is about two heartbeat intervals long.
+std::size_t buckets_per_band(const TimelineCanvas& canvas) {
+    const float bucket_width = canvas.width_of(2 * canvas.timeline.outline->timing_at(canvas.from).heartbeat);
+    std::size_t count = 1;
+    while (static_cast<float>(count) * bucket_width < kMinBandWidth)
+        count *= 2;
+    return count;
+}
+
+} // namespace
+
+void draw_density(const TimelineCanvas& canvas) {
+    const history::SharedList<history::Traffic>& traffic = canvas.timeline.outline->traffic();
+    const std::size_t step = buckets_per_band(canvas);
+    const sim::Time end = std::min(canvas.to, canvas.timeline.to);
+    std::array<Band, raft::kMaxNodes> bands{};
+    const auto after = std::ranges::upper_bound(traffic, canvas.from, {}, &history::Traffic::from);
+    std::size_t first = static_cast<std::size_t>(after - traffic.begin());
+    first = (first > 0 ? first - 1 : 0) / step * step;
+    for (; first < traffic.size() && traffic[first].from <= end; first += step) {
+        const std::size_t next = std::min(first + step, traffic.size());
+        std::array<SentCounts, raft::kMaxNodes> sent{};
+        for (std::size_t i = first; i < next; ++i) {
+            for (std::size_t node = 0; node < canvas.timeline.outline->node_count(); ++node)
+                sent[node].add(traffic[i].nodes[node]);
+        }
+        // Extend the band to the next bucket, unless nothing was sent for a while.
+        const sim::Time interval = canvas.timeline.outline->timing_at(traffic[first].from).heartbeat;
+        const sim::Time gap = traffic[next - 1].to + 2 * interval;
+        const sim::Time until = next < traffic.size() ? std::min(traffic[next].from, gap) : traffic[next - 1].to;
+        const float left = canvas.clamped_x(traffic[first].from);
+        const float right = canvas.clamped_x(std::min(until, end));
+        if (right <= left) continue;
+        const double intervals = static_cast<double>(until - traffic[first].from) / static_cast<double>(interval);
+        for (std::size_t node = 0; node < canvas.timeline.outline->node_count(); ++node) {
+            const SentCounts& counts = sent[node];
+            const Level level{(canvas.filter.heartbeats ? counts.heartbeats : 0) + counts.entries > 0,
+                              step_of(counts.entries, intervals), step_of(counts.lost, intervals)};
+            bands[node].add(canvas, static_cast<raft::NodeId>(node), left, right, level);
+        }
+    }
+    for (std::size_t node = 0; node < canvas.timeline.outline->node_count(); ++node)
+        bands[node].flush(canvas, static_cast<raft::NodeId>(node));
+}
+
+namespace {
+
+// Distances between the centres of two crosses, as multiples of their size. Losses closer than the first are never
+// drawn separately. Between the two values it depends on their times; see draw_losses.
+constexpr float kMinCrossDistance = 2;
+constexpr float kSeparateCrossDistance = 3;
 
 bool is_visible(const TimelineCanvas& canvas, const MessageArrow& arrow) {
     return arrow.sent <= canvas.timeline.to && arrow.sent <= canvas.to && arrow.ended >= canvas.from;
 }
 
-// The style of an arrow. Heartbeats and their replies are routine, so they are fainter and thinner than messages with
-// news.
+// The style of an arrow. Heartbeats and their replies are routine, so they are fainter and thinner than other messages.
 struct ArrowStyle {
     float opacity;
     float width; // em
@@ -31,7 +294,7 @@ struct ArrowStyle {
 };
 
 constexpr ArrowStyle kHighlighted{1, 0.2F, 0.75F};
-constexpr float kStepsBack = 0.16F; // opacity of dimmed messages
+constexpr float kDimmedOpacity = 0.16F; // opacity of dimmed messages
 
 // True if the message is hovered or selected, on the stage or on the timeline.
 bool is_highlighted(const TimelineCanvas& canvas, const MessageArrow& arrow) {
@@ -44,21 +307,22 @@ bool is_dimmed(const TimelineCanvas& canvas, const MessageArrow& arrow) {
 }
 
 ArrowStyle style_of(const MessageArrow& arrow) {
-    return sort_of(arrow) == Sort::Heartbeat ? ArrowStyle{0.5F, 0.07F, 0.42F} : ArrowStyle{0.9F, 0.11F, 0.6F};
+    return category_of(arrow) == MessageCategory::Heartbeat ? ArrowStyle{0.5F, 0.07F, 0.42F}
+                                                            : ArrowStyle{0.9F, 0.11F, 0.6F};
 }
 
 Color color_of(const TimelineCanvas& canvas, const MessageArrow& arrow) {
-    const Sort sort = sort_of(arrow);
-    if (sort == Sort::Client) return canvas.theme.client;
-    if (is_reply(arrow)) return colors_of(canvas.theme, look_of(arrow.sender_role, true)).line;
-    return sort == Sort::Vote ? canvas.theme.candidate : canvas.theme.leader;
+    const MessageCategory category = category_of(arrow);
+    if (category == MessageCategory::Client) return canvas.theme.client;
+    if (is_reply(arrow)) return colors_of(canvas.theme, displayed_role_of(arrow.sender_role, true)).line;
+    return category == MessageCategory::Vote ? canvas.theme.candidate : canvas.theme.leader;
 }
 
-// The place where the message arrived or was lost.
+// The point where the message arrived or was lost.
 Point end_of(const TimelineCanvas& canvas, const MessageArrow& arrow) {
     const float from = canvas.y_of(arrow.from, arrow.to);
     const float to = canvas.y_of(arrow.to, arrow.from);
-    return {canvas.x_of(arrow.ended), from + (to - from) * arrow.way};
+    return {canvas.x_of(arrow.ended), from + (to - from) * arrow.end_fraction};
 }
 
 void draw_waiting(const TimelineCanvas& canvas, Point at, Color color) {
@@ -67,22 +331,22 @@ void draw_waiting(const TimelineCanvas& canvas, Point at, Color color) {
 
 void draw_arrow(const TimelineCanvas& canvas, const MessageArrow& arrow, const ArrowStyle& style,
                 std::vector<Loss>& losses) {
-    const bool back = is_dimmed(canvas, arrow);
-    const Color color = faded(color_of(canvas, arrow), back ? kStepsBack : style.opacity);
+    const bool dimmed = is_dimmed(canvas, arrow);
+    const Color color = faded(color_of(canvas, arrow), dimmed ? kDimmedOpacity : style.opacity);
     const Point start{canvas.x_of(arrow.sent), canvas.y_of(arrow.from, arrow.to)};
-    const TimelineThing thing{.kind = TimelineThing::Kind::Message,
-                              .at = arrow.sent,
-                              .ended = arrow.under_way ? sim::kNever : arrow.ended,
-                              .target = MessageTarget{arrow.id}};
+    const TimelineItem item{.kind = TimelineItem::Kind::Message,
+                            .at = arrow.sent,
+                            .ended = arrow.in_flight ? sim::kNever : arrow.ended,
+                            .target = MessageTarget{arrow.id}};
     if (arrow.ended == sim::kNever) {
-        if (!canvas.shows(arrow.sent)) return;
+        if (!canvas.is_visible(arrow.sent)) return;
         draw_waiting(canvas, start, color);
-        canvas.answer(thing, start, start, canvas.em(0.4F));
+        canvas.add_item(item, start, start, canvas.em(0.4F));
         return;
     }
     const Point end = end_of(canvas, arrow);
 
-    // Cut off the parts that are outside the picture or not known yet.
+    // Clip the parts that are outside the picture or have not been simulated yet.
     const float left = canvas.lanes.x;
     const float right = canvas.clamped_x(std::min(canvas.timeline.to, canvas.to));
     const float width = std::max(end.x - start.x, 0.001F);
@@ -97,16 +361,16 @@ void draw_arrow(const TimelineCanvas& canvas, const MessageArrow& arrow, const A
     const float head = arrives && !arrow.lost ? std::min(canvas.em(style.head), 0.4F * canvas.pitch()) : 0;
     const Point body_end = head > 0 ? to - direction(start, end) * (0.7F * head) : to;
     canvas.scene.shapes.emplace_back(Line{from, body_end, stroke});
-    if (!back) canvas.answer(thing, from, to, canvas.em(0.35F));
+    if (!dimmed) canvas.add_item(item, from, to, canvas.em(0.35F));
     if (head > 0) arrow_head(canvas.scene, start, end, head, color);
-    if (arrives && arrow.lost) losses.push_back({end, arrow.ended, back});
+    if (arrives && arrow.lost) losses.push_back({end, arrow.ended, dimmed});
 }
 
 } // namespace
 
 std::vector<Loss> draw_arrows(const TimelineCanvas& canvas) {
     std::vector<Loss> losses;
-    if (!canvas.timeline.near) {
+    if (!canvas.timeline.detailed) {
         draw_density(canvas);
         return losses;
     }
@@ -114,19 +378,19 @@ std::vector<Loss> draw_arrows(const TimelineCanvas& canvas) {
     MessageTicks ticks(canvas);
     std::vector<const MessageArrow*> highlighted;
     for (const MessageArrow& arrow : canvas.timeline.messages.arrows) {
-        const bool has_room = rounds.has_room(arrow); // must also be called for messages before the visible part
+        const bool fits = rounds.fits(arrow); // must also be called for messages before the visible part
         if (!is_visible(canvas, arrow)) continue;
         if (is_highlighted(canvas, arrow)) {
-            highlighted.push_back(&arrow); // drawn as an arrow even if there is no room for its round
+            highlighted.push_back(&arrow); // drawn as an arrow even if its round does not fit
             continue;
         }
-        if (!canvas.filter.heartbeats && sort_of(arrow) == Sort::Heartbeat) continue;
-        if (has_room) {
+        if (!canvas.filter.heartbeats && category_of(arrow) == MessageCategory::Heartbeat) continue;
+        if (fits) {
             draw_arrow(canvas, arrow, style_of(arrow), losses);
         } else {
             ticks.draw(arrow);
             // Draw the cross of a lost message even if its arrow is left out.
-            if (arrow.lost && canvas.shows(arrow.ended))
+            if (arrow.lost && canvas.is_visible(arrow.ended))
                 losses.push_back({end_of(canvas, arrow), arrow.ended, is_dimmed(canvas, arrow)});
         }
     }
@@ -135,28 +399,29 @@ std::vector<Loss> draw_arrows(const TimelineCanvas& canvas) {
     return losses;
 }
 
-// Messages to several nodes are lost at the same partition, one after the other. One cross then says as much as several
-// on top of each other. The one that is drawn is the first within a fixed interval of time, so it does not change when
-// the timeline is scrolled.
+// Messages to several nodes are often lost at the same partition in quick succession, and one cross is as informative
+// as several overlapping ones. The first loss in each fixed time bucket is drawn, so the choice does not change when
+// the timeline scrolls.
 void draw_losses(const TimelineCanvas& canvas, std::vector<Loss> losses) {
-    const float reach = std::min(canvas.em(0.24F), 0.2F * canvas.pitch());
-    const sim::Time stretch = std::max<sim::Time>(1, canvas.time_of(kCrossesApart * reach));
-    std::ranges::stable_sort(losses, {}, &Loss::when);
+    const float half_size = std::min(canvas.em(0.24F), 0.2F * canvas.pitch());
+    const sim::Time bucket = std::max<sim::Time>(1, canvas.time_of(kSeparateCrossDistance * half_size));
+    std::ranges::stable_sort(losses, {}, &Loss::time);
     std::vector<Loss> crosses;
     const auto has_cross = [&](const Loss& loss) {
         for (auto other = crosses.rbegin(); other != crosses.rend(); ++other) {
-            if (loss.at.x - other->at.x > kCrossesApart * reach) return false;
-            const float away = distance(loss.at, other->at);
-            const bool together = other->when / stretch == loss.when / stretch && away < kCrossesApart * reach;
-            if (together || away < kClosest * reach) return true;
+            if (loss.at.x - other->at.x > kSeparateCrossDistance * half_size) return false;
+            const float separation = distance(loss.at, other->at);
+            const bool same_bucket =
+                other->time / bucket == loss.time / bucket && separation < kSeparateCrossDistance * half_size;
+            if (same_bucket || separation < kMinCrossDistance * half_size) return true;
         }
         return false;
     };
     for (const Loss& loss : losses) {
         if (has_cross(loss)) continue;
         crosses.push_back(loss);
-        const Color color = faded(canvas.theme.trouble, loss.is_dimmed ? kStepsBack : 1);
-        cross(canvas.scene, loss.at, reach, {color, canvas.em(0.11F)});
+        const Color color = faded(canvas.theme.trouble, loss.is_dimmed ? kDimmedOpacity : 1);
+        cross(canvas.scene, loss.at, half_size, {color, canvas.em(0.11F)});
     }
 }
 

@@ -1,100 +1,141 @@
 #include "render/timeline/lanes.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
+#include <string>
+#include <utility>
 #include <vector>
 
-#include "render/color.h"
-#include "render/pen.h"
-#include "render/short_words.h"
-#include "render/stage/role_looks.h"
+#include "render/draw.h"
+#include "render/format.h"
+#include "render/stage/role_style.h"
+#include "render/text_layout.h"
+#include "render/theme.h"
 
 namespace render {
 
+Ticks round_ticks(sim::Time span, float width, float min_gap) {
+    const double max_ticks = static_cast<double>(std::max(width, 1.0F)) / static_cast<double>(std::max(min_gap, 1.0F));
+    sim::Time power = 1;
+    int decimals = 6;
+    while (true) {
+        for (const sim::Time factor : std::array<sim::Time, 3>{1, 2, 5}) {
+            const sim::Time step = factor * power;
+            if (static_cast<double>(span) / static_cast<double>(step) <= max_ticks)
+                return {step, std::max(decimals, 0)};
+        }
+        power *= 10;
+        --decimals;
+    }
+}
+
+void draw_axis(const TimelineCanvas& canvas) {
+    const Ticks ticks = round_ticks(canvas.to - canvas.from, canvas.lanes.width, canvas.em(5.6F));
+    const sim::Time first = (canvas.from + ticks.step - 1) / ticks.step * ticks.step;
+    const float size = crisp_size(canvas.em(kSmallText));
+    const Rect& area = canvas.scene.area;
+    for (sim::Time at = first; at <= canvas.to; at += ticks.step) {
+        const float x = canvas.x_of(at);
+        canvas.scene.shapes.emplace_back(Line{{x, canvas.lanes.y + canvas.labels_height()},
+                                              {x, canvas.lanes.bottom()},
+                                              {faded(canvas.theme.border, 0.6F), 1}});
+        std::string label = canvas.catalog.fill("timeline.seconds", {{"seconds", seconds(at, ticks.decimals)}});
+        const float half = text_width(label, size, Weight::Regular) / 2;
+        const float left = canvas.lanes.x + half; // the corner above the node names is reserved for a button
+        const float middle = std::clamp(x, left, std::max(left, area.right() - half));
+        if (std::abs(middle - canvas.x_of(canvas.now)) < canvas.em(1.6F))
+            continue; // covered by the current-time marker
+        write(canvas.scene, {middle, canvas.lanes.y - canvas.em(0.4F)}, std::move(label),
+              {size, Weight::Regular, Align::Center, canvas.theme.muted_text});
+    }
+}
+
 namespace {
 
-float thickness(const TimelineCanvas& canvas, Look look) {
+float thickness(const TimelineCanvas& canvas, DisplayedRole role) {
     const float pitch = canvas.pitch();
-    switch (look) {
-        case Look::Follower: return std::clamp(0.09F * pitch, 1.5F, canvas.em(0.25F));
-        case Look::Candidate: return std::clamp(0.17F * pitch, 2.5F, canvas.em(0.44F));
-        case Look::Leader: return std::clamp(0.21F * pitch, 3.0F, canvas.em(0.55F));
-        case Look::Stopped: return std::clamp(0.26F * pitch, 3.0F, canvas.em(0.6F));
+    switch (role) {
+        case DisplayedRole::Follower: return std::clamp(0.09F * pitch, 1.5F, canvas.em(0.25F));
+        case DisplayedRole::Candidate: return std::clamp(0.17F * pitch, 2.5F, canvas.em(0.44F));
+        case DisplayedRole::Leader: return std::clamp(0.21F * pitch, 3.0F, canvas.em(0.55F));
+        case DisplayedRole::Stopped: return std::clamp(0.26F * pitch, 3.0F, canvas.em(0.6F));
     }
     return 1;
 }
 
-void draw_band(const TimelineCanvas& canvas, const sim::RoleSpan& span, float left, float right, float y) {
-    const Look look = look_of(span.role, span.up);
-    const Color color = colors_of(canvas.theme, look).line;
+void draw_band(const TimelineCanvas& canvas, const history::RoleSpan& span, float left, float right, float y) {
+    const DisplayedRole role = displayed_role_of(span.role, span.up);
+    const Color color = colors_of(canvas.theme, role).line;
     // Round to whole pixels, otherwise lanes of the same role could look different.
-    const float thick = std::max(1.0F, std::round(thickness(canvas, look)));
-    y = std::round(y - thick / 2) + thick / 2;
-    if (look == Look::Stopped) {
-        canvas.scene.shapes.emplace_back(Box{.rect = {left, y - thick / 2, right - left, thick},
+    const float height = std::max(1.0F, std::round(thickness(canvas, role)));
+    y = std::round(y - height / 2) + height / 2;
+    if (role == DisplayedRole::Stopped) {
+        canvas.scene.shapes.emplace_back(Box{.rect = {left, y - height / 2, right - left, height},
                                              .rounding = 0,
                                              .fill = canvas.theme.sunken,
                                              .stroke = {color, canvas.em(0.09F)},
                                              .hatched = true});
         return;
     }
-    if (look == Look::Follower && !span.member && !span.paused) {
-        canvas.scene.shapes.emplace_back(Line{{left, y}, {right, y}, {color, thick, thick, 2 * thick}});
+    if (role == DisplayedRole::Follower && !span.member && !span.paused) {
+        canvas.scene.shapes.emplace_back(Line{{left, y}, {right, y}, {color, height, height, 2 * height}});
         return;
     }
     if (span.paused) {
         canvas.scene.shapes.emplace_back(
-            Line{{left, y}, {right, y}, {color, thick, canvas.em(0.45F), canvas.em(0.35F)}});
+            Line{{left, y}, {right, y}, {color, height, canvas.em(0.45F), canvas.em(0.35F)}});
         return;
     }
     canvas.scene.shapes.emplace_back(
-        Box{.rect = {left, y - thick / 2, right - left, thick}, .rounding = 0, .fill = color, .stroke = {}});
+        Box{.rect = {left, y - height / 2, right - left, height}, .rounding = 0, .fill = color, .stroke = {}});
 }
 
-struct Piece {
-    const sim::RoleSpan* span = nullptr; // determines the look
-    sim::Time lasted = 0;                // total time with that look
+struct Segment {
+    const history::RoleSpan* span = nullptr; // determines the style
+    sim::Time duration = 0;                  // total time with that style
     float left = 0;
     float right = 0;
 };
 
-bool looks_alike(const sim::RoleSpan& a, const sim::RoleSpan& b) {
-    return look_of(a.role, a.up) == look_of(b.role, b.up) && a.paused == b.paused && a.member == b.member;
+bool has_same_style(const history::RoleSpan& a, const history::RoleSpan& b) {
+    return displayed_role_of(a.role, a.up) == displayed_role_of(b.role, b.up) && a.paused == b.paused &&
+           a.member == b.member;
 }
 
-// Joins a part to a piece that is too narrow to be visible. The piece gets the look of the longer part, but a stopped
-// or paused node always has priority, so that it remains visible.
-void join(Piece& piece, const sim::RoleSpan& span, sim::Time lasted, float right) {
-    const auto is_halted = [](const sim::RoleSpan& one) { return !one.up || one.paused; };
-    const bool both = is_halted(span) == is_halted(*piece.span);
-    if (both ? lasted > piece.lasted : is_halted(span)) {
-        piece.span = &span;
-        piece.lasted = lasted;
+// Merges a span into a segment that is too narrow to be visible. The segment takes the style of the longer of the two,
+// but a stopped or paused state always has priority, so that it remains visible.
+void join(Segment& segment, const history::RoleSpan& span, sim::Time duration, float right) {
+    const auto is_halted = [](const history::RoleSpan& role_span) { return !role_span.up || role_span.paused; };
+    const bool same_priority = is_halted(span) == is_halted(*segment.span);
+    if (same_priority ? duration > segment.duration : is_halted(span)) {
+        segment.span = &span;
+        segment.duration = duration;
     }
-    piece.right = right;
+    segment.right = right;
 }
 
-void draw_lane(const TimelineCanvas& canvas, const sim::SharedList<sim::RoleSpan>& lane, float y) {
-    constexpr float kLeastWidth = 1.5F; // pixels
+void draw_lane(const TimelineCanvas& canvas, const history::SharedList<history::RoleSpan>& lane, float y) {
+    constexpr float kMinWidth = 1.5F; // pixels
     const sim::Time end = std::min(canvas.to, canvas.timeline.to);
-    std::vector<Piece> pieces;
-    auto span = std::ranges::upper_bound(lane, canvas.from, {}, &sim::RoleSpan::to);
+    std::vector<Segment> segments;
+    auto span = std::ranges::upper_bound(lane, canvas.from, {}, &history::RoleSpan::to);
     for (; span != lane.end() && span->from <= end; ++span) {
         const sim::Time from = std::max(span->from, canvas.from);
         const sim::Time to = std::min(span->to, end);
         const float right = canvas.clamped_x(to);
-        // A new term alone does not change the look.
-        if (!pieces.empty() && looks_alike(*pieces.back().span, *span)) {
-            pieces.back().lasted += to - from;
-            pieces.back().right = right;
-        } else if (!pieces.empty() && pieces.back().right - pieces.back().left < kLeastWidth) {
-            join(pieces.back(), *span, to - from, right);
+        // A new term alone does not change the style.
+        if (!segments.empty() && has_same_style(*segments.back().span, *span)) {
+            segments.back().duration += to - from;
+            segments.back().right = right;
+        } else if (!segments.empty() && segments.back().right - segments.back().left < kMinWidth) {
+            join(segments.back(), *span, to - from, right);
         } else {
-            pieces.push_back({&*span, to - from, canvas.clamped_x(from), right});
+            segments.push_back({&*span, to - from, canvas.clamped_x(from), right});
         }
     }
-    for (const Piece& piece : pieces) {
-        if (piece.right > piece.left) draw_band(canvas, *piece.span, piece.left, piece.right, y);
+    for (const Segment& segment : segments) {
+        if (segment.right > segment.left) draw_band(canvas, *segment.span, segment.left, segment.right, y);
     }
 }
 
@@ -106,20 +147,39 @@ void draw_lanes(const TimelineCanvas& canvas) {
         const auto node = static_cast<raft::NodeId>(i);
         const float y = canvas.y_of(node);
         const NodeTarget target{node};
-        const bool marked = canvas.view.selected == Target{target} || canvas.view.selected_nodes.contains(node);
+        const bool selected = canvas.view.selected == Target{target} || canvas.view.selected_nodes.contains(node);
         const Rect name{canvas.scene.area.x, y - canvas.pitch() / 2,
                         canvas.lanes.x - canvas.scene.area.x - canvas.em(0.3F), canvas.pitch()};
         const Point middle{name.right() - canvas.em(0.9F), y};
-        if (marked) {
+        if (selected) {
             canvas.scene.shapes.emplace_back(Box{.rect = {middle.x - 0.7F * size, y - size / 2, 1.4F * size, size},
                                                  .rounding = 0.3F * size,
                                                  .fill = canvas.theme.text,
                                                  .stroke = {}});
         }
         write(canvas.scene, {middle.x, y + 0.36F * size}, node_name(node),
-              {size, Weight::Bold, Align::Center, marked ? canvas.theme.surface : canvas.theme.text});
+              {size, Weight::Bold, Align::Center, selected ? canvas.theme.surface : canvas.theme.text});
         draw_lane(canvas, canvas.timeline.outline->lane(node), y);
-        canvas.scene.hits.push_back({.target = target, .a = {}, .b = {}, .reach = 0, .rect = name});
+        canvas.scene.hits.push_back({.target = target, .a = {}, .b = {}, .radius = 0, .rect = name});
+    }
+}
+
+void draw_partition_lines(const TimelineCanvas& canvas) {
+    for (const history::PartitionLine& partition_line : canvas.timeline.outline->partition_lines()) {
+        const sim::Time end = std::min(partition_line.to, canvas.timeline.to);
+        if (end < canvas.from || partition_line.from > std::min(canvas.to, canvas.timeline.to)) continue;
+        const float left = canvas.clamped_x(partition_line.from);
+        const float right = canvas.clamped_x(end);
+        const float y = canvas.y_of(partition_line.above) + canvas.pitch() / 2;
+        Stroke stroke{canvas.theme.trouble, canvas.em(0.11F), canvas.em(0.5F), canvas.em(0.38F)};
+        if (right - left < stroke.dash) stroke.dash = stroke.gap = 0; // keep short ones visible
+        const float min_right = std::min(left + canvas.em(0.15F), canvas.lanes.right());
+        canvas.scene.shapes.emplace_back(Line{{left, y}, {std::max(right, min_right), y}, stroke});
+        canvas.add_item({.kind = TimelineItem::Kind::PartitionLine,
+                         .at = partition_line.from,
+                         .ended = partition_line.to,
+                         .target = TimeTarget{partition_line.from}},
+                        {left, y}, {right, y}, canvas.em(0.3F));
     }
 }
 

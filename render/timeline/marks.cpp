@@ -1,48 +1,139 @@
 #include "render/timeline/marks.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <cstdint>
 #include <functional>
 #include <optional>
 
-#include "raft/sim/act.h"
-#include "render/color.h"
-#include "render/pen.h"
-#include "render/text_measure.h"
-#include "render/text_sizes.h"
-#include "render/timeline/act_words.h"
-#include "render/timeline/mark_words.h"
-#include "render/timeline/notable.h"
+#include "raft/sim/input_group.h"
+#include "render/draw.h"
+#include "render/text_layout.h"
+#include "render/theme.h"
+#include "render/timeline/input_labels.h"
+#include "render/timeline/mark_groups.h"
 
 namespace render {
+
+namespace {
+
+constexpr float kLabelGap = 0.35F;      // em from a mark's line to its label, and from a label to another line
+constexpr float kMaxLabelDistance = 12; // em from a mark to the start of its label
+
+// The x coordinate after a label from which lines are allowed again.
+float end_of(const TimelineCanvas& canvas, const Rect& label) {
+    return label.right() + canvas.em(kLabelGap);
+}
+
+} // namespace
+
+Rect LabelPlacer::box_at(float x, float width, int row) const {
+    const float above = static_cast<float>(canvas_.label_rows - 1 - row) * canvas_.label_row_height();
+    // At the right edge the label moves left, above the line of its mark.
+    const float left = std::min(x + canvas_.em(kLabelGap), canvas_.scene.area.right() - width);
+    return {left, canvas_.lanes.y + above, width, canvas_.label_row_height()};
+}
+
+// Returns a label that is too close in the same row, or whose line would cross this label or be crossed by its line.
+// Skips `ignored`.
+const LabelPlacer::Label* LabelPlacer::find_conflict(const Label& label, const Label* ignored) const {
+    const auto crosses = [&](const Label& above, const Label& below) {
+        return above.stem > below.box.x - canvas_.em(0.12F) && above.stem < end_of(canvas_, below.box);
+    };
+    for (const Label& other : labels_) {
+        if (&other == ignored) continue;
+        if (other.row > label.row && crosses(other, label)) return &other;
+        if (other.row < label.row && crosses(label, other)) return &other;
+        if (other.row != label.row) continue;
+        const float left = label.box.x - canvas_.em(kLabelGap);
+        const bool apart =
+            left >= end_of(canvas_, other.box) || other.box.x - canvas_.em(kLabelGap) >= end_of(canvas_, label.box);
+        if (!apart) return &other;
+    }
+    return nullptr;
+}
+
+// Tries to move the conflicting label up a row. Returns true if there is space now.
+bool LabelPlacer::make_space(const Label& label) {
+    const Label* other = find_conflict(label, nullptr);
+    if (other == nullptr || other->row != label.row || !other->is_adjacent || other->row + 1 >= canvas_.label_rows)
+        return false;
+    Label moved = *other;
+    moved.box.y -= canvas_.label_row_height();
+    ++moved.row;
+    const bool crosses = moved.stem > label.box.x - canvas_.em(0.12F) && moved.stem < end_of(canvas_, label.box);
+    if (crosses || find_conflict(label, other) != nullptr || find_conflict(moved, other) != nullptr) return false;
+    labels_[static_cast<std::size_t>(other - labels_.data())] = moved;
+    return true;
+}
+
+std::optional<std::size_t> LabelPlacer::add(float x, float width) {
+    const auto store = [&](const Label& label) {
+        labels_.push_back(label);
+        return labels_.size() - 1;
+    };
+    if (box_at(x, width, 0).x < canvas_.lanes.x) return std::nullopt;
+    for (int row = 0; row < canvas_.label_rows; ++row) {
+        const Label label{.stem = x, .row = row, .box = box_at(x, width, row)};
+        if (find_conflict(label, nullptr) == nullptr || make_space(label)) return store(label);
+    }
+    // Otherwise use the lowest row further right, with a line from the mark.
+    const float now = canvas_.x_of(canvas_.now);
+    Label label{.stem = x, .row = 0, .box = box_at(x, width, 0), .is_adjacent = false};
+    while (const Label* other = find_conflict(label, nullptr)) {
+        const float from = other->row == 0 ? end_of(canvas_, other->box) : other->stem;
+        label.box.x = std::max(from, label.box.x) + canvas_.em(kLabelGap + 0.05F);
+        label.stem = label.box.x - canvas_.em(kLabelGap);
+        if (label.box.x > x + canvas_.em(kMaxLabelDistance)) return std::nullopt;
+        if (x <= now && label.stem > now) return std::nullopt; // that space is for marks after the current time
+    }
+    if (label.box.right() > canvas_.scene.area.right()) return std::nullopt;
+    return store(label);
+}
+
+void draw_label_connector(const TimelineCanvas& canvas, float x, const Rect& label, Color color) {
+    const float stem_x = label.x - canvas.em(kLabelGap);
+    if (stem_x - x < 1) return; // the label is directly beside the mark
+    const float bottom = label.bottom() + canvas.em(0.2F);
+    canvas.scene.shapes.emplace_back(
+        Polyline{{{x, bottom}, {stem_x, bottom}, {stem_x, label.y}}, {color, canvas.em(0.1F)}});
+}
+
+float top_of_line(const TimelineCanvas& canvas, float x, const std::vector<Rect>& labels) {
+    float top = canvas.lanes.y;
+    for (const Rect& other : labels) {
+        if (x > other.x - canvas.em(0.12F) && x < end_of(canvas, other)) top = std::max(top, other.bottom());
+    }
+    return top;
+}
 
 namespace {
 
 // Alarms are more important than all other marks.
 constexpr int kAlarmRank = 6;
 
-// How a mark is drawn: as a line through all lanes or a tick on some of them, with text at the top. Marks with a higher
-// rank get their text placed first.
-struct MarkLook {
+// How a mark is drawn: as a line through all lanes or a tick on some of them, with a label at the top. Marks with a
+// higher rank get their labels placed first.
+struct MarkStyle {
     sim::Time at = 0;
     int rank = 0;
-    bool through = true;
-    raft::NodeSet nodes; // lanes with a tick, if `through` is false
+    bool spans_all_lanes = true;
+    raft::NodeSet nodes; // lanes with a tick, if `spans_all_lanes` is false
     Color line;
-    Color ink;
+    Color text_color;
     bool dashed = false;
-    std::string words;
-    std::uint32_t more = 0;     // number of other marks that this one includes
-    bool in_client_row = false; // also drawn in the row of its client, below the lanes
-    std::optional<Rect> box;    // of the text
-    TimelineThing thing{};
-    bool pennant = false; // a bookmark of the user
+    std::string label;
+    std::uint32_t merged_count = 0; // number of other marks merged into this one
+    bool in_client_row = false;     // also drawn in the row of its client, below the lanes
+    std::optional<Rect> box;        // of the label
+    TimelineItem item{};
+    bool is_bookmark = false;
 };
 
 struct ToneColors {
     Color line;
-    Color ink;
+    Color text_color;
 };
 
 ToneColors colors_of(const Theme& theme, InputTone tone) {
@@ -55,252 +146,370 @@ ToneColors colors_of(const Theme& theme, InputTone tone) {
     return {};
 }
 
-raft::NodeSet only(raft::NodeId node) {
+raft::NodeSet set_of(raft::NodeId node) {
     raft::NodeSet nodes;
     if (node < raft::kMaxNodes) nodes.insert(node);
     return nodes;
 }
 
-Target about(raft::NodeSet nodes, sim::Time at) {
+Target target_of(raft::NodeSet nodes, sim::Time at) {
     for (raft::NodeId node = 0; node < raft::kMaxNodes && nodes.size() == 1; ++node) {
         if (nodes.contains(node)) return NodeTarget{node};
     }
     return TimeTarget{at};
 }
 
-// The user's acts come first. Several requests in one mark are less important than a single one.
-int rank_of(const Notable& one) {
-    switch (one.kind) {
-        case Notable::Kind::Act: return 4;
-        case Notable::Kind::ByHand:
-        case Notable::Kind::Request: return one.more > 0 && !one.silent ? 1 : 3;
-        case Notable::Kind::Leader: return 2;
-        case Notable::Kind::NewTerm: return 0;
+// The user's inputs come first. Several requests merged into one mark are less important than a single one.
+int rank_of(const MarkGroup& group) {
+    switch (group.kind) {
+        case MarkGroup::Kind::Input: return 4;
+        case MarkGroup::Kind::Manual:
+        case MarkGroup::Kind::Request: return group.merged_count > 0 && !group.unlabeled ? 1 : 3;
+        case MarkGroup::Kind::Leader: return 2;
+        case MarkGroup::Kind::NewTerm: return 0;
     }
     return 0;
 }
 
-MarkLook act_look(const TimelineCanvas& canvas, const Notable& one) {
+MarkStyle input_style(const TimelineCanvas& canvas, const MarkGroup& group) {
     const int nodes = static_cast<int>(canvas.timeline.outline->node_count());
-    const sim::Mark& last = one.mark();
-    MarkLook look{.at = one.at, .rank = rank_of(one), .more = one.more, .box = {}};
-    if (one.marks.size() == 1) {
-        if (!one.silent) look.words = input_words(last.input, nodes, canvas.words);
-        look.nodes = only(last.node);
+    const history::Mark& last = group.mark();
+    MarkStyle style{.at = group.at, .rank = rank_of(group), .merged_count = group.merged_count, .box = {}};
+    if (group.marks.size() == 1) {
+        if (!group.unlabeled) style.label = input_label(last.input, nodes, canvas.catalog);
+        style.nodes = set_of(last.node);
     } else {
         std::vector<sim::Input> inputs;
-        for (const sim::Mark* mark : one.marks)
+        for (const history::Mark* mark : group.marks)
             inputs.push_back(mark->input);
-        if (!one.silent) look.words = act_words(inputs, nodes, last.groups, canvas.words);
-        look.nodes = sim::act_of(inputs, nodes, last.groups).nodes;
+        if (!group.unlabeled) style.label = input_group_label(inputs, nodes, last.groups, canvas.catalog);
+        style.nodes = sim::input_group_of(inputs, nodes, last.groups).nodes;
     }
     const auto* request = std::get_if<sim::Request>(&last.input);
-    look.thing = {.at = one.at,
-                  .ended = one.at,
-                  .number = last.number,
-                  .target = request != nullptr ? Target{ClientTarget{request->client}} : about(look.nodes, one.at)};
+    style.item = {
+        .at = group.at,
+        .ended = group.at,
+        .number = last.number,
+        .target = request != nullptr ? Target{ClientTarget{request->client}} : target_of(style.nodes, group.at)};
     const InputTone tone = tone_of(last.input);
     const ToneColors colors = colors_of(canvas.theme, tone);
-    look.line = colors.line;
-    look.ink = colors.ink;
-    if (tone == InputTone::Client) look.nodes = {};
-    look.in_client_row = one.kind == Notable::Kind::Request && canvas.below > 0;
-    look.through = tone != InputTone::Client && look.nodes.empty();
-    look.dashed = tone != InputTone::Client;
-    return look;
+    style.line = colors.line;
+    style.text_color = colors.text_color;
+    if (tone == InputTone::Client) style.nodes = {};
+    style.in_client_row = group.kind == MarkGroup::Kind::Request && canvas.operations_height > 0;
+    style.spans_all_lanes = tone != InputTone::Client && style.nodes.empty();
+    style.dashed = tone != InputTone::Client;
+    return style;
 }
 
-MarkLook term_look(const TimelineCanvas& canvas, const Notable& one) {
+MarkStyle term_style(const TimelineCanvas& canvas, const MarkGroup& group) {
     const Theme& theme = canvas.theme;
-    const bool leads = one.kind == Notable::Kind::Leader;
-    const raft::Term first = std::min(one.mark().term, one.last_term);
+    const bool is_leader = group.kind == MarkGroup::Kind::Leader;
+    const raft::Term first = std::min(group.mark().term, group.last_term);
     const std::string term = std::to_string(first);
-    MarkLook look{.at = one.at,
-                  .rank = rank_of(one),
-                  .through = leads && one.more == 0,
-                  .line = leads ? theme.leader : theme.candidate,
-                  .ink = leads ? theme.leader_text : theme.candidate_text,
-                  .words = one.silent ? std::string() : canvas.words.fill("timeline.term", {{"term", term}}),
-                  .box = {}};
-    for (const sim::Mark* mark : one.marks)
-        look.nodes.insert(mark->node);
-    look.thing = {.at = one.at, .ended = one.at, .number = one.mark().number, .target = about(look.nodes, one.at)};
-    if (one.last_term > first && !one.silent) {
-        look.words = canvas.words.fill("timeline.terms", {{"first", term}, {"last", std::to_string(one.last_term)}});
+    MarkStyle style{.at = group.at,
+                    .rank = rank_of(group),
+                    .spans_all_lanes = is_leader && group.merged_count == 0,
+                    .line = is_leader ? theme.leader : theme.candidate,
+                    .text_color = is_leader ? theme.leader_text : theme.candidate_text,
+                    .label = group.unlabeled ? std::string() : canvas.catalog.fill("timeline.term", {{"term", term}}),
+                    .box = {}};
+    for (const history::Mark* mark : group.marks)
+        style.nodes.insert(mark->node);
+    style.item = {
+        .at = group.at, .ended = group.at, .number = group.mark().number, .target = target_of(style.nodes, group.at)};
+    if (group.last_term > first && !group.unlabeled) {
+        style.label =
+            canvas.catalog.fill("timeline.terms", {{"first", term}, {"last", std::to_string(group.last_term)}});
     }
-    return look;
+    return style;
 }
 
-MarkLook bookmark_look(const TimelineCanvas& canvas, const sim::Bookmark& bookmark) {
+MarkStyle bookmark_style(const TimelineCanvas& canvas, const sim::Bookmark& bookmark) {
     return {.at = bookmark.at,
             .rank = 5,
             .line = canvas.theme.accent,
-            .ink = canvas.theme.text,
-            .words = bookmark.name,
+            .text_color = canvas.theme.text,
+            .label = bookmark.name,
             .box = {},
-            .thing = {.kind = TimelineThing::Kind::Bookmark,
-                      .at = bookmark.at,
-                      .ended = bookmark.at,
-                      .target = TimeTarget{bookmark.at}},
-            .pennant = true};
+            .item = {.kind = TimelineItem::Kind::Bookmark,
+                     .at = bookmark.at,
+                     .ended = bookmark.at,
+                     .target = TimeTarget{bookmark.at}},
+            .is_bookmark = true};
 }
 
-MarkLook alarm_look(const TimelineCanvas& canvas, const Alarm& alarm) {
-    const bool later = alarm.at > canvas.now;
+MarkStyle alarm_style(const TimelineCanvas& canvas, const Alarm& alarm) {
+    const bool after_now = alarm.at > canvas.now;
     return {.at = alarm.at,
             .rank = kAlarmRank,
-            .line = faded(canvas.theme.trouble, later ? 0.35F : 1),
-            .ink = later ? canvas.theme.muted_text : canvas.theme.trouble_text,
-            .words = alarm.words,
+            .line = faded(canvas.theme.trouble, after_now ? 0.35F : 1),
+            .text_color = after_now ? canvas.theme.muted_text : canvas.theme.trouble_text,
+            .label = alarm.label,
             .box = {},
-            .thing = {.at = alarm.at, .ended = alarm.at, .target = TimeTarget{alarm.at}}};
+            .item = {.at = alarm.at, .ended = alarm.at, .target = TimeTarget{alarm.at}}};
 }
 
 // All marks to draw, the most important ones first.
-std::vector<MarkLook> looks_of_marks(const TimelineCanvas& canvas) {
-    std::vector<MarkLook> looks;
-    const Notables notables(canvas);
-    for (const Notable& one : notables.all()) {
-        MarkLook& look = looks.emplace_back(one.is_term() ? term_look(canvas, one) : act_look(canvas, one));
-        if (look.at <= canvas.now) continue;
-        look.line = faded(look.line, 0.35F); // in the future of the current time
-        look.ink = canvas.theme.muted_text;
+std::vector<MarkStyle> mark_styles(const TimelineCanvas& canvas) {
+    std::vector<MarkStyle> styles;
+    const MarkGroups groups(canvas);
+    for (const MarkGroup& group : groups.all()) {
+        MarkStyle& style =
+            styles.emplace_back(group.is_term() ? term_style(canvas, group) : input_style(canvas, group));
+        if (style.at <= canvas.now) continue;
+        style.line = faded(style.line, 0.35F); // after the current time
+        style.text_color = canvas.theme.muted_text;
     }
     for (const sim::Bookmark& bookmark : canvas.bookmarks) {
-        if (bookmark.at >= canvas.from && bookmark.at <= canvas.to) looks.push_back(bookmark_look(canvas, bookmark));
+        if (bookmark.at >= canvas.from && bookmark.at <= canvas.to) styles.push_back(bookmark_style(canvas, bookmark));
     }
     for (const Alarm& alarm : canvas.alarms) {
-        if (alarm.at >= canvas.from && alarm.at <= canvas.to) looks.push_back(alarm_look(canvas, alarm));
+        if (alarm.at >= canvas.from && alarm.at <= canvas.to) styles.push_back(alarm_style(canvas, alarm));
     }
-    std::ranges::stable_sort(looks, std::greater(), &MarkLook::rank);
-    return looks;
+    std::ranges::stable_sort(styles, std::greater(), &MarkStyle::rank);
+    return styles;
 }
 
-// The text that follows that of a mark with others.
-std::string and_more(std::uint32_t more) {
-    return more == 0 ? std::string() : " (+" + std::to_string(more) + ")";
+// The suffix for the label of a mark that includes others, such as " (+3)".
+std::string count_suffix(std::uint32_t merged_count) {
+    return merged_count == 0 ? std::string() : " (+" + std::to_string(merged_count) + ")";
 }
 
-float word_size(const TimelineCanvas& canvas) {
-    return crisp_size(canvas.em(kText));
+float label_size(const TimelineCanvas& canvas) {
+    return crisp_size(canvas.em(kNormalText));
 }
 
-// Finds places for the text of all marks, with `behind` more pixels for each. Returns false if some marks have no
-// place.
-bool place_words(const TimelineCanvas& canvas, std::vector<MarkLook>& looks, float behind) {
-    WordPlaces places(canvas);
-    std::vector<std::optional<std::size_t>> taken(looks.size());
-    bool all = true;
-    for (std::size_t i = 0; i < looks.size(); ++i) {
-        const MarkLook& look = looks[i];
-        if (look.words.empty()) continue;
-        const float width = text_width(look.words + and_more(look.more), word_size(canvas), Weight::SemiBold);
-        taken[i] = places.take(canvas.x_of(look.at), width + behind);
-        all = all && taken[i];
+// Places the labels of all marks, with `extra_width` more pixels for each. Returns false if some labels do not fit.
+bool place_labels(const TimelineCanvas& canvas, std::vector<MarkStyle>& styles, float extra_width) {
+    LabelPlacer placer(canvas);
+    std::vector<std::optional<std::size_t>> indexes(styles.size());
+    bool all_placed = true;
+    for (std::size_t i = 0; i < styles.size(); ++i) {
+        const MarkStyle& style = styles[i];
+        if (style.label.empty()) continue;
+        const float width =
+            text_width(style.label + count_suffix(style.merged_count), label_size(canvas), Weight::SemiBold);
+        indexes[i] = placer.add(canvas.x_of(style.at), width + extra_width);
+        all_placed = all_placed && indexes[i];
     }
-    for (std::size_t i = 0; i < looks.size(); ++i)
-        looks[i].box = taken[i] ? std::optional(places.place(*taken[i])) : std::nullopt;
-    return all;
+    for (std::size_t i = 0; i < styles.size(); ++i)
+        styles[i].box = indexes[i] ? std::optional(placer.rect(*indexes[i])) : std::nullopt;
+    return all_placed;
 }
 
-// Adds each mark without a place for its text to the number of others at the nearest one with text.
-void add_to_nearest(std::vector<MarkLook>& looks) {
-    for (const MarkLook& look : looks) {
-        if (look.words.empty() || look.box || look.in_client_row) continue;
-        MarkLook* nearest = nullptr;
-        for (MarkLook& other : looks) {
+// Counts each mark whose label does not fit towards the nearest mark that has a label.
+void add_to_nearest(std::vector<MarkStyle>& styles) {
+    for (const MarkStyle& style : styles) {
+        if (style.label.empty() || style.box || style.in_client_row) continue;
+        MarkStyle* nearest = nullptr;
+        for (MarkStyle& other : styles) {
             if (!other.box || other.rank == kAlarmRank) continue;
-            const auto away = [&](const MarkLook& one) { return std::abs(one.at - look.at); };
-            if (nearest == nullptr || away(other) < away(*nearest)) nearest = &other;
+            const auto distance_to = [&](const MarkStyle& candidate) { return std::abs(candidate.at - style.at); };
+            if (nearest == nullptr || distance_to(other) < distance_to(*nearest)) nearest = &other;
         }
-        if (nearest != nullptr) nearest->more += look.more + 1;
+        if (nearest != nullptr) nearest->merged_count += style.merged_count + 1;
     }
 }
 
-void write_words(const TimelineCanvas& canvas, std::vector<MarkLook>& looks) {
-    if (canvas.rows == 0) return;
-    const float size = word_size(canvas);
-    if (!place_words(canvas, looks, 0)) {
-        place_words(canvas, looks, text_width(" (+00)", size, Weight::SemiBold));
-        add_to_nearest(looks);
+void write_labels(const TimelineCanvas& canvas, std::vector<MarkStyle>& styles) {
+    if (canvas.label_rows == 0) return;
+    const float size = label_size(canvas);
+    if (!place_labels(canvas, styles, 0)) {
+        place_labels(canvas, styles, text_width(" (+00)", size, Weight::SemiBold));
+        add_to_nearest(styles);
     }
-    for (MarkLook& look : looks) {
-        if (!look.box) continue;
-        write(canvas.scene, {look.box->x, look.box->center().y + 0.36F * size}, look.words + and_more(look.more),
-              {size, Weight::SemiBold, Align::Left, look.ink});
+    for (MarkStyle& style : styles) {
+        if (!style.box) continue;
+        write(canvas.scene, {style.box->x, style.box->center().y + 0.36F * size},
+              style.label + count_suffix(style.merged_count), {size, Weight::SemiBold, Align::Left, style.text_color});
     }
 }
 
-void draw_line(const TimelineCanvas& canvas, const MarkLook& look, float x, float top) {
-    Stroke stroke{look.line, canvas.em(0.1F)};
-    if (look.dashed) {
+void draw_line(const TimelineCanvas& canvas, const MarkStyle& style, float x, float top) {
+    Stroke stroke{style.line, canvas.em(0.1F)};
+    if (style.dashed) {
         stroke.dash = canvas.em(0.38F);
         stroke.gap = canvas.em(0.3F);
     }
     canvas.scene.shapes.emplace_back(Line{{x, top}, {x, canvas.lanes.bottom()}, stroke});
 }
 
-void draw_tick(const TimelineCanvas& canvas, const MarkLook& look, float x) {
+void draw_tick(const TimelineCanvas& canvas, const MarkStyle& style, float x) {
     const float half = 0.4F * canvas.pitch();
     for (std::size_t node = 0; node < canvas.timeline.outline->node_count(); ++node) {
-        if (!look.nodes.contains(static_cast<raft::NodeId>(node))) continue;
+        if (!style.nodes.contains(static_cast<raft::NodeId>(node))) continue;
         const float y = canvas.y_of(static_cast<raft::NodeId>(node));
-        canvas.scene.shapes.emplace_back(Line{{x, y - half}, {x, y + half}, {look.line, canvas.em(0.16F)}});
+        canvas.scene.shapes.emplace_back(Line{{x, y - half}, {x, y + half}, {style.line, canvas.em(0.16F)}});
     }
 }
 
-// Draws a short line beside the text of a mark that has no line through the lanes. It starts below any text of other
+// Draws a short line beside the label of a mark that has no line through the lanes. It starts below the labels of other
 // marks.
-void draw_foot(const TimelineCanvas& canvas, const MarkLook& look, float x, float top) {
-    const float to = std::max(canvas.lanes.y + canvas.labels(), top + canvas.em(0.4F));
-    canvas.scene.shapes.emplace_back(Line{{x, top}, {x, to}, {look.line, canvas.em(0.1F)}});
+void draw_stem(const TimelineCanvas& canvas, const MarkStyle& style, float x, float top) {
+    const float to = std::max(canvas.lanes.y + canvas.labels_height(), top + canvas.em(0.4F));
+    canvas.scene.shapes.emplace_back(Line{{x, top}, {x, to}, {style.line, canvas.em(0.1F)}});
 }
 
-// Draws the flag of a bookmark, on the side away from the text.
-void draw_pennant(const TimelineCanvas& canvas, float x, float top) {
+// Draws the flag of a bookmark, on the side away from the label.
+void draw_bookmark_flag(const TimelineCanvas& canvas, float x, float top) {
     const float size = canvas.em(0.62F);
     canvas.scene.shapes.emplace_back(Polygon{
         .points = {{x, top}, {x - size, top + size / 2}, {x, top + size}}, .fill = canvas.theme.accent, .stroke = {}});
 }
 
-void draw_mark(const TimelineCanvas& canvas, const MarkLook& look, const std::vector<Rect>& words) {
-    const float x = canvas.x_of(look.at);
-    // Start at the mark's own text, or without text below the rows of text.
-    const float own = look.box ? look.box->y : canvas.lanes.y + canvas.labels();
-    const float top = std::max(top_of_line(canvas, x, words), own);
-    if (look.box) draw_way_to_words(canvas, x, *look.box, look.line);
-    if (look.through) {
-        draw_line(canvas, look, x, top);
+void draw_mark(const TimelineCanvas& canvas, const MarkStyle& style, const std::vector<Rect>& labels) {
+    const float x = canvas.x_of(style.at);
+    // Start at the mark's own label or, if it has none, below the label rows.
+    const float own_top = style.box ? style.box->y : canvas.lanes.y + canvas.labels_height();
+    const float top = std::max(top_of_line(canvas, x, labels), own_top);
+    if (style.box) draw_label_connector(canvas, x, *style.box, style.line);
+    if (style.spans_all_lanes) {
+        draw_line(canvas, style, x, top);
     } else {
-        draw_tick(canvas, look, x);
-        draw_foot(canvas, look, x, top);
+        draw_tick(canvas, style, x);
+        draw_stem(canvas, style, x, top);
     }
-    if (look.pennant) draw_pennant(canvas, x, top);
+    if (style.is_bookmark) draw_bookmark_flag(canvas, x, top);
     const Point head{x, canvas.lanes.y};
-    const Point foot{x, canvas.lanes.y + canvas.labels()};
-    const float reach = canvas.em(0.35F);
-    canvas.scene.hits.push_back({.target = TimeTarget{look.at}, .a = head, .b = foot, .reach = reach, .rect = {}});
-    TimelineThing thing = look.thing;
-    thing.more = look.more;
-    canvas.answer(thing, look.box ? foot : head, foot, reach);
-    if (look.box) canvas.answer(thing, *look.box);
+    const Point foot{x, canvas.lanes.y + canvas.labels_height()};
+    const float radius = canvas.em(0.35F);
+    canvas.scene.hits.push_back({.target = TimeTarget{style.at}, .a = head, .b = foot, .radius = radius, .rect = {}});
+    TimelineItem item = style.item;
+    item.merged_count = style.merged_count;
+    canvas.add_item(item, style.box ? foot : head, foot, radius);
+    if (style.box) canvas.add_item(item, *style.box);
 }
 
 } // namespace
 
 std::vector<Rect> draw_marks(const TimelineCanvas& canvas) {
-    std::vector<MarkLook> looks = looks_of_marks(canvas);
-    write_words(canvas, looks);
-    std::vector<Rect> words;
-    for (const MarkLook& look : looks) {
-        if (look.box) words.push_back(*look.box);
+    std::vector<MarkStyle> styles = mark_styles(canvas);
+    write_labels(canvas, styles);
+    std::vector<Rect> labels;
+    for (const MarkStyle& style : styles) {
+        if (style.box) labels.push_back(*style.box);
     }
     for (const bool alarms : {false, true}) {
-        for (const MarkLook& look : looks) {
-            if ((look.rank == kAlarmRank) == alarms) draw_mark(canvas, look, words);
+        for (const MarkStyle& style : styles) {
+            if ((style.rank == kAlarmRank) == alarms) draw_mark(canvas, style, labels);
         }
     }
-    return words;
+    return labels;
+}
+
+// Implements draw_commits, see marks.h.
+
+namespace {
+
+// Draws commits: a large mark on the leader's lane, and a smaller one on a follower's lane when it learns of the
+// commit. Marks that would overlap become one, from the first to the last.
+class CommitPainter {
+  public:
+    explicit CommitPainter(const TimelineCanvas& canvas)
+        : canvas_(canvas), half_size_(std::clamp(0.17F * canvas.pitch(), 2.0F, canvas.em(0.42F))) {}
+
+    void add(raft::NodeId node, sim::Time from, sim::Time to, raft::Index entry, bool by_follower) {
+        if (node >= canvas_.timeline.outline->node_count() || to < canvas_.from ||
+            !canvas_.is_visible(std::max(from, canvas_.from)))
+            return;
+        std::optional<Mark>& mark = marks_[node];
+        const float half = half_size_of(by_follower);
+        // Do not join marks before and after the current time: the past must look the same in every branch.
+        const bool continues = mark && mark->by_follower == by_follower &&
+                               (mark->to > canvas_.now) == (from > canvas_.now) &&
+                               canvas_.width_of(from - mark->to) < 1.5F * half;
+        if (!continues) {
+            flush(node);
+            mark = Mark{std::max(from, canvas_.from), from, by_follower, entry};
+        }
+        mark->to = std::min({to, canvas_.to, canvas_.timeline.to});
+    }
+
+    void flush(raft::NodeId node) {
+        if (marks_[node]) draw(node, *marks_[node]);
+        marks_[node].reset();
+    }
+
+  private:
+    struct Mark {
+        sim::Time from = 0;
+        sim::Time to = 0;
+        bool by_follower = false;
+        raft::Index entry = 0;
+    };
+
+    float half_size_of(bool by_follower) const { return by_follower ? 0.72F * half_size_ : half_size_; }
+
+    void draw(raft::NodeId node, const Mark& mark) const {
+        const float half = half_size_of(mark.by_follower);
+        const Point a{canvas_.x_of(mark.from), canvas_.y_of(node)};
+        const Point b{canvas_.x_of(mark.to), a.y};
+        const bool many = b.x - a.x > 0.5F;
+        // Several commits are a thin line inside the lane's band, which remains visible.
+        const float half_height = (many ? 0.3F : 1.15F) * half;
+        std::vector<Point> points{{a.x - half, a.y}, {a.x, a.y - half_height}};
+        if (many) points.push_back({b.x, b.y - half_height});
+        points.push_back({b.x + half, b.y});
+        if (many) points.push_back({b.x, b.y + half_height});
+        points.push_back({a.x, a.y + half_height});
+        canvas_.scene.shapes.emplace_back(Polygon{.points = std::move(points),
+                                                  .fill = faded(canvas_.theme.text, mark.from > canvas_.now ? 0.4F : 1),
+                                                  .stroke = {canvas_.theme.surface, (many ? 0 : 0.34F) * half}});
+        canvas_.scene.hits.push_back(
+            {.target = TimeTarget{mark.from}, .a = a, .b = b, .radius = 1.5F * half, .rect = {}});
+        canvas_.add_item({.kind = TimelineItem::Kind::Commit,
+                          .at = mark.from,
+                          .ended = mark.to,
+                          .target = EntryTarget{node, mark.entry}},
+                         a, b, 1.5F * half);
+    }
+
+    const TimelineCanvas& canvas_;
+    float half_size_;
+    std::array<std::optional<Mark>, raft::kMaxNodes> marks_{};
+};
+
+// Adds the leaders' commits from the outline. These are the only ones available if there are too many messages.
+void add_from_outline(const TimelineCanvas& canvas, CommitPainter& commits) {
+    const auto& all = canvas.timeline.outline->commits();
+    auto burst = std::ranges::lower_bound(all, canvas.from, {}, &history::CommitBurst::to);
+    for (; burst != all.end() && burst->from <= canvas.to; ++burst)
+        commits.add(burst->node, burst->from, burst->to, burst->last, false);
+}
+
+} // namespace
+
+void draw_commits(const TimelineCanvas& canvas) {
+    CommitPainter commits(canvas);
+    for (const CommitMark& mark : canvas.timeline.messages.commits)
+        commits.add(mark.node, mark.at, mark.at, mark.index, mark.by_follower);
+    if (!canvas.timeline.detailed) add_from_outline(canvas, commits);
+    for (std::size_t node = 0; node < canvas.timeline.outline->node_count(); ++node)
+        commits.flush(static_cast<raft::NodeId>(node));
+}
+
+// Implements draw_snapshots, see marks.h.
+
+void draw_snapshots(const TimelineCanvas& canvas) {
+    const float height = std::min(0.8F * canvas.pitch(), canvas.em(0.9F));
+    const float width = 1.25F * height;
+    const sim::Time min_interval = std::max<sim::Time>(canvas.time_of(1.5F * width), 1);
+    for (std::size_t i = 0; i < canvas.timeline.outline->node_count(); ++i) {
+        const auto node = static_cast<raft::NodeId>(i);
+        const auto& times = canvas.timeline.outline->snapshots(node);
+        const auto first_from = [&](sim::Time at) { return std::ranges::lower_bound(times, at); };
+        for (auto time = first_from(canvas.from); time != times.end() && canvas.is_visible(*time);
+             time = first_from(*time + min_interval)) {
+            const Point at{canvas.x_of(*time), canvas.y_of(node)};
+            // Offset the icon, because a commit mark is often at the same time.
+            const float left = std::min(at.x + 0.4F * height, canvas.lanes.right() - width);
+            const Rect box{left, at.y - height / 2, width, height};
+            draw_card_stack(canvas.scene, box, faded(canvas.theme.text, *time > canvas.now ? 0.4F : 1),
+                            canvas.theme.surface);
+            canvas.scene.hits.push_back({.target = TimeTarget{*time}, .a = at, .b = at, .radius = width, .rect = {}});
+        }
+    }
 }
 
 } // namespace render

@@ -15,13 +15,13 @@ struct MessageArrow {
     raft::NodeId to = 0;
     sim::Time sent = 0;
     sim::Time ended = 0; // when it was delivered or lost; while it is in flight: when it is due
-    bool under_way = false;
+    bool in_flight = false;
     bool lost = false;
-    float way = 1; // fraction of its way at its end; less than 1 if it is lost
+    float end_fraction = 1; // fraction of the path that it has covered when it ends; less than 1 if it is lost
     raft::Role sender_role = raft::Role::Follower;
     std::uint8_t body = 0; // index of the alternative in raft::Body
     bool carries_entries = false;
-    bool positive = true; // replies: + or −
+    bool positive = true; // for replies: success or rejection
 };
 
 // A leader commits entries up to `index`, or a follower learns that they are committed.
@@ -29,7 +29,7 @@ struct CommitMark {
     sim::Time at = 0;
     raft::NodeId node = raft::kNobody;
     raft::Index index = 0;
-    bool learns = false;
+    bool by_follower = false;
 };
 
 struct Messages {
@@ -37,7 +37,7 @@ struct Messages {
     std::vector<CommitMark> commits;  // sorted by time
 };
 
-// All messages that were in flight and all commits between two known times, both included.
-Messages messages_between(const sim::History& history, sim::Time from, sim::Time to);
+// All messages in flight and all commits between two simulated times, both inclusive.
+Messages messages_between(const history::History& history, sim::Time from, sim::Time to);
 
 } // namespace render

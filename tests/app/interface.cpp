@@ -16,12 +16,12 @@
 
 namespace app_tests {
 
-std::string text_of(const std::filesystem::path& path) {
+std::string read_text_file(const std::filesystem::path& path) {
     std::ifstream file(path);
     return {std::istreambuf_iterator<char>(file), {}};
 }
 
-void stand(app::Session& session, sim::Time at) {
+void seek_to(app::Session& session, sim::Time at) {
     session.set_playing(false);
     session.apply(app::GoTo{at});
     for (int i = 0; i < 1000 && !session.settled(); ++i)
@@ -39,7 +39,7 @@ const ImGuiWindow* window_of(std::string_view id) {
 }
 
 std::vector<sim::TimedInput> inputs_of(const app::Session& session) {
-    return session.run().line(session.place().branch).to_vector();
+    return session.run().inputs(session.position().branch).to_vector();
 }
 
 namespace {
@@ -56,7 +56,7 @@ std::string lesson_path(const std::string& name) {
     return (app_tests::assets() / "lessons" / (name + ".json")).string();
 }
 
-std::string part_after_id_mark(std::string_view label) {
+std::string id_of_label(std::string_view label) {
     const auto mark = label.find("###");
     return std::string(mark == std::string_view::npos ? label : label.substr(mark + 3));
 }
@@ -64,27 +64,28 @@ std::string part_after_id_mark(std::string_view label) {
 } // namespace
 } // namespace app_tests
 
-// What IMGUI_ENABLE_TEST_ENGINE calls while a frame is built. All four must be defined here.
+// ImGui calls these hooks during a frame if IMGUI_ENABLE_TEST_ENGINE is set. All four must be defined here.
 void ImGuiTestEngineHook_ItemAdd(ImGuiContext* context, ImGuiID id, const ImRect& box, const ImGuiLastItemData* data) {
     if (id == 0) return;
     const ImGuiWindow* window = context->CurrentWindow;
-    ImRect seen = box;
-    seen.ClipWith(window->ClipRect);
-    const bool inside = seen.Min.x < seen.Max.x && seen.Min.y < seen.Max.y;
+    ImRect clipped = box;
+    clipped.ClipWith(window->ClipRect);
+    const bool inside = clipped.Min.x < clipped.Max.x && clipped.Min.y < clipped.Max.y;
     const bool enabled = data == nullptr || (data->ItemFlags & ImGuiItemFlags_Disabled) == 0;
     app_tests::items_of(context).push_back({.id = id,
                                             .seed = window->IDStack.empty() ? 0 : window->IDStack.back(),
                                             .label = {},
-                                            .rect = app_tests::as_rect(inside ? seen : box),
-                                            .whole = app_tests::as_rect(box),
+                                            .rect = app_tests::as_rect(inside ? clipped : box),
+                                            .full_rect = app_tests::as_rect(box),
                                             .enabled = enabled,
-                                            .inside = inside});
+                                            .visible = inside});
 }
 
 void ImGuiTestEngineHook_ItemInfo(ImGuiContext* context, ImGuiID id, const char* label, ImGuiItemStatusFlags) {
     auto& items = app_tests::items_of(context);
-    const auto item = std::find_if(items.rbegin(), items.rend(), [id](const auto& one) { return one.id == id; });
-    if (item != items.rend()) item->label = app_tests::part_after_id_mark(label);
+    const auto item =
+        std::find_if(items.rbegin(), items.rend(), [id](const auto& candidate) { return candidate.id == id; });
+    if (item != items.rend()) item->label = app_tests::id_of_label(label);
 }
 
 void ImGuiTestEngineHook_Log(ImGuiContext*, const char*, ...) {}
@@ -95,12 +96,12 @@ const char* ImGuiTestEngine_FindItemDebugLabel(ImGuiContext*, ImGuiID) {
 
 namespace app_tests {
 
-OwnFolder::OwnFolder() {
+TempFolder::TempFolder() {
     std::string pattern = (std::filesystem::temp_directory_path() / "raftarium-test-XXXXXX").string();
     if (::mkdtemp(pattern.data()) != nullptr) path_ = pattern;
 }
 
-OwnFolder::~OwnFolder() {
+TempFolder::~TempFolder() {
     std::error_code error;
     if (!path_.empty()) std::filesystem::remove_all(path_, error);
 }
@@ -132,8 +133,8 @@ std::string test_name(std::string name) {
 lesson::CompiledLesson shipped_lesson(const std::string& name) {
     auto opened = app::open_file(lesson_path(name));
     auto* lesson = std::get_if<lesson::CompiledLesson>(&opened);
-    if (lesson == nullptr || !lesson->flaws.empty())
-        throw std::runtime_error(name + " is no sound lesson: see what `lesson check` says");
+    if (lesson == nullptr || !lesson->defects.empty())
+        throw std::runtime_error(name + " is not a valid lesson: see what `lesson check` says");
     return std::move(*lesson);
 }
 
@@ -146,9 +147,9 @@ file::Scenario quiet_scenario(int nodes) {
 }
 
 Interface::Interface(Setup setup)
-    : folder_(setup.folder.empty() ? own_folder_.path() : setup.folder),
+    : folder_(setup.folder.empty() ? temp_folder_.path() : setup.folder),
       imgui_(ImGui::CreateContext()),
-      points_with_(setup.points_with) {
+      pointing_device_(setup.pointing_device) {
     ImGui::SetCurrentContext(imgui_);
     imgui_->TestEngine = &items_;
     imgui_->TestEngineHookItems = true;
@@ -176,7 +177,7 @@ Interface::Interface(Setup setup)
                      .at = setup.at});
     if (setup.before_first_frame) setup.before_first_frame();
     move_to({-1000, -1000});
-    frames();
+    run_frames();
 }
 
 Interface::~Interface() {
@@ -202,46 +203,46 @@ void Interface::pretend_to_upload_textures() {
     }
 }
 
-// As the window does: all that was done since the last frame is done before this one would be painted.
-void Interface::frame() {
+// Like the real window, handles all pending input before the frame would be painted.
+void Interface::run_frame() {
     ImGui::SetCurrentContext(imgui_);
     double seconds = 1.0 / 60;
     do {
-        program_->prepare_frame(fonts_, 1, points_with_);
+        program_->prepare_frame(fonts_, 1, pointing_device_);
         items_.clear();
         ImGui::NewFrame();
         program_->frame(std::exchange(seconds, 0));
         ImGui::Render();
         pretend_to_upload_textures();
-    } while (program_->input_waits());
+    } while (program_->has_pending_input());
 }
 
-void Interface::take(const app::Action& action) {
+void Interface::apply(const app::Action& action) {
     program_->apply(action);
-    frames();
+    run_frames();
 }
 
-void Interface::frames(int count) {
+void Interface::run_frames(int count) {
     for (int i = 0; i < count; ++i)
-        frame();
+        run_frame();
 }
 
 void Interface::pause_at(sim::Time at) {
     if (session().playing()) program_->apply(app::PlayOrPause{});
     program_->apply(app::GoTo{at});
-    frames();
+    run_frames();
 }
 
 const Interface::Item* Interface::find(std::string_view id) const {
     const std::string with_mark = "###" + std::string(id);
     const std::string plain(id);
-    const auto is_it = [&](const Item& item) {
+    const auto matches = [&](const Item& item) {
         return item.label == id || item.id == ImHashStr(with_mark.c_str(), 0, item.seed) ||
                item.id == ImHashStr(plain.c_str(), 0, item.seed);
     };
-    const auto inside = std::ranges::find_if(items_, [&](const Item& item) { return item.inside && is_it(item); });
+    const auto inside = std::ranges::find_if(items_, [&](const Item& item) { return item.visible && matches(item); });
     if (inside != items_.end()) return &*inside;
-    const auto any = std::ranges::find_if(items_, is_it);
+    const auto any = std::ranges::find_if(items_, matches);
     return any == items_.end() ? nullptr : &*any;
 }
 
@@ -254,26 +255,26 @@ bool Interface::enabled(std::string_view id) {
     return item != nullptr && item->enabled;
 }
 
-bool Interface::focuses(std::string_view id) {
+bool Interface::has_focus(std::string_view id) {
     const Item* item = find(id);
     return item != nullptr && imgui_->NavId == item->id;
 }
 
-std::optional<render::Rect> Interface::place(std::string_view id) {
+std::optional<render::Rect> Interface::rect_of(std::string_view id) {
     const Item* item = find(id);
     if (item == nullptr) return std::nullopt;
     return item->rect;
 }
 
-std::vector<std::string> Interface::smaller_than(float pixels) const {
+std::vector<std::string> Interface::controls_smaller_than(float pixels) const {
     std::vector<std::string> small;
     for (const Item& item : items_) {
         const bool is_window = item.label.find('/') != std::string::npos;
-        const bool answers = item.enabled && item.inside && !item.label.empty() && !is_window;
-        const float least = std::min(item.whole.width, item.whole.height);
-        if (!answers || least > pixels - 0.5F) continue;
-        small.push_back(item.label + ": " + std::to_string(std::lround(item.whole.width)) + " × " +
-                        std::to_string(std::lround(item.whole.height)));
+        const bool is_control = item.enabled && item.visible && !item.label.empty() && !is_window;
+        const float min_side = std::min(item.full_rect.width, item.full_rect.height);
+        if (!is_control || min_side > pixels - 0.5F) continue;
+        small.push_back(item.label + ": " + std::to_string(std::lround(item.full_rect.width)) + " × " +
+                        std::to_string(std::lround(item.full_rect.height)));
     }
     return small;
 }
@@ -287,11 +288,11 @@ std::vector<ImGuiID> Interface::ids() const {
 }
 
 void Interface::click(std::string_view id) {
-    // A dialog that has just opened is hidden until it knows its size, and nobody clicks on what is hidden.
+    // A dialog that has just opened is hidden until it knows its size, and a user cannot click a hidden dialog.
     const auto is_hidden = [](const ImGuiWindow* window) { return window->Active && window->Hidden; };
     for (int i = 0; i < 5 && std::ranges::any_of(imgui_->Windows, is_hidden); ++i)
-        frames(1);
-    const auto rect = place(id);
+        run_frames(1);
+    const auto rect = rect_of(id);
     ASSERT_TRUE(rect) << "no control with the id " << id;
     click_at(rect->center());
 }
@@ -299,37 +300,37 @@ void Interface::click(std::string_view id) {
 void Interface::move_to(render::Point at) {
     ImGui::SetCurrentContext(imgui_);
     ImGui::GetIO().AddMousePosEvent(at.x, at.y);
-    if (program_) frames(2);
+    if (program_) run_frames(2);
 }
 
 void Interface::click_at(render::Point at, ImGuiMouseButton button, int times) {
     move_to(at);
     for (int i = 0; i < times; ++i) {
         ImGui::GetIO().AddMouseButtonEvent(button, true);
-        frame();
+        run_frame();
         ImGui::GetIO().AddMouseButtonEvent(button, false);
-        frame();
+        run_frame();
     }
-    frames(2);
+    run_frames(2);
 }
 
 void Interface::drag(render::Point from, render::Point to, ImGuiMouseButton button) {
     move_to(from);
     ImGui::GetIO().AddMouseButtonEvent(button, true);
-    frame();
+    run_frame();
     for (int step = 1; step <= 8; ++step) {
-        const float part = static_cast<float>(step) / 8;
-        ImGui::GetIO().AddMousePosEvent(from.x + (to.x - from.x) * part, from.y + (to.y - from.y) * part);
-        frame();
+        const float fraction = static_cast<float>(step) / 8;
+        ImGui::GetIO().AddMousePosEvent(from.x + (to.x - from.x) * fraction, from.y + (to.y - from.y) * fraction);
+        run_frame();
     }
     ImGui::GetIO().AddMouseButtonEvent(button, false);
-    frames(2);
+    run_frames(2);
 }
 
 void Interface::wheel(render::Point at, float steps) {
     move_to(at);
     ImGui::GetIO().AddMouseWheelEvent(0, steps);
-    frames(2);
+    run_frames(2);
 }
 
 render::Point Interface::on_stage(const render::Target& target) {
@@ -340,7 +341,7 @@ render::Point Interface::on_stage(const render::Target& target) {
             area.rect ? area.rect->center() : render::Point{(area.a.x + area.b.x) / 2, (area.a.y + area.b.y) / 2};
         return middle + memory.stage_corner;
     }
-    ADD_FAILURE() << "nothing on the stage stands for the target";
+    ADD_FAILURE() << "the target is not on the stage";
     return {};
 }
 
@@ -354,10 +355,10 @@ void Interface::key(ImGuiKey key, ImGuiKeyChord modifiers) {
     };
     press(true);
     io.AddKeyEvent(key, true);
-    frames(2);
+    run_frames(2);
     io.AddKeyEvent(key, false);
     press(false);
-    frames(2);
+    run_frames(2);
 }
 
 void Interface::queue(ImGuiKey key, ImGuiKeyChord modifiers) {
@@ -375,11 +376,11 @@ void Interface::queue(ImGuiKey key, ImGuiKeyChord modifiers) {
 void Interface::queue(std::string_view text) {
     ImGui::SetCurrentContext(imgui_);
     ImGuiIO& io = ImGui::GetIO();
-    for (const char letter : text) {
-        const bool has_key = letter >= 'a' && letter <= 'z';
-        const auto key = static_cast<ImGuiKey>(has_key ? ImGuiKey_A + (letter - 'a') : ImGuiKey_Slash);
+    for (const char character : text) {
+        const bool has_key = character >= 'a' && character <= 'z';
+        const auto key = static_cast<ImGuiKey>(has_key ? ImGuiKey_A + (character - 'a') : ImGuiKey_Slash);
         io.AddKeyEvent(key, true);
-        io.AddInputCharacter(static_cast<unsigned>(static_cast<unsigned char>(letter)));
+        io.AddInputCharacter(static_cast<unsigned>(static_cast<unsigned char>(character)));
         io.AddKeyEvent(key, false);
     }
 }
@@ -387,11 +388,11 @@ void Interface::queue(std::string_view text) {
 void Interface::type(std::string_view text) {
     ImGui::SetCurrentContext(imgui_);
     ImGui::GetIO().AddInputCharactersUTF8(std::string(text).c_str());
-    frames(2);
+    run_frames(2);
 }
 
 void Interface::press(std::string_view key_name) {
-    constexpr std::string_view kDigits = "1 … 9"; // each of them
+    constexpr std::string_view kDigits = "1 … 9"; // stands for any digit
     if (key_name.ends_with(kDigits)) key_name.remove_suffix(kDigits.size() - 1);
     ImGuiKeyChord modifiers = 0;
     for (const auto& [name, modifier] : {std::pair(std::string_view("Ctrl "), ImGuiMod_Ctrl),
@@ -417,16 +418,16 @@ void Interface::press(std::string_view key_name) {
     int found = named == kNamed.end() ? ImGuiKey_NamedKey_BEGIN : named->second;
     while (named == kNamed.end() && found < ImGuiKey_NamedKey_END && key_name != ImGui::GetKeyName(ImGuiKey(found)))
         ++found;
-    ASSERT_LT(found, ImGuiKey_NamedKey_END) << key_name << " is no key";
+    ASSERT_LT(found, ImGuiKey_NamedKey_END) << key_name << " is not a key";
     key(static_cast<ImGuiKey>(found), modifiers);
 }
 
-void Interface::in_frame(const std::function<void()>& act) {
+void Interface::in_frame(const std::function<void()>& body) {
     ImGui::SetCurrentContext(imgui_);
-    program_->prepare_frame(fonts_, 1, points_with_);
+    program_->prepare_frame(fonts_, 1, pointing_device_);
     items_.clear();
     ImGui::NewFrame();
-    act();
+    body();
     ImGui::Render();
     pretend_to_upload_textures();
 }
@@ -434,7 +435,7 @@ void Interface::in_frame(const std::function<void()>& act) {
 void Interface::resize(ImVec2 size) {
     ImGui::SetCurrentContext(imgui_);
     ImGui::GetIO().DisplaySize = size;
-    frames(4);
+    run_frames(4);
 }
 
 } // namespace app_tests

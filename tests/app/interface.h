@@ -1,5 +1,5 @@
-// The whole interface in this process, without window and graphics: a test presses keys and clicks on things by the
-// name of their id, and then looks at the world.
+// Runs the whole interface in the test's process, without a window or graphics. A test presses keys and clicks controls
+// by id, and then inspects the world.
 #pragma once
 
 #include <imgui.h>
@@ -19,20 +19,20 @@ struct ImGuiWindow;
 
 namespace app_tests {
 
-// A folder that is gone when this is.
-class OwnFolder {
+// A temporary folder that is deleted with the object.
+class TempFolder {
   public:
-    OwnFolder();
-    OwnFolder(const OwnFolder&) = delete;
-    OwnFolder& operator=(const OwnFolder&) = delete;
-    ~OwnFolder();
+    TempFolder();
+    TempFolder(const TempFolder&) = delete;
+    TempFolder& operator=(const TempFolder&) = delete;
+    ~TempFolder();
     const std::filesystem::path& path() const { return path_; }
 
   private:
     std::filesystem::path path_;
 };
 
-// Those that come with the program.
+// Returns the languages that ship with the program.
 const app::Languages& languages();
 
 struct Setup {
@@ -41,36 +41,36 @@ struct Setup {
     ImVec2 size{1600, 1000};
     bool offers_last_run = false;
     std::filesystem::path folder; // for settings and recording; a fresh one if empty
-    std::optional<sim::Time> at;  // where the scenario waits
-    std::string lesson = {};      // the name of one that comes with the program, instead of the scenario
+    std::optional<sim::Time> at;  // the time at which the scenario is paused
+    std::string lesson = {};      // the name of a shipped lesson to open instead of the scenario
     app::OpenDesktopDialog open_desktop_dialog = {};
-    app::PointingDevice points_with = app::PointingDevice::Mouse;
+    app::PointingDevice pointing_device = app::PointingDevice::Mouse;
     std::function<void()> before_first_frame = {};
 };
 
-// One of those that come with the program; it must be sound.
+// Loads a shipped lesson. Throws if it has errors.
 lesson::CompiledLesson shipped_lesson(const std::string& name);
 
-// The names of the files in assets/`folder`: "lessons" or "scenarios". Nothing is read: parametrised tests ask for them
-// whenever their process starts.
+// Returns the names of the files in assets/`folder`, which is "lessons" or "scenarios". It does not read the files,
+// because parameterized tests call it whenever their process starts.
 std::vector<std::string> shipped_names(const std::string& folder);
 
-// Without what a test's name must not have.
+// Replaces the characters that are not allowed in a test name.
 std::string test_name(std::string name);
 
 // Five nodes, a leader from about 0.2 s on, no inputs.
 file::Scenario quiet_scenario(int nodes = 5);
 std::filesystem::path assets();
 
-std::string text_of(const std::filesystem::path& file);
+std::string read_text_file(const std::filesystem::path& file);
 
-// The session stands there, and all that is known has been read.
-void stand(app::Session& session, sim::Time at);
+// Pauses the session at this time and waits until it has settled.
+void seek_to(app::Session& session, sim::Time at);
 
-// The window of a part of the frame, "###timeline"; nullptr where it is not shown.
+// Returns the ImGui window with this id, such as "###timeline", or nullptr if it is not shown.
 const ImGuiWindow* window_of(std::string_view id);
 
-// All inputs of what is shown, from the beginning on.
+// Returns all inputs of the current branch, from the beginning of the run.
 std::vector<sim::TimedInput> inputs_of(const app::Session& session);
 
 class Interface {
@@ -84,72 +84,73 @@ class Interface {
     app::Session& session() { return program_->session(); }
     const sim::World& world() { return session().world(); }
     const app::ViewState& view_state() const { return program_->view_state(); }
-    // As if a panel had asked for it.
-    void take(const app::Action& action);
+    // Applies the action as if a panel had requested it, and draws a few frames.
+    void apply(const app::Action& action);
     const std::filesystem::path& folder() const { return folder_; }
 
     // Draws frames of 1/60 s.
-    void frames(int count = 3);
+    void run_frames(int count = 3);
 
-    // Stops the run and goes to a moment of it.
+    // Pauses the run and goes to this time.
     void pause_at(sim::Time at);
 
-    // By id: "play" for a control whose label ends in ###play. These fail the test where there is no such control.
+    // These find a control by id: "play" for a label that ends in ###play. click() fails the test if there is no such
+    // control.
     void click(std::string_view id);
     bool exists(std::string_view id);
     bool enabled(std::string_view id);
-    bool focuses(std::string_view id); // with the keyboard
-    std::optional<render::Rect> place(std::string_view id);
+    bool has_focus(std::string_view id); // the keyboard focus
+    std::optional<render::Rect> rect_of(std::string_view id);
     // Ids of all controls of the last frame, whether or not they can be clicked.
     std::vector<ImGuiID> ids() const;
 
-    // Of what can be pressed: those that are lower or narrower, with their sizes.
-    std::vector<std::string> smaller_than(float pixels) const;
+    // Returns the labels and sizes of the clickable controls that are shorter or narrower than `pixels`.
+    std::vector<std::string> controls_smaller_than(float pixels) const;
 
-    // By place.
+    // Mouse input at screen positions.
     void move_to(render::Point at);
     void click_at(render::Point at, ImGuiMouseButton button = ImGuiMouseButton_Left, int times = 1);
     void drag(render::Point from, render::Point to, ImGuiMouseButton button = ImGuiMouseButton_Left);
     void wheel(render::Point at, float steps);
 
-    // On the stage: the middle of the first place that stands for the target.
+    // Returns the center of the target's first hit area on the stage, in screen coordinates.
     render::Point on_stage(const render::Target& target);
 
     void key(ImGuiKey key, ImGuiKeyChord modifiers = 0);
     void type(std::string_view text);
-    // By its name in the table of commands: "Ctrl Shift S".
+    // Presses a key by its name in the command table, such as "Ctrl Shift S".
     void press(std::string_view key_name);
-    // As a quick hand does it while a slow frame lasts: down and up again before the next one.
+    // Queues a press and its release without drawing a frame, like fast typing during a slow frame.
     void queue(ImGuiKey key, ImGuiKeyChord modifiers = 0);
     void queue(std::string_view text);
     void resize(ImVec2 size);
 
-    // For what needs letters and a frame, but no program.
+    // For code that needs fonts and an ImGui frame, but not the program.
     const render::PaintFonts& fonts() const { return fonts_; }
-    void in_frame(const std::function<void()>& act);
+    void in_frame(const std::function<void()>& body);
 
-    // What ImGui draws for one control is of no interest; what it registers is.
+    // A control as ImGui registers it.
     struct Item {
         ImGuiID id = 0;
-        ImGuiID seed = 0; // of the id stack where it stands
+        ImGuiID seed = 0; // the top of its id stack
         std::string label;
-        render::Rect rect;  // what is seen of it
-        render::Rect whole; // what there is of it
+        render::Rect rect;      // the visible part
+        render::Rect full_rect; // before clipping
         bool enabled = true;
-        bool inside = true; // not clipped away
+        bool visible = true; // not clipped away
     };
 
   private:
     const Item* find(std::string_view id) const;
-    void frame();
+    void run_frame();
     void pretend_to_upload_textures();
 
-    OwnFolder own_folder_;
+    TempFolder temp_folder_;
     std::filesystem::path folder_;
     ImGuiContext* imgui_;
     render::PaintFonts fonts_;
     std::unique_ptr<app::Program> program_;
-    app::PointingDevice points_with_;
+    app::PointingDevice pointing_device_;
     std::vector<Item> items_;
 };
 

@@ -1,24 +1,24 @@
-// Reads by lease: no stale answer as long as clocks differ by less than a lease allows for; and what the checks say
-// where they differ by more.
+// Lease reads are never stale while the clock drift is within the lease's margin. Beyond it, the checks detect stale
+// reads.
 #include <gtest/gtest.h>
 
 #include "raft/check/trial.h"
-#include "raft/core/observed_step.h"
 #include "raft/sim/lease.h"
-#include "tests/check/hand.h"
+#include "raft/step_check/transitions.h"
+#include "tests/check/manual_cluster.h"
 
 namespace check::testing {
 namespace {
 
 constexpr sim::Time kMs = sim::kMillisecond;
 
-// A leads and is cut off from the others, who elect the next leader as soon as they may. All the time clients write
-// to the newest leader and read from A.
+// The leader A is isolated, and the others elect a new leader as soon as they may. Meanwhile clients keep writing to
+// the newest leader and reading from A.
 Schedule cut_off_leader(int clock_of_leader, int clock_of_others, std::uint64_t seed) {
     Schedule schedule;
     schedule.config.options.nodes = 3;
     schedule.config.options.replicate = raft::Replicate::AtOnce;
-    schedule.config.options.additions = raft::RuleSet{raft::Rule::DisregardCandidates, raft::Rule::ReadByLease};
+    schedule.config.options.extensions = raft::RuleSet{raft::Rule::DisregardCandidates, raft::Rule::ReadByLease};
     schedule.config.seed = seed;
     schedule.config.timing.latency = {kMs, kMs};
     const sim::Time cut = 400 * kMs + static_cast<sim::Time>(2 * seed) * kMs;
@@ -38,9 +38,9 @@ Schedule cut_off_leader(int clock_of_leader, int clock_of_others, std::uint64_t 
 bool reads_are_stale(int clock_of_leader, int clock_of_others) {
     for (std::uint64_t seed = 0; seed < 25; ++seed) {
         const Schedule schedule = cut_off_leader(clock_of_leader, clock_of_others, seed);
-        const auto found = judge(schedule, play(schedule));
+        const auto found = find_failure(schedule, play(schedule));
         if (!found) continue;
-        EXPECT_EQ(found->broken, kNotLinearizable);
+        EXPECT_EQ(found->failure_id, kNotLinearizable);
         return true;
     }
     return false;
@@ -52,7 +52,7 @@ TEST(KnownMistake, lease_leaves_no_margin_for_clocks) {
     EXPECT_FALSE(reads_are_stale(90, 112));
 }
 
-TEST(ReadByLease, clocks_that_differ_by_more_provoke_a_stale_read_and_the_checks_see_it) {
+TEST(ReadByLease, excessive_clock_drift_causes_a_stale_read_that_is_detected) {
     EXPECT_TRUE(reads_are_stale(50, 100));
     EXPECT_TRUE(reads_are_stale(100, 200));
 }

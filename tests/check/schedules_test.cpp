@@ -1,4 +1,4 @@
-// 10,000 random fault schedules: Raft is safe while they storm, and makes progress when they are over.
+// 10,000 random fault schedules: Raft is safe during the faults, and makes progress after them.
 #include "raft/check/schedules.h"
 
 #include <gtest/gtest.h>
@@ -9,10 +9,10 @@
 #include <string>
 #include <tuple>
 
-#include "raft/core/reads.h"
+#include "raft/core/client.h"
 #include "raft/core/state_machine.h"
-#include "tests/check/promises.h"
-#include "tests/check/schedule_run.h"
+#include "tests/check/schedule_helpers.h"
+#include "tests/check/world_invariants.h"
 
 namespace check::testing {
 namespace {
@@ -20,27 +20,27 @@ namespace {
 constexpr std::uint64_t kShards = 20;
 constexpr std::uint64_t kSchedules = 10'000;
 
-// A sanitizer makes every event ten times slower; RAFTARIUM_SCHEDULES says how many it may play there.
+// Sanitizers make every event ten times slower, so RAFTARIUM_SCHEDULES can reduce the number of schedules.
 std::uint64_t schedules_to_play() {
-    const char* wanted = std::getenv("RAFTARIUM_SCHEDULES");
-    return wanted != nullptr ? std::strtoull(wanted, nullptr, 10) : kSchedules;
+    const char* value = std::getenv("RAFTARIUM_SCHEDULES");
+    return value != nullptr ? std::strtoull(value, nullptr, 10) : kSchedules;
 }
 
-// No log holds the same request twice in one term (§8): only a later leader takes a retry again.
+// No log holds the same request twice in one term (§8): only a later leader appends a retry again.
 void expect_no_entry_twice(const sim::World& world) {
     for (const sim::Server& server : world.servers) {
         std::set<std::tuple<raft::Term, raft::ClientId, raft::RequestNumber>> seen;
         for (const raft::Entry& entry : server.node.log.entries()) {
-            if (entry.client == 0) continue; // the leader's own
+            if (entry.client == 0) continue; // a no-op or configuration
             ASSERT_TRUE(seen.emplace(entry.term, entry.client, entry.request).second)
                 << "term " << entry.term << ", client " << entry.client << ", request " << entry.request;
         }
     }
 }
 
-// A request that was answered "done" was applied once, with this result. A GET may need no entry; whether its answer is
-// true the clients' history says.
-void expect_true_answers(const Trial& trial, const raft::Node& leader) {
+// A request that was answered as done was applied once, with this result. A GET may have no entry; the linearizability
+// check covers its result.
+void expect_correct_results(const Trial& trial, const raft::Node& leader) {
     std::map<std::pair<raft::ClientId, raft::RequestNumber>, std::int64_t> results;
     raft::StateMachine machine;
     for (const raft::Entry& entry : leader.log.entries().first(leader.commit_index)) {
@@ -48,8 +48,8 @@ void expect_true_answers(const Trial& trial, const raft::Node& leader) {
         results.try_emplace(std::pair(entry.client, entry.request), result);
     }
     for (const Operation& operation : trial.operations) {
-        const bool reads = operation.command.op == raft::Op::Get && reads_without_entries(leader.options);
-        if (operation.answered == kNotAnswered || reads) continue;
+        const bool is_read = operation.command.op == raft::Op::Get && reads_without_entries(leader.options);
+        if (operation.answered == kNotAnswered || is_read) continue;
         const auto found = results.find({operation.client, operation.request});
         ASSERT_NE(found, results.end()) << "client " << operation.client << ", request " << operation.request;
         ASSERT_EQ(found->second, operation.result)
@@ -57,7 +57,7 @@ void expect_true_answers(const Trial& trial, const raft::Node& leader) {
     }
 }
 
-// Whether a node applied its entries or got a snapshot of them, its state is what they give.
+// A node's state equals the result of applying its log, even if it came from a snapshot.
 void expect_state_of_log(const sim::World& world) {
     for (const sim::Server& server : world.servers) {
         raft::StateMachine machine;
@@ -69,22 +69,22 @@ void expect_state_of_log(const sim::World& world) {
 
 class Schedules : public ::testing::TestWithParam<std::uint64_t> {};
 
-TEST_P(Schedules, all_rules_in_force_are_safe_then_live) {
+TEST_P(Schedules, with_all_rules_are_safe_then_live) {
     for (std::uint64_t seed = GetParam(); seed < schedules_to_play(); seed += kShards) {
         SCOPED_TRACE("schedule " + std::to_string(seed));
         const Schedule schedule = random_schedule(seed);
-        Promises promises(sim::make_world(schedule.config));
+        WorldInvariants invariants(sim::make_world(schedule.config));
         const Trial trial = play(schedule, [&](const sim::World& world, const sim::TraceEvent& event) {
-            if (!HasFatalFailure()) promises.look(world, event);
+            if (!HasFatalFailure()) invariants.observe(world, event);
         });
-        if (judge(schedule, trial)) {
+        if (find_failure(schedule, trial)) {
             FAIL() << describe(*shrink(schedule));
         }
         expect_no_entry_twice(trial.end);
         expect_state_of_log(trial.end);
         const auto leader = sim::current_leader(trial.end);
         ASSERT_TRUE(leader.has_value()) << "there is no leader after the calm";
-        expect_true_answers(trial, trial.end.servers[*leader].node);
+        expect_correct_results(trial, trial.end.servers[*leader].node);
         if (HasFailure()) return;
     }
 }
@@ -93,11 +93,11 @@ INSTANTIATE_TEST_SUITE_P(Shard, Schedules, ::testing::Range<std::uint64_t>(0, kS
 
 TEST(Schedule, same_seed_is_the_same_run) {
     for (std::uint64_t seed = 0; seed < 20; ++seed) {
-        const Schedule one = random_schedule(seed);
-        const Schedule two = random_schedule(seed);
-        EXPECT_EQ(one.config, two.config);
-        EXPECT_EQ(one.inputs, two.inputs);
-        EXPECT_EQ(sim::digest(play(one).end), sim::digest(play(two).end));
+        const Schedule first = random_schedule(seed);
+        const Schedule second = random_schedule(seed);
+        EXPECT_EQ(first.config, second.config);
+        EXPECT_EQ(first.inputs, second.inputs);
+        EXPECT_EQ(sim::digest(play(first).end), sim::digest(play(second).end));
     }
 }
 
@@ -111,26 +111,26 @@ TEST(Schedule, inputs_are_valid_and_in_order) {
     }
 }
 
-TEST(Schedule, storms_bring_every_kind_of_input_size_and_pace) {
+TEST(Schedule, schedules_cover_every_input_kind_cluster_size_and_time_mode) {
     std::set<std::string_view> kinds;
     std::set<int> sizes;
     std::set<raft::Replicate> replicates;
-    std::set<sim::Pace> paces;
+    std::set<sim::TimeMode> time_modes;
     for (std::uint64_t seed = 0; seed < 300; ++seed) {
         const Schedule schedule = random_schedule(seed);
         for (const sim::TimedInput& input : schedule.inputs)
             kinds.insert(sim::name_of(input.input));
         sizes.insert(schedule.config.options.nodes);
         replicates.insert(schedule.config.options.replicate);
-        paces.insert(schedule.config.pace);
+        time_modes.insert(schedule.config.time_mode);
     }
     EXPECT_EQ(kinds.size(), std::variant_size_v<sim::Input>);
     EXPECT_EQ(sizes.size(), static_cast<std::size_t>(raft::kMaxNodes));
     EXPECT_EQ(replicates.size(), 2U);
-    EXPECT_EQ(paces.size(), 2U);
+    EXPECT_EQ(time_modes.size(), 2U);
 }
 
-TEST(Schedule, every_rule_is_seen_holding_and_failing) {
+TEST(Schedule, every_rule_both_holds_and_fails) {
     raft::RuleSet held;
     raft::RuleSet failed;
     for (std::uint64_t seed = 0; seed < 300; ++seed) {

@@ -1,12 +1,12 @@
 // Whatever a file may say stands in a file of some folder, so that no part of the formats is without its pin.
 #include <gtest/gtest.h>
 
-#include "app/actions/side_tabs.h"
-#include "app/files/scenario_file.h"
-#include "app/lesson/window_parts.h"
-#include "raft/core/message_fields.h"
-#include "raft/file/input_json.h"
-#include "raft/file/timing_json.h"
+#include "app/actions/action.h"
+#include "app/files/open_document.h"
+#include "app/lesson/lesson_focus.h"
+#include "raft/core/message.h"
+#include "raft/file/scenario/config_json.h"
+#include "raft/file/scenario/input_json.h"
 #include "raft/sim/input_fields.h"
 #include "raft/why/claim.h"
 #include "tests/compatibility/stored.h"
@@ -30,15 +30,15 @@ class Coverage : public testing::Test {
     }
     void expect_name(std::string_view name) const { expect('"' + std::string(name) + '"'); }
 
-    raft::RuleSet switched_off;
-    raft::RuleSet additions;
+    raft::RuleSet disabled_rules;
+    raft::RuleSet extensions;
 
   private:
     void note(const file::Scenario& scenario) {
         for (const raft::RuleInfo& rule : raft::kSwitchableRules) {
-            if (scenario.config.options.switched_off.contains(rule.rule)) switched_off.insert(rule.rule);
+            if (scenario.config.options.disabled_rules.contains(rule.rule)) disabled_rules.insert(rule.rule);
         }
-        additions.insert_all(scenario.config.options.additions);
+        extensions.insert_all(scenario.config.options.extensions);
     }
 
     std::string texts_;
@@ -58,12 +58,12 @@ TEST_F(Coverage, every_input_is_used_with_all_its_fields) {
 
 TEST_F(Coverage, every_rule_is_switched_off) {
     for (const raft::RuleInfo& rule : raft::kSwitchableRules)
-        EXPECT_TRUE(switched_off.contains(rule.rule)) << rule.id;
+        EXPECT_TRUE(disabled_rules.contains(rule.rule)) << rule.id;
 }
 
 TEST_F(Coverage, every_addition_is_used) {
-    for (const raft::RuleInfo& rule : raft::kAdditions)
-        EXPECT_TRUE(additions.contains(rule.rule)) << rule.id;
+    for (const raft::RuleInfo& rule : raft::kExtensions)
+        EXPECT_TRUE(extensions.contains(rule.rule)) << rule.id;
 }
 
 TEST_F(Coverage, every_name_that_files_know_is_used) {

@@ -3,12 +3,11 @@
 
 #include <nlohmann/json.hpp>
 
-#include "app/files/autosave_file.h"
-#include "app/files/earlier_runs.h"
-#include "app/files/recent_files.h"
-#include "app/files/scenario_file.h"
+#include "app/files/autosave.h"
+#include "app/files/open_document.h"
 #include "app/files/settings.h"
-#include "app/lesson/lesson_progress.h"
+#include "app/files/user_files.h"
+#include "app/lesson/lesson_library.h"
 #include "tests/compatibility/stored.h"
 
 namespace {
@@ -80,13 +79,13 @@ TEST(Stored, futures_and_moments_still_have_their_names) {
     EXPECT_EQ(scenario.branches.at(0).name, "B stops instead");
     EXPECT_EQ(scenario.bookmarks.at(1).name, "B is back soon");
     EXPECT_EQ(scenario.bookmarks.at(1).at, 250 * sim::kMillisecond);
-    EXPECT_EQ(scenario.shown, 2U);
+    EXPECT_EQ(scenario.current_branch, 2U);
 }
 
 // The program was killed while it added an input to last.json.
 TEST(Stored, a_recording_that_was_broken_off_has_all_inputs_before) {
     const auto whole = app::load_scenario(kept("last.json").string());
-    const auto broken_off = app::AutosaveFile(kept("last.broken")).last();
+    const auto broken_off = app::AutosaveFile(kept("last.broken")).load_last();
     ASSERT_TRUE(broken_off);
     EXPECT_EQ(broken_off->inputs, std::get<file::Scenario>(whole).inputs);
 }

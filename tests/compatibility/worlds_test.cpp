@@ -7,9 +7,9 @@
 #include <fstream>
 
 #include "app/files/open_document.h"
-#include "app/files/open_share_link.h"
-#include "raft/file/fingerprint.h"
-#include "raft/file/milliseconds.h"
+#include "app/files/share_link.h"
+#include "raft/file/scenario/fingerprint.h"
+#include "raft/file/text/numbers.h"
 #include "raft/sim/cursor.h"
 #include "tests/compatibility/stored.h"
 #include "tests/golden.h"
@@ -21,7 +21,7 @@ namespace fs = std::filesystem;
 // " 250:9c1d…": a moment in milliseconds, and the world at that moment.
 std::string world_at(const sim::Config& config, const std::vector<sim::TimedInput>& inputs, sim::Time at) {
     sim::Cursor cursor(config);
-    cursor.play(sim::Line(inputs), at);
+    cursor.play(sim::InputSequence(inputs), at);
     return fmt::format(" {}:{:016x}", file::write_milliseconds(at), file::fingerprint(cursor.world()));
 }
 
@@ -30,10 +30,10 @@ std::string worlds_of(const std::string& name, file::Scenario scenario) {
     constexpr int kMoments = 8; // a calm one says little of what came before
     const sim::Time end = scenario.until.value_or(sim::kSecond);
     std::string text;
-    for (scenario.shown = 0; scenario.shown <= scenario.branches.size(); ++scenario.shown) {
-        text += fmt::format("{} {}", name, scenario.shown);
+    for (scenario.current_branch = 0; scenario.current_branch <= scenario.branches.size(); ++scenario.current_branch) {
+        text += fmt::format("{} {}", name, scenario.current_branch);
         for (int part = 1; part <= kMoments; ++part)
-            text += world_at(scenario.config, file::shown_inputs(scenario), end * part / kMoments);
+            text += world_at(scenario.config, file::current_inputs(scenario), end * part / kMoments);
         text += '\n';
     }
     return text;
@@ -42,10 +42,10 @@ std::string worlds_of(const std::string& name, file::Scenario scenario) {
 // A line for each beat: the world at its end, where all that it expects is true.
 std::string worlds_of(const std::string& name, const lesson::CompiledLesson& lesson) {
     std::string text;
-    for (std::size_t i = 0; i < lesson.beats.size(); ++i) {
-        const lesson::CompiledEpisode& episode = lesson.episodes[lesson.beats[i].episode];
-        text += fmt::format("{} {}{}\n", name, lesson.beat(i).id,
-                            world_at(episode.config, episode.inputs, lesson.beats[i].end));
+    for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
+        const lesson::CompiledEpisode& episode = lesson.episodes[lesson.steps[i].episode];
+        text += fmt::format("{} {}{}\n", name, lesson.step(i).id,
+                            world_at(episode.config, episode.inputs, lesson.steps[i].end));
     }
     return text;
 }
@@ -68,7 +68,7 @@ std::string worlds_of_links(const std::string& name, const std::string& links) {
         text += fmt::format("{} {}", name, opened != nullptr ? app::link_parameters(opened->link) : "is refused");
         const auto* run =
             opened != nullptr && opened->path.empty() ? std::get_if<file::Scenario>(&opened->opened) : nullptr;
-        if (run != nullptr) text += world_at(run->config, file::shown_inputs(*run), opened->link.at.value_or(0));
+        if (run != nullptr) text += world_at(run->config, file::current_inputs(*run), opened->link.at.value_or(0));
         text += '\n';
     }
     return text;

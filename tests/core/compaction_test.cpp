@@ -1,11 +1,11 @@
-// Log compaction: snapshots take the place of the beginning of a log (§7).
+// Log compaction: a snapshot replaces a prefix of the log (§7).
 #include "tests/core/cluster.h"
 #include "tests/core/node_setup.h"
 
 namespace raft::testing {
 namespace {
 
-// Entries that clients asked for, so that the state has sessions.
+// Returns a log of client requests, so that the state machine has sessions.
 Log log_of_client(Term term, Index count) {
     Log log;
     for (Index index = 1; index <= count; ++index)
@@ -13,7 +13,7 @@ Log log_of_client(Term term, Index count) {
     return log;
 }
 
-// What the state machine is after the first `last` entries of that log.
+// Returns a snapshot of the first `last` entries of the log.
 Snapshot snapshot_of(const Log& log, Index last) {
     StateMachine machine;
     for (const Entry& entry : log.entries().first(last))
@@ -21,7 +21,7 @@ Snapshot snapshot_of(const Log& log, Index last) {
     return {log, last, machine};
 }
 
-// A leader of term 2 whose log of six entries begins behind entry 4.
+// Returns a leader of term 2 with six entries, of which a snapshot covers the first four.
 Node compacted_leader() {
     Node node = leader(2, {1, 1, 1, 2, 2, 2});
     node.commit_index = node.last_applied = 4;
@@ -30,11 +30,11 @@ Node compacted_leader() {
     return node;
 }
 
-TEST(Compaction, a_snapshot_covers_what_is_applied_and_is_on_disk) {
+TEST(Compaction, snapshot_covers_applied_entries_and_is_persisted) {
     Node node = leader(2, {1, 1, 1, 2, 2});
     node.commit_index = node.last_applied = 3;
     node.machine.value = 3;
-    const Effects out = checked_step(node, SnapshotAsked{});
+    const Effects out = checked_step(node, SnapshotRequested{});
     EXPECT_TRUE(out.persist);
     EXPECT_EQ(node.snapshot.last_index(), 3U);
     EXPECT_EQ(node.snapshot.last_term(), 1U);
@@ -42,14 +42,14 @@ TEST(Compaction, a_snapshot_covers_what_is_applied_and_is_on_disk) {
     EXPECT_EQ(event_of(out, NodeEventKind::TakesSnapshot).index, 3U);
 }
 
-TEST(Compaction, without_anything_new_no_snapshot_is_taken) {
+TEST(Compaction, no_snapshot_is_taken_without_newly_applied_entries) {
     Node node = compacted_leader();
-    const Effects out = checked_step(node, SnapshotAsked{});
+    const Effects out = checked_step(node, SnapshotRequested{});
     EXPECT_FALSE(out.persist);
     EXPECT_TRUE(out.events.empty());
 }
 
-TEST(Compaction, a_node_takes_a_snapshot_each_time_its_log_has_grown_by_so_many_entries) {
+TEST(Compaction, snapshot_is_taken_at_the_configured_interval) {
     Cluster cluster(1, Replicate::AtOnce, {}, {}, 3);
     cluster.elect(A);
     for (RequestNumber number = 1; number <= 7; ++number)
@@ -57,7 +57,7 @@ TEST(Compaction, a_node_takes_a_snapshot_each_time_its_log_has_grown_by_so_many_
     EXPECT_EQ(cluster.node(A).snapshot.last_index(), 6U);
 }
 
-TEST(Compaction, a_process_starts_with_its_snapshot) {
+TEST(Compaction, restarted_node_loads_its_snapshot) {
     Cluster cluster(1, Replicate::AtOnce);
     cluster.elect(A);
     cluster.request(A, kClient, 1, {Op::Set, 5});
@@ -87,7 +87,7 @@ TEST(Compaction, an_acknowledged_snapshot_counts_as_stored_and_the_rest_of_the_l
     EXPECT_EQ(only<AppendEntries>(out).entries.size(), 2U);
 }
 
-TEST(Compaction, a_snapshot_takes_the_place_of_a_log_that_lacks_its_last_entry) {
+TEST(Compaction, snapshot_replaces_a_log_that_lacks_its_last_entry) {
     const Snapshot snapshot = snapshot_of(log_of_client(1, 4), 4);
     for (const std::vector<Term>& log : {std::vector<Term>{}, {1, 1}, {1, 1, 2, 2, 2, 2}}) {
         Node node = follower(3, log);
@@ -109,7 +109,7 @@ TEST(Compaction, a_log_that_has_the_last_covered_entry_is_kept_with_what_follows
     EXPECT_EQ(only<InstallSnapshotReply>(out).match_index, 4U);
 }
 
-TEST(Compaction, a_late_snapshot_sets_nothing_back) {
+TEST(Compaction, outdated_snapshot_changes_nothing) {
     const Log log = log_of_client(1, 6);
     Node node = start_from({.current_term = 1, .log = log, .snapshot = snapshot_of(log, 6)}, A, options_for(5));
     receive(node, B, 1, InstallSnapshot{snapshot_of(log, 4)});
@@ -135,19 +135,19 @@ TEST(Compaction, entries_that_the_snapshot_covers_already_are_not_appended_again
     EXPECT_EQ(only<AppendEntriesReply>(out).match_index, 7U);
 }
 
-// It was the leader, took a request and was cut off; another leader committed the entry, and compacted it away.
-TEST(Compaction, a_client_hears_that_its_request_took_effect_if_the_snapshot_says_so) {
+// The node accepted a request as leader and was then partitioned. Another leader committed the entry and compacted it.
+TEST(Compaction, pending_request_is_answered_from_an_installed_snapshot) {
     const Log log = log_of_client(1, 4);
     Node node = follower(2, {1});
     node.log.append({1, {Op::Add, 1}, kClient, 4});
-    node.owed.push_back({2, kClient, 4});
+    node.pending_requests.push_back({2, kClient, 4});
     const ClientReply reply =
         sent_to<ClientReply>(receive(node, B, 2, InstallSnapshot{snapshot_of(log, 4)}), kClientSide);
     EXPECT_EQ(reply.outcome, Outcome::Done);
     EXPECT_EQ(reply.result, 4);
 }
 
-TEST(Compaction, a_follower_that_was_away_catches_up_by_a_snapshot) {
+TEST(Compaction, lagging_follower_catches_up_from_a_snapshot) {
     Cluster cluster(3, Replicate::AtOnce);
     cluster.elect(A);
     const auto to_c = [](const Message& message) { return message.to == C; };
@@ -156,7 +156,7 @@ TEST(Compaction, a_follower_that_was_away_catches_up_by_a_snapshot) {
         cluster.deliver_all(to_c);
     }
     cluster.take_snapshot(A);
-    cluster.beat(A);
+    cluster.heartbeat(A);
     EXPECT_EQ(cluster.node(C).machine, cluster.node(A).machine);
     EXPECT_EQ(cluster.node(C).snapshot, cluster.node(A).snapshot);
 }

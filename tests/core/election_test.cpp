@@ -5,10 +5,10 @@
 namespace raft::testing {
 namespace {
 
-TEST(StartElectionOnTimeout, follower_stands_in_the_next_term_and_votes_for_itself) {
+TEST(StartElectionOnTimeout, follower_becomes_candidate_in_the_next_term_and_votes_for_itself) {
     Node node = follower(3, {1, 3});
     const Effects out = fire_timer(node);
-    EXPECT_TRUE(seen_to_hold(out, Rule::StartElectionOnTimeout));
+    EXPECT_TRUE(rule_held(out, Rule::StartElectionOnTimeout));
     EXPECT_EQ(node.role, Role::Candidate);
     EXPECT_EQ(node.current_term, 4U);
     EXPECT_EQ(node.voted_for, A);
@@ -18,7 +18,7 @@ TEST(StartElectionOnTimeout, follower_stands_in_the_next_term_and_votes_for_itse
     EXPECT_EQ(out.timer, Timer::Election);
 }
 
-TEST(StartElectionOnTimeout, candidate_asks_every_other_node_and_says_where_its_log_ends) {
+TEST(StartElectionOnTimeout, candidate_sends_its_last_index_and_term_to_all_other_nodes) {
     Node node = follower(3, {1, 3});
     const Effects out = fire_timer(node);
     ASSERT_EQ(out.messages.size(), 4U);
@@ -29,12 +29,12 @@ TEST(StartElectionOnTimeout, candidate_asks_every_other_node_and_says_where_its_
         EXPECT_EQ(message.term, 4U);
 }
 
-TEST(StartElectionOnTimeout, candidate_whose_election_came_to_nothing_stands_again_in_the_next_term) {
+TEST(StartElectionOnTimeout, candidate_retries_in_the_next_term_after_a_failed_election) {
     Node node = candidate(4);
     node.votes_granted.insert(B);
     node.votes_refused.insert(C);
     const Effects out = fire_timer(node);
-    EXPECT_TRUE(seen_to_hold(out, Rule::StartElectionOnTimeout));
+    EXPECT_TRUE(rule_held(out, Rule::StartElectionOnTimeout));
     EXPECT_EQ(node.current_term, 5U);
     EXPECT_EQ(node.votes_granted.size(), 1) << "old votes do not count for a new term";
     EXPECT_EQ(node.votes_refused.size(), 0);
@@ -43,7 +43,7 @@ TEST(StartElectionOnTimeout, candidate_whose_election_came_to_nothing_stands_aga
 TEST(StartElectionOnTimeout, leader_sends_its_heartbeat_instead) {
     Node node = leader(3);
     const Effects out = fire_timer(node);
-    EXPECT_TRUE(seen_to_fail(out, Rule::StartElectionOnTimeout));
+    EXPECT_TRUE(rule_failed(out, Rule::StartElectionOnTimeout));
     EXPECT_EQ(node.role, Role::Leader);
     EXPECT_EQ(node.current_term, 3U);
     EXPECT_FALSE(out.persist);
@@ -56,7 +56,7 @@ TEST(StartElectionOnTimeout, candidate_knows_no_leader) {
     EXPECT_EQ(node.leader, kNobody);
 }
 
-TEST(StartElectionOnTimeout, switched_off_waits_for_the_next_timeout) {
+TEST(StartElectionOnTimeout, when_disabled_waits_for_the_next_timeout) {
     Node node = without(Rule::StartElectionOnTimeout, follower(3));
     const Node before = node;
     const Effects out = fire_timer(node);
@@ -65,10 +65,10 @@ TEST(StartElectionOnTimeout, switched_off_waits_for_the_next_timeout) {
     EXPECT_TRUE(out.messages.empty());
 }
 
-TEST(HeartbeatWhenDue, leader_speaks_to_every_follower) {
+TEST(HeartbeatWhenDue, leader_sends_to_every_follower) {
     Node node = leader(3, {1, 3});
     const Effects out = fire_timer(node);
-    EXPECT_TRUE(seen_to_hold(out, Rule::HeartbeatWhenDue));
+    EXPECT_TRUE(rule_held(out, Rule::HeartbeatWhenDue));
     EXPECT_EQ(out.timer, Timer::Heartbeat);
     ASSERT_EQ(out.messages.size(), 4U);
     const auto heartbeat = sent_to<AppendEntries>(out, E);
@@ -80,20 +80,20 @@ TEST(HeartbeatWhenDue, leader_speaks_to_every_follower) {
 TEST(HeartbeatWhenDue, follower_has_no_heartbeat) {
     Node node = without(Rule::StartElectionOnTimeout, follower(3));
     const Effects out = fire_timer(node);
-    EXPECT_TRUE(seen_to_fail(out, Rule::HeartbeatWhenDue));
+    EXPECT_TRUE(rule_failed(out, Rule::HeartbeatWhenDue));
     EXPECT_TRUE(out.messages.empty());
 }
 
-TEST(HeartbeatWhenDue, switched_off_stays_silent) {
+TEST(HeartbeatWhenDue, when_disabled_stays_silent) {
     Node node = without(Rule::HeartbeatWhenDue, leader(3));
     EXPECT_TRUE(fire_timer(node).messages.empty());
 }
 
-TEST(StepDownOnHigherTerm, leader_becomes_follower_and_forgets_what_only_leaders_know) {
+TEST(StepDownOnHigherTerm, leader_becomes_follower_and_clears_leader_state) {
     Node node = leader(3, {1, 3});
     node.match_index[B] = 2;
     const Effects out = receive(node, B, 5, RequestVoteReply{false});
-    EXPECT_TRUE(seen_to_hold(out, Rule::StepDownOnHigherTerm));
+    EXPECT_TRUE(rule_held(out, Rule::StepDownOnHigherTerm));
     EXPECT_EQ(node.role, Role::Follower);
     EXPECT_EQ(node.current_term, 5U);
     EXPECT_EQ(node.voted_for, kNobody);
@@ -105,7 +105,7 @@ TEST(StepDownOnHigherTerm, leader_becomes_follower_and_forgets_what_only_leaders
     EXPECT_EQ(out.timer, Timer::Election);
 }
 
-TEST(StepDownOnHigherTerm, candidate_becomes_follower_and_its_timeout_runs_on) {
+TEST(StepDownOnHigherTerm, candidate_becomes_follower_and_keeps_its_timer) {
     Node node = candidate(3);
     const Effects out = receive(node, B, 5, AppendEntriesReply{});
     EXPECT_EQ(node.role, Role::Follower);
@@ -113,7 +113,7 @@ TEST(StepDownOnHigherTerm, candidate_becomes_follower_and_its_timeout_runs_on) {
     EXPECT_FALSE(out.arm_timer);
 }
 
-TEST(StepDownOnHigherTerm, follower_adopts_the_term_and_may_vote_anew) {
+TEST(StepDownOnHigherTerm, follower_adopts_the_term_and_may_vote_again) {
     Node node = follower(3);
     node.voted_for = C;
     receive(node, B, 5, AppendEntriesReply{});
@@ -131,14 +131,14 @@ TEST(StepDownOnHigherTerm, every_kind_of_message_carries_its_term) {
     }
 }
 
-TEST(StepDownOnHigherTerm, reply_that_brings_it_is_no_stale_reply) {
+TEST(StepDownOnHigherTerm, reply_with_higher_term_is_not_reported_as_stale) {
     for (Node node : {follower(3), candidate(3), leader(3)}) {
         for (const Body& body : {Body{RequestVoteReply{false}}, Body{AppendEntriesReply{}}}) {
-            Node hears = node;
-            const Effects out = receive(hears, B, 4, body);
-            EXPECT_TRUE(told(out, NodeEventKind::AdoptsTerm));
-            EXPECT_FALSE(told(out, NodeEventKind::IgnoresStaleReply));
-            EXPECT_FALSE(told(out, NodeEventKind::IgnoresLateVote));
+            Node receiver = node;
+            const Effects out = receive(receiver, B, 4, body);
+            EXPECT_TRUE(has_event(out, NodeEventKind::AdoptsTerm));
+            EXPECT_FALSE(has_event(out, NodeEventKind::IgnoresStaleReply));
+            EXPECT_FALSE(has_event(out, NodeEventKind::IgnoresLateVote));
         }
     }
 }
@@ -148,13 +148,13 @@ TEST(StepDownOnHigherTerm, own_or_lower_term_changes_nothing) {
         Node node = leader(3);
         const Node before = node;
         const Effects out = receive(node, B, term, RequestVoteReply{false});
-        EXPECT_TRUE(seen_to_fail(out, Rule::StepDownOnHigherTerm));
+        EXPECT_TRUE(rule_failed(out, Rule::StepDownOnHigherTerm));
         EXPECT_EQ(node, before);
         EXPECT_FALSE(out.persist);
     }
 }
 
-TEST(StepDownOnHigherTerm, switched_off_keeps_the_old_term) {
+TEST(StepDownOnHigherTerm, when_disabled_keeps_the_old_term) {
     Node node = without(Rule::StepDownOnHigherTerm, leader(3));
     receive(node, B, 5, RequestVoteReply{false});
     EXPECT_EQ(node.role, Role::Leader);
@@ -164,7 +164,7 @@ TEST(StepDownOnHigherTerm, switched_off_keeps_the_old_term) {
 TEST(CountOnlyCurrentVotes, candidate_counts_votes_of_its_term) {
     Node node = candidate(3);
     const Effects out = receive(node, B, 3, RequestVoteReply{true});
-    EXPECT_TRUE(seen_to_hold(out, Rule::CountOnlyCurrentVotes));
+    EXPECT_TRUE(rule_held(out, Rule::CountOnlyCurrentVotes));
     EXPECT_TRUE(node.votes_granted.contains(B));
     receive(node, C, 3, RequestVoteReply{false});
     EXPECT_FALSE(node.votes_granted.contains(C));
@@ -174,15 +174,15 @@ TEST(CountOnlyCurrentVotes, candidate_counts_votes_of_its_term) {
 TEST(CountOnlyCurrentVotes, vote_of_an_earlier_term_does_not_count) {
     Node node = candidate(3);
     const Effects out = receive(node, B, 2, RequestVoteReply{true});
-    EXPECT_TRUE(seen_to_fail(out, Rule::CountOnlyCurrentVotes));
+    EXPECT_TRUE(rule_failed(out, Rule::CountOnlyCurrentVotes));
     EXPECT_FALSE(node.votes_granted.contains(B));
-    EXPECT_TRUE(told(out, NodeEventKind::IgnoresStaleReply));
+    EXPECT_TRUE(has_event(out, NodeEventKind::IgnoresStaleReply));
 }
 
-TEST(CountOnlyCurrentVotes, no_longer_candidate_does_not_count) {
+TEST(CountOnlyCurrentVotes, only_candidates_count_votes) {
     for (Node node : {follower(3), leader(3)}) {
         const Node before = node;
-        EXPECT_TRUE(seen_to_fail(receive(node, B, 3, RequestVoteReply{true}), Rule::CountOnlyCurrentVotes));
+        EXPECT_TRUE(rule_failed(receive(node, B, 3, RequestVoteReply{true}), Rule::CountOnlyCurrentVotes));
         EXPECT_EQ(node, before);
     }
 }
@@ -190,12 +190,12 @@ TEST(CountOnlyCurrentVotes, no_longer_candidate_does_not_count) {
 TEST(CountOnlyCurrentVotes, vote_after_the_majority_is_late_and_not_stale) {
     for (Node node : {follower(3), leader(3)}) {
         const Effects out = receive(node, B, 3, RequestVoteReply{true});
-        EXPECT_TRUE(told(out, NodeEventKind::IgnoresLateVote));
-        EXPECT_FALSE(told(out, NodeEventKind::IgnoresStaleReply));
+        EXPECT_TRUE(has_event(out, NodeEventKind::IgnoresLateVote));
+        EXPECT_FALSE(has_event(out, NodeEventKind::IgnoresStaleReply));
     }
 }
 
-TEST(CountOnlyCurrentVotes, refusal_tells_why_the_voter_refused) {
+TEST(CountOnlyCurrentVotes, refusal_carries_its_reason) {
     Node voter = follower(3, {1, 2}, 5, B);
     Node node = candidate(3, {1});
     const Effects voted = receive(voter, A, 3, RequestVote{.last_log_index = 1, .last_log_term = 1});
@@ -211,44 +211,44 @@ TEST(CountOnlyCurrentVotes, refusal_tells_why_the_voter_refused) {
         Rule::VoteOnlyInCurrentTerm);
 }
 
-TEST(CountOnlyCurrentVotes, refusal_of_an_earlier_request_says_nothing_of_this_election) {
+TEST(CountOnlyCurrentVotes, refusal_of_earlier_request_does_not_affect_this_election) {
     Node voter = follower(4, {}, 5, B);
     Node node = candidate(4);
-    const Effects asked_in_term_3 = receive(voter, A, 3, RequestVote{});
-    const Effects out = receive(node, B, 4, only<RequestVoteReply>(asked_in_term_3));
-    EXPECT_TRUE(seen_to_fail(out, Rule::CountOnlyCurrentVotes));
-    EXPECT_TRUE(told(out, NodeEventKind::IgnoresStaleReply));
+    const Effects reply_to_term_3 = receive(voter, A, 3, RequestVote{});
+    const Effects out = receive(node, B, 4, only<RequestVoteReply>(reply_to_term_3));
+    EXPECT_TRUE(rule_failed(out, Rule::CountOnlyCurrentVotes));
+    EXPECT_TRUE(has_event(out, NodeEventKind::IgnoresStaleReply));
     EXPECT_FALSE(node.votes_refused.contains(B));
     receive(node, B, 4, RequestVoteReply{true});
     EXPECT_TRUE(node.votes_granted.contains(B));
 }
 
-TEST(CountOnlyCurrentVotes, doubled_vote_counts_once) {
+TEST(CountOnlyCurrentVotes, duplicated_vote_counts_once) {
     Node node = candidate(3);
     receive(node, B, 3, RequestVoteReply{true});
-    const Effects again = receive(node, B, 3, RequestVoteReply{true});
+    const Effects duplicate = receive(node, B, 3, RequestVoteReply{true});
     EXPECT_EQ(node.votes_granted.size(), 2);
     EXPECT_EQ(node.role, Role::Candidate);
-    EXPECT_TRUE(again.events.empty()) << "it is no further vote, and no event";
+    EXPECT_TRUE(duplicate.events.empty()) << "a duplicate emits no event";
     receive(node, C, 3, RequestVoteReply{false});
     EXPECT_TRUE(receive(node, C, 3, RequestVoteReply{false}).events.empty());
 }
 
-TEST(CountOnlyCurrentVotes, switched_off_old_votes_elect) {
+TEST(CountOnlyCurrentVotes, when_disabled_stale_votes_elect_a_leader) {
     Node node = without(Rule::CountOnlyCurrentVotes, candidate(3));
     receive(node, B, 2, RequestVoteReply{true});
     receive(node, C, 1, RequestVoteReply{true});
     EXPECT_EQ(node.role, Role::Leader);
 }
 
-TEST(LeadWithMajority, one_vote_short_goes_on_waiting) {
+TEST(LeadWithMajority, candidate_one_vote_short_keeps_waiting) {
     Node node = candidate(3);
     const Effects out = receive(node, B, 3, RequestVoteReply{true});
-    EXPECT_TRUE(seen_to_fail(out, Rule::LeadWithMajority));
+    EXPECT_TRUE(rule_failed(out, Rule::LeadWithMajority));
     EXPECT_EQ(node.role, Role::Candidate);
 }
 
-TEST(LeadWithMajority, exact_majority_leads) {
+TEST(LeadWithMajority, exact_majority_wins) {
     for (int nodes = 2; nodes <= kMaxNodes; ++nodes) {
         Node node = candidate(3, {}, nodes);
         for (NodeId peer = 1; peer < majority_of(nodes); ++peer) {
@@ -259,10 +259,10 @@ TEST(LeadWithMajority, exact_majority_leads) {
     }
 }
 
-TEST(LeadWithMajority, new_leader_knows_nothing_of_its_followers_and_speaks_at_once) {
+TEST(LeadWithMajority, new_leader_resets_progress_and_sends_heartbeats_immediately) {
     Node node = candidate(3, {1, 2}, 3);
     const Effects out = receive(node, B, 3, RequestVoteReply{true});
-    EXPECT_TRUE(seen_to_hold(out, Rule::LeadWithMajority));
+    EXPECT_TRUE(rule_held(out, Rule::LeadWithMajority));
     EXPECT_EQ(node.leader, A);
     EXPECT_EQ(node.next_index[B], 3U) << "last log index + 1";
     EXPECT_EQ(node.match_index[B], 0U);
@@ -283,13 +283,13 @@ TEST(LeadWithMajority, refusals_elect_no_leader) {
     EXPECT_EQ(node.role, Role::Candidate);
 }
 
-TEST(LeadWithMajority, switched_off_own_vote_is_enough) {
+TEST(LeadWithMajority, when_disabled_own_vote_is_enough) {
     Node node = without(Rule::LeadWithMajority, follower(3));
     fire_timer(node);
     EXPECT_EQ(node.role, Role::Leader);
 }
 
-TEST(LeadWithMajority, sole_node_leads_at_its_first_timeout) {
+TEST(LeadWithMajority, single_node_becomes_leader_at_its_first_timeout) {
     Node node = follower(0, {}, 1);
     const Effects out = fire_timer(node);
     EXPECT_EQ(node.role, Role::Leader);
@@ -302,7 +302,7 @@ TEST(LeadWithMajority, sole_node_leads_at_its_first_timeout) {
 TEST(FollowLeaderOfThisTerm, candidate_yields_to_the_elected_leader) {
     Node node = candidate(3);
     const Effects out = receive(node, B, 3, AppendEntries{});
-    EXPECT_TRUE(seen_to_hold(out, Rule::FollowLeaderOfThisTerm));
+    EXPECT_TRUE(rule_held(out, Rule::FollowLeaderOfThisTerm));
     EXPECT_EQ(node.role, Role::Follower);
     EXPECT_EQ(node.leader, B);
     EXPECT_EQ(node.voted_for, A) << "the vote of this term stays cast";
@@ -310,23 +310,23 @@ TEST(FollowLeaderOfThisTerm, candidate_yields_to_the_elected_leader) {
     EXPECT_TRUE(only<AppendEntriesReply>(out).success);
 }
 
-TEST(FollowLeaderOfThisTerm, follower_only_notes_who_leads) {
+TEST(FollowLeaderOfThisTerm, follower_records_the_leader) {
     Node node = follower(3);
     const Effects out = receive(node, B, 3, AppendEntries{});
-    EXPECT_TRUE(seen_to_fail(out, Rule::FollowLeaderOfThisTerm));
+    EXPECT_TRUE(rule_failed(out, Rule::FollowLeaderOfThisTerm));
     EXPECT_EQ(node.leader, B);
     EXPECT_TRUE(out.arm_timer) << "a heartbeat postpones the election timeout";
     EXPECT_EQ(out.timer, Timer::Election);
 }
 
-TEST(FollowLeaderOfThisTerm, leader_of_an_earlier_term_does_not_impress_a_candidate) {
+TEST(FollowLeaderOfThisTerm, candidate_ignores_leader_of_an_earlier_term) {
     Node node = candidate(3);
     const Effects out = receive(node, B, 2, AppendEntries{});
     EXPECT_EQ(node.role, Role::Candidate);
     EXPECT_FALSE(out.arm_timer);
 }
 
-TEST(FollowLeaderOfThisTerm, switched_off_stays_candidate) {
+TEST(FollowLeaderOfThisTerm, when_disabled_stays_candidate) {
     Node node = without(Rule::FollowLeaderOfThisTerm, candidate(3));
     receive(node, B, 3, AppendEntries{});
     EXPECT_EQ(node.role, Role::Candidate);

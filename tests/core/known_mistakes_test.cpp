@@ -1,4 +1,4 @@
-// Mistakes that implementations of Raft are known for, one by one: each test fails where the engine makes one of them.
+// Well-known mistakes in Raft implementations. Each test is named after a mistake, and fails if the engine makes it.
 #include "tests/core/cluster.h"
 #include "tests/core/node_setup.h"
 
@@ -6,10 +6,8 @@ namespace raft::testing {
 namespace {
 
 AppendEntries append(Index prev, Term prev_term, Index commit, const std::vector<Term>& log) {
-    return {.prev_log_index = prev,
-            .prev_log_term = prev_term,
-            .leader_commit = commit,
-            .entries = slice_behind(prev, log)};
+    return {
+        .prev_log_index = prev, .prev_log_term = prev_term, .leader_commit = commit, .entries = slice_after(prev, log)};
 }
 
 AppendEntriesReply matched(Index match) {
@@ -20,30 +18,29 @@ AppendEntriesReply refused(Index prev, Index last) {
     return {.success = false, .prev_log_index = prev, .match_index = 0, .last_log_index = last};
 }
 
-// A leader of five nodes that knows B to store `match` entries and will send it what follows.
-Node leader_that_knows(Index match, Index next, const std::vector<Term>& log) {
+// Returns the leader of five nodes with the given match_index and next_index for B.
+Node leader_with_progress(Index match, Index next, const std::vector<Term>& log) {
     Node node = leader(3, log);
     node.match_index[B] = match;
     node.next_index[B] = next;
     return node;
 }
 
-TEST(KnownMistake, followers_commit_index_goes_back_by_a_short_request) {
+TEST(KnownMistake, short_request_decreases_commit_index) {
     Node node = follower(1, {1, 1});
     receive(node, B, 1, append(2, 1, 2, {1, 1}));
     ASSERT_EQ(node.commit_index, 2U);
     receive(node, B, 1, append(0, 0, 3, {1}));
-    EXPECT_EQ(node.commit_index, 2U)
-        << "more is committed, but this request proves only entry 1: nothing is taken back";
+    EXPECT_EQ(node.commit_index, 2U) << "this request confirms only entry 1, but commit_index never decreases";
 }
 
-TEST(KnownMistake, follower_commits_what_it_has_behind_the_leaders_entries) {
+TEST(KnownMistake, follower_commits_entries_after_the_last_new_entry) {
     Node node = follower(2, {1, 1, 1});
     receive(node, B, 2, append(1, 1, 3, {1}));
     EXPECT_EQ(node.commit_index, 1U) << "entries 2 and 3 were not compared with the leader's";
 }
 
-TEST(KnownMistake, even_number_of_nodes_half_is_no_majority) {
+TEST(KnownMistake, half_of_an_even_cluster_commits) {
     for (const int nodes : {2, 4, 6, 8}) {
         Node node = leader(3, {3}, nodes);
         for (NodeId peer = 1; peer < nodes / 2; ++peer)
@@ -54,7 +51,7 @@ TEST(KnownMistake, even_number_of_nodes_half_is_no_majority) {
     }
 }
 
-TEST(KnownMistake, half_of_the_votes_elects_no_leader) {
+TEST(KnownMistake, half_of_the_votes_elects_a_leader) {
     for (const int nodes : {2, 4, 6, 8}) {
         Node node = candidate(3, {}, nodes);
         for (NodeId peer = 1; peer < nodes / 2; ++peer)
@@ -66,7 +63,7 @@ TEST(KnownMistake, half_of_the_votes_elects_no_leader) {
 }
 
 TEST(KnownMistake, match_index_is_assigned_by_a_late_success) {
-    Node node = leader_that_knows(3, 4, {3, 3, 3});
+    Node node = leader_with_progress(3, 4, {3, 3, 3});
     receive(node, B, 3, matched(1));
     EXPECT_EQ(node.match_index[B], 3U) << "an answer to an older request arrived late; it is only ever raised";
     EXPECT_EQ(node.next_index[B], 4U);
@@ -76,7 +73,7 @@ TEST(KnownMistake, match_index_is_read_from_a_refusal) {
     Node node = leader(3, {3, 3});
     receive(node, B, 3,
             AppendEntriesReply{.success = false, .prev_log_index = 2, .match_index = 2, .last_log_index = 1});
-    EXPECT_EQ(node.match_index[B], 0U) << "a refusal acknowledges nothing, whatever stands in it";
+    EXPECT_EQ(node.match_index[B], 0U) << "a rejection acknowledges nothing, whatever it contains";
 }
 
 TEST(KnownMistake, commit_index_advances_on_refusals) {
@@ -87,10 +84,10 @@ TEST(KnownMistake, commit_index_advances_on_refusals) {
 }
 
 TEST(KnownMistake, next_index_falls_to_match_index_by_a_refusal) {
-    Node node = leader_that_knows(2, 4, {3, 3, 3});
+    Node node = leader_with_progress(2, 4, {3, 3, 3});
     receive(node, B, 3, refused(3, 1));
     EXPECT_EQ(node.match_index[B], 2U);
-    EXPECT_EQ(node.next_index[B], 3U) << "what B acknowledged it has, whatever a late refusal says";
+    EXPECT_EQ(node.next_index[B], 3U) << "a late rejection does not undo an acknowledgment";
     receive(node, B, 3, refused(2, 0));
     EXPECT_EQ(node.next_index[B], 3U);
 }
@@ -99,7 +96,7 @@ TEST(KnownMistake, back_up_is_overwritten_by_a_late_refusal) {
     Node node = leader(3, {1, 1, 1, 3, 3});
     receive(node, B, 3, refused(5, 2)); // the first probe: B's log ends at 2
     ASSERT_EQ(node.next_index[B], 3U);
-    receive(node, B, 3, refused(5, 4)); // a heartbeat's, sent before the leader backed up
+    receive(node, B, 3, refused(5, 4)); // the reply to a heartbeat sent before backing up
     EXPECT_EQ(node.next_index[B], 3U) << "neither forward again nor a second step for the same probe";
 }
 
@@ -116,15 +113,15 @@ TEST(KnownMistake, equal_log_is_not_up_to_date_enough) {
     EXPECT_TRUE(only<RequestVoteReply>(receive(voter, B, 5, RequestVote{2, 2})).vote_granted);
 }
 
-TEST(KnownMistake, answers_of_an_earlier_leadership_are_counted) {
+TEST(KnownMistake, replies_from_an_earlier_term_are_counted) {
     Node node = leader(5, {3, 3, 5});
     for (const NodeId peer : {B, C, D})
-        receive(node, peer, 3, matched(3)); // its entry 3 of term 3 was another one
+        receive(node, peer, 3, matched(3)); // entry 3 was a different entry in term 3
     EXPECT_EQ(node.match_index[B], 0U);
     EXPECT_EQ(node.commit_index, 0U);
 }
 
-TEST(KnownMistake, refusal_of_an_earlier_leadership_backs_up) {
+TEST(KnownMistake, rejection_from_an_earlier_term_decreases_next_index) {
     Node node = leader(5, {3, 3, 5});
     receive(node, B, 3, refused(3, 1));
     EXPECT_EQ(node.next_index[B], 4U);
@@ -158,7 +155,7 @@ TEST(KnownMistake, vote_for_an_earlier_term_is_counted) {
     EXPECT_EQ(node.role, Role::Candidate);
 }
 
-TEST(KnownMistake, vote_is_forgotten_over_a_crash) {
+TEST(KnownMistake, vote_is_lost_in_a_crash) {
     Node node = follower(3);
     const Effects out = receive(node, B, 3, RequestVote{});
     ASSERT_TRUE(out.persist) << "before it answers";
@@ -166,14 +163,14 @@ TEST(KnownMistake, vote_is_forgotten_over_a_crash) {
     EXPECT_FALSE(only<RequestVoteReply>(receive(restarted, C, 3, RequestVote{})).vote_granted);
 }
 
-TEST(KnownMistake, term_is_forgotten_over_a_crash) {
+TEST(KnownMistake, term_is_lost_in_a_crash) {
     Node node = follower(3);
     const Effects out = receive(node, B, 7, AppendEntries{});
-    ASSERT_TRUE(out.persist) << "a term that was only heard of is kept as well";
+    ASSERT_TRUE(out.persist) << "an adopted term is persisted too";
     EXPECT_EQ(start_from({node.current_term, node.voted_for, node.log}, A, node.options).current_term, 7U);
 }
 
-TEST(KnownMistake, vote_of_the_last_term_keeps_it_from_voting) {
+TEST(KnownMistake, vote_from_previous_term_prevents_voting) {
     Node node = follower(3);
     node.voted_for = C;
     EXPECT_TRUE(only<RequestVoteReply>(receive(node, B, 4, RequestVote{})).vote_granted);
@@ -202,20 +199,20 @@ TEST(KnownMistake, entry_of_an_earlier_term_is_committed_by_counting) {
     EXPECT_EQ(node.commit_index, 2U);
 }
 
-TEST(KnownMistake, answer_owed_for_a_removed_entry_goes_to_the_next_one_there) {
+TEST(KnownMistake, removed_request_gets_the_result_of_the_entry_that_replaced_it) {
     Node node = leader(3, {1});
-    ask(node, 1, {Op::Set, 5});
+    send_request(node, 1, {Op::Set, 5});
     receive(node, B, 4, append(1, 1, 2, {1, 4}));
     ASSERT_EQ(terms_of(node.log), (std::vector<Term>{1, 4}));
-    EXPECT_TRUE(node.owed.empty());
+    EXPECT_TRUE(node.pending_requests.empty());
     const Effects out = receive(node, B, 4, append(2, 4, 2, {1, 4}));
     for (const ClientReply& reply : sent<ClientReply>(out))
-        EXPECT_NE(reply.outcome, Outcome::Done) << "the entry at index 2 is another one now";
+        EXPECT_NE(reply.outcome, Outcome::Done) << "index 2 now holds a different entry";
 }
 
 TEST(KnownMistake, client_is_answered_before_its_entry_is_committed) {
     Node node = leader(3);
-    EXPECT_TRUE(sent<ClientReply>(ask(node, 1)).empty());
+    EXPECT_TRUE(sent<ClientReply>(send_request(node, 1)).empty());
     EXPECT_TRUE(sent<ClientReply>(receive(node, B, 3, matched(1))).empty());
     EXPECT_EQ(sent<ClientReply>(receive(node, C, 3, matched(1))).size(), 1U);
 }
@@ -225,7 +222,7 @@ TEST(KnownMistake, leader_of_an_earlier_term_is_obeyed) {
     const Effects out = receive(node, B, 3, append(0, 0, 1, {1, 3}));
     EXPECT_EQ(node.log.last_index(), 1U);
     EXPECT_EQ(node.commit_index, 0U);
-    EXPECT_FALSE(out.arm_timer) << "nor does it keep from standing";
+    EXPECT_FALSE(out.arm_timer) << "it does not postpone the election timeout";
 }
 
 TEST(KnownMistake, candidate_of_the_same_term_does_not_follow_its_leader) {
@@ -236,21 +233,21 @@ TEST(KnownMistake, candidate_of_the_same_term_does_not_follow_its_leader) {
     EXPECT_EQ(node.voted_for, A) << "it is still the same term";
 }
 
-TEST(KnownMistake, removed_server_is_believed_to_have_its_old_log_when_it_comes_back) {
+TEST(KnownMistake, rejoining_server_is_assumed_to_have_its_old_log) {
     Cluster cluster(3);
     cluster.elect(A);
     cluster.request(A, kClient, 1, {Op::Set, 5});
-    cluster.beat(A);
+    cluster.heartbeat(A);
     cluster.change_members(A, NodeSet{A, B});
     for (int i = 0; i < 3; ++i)
-        cluster.beat(A);
+        cluster.heartbeat(A);
     ASSERT_EQ(cluster.node(A).configuration.members, (NodeSet{A, B}));
     cluster.replace(C);
     cluster.change_members(A, NodeSet{A, B, C});
     EXPECT_FALSE(cluster.node(A).configuration.contains(C)) << "its disk is empty: it has to catch up first";
     EXPECT_EQ(cluster.node(A).match_index[C], 0U);
     for (int i = 0; i < 5; ++i)
-        cluster.beat(A);
+        cluster.heartbeat(A);
     EXPECT_TRUE(cluster.node(A).configuration.contains(C));
     EXPECT_EQ(cluster.node(C).machine.value, 5);
 }

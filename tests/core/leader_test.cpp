@@ -1,4 +1,4 @@
-// What a leader makes of its followers' answers: next_index, match_index and commitment (§5.3, §5.4.2).
+// How a leader handles its followers' replies: next_index, match_index and commitment (§5.3, §5.4.2).
 #include "tests/core/cluster.h"
 #include "tests/core/node_setup.h"
 
@@ -18,28 +18,28 @@ AppendEntriesReply mismatch(Index prev, Index last) {
 TEST(CountOnlyCurrentReplies, reply_of_this_term_counts) {
     Node node = leader(3, {1, 3});
     const Effects out = receive(node, B, 3, matched(2, 2));
-    EXPECT_TRUE(seen_to_hold(out, Rule::CountOnlyCurrentReplies));
+    EXPECT_TRUE(rule_held(out, Rule::CountOnlyCurrentReplies));
     EXPECT_EQ(node.match_index[B], 2U);
 }
 
-TEST(CountOnlyCurrentReplies, reply_of_an_earlier_term_does_not) {
+TEST(CountOnlyCurrentReplies, reply_of_an_earlier_term_is_ignored) {
     Node node = leader(3, {1, 3});
     const Node before = node;
     const Effects out = receive(node, B, 2, matched(2, 2));
-    EXPECT_TRUE(seen_to_fail(out, Rule::CountOnlyCurrentReplies));
-    EXPECT_TRUE(told(out, NodeEventKind::IgnoresStaleReply));
+    EXPECT_TRUE(rule_failed(out, Rule::CountOnlyCurrentReplies));
+    EXPECT_TRUE(has_event(out, NodeEventKind::IgnoresStaleReply));
     EXPECT_EQ(node, before) << "what it acknowledged may have been removed since";
 }
 
-TEST(CountOnlyCurrentReplies, no_longer_leader_ignores_replies) {
+TEST(CountOnlyCurrentReplies, only_leaders_count_replies) {
     for (Node node : {follower(3, {1}), candidate(3, {1})}) {
         const Node before = node;
-        EXPECT_TRUE(seen_to_fail(receive(node, B, 3, matched(1, 1)), Rule::CountOnlyCurrentReplies));
+        EXPECT_TRUE(rule_failed(receive(node, B, 3, matched(1, 1)), Rule::CountOnlyCurrentReplies));
         EXPECT_EQ(node, before);
     }
 }
 
-TEST(CountOnlyCurrentReplies, switched_off_believes_old_replies) {
+TEST(CountOnlyCurrentReplies, when_disabled_believes_old_replies) {
     Node node = without(Rule::CountOnlyCurrentReplies, leader(3, {1, 3}));
     receive(node, B, 2, matched(2, 2));
     EXPECT_EQ(node.match_index[B], 2U);
@@ -48,7 +48,7 @@ TEST(CountOnlyCurrentReplies, switched_off_believes_old_replies) {
 TEST(MatchWhatIsAcknowledged, success_moves_both_indexes) {
     Node node = leader(3, {1, 2, 3});
     const Effects out = receive(node, B, 3, matched(2));
-    EXPECT_TRUE(seen_to_hold(out, Rule::MatchWhatIsAcknowledged));
+    EXPECT_TRUE(rule_held(out, Rule::MatchWhatIsAcknowledged));
     EXPECT_EQ(node.match_index[B], 2U);
     EXPECT_EQ(node.next_index[B], 3U);
 }
@@ -58,28 +58,28 @@ TEST(MatchWhatIsAcknowledged, late_success_moves_nothing_back) {
     receive(node, B, 3, matched(3));
     const Node before = node;
     const Effects out = receive(node, B, 3, matched(1));
-    EXPECT_TRUE(seen_to_fail(out, Rule::MatchWhatIsAcknowledged));
+    EXPECT_TRUE(rule_failed(out, Rule::MatchWhatIsAcknowledged));
     EXPECT_EQ(node, before);
 }
 
-TEST(MatchWhatIsAcknowledged, switched_off_learns_nothing) {
+TEST(MatchWhatIsAcknowledged, when_disabled_learns_nothing) {
     Node node = without(Rule::MatchWhatIsAcknowledged, leader(3, {3}));
     receive(node, B, 3, matched(1));
     EXPECT_EQ(node.match_index[B], 0U);
 }
 
-TEST(BackUpOnMismatch, failure_steps_back_by_one_and_asks_again_at_once) {
+TEST(BackUpOnMismatch, failure_backs_up_by_one_and_retries_immediately) {
     Node node = leader(4, {1, 1, 2, 4});
     const Effects out = receive(node, B, 4, mismatch(4, 9));
-    EXPECT_TRUE(seen_to_hold(out, Rule::BackUpOnMismatch));
+    EXPECT_TRUE(rule_held(out, Rule::BackUpOnMismatch));
     EXPECT_EQ(node.next_index[B], 4U);
     const auto probe = only<AppendEntries>(out);
     EXPECT_EQ(probe.prev_log_index, 3U);
     EXPECT_EQ(probe.prev_log_term, 2U);
-    EXPECT_EQ(probe.entries, slice_behind(3, {1, 1, 2, 4}));
+    EXPECT_EQ(probe.entries, slice_after(3, {1, 1, 2, 4}));
 }
 
-TEST(BackUpOnMismatch, short_log_is_met_in_one_step) {
+TEST(BackUpOnMismatch, backs_up_to_the_end_of_a_short_log_in_one_step) {
     Node node = leader(4, {1, 1, 2, 4});
     const Effects out = receive(node, B, 4, mismatch(4, 1));
     EXPECT_EQ(node.next_index[B], 2U);
@@ -91,21 +91,21 @@ TEST(BackUpOnMismatch, empty_log_gets_everything) {
     EXPECT_EQ(only<AppendEntries>(receive(node, B, 4, mismatch(4, 0))).entries.size(), 4U);
 }
 
-TEST(BackUpOnMismatch, doubled_failure_steps_back_once) {
+TEST(BackUpOnMismatch, duplicated_failure_steps_back_once) {
     Node node = leader(4, {1, 1, 2, 4});
     receive(node, B, 4, mismatch(4, 9));
     const Effects out = receive(node, B, 4, mismatch(4, 9));
-    EXPECT_TRUE(seen_to_fail(out, Rule::BackUpOnMismatch));
+    EXPECT_TRUE(rule_failed(out, Rule::BackUpOnMismatch));
     EXPECT_EQ(node.next_index[B], 4U);
     EXPECT_TRUE(out.messages.empty());
 }
 
-TEST(BackUpOnMismatch, refused_term_says_nothing_about_the_log) {
-    // It led an earlier term, too: a request of that one was refused, and the answer comes only now.
+TEST(BackUpOnMismatch, stale_term_rejection_does_not_back_up) {
+    // The node was also the leader of an earlier term, and the rejection of a request from that term arrives only now.
     Node node = leader(4, {1, 1, 2, 4});
     const Node before = node;
     const Effects out = receive(node, B, 4, AppendEntriesReply{});
-    EXPECT_TRUE(seen_to_fail(out, Rule::BackUpOnMismatch));
+    EXPECT_TRUE(rule_failed(out, Rule::BackUpOnMismatch));
     EXPECT_EQ(node, before);
 }
 
@@ -115,36 +115,35 @@ TEST(BackUpOnMismatch, failure_older_than_a_success_is_ignored) {
     receive(node, B, 4, matched(4, 3));
     ASSERT_EQ(node.next_index[B], 5U);
     const Effects out = receive(node, B, 4, mismatch(4, 9));
-    EXPECT_TRUE(seen_to_fail(out, Rule::BackUpOnMismatch))
-        << "it names the newest probe, but entry 4 is known to match";
+    EXPECT_TRUE(rule_failed(out, Rule::BackUpOnMismatch)) << "it names the newest probe, but entry 4 is known to match";
     EXPECT_EQ(node.next_index[B], 5U);
     EXPECT_EQ(node.match_index[B], 4U);
 }
 
-TEST(BackUpOnMismatch, never_below_what_matches) {
+TEST(BackUpOnMismatch, never_backs_up_below_match_index) {
     Node node = leader(4, {1, 1, 2, 4});
     node.match_index[B] = 2;
     receive(node, B, 4, mismatch(4, 0));
     EXPECT_EQ(node.next_index[B], 3U);
 }
 
-TEST(BackUpOnMismatch, switched_off_asks_the_same_for_ever) {
+TEST(BackUpOnMismatch, when_disabled_repeats_the_same_request_forever) {
     Node node = without(Rule::BackUpOnMismatch, leader(4, {1, 4}));
     const Effects out = receive(node, B, 4, mismatch(2, 0));
     EXPECT_EQ(node.next_index[B], 3U);
     EXPECT_TRUE(out.messages.empty());
 }
 
-// Figure 7: logs that may exist when the leader of term 8 comes to power. Each is made equal to the leader's.
-TEST(BackUpOnMismatch, every_log_of_figure_7_becomes_the_leaders) {
-    const Terms leaders{1, 1, 1, 4, 4, 5, 5, 6, 6, 6};
+// Figure 7: the logs that may exist when the leader of term 8 is elected. Each must end up equal to the leader's.
+TEST(BackUpOnMismatch, every_log_of_figure_7_is_repaired) {
+    const Terms leader_terms{1, 1, 1, 4, 4, 5, 5, 6, 6, 6};
     const std::vector<Terms> followers{
         {1, 1, 1, 4, 4, 5, 5, 6, 6},          {1, 1, 1, 4},          {1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6},
         {1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7}, {1, 1, 1, 4, 4, 4, 4}, {1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3}};
     for (const Terms& terms : followers) {
-        Node a = leader(8, leaders, 3, A);
+        Node a = leader(8, leader_terms, 3, A);
         Node b = follower(8, terms, 3, B);
-        ask(a, 1);
+        send_request(a, 1);
         Effects out = fire_timer(a);
         Message request = out.messages[0];
         for (int rounds = 0; b.log != a.log; ++rounds) {
@@ -161,18 +160,18 @@ TEST(BackUpOnMismatch, every_log_of_figure_7_becomes_the_leaders) {
 TEST(CommitOnlyOnMajority, minority_keeps_the_entry_uncommitted) {
     Node node = leader(3, {3});
     const Effects out = receive(node, B, 3, matched(1));
-    EXPECT_TRUE(seen_to_fail(out, Rule::CommitOnlyOnMajority));
+    EXPECT_TRUE(rule_failed(out, Rule::CommitOnlyOnMajority));
     EXPECT_EQ(node.commit_index, 0U);
-    const NodeEvent keeps = event_of(out, NodeEventKind::KeepsUncommitted);
-    EXPECT_EQ(keeps.by.facts[1], (FactValue{Fact::Stored, 2}));
-    EXPECT_EQ(keeps.by.facts[2], (FactValue{Fact::Needed, 3}));
+    const NodeEvent event = event_of(out, NodeEventKind::KeepsUncommitted);
+    EXPECT_EQ(event.reason.facts[1], (FactValue{Fact::Stored, 2}));
+    EXPECT_EQ(event.reason.facts[2], (FactValue{Fact::Needed, 3}));
 }
 
 TEST(CommitOnlyOnMajority, majority_commits_and_applies) {
     Node node = leader(3, {3, 3});
     receive(node, B, 3, matched(1));
     const Effects out = receive(node, C, 3, matched(2));
-    EXPECT_TRUE(seen_to_hold(out, Rule::CommitOnlyOnMajority));
+    EXPECT_TRUE(rule_held(out, Rule::CommitOnlyOnMajority));
     EXPECT_EQ(node.commit_index, 1U) << "entry 2 is stored by two only";
     EXPECT_EQ(node.machine.value, 1);
 }
@@ -195,13 +194,13 @@ TEST(CommitOnlyOnMajority, same_follower_twice_is_one_copy) {
     EXPECT_EQ(node.commit_index, 0U);
 }
 
-TEST(CommitOnlyOnMajority, followers_hear_of_it_with_the_next_request) {
+TEST(CommitOnlyOnMajority, followers_learn_the_commit_index_from_the_next_request) {
     Node node = leader(3, {3}, 3);
     receive(node, B, 3, matched(1));
     EXPECT_EQ(sent_to<AppendEntries>(fire_timer(node), C).leader_commit, 1U);
 }
 
-TEST(CommitOnlyOnMajority, switched_off_commits_on_the_first_answer) {
+TEST(CommitOnlyOnMajority, when_disabled_commits_on_the_first_answer) {
     Node node = without(Rule::CommitOnlyOnMajority, leader(3, {3}));
     receive(node, B, 3, matched(1));
     EXPECT_EQ(node.commit_index, 1U);
@@ -211,29 +210,30 @@ TEST(CommitOnlyCurrentTerm, entry_of_an_earlier_term_is_not_committed_by_countin
     Node node = leader(4, {1, 2});
     receive(node, B, 4, matched(2, 2));
     const Effects out = receive(node, C, 4, matched(2, 2));
-    EXPECT_TRUE(seen_to_fail(out, Rule::CommitOnlyCurrentTerm));
+    EXPECT_TRUE(rule_failed(out, Rule::CommitOnlyCurrentTerm));
     EXPECT_EQ(node.commit_index, 0U);
-    EXPECT_TRUE(told(out, NodeEventKind::KeepsUncommitted));
+    EXPECT_TRUE(has_event(out, NodeEventKind::KeepsUncommitted));
 }
 
 TEST(CommitOnlyCurrentTerm, entry_of_this_term_commits_all_before_it_as_well) {
     Node node = leader(4, {1, 2});
-    ask(node, 1);
+    send_request(node, 1);
     receive(node, B, 4, matched(3));
     const Effects out = receive(node, C, 4, matched(3));
-    EXPECT_TRUE(seen_to_hold(out, Rule::CommitOnlyCurrentTerm));
+    EXPECT_TRUE(rule_held(out, Rule::CommitOnlyCurrentTerm));
     EXPECT_EQ(node.commit_index, 3U);
     EXPECT_EQ(node.last_applied, 3U);
 }
 
-TEST(CommitOnlyCurrentTerm, switched_off_counts_old_entries) {
+TEST(CommitOnlyCurrentTerm, when_disabled_counts_old_entries) {
     Node node = without(Rule::CommitOnlyCurrentTerm, leader(4, {1, 2}));
     receive(node, B, 4, matched(2, 2));
     receive(node, C, 4, matched(2, 2));
     EXPECT_EQ(node.commit_index, 2U);
 }
 
-// Figure 8: the entry of term 2 reaches a majority under the leader of term 4, and is overwritten by that of term 3.
+// Figure 8: the entry of term 2 reaches a majority under the leader of term 4, and can still be overwritten by the
+// entry of term 3.
 void play_figure_8(Cluster& cluster) {
     const auto only_between = [](std::initializer_list<NodeId> group) {
         return [nodes = std::vector(group)](const Message& message) {
@@ -243,7 +243,7 @@ void play_figure_8(Cluster& cluster) {
     cluster.fire(A); // term 1
     cluster.deliver_all();
     cluster.request(A, 1, 1, {Op::Set, 1});
-    cluster.beat(A);
+    cluster.heartbeat(A);
     cluster.crash(A);
 
     cluster.fire(A); // (a) term 2: A leads and reaches B only
@@ -253,12 +253,12 @@ void play_figure_8(Cluster& cluster) {
     cluster.fire(A);
     cluster.deliver_all(only_between({A, B}));
 
-    cluster.fire(E); // (b) term 3: E leads by the votes of C and D, and keeps its entry to itself
+    cluster.fire(E); // (b) term 3: C and D elect E, which does not replicate its entry
     cluster.deliver_all(only_between({C, D, E}));
     ASSERT_EQ(cluster.node(E).role, Role::Leader);
     cluster.request(E, 2, 1, {Op::Set, 3});
 
-    cluster.crash(A); // (c) term 4 or later: A leads again and brings its old entry to C
+    cluster.crash(A); // (c) term 4 or later: A is reelected and replicates its old entry to C
     while (cluster.node(A).role != Role::Leader) {
         cluster.fire(A);
         cluster.deliver_all(only_between({A, B, C}));
@@ -275,9 +275,9 @@ TEST(CommitOnlyCurrentTerm, figure_8_the_old_entry_stays_uncommitted_on_a_majori
     EXPECT_EQ(cluster.node(A).commit_index, 0U) << "A restarted: it knows no commitment of its term yet";
 }
 
-TEST(CommitOnlyCurrentTerm, figure_8_switched_off_commits_what_can_still_be_overwritten) {
-    const RuleSet off{Rule::CommitOnlyCurrentTerm};
-    Cluster cluster(5, Replicate::Heartbeat, off);
+TEST(CommitOnlyCurrentTerm, figure_8_when_disabled_commits_an_entry_that_is_later_overwritten) {
+    const RuleSet disabled{Rule::CommitOnlyCurrentTerm};
+    Cluster cluster(5, Replicate::Heartbeat, disabled);
     play_figure_8(cluster);
     EXPECT_EQ(cluster.node(A).commit_index, 2U);
     cluster.crash(E);
@@ -285,7 +285,7 @@ TEST(CommitOnlyCurrentTerm, figure_8_switched_off_commits_what_can_still_be_over
         cluster.fire(E);
         cluster.deliver_all();
     }
-    cluster.beat(E);
+    cluster.heartbeat(E);
     EXPECT_EQ(cluster.node(A).log.term_at(2), 3U) << "a committed entry is gone";
 }
 

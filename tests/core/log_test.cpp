@@ -14,7 +14,7 @@ using Terms = std::vector<Term>;
 
 constexpr Index kChunk = LogChunk::kEntries;
 
-// How many chunks these logs hold together.
+// Returns the number of distinct chunks in these logs.
 std::size_t chunks(std::initializer_list<const Log*> logs) {
     LogMemory memory;
     for (const Log* log : logs)
@@ -68,7 +68,7 @@ TEST(Log, copy_shares_memory) {
     EXPECT_EQ(log, copy);
 }
 
-TEST(Log, append_behind_shared_entries_is_not_seen_by_copies) {
+TEST(Log, append_after_shared_entries_does_not_affect_copies) {
     Log log = log_of({1, 1});
     const Log before = log;
     log.append(entry_of(2, 3));
@@ -97,7 +97,7 @@ TEST(Log, append_of_another_entry_by_a_copy_forks) {
     EXPECT_EQ(terms_of(copy), (Terms{1, 1, 3}));
 }
 
-TEST(Log, append_behind_a_full_chunk_leaves_copies_alone) {
+TEST(Log, append_after_a_full_chunk_does_not_affect_copies) {
     Log log = long_log(kChunk);
     Log copy = log;
     log.append(entry_of(2, kChunk + 1));
@@ -107,7 +107,7 @@ TEST(Log, append_behind_a_full_chunk_leaves_copies_alone) {
     EXPECT_EQ(chunks({&log, &copy}), 3U) << "the full one is shared";
 }
 
-TEST(Log, append_conflict_copies_one_chunk_however_long_the_log) {
+TEST(Log, conflict_copies_one_chunk_regardless_of_length) {
     const Log log = long_log(100 * kChunk);
     Log other = log;
     other.remove_from(99 * kChunk + 20);
@@ -117,15 +117,15 @@ TEST(Log, append_conflict_copies_one_chunk_however_long_the_log) {
     EXPECT_EQ(first_difference(log, other), 99 * kChunk + 20);
 }
 
-TEST(Log, append_of_a_run_played_again_finds_its_own_chunks) {
+TEST(Log, replayed_appends_reuse_existing_chunks) {
     Log log = long_log(kChunk / 2);
-    Log again = log;
+    Log replayed = log;
     for (Index index = log.last_index() + 1; index <= 10 * kChunk; ++index)
         log.append(entry_of(1, index));
-    for (Index index = again.last_index() + 1; index <= 10 * kChunk; ++index)
-        again.append(entry_of(1, index));
-    EXPECT_EQ(again, log);
-    EXPECT_EQ(chunks({&log, &again}), 10U);
+    for (Index index = replayed.last_index() + 1; index <= 10 * kChunk; ++index)
+        replayed.append(entry_of(1, index));
+    EXPECT_EQ(replayed, log);
+    EXPECT_EQ(chunks({&log, &replayed}), 10U);
 }
 
 TEST(Log, append_slice_followers_share_the_leaders_memory) {
@@ -152,7 +152,7 @@ TEST(Log, append_slice_after_a_conflict_shares_again) {
     EXPECT_EQ(chunks({&leader, &follower}), 4U);
 }
 
-TEST(Log, append_slice_where_the_past_differs_takes_the_entries_alone) {
+TEST(Log, append_slice_copies_entries_if_the_prefix_differs) {
     Log other = long_log(kChunk + 5, 1);
     const Log leader = long_log(2 * kChunk, 2);
     other.append_slice(leader.slice_from(kChunk + 6));
@@ -161,7 +161,7 @@ TEST(Log, append_slice_where_the_past_differs_takes_the_entries_alone) {
     EXPECT_EQ(other.at(kChunk + 6).term, 2U);
     Log elsewhere = log_of({1});
     elsewhere.append_slice(leader.slice(5, 6));
-    EXPECT_EQ(elsewhere.at(3), leader.at(6)) << "at other indices they are entries like any others";
+    EXPECT_EQ(elsewhere.at(3), leader.at(6)) << "entries can be appended at different indexes";
 }
 
 TEST(Log, append_slice_skips_the_first) {
@@ -173,7 +173,7 @@ TEST(Log, append_slice_skips_the_first) {
     EXPECT_EQ(follower, leader);
 }
 
-TEST(Log, share_with_keeps_entries_and_holds_what_is_same_once) {
+TEST(Log, share_with_keeps_entries_and_shares_the_common_prefix) {
     const Log other = long_log(10 * kChunk);
     Log log = long_log(9 * kChunk);
     log.append(entry_of(4, log.last_index() + 1));
@@ -184,7 +184,7 @@ TEST(Log, share_with_keeps_entries_and_holds_what_is_same_once) {
     EXPECT_EQ(chunks({&before, &other}), 20U);
 }
 
-TEST(Log, remove_from_keeps_what_stands_before) {
+TEST(Log, remove_from_keeps_earlier_entries) {
     Log log = log_of({1, 1, 2, 2});
     log.remove_from(3);
     EXPECT_EQ(terms_of(log), (Terms{1, 1}));
@@ -192,7 +192,7 @@ TEST(Log, remove_from_keeps_what_stands_before) {
     EXPECT_EQ(log, Log{});
 }
 
-TEST(Log, remove_from_is_not_seen_by_copies) {
+TEST(Log, remove_from_does_not_affect_copies) {
     Log log = log_of({1, 1, 2});
     const Log before = log;
     log.remove_from(2);
@@ -201,7 +201,7 @@ TEST(Log, remove_from_is_not_seen_by_copies) {
     EXPECT_EQ(terms_of(log), (Terms{1, 5}));
 }
 
-TEST(Log, equality_looks_at_entries_not_at_memory) {
+TEST(Log, equality_compares_entries_not_memory) {
     EXPECT_EQ(log_of({1, 2}), log_of({1, 2}));
     EXPECT_NE(log_of({1, 2}), log_of({1, 3}));
     EXPECT_NE(log_of({1, 2}), log_of({1, 2, 2}));
@@ -211,12 +211,12 @@ TEST(Log, equality_looks_at_entries_not_at_memory) {
     EXPECT_NE(log_of({1, 2}), other_command);
 }
 
-TEST(Log, first_difference_is_behind_the_shorter_where_one_begins_the_other) {
+TEST(Log, first_difference_of_a_prefix_is_the_index_after_its_end) {
     EXPECT_EQ(first_difference(Log{}, Log{}), 1U);
     EXPECT_EQ(first_difference(Log{}, log_of({1})), 1U);
     EXPECT_EQ(first_difference(log_of({1, 2}), log_of({1, 2, 3})), 3U);
     EXPECT_EQ(first_difference(log_of({1, 2, 4}), log_of({1, 2, 3})), 3U);
-    EXPECT_EQ(first_difference(long_log(300), long_log(300)), 301U) << "in memory of their own as well";
+    EXPECT_EQ(first_difference(long_log(300), long_log(300)), 301U) << "also without shared memory";
 }
 
 TEST(Log, slice_holds_the_entries_to_the_end) {
@@ -253,14 +253,14 @@ TEST(Log, slice_may_end_earlier) {
     EXPECT_TRUE(log.slice(5, 4).empty());
 }
 
-TEST(Log, slice_equality_looks_at_entries_not_at_memory) {
+TEST(Log, slice_equality_compares_entries_not_memory) {
     EXPECT_EQ(log_of({1, 2}).slice_from(2), log_of({1, 2}).slice_from(2));
     EXPECT_NE(log_of({1, 2}).slice_from(1), log_of({1, 2}).slice_from(2));
     EXPECT_NE(log_of({1, 2}).slice_from(2), log_of({1, 3}).slice_from(2));
     EXPECT_EQ(LogSlice{}, log_of({1}).slice_from(2));
 }
 
-// Logs and plain vectors, changed alike at random: both say the same of every entry and of every pair.
+// Applies the same random changes to logs and to plain vectors, which must then agree on every entry and comparison.
 class LogsAndVectors {
   public:
     using Vector = std::vector<Entry>;
@@ -268,22 +268,22 @@ class LogsAndVectors {
     explicit LogsAndVectors(std::uint32_t seed) : state_(seed) {}
 
     void change() {
-        const std::size_t one = below(kLogs);
-        const std::size_t two = below(kLogs);
-        Log& log = logs_[one];
-        Vector& vector = vectors_[one];
+        const std::size_t target = below(kLogs);
+        const std::size_t source = below(kLogs);
+        Log& log = logs_[target];
+        Vector& vector = vectors_[target];
         switch (below(5)) {
             case 0:
-                log = logs_[two];
-                vector = vectors_[two];
+                log = logs_[source];
+                vector = vectors_[source];
                 break;
             case 1:
                 if (vector.empty()) return;
                 vector.resize(vector.size() - 1 - below(std::min<std::size_t>(vector.size(), 2 * kChunk)));
                 log.remove_from(vector.size() + 1);
                 break;
-            case 2: append_some_of(two, log, vector); break;
-            case 3: log.share_with(logs_[two]); break;
+            case 2: append_some_of(source, log, vector); break;
+            case 3: log.share_with(logs_[source]); break;
             default:
                 for (std::size_t count = below(2 * kChunk); count > 0; --count) {
                     vector.push_back(entry_of(1 + below(200) / 199, vector.size() + 1));
@@ -293,15 +293,15 @@ class LogsAndVectors {
     }
 
     void expect_same() const {
-        for (std::size_t one = 0; one < kLogs; ++one) {
-            ASSERT_TRUE(std::ranges::equal(logs_[one].entries(), vectors_[one]));
-            for (Index index = 1; index <= vectors_[one].size(); index += 37)
-                ASSERT_EQ(logs_[one].at(index), vectors_[one][index - 1]);
-            for (std::size_t two = 0; two < one; ++two) {
-                ASSERT_EQ(logs_[one] == logs_[two], vectors_[one] == vectors_[two]);
-                const auto differ = std::ranges::mismatch(vectors_[one], vectors_[two]).in1 - vectors_[one].begin();
-                ASSERT_EQ(first_difference(logs_[one], logs_[two]), static_cast<Index>(differ) + 1);
-                ASSERT_LE(shared_until(logs_[one], logs_[two]), static_cast<Index>(differ));
+        for (std::size_t i = 0; i < kLogs; ++i) {
+            ASSERT_TRUE(std::ranges::equal(logs_[i].entries(), vectors_[i]));
+            for (Index index = 1; index <= vectors_[i].size(); index += 37)
+                ASSERT_EQ(logs_[i].at(index), vectors_[i][index - 1]);
+            for (std::size_t j = 0; j < i; ++j) {
+                ASSERT_EQ(logs_[i] == logs_[j], vectors_[i] == vectors_[j]);
+                const auto common_length = std::ranges::mismatch(vectors_[i], vectors_[j]).in1 - vectors_[i].begin();
+                ASSERT_EQ(first_difference(logs_[i], logs_[j]), static_cast<Index>(common_length) + 1);
+                ASSERT_LE(shared_until(logs_[i], logs_[j]), static_cast<Index>(common_length));
             }
         }
     }
@@ -330,18 +330,18 @@ class LogsAndVectors {
     std::array<Vector, kLogs> vectors_;
 };
 
-TEST(Log, any_changes_leave_what_vectors_would_hold) {
+TEST(Log, random_changes_match_a_vector_model) {
     for (std::uint32_t seed = 0; seed < 40; ++seed) {
-        LogsAndVectors both(seed);
+        LogsAndVectors model(seed);
         for (int i = 0; i < 60; ++i) {
-            both.change();
-            both.expect_same();
+            model.change();
+            model.expect_same();
         }
     }
 }
 
-// Another program's log may begin with millions of entries of which nothing is known.
-TEST(Log, of_many_equal_entries_takes_little_memory_and_is_like_any_other) {
+// A log in an imported trace may begin with millions of unknown entries.
+TEST(Log, uniform_prefix_uses_little_memory_and_behaves_normally) {
     constexpr Index kMany = 47'000'001;
     const Entry same = entry_of(0, 0);
     Log log(same, kMany);
@@ -370,16 +370,16 @@ TEST(Log, of_many_equal_entries_takes_little_memory_and_is_like_any_other) {
     EXPECT_EQ(first_difference(log, other), 1000U);
 }
 
-TEST(Log, of_equal_entries_is_the_same_as_one_that_appended_them) {
+TEST(Log, uniform_log_equals_one_built_by_appending) {
     for (const Index count : {1U, 63U, 64U, 65U, 128U, 129U, 1000U}) {
         Log appended;
         while (appended.last_index() < count)
             appended.append(entry_of(0, 0));
-        const Log made(entry_of(0, 0), count);
-        EXPECT_EQ(made, appended) << count;
-        EXPECT_LE(made.equal_at_start(), count);
+        const Log filled(entry_of(0, 0), count);
+        EXPECT_EQ(filled, appended) << count;
+        EXPECT_LE(filled.uniform_prefix_length(), count);
         std::size_t seen = 0;
-        for (const Entry& entry : made.entries())
+        for (const Entry& entry : filled.entries())
             seen += entry == entry_of(0, 0) ? 1 : 0;
         EXPECT_EQ(seen, count);
     }

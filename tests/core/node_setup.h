@@ -1,5 +1,4 @@
-// Nodes in a given state, steps of them, and what came of a step: the words in which the tests of the rules are
-// written.
+// Helpers for the tests of the rules: they create nodes in a given state, run steps and inspect the effects.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -8,8 +7,8 @@
 #include <cstdint>
 #include <vector>
 
-#include "raft/core/check_node.h"
 #include "raft/core/node.h"
+#include "raft/step_check/step_check.h"
 
 namespace raft::testing {
 
@@ -21,7 +20,7 @@ inline constexpr NodeId E = 4;
 
 inline constexpr ClientId kClient = 7;
 
-// Entry number `index` of a log: SET index, of no client.
+// Returns the test entry for `index`: SET index, without a client.
 inline Entry entry_of(Term term, Index index) {
     return {.term = term, .command = {Op::Set, static_cast<std::int64_t>(index)}, .client = 0, .request = 0};
 }
@@ -41,8 +40,8 @@ inline std::vector<Term> terms_of(const Log& log) {
     return terms;
 }
 
-// The entries of `terms` behind `prev`, as a leader sends them.
-inline LogSlice slice_behind(Index prev, const std::vector<Term>& terms) {
+// Returns the entries after `prev` of a log with these terms, as a leader sends them.
+inline LogSlice slice_after(Index prev, const std::vector<Term>& terms) {
     return log_of(terms).slice_from(prev + 1);
 }
 
@@ -75,17 +74,17 @@ inline Node leader(Term term, const std::vector<Term>& log = {}, int nodes = 5, 
 }
 
 inline Node without(Rule rule, Node node) {
-    node.options.switched_off.insert(rule);
+    node.options.disabled_rules.insert(rule);
     return node;
 }
 
-// One step, observed from a clean slate, that keeps what Figure 2 implies inside one node.
+// Runs one step with fresh Effects and expects the step checks to pass.
 inline Effects checked_step(Node& node, const Event& event) {
     const Node before = node;
-    Effects out(Telling::Facts);
+    Effects out(TraceLevel::Facts);
     step(node, event, out);
-    EXPECT_EQ(check_node(before, event, node), "");
-    EXPECT_EQ(check_effects(before, event, node, out), "");
+    EXPECT_EQ(step_check::check_node(before, event, node), "");
+    EXPECT_EQ(step_check::check_effects(before, event, node, out), "");
     return out;
 }
 
@@ -98,14 +97,15 @@ inline Effects fire_timer(Node& node) {
     return checked_step(node, TimerFired{});
 }
 
-inline Effects ask(Node& node, RequestNumber request, Command command = {Op::Set, 5}, ClientId client = kClient) {
+inline Effects send_request(Node& node, RequestNumber request, Command command = {Op::Set, 5},
+                            ClientId client = kClient) {
     return receive(node, kClientSide, 0, ClientRequest{.client = client, .request = request, .command = command});
 }
 
-inline bool seen_to_hold(const Effects& out, Rule rule) {
+inline bool rule_held(const Effects& out, Rule rule) {
     return out.seen_held.contains(rule);
 }
-inline bool seen_to_fail(const Effects& out, Rule rule) {
+inline bool rule_failed(const Effects& out, Rule rule) {
     return out.seen_failed.contains(rule);
 }
 
@@ -119,7 +119,7 @@ std::vector<T> sent(const Effects& out) {
     return bodies;
 }
 
-// The one message of a step, of this kind.
+// Expects the step to have sent exactly one message, of this type, and returns it.
 template <typename T>
 T only(const Effects& out) {
     EXPECT_EQ(out.messages.size(), 1U);
@@ -138,7 +138,7 @@ T sent_to(const Effects& out, NodeId to) {
     return found == out.messages.end() ? T{} : std::get<T>(found->body);
 }
 
-inline bool told(const Effects& out, NodeEventKind kind) {
+inline bool has_event(const Effects& out, NodeEventKind kind) {
     return std::ranges::any_of(out.events, [&](const NodeEvent& event) { return event.kind == kind; });
 }
 

@@ -1,4 +1,4 @@
-// Figure 2, "Persistent state on all servers": what a crash leaves, and what it takes.
+// Figure 2, "Persistent state on all servers": which state survives a crash.
 #include "tests/core/cluster.h"
 #include "tests/core/node_setup.h"
 
@@ -14,7 +14,7 @@ TEST(Persistence, crash_loses_exactly_the_volatile_state) {
     const Node before = cluster.node(A);
     ASSERT_EQ(before.role, Role::Leader);
     ASSERT_EQ(before.commit_index, 1U);
-    ASSERT_EQ(before.owed.size(), 1U);
+    ASSERT_EQ(before.pending_requests.size(), 1U);
 
     cluster.crash(A);
     const Node& after = cluster.node(A);
@@ -29,7 +29,7 @@ TEST(Persistence, crash_loses_exactly_the_volatile_state) {
     EXPECT_EQ(after.role, Role::Follower);
     EXPECT_EQ(after.leader, kNobody);
     EXPECT_EQ(after.machine, StateMachine{});
-    EXPECT_TRUE(after.owed.empty());
+    EXPECT_TRUE(after.pending_requests.empty());
     EXPECT_EQ(after.next_index, (std::array<Index, kMaxNodes>{}));
     EXPECT_EQ(after.match_index, (std::array<Index, kMaxNodes>{}));
 }
@@ -43,24 +43,24 @@ TEST(Persistence, restarted_node_learns_commitment_and_applies_everything_again)
     }
     cluster.crash(B);
     EXPECT_EQ(cluster.node(B).machine.value, 0);
-    cluster.beat(A);
+    cluster.heartbeat(A);
     EXPECT_EQ(cluster.node(B).machine, cluster.node(A).machine);
     EXPECT_EQ(cluster.node(B).last_applied, 3U);
 }
 
-TEST(Persistence, crash_between_votes_cannot_vote_twice) {
+TEST(Persistence, node_cannot_vote_twice_after_a_crash) {
     Cluster cluster(3);
     cluster.fire(B);
-    cluster.receive(cluster.pick(0)); // B's request reaches A
+    cluster.receive(cluster.pop_message(0)); // B's request reaches A
     ASSERT_EQ(cluster.node(A).voted_for, B);
     cluster.crash(A);
     EXPECT_EQ(cluster.node(A).voted_for, B);
-    cluster.under_way.clear();
+    cluster.in_flight.clear();
     cluster.receive({.from = C, .to = A, .term = 1, .body = RequestVote{}});
-    EXPECT_FALSE(std::get<RequestVoteReply>(cluster.under_way.back().body).vote_granted);
+    EXPECT_FALSE(std::get<RequestVoteReply>(cluster.in_flight.back().body).vote_granted);
 }
 
-TEST(Persistence, is_on_disk_sees_each_part) {
+TEST(Persistence, is_on_disk_compares_term_vote_and_log) {
     const Node node = follower(3, {1, 2});
     Disk disk{.current_term = 3, .voted_for = kNobody, .log = log_of({1, 2})};
     EXPECT_TRUE(is_on_disk(node, disk));
@@ -113,30 +113,30 @@ TEST(SlowDisk, leader_counts_its_entries_once_they_are_stored) {
     EXPECT_EQ(node.match_index[A], 1U);
     EXPECT_EQ(node.commit_index, 1U);
     checked_step(node, Stored{.term = 3, .last_index = 2});
-    EXPECT_EQ(node.commit_index, 1U) << "a write of an earlier term says nothing of this log";
+    EXPECT_EQ(node.commit_index, 1U) << "a write from an earlier term does not count";
     checked_step(node, Stored{.term = 4, .last_index = 2});
     EXPECT_EQ(node.commit_index, 2U);
 }
 
-TEST(SlowDisk, check_sees_who_counts_himself_too_early) {
+TEST(SlowDisk, check_detects_candidate_that_counts_its_vote_too_early) {
     Node before = with_slow_disk(follower(3, {}, 3));
     Node after = before;
     Effects out;
     step(after, TimerFired{}, out);
-    EXPECT_EQ(check_node(before, TimerFired{}, after), "");
+    EXPECT_EQ(step_check::check_node(before, TimerFired{}, after), "");
     after.votes_granted.insert(A);
-    EXPECT_NE(check_node(before, TimerFired{}, after), "");
+    EXPECT_NE(step_check::check_node(before, TimerFired{}, after), "");
 }
 
-TEST(SlowDisk, check_sees_a_leader_that_counts_what_it_has_not_stored) {
+TEST(SlowDisk, check_detects_leader_that_counts_unwritten_entries) {
     Node before = with_slow_disk(leader(3, {3}, 3));
     Node after = before;
     const Message request{.from = kClientSide, .to = A, .term = 0, .body = ClientRequest{kClient, 1, {Op::Set, 1}}};
     Effects out;
     step(after, Received{request}, out);
-    EXPECT_EQ(check_node(before, Received{request}, after), "");
+    EXPECT_EQ(step_check::check_node(before, Received{request}, after), "");
     after.match_index[A] = 2;
-    EXPECT_NE(check_node(before, Received{request}, after), "");
+    EXPECT_NE(step_check::check_node(before, Received{request}, after), "");
 }
 
 } // namespace

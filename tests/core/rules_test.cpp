@@ -10,7 +10,7 @@
 namespace raft {
 namespace {
 
-TEST(Rules, ids_are_different_and_plain) {
+TEST(Rules, ids_are_unique_and_snake_case) {
     std::set<std::string_view> ids;
     for (const RuleInfo& rule : kRules) {
         EXPECT_TRUE(ids.insert(rule.id).second) << rule.id;
@@ -19,7 +19,7 @@ TEST(Rules, ids_are_different_and_plain) {
     }
 }
 
-TEST(Rules, numbers_are_those_of_the_boxes_that_number_their_lines) {
+TEST(Rules, numbers_match_the_numbered_lines_of_figure_2) {
     for (const RuleInfo& rule : kRules) {
         const int lines = rule.box == Box::RequestVote ? 2 : rule.box == Box::AppendEntries ? 5 : 0;
         EXPECT_LE(rule.number, lines) << rule.id;
@@ -32,7 +32,7 @@ std::set<std::string_view> set_of(const std::array<std::string_view, N>& names) 
     return {names.begin(), names.end()};
 }
 
-TEST(Names, of_facts_and_events_are_different) {
+TEST(Names, of_facts_and_events_are_unique) {
     EXPECT_EQ(set_of(kFactNames).size(), kFactNames.size());
     EXPECT_EQ(set_of(kNodeEventNames).size(), kNodeEventNames.size());
     EXPECT_EQ(name_of(Fact::Request), "request");
@@ -52,14 +52,14 @@ TEST(RuleSet, insert_and_erase_touch_one_rule) {
 }
 
 Effects effects_without(Rule rule) {
-    Effects out(Telling::Facts);
-    const RuleSet off{rule};
-    out.begin(off);
+    Effects out(TraceLevel::Facts);
+    const RuleSet disabled{rule};
+    out.begin(disabled);
     return out;
 }
 
-TEST(Judge, rule_in_force_answers_its_condition_and_remembers_both) {
-    Effects out(Telling::Facts);
+TEST(Judge, enabled_rule_returns_its_condition_and_records_both_outcomes) {
+    Effects out(TraceLevel::Facts);
     out.begin({});
     EXPECT_TRUE(out.judge(Rule::VoteOncePerTerm, true));
     EXPECT_FALSE(out.seen_failed.contains(Rule::VoteOncePerTerm));
@@ -71,21 +71,21 @@ TEST(Judge, rule_in_force_answers_its_condition_and_remembers_both) {
     EXPECT_TRUE(out.seen_failed.empty());
 }
 
-TEST(Judge, guard_switched_off_lets_everything_pass_but_tells_the_truth) {
+TEST(Judge, disabled_guard_always_passes_but_records_its_condition) {
     Effects out = effects_without(Rule::VoteOncePerTerm);
     EXPECT_TRUE(out.judge(Rule::VoteOncePerTerm, false));
     EXPECT_TRUE(out.judge(Rule::VoteOncePerTerm, true));
     EXPECT_TRUE(out.seen_failed.contains(Rule::VoteOncePerTerm));
 }
 
-TEST(Judge, switched_off_says_where_the_rule_was_ignored) {
+TEST(Judge, next_event_reports_an_ignored_rule) {
     const auto ignored = [](Rule rule, bool held) {
         Effects out = effects_without(rule);
         out.judge(rule, held);
         out.judge(Rule::AppendMissing, true);
-        out.tell(NodeEventKind::AppendsEntries, 1);
-        out.tell(NodeEventKind::Applies, 1);
-        EXPECT_TRUE(out.events.back().ignored.empty()) << "the event before has told it";
+        out.emit(NodeEventKind::AppendsEntries, 1);
+        out.emit(NodeEventKind::Applies, 1);
+        EXPECT_TRUE(out.events.back().ignored.empty()) << "the previous event has reported it";
         return out.events.front().ignored.contains(rule);
     };
     EXPECT_TRUE(ignored(Rule::VoteOncePerTerm, false)) << "a guard that did not stop anything";
@@ -94,41 +94,41 @@ TEST(Judge, switched_off_says_where_the_rule_was_ignored) {
     EXPECT_FALSE(ignored(Rule::RemoveConflicts, false));
 }
 
-TEST(Judge, trigger_switched_off_never_acts_but_tells_the_truth) {
+TEST(Judge, disabled_trigger_never_fires_but_records_its_condition) {
     Effects out = effects_without(Rule::RemoveConflicts);
     EXPECT_FALSE(out.judge(Rule::RemoveConflicts, true));
     EXPECT_FALSE(out.judge(Rule::RemoveConflicts, false));
     EXPECT_TRUE(out.seen_held.contains(Rule::RemoveConflicts));
 }
 
-TEST(Judge, other_rules_are_not_touched_by_one_that_is_off) {
+TEST(Judge, disabled_rule_does_not_affect_others) {
     Effects out = effects_without(Rule::RemoveConflicts);
     EXPECT_TRUE(out.judge(Rule::AppendMissing, true));
     EXPECT_FALSE(out.judge(Rule::VoteOncePerTerm, false));
 }
 
-TEST(Tell, event_carries_the_newest_judgement_with_its_facts) {
-    Effects out(Telling::Facts);
+TEST(Emit, event_carries_the_latest_judgement_with_its_facts) {
+    Effects out(TraceLevel::Facts);
     out.begin({});
     out.judge(Rule::VoteOncePerTerm, true);
     out.judge(Rule::LeadWithMajority, false, {{Fact::Votes, 2}, {Fact::Needed, 3}});
-    out.tell(NodeEventKind::CountsVote, 4, 1);
+    out.emit(NodeEventKind::CountsVote, 4, 1);
     ASSERT_EQ(out.events.size(), 1U);
-    const Judgement& by = out.events[0].by;
-    EXPECT_EQ(by.rule, Rule::LeadWithMajority);
-    EXPECT_FALSE(by.held);
-    ASSERT_EQ(by.why().size(), 2U);
-    EXPECT_EQ(by.facts[0], (FactValue{Fact::Votes, 2}));
-    EXPECT_EQ(by.facts[1], (FactValue{Fact::Needed, 3}));
+    const Judgement& reason = out.events[0].reason;
+    EXPECT_EQ(reason.rule, Rule::LeadWithMajority);
+    EXPECT_FALSE(reason.held);
+    ASSERT_EQ(reason.used_facts().size(), 2U);
+    EXPECT_EQ(reason.facts[0], (FactValue{Fact::Votes, 2}));
+    EXPECT_EQ(reason.facts[1], (FactValue{Fact::Needed, 3}));
 }
 
-TEST(Tell, without_a_listener_gathers_nothing) {
+TEST(Emit, nothing_is_recorded_when_tracing_is_off) {
     Effects out;
     out.begin({});
     out.judge(Rule::LeadWithMajority, true);
-    out.tell(NodeEventKind::BecomesLeader, 1);
+    out.emit(NodeEventKind::BecomesLeader, 1);
     EXPECT_TRUE(out.events.empty());
-    EXPECT_TRUE(out.seen_held.contains(Rule::LeadWithMajority)) << "which rules were seen costs nothing to know";
+    EXPECT_TRUE(out.seen_held.contains(Rule::LeadWithMajority)) << "judged rules are always tracked";
 }
 
 } // namespace

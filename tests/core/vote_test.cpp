@@ -1,4 +1,4 @@
-// RequestVote's receiver (Figure 2), §5.1, §5.2 and §5.4.1.
+// The RequestVote receiver (Figure 2, §5.1, §5.2 and §5.4.1).
 #include "tests/core/node_setup.h"
 
 namespace raft::testing {
@@ -11,10 +11,10 @@ RequestVote ends_at(Index index, Term term) {
 TEST(VoteOnlyInCurrentTerm, request_of_this_term_is_granted) {
     Node node = follower(3);
     const Effects out = receive(node, B, 3, ends_at(0, 0));
-    EXPECT_TRUE(seen_to_hold(out, Rule::VoteOnlyInCurrentTerm));
+    EXPECT_TRUE(rule_held(out, Rule::VoteOnlyInCurrentTerm));
     EXPECT_TRUE(only<RequestVoteReply>(out).vote_granted);
     EXPECT_EQ(node.voted_for, B);
-    EXPECT_TRUE(out.persist) << "a vote is on disk before it is told";
+    EXPECT_TRUE(out.persist) << "a vote is persisted before it is sent";
     EXPECT_TRUE(out.arm_timer) << "a node that grants a vote gives the candidate time (Figure 2, Followers)";
 }
 
@@ -22,7 +22,7 @@ TEST(VoteOnlyInCurrentTerm, request_of_an_earlier_term_is_refused_with_the_newer
     Node node = follower(3);
     const Node before = node;
     const Effects out = receive(node, B, 2, ends_at(9, 2));
-    EXPECT_TRUE(seen_to_fail(out, Rule::VoteOnlyInCurrentTerm));
+    EXPECT_TRUE(rule_failed(out, Rule::VoteOnlyInCurrentTerm));
     EXPECT_FALSE(only<RequestVoteReply>(out).vote_granted);
     EXPECT_EQ(out.messages[0].term, 3U) << "so that the old candidate updates itself";
     EXPECT_EQ(node, before);
@@ -37,7 +37,7 @@ TEST(VoteOnlyInCurrentTerm, request_of_a_later_term_is_answered_in_that_term) {
     EXPECT_EQ(node.role, Role::Follower);
 }
 
-TEST(VoteOnlyInCurrentTerm, switched_off_grants_old_requests) {
+TEST(VoteOnlyInCurrentTerm, when_disabled_grants_old_requests) {
     Node node = without(Rule::VoteOnlyInCurrentTerm, follower(3));
     EXPECT_TRUE(only<RequestVoteReply>(receive(node, B, 2, ends_at(0, 0))).vote_granted);
 }
@@ -46,7 +46,7 @@ TEST(VoteOncePerTerm, second_candidate_is_refused) {
     Node node = follower(3);
     receive(node, B, 3, ends_at(0, 0));
     const Effects out = receive(node, C, 3, ends_at(0, 0));
-    EXPECT_TRUE(seen_to_fail(out, Rule::VoteOncePerTerm));
+    EXPECT_TRUE(rule_failed(out, Rule::VoteOncePerTerm));
     EXPECT_FALSE(only<RequestVoteReply>(out).vote_granted);
     EXPECT_EQ(node.voted_for, B);
     EXPECT_FALSE(out.arm_timer);
@@ -57,7 +57,7 @@ TEST(VoteOncePerTerm, same_candidate_again_is_granted_again) {
     Node node = follower(3);
     receive(node, B, 3, ends_at(0, 0));
     const Effects out = receive(node, B, 3, ends_at(0, 0));
-    EXPECT_TRUE(seen_to_hold(out, Rule::VoteOncePerTerm));
+    EXPECT_TRUE(rule_held(out, Rule::VoteOncePerTerm));
     EXPECT_TRUE(only<RequestVoteReply>(out).vote_granted) << "the first answer may have been lost";
 }
 
@@ -80,7 +80,7 @@ TEST(VoteOncePerTerm, after_a_restart_the_vote_is_still_cast) {
     EXPECT_FALSE(only<RequestVoteReply>(receive(node, C, 3, ends_at(0, 0))).vote_granted);
 }
 
-TEST(VoteOncePerTerm, switched_off_grants_every_vote) {
+TEST(VoteOncePerTerm, when_disabled_grants_every_vote) {
     Node node = without(Rule::VoteOncePerTerm, follower(3));
     EXPECT_TRUE(only<RequestVoteReply>(receive(node, B, 3, ends_at(0, 0))).vote_granted);
     EXPECT_TRUE(only<RequestVoteReply>(receive(node, C, 3, ends_at(0, 0))).vote_granted);
@@ -89,14 +89,14 @@ TEST(VoteOncePerTerm, switched_off_grants_every_vote) {
 TEST(VoteOnlyIfUpToDate, later_last_term_wins_at_any_length) {
     Node node = follower(3, {1, 1, 2});
     const Effects out = receive(node, B, 3, ends_at(1, 3));
-    EXPECT_TRUE(seen_to_hold(out, Rule::VoteOnlyIfUpToDate));
+    EXPECT_TRUE(rule_held(out, Rule::VoteOnlyIfUpToDate));
     EXPECT_TRUE(only<RequestVoteReply>(out).vote_granted);
 }
 
 TEST(VoteOnlyIfUpToDate, earlier_last_term_loses_at_any_length) {
     Node node = follower(3, {1, 1, 2});
     const Effects out = receive(node, B, 3, ends_at(50, 1));
-    EXPECT_TRUE(seen_to_fail(out, Rule::VoteOnlyIfUpToDate));
+    EXPECT_TRUE(rule_failed(out, Rule::VoteOnlyIfUpToDate));
     EXPECT_FALSE(only<RequestVoteReply>(out).vote_granted);
     EXPECT_EQ(node.voted_for, kNobody) << "the vote is free for a better candidate";
     EXPECT_FALSE(out.arm_timer);
@@ -109,7 +109,7 @@ TEST(VoteOnlyIfUpToDate, same_last_term_is_decided_by_length) {
     }
 }
 
-TEST(VoteOnlyIfUpToDate, refused_request_still_brings_its_term) {
+TEST(VoteOnlyIfUpToDate, refused_request_still_updates_the_term) {
     Node node = leader(3, {1, 3});
     const Effects out = receive(node, B, 4, ends_at(1, 1));
     EXPECT_FALSE(only<RequestVoteReply>(out).vote_granted);
@@ -118,19 +118,19 @@ TEST(VoteOnlyIfUpToDate, refused_request_still_brings_its_term) {
     EXPECT_TRUE(out.persist);
 }
 
-TEST(VoteOnlyIfUpToDate, switched_off_elects_any_candidate) {
+TEST(VoteOnlyIfUpToDate, when_disabled_elects_any_candidate) {
     Node node = without(Rule::VoteOnlyIfUpToDate, follower(3, {1, 1, 2}));
     EXPECT_TRUE(only<RequestVoteReply>(receive(node, B, 3, ends_at(0, 0))).vote_granted);
 }
 
-TEST(Vote, refusal_tells_the_rule_and_its_numbers) {
+TEST(Vote, refusal_reports_the_rule_and_its_facts) {
     Node node = follower(3, {1, 1, 2});
     const Effects out = receive(node, B, 3, ends_at(5, 1));
     const NodeEvent refusal = event_of(out, NodeEventKind::RefusesVote);
     EXPECT_EQ(refusal.peer, B);
-    EXPECT_EQ(refusal.by.rule, Rule::VoteOnlyIfUpToDate);
-    EXPECT_FALSE(refusal.by.held);
-    const std::vector<FactValue> facts(refusal.by.why().begin(), refusal.by.why().end());
+    EXPECT_EQ(refusal.reason.rule, Rule::VoteOnlyIfUpToDate);
+    EXPECT_FALSE(refusal.reason.held);
+    const std::vector<FactValue> facts(refusal.reason.used_facts().begin(), refusal.reason.used_facts().end());
     EXPECT_EQ(facts,
               (std::vector<FactValue>{
                   {Fact::CandidateTerm, 1}, {Fact::CandidateIndex, 5}, {Fact::LastTerm, 2}, {Fact::LastIndex, 3}}));

@@ -1,4 +1,4 @@
-// A shipped scenario as it plays: what happened in it, and what the world was at any moment.
+// Plays a shipped scenario and records its events, for tests that inspect the run.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -7,31 +7,31 @@
 #include <variant>
 #include <vector>
 
-#include "raft/core/letters.h"
-#include "raft/file/command_text.h"
+#include "raft/core/foreign_command.h"
+#include "raft/file/text/command_text.h"
 #include "raft/history/run.h"
-#include "tests/file/reading.h"
+#include "tests/file/scenario_helpers.h"
 
 namespace file {
 
 inline constexpr raft::NodeId A = 0, B = 1, C = 2, D = 3, E = 4;
 
-// What a node did.
-struct Deed {
+// A node event with its time and node.
+struct NodeRecord {
     sim::Time at = 0;
     raft::NodeId node = raft::kNobody;
     raft::NodeEvent event;
 };
 
-// Where a message set out, arrived or was lost.
-struct Travel {
+// The send, delivery or loss of a message.
+struct MessageRecord {
     sim::Time at = 0;
     sim::MessageEvent::Kind kind = sim::MessageEvent::Kind::Sent;
     sim::LostBy lost_by = sim::LostBy::Nothing;
     sim::InFlight in_flight;
 };
 
-struct ClientDeed {
+struct ClientRecord {
     sim::Time at = 0;
     sim::ClientEvent event;
 };
@@ -41,8 +41,8 @@ class Played {
     explicit Played(const std::string& name)
         : scenario_(read(shipped(name))), run_(scenario_.config, scenario_.inputs) {
         sim::Cursor(scenario_.config)
-            .play(sim::Line(scenario_.inputs), end(),
-                  [this](const sim::World&, const sim::TraceEvent& event) { remember(event); });
+            .play(sim::InputSequence(scenario_.inputs), end(),
+                  [this](const sim::World&, const sim::TraceEvent& event) { record_event(event); });
     }
 
     const Scenario& scenario() const { return scenario_; }
@@ -50,34 +50,34 @@ class Played {
     const sim::World& at(sim::Time t) { return run_.at(t); }
     const sim::World& at_end() { return run_.at(end()); }
 
-    const std::vector<Deed>& deeds() const { return deeds_; }
-    const std::vector<Travel>& travels() const { return travels_; }
+    const std::vector<NodeRecord>& node_events() const { return node_events_; }
+    const std::vector<MessageRecord>& messages() const { return messages_; }
 
-    std::vector<Deed> all(raft::NodeEventKind kind) const {
-        std::vector<Deed> some;
-        for (const Deed& deed : deeds_) {
-            if (deed.event.kind == kind) some.push_back(deed);
+    std::vector<NodeRecord> all(raft::NodeEventKind kind) const {
+        std::vector<NodeRecord> matching;
+        for (const NodeRecord& record : node_events_) {
+            if (record.event.kind == kind) matching.push_back(record);
         }
-        return some;
+        return matching;
     }
 
-    std::vector<Deed> all(raft::NodeEventKind kind, raft::NodeId node) const {
-        std::vector<Deed> some;
-        for (const Deed& deed : all(kind)) {
-            if (deed.node == node) some.push_back(deed);
+    std::vector<NodeRecord> all(raft::NodeEventKind kind, raft::NodeId node) const {
+        std::vector<NodeRecord> matching;
+        for (const NodeRecord& record : all(kind)) {
+            if (record.node == node) matching.push_back(record);
         }
-        return some;
+        return matching;
     }
 
-    std::vector<ClientDeed> all(sim::ClientEvent::Kind kind) const {
-        std::vector<ClientDeed> some;
-        for (const ClientDeed& deed : client_deeds_) {
-            if (deed.event.kind == kind) some.push_back(deed);
+    std::vector<ClientRecord> all(sim::ClientEvent::Kind kind) const {
+        std::vector<ClientRecord> matching;
+        for (const ClientRecord& record : client_events_) {
+            if (record.event.kind == kind) matching.push_back(record);
         }
-        return some;
+        return matching;
     }
 
-    // When the first input of that name takes effect.
+    // The time of the first input with that name.
     sim::Time time_of(const std::string& input) const {
         for (const sim::TimedInput& timed : scenario_.inputs) {
             if (sim::name_of(timed.input) == input) return timed.at;
@@ -87,45 +87,45 @@ class Played {
     }
 
   private:
-    void remember(const sim::TraceEvent& event) {
-        if (const auto* acted = std::get_if<sim::NodeActed>(&event.what)) {
-            deeds_.push_back({event.at, event.node, acted->event});
-        } else if (const auto* message = std::get_if<sim::MessageEvent>(&event.what)) {
-            travels_.push_back({event.at, message->kind, message->lost_by, message->in_flight});
-        } else if (const auto* client = std::get_if<sim::ClientEvent>(&event.what)) {
-            client_deeds_.push_back({event.at, *client});
+    void record_event(const sim::TraceEvent& event) {
+        if (const auto* acted = std::get_if<sim::NodeActed>(&event.payload)) {
+            node_events_.push_back({event.at, event.node, acted->event});
+        } else if (const auto* message = std::get_if<sim::MessageEvent>(&event.payload)) {
+            messages_.push_back({event.at, message->kind, message->lost_by, message->in_flight});
+        } else if (const auto* client = std::get_if<sim::ClientEvent>(&event.payload)) {
+            client_events_.push_back({event.at, *client});
         }
     }
 
     Scenario scenario_;
-    sim::Run run_;
-    std::vector<Deed> deeds_;
-    std::vector<Travel> travels_;
-    std::vector<ClientDeed> client_deeds_;
+    history::Run run_;
+    std::vector<NodeRecord> node_events_;
+    std::vector<MessageRecord> messages_;
+    std::vector<ClientRecord> client_events_;
 };
 
 inline std::vector<std::string> entries_of(const raft::Log& log) {
-    std::vector<std::string> told;
+    std::vector<std::string> texts;
     for (const raft::Entry& entry : log.entries()) {
         const std::string term = " t" + std::to_string(entry.term);
         const std::string number = " " + std::to_string(entry.command.number);
         switch (entry.command.op) {
-            case raft::Op::Set: told.push_back("SET" + number + term); break;
-            case raft::Op::Add: told.push_back("ADD" + number + term); break;
-            case raft::Op::Get: told.push_back("GET" + term); break;
-            case raft::Op::Members: told.push_back(file::write_command(entry.command) + term); break;
-            case raft::Op::Nothing: told.push_back("no-op" + term); break;
-            case raft::Op::Other: told.push_back(raft::letters_of(entry.command) + term); break;
+            case raft::Op::Set: texts.push_back("SET" + number + term); break;
+            case raft::Op::Add: texts.push_back("ADD" + number + term); break;
+            case raft::Op::Get: texts.push_back("GET" + term); break;
+            case raft::Op::Members: texts.push_back(file::write_command(entry.command) + term); break;
+            case raft::Op::NoOp: texts.push_back("no-op" + term); break;
+            case raft::Op::Other: texts.push_back(raft::foreign_command_text(entry.command) + term); break;
         }
     }
-    return told;
+    return texts;
 }
 
 inline std::vector<std::string> log_of(const sim::World& world, raft::NodeId node) {
     return entries_of(world.servers[node].node.log);
 }
 
-// How many nodes have the entry, on disk where the process is stopped.
+// Counts the nodes that have the entry; for a stopped node, on its disk.
 inline int copies_of(const sim::World& world, raft::Index index, raft::Term term) {
     int copies = 0;
     for (const sim::Server& server : world.servers) {
@@ -154,9 +154,9 @@ inline void expect_everywhere(const sim::World& world, std::int64_t value, raft:
     }
 }
 
-// Which leader committed the entry by counting its copies, and when.
-inline Deed commit_of(const Played& played, raft::Index index) {
-    for (const Deed& commit : played.all(raft::NodeEventKind::Commits)) {
+// Returns the event in which a leader committed the entry.
+inline NodeRecord commit_of(const Played& played, raft::Index index) {
+    for (const NodeRecord& commit : played.all(raft::NodeEventKind::Commits)) {
         if (commit.event.index >= index) return commit;
     }
     ADD_FAILURE() << "entry " << index << " is never committed";

@@ -1,4 +1,4 @@
-// The fonts inside the program: ImGui can read them, and our own measuring agrees with it.
+// The embedded fonts: ImGui can read them, and our own measurements agree with it.
 #include "third_party/fonts/fonts.h"
 
 #include <gtest/gtest.h>
@@ -16,7 +16,7 @@ class FontsInImGui : public testing::Test {
         ImGui::CreateContext();
         ImGuiIO& io = ImGui::GetIO();
         io.IniFilename = nullptr;
-        io.BackendFlags |= ImGuiBackendFlags_RendererHasTextures; // so that letters are drawn when first asked for
+        io.BackendFlags |= ImGuiBackendFlags_RendererHasTextures; // so that glyphs are rasterized on first use
     }
     void TearDown() override { ImGui::DestroyContext(); }
 
@@ -60,26 +60,26 @@ TEST_F(FontsInImGui, each_merged_face_has_ink_where_it_should) {
     }
 }
 
-TEST_F(FontsInImGui, a_capital_stands_in_the_middle_of_its_line) {
+TEST_F(FontsInImGui, capital_is_centered_in_its_line) {
     const ImFontGlyph* glyph = load(Face::Bold)->GetFontBaked(121)->FindGlyph('H');
     EXPECT_NEAR((glyph->Y0 + glyph->Y1) / 2, 121 / 2.0f, 1.0f);
     EXPECT_NEAR(glyph->Y1 - glyph->Y0, 100 * kCapHeight, 1.5f);
 }
 
-TEST(FontMetrics, letters_of_europe_china_japan_and_korea_can_be_shown) {
-    constexpr std::pair<char32_t, char32_t> kWhole[] = {{U'А', U'я'},   {U'Α', U'Ρ'},    {U'α', U'ω'},  {U'ぁ', U'ん'},
-                                                        {U'ァ', U'ヶ'}, {U'一', 0x9FA5}, {U'가', U'힣'}};
-    for (const auto& [first, last] : kWhole) {
-        for (char32_t letter = first; letter <= last; ++letter) {
+TEST(FontMetrics, european_chinese_japanese_and_korean_scripts_can_be_shown) {
+    constexpr std::pair<char32_t, char32_t> kRanges[] = {{U'А', U'я'},   {U'Α', U'Ρ'},    {U'α', U'ω'},  {U'ぁ', U'ん'},
+                                                         {U'ァ', U'ヶ'}, {U'一', 0x9FA5}, {U'가', U'힣'}};
+    for (const auto& [first, last] : kRanges) {
+        for (char32_t character = first; character <= last; ++character) {
             for (const Face face : kTextFaces)
-                EXPECT_TRUE(can_show(face, letter)) << static_cast<std::uint32_t>(letter);
+                EXPECT_TRUE(can_show(face, character)) << static_cast<std::uint32_t>(character);
         }
     }
 }
 
-TEST(FontMetrics, what_cannot_be_shown_is_named_once) {
-    EXPECT_EQ(not_shown("阈值 лекция カナ\n한국어"), U"");
-    EXPECT_EQ(not_shown("Raft 𓀀 and 𓀀, 𓀁"), U"𓀀𓀁");
+TEST(FontMetrics, each_missing_character_is_listed_once) {
+    EXPECT_EQ(missing_characters("阈值 лекция カナ\n한국어"), U"");
+    EXPECT_EQ(missing_characters("Raft 𓀀 and 𓀀, 𓀁"), U"𓀀𓀁");
 }
 
 TEST(FontMetrics, digits_have_one_width) {
@@ -101,7 +101,7 @@ TEST(FontMetrics, chinese_characters_are_one_em_wide) {
     EXPECT_TRUE(can_show(Face::Regular, U'领'));
 }
 
-TEST(FontMetrics, what_no_face_has_is_painted_as_the_replacement_character) {
+TEST(FontMetrics, missing_character_is_painted_as_the_replacement_character) {
     const char32_t egyptian = 0x13000;
     EXPECT_FALSE(can_show(Face::Regular, egyptian));
     EXPECT_EQ(advance(Face::Regular, egyptian), advance(Face::Regular, 0xFFFD));

@@ -1,5 +1,5 @@
-// Where two futures part: no event before differs, and the first different event of each is named.
-#include "raft/history/divergence.h"
+// Where two branches diverge: no earlier event differs, and the first different event of each is identified.
+#include "raft/history/run.h"
 
 #include "tests/sim/random_scenario.h"
 #include "tests/sim/watched_world.h"
@@ -9,137 +9,137 @@ namespace {
 
 constexpr Time kMs = kMillisecond;
 
-// What the cluster did along a line, without the inputs.
-std::vector<Told> deeds_of(const sim::Run& run, BranchId branch, Time until) {
-    std::vector<Told> deeds;
+// Returns the events of a branch, without its inputs.
+std::vector<ObservedEvent> events_of(const history::Run& run, history::BranchId branch, Time until) {
+    std::vector<ObservedEvent> events;
     Cursor cursor(run.config());
-    const auto hear = [&](const World&, const TraceEvent& event) {
-        if (std::holds_alternative<InputTaken>(event.what)) return;
-        Told told = told_of(event);
-        told.number = told.cause = told.message = 0; // those depend on how much was done
-        deeds.push_back(std::move(told));
+    const auto listener = [&](const World&, const TraceEvent& event) {
+        if (std::holds_alternative<InputApplied>(event.payload)) return;
+        ObservedEvent observed = observed_event_of(event);
+        observed.number = observed.cause = observed.message = 0; // these depend on the number of earlier events
+        events.push_back(std::move(observed));
     };
-    cursor.play(run.line(branch), until, hear);
-    return deeds;
+    cursor.play(run.inputs(branch), until, listener);
+    return events;
 }
 
-TEST(Divergence, of_a_branch_from_itself_does_not_exist) {
-    sim::Run run(config_for(3));
+TEST(Divergence, branch_does_not_diverge_from_itself) {
+    history::Run run(config_for(3));
     run.at(kSecond);
-    EXPECT_EQ(find_divergence(run, 0, 0, kSecond), std::nullopt);
+    EXPECT_EQ(history::find_divergence(run, 0, 0, kSecond), std::nullopt);
     EXPECT_EQ(run.common_until(0, 0), kNever);
 }
 
-TEST(Divergence, is_the_input_and_not_what_follows_from_it) {
-    sim::Run run(config_for(5));
+TEST(Divergence, is_the_input_and_not_its_consequences) {
+    history::Run run(config_for(5));
     run.at(2 * kSecond);
-    Time quiet = kSecond; // nothing is under way that the cut would stop
+    Time quiet = kSecond; // a time with no message in flight that the cut would stop
     while (run.at(quiet).network.in_flight_count() > 0)
         quiet += kMs;
-    const BranchId other = run.fork({0, quiet}, {{quiet, Partition{{0, 0, 1, 1, 1}}}});
-    run.at(Place{other, 2 * kSecond});
-    const std::optional<Divergence> parting = find_divergence(run, 0, other, 2 * kSecond);
-    ASSERT_TRUE(parting);
-    EXPECT_EQ(parting->at, quiet) << "and not with the heartbeat that stops at the cut";
-    EXPECT_FALSE(parting->here);
-    EXPECT_TRUE(parting->there);
+    const history::BranchId other = run.fork({0, quiet}, {{quiet, Partition{{0, 0, 1, 1, 1}}}});
+    run.at(history::BranchTime{other, 2 * kSecond});
+    const std::optional<history::Divergence> divergence = history::find_divergence(run, 0, other, 2 * kSecond);
+    ASSERT_TRUE(divergence);
+    EXPECT_EQ(divergence->at, quiet) << "and not with the heartbeat that stops at the cut";
+    EXPECT_FALSE(divergence->in_first);
+    EXPECT_TRUE(divergence->in_second);
     EXPECT_EQ(run.common_until(0, other), quiet);
 }
 
-TEST(Divergence, after_an_input_that_changes_nothing_does_not_exist) {
-    sim::Run run(config_for(3));
+TEST(Divergence, input_without_effect_is_no_divergence) {
+    history::Run run(config_for(3));
     run.at(2 * kSecond);
-    const BranchId other = run.fork({0, kSecond}, {{kSecond, Heal{}}});
-    run.at(Place{other, 2 * kSecond});
-    EXPECT_EQ(find_divergence(run, 0, other, 2 * kSecond), std::nullopt);
+    const history::BranchId other = run.fork({0, kSecond}, {{kSecond, Heal{}}});
+    run.at(history::BranchTime{other, 2 * kSecond});
+    EXPECT_EQ(history::find_divergence(run, 0, other, 2 * kSecond), std::nullopt);
 }
 
-// In both a client asks at one moment, but for something else.
-TEST(Divergence, of_futures_with_different_requests_is_the_request) {
-    sim::Run run(config_for(3));
+// In both branches a client sends a request at the same time, but with different commands.
+TEST(Divergence, branches_with_different_requests_diverge_at_the_request) {
+    history::Run run(config_for(3));
     run.at(2 * kSecond);
-    const BranchId one = run.fork({0, kSecond}, {{kSecond, Request{1, std::nullopt, {raft::Op::Set, 8}}}});
-    const BranchId other = run.fork({0, kSecond}, {{kSecond, Request{1, std::nullopt, {raft::Op::Set, 9}}}});
-    run.at(Place{one, 2 * kSecond});
-    run.at(Place{other, 2 * kSecond});
-    const std::optional<Divergence> parting = find_divergence(run, one, other, 2 * kSecond);
-    ASSERT_TRUE(parting);
-    EXPECT_EQ(parting->at, kSecond);
-    EXPECT_TRUE(parting->here && parting->there);
-    EXPECT_EQ(find_divergence(run, one, other, kSecond - 1), std::nullopt) << "not yet";
-    EXPECT_EQ(find_divergence(run, one, other, 2 * kSecond), parting);
+    const history::BranchId branch = run.fork({0, kSecond}, {{kSecond, Request{1, std::nullopt, {raft::Op::Set, 8}}}});
+    const history::BranchId other = run.fork({0, kSecond}, {{kSecond, Request{1, std::nullopt, {raft::Op::Set, 9}}}});
+    run.at(history::BranchTime{branch, 2 * kSecond});
+    run.at(history::BranchTime{other, 2 * kSecond});
+    const std::optional<history::Divergence> divergence = history::find_divergence(run, branch, other, 2 * kSecond);
+    ASSERT_TRUE(divergence);
+    EXPECT_EQ(divergence->at, kSecond);
+    EXPECT_TRUE(divergence->in_first && divergence->in_second);
+    EXPECT_EQ(history::find_divergence(run, branch, other, kSecond - 1), std::nullopt) << "not yet";
+    EXPECT_EQ(history::find_divergence(run, branch, other, 2 * kSecond), divergence);
 }
 
-// What was alone at the end of the known past need not stay so: the same may yet happen in the other one.
-TEST(Divergence, may_disappear_when_the_other_future_is_played_on) {
+// An event that only one branch has at the end of the known past may still happen in the other.
+TEST(Divergence, may_disappear_when_the_other_branch_continues) {
     Config config = config_for(3);
-    config.pace = Pace::ByHand;
-    sim::Run run(config);
-    const BranchId one = run.fork({0, kSecond});
-    const BranchId other = run.fork({0, kSecond});
-    run.at(Place{one, kSecond});
-    run.at(Place{other, kSecond});
-    run.record({one, kSecond}, FireTimer{A});
-    const std::optional<Divergence> parting = find_divergence(run, one, other, kSecond);
-    ASSERT_TRUE(parting);
-    EXPECT_FALSE(parting->there);
+    config.time_mode = TimeMode::Manual;
+    history::Run run(config);
+    const history::BranchId branch = run.fork({0, kSecond});
+    const history::BranchId other = run.fork({0, kSecond});
+    run.at(history::BranchTime{branch, kSecond});
+    run.at(history::BranchTime{other, kSecond});
+    run.record({branch, kSecond}, FireTimer{A});
+    const std::optional<history::Divergence> divergence = history::find_divergence(run, branch, other, kSecond);
+    ASSERT_TRUE(divergence);
+    EXPECT_FALSE(divergence->in_second);
     run.record({other, kSecond}, FireTimer{A});
-    EXPECT_EQ(find_divergence(run, one, other, kSecond), std::nullopt);
+    EXPECT_EQ(history::find_divergence(run, branch, other, kSecond), std::nullopt);
 }
 
-// Two that leave the same branch are as one until the earlier of them does.
+// Two forks of the same branch share their past until the earlier fork.
 TEST(Divergence, comes_after_the_common_past) {
-    sim::Run run(config_for(3));
+    history::Run run(config_for(3));
     run.at(3 * kSecond);
-    const BranchId one = run.fork({0, 2 * kSecond}, {{2 * kSecond, Kill{A}}});
-    const BranchId other = run.fork({0, kSecond}, {{kSecond, Kill{B}}});
-    const BranchId deeper = run.fork({one, 2 * kSecond + 5}, {{2 * kSecond + 5, Kill{C}}});
-    EXPECT_EQ(run.common_until(one, other), kSecond);
+    const history::BranchId branch = run.fork({0, 2 * kSecond}, {{2 * kSecond, Kill{A}}});
+    const history::BranchId other = run.fork({0, kSecond}, {{kSecond, Kill{B}}});
+    const history::BranchId deeper = run.fork({branch, 2 * kSecond + 5}, {{2 * kSecond + 5, Kill{C}}});
+    EXPECT_EQ(run.common_until(branch, other), kSecond);
     EXPECT_EQ(run.common_until(deeper, other), kSecond);
-    EXPECT_EQ(run.common_until(deeper, one), 2 * kSecond + 5);
-    const BranchId apart = run.begin({{0, Kill{A}}});
-    EXPECT_EQ(run.common_until(apart, one), -1);
+    EXPECT_EQ(run.common_until(deeper, branch), 2 * kSecond + 5);
+    const history::BranchId unrelated = run.add_root({{0, Kill{A}}});
+    EXPECT_EQ(run.common_until(unrelated, branch), -1);
 }
 
-TEST(Divergence, of_random_futures_is_their_first_different_event) {
-    int parted = 0;
+TEST(Divergence, random_branches_diverge_at_their_first_different_event) {
+    int diverged = 0;
     for (std::uint64_t seed = 1; seed <= 60; ++seed) {
         SCOPED_TRACE(seed);
         Random random(seed);
         const RandomScenario scenario = random_scenario(seed);
         const int nodes = scenario.config.options.nodes;
-        sim::Run run(scenario.config, scenario.inputs);
+        history::Run run(scenario.config, scenario.inputs);
         run.at(kScenarioLength);
-        const Time leaves = random.between(0, kScenarioLength / kMs) * kMs;
-        const BranchId other = run.fork({0, leaves}, {{leaves, random_input(random, nodes)}});
-        run.at(Place{other, kScenarioLength});
+        const Time fork_time = random.between(0, kScenarioLength / kMs) * kMs;
+        const history::BranchId other = run.fork({0, fork_time}, {{fork_time, random_input(random, nodes)}});
+        run.at(history::BranchTime{other, kScenarioLength});
 
-        EXPECT_EQ(find_divergence(run, 0, other, leaves / 2 - 1), std::nullopt) << "all of that is common";
-        const std::optional<Divergence> parting = find_divergence(run, 0, other, kScenarioLength);
-        if (parting) {
-            EXPECT_EQ(find_divergence(run, 0, other, parting->at - 1), std::nullopt);
-            EXPECT_EQ(find_divergence(run, 0, other, parting->at), parting);
+        EXPECT_EQ(history::find_divergence(run, 0, other, fork_time / 2 - 1), std::nullopt) << "all of that is common";
+        const std::optional<history::Divergence> divergence = history::find_divergence(run, 0, other, kScenarioLength);
+        if (divergence) {
+            EXPECT_EQ(history::find_divergence(run, 0, other, divergence->at - 1), std::nullopt);
+            EXPECT_EQ(history::find_divergence(run, 0, other, divergence->at), divergence);
         }
 
-        const std::vector<Told> one = deeds_of(run, 0, kScenarioLength);
-        const std::vector<Told> two = deeds_of(run, other, kScenarioLength);
+        const std::vector<ObservedEvent> original = events_of(run, 0, kScenarioLength);
+        const std::vector<ObservedEvent> forked = events_of(run, other, kScenarioLength);
         std::size_t same = 0;
-        while (same < one.size() && same < two.size() && one[same] == two[same])
+        while (same < original.size() && same < forked.size() && original[same] == forked[same])
             ++same;
-        if (!parting) {
-            EXPECT_EQ(same, one.size());
-            EXPECT_EQ(same, two.size());
+        if (!divergence) {
+            EXPECT_EQ(same, original.size());
+            EXPECT_EQ(same, forked.size());
             continue;
         }
-        ++parted;
-        // The search looks closer than this ear, so it may hear a difference sooner, but never later.
-        const Time first =
-            std::min(same < one.size() ? one[same].at : kNever, same < two.size() ? two[same].at : kNever);
-        EXPECT_LE(parting->at, first);
-        EXPECT_GE(parting->at, leaves);
-        EXPECT_TRUE(parting->here || parting->there);
+        ++diverged;
+        // find_divergence() compares more fields than this test, so it may find a difference earlier, but never later.
+        const Time first = std::min(same < original.size() ? original[same].at : kNever,
+                                    same < forked.size() ? forked[same].at : kNever);
+        EXPECT_LE(divergence->at, first);
+        EXPECT_GE(divergence->at, fork_time);
+        EXPECT_TRUE(divergence->in_first || divergence->in_second);
     }
-    EXPECT_GT(parted, 20);
+    EXPECT_GT(diverged, 20);
 }
 
 } // namespace

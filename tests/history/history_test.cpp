@@ -1,4 +1,4 @@
-// A history tells what playing tells, and all that is derived from it is the same however it came to be known.
+// A history contains the events that playing emits, and its derived data is the same however it was computed.
 #include "raft/history/history.h"
 
 #include <tuple>
@@ -11,65 +11,68 @@
 namespace sim::testing {
 namespace {
 
-// What a record says, as a Told has it.
-Told told_of(const Page& page, const Record& record) {
-    Told told{.at = record.at, .number = page.number_of(record), .cause = page.cause_of(record), .node = record.node};
+// Converts a record to an ObservedEvent.
+ObservedEvent observed_event_of(const history::Page& page, const history::Record& record) {
+    ObservedEvent observed{
+        .at = record.at, .number = page.number_of(record), .cause = page.cause_of(record), .node = record.node};
     switch (record.kind) {
-        case Record::Kind::Deed: told.name = name_of(static_cast<raft::NodeEventKind>(record.what)); break;
-        case Record::Kind::Message: {
+        case history::Record::Kind::NodeEvent:
+            observed.name = name_of(static_cast<raft::NodeEventKind>(record.subkind));
+            break;
+        case history::Record::Kind::Message: {
             const bool sent = record.is(MessageEvent::Kind::Sent);
-            told.name = sent                                       ? "message_sent"
-                        : record.is(MessageEvent::Kind::Delivered) ? "message_delivered"
-                                                                   : "message_lost";
-            told.message = page.message_of(record);
-            told.from = sent ? record.node : record.peer;
-            told.to = sent ? record.peer : record.node;
-            if (told.node == raft::kClientSide) told.node = raft::kNobody;
-            if (sent) told.due = page.due_of(record);
-            told.duplicate = record.is(Record::kSecond);
+            observed.name = sent                                       ? "message_sent"
+                            : record.is(MessageEvent::Kind::Delivered) ? "message_delivered"
+                                                                       : "message_lost";
+            observed.message = page.message_of(record);
+            observed.from = sent ? record.node : record.peer;
+            observed.to = sent ? record.peer : record.node;
+            if (observed.node == raft::kClientSide) observed.node = raft::kNobody;
+            if (sent) observed.due = page.due_of(record);
+            observed.duplicate = record.is(history::Record::kDuplicate);
             break;
         }
-        case Record::Kind::Timer: told.name = "timer_fires"; break;
-        case Record::Kind::Disk: told.name = "disk_written"; break;
-        case Record::Kind::Client: {
+        case history::Record::Kind::Timer: observed.name = "timer_fires"; break;
+        case history::Record::Kind::Disk: observed.name = "disk_written"; break;
+        case history::Record::Kind::Client: {
             const ClientEvent event = page.client_of(record);
-            told.name = name_of(TraceEvent{.what = event});
-            told.client = event.client;
-            told.to = event.node;
+            observed.name = name_of(TraceEvent{.payload = event});
+            observed.client = event.client;
+            observed.to = event.node;
             break;
         }
-        case Record::Kind::Taken: told.name = name_of(page.input_of(record)); break;
+        case history::Record::Kind::Input: observed.name = name_of(page.input_of(record)); break;
     }
-    return told;
+    return observed;
 }
 
-// What playing the line tells from one moment to the other, without what a record leaves out.
-std::vector<Told> played(const Run& run, BranchId branch, Time from, Time to) {
-    std::vector<Told> all;
-    Cursor(run.config()).play(run.line(branch), to, [&](const World&, const TraceEvent& event) {
+// Returns the events that playing the branch emits between two times, without the fields that a record omits.
+std::vector<ObservedEvent> played(const history::Run& run, history::BranchId branch, Time from, Time to) {
+    std::vector<ObservedEvent> all;
+    Cursor(run.config()).play(run.inputs(branch), to, [&](const World&, const TraceEvent& event) {
         if (event.at < from) return;
-        Told told = testing::told_of(event);
-        if (told.name != "message_sent") told.due = 0;
-        told.will_be_lost = false;
-        all.push_back(std::move(told));
+        ObservedEvent observed = testing::observed_event_of(event);
+        if (observed.name != "message_sent") observed.due = 0;
+        observed.will_be_lost = false;
+        all.push_back(std::move(observed));
     });
     return all;
 }
 
-std::vector<Told> recorded(const History& history, Time from, Time to) {
-    std::vector<Told> all;
+std::vector<ObservedEvent> recorded(const history::History& history, Time from, Time to) {
+    std::vector<ObservedEvent> all;
     for (const auto& [page, record] : history.events(from, to))
-        all.push_back(told_of(page, record));
+        all.push_back(observed_event_of(page, record));
     return all;
 }
 
-TEST(History, has_exactly_the_events_that_playing_tells) {
+TEST(History, has_exactly_the_events_that_playing_emits) {
     for (std::uint64_t seed = 0; seed < 30; ++seed) {
         SCOPED_TRACE(seed);
         const RandomScenario scenario = random_scenario(seed);
-        sim::Run run(scenario.config, scenario.inputs);
+        history::Run run(scenario.config, scenario.inputs);
         Random random(seed);
-        // Played in steps, with looks back in between, and another future that leaves it.
+        // Play in steps, seek backwards in between, and fork another branch.
         run.at(random.between(0, kScenarioLength));
         run.at(random.between(0, kScenarioLength));
         run.record({0, random.between(0, kScenarioLength)}, Heal{});
@@ -84,30 +87,30 @@ TEST(History, has_exactly_the_events_that_playing_tells) {
     }
 }
 
-TEST(History, of_a_branch_has_the_events_of_its_parent_and_then_its_own) {
+TEST(History, branch_has_the_events_of_its_parent_and_then_its_own) {
     for (std::uint64_t seed = 0; seed < 20; ++seed) {
         SCOPED_TRACE(seed);
         const RandomScenario scenario = random_scenario(seed);
-        sim::Run run(scenario.config, scenario.inputs);
+        history::Run run(scenario.config, scenario.inputs);
         run.at(kScenarioLength);
         Random random(seed);
-        const Time leaves = random.between(0, kScenarioLength - 1);
-        const BranchId other = run.record({0, leaves}, random_input(random, scenario.config.options.nodes));
-        run.at(Place{other, kScenarioLength});
-        for (const Time from : {Time{0}, leaves})
+        const Time fork_time = random.between(0, kScenarioLength - 1);
+        const history::BranchId other = run.record({0, fork_time}, random_input(random, scenario.config.options.nodes));
+        run.at(history::BranchTime{other, kScenarioLength});
+        for (const Time from : {Time{0}, fork_time})
             ASSERT_EQ(recorded(run.history(other), from, kScenarioLength), played(run, other, from, kScenarioLength));
     }
 }
 
 TEST(History, events_can_be_visited_in_both_directions_and_by_number) {
     const RandomScenario scenario = random_scenario(3);
-    sim::Run run(scenario.config, scenario.inputs);
+    history::Run run(scenario.config, scenario.inputs);
     run.at(kScenarioLength);
-    const History& history = run.history(0);
-    const EventRange all = history.events(0, kScenarioLength);
+    const history::History& history = run.history(0);
+    const history::EventRange all = history.events(0, kScenarioLength);
     ASSERT_EQ(all.size(), history.event_count());
     std::uint64_t number = 0;
-    for (const RecordedEvent event : all) {
+    for (const history::RecordedEvent event : all) {
         ASSERT_EQ(event.number(), ++number);
         ASSERT_EQ(&history.event(number).record, &event.record);
     }
@@ -116,131 +119,135 @@ TEST(History, events_can_be_visited_in_both_directions_and_by_number) {
     EXPECT_EQ(number, 0U);
 }
 
-// All that is derived, as values that can be compared.
+// Converts derived data to values that can be compared.
 template <class T, class AsTuple>
-auto values(const SharedList<T>& list, AsTuple as_tuple) {
+auto values(const history::SharedList<T>& list, AsTuple as_tuple) {
     std::vector<decltype(as_tuple(list[0]))> all;
-    for (const T& one : list)
-        all.push_back(as_tuple(one));
+    for (const T& element : list)
+        all.push_back(as_tuple(element));
     return all;
 }
 
-void expect_same(const Outline& one, const Outline& other) {
-    const auto span = [](const RoleSpan& s) { return std::tuple(s.from, s.to, s.term, s.role, s.up, s.paused); };
-    const auto wall = [](const Wall& w) { return std::tuple(w.above, w.from, w.to); };
-    const auto mark = [](const Mark& m) {
+void expect_same(const history::Outline& actual, const history::Outline& other) {
+    const auto span = [](const history::RoleSpan& s) {
+        return std::tuple(s.from, s.to, s.term, s.role, s.up, s.paused);
+    };
+    const auto partition_line = [](const history::PartitionLine& w) { return std::tuple(w.above, w.from, w.to); };
+    const auto mark = [](const history::Mark& m) {
         return std::tuple(m.kind, m.at, m.number, m.node, m.term, m.input, m.groups, m.in_manual_mode);
     };
-    const auto burst = [](const CommitBurst& b) {
+    const auto burst = [](const history::CommitBurst& b) {
         return std::tuple(b.from, b.to, b.number, b.last, b.entries, b.node);
     };
-    const auto piece = [](const Traffic& t) { return std::tuple(t.from, t.to, t.before, t.nodes); };
-    ASSERT_EQ(one.node_count(), other.node_count());
-    for (std::size_t node = 0; node < one.node_count(); ++node) {
+    const auto bucket = [](const history::Traffic& t) { return std::tuple(t.from, t.to, t.sent_before, t.nodes); };
+    ASSERT_EQ(actual.node_count(), other.node_count());
+    for (std::size_t node = 0; node < actual.node_count(); ++node) {
         const auto id = static_cast<NodeId>(node);
-        EXPECT_TRUE(values(one.lane(id), span) == values(other.lane(id), span)) << "roles of " << raft::name_of(id);
+        EXPECT_TRUE(values(actual.lane(id), span) == values(other.lane(id), span)) << "roles of " << raft::name_of(id);
     }
-    EXPECT_TRUE(values(one.walls(), wall) == values(other.walls(), wall)) << "partitions";
-    EXPECT_TRUE(values(one.marks(), mark) == values(other.marks(), mark)) << "marks";
-    EXPECT_TRUE(values(one.commits(), burst) == values(other.commits(), burst)) << "commits";
-    EXPECT_TRUE(values(one.traffic(), piece) == values(other.traffic(), piece)) << "traffic";
+    EXPECT_TRUE(values(actual.partition_lines(), partition_line) == values(other.partition_lines(), partition_line))
+        << "partitions";
+    EXPECT_TRUE(values(actual.marks(), mark) == values(other.marks(), mark)) << "marks";
+    EXPECT_TRUE(values(actual.commits(), burst) == values(other.commits(), burst)) << "commits";
+    EXPECT_TRUE(values(actual.traffic(), bucket) == values(other.traffic(), bucket)) << "traffic";
 }
 
-void expect_same(const Operations& one, const Operations& other) {
-    ASSERT_EQ(one.clients().size(), other.clients().size());
-    for (std::size_t i = 0; i < one.clients().size(); ++i) {
-        const ClientOperations& a = one.clients()[i];
-        const ClientOperations& b = other.clients()[i];
+void expect_same(const history::Operations& actual, const history::Operations& other) {
+    ASSERT_EQ(actual.clients().size(), other.clients().size());
+    for (std::size_t i = 0; i < actual.clients().size(); ++i) {
+        const history::ClientOperations& a = actual.clients()[i];
+        const history::ClientOperations& b = other.clients()[i];
         EXPECT_EQ(a.client, b.client);
         EXPECT_TRUE(std::ranges::equal(a.all, b.all)) << "operations of client " << a.client;
         EXPECT_TRUE(std::ranges::equal(a.incidents, b.incidents)) << "incidents of client " << a.client;
     }
 }
 
-void expect_same(const Highlights& one, const Highlights& other) {
-    const auto highlight = [](const Highlight& h) {
-        return std::tuple(h.at, h.number, h.row, h.term, h.first, h.last, h.committed, h.node, h.peer, h.alike, h.kinds,
-                          h.stands, h.wins);
+void expect_same(const history::Highlights& actual, const history::Highlights& other) {
+    const auto highlight = [](const history::Highlight& h) {
+        return std::tuple(h.at, h.number, h.row, h.term, h.first, h.last, h.committed, h.node, h.peer, h.similar_step,
+                          h.kinds, h.starts_election, h.wins);
     };
-    const auto period = [](const LeadershipPeriod& p) {
+    const auto period = [](const history::LeadershipPeriod& p) {
         std::vector<std::tuple<Time, raft::Term, raft::NodeId, int>> wins;
-        for (const LeadershipPeriod::Win& win : p.wins)
+        for (const history::LeadershipPeriod::Win& win : p.wins)
             wins.emplace_back(win.at, win.term, win.node, win.votes);
-        return std::tuple(p.begins, p.election, p.newest, p.led, p.groups_changed, p.groups, p.has_cuts, p.committed,
-                          wins);
+        return std::tuple(p.begins, p.election, p.newest, p.leadership, p.groups_changed, p.groups, p.has_cuts,
+                          p.committed, wins);
     };
-    EXPECT_TRUE(values(one.all(), highlight) == values(other.all(), highlight)) << "highlights";
-    EXPECT_TRUE(values(one.periods().all(), period) == values(other.periods().all(), period)) << "periods";
-    EXPECT_TRUE(std::ranges::equal(one.rounds_between(-1, kNever), other.rounds_between(-1, kNever))) << "heartbeats";
+    EXPECT_TRUE(values(actual.all(), highlight) == values(other.all(), highlight)) << "highlights";
+    EXPECT_TRUE(values(actual.periods().all(), period) == values(other.periods().all(), period)) << "periods";
+    EXPECT_TRUE(std::ranges::equal(actual.rounds_between(-1, kNever), other.rounds_between(-1, kNever)))
+        << "heartbeats";
 }
 
-void expect_same(const History& one, const History& other) {
-    ASSERT_EQ(one.known_until(), other.known_until());
-    EXPECT_EQ(one.newest_world(), other.newest_world());
-    EXPECT_TRUE(recorded(one, 0, one.known_until()) == recorded(other, 0, other.known_until())) << "events";
-    expect_same(one.outline(), other.outline());
-    expect_same(one.operations(), other.operations());
-    expect_same(one.highlights(), other.highlights());
-    for (NodeId node = 0; node < one.newest_world().node_count(); ++node)
-        EXPECT_TRUE(std::ranges::equal(one.roles().of(node), other.roles().of(node))) << "moves between roles";
-    EXPECT_EQ(one.roles().highest_win(kNever), other.roles().highest_win(kNever));
-    EXPECT_EQ(one.rules(), other.rules());
-    EXPECT_EQ(one.violations(), other.violations());
+void expect_same(const history::History& actual, const history::History& other) {
+    ASSERT_EQ(actual.known_until(), other.known_until());
+    EXPECT_EQ(actual.newest_world(), other.newest_world());
+    EXPECT_TRUE(recorded(actual, 0, actual.known_until()) == recorded(other, 0, other.known_until())) << "events";
+    expect_same(actual.outline(), other.outline());
+    expect_same(actual.operations(), other.operations());
+    expect_same(actual.highlights(), other.highlights());
+    for (NodeId node = 0; node < actual.newest_world().node_count(); ++node)
+        EXPECT_TRUE(std::ranges::equal(actual.roles().of(node), other.roles().of(node))) << "role changes";
+    EXPECT_EQ(actual.roles().highest_win(kNever), other.roles().highest_win(kNever));
+    EXPECT_EQ(actual.rules(), other.rules());
+    EXPECT_EQ(actual.violations(), other.violations());
 }
 
-// The same line, played from the beginning at once.
-sim::Run from_the_beginning(const sim::Run& run, BranchId branch) {
-    sim::Run straight(run.config(), run.line(branch).to_vector());
+// Returns a run with the same inputs, played from the beginning in one go.
+history::Run from_the_beginning(const history::Run& run, history::BranchId branch) {
+    history::Run straight(run.config(), run.inputs(branch).to_vector());
     straight.at(run.known_until(branch));
     return straight;
 }
 
-// In a third of them a rule is off, so that properties break; in another time stands still now and then.
+// A third of the scenarios disable a rule, so that properties are violated; another third use manual mode at times.
 RandomScenario any_scenario(std::uint64_t seed) {
-    RandomScenario scenario = seed % 3 == 0 ? random_scenario_by_hand(seed) : random_scenario(seed);
+    RandomScenario scenario = seed % 3 == 0 ? random_manual_scenario(seed) : random_scenario(seed);
     if (seed % 3 == 1)
-        scenario.config.options.switched_off.insert(static_cast<raft::Rule>(seed / 3 % raft::kRuleCount));
+        scenario.config.options.disabled_rules.insert(static_cast<raft::Rule>(seed / 3 % raft::kRuleCount));
     return scenario;
 }
 
-// Whatever a fork takes over from its parent, at whichever moment and however deep.
-TEST(History, of_any_future_derives_what_a_run_played_from_the_beginning_derives) {
+// Covers everything that a fork inherits from its parent, at any time and depth.
+TEST(History, any_branch_derives_the_same_data_as_a_straight_run) {
     std::size_t violations = 0;
     for (std::uint64_t seed = 0; seed < 90; ++seed) {
         SCOPED_TRACE(seed);
         Random random(seed);
         const RandomScenario scenario = any_scenario(seed);
-        sim::Run run(scenario.config, scenario.inputs);
+        history::Run run(scenario.config, scenario.inputs);
         run.at(kScenarioLength);
-        for (BranchId branch = 0; branch < 3; ++branch) {
-            // Half of them leave at the very moment of an event.
-            Time leaves = random.between(0, kScenarioLength);
-            if (random.chance(50)) leaves = run.history(branch).event_before(leaves);
-            const BranchId other = run.fork({branch, leaves});
-            run.at({other, leaves});
+        for (history::BranchId branch = 0; branch < 3; ++branch) {
+            // Half of the branches fork at exactly the time of an event.
+            Time fork_time = random.between(0, kScenarioLength);
+            if (random.chance(50)) fork_time = run.history(branch).event_before(fork_time);
+            const history::BranchId other = run.fork({branch, fork_time});
+            run.at({other, fork_time});
             expect_same(run.history(other), from_the_beginning(run, other).history(0));
-            run.record({other, leaves}, random_input(random, scenario.config.options.nodes));
+            run.record({other, fork_time}, random_input(random, scenario.config.options.nodes));
             run.at({other, kScenarioLength});
             expect_same(run.history(other), from_the_beginning(run, other).history(0));
-            ASSERT_FALSE(HasFailure()) << "branch " << other << " leaves at " << leaves;
+            ASSERT_FALSE(HasFailure()) << "branch " << other << " forks at " << fork_time;
             violations += run.history(other).violations().size();
         }
     }
     EXPECT_GT(violations, 20U);
 }
 
-// Many keyframes: what they share must not change when one of the lines goes on.
-TEST(History, of_a_long_run_stays_as_it_is_when_other_futures_leave_it) {
+// With many keyframes: the data that they share must not change when one of the branches continues.
+TEST(History, long_run_is_unchanged_by_forks) {
     Config config = config_for(9);
     config.timing.heartbeat = 5 * kMillisecond;
     std::vector<TimedInput> inputs{{0, Loss{5, {}, {}}}};
     for (Time t = kSecond; t < 10 * kSecond; t += 100 * kMillisecond)
         inputs.push_back({t, Request{1, std::nullopt, {raft::Op::Add, 1}}});
-    sim::Run run(config, inputs);
+    history::Run run(config, inputs);
     run.at(10 * kSecond);
     ASSERT_GT(run.history(0).keyframe_count(), 5U);
-    for (const Time leaves : {9 * kSecond, kSecond, 5 * kSecond}) {
-        const BranchId other = run.record({0, leaves}, Kill{A});
+    for (const Time fork_time : {9 * kSecond, kSecond, 5 * kSecond}) {
+        const history::BranchId other = run.record({0, fork_time}, Kill{A});
         run.at({other, 10 * kSecond});
         expect_same(run.history(other), from_the_beginning(run, other).history(0));
     }
@@ -250,9 +257,9 @@ TEST(History, of_a_long_run_stays_as_it_is_when_other_futures_leave_it) {
 TEST(History, rules_at_a_moment_are_those_of_a_run_that_ends_there) {
     for (std::uint64_t seed = 0; seed < 20; ++seed) {
         const RandomScenario scenario = random_scenario(seed);
-        sim::Run run(scenario.config, scenario.inputs);
+        history::Run run(scenario.config, scenario.inputs);
         run.at(kScenarioLength);
-        sim::Run shorter(scenario.config, scenario.inputs);
+        history::Run shorter(scenario.config, scenario.inputs);
         for (Time at = 0; at <= kScenarioLength; at += 301 * kMillisecond) {
             shorter.at(at);
             ASSERT_EQ(run.history(0).rules_at(at), shorter.history(0).rules()) << seed << " at " << at;
@@ -260,13 +267,13 @@ TEST(History, rules_at_a_moment_are_those_of_a_run_that_ends_there) {
     }
 }
 
-TEST(History, of_a_broken_run_names_the_first_violation_of_each_property) {
+TEST(History, reports_the_first_violation_of_each_property) {
     int broken = 0;
     for (std::uint64_t seed = 1; seed < 90; seed += 3) {
         const RandomScenario scenario = any_scenario(seed);
-        sim::Run run(scenario.config, scenario.inputs);
+        history::Run run(scenario.config, scenario.inputs);
         run.at(kScenarioLength);
-        const History& history = run.history(0);
+        const history::History& history = run.history(0);
         for (const check::Violation* first : history.first_violations()) {
             ++broken;
             EXPECT_EQ(history.first_violation(first->property, first->at), first);
@@ -279,10 +286,10 @@ TEST(History, of_a_broken_run_names_the_first_violation_of_each_property) {
 }
 
 // Two leaders of one term are possible.
-TEST(History, is_played_no_further_at_once_than_to_a_violation) {
+TEST(History, playing_stops_at_each_violation) {
     Config config = config_for(5);
-    config.options.switched_off.insert(raft::Rule::VoteOncePerTerm);
-    sim::Run run(config, {{10 * kMillisecond, FireTimer{A}}, {10 * kMillisecond, FireTimer{B}}});
+    config.options.disabled_rules.insert(raft::Rule::VoteOncePerTerm);
+    history::Run run(config, {{10 * kMillisecond, FireTimer{A}}, {10 * kMillisecond, FireTimer{B}}});
     while (!run.play_towards({0, kSecond}, 1'000'000))
         ASSERT_EQ(run.known_until(0), run.history(0).violations().back().at);
     EXPECT_NE(run.history(0).first_violation(check::Property::ElectionSafety, kSecond), nullptr);
@@ -290,10 +297,10 @@ TEST(History, is_played_no_further_at_once_than_to_a_violation) {
 
 TEST(History, replayed_to_a_moment_gives_the_world_of_that_moment) {
     const RandomScenario scenario = random_scenario(8);
-    sim::Run run(scenario.config, scenario.inputs);
+    history::Run run(scenario.config, scenario.inputs);
     run.at(kScenarioLength);
     for (Time at = 0; at <= kScenarioLength; at += 97 * kMillisecond)
-        ASSERT_EQ(replay(run, {0, at}).world(), play(scenario, at)) << at;
+        ASSERT_EQ(history::replay(run, {0, at}).world(), play(scenario, at)) << at;
 }
 
 } // namespace

@@ -1,4 +1,4 @@
-// Operations as intervals: what a history keeps of them is what the clients' events tell.
+// The operations that a history keeps must match the clients' events.
 #include "raft/history/operations.h"
 
 #include <map>
@@ -10,19 +10,19 @@
 namespace sim::testing {
 namespace {
 
-using OperationsByAsking = std::map<std::pair<raft::ClientId, Time>, Operation>; // by client and moment of asking
+using OperationMap = std::map<std::pair<raft::ClientId, Time>, history::Operation>; // by client and start time
 
-// From the events of the whole line, played once more.
-OperationsByAsking played(const Config& config, const Line& inputs, Time until) {
-    OperationsByAsking found;
+// Builds the operations by playing the whole branch again.
+OperationMap played(const Config& config, const InputSequence& inputs, Time until) {
+    OperationMap found;
     std::map<raft::ClientId, Time> newest;
     Cursor cursor(config);
-    const auto hear = [&](const World&, const TraceEvent& event) {
-        const auto* client = std::get_if<ClientEvent>(&event.what);
+    const auto listener = [&](const World&, const TraceEvent& event) {
+        const auto* client = std::get_if<ClientEvent>(&event.payload);
         if (client == nullptr) return;
         if (client->kind == ClientEvent::Kind::Asks) newest[client->client] = event.at;
-        Operation& operation = found[{client->client, newest[client->client]}];
-        operation.asked = newest[client->client];
+        history::Operation& operation = found[{client->client, newest[client->client]}];
+        operation.started = newest[client->client];
         operation.command = client->command;
         if (client->kind < ClientEvent::Kind::Done) return;
         operation.ended = event.at;
@@ -31,47 +31,47 @@ OperationsByAsking played(const Config& config, const Line& inputs, Time until) 
                           : client->kind == ClientEvent::Kind::Failed ? Client::State::Failed
                                                                       : Client::State::Unknown;
     };
-    cursor.play(inputs, until, hear);
+    cursor.play(inputs, until, listener);
     return found;
 }
 
-OperationsByAsking kept(const History& history) {
-    OperationsByAsking found;
-    for (const ClientOperations& own : history.operations().clients()) {
-        for (const Operation& operation : own.all)
-            found[{own.client, operation.asked}] = operation;
+OperationMap recorded(const history::History& history) {
+    OperationMap found;
+    for (const history::ClientOperations& client_operations : history.operations().clients()) {
+        for (const history::Operation& operation : client_operations.all)
+            found[{client_operations.client, operation.started}] = operation;
     }
     return found;
 }
 
-TEST(Operations, of_a_run_are_those_that_the_events_of_its_clients_tell) {
+TEST(Operations, match_the_client_events_of_the_run) {
     for (std::uint64_t seed = 0; seed < 24; ++seed) {
         const RandomScenario scenario = random_scenario(seed);
-        sim::Run run(scenario.config, scenario.inputs);
+        history::Run run(scenario.config, scenario.inputs);
         run.at(kScenarioLength);
-        ASSERT_EQ(kept(run.history(0)), played(scenario.config, run.line(0), kScenarioLength)) << seed;
+        ASSERT_EQ(recorded(run.history(0)), played(scenario.config, run.inputs(0), kScenarioLength)) << seed;
     }
 }
 
-TEST(Operations, of_another_future_are_those_before_it_and_its_own) {
+TEST(Operations, branch_has_the_inherited_operations_and_its_own) {
     for (std::uint64_t seed = 0; seed < 24; ++seed) {
         const RandomScenario scenario = random_scenario(seed);
-        sim::Run run(scenario.config, scenario.inputs);
+        history::Run run(scenario.config, scenario.inputs);
         run.at(kScenarioLength);
-        const BranchId other = run.fork({0, kScenarioLength / 2}, {{kScenarioLength * 2 / 3, Heal{}}});
+        const history::BranchId other = run.fork({0, kScenarioLength / 2}, {{kScenarioLength * 2 / 3, Heal{}}});
         run.at({other, kScenarioLength});
-        ASSERT_EQ(kept(run.history(other)), played(scenario.config, run.line(other), kScenarioLength)) << seed;
+        ASSERT_EQ(recorded(run.history(other)), played(scenario.config, run.inputs(other), kScenarioLength)) << seed;
     }
 }
 
 TEST(Operations, of_one_client_never_overlap) {
     const RandomScenario scenario = random_scenario(6);
-    sim::Run run(scenario.config, scenario.inputs);
+    history::Run run(scenario.config, scenario.inputs);
     run.at(kScenarioLength);
     std::size_t count = 0;
-    for (const ClientOperations& own : run.history(0).operations().clients()) {
-        for (std::size_t i = 1; i < own.all.size(); ++i, ++count)
-            ASSERT_GE(own.all[i].asked, own.all[i - 1].ended);
+    for (const history::ClientOperations& client_operations : run.history(0).operations().clients()) {
+        for (std::size_t i = 1; i < client_operations.all.size(); ++i, ++count)
+            ASSERT_GE(client_operations.all[i].started, client_operations.all[i - 1].ended);
     }
     EXPECT_GT(count, 20U) << "there is a steady load in it";
 }

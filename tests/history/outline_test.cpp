@@ -1,4 +1,4 @@
-// The outline of a line of time agrees with its events and its worlds.
+// The outline of a branch agrees with its events and its worlds.
 #include "raft/history/outline.h"
 
 #include <gtest/gtest.h>
@@ -12,9 +12,9 @@
 namespace sim::testing {
 namespace {
 
-// What both the events and the outline of a line tell.
+// Totals that can be computed both from the events and from the outline.
 struct Counts {
-    std::map<NodeId, std::uint64_t> sent; // clients' with the node
+    std::map<NodeId, std::uint64_t> sent; // a client's messages count for the receiving node
     std::map<NodeId, std::uint64_t> lost;
     std::map<NodeId, std::uint64_t> with_entries;
     std::map<NodeId, std::uint64_t> committed;
@@ -26,11 +26,11 @@ struct Counts {
     friend bool operator==(const Counts&, const Counts&) = default;
 };
 
-Counts count_events(const History& history) {
+Counts count_events(const history::History& history) {
     Counts counts;
     const int nodes = history.newest_world().node_count();
     for (const auto& [page, record] : history.events(0, history.known_until())) {
-        if (record.kind == Record::Kind::Taken) ++counts.inputs;
+        if (record.kind == history::Record::Kind::Input) ++counts.inputs;
         if (record.is(raft::NodeEventKind::StartsElection)) ++counts.elections;
         if (record.is(raft::NodeEventKind::BecomesLeader)) ++counts.leaders;
         if (record.is(raft::NodeEventKind::TakesSnapshot) || record.is(raft::NodeEventKind::InstallsSnapshot))
@@ -47,23 +47,23 @@ Counts count_events(const History& history) {
     return counts;
 }
 
-Counts count_outline(const Outline& outline) {
+Counts count_outline(const history::Outline& outline) {
     Counts counts;
     const auto add = [](auto& to, NodeId node, std::uint64_t count) {
         if (count > 0) to[node] += count;
     };
-    for (const Mark& mark : outline.marks()) {
-        counts.inputs += mark.kind == Mark::Kind::ByUser;
-        counts.elections += mark.kind == Mark::Kind::NewTerm;
-        counts.leaders += mark.kind == Mark::Kind::Leader;
+    for (const history::Mark& mark : outline.marks()) {
+        counts.inputs += mark.kind == history::Mark::Kind::ByUser;
+        counts.elections += mark.kind == history::Mark::Kind::NewTerm;
+        counts.leaders += mark.kind == history::Mark::Kind::Leader;
     }
     for (NodeId node = 0; node < outline.node_count(); ++node)
         counts.snapshots += outline.snapshots(node).size();
-    for (const CommitBurst& burst : outline.commits())
+    for (const history::CommitBurst& burst : outline.commits())
         add(counts.committed, burst.node, burst.entries);
-    for (const Traffic& piece : outline.traffic()) {
+    for (const history::Traffic& bucket : outline.traffic()) {
         for (NodeId node = 0; node < raft::kMaxNodes; ++node) {
-            const Traffic::OfNode& sent = piece.nodes[node];
+            const history::Traffic::NodeCounts& sent = bucket.nodes[node];
             add(counts.sent, node, sent.heartbeats + sent.entries + sent.others);
             add(counts.with_entries, node, sent.entries);
             add(counts.lost, node, sent.lost);
@@ -72,33 +72,33 @@ Counts count_outline(const Outline& outline) {
     return counts;
 }
 
-TEST(Outline, of_random_runs_counts_what_their_events_tell) {
+TEST(Outline, counts_match_the_events_of_random_runs) {
     for (std::uint64_t seed = 0; seed < 60; ++seed) {
         const RandomScenario scenario = random_scenario(seed);
-        sim::Run run(scenario.config, scenario.inputs);
+        history::Run run(scenario.config, scenario.inputs);
         run.at(kScenarioLength);
         ASSERT_EQ(count_outline(run.history(0).outline()), count_events(run.history(0))) << seed;
     }
 }
 
-TEST(Outline, of_random_runs_and_their_futures_has_the_state_of_each_node_at_each_moment) {
+TEST(Outline, has_the_state_of_each_node_at_each_time_in_every_branch) {
     for (std::uint64_t seed = 0; seed < 60; ++seed) {
         const RandomScenario scenario = random_scenario(seed);
-        sim::Run run(scenario.config, scenario.inputs);
+        history::Run run(scenario.config, scenario.inputs);
         run.at(kScenarioLength);
-        const BranchId other = run.record({0, kScenarioLength / 2}, Kill{0});
+        const history::BranchId other = run.record({0, kScenarioLength / 2}, Kill{0});
         run.at({other, kScenarioLength});
         Random random(seed);
         for (int i = 0; i < 40; ++i) {
-            const Place place{random.chance(50) ? other : 0, random.between(0, kScenarioLength)};
-            SCOPED_TRACE(::testing::Message() << "seed " << seed << " at " << place.at << " of " << place.branch);
-            const Outline& outline = run.history(place.branch).outline();
-            const raft::Configuration members = configuration_of(run.at(place));
-            for (const Server& server : run.at(place).servers) {
+            const history::BranchTime position{random.chance(50) ? other : 0, random.between(0, kScenarioLength)};
+            SCOPED_TRACE(::testing::Message() << "seed " << seed << " at " << position.at << " of " << position.branch);
+            const history::Outline& outline = run.history(position.branch).outline();
+            const raft::Configuration members = configuration_of(run.at(position));
+            for (const Server& server : run.at(position).servers) {
                 const auto& lane = outline.lane(server.node.id);
-                const auto after = std::ranges::upper_bound(lane, place.at, {}, &RoleSpan::from);
-                const RoleSpan& span = *std::prev(after);
-                ASSERT_GT(span.to, place.at);
+                const auto after = std::ranges::upper_bound(lane, position.at, {}, &history::RoleSpan::from);
+                const history::RoleSpan& span = *std::prev(after);
+                ASSERT_GT(span.to, position.at);
                 ASSERT_EQ(span.term, server.node.current_term);
                 ASSERT_EQ(span.up, server.up);
                 ASSERT_EQ(span.paused, server.paused);
@@ -109,21 +109,21 @@ TEST(Outline, of_random_runs_and_their_futures_has_the_state_of_each_node_at_eac
     }
 }
 
-// Thousands of requests a second are told with as few numbers as one.
-TEST(Outline, of_a_busy_run_grows_with_time_and_not_with_requests) {
-    const auto size = [](Time between) {
+// Thousands of requests per second need about as little space as a few.
+TEST(Outline, size_grows_with_time_and_not_with_requests) {
+    const auto size = [](Time interval) {
         Config config;
         config.options.replicate = raft::Replicate::AtOnce;
         World world = make_world(config);
-        Outline outline(world);
-        const auto take = [&](const World& now, const TraceEvent& event) {
-            if (!std::holds_alternative<InputTaken>(event.what)) outline.take(now, event);
+        history::Outline outline(world);
+        const auto listener = [&](const World& current, const TraceEvent& event) {
+            if (!std::holds_alternative<InputApplied>(event.payload)) outline.add(current, event);
         };
-        apply(world, FireTimer{0}, take);
-        advance(world, kSecond, take);
+        apply(world, FireTimer{0}, listener);
+        advance(world, kSecond, listener);
         for (raft::ClientId client = 1; world.now < 6 * kSecond; client = client % 900 + 1) {
-            apply(world, Request{client, 0, {raft::Op::Add, 1}}, take);
-            advance(world, world.now + between, take);
+            apply(world, Request{client, 0, {raft::Op::Add, 1}}, listener);
+            advance(world, world.now + interval, listener);
         }
         return outline.marks().size() + outline.commits().size() + outline.traffic().size();
     };

@@ -1,4 +1,4 @@
-// A lesson is played once, and every beat has its exact place in time from then on.
+// Compiling a lesson gives every step an exact time range, and finds the lesson's defects.
 #include "raft/lesson/compile.h"
 
 #include <gtest/gtest.h>
@@ -7,135 +7,136 @@
 
 namespace {
 
-using lesson_test::beat;
-using lesson_test::problems;
+using lesson_test::defects_of;
 using lesson_test::read;
-using lesson_test::with_beats;
+using lesson_test::step;
+using lesson_test::with_steps;
 
 constexpr sim::Time kMs = sim::kMillisecond;
 
-lesson::CompiledLesson compiled(const std::string& beats) {
-    lesson::CompiledLesson result = lesson::compile(read(with_beats(beats)));
-    for (const lesson::Flaw& flaw : result.flaws)
-        ADD_FAILURE() << flaw.where << ": " << flaw.what;
+lesson::CompiledLesson compiled(const std::string& steps) {
+    lesson::CompiledLesson result = lesson::compile(read(with_steps(steps)));
+    for (const lesson::Defect& defect : result.defects)
+        ADD_FAILURE() << defect.location << ": " << defect.message;
     return result;
 }
 
-TEST(Compile, lets_the_first_beat_begin_where_the_world_says) {
-    const lesson::CompiledLesson lesson = compiled(beat("b"));
-    sim::Run run = lesson.episodes[0].run();
-    EXPECT_FALSE(sim::current_leader(run.at(lesson.beats[0].start - 21 * kMs)));
-    EXPECT_EQ(sim::current_leader(run.at(lesson.beats[0].start - 20 * kMs)), 0);
+TEST(Compile, first_step_starts_at_the_begin_condition_of_the_world) {
+    const lesson::CompiledLesson lesson = compiled(step("b"));
+    history::Run run = lesson.episodes[0].run();
+    EXPECT_FALSE(sim::current_leader(run.at(lesson.steps[0].start - 21 * kMs)));
+    EXPECT_EQ(sim::current_leader(run.at(lesson.steps[0].start - 20 * kMs)), 0);
 }
 
-TEST(Compile, lets_the_world_stand_still_in_a_beat_that_waits_for_nothing) {
-    const lesson::CompiledLesson lesson = compiled(beat("b"));
-    EXPECT_EQ(lesson.beats[0].start, lesson.beats[0].end);
+TEST(Compile, no_time_passes_in_a_step_that_waits_for_nothing) {
+    const lesson::CompiledLesson lesson = compiled(step("b"));
+    EXPECT_EQ(lesson.steps[0].start, lesson.steps[0].end);
 }
 
-TEST(Compile, plays_a_beat_for_the_time_that_it_names) {
-    const lesson::CompiledLesson lesson = compiled(beat("a", "\"until\": 12.5") + "," + beat("b", "\"until\": 3"));
-    EXPECT_EQ(lesson.beats[0].end - lesson.beats[0].start, 12'500);
-    EXPECT_EQ(lesson.beats[1].start, lesson.beats[0].end);
-    EXPECT_EQ(lesson.beats[1].end - lesson.beats[1].start, 3 * kMs);
+TEST(Compile, plays_a_step_for_its_given_time) {
+    const lesson::CompiledLesson lesson = compiled(step("a", "\"until\": 12.5") + "," + step("b", "\"until\": 3"));
+    EXPECT_EQ(lesson.steps[0].end - lesson.steps[0].start, 12'500);
+    EXPECT_EQ(lesson.steps[1].start, lesson.steps[0].end);
+    EXPECT_EQ(lesson.steps[1].end - lesson.steps[1].start, 3 * kMs);
 }
 
-TEST(Compile, ends_a_beat_at_the_microsecond_when_its_condition_comes_true) {
+TEST(Compile, ends_a_step_at_the_microsecond_when_its_condition_becomes_true) {
     const lesson::CompiledLesson lesson =
-        compiled(beat("a", R"("inputs": [{ "after": 0, "do": "request", "client": 1, "to": "A", "op": "SET 5" }],
+        compiled(step("a", R"("inputs": [{ "after": 0, "do": "request", "client": 1, "to": "A", "op": "SET 5" }],
                               "until": { "when": { "nodes": "A", "stored": 1 } }, "waits_for": { "en": "x", "zh": "y" })"));
-    sim::Run run = lesson.episodes[0].run();
-    EXPECT_EQ(run.at(lesson.beats[0].end - 1).servers[0].node.log.last_index(), 0U);
-    EXPECT_EQ(run.at(lesson.beats[0].end).servers[0].node.log.last_index(), 1U);
+    history::Run run = lesson.episodes[0].run();
+    EXPECT_EQ(run.at(lesson.steps[0].end - 1).servers[0].node.log.last_index(), 0U);
+    EXPECT_EQ(run.at(lesson.steps[0].end).servers[0].node.log.last_index(), 1U);
 }
 
-TEST(Compile, goes_on_for_a_while_after_the_condition_where_that_is_asked) {
+TEST(Compile, continues_for_the_given_time_after_the_condition) {
     const std::string until = R"("until": { "when": { "event": "sends_heartbeat" })";
     const std::string waits = R"(, "waits_for": { "en": "x", "zh": "y" })";
-    const lesson::CompiledLesson at_once = compiled(beat("a", until + " }" + waits));
-    const lesson::CompiledLesson later = compiled(beat("a", until + ", \"then\": 7 }" + waits));
-    EXPECT_EQ(later.beats[0].end - at_once.beats[0].end, 7 * kMs);
+    const lesson::CompiledLesson at_once = compiled(step("a", until + " }" + waits));
+    const lesson::CompiledLesson later = compiled(step("a", until + ", \"then\": 7 }" + waits));
+    EXPECT_EQ(later.steps[0].end - at_once.steps[0].end, 7 * kMs);
 }
 
-TEST(Compile, keeps_a_beats_inputs_out_of_the_world_before_it) {
+TEST(Compile, inputs_of_a_step_do_not_affect_the_previous_step) {
     const lesson::CompiledLesson lesson = compiled(
-        beat("a", "\"until\": 5") + "," + beat("b", R"("inputs": [{ "after": 0, "do": "kill", "node": "A" }])"));
-    sim::Run run = lesson.episodes[0].run();
-    EXPECT_TRUE(run.at(lesson.beats[0].end).servers[0].up);
-    EXPECT_FALSE(run.at(lesson.beats[1].end).servers[0].up);
+        step("a", "\"until\": 5") + "," + step("b", R"("inputs": [{ "after": 0, "do": "kill", "node": "A" }])"));
+    history::Run run = lesson.episodes[0].run();
+    EXPECT_TRUE(run.at(lesson.steps[0].end).servers[0].up);
+    EXPECT_FALSE(run.at(lesson.steps[1].end).servers[0].up);
 }
 
-TEST(Compile, counts_events_from_the_beginning_of_each_beat) {
-    const std::string one_beat = R"("until": { "when": { "event": "sends_heartbeat" } },
+TEST(Compile, counts_events_from_the_start_of_each_step) {
+    const std::string step_fields = R"("until": { "when": { "event": "sends_heartbeat" } },
                                     "expect": [{ "event": "sends_heartbeat", "count": 1 }],
                                     "waits_for": { "en": "x", "zh": "y" })";
-    const lesson::CompiledLesson lesson = compiled(beat("a", one_beat) + "," + beat("b", one_beat));
-    EXPECT_EQ(lesson.beats[1].end - lesson.beats[0].end, 50 * kMs);
+    const lesson::CompiledLesson lesson = compiled(step("a", step_fields) + "," + step("b", step_fields));
+    EXPECT_EQ(lesson.steps[1].end - lesson.steps[0].end, 50 * kMs);
 }
 
-TEST(Compile, starts_a_new_world_where_a_beat_has_one) {
+TEST(Compile, starts_a_new_episode_for_a_step_with_its_own_world) {
     const lesson::CompiledLesson lesson =
-        compiled(beat("a") + "," + beat("b", R"("world": { "nodes": 5 }, "until": 10)") + "," + beat("c"));
+        compiled(step("a") + "," + step("b", R"("world": { "nodes": 5 }, "until": 10)") + "," + step("c"));
     ASSERT_EQ(lesson.episodes.size(), 2U);
-    EXPECT_EQ(lesson.beats[0].episode, 0U);
-    EXPECT_EQ(lesson.beats[1].episode, 1U);
-    EXPECT_EQ(lesson.beats[2].episode, 1U);
-    EXPECT_EQ(lesson.beats[1].start, 0);
+    EXPECT_EQ(lesson.steps[0].episode, 0U);
+    EXPECT_EQ(lesson.steps[1].episode, 1U);
+    EXPECT_EQ(lesson.steps[2].episode, 1U);
+    EXPECT_EQ(lesson.steps[1].start, 0);
     EXPECT_EQ(lesson.episodes[1].run().at(0).node_count(), 5);
 }
 
-TEST(Compile, carries_what_is_shown_from_beat_to_beat) {
-    const lesson::CompiledLesson lesson = compiled(beat("a", "\"hide\": [\"logs\", \"rings\"]") + "," +
-                                                   beat("b", "\"show\": [\"logs\"]") + "," + beat("c"));
-    EXPECT_TRUE(lesson.beats[0].hidden.contains("logs"));
+TEST(Compile, hidden_parts_carry_over_from_step_to_step) {
+    const lesson::CompiledLesson lesson = compiled(step("a", "\"hide\": [\"logs\", \"rings\"]") + "," +
+                                                   step("b", "\"show\": [\"logs\"]") + "," + step("c"));
+    EXPECT_TRUE(lesson.steps[0].hidden.contains("logs"));
     for (const std::size_t i : {1U, 2U}) {
-        EXPECT_FALSE(lesson.beats[i].hidden.contains("logs"));
-        EXPECT_TRUE(lesson.beats[i].hidden.contains("rings"));
+        EXPECT_FALSE(lesson.steps[i].hidden.contains("logs"));
+        EXPECT_TRUE(lesson.steps[i].hidden.contains("rings"));
     }
 }
 
-TEST(Compile, finds_the_answer_to_a_question_at_the_beat_that_decides) {
-    const std::string words = R"({ "en": "x", "zh": "y" })";
-    const std::string ask = R"("ask": { "question": )" + words + R"(, "why": )" + words + R"(, "decided_at": "c",
+TEST(Compile, finds_the_answer_to_a_question_at_the_deciding_step) {
+    const std::string texts = R"({ "en": "x", "zh": "y" })";
+    const std::string question = R"("ask": { "question": )" + texts + R"(, "why": )" + texts + R"(, "decided_at": "c",
         "choices": [{ "answer": "no", "right_when": { "nodes": "A", "up": true } },
                     { "answer": "yes", "right_when": { "nodes": "A", "up": false } }] })";
-    const lesson::CompiledLesson lesson = compiled(
-        beat("a", ask) + "," + beat("b") + "," + beat("c", R"("inputs": [{ "after": 0, "do": "kill", "node": "A" }])"));
-    ASSERT_TRUE(lesson.beats[0].ask);
-    EXPECT_EQ(lesson.beats[0].ask->right, 1U);
-    EXPECT_EQ(lesson.beats[0].ask->decided_at, 2U);
+    const lesson::CompiledLesson lesson =
+        compiled(step("a", question) + "," + step("b") + "," +
+                 step("c", R"("inputs": [{ "after": 0, "do": "kill", "node": "A" }])"));
+    ASSERT_TRUE(lesson.steps[0].question);
+    EXPECT_EQ(lesson.steps[0].question->correct, 1U);
+    EXPECT_EQ(lesson.steps[0].question->decided_at, 2U);
 }
 
-TEST(Compile, finds_beats_by_name_and_by_chapter) {
-    const lesson::CompiledLesson lesson = compiled(beat("a") + "," + beat("b"));
-    EXPECT_EQ(lesson.find_beat("b"), 1U);
-    EXPECT_EQ(lesson.find_beat("c"), std::nullopt);
-    EXPECT_EQ(lesson.first_beat(0), 0U);
+TEST(Compile, finds_steps_by_id_and_by_chapter) {
+    const lesson::CompiledLesson lesson = compiled(step("a") + "," + step("b"));
+    EXPECT_EQ(lesson.find_step("b"), 1U);
+    EXPECT_EQ(lesson.find_step("c"), std::nullopt);
+    EXPECT_EQ(lesson.first_step(0), 0U);
 }
 
-TEST(Unsound, is_a_condition_that_does_not_come_true) {
-    EXPECT_EQ(problems(with_beats(beat("a", R"("until": { "when": { "leader": "B" }, "within": 300 },
+TEST(LessonDefects, include_a_condition_that_never_becomes_true) {
+    EXPECT_EQ(defects_of(with_steps(step("a", R"("until": { "when": { "leader": "B" }, "within": 300 },
                                               "waits_for": { "en": "x", "zh": "y" })") +
-                                  "," + beat("b", R"("expect": [{ "leader": "B" }])"))),
+                                    "," + step("b", R"("expect": [{ "leader": "B" }])"))),
               "beat 1 'a': until: is not met within 300 ms (B: follower), expected a condition that comes true; in the "
               "end: A: leader, term 1, log [], commit index 0; B: follower, term 1, log [], commit index 0; C: "
               "follower, term 1, log [], commit index 0\n");
 }
 
-TEST(Unsound, is_a_condition_that_is_true_from_the_beginning) {
-    EXPECT_EQ(problems(with_beats(beat("a", R"("until": { "when": { "leader": "A" } },
+TEST(LessonDefects, include_a_condition_that_is_true_from_the_start) {
+    EXPECT_EQ(defects_of(with_steps(step("a", R"("until": { "when": { "leader": "A" } },
                                               "waits_for": { "en": "x", "zh": "y" })"))),
               "beat 1 'a': until: is true when the beat begins, expected a condition to wait for\n");
 }
 
-TEST(Unsound, is_a_claim_that_is_not_true) {
-    const std::string found = problems(with_beats(beat("a", R"("expect": [{ "leader": "A" }, { "leader": "B" }])")));
+TEST(LessonDefects, include_a_false_claim) {
+    const std::string found = defects_of(with_steps(step("a", R"("expect": [{ "leader": "A" }, { "leader": "B" }])")));
     EXPECT_EQ(found.substr(0, found.find(", at")), "beat 1 'a': expect[1]: is not true at the beat's end");
 }
 
-TEST(Unsound, says_what_is_true_instead_of_each_kind_of_claim) {
+TEST(LessonDefects, describe_the_actual_state_for_each_kind_of_claim) {
     const auto instead_of = [](const std::string& claim) {
-        const std::string found = problems(with_beats(beat("a", "\"expect\": [" + claim + "]")));
+        const std::string found = defects_of(with_steps(step("a", "\"expect\": [" + claim + "]")));
         const std::size_t open = found.find('(');
         return found.substr(open + 1, found.rfind(')') - open - 1);
     };
@@ -157,64 +158,64 @@ TEST(Unsound, says_what_is_true_instead_of_each_kind_of_claim) {
               "B: follower; in the role candidate: 0");
 }
 
-TEST(Unsound, shows_every_beat_all_the_same) {
+TEST(LessonDefects, do_not_prevent_showing_every_step) {
     const lesson::CompiledLesson lesson = lesson::compile(
-        read(with_beats(beat("a", R"("until": { "when": { "leader": "B" }, "within": 300 })") + "," + beat("b"))));
-    ASSERT_EQ(lesson.beats.size(), 2U);
-    EXPECT_GT(lesson.beats[0].end, lesson.beats[0].start) << "as far as it waited";
-    EXPECT_EQ(lesson.beats[1].start, lesson.beats[0].end);
-    EXPECT_EQ(lesson.beats[1].end, lesson.beats[0].end);
-    EXPECT_EQ(lesson.flaws.size(), 1U);
+        read(with_steps(step("a", R"("until": { "when": { "leader": "B" }, "within": 300 })") + "," + step("b"))));
+    ASSERT_EQ(lesson.steps.size(), 2U);
+    EXPECT_GT(lesson.steps[0].end, lesson.steps[0].start) << "it plays up to the time limit";
+    EXPECT_EQ(lesson.steps[1].start, lesson.steps[0].end);
+    EXPECT_EQ(lesson.steps[1].end, lesson.steps[0].end);
+    EXPECT_EQ(lesson.defects.size(), 1U);
 }
 
-TEST(Unsound, is_a_camera_on_no_node) {
-    EXPECT_EQ(problems(with_beats(beat("a", R"("inputs": [{ "after": 0, "do": "kill", "node": "A" }],
+TEST(LessonDefects, include_a_camera_on_no_node) {
+    EXPECT_EQ(defects_of(with_steps(step("a", R"("inputs": [{ "after": 0, "do": "kill", "node": "A" }],
                                               "camera": "leader")"))),
               "beat 1 'a': camera: looks at nobody at the beat's end, expected a node that is there\n");
-    EXPECT_EQ(problems(with_beats(beat("a", R"("camera": "AB")"))), "");
+    EXPECT_EQ(defects_of(with_steps(step("a", R"("camera": "AB")"))), "");
 }
 
-TEST(Unsound, is_a_pointer_at_nothing) {
-    const std::string found = problems(with_beats(beat("a", R"("point": [{ "node": "A" }, { "client": 1 }])")));
+TEST(LessonDefects, include_a_pointer_at_nothing) {
+    const std::string found = defects_of(with_steps(step("a", R"("point": [{ "node": "A" }, { "client": 1 }])")));
     EXPECT_EQ(found.substr(0, found.find(", at")), "beat 1 'a': point[1]: points at nothing at the beat's end");
 }
 
-TEST(Unsound, is_an_input_after_its_beat_or_without_effect) {
-    EXPECT_EQ(problems(with_beats(beat("a", R"("until": 5, "inputs": [{ "after": 6, "do": "kill", "node": "A" }])") +
-                                  "," + beat("b", "\"until\": 5"))),
+TEST(LessonDefects, include_an_input_after_its_step_or_without_effect) {
+    EXPECT_EQ(defects_of(with_steps(step("a", R"("until": 5, "inputs": [{ "after": 6, "do": "kill", "node": "A" }])") +
+                                    "," + step("b", "\"until\": 5"))),
               "beat 1 'a': inputs: has one after 6 ms, expected none after the beat's end, at 5 ms\n");
-    EXPECT_EQ(problems(with_beats(beat("a", R"("until": 5, "inputs": [{ "after": 2, "do": "heal" }])"))),
+    EXPECT_EQ(defects_of(with_steps(step("a", R"("until": 5, "inputs": [{ "after": 2, "do": "heal" }])"))),
               "beat 1 'a': inputs: has a \"heal\" after 2 ms that changes nothing, expected inputs that do\n");
 }
 
-TEST(Unsound, is_a_question_without_exactly_one_answer) {
-    const std::string words = R"({ "en": "x", "zh": "y" })";
-    const auto ask = [&](const std::string& at, const std::string& second) {
-        return R"("ask": { "question": )" + words + R"(, "why": )" + words + R"(, "decided_at": ")" + at + R"(",
+TEST(LessonDefects, include_a_question_without_exactly_one_answer) {
+    const std::string texts = R"({ "en": "x", "zh": "y" })";
+    const auto question = [&](const std::string& at, const std::string& second) {
+        return R"("ask": { "question": )" + texts + R"(, "why": )" + texts + R"(, "decided_at": ")" + at + R"(",
             "choices": [{ "node": "A", "right_when": { "leader": "A" } },
                         { "node": "B", "right_when": )" +
                second + "}] }";
     };
-    EXPECT_EQ(problems(with_beats(beat("a", ask("a", R"({ "leader": "exists" })")))),
+    EXPECT_EQ(defects_of(with_steps(step("a", question("a", R"({ "leader": "exists" })")))),
               "beat 1 'a': ask.choices: 2 of them come true at beat \"a\", expected exactly one\n");
-    EXPECT_EQ(problems(with_beats(beat("a", ask("z", R"({ "leader": "B" })")))),
+    EXPECT_EQ(defects_of(with_steps(step("a", question("z", R"({ "leader": "B" })")))),
               "beat 1 'a': ask.decided_at: is no beat of the same world at or after this one, expected one\n");
 }
 
-// A card tells one answer.
-TEST(Unsound, is_a_beat_that_answers_two_questions) {
-    const std::string words = R"({ "en": "x", "zh": "y" })";
-    const std::string ask = R"("ask": { "question": )" + words + R"(, "why": )" + words + R"(, "decided_at": "c",
+// The lesson card can show only one answer.
+TEST(LessonDefects, include_a_step_that_answers_two_questions) {
+    const std::string texts = R"({ "en": "x", "zh": "y" })";
+    const std::string question = R"("ask": { "question": )" + texts + R"(, "why": )" + texts + R"(, "decided_at": "c",
         "choices": [{ "answer": "no", "right_when": { "nodes": "A", "up": false } },
                     { "answer": "yes", "right_when": { "nodes": "A", "up": true } }] })";
-    EXPECT_EQ(problems(with_beats(beat("a", ask) + "," + beat("b", ask) + "," + beat("c"))),
+    EXPECT_EQ(defects_of(with_steps(step("a", question) + "," + step("b", question) + "," + step("c"))),
               "beat 2 'b': ask.decided_at: is beat \"c\", which answers another question already, expected a beat that "
               "answers one\n");
 }
 
-TEST(Unsound, is_a_text_that_is_missing_empty_too_long_or_badly_marked) {
+TEST(LessonDefects, include_a_text_that_is_missing_empty_too_long_or_badly_marked) {
     const auto with_text = [](const std::string& text) {
-        return problems(with_beats(R"({ "id": "a", "text": )" + text + " }"));
+        return defects_of(with_steps(R"({ "id": "a", "text": )" + text + " }"));
     };
     EXPECT_EQ(with_text(R"({ "en": "x" })"),
               "beat 1 'a': text.zh: is missing, expected the text in every language of the lesson\n");
@@ -225,29 +226,29 @@ TEST(Unsound, is_a_text_that_is_missing_empty_too_long_or_badly_marked) {
               "beat 1 'a': text.en: has a ** without its other, expected pairs\n");
 }
 
-TEST(Unsound, is_waiting_without_saying_for_what) {
-    EXPECT_EQ(problems(with_beats(beat("a", R"("until": { "when": { "event": "sends_heartbeat" } })"))),
+TEST(LessonDefects, include_a_waiting_step_without_waits_for) {
+    EXPECT_EQ(defects_of(with_steps(step("a", R"("until": { "when": { "event": "sends_heartbeat" } })"))),
               "beat 1 'a': waits_for: is missing, expected a few words for what the beat waits for\n");
 }
 
-TEST(Unsound, is_a_pointer_at_what_is_hidden) {
-    EXPECT_EQ(problems(with_beats(beat("a", R"("hide": ["rings"], "point": [{ "ring": "B" }])"))),
+TEST(LessonDefects, include_a_pointer_at_a_hidden_part) {
+    EXPECT_EQ(defects_of(with_steps(step("a", R"("hide": ["rings"], "point": [{ "ring": "B" }])"))),
               "beat 1 'a': point[0]: points at what is hidden here, expected something that is shown\n");
 }
 
-TEST(Sound, is_a_pointer_at_a_message_between_nodes_while_clients_are_hidden) {
+TEST(LessonDefects, exclude_a_pointer_at_a_node_message_while_clients_are_hidden) {
     for (const std::string type : {"RequestPreVote", "InstallSnapshotReply"}) {
-        const std::string text = problems(
-            with_beats(beat("a", R"("hide": ["clients"], "point": [{ "message": { "type": ")" + type + R"(" } }])")));
+        const std::string text = defects_of(
+            with_steps(step("a", R"("hide": ["clients"], "point": [{ "message": { "type": ")" + type + R"(" } }])")));
         EXPECT_EQ(text.find("hidden"), std::string::npos) << text;
     }
 }
 
-TEST(Problems, come_in_the_order_of_the_file) {
-    std::string beats;
+TEST(LessonDefects, are_listed_in_file_order) {
+    std::string steps;
     for (int i = 0; i < 12; ++i)
-        beats += (i == 0 ? "" : ",") + beat("b" + std::to_string(i), R"("expect": [{ "leader": "B" }])");
-    const std::string text = problems(with_beats(beats));
+        steps += (i == 0 ? "" : ",") + step("b" + std::to_string(i), R"("expect": [{ "leader": "B" }])");
+    const std::string text = defects_of(with_steps(steps));
     std::size_t at = 0;
     for (int i = 0; i < 12; ++i) {
         at = text.find("beat " + std::to_string(i + 1) + " 'b" + std::to_string(i) + "':", at);

@@ -1,4 +1,4 @@
-// Small lessons as text, and what comes of them.
+// Helpers that build small lessons as text and report their errors.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -7,12 +7,12 @@
 #include <string>
 #include <string_view>
 
-#include "raft/lesson/check.h"
+#include "raft/lesson/compile.h"
 #include "raft/lesson/lesson_json.h"
 
 namespace lesson_test {
 
-// Those of the program's window.
+// The part names of the application's UI.
 inline lesson::PartNames parts() {
     static constexpr std::array<std::string_view, 11> kToHide{
         "roles", "values", "terms", "rings", "logs", "clients", "links", "messages", "timeline", "inspector", "events"};
@@ -22,41 +22,41 @@ inline lesson::PartNames parts() {
 }
 
 // One chapter over a world of three nodes in which A leads from about 120 ms on.
-inline std::string with_beats(const std::string& beats, const std::string& chapter = "") {
+inline std::string with_steps(const std::string& steps, const std::string& chapter = "") {
     return R"({ "raftarium": 1, "languages": ["en", "zh"], "title": { "en": "T", "zh": "题" }, "chapters": [
       { "id": "c", "title": { "en": "C", "zh": "章" }, )" +
            chapter + R"("world": { "nodes": 3, "seed": 1,
         "inputs": [{ "at": 100, "do": "timeout", "node": "A" }], "begin": { "when": { "leader": "A" }, "then": 20 } },
         "beats": [)" +
-           beats + "] } ] }";
+           steps + "] } ] }";
 }
 
-inline std::string beat(const std::string& id, const std::string& more = "") {
-    return R"({ "id": ")" + id + R"(", "text": { "en": "Words.", "zh": "文字。" })" + (more.empty() ? "" : ", ") +
-           more + " }";
+inline std::string step(const std::string& id, const std::string& fields = "") {
+    return R"({ "id": ")" + id + R"(", "text": { "en": "Words.", "zh": "文字。" })" + (fields.empty() ? "" : ", ") +
+           fields + " }";
 }
 
 inline lesson::Lesson read(const std::string& text) {
     auto result = lesson::read_lesson(text, parts());
     if (const auto* problem = std::get_if<file::Problem>(&result)) {
-        ADD_FAILURE() << problem->where << ": " << problem->what;
+        ADD_FAILURE() << problem->location << ": " << problem->message;
         return {};
     }
     return std::get<lesson::Lesson>(std::move(result));
 }
 
-// "where: what" of what keeps the file from being read, "fine" if nothing does.
-inline std::string refusal(const std::string& text) {
+// Returns "location: message" for the problem that prevents reading the file, or "fine" if there is none.
+inline std::string read_error(const std::string& text) {
     const auto result = lesson::read_lesson(text, parts());
     const auto* problem = std::get_if<file::Problem>(&result);
-    return problem == nullptr ? "fine" : problem->where + ": " + problem->what;
+    return problem == nullptr ? "fine" : problem->location + ": " + problem->message;
 }
 
-// Each problem of the lesson on a line.
-inline std::string problems(const std::string& text) {
+// Returns the defects of the lesson, one per line.
+inline std::string defects_of(const std::string& text) {
     std::string lines;
-    for (const lesson::Flaw& flaw : lesson::check(read(text)).flaws)
-        lines += flaw.where + ": " + flaw.what + '\n';
+    for (const lesson::Defect& defect : lesson::check(read(text)).defects)
+        lines += defect.location + ": " + defect.message + '\n';
     return lines;
 }
 

@@ -2,15 +2,15 @@
 
 #include <algorithm>
 
-#include "render/color.h"
 #include "render/stage/emphasis.h"
+#include "render/theme.h"
 
 namespace picture_tests {
 
 ColorNames::ColorNames(const render::Theme& theme) {
     add("", theme);
-    add("quiet ", render::quiet_theme(theme));
-    add("faint ", render::quiet_theme(theme, 0.6F));
+    add("quiet ", render::dimmed_theme(theme));
+    add("faint ", render::dimmed_theme(theme, 0.6F));
 }
 
 void ColorNames::add(const std::string& prefix, const render::Theme& theme) {
@@ -46,16 +46,16 @@ void ColorNames::add(const std::string& prefix, const render::Theme& theme) {
     for (std::size_t i = 0; i < theme.terms.size(); ++i) {
         const std::string name = prefix + "term_" + std::to_string(i + 1);
         names_.emplace_back(name, theme.terms[i].fill);
-        names_.emplace_back(name + "_on", theme.terms[i].on);
-        names_.emplace_back(name + "_ink", theme.terms[i].ink);
-        names_.emplace_back(name + "_pale", render::pale(theme, theme.terms[i]));
-        names_.emplace_back(name + "_fresh", render::fresh(theme.terms[i]));
+        names_.emplace_back(name + "_on", theme.terms[i].on_fill);
+        names_.emplace_back(name + "_ink", theme.terms[i].text);
+        names_.emplace_back(name + "_pale", render::pale_fill(theme, theme.terms[i]));
+        names_.emplace_back(name + "_fresh", render::just_committed_fill(theme.terms[i]));
     }
 }
 
 std::optional<std::string> ColorNames::find(render::Color color) const {
     color.a = 255;
-    const auto found = std::ranges::find_if(names_, [color](const auto& one) { return one.second == color; });
+    const auto found = std::ranges::find_if(names_, [color](const auto& entry) { return entry.second == color; });
     if (found == names_.end()) return std::nullopt;
     return found->first;
 }

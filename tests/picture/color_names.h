@@ -1,4 +1,4 @@
-// What the theme calls the colours of a picture.
+// Looks up the names that the theme gives to the colours of a picture.
 #pragma once
 
 #include <optional>
@@ -14,7 +14,7 @@ class ColorNames {
   public:
     explicit ColorNames(const render::Theme& theme);
 
-    // Its name there, of opaque paint; nothing for a colour that the theme does not have.
+    // Returns the name of the colour, ignoring its alpha, or nullopt if the theme does not have it.
     std::optional<std::string> find(render::Color color) const;
 
   private:

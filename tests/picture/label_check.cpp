@@ -1,4 +1,4 @@
-// Words beside messages clearly belong to one of them.
+// Checks that each message label clearly belongs to one message.
 
 #include <gtest/gtest.h>
 
@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "render/stage/emphasis.h"
-#include "render/stage/message_words.h"
+#include "render/stage/message_text.h"
 #include "tests/picture/scene_checks.h"
 
 namespace picture_tests {
@@ -18,101 +18,103 @@ namespace {
 
 using namespace render;
 
-struct Spoken {
+struct DrawnMessage {
     const sim::InFlight* message = nullptr;
     Point at;
-    MessageWords words;
+    MessageTexts texts;
 
-    bool is_said_by(const Text& text) const { return text.text == words.whole || text.text == words.brief; }
+    bool is_labeled_by(const Text& text) const { return text.text == texts.full || text.text == texts.brief; }
 };
 
-float gap(const Rect& ink, Point at) {
-    const float x = std::max({ink.x - at.x, at.x - ink.right(), 0.0F});
-    const float y = std::max({ink.y - at.y, at.y - ink.bottom(), 0.0F});
+float gap(const Rect& bounds, Point at) {
+    const float x = std::max({bounds.x - at.x, at.x - bounds.right(), 0.0F});
+    const float y = std::max({bounds.y - at.y, at.y - bounds.bottom(), 0.0F});
     return std::hypot(x, y);
 }
 
-std::vector<Spoken> messages_of(const Scene& scene, const sim::World& world, const View& view) {
-    std::vector<Spoken> found;
+std::vector<DrawnMessage> messages_of(const Scene& scene, const sim::World& world, const View& view) {
+    std::vector<DrawnMessage> found;
     for (const HitArea& area : scene.hits) {
         const auto* target = std::get_if<MessageTarget>(&area.target);
         if (target == nullptr) continue;
         const sim::InFlight* message = world.network.find(target->message);
-        found.push_back({message, area.a, message_words(world, message->message, *view.words)});
+        found.push_back({message, area.a, message_texts(world, message->message, *view.catalog)});
     }
     return found;
 }
 
-std::vector<Text> labels_of(const Scene& scene, const std::vector<Spoken>& messages) {
+std::vector<Text> labels_of(const Scene& scene, const std::vector<DrawnMessage>& messages) {
     std::vector<Text> labels;
     for (const Shape& shape : scene.shapes) {
         const auto* text = std::get_if<Text>(&shape);
         const bool is_label =
             text != nullptr && text->align == Align::Left && text->weight == Weight::SemiBold &&
-            std::ranges::any_of(messages, [&](const Spoken& message) { return message.is_said_by(*text); });
+            std::ranges::any_of(messages, [&](const DrawnMessage& message) { return message.is_labeled_by(*text); });
         if (is_label) labels.push_back(*text);
     }
     return labels;
 }
 
-void expect_each_beside_its_own(const std::vector<Text>& labels, const std::vector<Spoken>& messages) {
+void expect_labels_near_their_messages(const std::vector<Text>& labels, const std::vector<DrawnMessage>& messages) {
     for (const Text& label : labels) {
-        const Rect ink = ink_of(label);
-        float own = std::numeric_limits<float>::max();
-        float other = own;
-        for (const Spoken& message : messages) {
-            float& nearest = message.is_said_by(label) ? own : other;
-            nearest = std::min(nearest, gap(ink, message.at));
+        const Rect bounds = glyph_bounds(label);
+        float own_gap = std::numeric_limits<float>::max();
+        float other_gap = own_gap;
+        for (const DrawnMessage& message : messages) {
+            float& nearest = message.is_labeled_by(label) ? own_gap : other_gap;
+            nearest = std::min(nearest, gap(bounds, message.at));
         }
-        EXPECT_LT(own, 2 * other + label.size) << "\"" << label.text << "\" stands beside another message";
-        EXPECT_LT(own, 6 * label.size) << "\"" << label.text << "\" stands far from its message";
+        EXPECT_LT(own_gap, 2 * other_gap + label.size) << "\"" << label.text << "\" is beside another message";
+        EXPECT_LT(own_gap, 6 * label.size) << "\"" << label.text << "\" is far from its message";
     }
 }
 
-void expect_words_between(const std::vector<Text>& labels) {
+void expect_gaps_between_labels(const std::vector<Text>& labels) {
     for (std::size_t i = 0; i < labels.size(); ++i) {
         for (std::size_t j = 0; j < i; ++j) {
-            const Rect a = ink_of(labels[i]);
-            const Rect b = ink_of(labels[j]);
+            const Rect a = glyph_bounds(labels[i]);
+            const Rect b = glyph_bounds(labels[j]);
             const bool on_one_line = a.y < b.bottom() && b.y < a.bottom();
-            const float between = 0.2F * labels[i].size;
-            EXPECT_TRUE(!on_one_line || a.right() + between < b.x || b.right() + between < a.x)
+            const float min_gap = 0.2F * labels[i].size;
+            EXPECT_TRUE(!on_one_line || a.right() + min_gap < b.x || b.right() + min_gap < a.x)
                 << "\"" << labels[i].text << "\" runs into \"" << labels[j].text << "\"";
         }
     }
 }
 
-// What replies say has one form, and requests are all told in full or all in brief; but those that are asked for come
-// first.
-void expect_one_form(const std::vector<Text>& labels, const std::vector<Spoken>& messages, const View& view) {
-    const bool somebody_asked = !view.pointed.empty() || view.selected || view.hovered;
-    if (somebody_asked) return;
-    for (const Spoken& one : messages) {
-        const auto said = [&](const std::string& words) {
-            return std::ranges::any_of(labels, [&](const Text& label) { return label.text == words; });
+// No message is labeled in both the full and the brief form, unless something is highlighted, selected or hovered:
+// those labels are placed first.
+void expect_one_form(const std::vector<Text>& labels, const std::vector<DrawnMessage>& messages, const View& view) {
+    const bool has_focus = !view.highlighted.empty() || view.selected || view.hovered;
+    if (has_focus) return;
+    for (const DrawnMessage& message : messages) {
+        const auto has_label = [&](const std::string& text) {
+            return std::ranges::any_of(labels, [&](const Text& label) { return label.text == text; });
         };
-        EXPECT_TRUE(one.words.whole == one.words.brief || !said(one.words.whole) || !said(one.words.brief))
-            << "both \"" << one.words.whole << "\" and \"" << one.words.brief << "\" are said";
+        EXPECT_TRUE(message.texts.full == message.texts.brief || !has_label(message.texts.full) ||
+                    !has_label(message.texts.brief))
+            << "both \"" << message.texts.full << "\" and \"" << message.texts.brief << "\" are drawn";
     }
 }
 
-void expect_pointed_are_told(const std::vector<Text>& labels, const std::vector<Spoken>& messages, const View& view) {
-    for (const Spoken& message : messages) {
+void expect_highlighted_are_labeled(const std::vector<Text>& labels, const std::vector<DrawnMessage>& messages,
+                                    const View& view) {
+    for (const DrawnMessage& message : messages) {
         if (!is_highlighted(view, MessageTarget{message.message->id})) continue;
-        EXPECT_TRUE(std::ranges::any_of(labels, [&](const Text& label) { return message.is_said_by(label); }))
-            << "nothing tells that the message pointed at is \"" << message.words.whole << "\"";
+        EXPECT_TRUE(std::ranges::any_of(labels, [&](const Text& label) { return message.is_labeled_by(label); }))
+            << "the highlighted message lacks its label \"" << message.texts.full << "\"";
     }
 }
 
 } // namespace
 
 void expect_labels(const Scene& scene, const sim::World& world, const View& view) {
-    const std::vector<Spoken> messages = messages_of(scene, world, view);
+    const std::vector<DrawnMessage> messages = messages_of(scene, world, view);
     const std::vector<Text> labels = labels_of(scene, messages);
-    expect_each_beside_its_own(labels, messages);
-    expect_words_between(labels);
+    expect_labels_near_their_messages(labels, messages);
+    expect_gaps_between_labels(labels);
     expect_one_form(labels, messages, view);
-    expect_pointed_are_told(labels, messages, view);
+    expect_highlighted_are_labeled(labels, messages, view);
 }
 
 } // namespace picture_tests

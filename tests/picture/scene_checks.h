@@ -1,4 +1,4 @@
-// What holds for every picture, whatever letters are installed: it can be read.
+// Checks that hold for every picture, whichever fonts are installed.
 #pragma once
 
 #include "raft/sim/world.h"
@@ -8,30 +8,30 @@
 
 namespace picture_tests {
 
-// No text is clipped, lies on another, reaches out of what it is written on, is painted over, or is a word that the
-// catalogue lacks; and every colour is one of the theme's.
+// Checks that no text is clipped, overlaps other text, extends beyond its background, is painted over, or is a key that
+// the catalog lacks, and that every colour comes from the theme.
 void expect_readable(const render::Scene& scene, const render::Theme& theme);
 
-// The stage shows this world: every node in the colours of its role, every entry or how many more there are, every
-// message on its way between its two ends; and what is pointed at is there and within the picture.
+// Checks that the stage shows this world: every node in the colours of its role, every entry or a count of the hidden
+// ones, every message between its two endpoints, and an unclipped halo for everything that is highlighted.
 void expect_stage(const render::Scene& scene, const sim::World& world, const render::View& view);
 
-// What of a text is ink: as high as capitals.
-render::Rect ink_of(const render::Text& text);
+// Returns the bounds of a text's glyphs, with the height of capitals.
+render::Rect glyph_bounds(const render::Text& text);
 
-// From a point to the line between two others.
+// Returns the distance from `p` to the segment a–b.
 float distance_to_line(render::Point a, render::Point b, render::Point p);
 
-// A part of expect_stage: no message flies over a node or client that is not one of its ends, no partition's line runs
-// through a thing, no arrow lies on words.
-void expect_apart(const render::Scene& scene, const sim::World& world, const render::View& view);
+// Part of expect_stage(): no message overlaps a node or client other than its endpoints, no partition line crosses an
+// item, and no arrow covers text.
+void expect_no_overlaps(const render::Scene& scene, const sim::World& world, const render::View& view);
 
-// Words beside messages: each nearest to its own, apart from each other, in one form, and there where one is pointed
-// at.
+// Checks that message labels are nearest to their own messages, do not touch, have one form, and exist for every
+// highlighted message.
 void expect_labels(const render::Scene& scene, const sim::World& world, const render::View& view);
 
-// The timeline shows what it was given: marks and arrows lie at their moments and on their lanes, and no news is left
-// out.
+// Checks that the timeline shows its data: marks and arrows are at their times and on their lanes, and only routine
+// messages are omitted.
 void expect_timeline(const render::Scene& scene, const render::Timeline& timeline, const render::View& view,
                      sim::Time from, sim::Time to, sim::Time now);
 

@@ -16,22 +16,22 @@ class Printer {
     Printer(std::string& out, const Theme& theme) : out_(out), names_(theme) {}
 
     void operator()(const Line& line) {
-        word("line");
+        append("line");
         point(line.from);
-        word(" →");
+        append(" →");
         point(line.to);
         stroke(line.stroke);
     }
 
-    // Of a long one only how long it is, and its ends.
+    // For a long polyline, prints only the number of points and its ends.
     void operator()(const Polyline& line) {
         constexpr std::size_t kLong = 8;
-        word("polyline");
+        append("polyline");
         if (line.points.size() > kLong) {
             number(static_cast<float>(line.points.size()));
-            word(" points");
+            append(" points");
             point(line.points.front());
-            word(" …");
+            append(" …");
             point(line.points.back());
         } else {
             for (const Point p : line.points)
@@ -41,7 +41,7 @@ class Printer {
     }
 
     void operator()(const Polygon& polygon) {
-        word("polygon");
+        append("polygon");
         for (const Point p : polygon.points)
             point(p);
         fill(polygon.fill);
@@ -49,50 +49,50 @@ class Printer {
     }
 
     void operator()(const Circle& circle) {
-        word("circle");
+        append("circle");
         point(circle.center);
-        word(" r");
+        append(" r");
         number(circle.radius);
         fill(circle.fill);
         stroke(circle.stroke);
-        if (circle.hatched) word(" hatched");
+        if (circle.hatched) append(" hatched");
     }
 
     void operator()(const Arc& arc) {
-        word("arc");
+        append("arc");
         point(arc.center);
-        word(" r");
+        append(" r");
         number(arc.radius);
-        word(" from");
+        append(" from");
         number(arc.from * 100);
-        word("% to");
+        append("% to");
         number(arc.to * 100);
-        word("%");
+        append("%");
         stroke(arc.stroke);
     }
 
     void operator()(const Box& box) {
-        word("box");
+        append("box");
         rect(box.rect);
         fill(box.fill);
         stroke(box.stroke);
-        if (box.hatched) word(" hatched");
+        if (box.hatched) append(" hatched");
     }
 
     void operator()(const Text& text) {
-        word("text");
+        append("text");
         point(text.at);
-        word(text.align == Align::Left ? " left" : text.align == Align::Center ? " center" : " right");
-        word(text.weight == Weight::Regular ? " regular" : text.weight == Weight::SemiBold ? " semibold" : " bold");
+        append(text.align == Align::Left ? " left" : text.align == Align::Center ? " center" : " right");
+        append(text.weight == Weight::Regular ? " regular" : text.weight == Weight::SemiBold ? " semibold" : " bold");
         number(text.size);
         fill(text.color);
-        word(" \"");
-        word(text.text);
-        word("\"");
+        append(" \"");
+        append(text.text);
+        append("\"");
     }
 
     void hit(const HitArea& area) {
-        word("hit ");
+        append("hit ");
         std::visit([this](const auto& target) { name(target); }, area.target);
         if (area.rect) {
             rect(*area.rect);
@@ -100,23 +100,23 @@ class Printer {
         }
         point(area.a);
         if (area.b != area.a) point(area.b);
-        word(" reach");
-        number(area.reach);
+        append(" reach");
+        number(area.radius);
     }
 
   private:
-    void word(std::string_view text) { out_ += text; }
+    void append(std::string_view text) { out_ += text; }
 
-    // A hair more than halfway up, so that what lies in the middle goes the same way wherever sines are computed.
-    static long whole(float value) { return std::lround(static_cast<double>(value) - 0.01); }
+    // Rounds up only from slightly above one half, so that ties round the same way with every implementation of sine.
+    static long rounded(float value) { return std::lround(static_cast<double>(value) - 0.01); }
 
     void number(float value) {
         out_ += ' ';
-        out_ += std::to_string(whole(value));
+        out_ += std::to_string(rounded(value));
     }
 
-    // Strokes are thin: in tenths.
-    void thin(float value) {
+    // Prints a value in tenths, for the widths of strokes.
+    void decimal(float value) {
         const long tenths = std::lround(static_cast<double>(value) * 10 - 0.01);
         out_ += ' ';
         out_ += std::to_string(tenths / 10);
@@ -127,13 +127,13 @@ class Printer {
 
     void point(Point p) {
         number(p.x);
-        word(",");
+        append(",");
         number(p.y);
     }
 
     void rect(const Rect& r) {
         point({r.x, r.y});
-        word(" size");
+        append(" size");
         point({r.width, r.height});
     }
 
@@ -152,18 +152,18 @@ class Printer {
 
     void stroke(const Stroke& s) {
         if (s.width <= 0 || s.color.a == 0) return;
-        word(" stroke");
-        thin(s.width);
+        append(" stroke");
+        decimal(s.width);
         color(s.color);
-        if (s.dash > 0) word(" dashed");
+        if (s.dash > 0) append(" dashed");
     }
 
-    void name(const NodeTarget& t) { word(std::string("node ") + raft::name_of(t.node)); }
-    void name(const LinkTarget& t) { word(std::string("link ") + raft::name_of(t.from) + raft::name_of(t.to)); }
-    void name(const MessageTarget& t) { word("message " + std::to_string(t.message)); }
-    void name(const ClientTarget& t) { word("client " + std::to_string(t.client)); }
-    void name(const EntryTarget& t) { word(std::string("entry ") + raft::name_of(t.node) + std::to_string(t.index)); }
-    void name(const TimeTarget& t) { word("time " + std::to_string(t.at)); }
+    void name(const NodeTarget& t) { append(std::string("node ") + raft::name_of(t.node)); }
+    void name(const LinkTarget& t) { append(std::string("link ") + raft::name_of(t.from) + raft::name_of(t.to)); }
+    void name(const MessageTarget& t) { append("message " + std::to_string(t.message)); }
+    void name(const ClientTarget& t) { append("client " + std::to_string(t.client)); }
+    void name(const EntryTarget& t) { append(std::string("entry ") + raft::name_of(t.node) + std::to_string(t.index)); }
+    void name(const TimeTarget& t) { append("time " + std::to_string(t.at)); }
 
     std::string& out_;
     ColorNames names_;

@@ -1,4 +1,4 @@
-// A scene as text, one shape or place a line, to be read: whole pixels, and colours by their names.
+// Prints a scene as readable text, one shape or hit area per line, in whole pixels and with colours by name.
 #pragma once
 
 #include <string>

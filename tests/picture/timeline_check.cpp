@@ -4,7 +4,7 @@
 #include <cmath>
 #include <vector>
 
-#include "render/timeline/rounds.h"
+#include "render/timeline/arrows.h"
 #include "render/timeline_layout.h"
 #include "tests/picture/scene_checks.h"
 
@@ -19,8 +19,9 @@ class Ruler {
     Ruler(Rect lanes, sim::Time from, sim::Time to) : lanes_(lanes), from_(from), to_(to) {}
 
     float x_of(sim::Time at) const {
-        const double part = static_cast<double>(at - from_) / static_cast<double>(std::max<sim::Time>(to_ - from_, 1));
-        return lanes_.x + static_cast<float>(part * static_cast<double>(lanes_.width));
+        const double fraction =
+            static_cast<double>(at - from_) / static_cast<double>(std::max<sim::Time>(to_ - from_, 1));
+        return lanes_.x + static_cast<float>(fraction * static_cast<double>(lanes_.width));
     }
     bool shows(sim::Time at) const { return at >= from_ && at <= to_; }
 
@@ -30,7 +31,7 @@ class Ruler {
     sim::Time to_;
 };
 
-// Something is drawn there: a line, or the middle of a small shape.
+// Returns whether a vertical line or the center of a small shape is drawn at `x`.
 bool is_drawn(const Scene& scene, float x) {
     return std::ranges::any_of(scene.shapes, [x](const Shape& shape) {
         if (const auto* line = std::get_if<Line>(&shape))
@@ -40,8 +41,8 @@ bool is_drawn(const Scene& scene, float x) {
     });
 }
 
-// Where marks crowd, one tells of those behind it.
-bool is_told_before(const Scene& scene, float x, float em) {
+// Where marks are crowded, one mark represents those that follow it.
+bool is_covered_by_earlier_mark(const Scene& scene, float x, float em) {
     constexpr float kCell = 8; // em
     return std::ranges::any_of(scene.hits, [&](const HitArea& area) {
         return std::holds_alternative<TimeTarget>(area.target) && area.a.x <= x && x - area.a.x <= kCell * em;
@@ -53,21 +54,21 @@ void expect_marks(const Scene& scene, const Timeline& timeline, const Ruler& rul
         const auto* mark = std::get_if<TimeTarget>(&area.target);
         if (mark == nullptr) continue;
         const float x = ruler.x_of(mark->at);
-        EXPECT_NEAR(area.a.x, x, 0.6F) << "a mark leads to another moment than that where it stands";
+        EXPECT_NEAR(area.a.x, x, 0.6F) << "a mark is not at the position of its time";
         EXPECT_TRUE(is_drawn(scene, x)) << "a mark that is not drawn";
-        const auto is_there = [&](const auto& one) { return one.at == mark->at; };
-        EXPECT_TRUE(std::ranges::any_of(timeline.outline->marks(), is_there) ||
-                    std::ranges::any_of(timeline.messages.commits, is_there))
-            << "a mark of nothing";
+        const auto is_at_mark = [&](const auto& event) { return event.at == mark->at; };
+        EXPECT_TRUE(std::ranges::any_of(timeline.outline->marks(), is_at_mark) ||
+                    std::ranges::any_of(timeline.messages.commits, is_at_mark))
+            << "a mark without an event";
     }
-    for (const sim::Mark& mark : timeline.outline->marks()) {
-        if (mark.kind != sim::Mark::Kind::Leader || !ruler.shows(mark.at) || mark.at > timeline.to) continue;
+    for (const history::Mark& mark : timeline.outline->marks()) {
+        if (mark.kind != history::Mark::Kind::Leader || !ruler.shows(mark.at) || mark.at > timeline.to) continue;
         const float x = ruler.x_of(mark.at);
-        EXPECT_TRUE(is_drawn(scene, x) || is_told_before(scene, x, em)) << "a leader without a mark";
+        EXPECT_TRUE(is_drawn(scene, x) || is_covered_by_earlier_mark(scene, x, em)) << "a leader without a mark";
     }
 }
 
-// The rows of the nodes, from above.
+// Returns the rows of the nodes, from top to bottom.
 std::vector<Rect> rows_of(const Scene& scene) {
     std::vector<Rect> rows;
     for (const HitArea& area : scene.hits) {
@@ -76,70 +77,70 @@ std::vector<Rect> rows_of(const Scene& scene) {
     return rows;
 }
 
-// The way of a message from its sending to its end, which is where it was lost if it did not arrive.
-class Way {
+// The path of a message from where it was sent to where it arrived or was lost.
+class ArrowPath {
   public:
-    Way(const std::vector<Rect>& rows, const Ruler& ruler, const MessageArrow& arrow) {
+    ArrowPath(const std::vector<Rect>& rows, const Ruler& ruler, const MessageArrow& arrow) {
         const auto height_of = [&](raft::NodeId end, raft::NodeId other) {
             return end < rows.size() ? rows[end].center().y : rows[other].center().y - 0.42F * rows[other].height;
         };
         start_ = {ruler.x_of(arrow.sent), height_of(arrow.from, arrow.to)};
         const float receiver = height_of(arrow.to, arrow.from);
-        end_ = {ruler.x_of(arrow.ended), start_.y + (receiver - start_.y) * arrow.way};
+        end_ = {ruler.x_of(arrow.ended), start_.y + (receiver - start_.y) * arrow.end_fraction};
     }
 
-    bool holds(const Line& line) const { return passes(line.from) && passes(line.to); }
-    bool begins(const Line& line) const { return std::hypot(line.from.x - start_.x, line.from.y - start_.y) < 1; }
+    bool contains(const Line& line) const { return passes_through(line.from) && passes_through(line.to); }
+    bool starts_with(const Line& line) const { return std::hypot(line.from.x - start_.x, line.from.y - start_.y) < 1; }
     Point end() const { return end_; }
 
   private:
-    bool passes(Point p) const {
+    bool passes_through(Point p) const {
         const float width = std::max(end_.x - start_.x, 0.001F);
-        const float wanted = start_.y + (end_.y - start_.y) * (p.x - start_.x) / width;
+        const float expected_y = start_.y + (end_.y - start_.y) * (p.x - start_.x) / width;
         const bool within = p.x >= start_.x - 1 && p.x <= end_.x + 1;
-        return within && (std::abs(p.y - wanted) < 1 || width < 2);
+        return within && (std::abs(p.y - expected_y) < 1 || width < 2);
     }
 
     Point start_;
     Point end_;
 };
 
-bool slants(const Line& line) {
+bool is_slanted(const Line& line) {
     return std::abs(line.to.x - line.from.x) >= 0.6F && std::abs(line.to.y - line.from.y) >= 0.6F;
 }
 
-// One of the two strokes that say that a message was lost.
-bool is_of_a_cross(const Line& line) {
+// Returns whether the line can be one of the two strokes that mark a lost message.
+bool is_cross_stroke(const Line& line) {
     return std::abs(std::abs(line.to.x - line.from.x) - std::abs(line.to.y - line.from.y)) < 0.01F;
 }
 
 struct Cross {
     Point middle;
-    float reach = 0;
+    float extent = 0;
 
-    bool is_near(Point p, float reaches) const {
-        return std::hypot(middle.x - p.x, middle.y - p.y) < std::max(reaches * reach, 0.1F);
+    bool is_near(Point p, float factor) const {
+        return std::hypot(middle.x - p.x, middle.y - p.y) < std::max(factor * extent, 0.1F);
     }
 };
 
-// Two strokes one after the other, each across the other's middle.
+// A cross is two consecutive strokes that intersect at their midpoints.
 std::vector<Cross> crosses_of(const Scene& scene) {
     std::vector<Cross> crosses;
     for (std::size_t i = 1; i < scene.shapes.size(); ++i) {
-        const auto* one = std::get_if<Line>(&scene.shapes[i - 1]);
-        const auto* other = std::get_if<Line>(&scene.shapes[i]);
-        if (one == nullptr || other == nullptr || !is_of_a_cross(*one) || !is_of_a_cross(*other)) continue;
-        const Point a = one->to - one->from;
-        const Point b = other->to - other->from;
+        const auto* first = std::get_if<Line>(&scene.shapes[i - 1]);
+        const auto* second = std::get_if<Line>(&scene.shapes[i]);
+        if (first == nullptr || second == nullptr || !is_cross_stroke(*first) || !is_cross_stroke(*second)) continue;
+        const Point a = first->to - first->from;
+        const Point b = second->to - second->from;
         if (std::abs(a.x * b.x + a.y * b.y) > 0.1F || std::abs(a.x) < 1) continue;
-        const Cross cross{(one->from + one->to) * 0.5F, std::abs(one->to.x - one->from.x) / 2};
-        if (cross.is_near((other->from + other->to) * 0.5F, 0)) crosses.push_back(cross);
+        const Cross cross{(first->from + first->to) * 0.5F, std::abs(first->to.x - first->from.x) / 2};
+        if (cross.is_near((second->from + second->to) * 0.5F, 0)) crosses.push_back(cross);
     }
     return crosses;
 }
 
-// Crosses are told from each other, and one that is not at the end of its message's way lies between lanes: on the lane
-// of a node that it only passes, a message would seem to have arrived.
+// Crosses do not overlap. No message is lost on the lane of a node that it only passes, because it would seem to have
+// arrived there.
 void expect_crosses(const Scene& scene, const Timeline& timeline, const Ruler& ruler) {
     const std::vector<Rect> rows = rows_of(scene);
     const std::vector<Cross> crosses = crosses_of(scene);
@@ -149,7 +150,7 @@ void expect_crosses(const Scene& scene, const Timeline& timeline, const Ruler& r
     }
     for (const MessageArrow& arrow : timeline.messages.arrows) {
         if (!arrow.lost || arrow.ended == sim::kNever || arrow.from >= rows.size() || arrow.to >= rows.size()) continue;
-        const float y = Way(rows, ruler, arrow).end().y;
+        const float y = ArrowPath(rows, ruler, arrow).end().y;
         for (std::size_t node = 0; node < rows.size(); ++node) {
             if (node == arrow.from || node == arrow.to) continue;
             EXPECT_GT(std::abs(y - rows[node].center().y), 0.25F * rows[node].height)
@@ -158,44 +159,46 @@ void expect_crosses(const Scene& scene, const Timeline& timeline, const Ruler& r
     }
 }
 
-// Every partition is a wall for as long as it lasts.
-void expect_walls(const Scene& scene, const Timeline& timeline, const Ruler& ruler) {
+// Every partition is drawn as a dashed line for as long as it lasts.
+void expect_partition_lines(const Scene& scene, const Timeline& timeline, const Ruler& ruler) {
     const std::vector<Rect> rows = rows_of(scene);
-    for (const sim::Wall& wall : timeline.outline->walls()) {
-        constexpr float kShort = 12; // pixels, in which no dashes fit
-        const sim::Time end = std::min(wall.to, timeline.to);
-        if (!ruler.shows(wall.from) || !ruler.shows(end) || ruler.x_of(end) - ruler.x_of(wall.from) < kShort) continue;
-        const float y = rows[wall.above].bottom();
+    for (const history::PartitionLine& partition_line : timeline.outline->partition_lines()) {
+        constexpr float kMinLength = 12; // in pixels; no dashes fit in a shorter line
+        const sim::Time end = std::min(partition_line.to, timeline.to);
+        if (!ruler.shows(partition_line.from) || !ruler.shows(end) ||
+            ruler.x_of(end) - ruler.x_of(partition_line.from) < kMinLength)
+            continue;
+        const float y = rows[partition_line.above].bottom();
         EXPECT_TRUE(std::ranges::any_of(scene.shapes, [&](const Shape& shape) {
             const auto* line = std::get_if<Line>(&shape);
             return line != nullptr && line->stroke.dash > 0 && std::abs(line->from.y - y) < 1 &&
-                   std::abs(line->to.y - y) < 1 && std::abs(line->from.x - ruler.x_of(wall.from)) < 1 &&
+                   std::abs(line->to.y - y) < 1 && std::abs(line->from.x - ruler.x_of(partition_line.from)) < 1 &&
                    std::abs(line->to.x - ruler.x_of(end)) < 1;
-        })) << "a partition without a wall";
+        })) << "a partition without a line";
     }
 }
 
-// A line that slants is a message: it lies on the way from its sending to its end.
+// Every slanted line lies on the path of a message.
 void expect_arrows(const Scene& scene, const Timeline& timeline, const Ruler& ruler) {
     const std::vector<Rect> rows = rows_of(scene);
     ASSERT_EQ(rows.size(), timeline.outline->node_count());
     for (const Shape& shape : scene.shapes) {
         const auto* line = std::get_if<Line>(&shape);
-        if (line == nullptr || !slants(*line) || is_of_a_cross(*line)) continue;
+        if (line == nullptr || !is_slanted(*line) || is_cross_stroke(*line)) continue;
         EXPECT_TRUE(std::ranges::any_of(timeline.messages.arrows, [&](const MessageArrow& arrow) {
-            return arrow.ended != sim::kNever && Way(rows, ruler, arrow).holds(*line);
-        })) << "an arrow of no message";
+            return arrow.ended != sim::kNever && ArrowPath(rows, ruler, arrow).contains(*line);
+        })) << "an arrow without a message";
     }
 }
 
-// Heartbeats and replies that all went well: some of them tell as much as all.
+// Heartbeats and successful replies are routine: a sample of them is as informative as all of them.
 bool is_routine(const MessageArrow& arrow) {
     const raft::Body append = raft::AppendEntries{};
     const raft::Body reply = raft::AppendEntriesReply{};
     return (arrow.body == append.index() && !arrow.carries_entries) || (arrow.body == reply.index() && arrow.positive);
 }
 
-// A tick on a node's lane, at a moment, in which messages are told that come too close for arrows.
+// Returns whether the lane has a tick at `x`. Ticks represent messages that are too close together for arrows.
 bool has_tick(const Scene& scene, const Rect& row, float x) {
     return std::ranges::any_of(scene.shapes, [&](const Shape& shape) {
         const auto* box = std::get_if<Box>(&shape);
@@ -204,9 +207,9 @@ bool has_tick(const Scene& scene, const Rect& row, float x) {
     });
 }
 
-// What is not routine is never left out, however many messages there are: it has its arrow, or a tick; where it was
-// lost there is a cross. An answer is told by the tick of what it answers.
-void expect_news(const Scene& scene, const Timeline& timeline, const Ruler& ruler) {
+// A message that is not routine is never omitted, however many there are: it has an arrow or a tick, and a cross if it
+// was lost. The tick of a request also represents its reply.
+void expect_non_routine_messages(const Scene& scene, const Timeline& timeline, const Ruler& ruler) {
     const std::vector<Rect> rows = rows_of(scene);
     const std::vector<Cross> crosses = crosses_of(scene);
     const auto any_line = [&](const auto& fits) {
@@ -215,25 +218,25 @@ void expect_news(const Scene& scene, const Timeline& timeline, const Ruler& rule
             return line != nullptr && fits(*line);
         });
     };
-    const auto told_by_question = [&](const MessageArrow& reply) {
-        return is_reply(reply) && std::ranges::any_of(timeline.messages.arrows, [&](const MessageArrow& question) {
-                   if (question.from != reply.to || question.to != reply.from || question.ended > reply.sent)
-                       return false;
-                   const Rect& row = rows[question.from < rows.size() ? question.from : question.to];
-                   return has_tick(scene, row, ruler.x_of(question.sent));
+    const auto has_request_tick = [&](const MessageArrow& reply) {
+        return is_reply(reply) && std::ranges::any_of(timeline.messages.arrows, [&](const MessageArrow& request) {
+                   if (request.from != reply.to || request.to != reply.from || request.ended > reply.sent) return false;
+                   const Rect& row = rows[request.from < rows.size() ? request.from : request.to];
+                   return has_tick(scene, row, ruler.x_of(request.sent));
                });
     };
     for (const MessageArrow& arrow : timeline.messages.arrows) {
         if (is_routine(arrow) || arrow.ended == sim::kNever) continue;
         if (!ruler.shows(arrow.sent) || !ruler.shows(arrow.ended) || arrow.ended > timeline.to) continue;
-        const Way way(rows, ruler, arrow);
+        const ArrowPath path(rows, ruler, arrow);
         const Rect& row = rows[arrow.from < rows.size() ? arrow.from : arrow.to];
-        EXPECT_TRUE(any_line([&](const Line& line) { return way.holds(line) && way.begins(line); }) ||
-                    has_tick(scene, row, ruler.x_of(arrow.sent)) || told_by_question(arrow))
-            << "message " << arrow.id << " is not told";
+        EXPECT_TRUE(any_line([&](const Line& line) { return path.contains(line) && path.starts_with(line); }) ||
+                    has_tick(scene, row, ruler.x_of(arrow.sent)) || has_request_tick(arrow))
+            << "message " << arrow.id << " is not drawn";
         if (!arrow.lost) continue;
-        // Of several that are lost close to each other one cross tells.
-        EXPECT_TRUE(std::ranges::any_of(crosses, [&](const Cross& one) { return one.is_near(way.end(), 3.1F); }))
+        // One cross represents several messages that are lost close together.
+        EXPECT_TRUE(
+            std::ranges::any_of(crosses, [&](const Cross& candidate) { return candidate.is_near(path.end(), 3.1F); }))
             << "message " << arrow.id << " was lost and has no cross";
     }
 }
@@ -246,9 +249,9 @@ void expect_timeline(const Scene& scene, const Timeline& timeline, const View& v
     const Ruler ruler(lanes, from, to);
     expect_marks(scene, timeline, ruler, view.font_size);
     expect_arrows(scene, timeline, ruler);
-    expect_news(scene, timeline, ruler);
+    expect_non_routine_messages(scene, timeline, ruler);
     expect_crosses(scene, timeline, ruler);
-    expect_walls(scene, timeline, ruler);
+    expect_partition_lines(scene, timeline, ruler);
     if (now >= from && now <= to) {
         EXPECT_TRUE(is_drawn(scene, ruler.x_of(now))) << "no playhead";
     }

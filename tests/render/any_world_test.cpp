@@ -1,5 +1,5 @@
-// Whatever state a world is in, and whatever shape the window has: a picture comes out, and every number in it is
-// one. In a window in which people work it also tells what is there and can be read.
+// Any world in a window of any shape yields a picture with only finite numbers. In a window of a usable size, the
+// picture also matches the world and is readable.
 
 #include <gtest/gtest.h>
 
@@ -7,7 +7,7 @@
 
 #include "raft/sim/random.h"
 #include "render/picture.h"
-#include "render/stage_layout.h"
+#include "render/stage_scene.h"
 #include "render/timeline_layout.h"
 #include "tests/picture/scene_checks.h"
 #include "tests/render/worlds.h"
@@ -21,7 +21,7 @@ void expect_finite(Point p) {
     EXPECT_TRUE(std::isfinite(p.x) && std::isfinite(p.y));
 }
 
-void expect_sound(const Scene& scene) {
+void expect_valid_geometry(const Scene& scene) {
     for (const Shape& shape : scene.shapes) {
         if (const auto* line = std::get_if<Line>(&shape)) {
             expect_finite(line->from);
@@ -80,26 +80,27 @@ TEST(AnyPicture, has_finite_numbers_only) {
         std::vector<sim::TimedInput> inputs;
         for (int i = 0; i < 30; ++i)
             inputs.push_back({ms(random.between(0, 1500)), random_input(random, nodes)});
-        sim::Config config = render_tests::config(nodes, seed % 6 == 0 ? sim::Pace::ByHand : sim::Pace::Timed);
+        sim::Config config = render_tests::config(nodes, seed % 6 == 0 ? sim::TimeMode::Manual : sim::TimeMode::Timed);
         config.seed = seed;
-        sim::Run run(config, inputs);
+        history::Run run(config, inputs);
         const View view = render_tests::view(seed % 2 == 0 ? "zh" : "en", seed % 3 == 0);
         for (sim::Time at = 0; at <= ms(1600); at += ms(100)) {
             const Rect area = kAreas[random.between(0, 3)];
-            expect_sound(stage_scene(run.at(at), view, area));
+            expect_valid_geometry(stage_scene(run.at(at), view, area));
             const Timeline timeline = render_tests::timeline_of(run, std::max<sim::Time>(0, at - ms(400)), at);
-            expect_sound(timeline_scene(timeline, view, area, std::max<sim::Time>(0, at - ms(400)), at + ms(50), at));
+            expect_valid_geometry(
+                timeline_scene(timeline, view, area, std::max<sim::Time>(0, at - ms(400)), at + ms(50), at));
         }
-        const std::string much(1 + 400 * (seed % 4), 'm');
+        const std::string long_text(1 + 400 * (seed % 4), 'm');
         for (const Scene& scene : picture(run.history(0), run.at(ms(800)),
-                                          {.name = "Any", .narration = {{much, false}}}, view, {0, 0, 320, 240}))
-            expect_sound(scene);
+                                          {.name = "Any", .narration = {{long_text, false}}}, view, {0, 0, 320, 240}))
+            expect_valid_geometry(scene);
     }
 }
 
 class AnyWorld : public testing::TestWithParam<int> {}; // nodes
 
-TEST_P(AnyWorld, is_shown_as_it_is_and_can_be_read) {
+TEST_P(AnyWorld, picture_matches_world_and_is_readable) {
     constexpr Rect kStages[]{{0, 0, 1040, 620}, {10, 20, 830, 480}, {0, 0, 1664, 950}};
     constexpr Rect kTimelines[]{{0, 0, 1040, 170}, {10, 20, 830, 140}, {0, 0, 1664, 255}};
     const int nodes = GetParam();
@@ -108,23 +109,23 @@ TEST_P(AnyWorld, is_shown_as_it_is_and_can_be_read) {
         std::vector<sim::TimedInput> inputs;
         for (int i = 0; i < 20; ++i)
             inputs.push_back({ms(random.between(0, 1500)), random_input(random, nodes)});
-        sim::Config config = render_tests::config(nodes, seed == 6 ? sim::Pace::ByHand : sim::Pace::Timed);
+        sim::Config config = render_tests::config(nodes, seed == 6 ? sim::TimeMode::Manual : sim::TimeMode::Timed);
         config.seed = seed;
-        sim::Run run(config, inputs);
+        history::Run run(config, inputs);
         for (sim::Time at = 0; at <= ms(1600); at += ms(37)) {
             const sim::World& world = run.at(at);
             View view = render_tests::view(random.chance(50) ? "zh" : "en", random.chance(50));
-            view.pointed = {Target(NodeTarget{0}), Target(EntryTarget{0, 1}), PartTarget{0, NodePart::Log}};
+            view.highlighted = {Target(NodeTarget{0}), Target(EntryTarget{0, 1}), PartTarget{0, NodePart::Log}};
             view.dim_rest = random.chance(50);
             const std::size_t size = static_cast<std::size_t>(random.between(0, 2));
             const sim::Time from = std::max<sim::Time>(0, at - ms(400));
             const Timeline timeline = render_tests::timeline_of(run, from, at);
             const Scene stage = stage_scene(world, view, kStages[size]);
-            const Scene below = timeline_scene(timeline, view, kTimelines[size], from, at + ms(50), at);
+            const Scene timeline_picture = timeline_scene(timeline, view, kTimelines[size], from, at + ms(50), at);
             picture_tests::expect_stage(stage, world, view);
             picture_tests::expect_readable(stage, *view.theme);
-            picture_tests::expect_timeline(below, timeline, view, from, at + ms(50), at);
-            picture_tests::expect_readable(below, *view.theme);
+            picture_tests::expect_timeline(timeline_picture, timeline, view, from, at + ms(50), at);
+            picture_tests::expect_readable(timeline_picture, *view.theme);
             ASSERT_FALSE(HasFailure()) << "seed " << seed << ", at " << at << ", size " << size;
         }
     }

@@ -1,12 +1,11 @@
-// The table of all logs says what the world is.
+// The log table matches the world.
 #include "render/log_table.h"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 
-#include "raft/sim/log_conflicts.h"
-#include "raft/sim/log_of.h"
+#include "raft/sim/logs.h"
 #include "raft/sim/random.h"
 #include "render/theme.h"
 #include "tests/picture/scene_checks.h"
@@ -21,7 +20,7 @@ Rect area(const sim::World& world, const View& view, float width = 440) {
     return {3, 5, width, log_table_height(world.node_count(), view.font_size)};
 }
 
-const HitArea* place_of(const Scene& scene, const Target& target) {
+const HitArea* hit_area_of(const Scene& scene, const Target& target) {
     const auto found = std::ranges::find(scene.hits, target, &HitArea::target);
     return found == scene.hits.end() ? nullptr : &*found;
 }
@@ -42,26 +41,26 @@ bool has_bar_below(const Scene& scene, const Theme& theme, const Rect& rect) {
     });
 }
 
-// Each entry that has a column there: in one of the three looks, with a bar if it will not stay.
+// Expects each entry in a visible column to have one of the three styles, and a bar below it if it will be overwritten.
 void expect_cells(const LogTable& table, const sim::World& world, const View& view) {
     const sim::Commitments commitments(world);
-    const sim::RightLog right(world);
+    const sim::AuthoritativeLog reference_log(world);
     for (int i = 0; i < world.node_count(); ++i) {
         const auto node = static_cast<raft::NodeId>(i);
         const raft::Log& log = sim::log_of(world.servers[node]);
         for (raft::Index index = 1; index <= table.newest; ++index) {
-            const HitArea* place = place_of(table.scene, EntryTarget{node, index});
-            const bool shows = table.first <= index && index <= std::min(table.last, log.last_index());
-            ASSERT_EQ(place != nullptr, shows) << index;
-            if (!shows) continue;
-            const Box* box = box_at(table.scene, *place->rect);
+            const HitArea* hit_area = hit_area_of(table.scene, EntryTarget{node, index});
+            const bool is_visible = table.first <= index && index <= std::min(table.last, log.last_index());
+            ASSERT_EQ(hit_area != nullptr, is_visible) << index;
+            if (!is_visible) continue;
+            const Box* box = box_at(table.scene, *hit_area->rect);
             ASSERT_NE(box, nullptr);
             const TermColors& term = term_colors(*view.theme, log.term_at(index));
             const sim::Commitment commitment = commitments.of(node, index);
-            EXPECT_EQ(box->stroke.dash > 0, commitment == sim::Commitment::No);
-            const Color filled = commitment == sim::Commitment::Known ? term.fill : pale(*view.theme, term);
-            EXPECT_EQ(box->fill, commitment == sim::Commitment::No ? view.theme->surface : filled);
-            EXPECT_EQ(has_bar_below(table.scene, *view.theme, *place->rect), right.differs(node, index));
+            EXPECT_EQ(box->stroke.dash > 0, commitment == sim::Commitment::NotCommitted);
+            const Color filled = commitment == sim::Commitment::Known ? term.fill : pale_fill(*view.theme, term);
+            EXPECT_EQ(box->fill, commitment == sim::Commitment::NotCommitted ? view.theme->surface : filled);
+            EXPECT_EQ(has_bar_below(table.scene, *view.theme, *hit_area->rect), reference_log.differs(node, index));
         }
     }
 }
@@ -81,7 +80,7 @@ sim::Input random_input(sim::Random& random, int nodes) {
     }
 }
 
-TEST(LogTable, shows_each_entry_as_it_is_and_can_be_read) {
+TEST(LogTable, matches_every_entry_and_is_readable) {
     int conflicts = 0;
     for (std::uint64_t seed = 1; seed <= 40; ++seed) {
         sim::Random random(seed);
@@ -91,7 +90,7 @@ TEST(LogTable, shows_each_entry_as_it_is_and_can_be_read) {
             inputs.push_back({ms(random.between(0, 2500)), random_input(random, nodes)});
         sim::Config config = render_tests::config(nodes);
         config.seed = seed;
-        sim::Run run(config, inputs);
+        history::Run run(config, inputs);
         const View view = render_tests::view(seed % 2 == 0 ? "zh" : "en", seed % 3 == 0);
         for (sim::Time at = 0; at <= ms(2600); at += ms(130)) {
             const sim::World& world = run.at(at);
@@ -106,10 +105,10 @@ TEST(LogTable, shows_each_entry_as_it_is_and_can_be_read) {
     EXPECT_GT(conflicts, 20);
 }
 
-TEST(LogTable, of_thousands_of_entries_shows_and_costs_a_few) {
+TEST(LogTable, draws_only_the_visible_few_of_thousands_of_entries) {
     std::vector<raft::Term> terms(5000, 1);
     terms.back() = 2;
-    sim::Run run = render_tests::with_logs({terms, {1, 1, 1}, {}});
+    history::Run run = render_tests::with_logs({terms, {1, 1, 1}, {}});
     const View view = render_tests::view();
     const sim::World& world = run.at(0);
     const LogTable newest = log_table(world, view, {.area = area(world, view, 640)});
@@ -118,19 +117,19 @@ TEST(LogTable, of_thousands_of_entries_shows_and_costs_a_few) {
     EXPECT_LT(newest.scene.shapes.size(), 100U);
     picture_tests::expect_readable(newest.scene, *view.theme);
 
-    const LogTable back = log_table(world, view, {.area = area(world, view), .from = 2});
-    EXPECT_EQ(back.first, 2U);
-    EXPECT_NE(place_of(back.scene, EntryTarget{1, 3}), nullptr);
+    const LogTable scrolled_back = log_table(world, view, {.area = area(world, view), .from = 2});
+    EXPECT_EQ(scrolled_back.first, 2U);
+    EXPECT_NE(hit_area_of(scrolled_back.scene, EntryTarget{1, 3}), nullptr);
     EXPECT_EQ(log_table(world, view, {.area = area(world, view), .from = 4999}).last, 5000U);
 }
 
-TEST(LogTable, brings_a_selected_entry_into_sight) {
-    sim::Run run = render_tests::with_logs({std::vector<raft::Term>(300, 1), {1, 1, 1}, {}});
+TEST(LogTable, scrolls_selected_entry_into_view) {
+    history::Run run = render_tests::with_logs({std::vector<raft::Term>(300, 1), {1, 1, 1}, {}});
     View view = render_tests::view();
     view.selected = EntryTarget{1, 3};
     const sim::World& world = run.at(0);
     const LogTable table = log_table(world, view, {.area = area(world, view)});
-    EXPECT_NE(place_of(table.scene, EntryTarget{1, 3}), nullptr);
+    EXPECT_NE(hit_area_of(table.scene, EntryTarget{1, 3}), nullptr);
 }
 
 } // namespace

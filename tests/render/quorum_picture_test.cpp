@@ -13,7 +13,7 @@
 namespace render {
 namespace {
 
-TEST(QuorumPicture, lets_what_both_majorities_have_stand_out) {
+TEST(QuorumPicture, highlights_nodes_in_both_majorities) {
     const View view = render_tests::view();
     const std::array<QuorumRow, 2> rows{{{"had entry 2", {0, 1, 2}}, {"voted for C", {2, 3, 4}}}};
     const Scene scene = quorum_picture(rows, 5, view, {0, 0, 400, quorum_height(2, view.font_size)});
@@ -28,7 +28,7 @@ TEST(QuorumPicture, lets_what_both_majorities_have_stand_out) {
     EXPECT_EQ(filled, 6);
 }
 
-TEST(QuorumPicture, of_one_to_nine_nodes_can_be_read_in_little_room) {
+TEST(QuorumPicture, is_readable_in_narrow_areas_with_one_to_nine_nodes) {
     for (int nodes = 1; nodes <= 9; ++nodes) {
         for (const float width : {260.0F, 330.0F, 520.0F}) {
             const View view = render_tests::view(nodes % 2 == 0 ? "zh" : "en", nodes % 3 == 0);

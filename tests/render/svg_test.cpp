@@ -14,7 +14,7 @@ namespace {
 
 using render_tests::ms;
 
-// Every element that opens also closes, attributes are quoted, and nothing is left bare.
+// Expects that every element is closed and that quotes and angle brackets are balanced.
 void expect_well_formed(const std::string& svg) {
     std::vector<std::string> open;
     for (std::size_t at = svg.find('<'); at != std::string::npos; at = svg.find('<', at + 1)) {
@@ -37,7 +37,7 @@ void expect_well_formed(const std::string& svg) {
 }
 
 std::string picture_svg(Rect size) {
-    sim::Run run = render_tests::partitioned();
+    history::Run run = render_tests::partitioned();
     const View view = render_tests::view("zh", true);
     return to_svg(picture(run.history(0), run.at(ms(620)), {.name = "A <& \"B\">", .narration = {}}, view, size), size,
                   view.theme->background);

@@ -1,36 +1,36 @@
-#include "render/text.h"
+#include "render/catalog.h"
 
 #include <gtest/gtest.h>
 
 #include <limits>
 
-#include "render/short_words.h"
-#include "render/text_measure.h"
+#include "render/format.h"
+#include "render/text_layout.h"
 
 namespace render {
 namespace {
 
-Words with(std::map<std::string, std::string, std::less<>> words) {
-    return Words(std::move(words));
+Catalog catalog_of(std::map<std::string, std::string, std::less<>> texts) {
+    return Catalog(std::move(texts));
 }
 
-TEST(Words, get_missing_key_shows_the_key) {
-    const Words words = with({{"a", "Alpha"}});
-    EXPECT_EQ(words.get("a"), "Alpha");
-    EXPECT_EQ(words.get("b"), "b");
+TEST(Catalog, get_returns_the_key_if_it_is_missing) {
+    const Catalog catalog = catalog_of({{"a", "Alpha"}});
+    EXPECT_EQ(catalog.get("a"), "Alpha");
+    EXPECT_EQ(catalog.get("b"), "b");
 }
 
-TEST(Words, fill_replaces_names_wherever_they_stand) {
-    const Words words = with({{"order", "{b}, then {a}, then {b}"}});
-    EXPECT_EQ(words.fill("order", {{"a", "1"}, {"b", "2"}}), "2, then 1, then 2");
+TEST(Catalog, fill_replaces_placeholders_in_any_order) {
+    const Catalog catalog = catalog_of({{"order", "{b}, then {a}, then {b}"}});
+    EXPECT_EQ(catalog.fill("order", {{"a", "1"}, {"b", "2"}}), "2, then 1, then 2");
 }
 
-TEST(Words, fill_keeps_unknown_names_and_loose_braces) {
-    const Words words = with({{"odd", "{x} and { not closed"}});
-    EXPECT_EQ(words.fill("odd", {{"a", "1"}}), "{x} and { not closed");
+TEST(Catalog, fill_keeps_unknown_placeholders_and_unmatched_braces) {
+    const Catalog catalog = catalog_of({{"odd", "{x} and { not closed"}});
+    EXPECT_EQ(catalog.fill("odd", {{"a", "1"}}), "{x} and { not closed");
 }
 
-TEST(ShortWords, short_number_is_whole_up_to_six_digits) {
+TEST(Format, short_number_is_exact_up_to_six_digits) {
     EXPECT_EQ(short_number(0), "0");
     EXPECT_EQ(short_number(-999999), "-999999");
     EXPECT_EQ(short_number(1234567), "1.23e6");
@@ -38,20 +38,20 @@ TEST(ShortWords, short_number_is_whole_up_to_six_digits) {
     EXPECT_EQ(short_number(std::numeric_limits<std::int64_t>::min()), "-9.22e18");
 }
 
-TEST(ShortWords, short_command_names_the_operation) {
+TEST(Format, short_command_names_the_operation) {
     EXPECT_EQ(short_command({raft::Op::Set, 5}), "SET 5");
     EXPECT_EQ(short_command({raft::Op::Add, -2}), "ADD -2");
     EXPECT_EQ(short_command({raft::Op::Get, 0}), "GET");
 }
 
-TEST(ShortWords, seconds_rounds_to_the_decimals_asked_for) {
+TEST(Format, seconds_rounds_to_the_requested_decimals) {
     EXPECT_EQ(seconds(3'412'000, 3), "3.412");
     EXPECT_EQ(seconds(50'000, 1), "0.1");
     EXPECT_EQ(seconds(2'000'000, 0), "2");
     EXPECT_EQ(seconds(7, 6), "0.000007");
 }
 
-TEST(ShortWords, a_range_with_equal_ends_is_one_number) {
+TEST(Format, range_with_equal_ends_is_one_number) {
     EXPECT_EQ(milliseconds(sim::Range{8'000, 15'000}), "8–15 ms");
     EXPECT_EQ(milliseconds(sim::Range{8'000, 8'000}), "8 ms");
     EXPECT_EQ(milliseconds(sim::Range{500, 3'000}), "0.5–3 ms");

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "render/color.h"
 #include "render/stage/emphasis.h"
 #include "tests/picture/color_difference.h"
 
@@ -13,7 +12,7 @@ namespace {
 
 class ThemeTest : public testing::TestWithParam<const Theme*> {};
 
-TEST_P(ThemeTest, text_stands_out_from_what_is_behind_it) {
+TEST_P(ThemeTest, text_contrasts_with_backgrounds) {
     const Theme& theme = *GetParam();
     const Color texts[]{theme.text,        theme.muted_text,  theme.follower_text, theme.candidate_text,
                         theme.leader_text, theme.client_text, theme.trouble_text};
@@ -24,7 +23,7 @@ TEST_P(ThemeTest, text_stands_out_from_what_is_behind_it) {
     EXPECT_GE(contrast(theme.text, theme.sunken), 4.5);
 }
 
-TEST_P(ThemeTest, text_in_a_node_stands_out_from_its_fill) {
+TEST_P(ThemeTest, text_in_a_node_contrasts_with_its_fill) {
     const Theme& theme = *GetParam();
     for (const Color fill : {theme.follower_fill, theme.candidate_fill, theme.leader_fill, theme.stopped_fill}) {
         EXPECT_GE(contrast(theme.text, fill), 4.5);
@@ -32,93 +31,94 @@ TEST_P(ThemeTest, text_in_a_node_stands_out_from_its_fill) {
     }
 }
 
-TEST_P(ThemeTest, entries_are_readable_committed_and_not) {
+TEST_P(ThemeTest, committed_and_uncommitted_entries_are_readable) {
     const Theme& theme = *GetParam();
     for (const TermColors& term : theme.terms) {
-        EXPECT_GE(contrast(term.on, term.fill), 4.5);
-        EXPECT_GE(contrast(term.on, fresh(term)), 4.5) << "while the fill sweeps through";
-        EXPECT_GE(contrast(term.ink, theme.background), 4.5);
-        EXPECT_GE(contrast(term.ink, theme.surface), 4.5);
-        EXPECT_GE(contrast(theme.text, pale(theme, term)), 4.5);
+        EXPECT_GE(contrast(term.on_fill, term.fill), 4.5);
+        EXPECT_GE(contrast(term.on_fill, just_committed_fill(term)), 4.5) << "while the fill sweeps through";
+        EXPECT_GE(contrast(term.text, theme.background), 4.5);
+        EXPECT_GE(contrast(term.text, theme.surface), 4.5);
+        EXPECT_GE(contrast(theme.text, pale_fill(theme, term)), 4.5);
     }
 }
 
-// Filled, pale with an outline, and dashed: the outline is seen, and pale is far from filled.
-TEST_P(ThemeTest, the_three_looks_of_an_entry_are_told_apart) {
+// The styles are filled, pale with an outline, and dashed. The outline must be visible, and pale must differ clearly
+// from filled.
+TEST_P(ThemeTest, three_entry_styles_are_distinguishable) {
     const Theme& theme = *GetParam();
     for (const TermColors& term : theme.terms) {
         EXPECT_GE(contrast(term.fill, theme.surface), 3);
         EXPECT_GE(contrast(term.fill, theme.background), 3);
-        EXPECT_GE(contrast(term.fill, pale(theme, term)), 1.9);
-        EXPECT_GE(contrast(term.fill, fresh(term)), 1.5) << "or the moving fill cannot be seen";
+        EXPECT_GE(contrast(term.fill, pale_fill(theme, term)), 1.9);
+        EXPECT_GE(contrast(term.fill, just_committed_fill(term)), 1.5) << "or the moving fill cannot be seen";
     }
 }
 
-constexpr double kSign = 3;
+constexpr double kMinIconContrast = 3;
 
-TEST_P(ThemeTest, signs_of_roles_stand_out_from_what_they_lie_on_and_beside) {
+TEST_P(ThemeTest, role_colors_contrast_with_their_surroundings) {
     const Theme& theme = *GetParam();
     const std::pair<Color, Color> roles[]{{theme.follower, theme.follower_fill},
                                           {theme.candidate, theme.candidate_fill},
                                           {theme.leader, theme.leader_fill},
                                           {theme.stopped, theme.stopped_fill}};
     for (const auto& [line, fill] : roles) {
-        EXPECT_GE(contrast(line, theme.background), kSign);
-        EXPECT_GE(contrast(line, theme.surface), kSign);
-        EXPECT_GE(contrast(line, theme.ring_track), kSign) << "of a timeout ring on its track";
-        EXPECT_GE(contrast(line, fill), kSign) << "of a border, a star or a pip on its node";
-        EXPECT_GE(contrast(theme.text, fill), kSign) << "of the mark of a majority among pips";
+        EXPECT_GE(contrast(line, theme.background), kMinIconContrast);
+        EXPECT_GE(contrast(line, theme.surface), kMinIconContrast);
+        EXPECT_GE(contrast(line, theme.ring_track), kMinIconContrast) << "of a timeout ring on its track";
+        EXPECT_GE(contrast(line, fill), kMinIconContrast) << "of a border, a star or a pip on its node";
+        EXPECT_GE(contrast(theme.text, fill), kMinIconContrast) << "of the mark of a majority among pips";
     }
     for (const Color line : {theme.client, theme.trouble}) {
-        EXPECT_GE(contrast(line, theme.background), kSign);
-        EXPECT_GE(contrast(line, theme.surface), kSign);
-        EXPECT_GE(contrast(line, theme.sunken), kSign);
+        EXPECT_GE(contrast(line, theme.background), kMinIconContrast);
+        EXPECT_GE(contrast(line, theme.surface), kMinIconContrast);
+        EXPECT_GE(contrast(line, theme.sunken), kMinIconContrast);
     }
-    EXPECT_GE(contrast(theme.muted_text, theme.candidate_fill), kSign) << "of a refused vote";
+    EXPECT_GE(contrast(theme.muted_text, theme.candidate_fill), kMinIconContrast) << "of a refused vote";
 }
 
-TEST_P(ThemeTest, links_stand_out_from_the_stage) {
-    EXPECT_GE(contrast(GetParam()->link, GetParam()->background), kSign);
+TEST_P(ThemeTest, links_contrast_with_the_stage) {
+    EXPECT_GE(contrast(GetParam()->link, GetParam()->background), kMinIconContrast);
 }
 
-// A commit is a mark in the colour of text with an edge in that of the ground.
-TEST_P(ThemeTest, commits_stand_out_from_every_lane) {
+// A commit mark has the text colour and an outline in the surface colour.
+TEST_P(ThemeTest, commit_marks_contrast_with_every_lane) {
     const Theme& theme = *GetParam();
-    EXPECT_GE(contrast(theme.text, theme.surface), kSign);
+    EXPECT_GE(contrast(theme.text, theme.surface), kMinIconContrast);
     for (const Color lane : {theme.follower, theme.candidate, theme.leader, theme.stopped})
-        EXPECT_GE(contrast(theme.surface, lane), kSign);
+        EXPECT_GE(contrast(theme.surface, lane), kMinIconContrast);
 }
 
-TEST_P(ThemeTest, selection_stands_out_from_what_is_selected) {
+TEST_P(ThemeTest, selection_outline_contrasts_with_its_surroundings) {
     const Theme& theme = *GetParam();
-    for (const Color ground : {theme.background, theme.ring_track, theme.link})
-        EXPECT_GE(contrast(theme.text, ground), kSign);
+    for (const Color background : {theme.background, theme.ring_track, theme.link})
+        EXPECT_GE(contrast(theme.text, background), kMinIconContrast);
 }
 
-TEST_P(ThemeTest, what_steps_back_can_still_be_read) {
+TEST_P(ThemeTest, dimmed_text_stays_readable) {
     const Theme& theme = *GetParam();
-    for (const float left : {0.35F, 0.6F}) {
-        const Theme quiet = quiet_theme(theme, left);
-        for (const Color ink : {quiet.text, quiet.muted_text, quiet.follower_text, quiet.candidate_text,
-                                quiet.leader_text, quiet.client_text, quiet.trouble_text}) {
-            EXPECT_GE(contrast(ink, theme.background), 4.5);
-            EXPECT_GE(contrast(ink, quiet.surface), 4.5);
+    for (const float strength : {0.35F, 0.6F}) {
+        const Theme quiet = dimmed_theme(theme, strength);
+        for (const Color text_color : {quiet.text, quiet.muted_text, quiet.follower_text, quiet.candidate_text,
+                                       quiet.leader_text, quiet.client_text, quiet.trouble_text}) {
+            EXPECT_GE(contrast(text_color, theme.background), 4.5);
+            EXPECT_GE(contrast(text_color, quiet.surface), 4.5);
         }
         for (const Color fill : {quiet.follower_fill, quiet.candidate_fill, quiet.leader_fill, quiet.stopped_fill}) {
             EXPECT_GE(contrast(quiet.text, fill), 4.5);
             EXPECT_GE(contrast(quiet.muted_text, fill), 4.5);
         }
-        if (left > 0.5F) continue; // only links are drawn so
+        if (strength > 0.5F) continue; // only links are drawn at this strength
         for (const TermColors& term : quiet.terms) {
-            EXPECT_GE(contrast(term.on, term.fill), 4.5);
-            EXPECT_GE(contrast(term.on, fresh(term)), 4.5);
-            EXPECT_GE(contrast(term.ink, quiet.surface), 4.5);
-            EXPECT_GE(contrast(quiet.text, pale(quiet, term)), 4.5);
+            EXPECT_GE(contrast(term.on_fill, term.fill), 4.5);
+            EXPECT_GE(contrast(term.on_fill, just_committed_fill(term)), 4.5);
+            EXPECT_GE(contrast(term.text, quiet.surface), 4.5);
+            EXPECT_GE(contrast(quiet.text, pale_fill(quiet, term)), 4.5);
         }
     }
 }
 
-// Six terms in a row are told apart, with any vision; neighbours also by their lightness.
+// Six consecutive terms are distinguishable with any colour vision, and adjacent terms also differ in lightness.
 TEST_P(ThemeTest, terms_differ_from_each_other) {
     const Theme& theme = *GetParam();
     using picture_tests::Vision;
@@ -131,17 +131,17 @@ TEST_P(ThemeTest, terms_differ_from_each_other) {
         }
     }
     for (raft::Term term = 1; term < 20; ++term) {
-        const double one = luminance(term_colors(theme, term).fill);
+        const double current = luminance(term_colors(theme, term).fill);
         const double next = luminance(term_colors(theme, term + 1).fill);
-        EXPECT_GE((std::max(one, next) + 0.05) / (std::min(one, next) + 0.05), 1.5) << term;
+        EXPECT_GE((std::max(current, next) + 0.05) / (std::min(current, next) + 0.05), 1.5) << term;
     }
 }
 
 TEST_P(ThemeTest, terms_differ_from_roles_clients_and_faults) {
     const Theme& theme = *GetParam();
     for (const TermColors& term : theme.terms) {
-        for (const Color sign : {theme.candidate, theme.leader, theme.client, theme.trouble})
-            EXPECT_GE(picture_tests::difference(term.fill, sign, picture_tests::Vision::Ordinary), 13);
+        for (const Color other : {theme.candidate, theme.leader, theme.client, theme.trouble})
+            EXPECT_GE(picture_tests::difference(term.fill, other, picture_tests::Vision::Ordinary), 13);
     }
 }
 

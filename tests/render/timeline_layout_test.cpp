@@ -10,12 +10,12 @@
 #include <tuple>
 #include <vector>
 
-#include "render/color.h"
-#include "render/hit.h"
-#include "render/text_measure.h"
-#include "render/timeline/axis.h"
+#include "render/scene.h"
+#include "render/text_layout.h"
+#include "render/theme.h"
+#include "render/timeline/lanes.h"
 #include "render/timeline/marks.h"
-#include "tests/render/words_for_tests.h"
+#include "tests/render/catalogs.h"
 #include "tests/render/worlds.h"
 
 namespace render {
@@ -25,7 +25,7 @@ using render_tests::ms;
 
 constexpr Rect kArea{0, 0, 1600, 255};
 
-Scene draw(sim::Run& run, sim::Time from, sim::Time to, sim::Time known, Rect area = kArea) {
+Scene draw(history::Run& run, sim::Time from, sim::Time to, sim::Time known, Rect area = kArea) {
     run.at(known);
     return timeline_scene(timeline_of(run.history(0), from, to), render_tests::view(), area, from, to, known);
 }
@@ -37,21 +37,21 @@ std::size_t count(const Scene& scene) {
     }));
 }
 
-bool shows(const Scene& scene, std::string_view text) {
+bool has_text(const Scene& scene, std::string_view text) {
     return std::any_of(scene.shapes.begin(), scene.shapes.end(), [text](const Shape& shape) {
         const auto* found = std::get_if<Text>(&shape);
         return found != nullptr && found->text == text;
     });
 }
 
-// Words at the top and lines through the lanes, apart: none is left out because another stands at its place.
-TEST(TimelineLayout, marks_close_to_each_other_all_have_their_names) {
-    for (sim::Time apart = ms(1); apart < ms(60); apart += ms(3)) {
-        sim::Run run = render_tests::led_by_c({{ms(300), sim::Loss{30, {}, {}}},
-                                               {ms(300) + apart, sim::Request{1, 2, {raft::Op::Set, 5}}},
-                                               {ms(300) + 2 * apart, sim::Request{2, 2, {raft::Op::Set, 3}}}});
+// No label is omitted because another one is in its way, and no line touches a label.
+TEST(TimelineLayout, marks_close_together_all_get_labels) {
+    for (sim::Time spacing = ms(1); spacing < ms(60); spacing += ms(3)) {
+        history::Run run = render_tests::led_by_c({{ms(300), sim::Loss{30, {}, {}}},
+                                                   {ms(300) + spacing, sim::Request{1, 2, {raft::Op::Set, 5}}},
+                                                   {ms(300) + 2 * spacing, sim::Request{2, 2, {raft::Op::Set, 3}}}});
         const Scene scene = draw(run, 0, ms(2000), ms(2000));
-        std::vector<Rect> words;
+        std::vector<Rect> label_rects;
         for (const char* name : {"loss 30%", "SET 5", "SET 3"}) {
             const auto found = std::ranges::find_if(scene.shapes, [&](const Shape& shape) {
                 const auto* text = std::get_if<Text>(&shape);
@@ -61,24 +61,25 @@ TEST(TimelineLayout, marks_close_to_each_other_all_have_their_names) {
             for (const Shape& shape : scene.shapes) {
                 if (const auto* text = std::get_if<Text>(&shape)) seen += text->text + " | ";
             }
-            ASSERT_NE(found, scene.shapes.end()) << name << " at " << apart << " is not among " << seen;
-            words.push_back(text_box(std::get<Text>(*found)));
+            ASSERT_NE(found, scene.shapes.end()) << name << " at " << spacing << " is not among " << seen;
+            label_rects.push_back(text_box(std::get<Text>(*found)));
         }
         for (const Shape& shape : scene.shapes) {
             const auto* line = std::get_if<Line>(&shape);
             if (line == nullptr || line->from.x != line->to.x) continue;
-            for (const Rect& box : words) {
+            for (const Rect& box : label_rects) {
                 const bool beside = line->from.x > box.right() - 1 && line->from.x < box.right() + 4;
-                EXPECT_FALSE(beside && line->from.y < box.y + 0.5F * box.height) << "a line against words at " << apart;
+                EXPECT_FALSE(beside && line->from.y < box.y + 0.5F * box.height)
+                    << "a line touches a label at " << spacing;
             }
         }
     }
 }
 
-TEST(TimelineLayout, timers_that_run_out_together_begin_one_term) {
+TEST(TimelineLayout, timers_that_expire_together_begin_one_term) {
     sim::Config config = render_tests::config(5);
     config.timing.election = {ms(150), ms(150)};
-    sim::Run run(config);
+    history::Run run(config);
     const Scene scene = draw(run, 0, ms(290), ms(290));
     EXPECT_EQ(std::ranges::count_if(scene.shapes,
                                     [](const Shape& shape) {
@@ -88,15 +89,15 @@ TEST(TimelineLayout, timers_that_run_out_together_begin_one_term) {
               1);
 }
 
-// While time runs the playhead is near the right edge, where a long name has no room beside its mark.
-TEST(TimelineLayout, an_act_at_the_right_edge_is_named) {
+// During playback the playhead is near the right edge, where a long label does not fit beside its mark.
+TEST(TimelineLayout, input_at_the_right_edge_is_labeled) {
     for (sim::Time at = ms(900); at < ms(1000); at += ms(7)) {
-        sim::Run run = render_tests::led_by_c({{at, sim::Partition{{0, 0, 1, 1, 1}}}});
-        EXPECT_TRUE(shows(draw(run, 0, ms(1000), ms(1000)), "partition A B | C D E")) << at;
+        history::Run run = render_tests::led_by_c({{at, sim::Partition{{0, 0, 1, 1, 1}}}});
+        EXPECT_TRUE(has_text(draw(run, 0, ms(1000), ms(1000)), "partition A B | C D E")) << at;
     }
 }
 
-TEST(TimelineLayout, time_at_is_the_inverse_of_where_moments_are) {
+TEST(TimelineLayout, time_at_inverts_the_time_axis) {
     const Rect lanes = lanes_area(kArea, 16);
     const sim::Time from = ms(200);
     const sim::Time to = ms(1200);
@@ -108,9 +109,9 @@ TEST(TimelineLayout, time_at_is_the_inverse_of_where_moments_are) {
     }
 }
 
-// C stops just after the stretch begins: what it was before lasts too short a time to be seen.
-TEST(TimelineLayout, band_shows_the_role_of_the_stretch_not_of_what_went_before) {
-    sim::Run run = render_tests::led_by_c({{ms(1000), sim::Kill{2}}});
+// C stops just after the visible range begins, so its previous role is too brief to be seen.
+TEST(TimelineLayout, band_ignores_a_role_that_ends_at_the_start_of_the_range) {
+    history::Run run = render_tests::led_by_c({{ms(1000), sim::Kill{2}}});
     const Scene scene = draw(run, ms(1000) - 1, ms(2000), ms(2000));
     const Rect lanes = lanes_area(kArea, 16);
     const auto is_band_of_leader = [&](const Shape& shape) {
@@ -120,7 +121,7 @@ TEST(TimelineLayout, band_shows_the_role_of_the_stretch_not_of_what_went_before)
     EXPECT_EQ(std::ranges::count_if(scene.shapes, is_band_of_leader), 0);
 }
 
-TEST(TimelineLayout, time_at_stays_within_the_stretch) {
+TEST(TimelineLayout, time_at_is_clamped_to_the_visible_range) {
     EXPECT_EQ(time_at(-50, kArea, 16, ms(200), ms(900)), ms(200));
     EXPECT_EQ(time_at(5000, kArea, 16, ms(200), ms(900)), ms(900));
 }
@@ -132,27 +133,27 @@ TEST(TimelineLayout, ticks_are_round_and_not_too_many) {
     EXPECT_EQ(round_ticks(3600 * sim::kSecond, 1500, 90).decimals, 0);
 }
 
-TEST(TimelineLayout, marks_have_their_words) {
-    sim::Run run = render_tests::partitioned();
+TEST(TimelineLayout, marks_have_labels) {
+    history::Run run = render_tests::partitioned();
     const Scene scene = draw(run, 0, ms(700), ms(600));
-    EXPECT_TRUE(shows(scene, "partition A B | C D E"));
-    EXPECT_TRUE(shows(scene, "term 1"));
-    EXPECT_TRUE(shows(scene, "SET 5"));
+    EXPECT_TRUE(has_text(scene, "partition A B | C D E"));
+    EXPECT_TRUE(has_text(scene, "term 1"));
+    EXPECT_TRUE(has_text(scene, "SET 5"));
 }
 
-TEST(TimelineLayout, acts_of_one_moment_are_counted) {
-    sim::Run run = render_tests::led_by_c(
+TEST(TimelineLayout, simultaneous_inputs_share_a_label_with_a_count) {
+    history::Run run = render_tests::led_by_c(
         {{ms(600), sim::Kill{2}}, {ms(600), sim::Kill{0}, true}, {ms(600), sim::Heal{}}, {ms(600), sim::Pause{1}}});
     const Scene scene = draw(run, 0, ms(1000), ms(1000));
-    EXPECT_TRUE(shows(scene, "A C stop (+1)")) << "healing what is whole is no act";
-    EXPECT_FALSE(shows(scene, "A stops"));
+    EXPECT_TRUE(has_text(scene, "A C stop (+1)")) << "healing an intact network does not count";
+    EXPECT_FALSE(has_text(scene, "A stops"));
 }
 
 // Not every input is a fault.
-TEST(TimelineLayout, a_new_timing_is_no_trouble) {
+TEST(TimelineLayout, timing_change_is_not_colored_as_a_fault) {
     sim::Timing timing;
     timing.heartbeat = ms(70);
-    sim::Run run = render_tests::led_by_c({{ms(600), sim::SetTiming{timing}}});
+    history::Run run = render_tests::led_by_c({{ms(600), sim::SetTiming{timing}}});
     const Scene scene = draw(run, 0, ms(1000), ms(1000));
     const auto found = std::ranges::find_if(scene.shapes, [&](const Shape& shape) {
         const auto* text = std::get_if<Text>(&shape);
@@ -162,15 +163,15 @@ TEST(TimelineLayout, a_new_timing_is_no_trouble) {
     EXPECT_EQ(std::get<Text>(*found).color, light_theme().muted_text);
 }
 
-TEST(TimelineLayout, mark_leads_to_its_moment) {
-    sim::Run run = render_tests::partitioned();
+TEST(TimelineLayout, clicking_a_mark_targets_its_time) {
+    history::Run run = render_tests::partitioned();
     const Scene scene = draw(run, 0, ms(1000), ms(900));
     const Rect lanes = lanes_area(kArea, 16);
-    EXPECT_EQ(hit(scene, {lanes.x + 0.3F * lanes.width, lanes.y + 3}), Target(TimeTarget{ms(300)}));
+    EXPECT_EQ(hit_test(scene, {lanes.x + 0.3F * lanes.width, lanes.y + 3}), Target(TimeTarget{ms(300)}));
 }
 
 TEST(TimelineLayout, nothing_reaches_beyond_the_lanes) {
-    sim::Run run = render_tests::partitioned();
+    history::Run run = render_tests::partitioned();
     const Rect lanes = lanes_area(kArea, 16);
     const Scene scene = draw(run, ms(120), ms(420), ms(405));
     for (const Shape& shape : scene.shapes) {
@@ -185,15 +186,15 @@ TEST(TimelineLayout, nothing_reaches_beyond_the_lanes) {
     }
 }
 
-// The same past, and then a little or very much.
-TEST(TimelineLayout, the_past_looks_alike_in_every_future) {
+// Two runs share a past; then one has few events and the other very many.
+TEST(TimelineLayout, common_past_looks_the_same_in_every_branch) {
     std::vector<sim::TimedInput> busy;
     for (int i = 0; i < 60; ++i) {
         busy.push_back({ms(1000 + 10 * i), sim::Request{static_cast<raft::ClientId>(i + 1), 2, {raft::Op::Get, 0}}});
         if (i % 20 == 0) busy.push_back({ms(1001 + 10 * i), sim::FireTimer{static_cast<raft::NodeId>(i / 20)}});
     }
-    sim::Run quiet_run = render_tests::led_by_c({busy[0], busy[2]}); // requests: both have room for some
-    sim::Run busy_run = render_tests::led_by_c(busy);
+    history::Run quiet_run = render_tests::led_by_c({busy[0], busy[2]}); // both need request rows, for the same layout
+    history::Run busy_run = render_tests::led_by_c(busy);
     const auto past = [](const Scene& scene, sim::Time from, sim::Time to) {
         const Rect lanes = lanes_area(kArea, 16);
         const float end = lanes.x + lanes.width * static_cast<float>(ms(990) - from) / static_cast<float>(to - from);
@@ -218,8 +219,8 @@ TEST(TimelineLayout, the_past_looks_alike_in_every_future) {
     }
 }
 
-TEST(TimelineLayout, a_loss_at_a_stopped_node_is_seen_on_its_lane) {
-    sim::Run run = render_tests::led_by_c({{ms(240), sim::Kill{0}}});
+TEST(TimelineLayout, loss_at_a_stopped_node_is_visible_on_its_lane) {
+    history::Run run = render_tests::led_by_c({{ms(240), sim::Kill{0}}});
     const Scene scene = draw(run, ms(200), ms(700), ms(700));
     const auto row = std::ranges::find(scene.hits, Target(NodeTarget{0}), &HitArea::target);
     ASSERT_NE(row, scene.hits.end());
@@ -232,14 +233,14 @@ TEST(TimelineLayout, a_loss_at_a_stopped_node_is_seen_on_its_lane) {
         if (line != nullptr && line->stroke.color == light_theme().trouble &&
             std::abs((line->from.y + line->to.y) / 2 - lane) < 0.5F && std::abs(line->to.x - line->from.x) > 1)
             ++strokes;
-        // The band of the lane comes first.
+        // The lane's band must be painted before the crosses.
         covered = covered || (strokes > 0 && box != nullptr && std::abs(box->rect.center().y - lane) < 0.5F);
     }
     EXPECT_GE(strokes, 2 * 8) << "a cross for each heartbeat";
     EXPECT_FALSE(covered);
 }
 
-// What of a scene has the colour of leaders and slants: messages that they send.
+// The slanted lines of a scene, which are the message arrows.
 std::vector<Line> arrows_of(const Scene& scene) {
     std::vector<Line> arrows;
     for (const Shape& shape : scene.shapes) {
@@ -249,7 +250,8 @@ std::vector<Line> arrows_of(const Scene& scene) {
     return arrows;
 }
 
-// Ticks of rounds, and the band into which they run together, in the leader's colour: the bands of roles are solid.
+// The ticks of rounds and the band into which they merge. Role bands also have the leader's colour, but are opaque and
+// wide.
 std::vector<Box> rounds_of(const Scene& scene) {
     std::vector<Box> rounds;
     for (const Shape& shape : scene.shapes) {
@@ -260,35 +262,35 @@ std::vector<Box> rounds_of(const Scene& scene) {
     return rounds;
 }
 
-TEST(TimelineLayout, answers_are_arrows_where_their_questions_are) {
-    sim::Run run = render_tests::led_by_c();
+TEST(TimelineLayout, replies_are_arrows_if_their_requests_are) {
+    history::Run run = render_tests::led_by_c();
     for (const sim::Time to : {ms(600), ms(1500), ms(2100), ms(4000), ms(9000), ms(20'000), ms(60'000)}) {
         const std::vector<Line> arrows = arrows_of(draw(run, ms(200), to, to));
-        const auto answers = std::ranges::count_if(arrows, [](const Line& line) { return line.stroke.dash > 0; });
-        const auto questions = static_cast<std::ptrdiff_t>(arrows.size()) - answers;
-        EXPECT_NEAR(static_cast<double>(answers), static_cast<double>(questions), 4) << to;
-        EXPECT_EQ(questions > 0, to <= ms(2100)) << to;
+        const auto replies = std::ranges::count_if(arrows, [](const Line& line) { return line.stroke.dash > 0; });
+        const auto requests = static_cast<std::ptrdiff_t>(arrows.size()) - replies;
+        EXPECT_NEAR(static_cast<double>(replies), static_cast<double>(requests), 4) << to;
+        EXPECT_EQ(requests > 0, to <= ms(2100)) << to;
     }
 }
 
-TEST(TimelineLayout, each_round_without_room_for_arrows_is_a_tick) {
-    sim::Run run = render_tests::led_by_c();
+TEST(TimelineLayout, round_whose_arrows_do_not_fit_is_a_tick) {
+    history::Run run = render_tests::led_by_c();
     EXPECT_EQ(rounds_of(draw(run, ms(200), ms(1200), ms(1200))).size(), 0U);
     const auto ticks = static_cast<double>(rounds_of(draw(run, ms(200), ms(6200), ms(6200))).size());
     EXPECT_NEAR(ticks, 6000.0 / 50, 1);
     const std::vector<Box> band = rounds_of(draw(run, ms(200), ms(60'200), ms(60'200)));
     ASSERT_FALSE(band.empty());
-    EXPECT_LT(band.size(), 5U) << "what stays the same is one band";
+    EXPECT_LT(band.size(), 5U) << "constant traffic is one band";
 }
 
-TEST(TimelineLayout, entries_look_unlike_heartbeats_at_every_zoom) {
+TEST(TimelineLayout, entries_differ_from_heartbeats_at_every_zoom) {
     std::vector<sim::TimedInput> requests;
     for (sim::Time at = ms(400); at < ms(60'000); at += ms(500))
         requests.push_back({at, sim::Request{1, 2, {raft::Op::Add, 1}}});
-    sim::Run quiet = render_tests::led_by_c();
-    sim::Run busy = render_tests::led_by_c(requests);
-    const auto looks = [](const Scene& scene) {
-        std::set<std::tuple<float, int>> found; // how wide an arrow is, or how strong a band
+    history::Run quiet = render_tests::led_by_c();
+    history::Run busy = render_tests::led_by_c(requests);
+    const auto styles = [](const Scene& scene) {
+        std::set<std::tuple<float, int>> found; // an arrow's width, or a band's opacity
         for (const Line& line : arrows_of(scene)) {
             if (line.stroke.color.g == light_theme().leader.g) found.emplace(line.stroke.width, 0);
         }
@@ -297,38 +299,38 @@ TEST(TimelineLayout, entries_look_unlike_heartbeats_at_every_zoom) {
         return found;
     };
     for (const sim::Time to : {ms(1200), ms(6000), ms(60'000)}) {
-        const auto heartbeats = looks(draw(quiet, ms(200), to, to));
-        const auto both = looks(draw(busy, ms(200), to, to));
+        const auto heartbeats = styles(draw(quiet, ms(200), to, to));
+        const auto both = styles(draw(busy, ms(200), to, to));
         EXPECT_GT(both.size(), heartbeats.size()) << to;
     }
 }
 
-// However many there are, and however far away one looks: each act has a mark, or is counted by one.
+// This holds for any number of inputs and at any zoom.
 TEST(TimelineLayout, each_input_has_a_mark_or_is_counted_by_one) {
     std::vector<sim::TimedInput> inputs;
-    std::size_t acts = 1; // the timer by which C leads
-    for (sim::Time at = ms(1000); at < ms(300'000); at += ms(2000), acts += 2) {
+    std::size_t input_count = 1; // the timeout that makes C the leader
+    for (sim::Time at = ms(1000); at < ms(300'000); at += ms(2000), input_count += 2) {
         const auto node = static_cast<raft::NodeId>(at / ms(2000) % 2);
         inputs.push_back({at, sim::Kill{node}});
         inputs.push_back({at + ms(900), sim::Restart{node}});
     }
-    sim::Run run = render_tests::led_by_c(inputs);
+    history::Run run = render_tests::led_by_c(inputs);
     const Scene scene = draw(run, 0, ms(300'000), ms(300'000));
-    std::size_t told = 0;
+    std::size_t counted = 0;
     for (const Shape& shape : scene.shapes) {
         const auto* text = std::get_if<Text>(&shape);
         if (text == nullptr || text->at.y < lanes_area(kArea, 16).y || text->text.size() < 2) continue;
         const std::size_t plus = text->text.rfind(" (+");
-        told += 1 + (plus == std::string::npos ? 0 : std::stoul(text->text.substr(plus + 3)));
+        counted += 1 + (plus == std::string::npos ? 0 : std::stoul(text->text.substr(plus + 3)));
     }
-    EXPECT_EQ(told, acts + 1) << "and the term that C leads";
+    EXPECT_EQ(counted, input_count + 1) << "and the term that C leads";
 }
 
-TEST(TimelineLayout, faults_have_their_words_before_all_other_marks) {
+TEST(TimelineLayout, fault_labels_have_priority_over_other_marks) {
     std::vector<sim::TimedInput> inputs{{ms(30'000), sim::Kill{0}}};
     for (sim::Time at = ms(1000); at < ms(60'000); at += ms(100))
         inputs.push_back({at, sim::Request{1, 2, {raft::Op::Add, 1}}});
-    sim::Run run = render_tests::led_by_c(inputs);
+    history::Run run = render_tests::led_by_c(inputs);
     const Scene scene = draw(run, 0, ms(60'000), ms(60'000));
     EXPECT_TRUE(std::ranges::any_of(scene.shapes, [](const Shape& shape) {
         const auto* text = std::get_if<Text>(&shape);
@@ -336,15 +338,15 @@ TEST(TimelineLayout, faults_have_their_words_before_all_other_marks) {
     }));
 }
 
-// While time runs, what is seen slides along: the same messages have arrows.
-TEST(TimelineLayout, what_slides_along_stays_as_it_is) {
+// The visible range scrolls during playback. The number of crosses in a fixed time range must not change with it.
+TEST(TimelineLayout, loss_crosses_are_stable_while_scrolling) {
     std::vector<sim::TimedInput> inputs;
-    sim::Partition parted;
-    parted.group = {0, 0, 1, 1, 1};
+    sim::Partition partition;
+    partition.group = {0, 0, 1, 1, 1};
     for (sim::Time at = ms(700); at < ms(20'000); at += ms(170))
         inputs.push_back({at, sim::Request{1, 2, {raft::Op::Add, 1}}});
-    inputs.push_back({ms(3000), parted});
-    sim::Run run = render_tests::led_by_c(inputs);
+    inputs.push_back({ms(3000), partition});
+    history::Run run = render_tests::led_by_c(inputs);
     const Rect lanes = lanes_area(kArea, 16);
     const auto crosses_at = [&](sim::Time from) {
         const Scene scene = timeline_scene(render_tests::timeline_of(run, from, from + ms(6000)), render_tests::view(),
@@ -365,20 +367,20 @@ TEST(TimelineLayout, what_slides_along_stays_as_it_is) {
         EXPECT_NEAR(static_cast<double>(crosses_at(from)), static_cast<double>(before), 2) << from;
 }
 
-TEST(TimelineLayout, an_hour_takes_no_more_shapes_than_there_is_room_for) {
+TEST(TimelineLayout, shape_count_is_bounded_for_an_hour_long_run) {
     std::vector<sim::TimedInput> inputs;
     for (sim::Time at = ms(1000); at < 3600 * sim::kSecond; at += ms(5000)) {
         const auto node = static_cast<raft::NodeId>(at / ms(5000) % 5);
         inputs.push_back({at, sim::Kill{node}});
         inputs.push_back({at + ms(2000), sim::Restart{node}});
     }
-    sim::Run run = render_tests::led_by_c(inputs);
+    history::Run run = render_tests::led_by_c(inputs);
     for (const sim::Time to : {ms(60'000), ms(600'000), ms(3'600'000)})
         EXPECT_LT(draw(run, 0, to, to).shapes.size(), 9000U) << to;
 }
 
 TEST(TimelineLayout, small_area_keeps_lanes_apart) {
-    sim::Run run = render_tests::partitioned();
+    history::Run run = render_tests::partitioned();
     const Rect area{0, 0, 500, 70};
     const Scene scene = draw(run, 0, ms(700), ms(600), area);
     for (const Shape& shape : scene.shapes) {
@@ -389,7 +391,7 @@ TEST(TimelineLayout, small_area_keeps_lanes_apart) {
             EXPECT_LE(text->at.y, area.bottom());
         }
     }
-    EXPECT_TRUE(shows(scene, "E"));
+    EXPECT_TRUE(has_text(scene, "E"));
 }
 
 } // namespace

@@ -2,30 +2,30 @@
 
 #include <utility>
 
-#include "tests/render/words_for_tests.h"
+#include "tests/render/catalogs.h"
 
 namespace render_tests {
 
-sim::Config config(int nodes, sim::Pace pace) {
+sim::Config config(int nodes, sim::TimeMode time_mode) {
     sim::Config config;
     config.options.nodes = static_cast<std::uint8_t>(nodes);
     config.seed = 7;
-    config.pace = pace;
+    config.time_mode = time_mode;
     return config;
 }
 
-sim::Run led_by_c(std::vector<sim::TimedInput> more) {
-    more.insert(more.begin(), {ms(100), sim::FireTimer{2}});
-    return sim::Run(config(5), std::move(more));
+history::Run led_by_c(std::vector<sim::TimedInput> inputs) {
+    inputs.insert(inputs.begin(), {ms(100), sim::FireTimer{2}});
+    return history::Run(config(5), std::move(inputs));
 }
 
-sim::Run partitioned() {
+history::Run partitioned() {
     sim::Partition groups;
     groups.group = {0, 0, 1, 1, 1, 1, 1, 1, 1};
     return led_by_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}, {ms(300), groups}});
 }
 
-sim::Run with_logs(const std::vector<std::vector<raft::Term>>& logs) {
+history::Run with_logs(const std::vector<std::vector<raft::Term>>& logs) {
     sim::Config start = config(static_cast<int>(logs.size()));
     for (const std::vector<raft::Term>& terms : logs) {
         raft::Disk disk;
@@ -36,7 +36,7 @@ sim::Run with_logs(const std::vector<std::vector<raft::Term>>& logs) {
         }
         start.disks.push_back(std::move(disk));
     }
-    return sim::Run(start, {});
+    return history::Run(start, {});
 }
 
 const std::vector<std::vector<raft::Term>>& figure_7() {
@@ -51,11 +51,11 @@ const std::vector<std::vector<raft::Term>>& figure_7() {
 render::View view(const char* language, bool dark) {
     render::View view;
     view.theme = dark ? &render::dark_theme() : &render::light_theme();
-    view.words = &words(language);
+    view.catalog = &catalog_for(language);
     return view;
 }
 
-render::Timeline timeline_of(sim::Run& run, sim::Time from, sim::Time to) {
+render::Timeline timeline_of(history::Run& run, sim::Time from, sim::Time to) {
     run.at(to);
     return render::timeline_of(run.history(0), from, to);
 }

@@ -1,4 +1,4 @@
-// Worlds to look at, from real runs.
+// Runs and views for the rendering tests.
 #pragma once
 
 #include <vector>
@@ -13,23 +13,23 @@ constexpr sim::Time ms(sim::Time count) {
     return count * sim::kMillisecond;
 }
 
-sim::Config config(int nodes, sim::Pace pace = sim::Pace::Timed);
+sim::Config config(int nodes, sim::TimeMode time_mode = sim::TimeMode::Timed);
 
-// Five nodes, of which C leads from 100 ms on; its timer fires by an input.
-sim::Run led_by_c(std::vector<sim::TimedInput> more = {});
+// Five nodes. An input fires C's election timer at 100 ms, so C becomes the leader.
+history::Run led_by_c(std::vector<sim::TimedInput> inputs = {});
 
 // C leads; A B are cut off from C D E at 300 ms, after SET 5 is committed.
-sim::Run partitioned();
+history::Run partitioned();
 
 // There is no leader; each node holds a log with entries of these terms: SET 1, SET 2 …
-sim::Run with_logs(const std::vector<std::vector<raft::Term>>& logs);
+history::Run with_logs(const std::vector<std::vector<raft::Term>>& logs);
 
 // The leader and the followers (a) to (f) of Figure 7.
 const std::vector<std::vector<raft::Term>>& figure_7();
 
 render::View view(const char* language = "en", bool dark = false);
 
-// Of branch 0, which is played on to `to`. Good until the run is played further.
-render::Timeline timeline_of(sim::Run& run, sim::Time from, sim::Time to);
+// The timeline of branch 0, simulated up to `to`. Valid until the run is simulated further.
+render::Timeline timeline_of(history::Run& run, sim::Time from, sim::Time to);
 
 } // namespace render_tests

@@ -1,4 +1,4 @@
-// Every event names the event by which it came to be.
+// Every event names the event that caused it.
 #include <gtest/gtest.h>
 
 #include <map>
@@ -9,21 +9,21 @@
 namespace sim::testing {
 namespace {
 
-const Told& numbered(const std::vector<Told>& told, std::uint64_t number) {
-    return told.at(number - 1);
+const ObservedEvent& event_by_number(const std::vector<ObservedEvent>& events, std::uint64_t number) {
+    return events.at(number - 1);
 }
 
-// What may cause an event of this name.
-bool may_cause(const std::vector<Told>& told, const Told& event) {
+// Returns whether the event's cause is of a kind that can cause it.
+bool has_valid_cause(const std::vector<ObservedEvent>& events, const ObservedEvent& event) {
     const bool caused = event.cause != 0;
     if (caused && event.cause >= event.number) return false;
-    const std::string cause = caused ? numbered(told, event.cause).name : "";
-    const auto begins_a_step = [&] {
+    const std::string cause = caused ? event_by_number(events, event.cause).name : "";
+    const auto triggers_step = [&] {
         return cause == "message_delivered" || cause == "timer_fires" || cause == "restart" ||
                cause == "disk_written" || cause == "snapshot";
     };
     if (event.name == "message_delivered") {
-        return cause == "message_sent" && numbered(told, event.cause).message == event.message;
+        return cause == "message_sent" && event_by_number(events, event.cause).message == event.message;
     }
     if (event.name == "message_lost") {
         return cause == "message_sent" || cause == "cut" || cause == "partition" || cause == "isolate" ||
@@ -32,10 +32,10 @@ bool may_cause(const std::vector<Told>& told, const Told& event) {
     if (event.name == "message_sent" && event.node == raft::kNobody) {
         return cause == "client_asks" || cause == "client_retries" || cause == "client_redirected";
     }
-    if (event.name == "timer_fires") return !caused || begins_a_step() || cause == "timeout";
+    if (event.name == "timer_fires") return !caused || triggers_step() || cause == "timeout";
     if (event.name == "client_asks") {
-        const bool by_hand = cause == "request" || cause == "load" || cause == "retry";
-        return by_hand || cause == "client_done" || cause == "client_failed" || cause == "client_unknown";
+        const bool by_input = cause == "request" || cause == "load" || cause == "retry";
+        return by_input || cause == "client_done" || cause == "client_failed" || cause == "client_unknown";
     }
     if (event.name == "client_retries")
         return cause.starts_with("client_") || cause == "message_delivered" || cause == "retry";
@@ -43,85 +43,88 @@ bool may_cause(const std::vector<Told>& told, const Told& event) {
     if (event.name == "client_failed" || event.name == "client_unknown") {
         return cause == "message_delivered" || cause.starts_with("client_") || cause == "retry";
     }
-    const bool act_of_node = std::ranges::find(raft::kNodeEventNames, event.name) != raft::kNodeEventNames.end();
+    const bool is_node_event = std::ranges::find(raft::kNodeEventNames, event.name) != raft::kNodeEventNames.end();
     if (event.name == "message_sent" && cause == "copy") return true;
-    if (act_of_node || event.name == "disk_written" || event.name == "message_sent") return begins_a_step();
+    if (is_node_event || event.name == "disk_written" || event.name == "message_sent") return triggers_step();
     return !caused; // inputs
 }
 
 TEST(Causes, are_of_the_right_kind_in_every_run) {
     for (std::uint64_t seed = 0; seed < 60; ++seed) {
-        std::vector<Told> told;
-        const auto listen = [&](const World&, const TraceEvent& event) { told.push_back(told_of(event)); };
+        std::vector<ObservedEvent> events;
+        const auto listener = [&](const World&, const TraceEvent& event) {
+            events.push_back(observed_event_of(event));
+        };
         const RandomScenario scenario = random_scenario(seed);
-        play(seed % 4 == 0 ? with_snapshots(scenario, seed) : scenario, kScenarioLength, listen);
-        for (const Told& event : told) {
-            ASSERT_TRUE(may_cause(told, event))
+        play(seed % 4 == 0 ? with_snapshots(scenario, seed) : scenario, kScenarioLength, listener);
+        for (const ObservedEvent& event : events) {
+            ASSERT_TRUE(has_valid_cause(events, event))
                 << "seed " << seed << ": " << event.name << " " << event.number << " by "
-                << (event.cause == 0 ? "nobody" : numbered(told, event.cause).name);
+                << (event.cause == 0 ? "nobody" : event_by_number(events, event.cause).name);
         }
     }
 }
 
 // Listening changes nothing, so causes are the same with any listener.
-TEST(Causes, are_kept_with_and_without_a_listener) {
+TEST(Causes, are_the_same_with_and_without_a_listener) {
     for (std::uint64_t seed = 0; seed < 20; ++seed) {
-        const auto deaf = [](const World&, const TraceEvent&) {};
-        const World heard = play(random_scenario(seed), kScenarioLength, deaf);
-        EXPECT_EQ(play(random_scenario(seed), kScenarioLength), heard);
+        const auto no_op_listener = [](const World&, const TraceEvent&) {};
+        const World observed = play(random_scenario(seed), kScenarioLength, no_op_listener);
+        EXPECT_EQ(play(random_scenario(seed), kScenarioLength), observed);
     }
 }
 
 TEST(Causes, a_timer_fires_because_of_the_step_that_armed_it) {
     WatchedWorld world(config_for(3));
     world.elect(A);
-    const Told heartbeat = world.named("sends_heartbeat").empty() ? Told{} : world.named("sends_heartbeat").front();
+    const ObservedEvent heartbeat =
+        world.events_named("sends_heartbeat").empty() ? ObservedEvent{} : world.events_named("sends_heartbeat").front();
     world.advance(60 * kMillisecond);
-    const auto fired = world.named("timer_fires");
+    const auto fired = world.events_named("timer_fires");
     ASSERT_GE(fired.size(), 2U);
-    EXPECT_EQ(numbered(world.told, fired[0].cause).name, "timeout") << "by hand";
-    EXPECT_EQ(numbered(world.told, fired[1].cause).name, "message_delivered") << "the vote that made A leader";
+    EXPECT_EQ(event_by_number(world.events, fired[0].cause).name, "timeout") << "fired manually";
+    EXPECT_EQ(event_by_number(world.events, fired[1].cause).name, "message_delivered") << "the vote that made A leader";
 }
 
-TEST(Causes, what_arrived_in_a_pause_is_caused_by_its_arrival) {
+TEST(Causes, message_handled_after_a_pause_is_caused_by_its_delivery) {
     WatchedWorld world(config_for(3));
     world.elect(A);
     world.apply(Pause{B});
     world.advance(60 * kMillisecond);
     world.apply(Resume{B});
-    const auto heard = world.named("accepts_heartbeat");
-    ASSERT_FALSE(heard.empty());
-    const Told& late = heard.back();
+    const auto heartbeats = world.events_named("accepts_heartbeat");
+    ASSERT_FALSE(heartbeats.empty());
+    const ObservedEvent& late = heartbeats.back();
     ASSERT_EQ(late.node, B);
-    EXPECT_EQ(numbered(world.told, late.cause).name, "message_delivered");
-    EXPECT_LT(numbered(world.told, late.cause).at, late.at);
+    EXPECT_EQ(event_by_number(world.events, late.cause).name, "message_delivered");
+    EXPECT_LT(event_by_number(world.events, late.cause).at, late.at);
 }
 
-// "Listeners are told after the world has changed", inputs included.
-TEST(Inputs, are_told_after_they_changed_the_world) {
+// Listeners are called after the world has changed, for inputs too.
+TEST(Inputs, are_emitted_after_they_change_the_world) {
     World world = make_world(config_for(3));
     const auto expect_after = [&](const Input& input, auto is_changed) {
-        bool told = false;
-        const auto listen = [&](const World& now, const TraceEvent& event) {
-            if (!std::holds_alternative<InputTaken>(event.what)) return;
-            told = true;
-            EXPECT_TRUE(is_changed(now)) << name_of(input);
+        bool emitted = false;
+        const auto listener = [&](const World& current, const TraceEvent& event) {
+            if (!std::holds_alternative<InputApplied>(event.payload)) return;
+            emitted = true;
+            EXPECT_TRUE(is_changed(current)) << name_of(input);
         };
-        apply(world, input, listen);
-        EXPECT_TRUE(told) << name_of(input);
+        apply(world, input, listener);
+        EXPECT_TRUE(emitted) << name_of(input);
     };
-    expect_after(Kill{A}, [](const World& now) { return !now.servers[A].up; });
-    expect_after(Restart{A}, [](const World& now) { return now.servers[A].up; });
-    expect_after(Pause{A}, [](const World& now) { return now.servers[A].paused; });
-    expect_after(Resume{A}, [](const World& now) { return !now.servers[A].paused; });
-    expect_after(Cut{A, B, false}, [](const World& now) { return now.network.link(A, B).cut; });
-    expect_after(Heal{}, [](const World& now) { return !now.network.link(A, B).cut; });
-    expect_after(Loss{7, {}, {}}, [](const World& now) { return now.network.link(A, B).loss_percent == 7; });
-    expect_after(Duplicate{7}, [](const World& now) { return now.network.duplicate_percent == 7; });
+    expect_after(Kill{A}, [](const World& current) { return !current.servers[A].up; });
+    expect_after(Restart{A}, [](const World& current) { return current.servers[A].up; });
+    expect_after(Pause{A}, [](const World& current) { return current.servers[A].paused; });
+    expect_after(Resume{A}, [](const World& current) { return !current.servers[A].paused; });
+    expect_after(Cut{A, B, false}, [](const World& current) { return current.network.link(A, B).cut; });
+    expect_after(Heal{}, [](const World& current) { return !current.network.link(A, B).cut; });
+    expect_after(Loss{7, {}, {}}, [](const World& current) { return current.network.link(A, B).loss_percent == 7; });
+    expect_after(Duplicate{7}, [](const World& current) { return current.network.duplicate_percent == 7; });
     expect_after(FireTimer{A}, [](const World&) { return true; });
     const MessageId first = world.network.in_flight().front()->id;
-    expect_after(Drop{first}, [&](const World& now) { return now.network.find(first) == nullptr; });
-    expect_after(Deliver{first + 1}, [&](const World& now) { return now.network.find(first + 1) == nullptr; });
+    expect_after(Drop{first}, [&](const World& current) { return current.network.find(first) == nullptr; });
+    expect_after(Deliver{first + 1}, [&](const World& current) { return current.network.find(first + 1) == nullptr; });
 }
 
 } // namespace

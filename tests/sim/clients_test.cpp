@@ -1,4 +1,4 @@
-// Clients: they send, wait, follow redirects, try again, and show what came of it (§8).
+// Clients send requests, wait, follow redirects, retry, and record the outcome (§8).
 #include "tests/sim/watched_world.h"
 
 namespace sim::testing {
@@ -22,7 +22,7 @@ TEST(Client, request_to_the_leader_is_answered_with_the_result) {
     world.advance(kSecond);
     EXPECT_EQ(world.client(1).state, State::Done);
     EXPECT_EQ(world.client(1).result, 5);
-    EXPECT_EQ(world.client(1).tries, 1);
+    EXPECT_EQ(world.client(1).attempts, 1);
     EXPECT_GT(world.client(1).ended, world.client(1).since);
     EXPECT_EQ(world.client(1).retry_at, kNever);
 }
@@ -32,60 +32,60 @@ TEST(Client, request_to_a_follower_is_redirected_to_the_leader) {
     world.elect(A);
     world.apply(Request{1, C, set(5)});
     world.advance(kSecond);
-    ASSERT_EQ(world.named("client_redirected").size(), 1U);
-    EXPECT_EQ(world.named("client_redirected")[0].to, A);
+    ASSERT_EQ(world.events_named("client_redirected").size(), 1U);
+    EXPECT_EQ(world.events_named("client_redirected")[0].to, A);
     EXPECT_EQ(world.client(1).state, State::Done);
 }
 
-TEST(Client, without_a_leader_asks_again_until_there_is_one) {
+TEST(Client, retries_until_there_is_a_leader) {
     WatchedWorld world(config_for(3));
     world.apply(Request{1, B, set(5)});
     world.advance(2 * kSecond);
-    EXPECT_FALSE(world.named("client_retries").empty());
+    EXPECT_FALSE(world.events_named("client_retries").empty());
     EXPECT_EQ(world.client(1).state, State::Done);
 }
 
-// An entry's worth of waiting requests weighs nothing in a copy of the world.
-TEST(RequestQueue, copies_share_what_waits) {
+// Queued requests add nothing to the cost of copying a world.
+TEST(RequestQueue, copies_share_queued_requests) {
     WatchedWorld world(config_for(3));
     for (int i = 0; i < 1000; ++i)
         world.apply(Request{1, A, add(i)});
     const World copy = world.world;
-    const RequestQueue& before = copy.clients[0].next;
+    const RequestQueue& before = copy.clients[0].queued;
     ASSERT_EQ(before.size(), 999U);
     world.apply(Request{1, A, add(1000)});
     world.advance(2 * kSecond);
-    const RequestQueue& after = world.client(1).next;
+    const RequestQueue& after = world.client(1).queued;
     EXPECT_LT(after.size(), 999U);
     EXPECT_EQ(after.shared_list(), before.shared_list());
     EXPECT_EQ(before.front().command, add(1)) << "and what a copy sees never changes";
     EXPECT_EQ(before.requests().back().command, add(999));
 }
 
-TEST(RequestQueue, two_copies_that_go_different_ways_part_and_stay_themselves) {
-    RequestQueue one;
-    one.push_back({1, A, add(1)});
-    one.push_back({1, A, add(2)});
-    RequestQueue two = one;
-    one.push_back({1, A, add(3)});
-    two.pop_front();
-    two.push_back({1, A, add(4)});
-    ASSERT_EQ(one.size(), 3U);
-    ASSERT_EQ(two.size(), 2U);
-    EXPECT_EQ(one.requests()[2].command, add(3));
-    EXPECT_EQ(two.requests()[0].command, add(2));
-    EXPECT_EQ(two.requests()[1].command, add(4));
-    EXPECT_NE(one, two);
+TEST(RequestQueue, diverging_copies_stay_independent) {
+    RequestQueue original;
+    original.push_back({1, A, add(1)});
+    original.push_back({1, A, add(2)});
+    RequestQueue fork = original;
+    original.push_back({1, A, add(3)});
+    fork.pop_front();
+    fork.push_back({1, A, add(4)});
+    ASSERT_EQ(original.size(), 3U);
+    ASSERT_EQ(fork.size(), 2U);
+    EXPECT_EQ(original.requests()[2].command, add(3));
+    EXPECT_EQ(fork.requests()[0].command, add(2));
+    EXPECT_EQ(fork.requests()[1].command, add(4));
+    EXPECT_NE(original, fork);
 }
 
-TEST(RequestQueue, copy_that_goes_the_same_way_again_shares_the_same_memory) {
-    RequestQueue one;
-    one.push_back({1, A, add(1)});
-    RequestQueue again = one;
-    one.push_back({1, A, add(2)});
+TEST(RequestQueue, copy_that_appends_the_same_request_keeps_sharing_memory) {
+    RequestQueue original;
+    original.push_back({1, A, add(1)});
+    RequestQueue again = original;
+    original.push_back({1, A, add(2)});
     again.push_back({1, A, add(2)});
-    EXPECT_EQ(one, again);
-    EXPECT_EQ(one.shared_list(), again.shared_list());
+    EXPECT_EQ(original, again);
+    EXPECT_EQ(original.shared_list(), again.shared_list());
 }
 
 TEST(Client, second_request_waits_for_the_first_to_end) {
@@ -95,16 +95,16 @@ TEST(Client, second_request_waits_for_the_first_to_end) {
     world.apply(Request{1, A, add(2)});
     world.apply(Request{1, A, add(3)});
     EXPECT_EQ(world.client(1).request, 1U);
-    EXPECT_EQ(world.client(1).next.size(), 2U);
+    EXPECT_EQ(world.client(1).queued.size(), 2U);
     world.advance(kSecond);
     EXPECT_EQ(world.client(1).request, 3U);
-    EXPECT_TRUE(world.client(1).next.empty());
+    EXPECT_TRUE(world.client(1).queued.empty());
     EXPECT_EQ(world.client(1).result, 10);
-    EXPECT_EQ(world.named("client_asks").size(), 3U);
-    EXPECT_EQ(world.named("client_done").size(), 3U);
+    EXPECT_EQ(world.events_named("client_asks").size(), 3U);
+    EXPECT_EQ(world.events_named("client_done").size(), 3U);
 }
 
-TEST(Client, several_clients_work_side_by_side) {
+TEST(Client, several_clients_work_concurrently) {
     WatchedWorld world(config_for(3));
     world.elect(A);
     for (const raft::ClientId id : {7U, 3U, 5U})
@@ -118,15 +118,15 @@ TEST(Client, several_clients_work_side_by_side) {
     EXPECT_EQ(find_client(world.world, 4), nullptr);
 }
 
-TEST(Client, lost_request_to_a_named_node_is_sent_again_to_the_same_node) {
+TEST(Client, lost_request_to_a_pinned_node_is_resent_to_the_same_node) {
     WatchedWorld world(config_for(3));
     world.elect(A);
     world.apply(Loss{100, {}, {}});
     world.apply(Request{1, A, set(5)});
     world.apply(Loss{0, {}, {}});
     world.advance(kAnswerTimeout + 200 * kMillisecond);
-    ASSERT_EQ(world.named("client_retries").size(), 1U);
-    EXPECT_EQ(world.named("client_retries")[0].to, A);
+    ASSERT_EQ(world.events_named("client_retries").size(), 1U);
+    EXPECT_EQ(world.events_named("client_retries")[0].to, A);
     EXPECT_EQ(world.client(1).state, State::Done);
 }
 
@@ -135,7 +135,7 @@ TEST(Client, retry_after_a_lost_answer_is_not_applied_twice) {
     world.elect(A);
     world.apply(Request{1, A, add(5)});
     world.advance(30 * kMillisecond);
-    world.apply(Loss{100, {}, {}}); // the answer will be lost, and so will be everything else for a while
+    world.apply(Loss{100, {}, {}}); // the reply will be lost, like everything else for a while
     world.advance(60 * kMillisecond);
     world.apply(Loss{0, {}, {}});
     world.advance(2 * kSecond);
@@ -147,11 +147,11 @@ TEST(Client, retry_after_a_lost_answer_is_not_applied_twice) {
     }
 }
 
-TEST(Client, leader_that_died_is_left_for_another) {
+TEST(Client, tries_another_node_when_the_leader_dies) {
     WatchedWorld world(config_for(3));
     world.elect(A);
     world.apply(Request{1, std::nullopt, add(5)});
-    world.advance(30 * kMillisecond); // A has appended it and sent it on, but no answer is back
+    world.advance(30 * kMillisecond); // A has appended and sent it, but no reply is back yet
     world.apply(Kill{A});
     world.advance(5 * kSecond);
     EXPECT_NE(world.client(1).target, A);
@@ -163,54 +163,54 @@ TEST(Client, leader_that_died_is_left_for_another) {
         EXPECT_EQ(world.node(id).machine.value, 5);
 }
 
-TEST(Client, keeps_to_the_node_that_the_user_named_though_it_stopped) {
+TEST(Client, keeps_retrying_the_pinned_node_while_it_is_stopped) {
     WatchedWorld world(config_for(3));
     world.elect(A);
     world.apply(Kill{A});
     world.apply(Request{1, A, add(5)});
     world.advance(3 * kSecond);
-    EXPECT_GE(world.named("client_retries").size(), 4U);
-    for (const Told& retry : world.named("client_retries"))
+    EXPECT_GE(world.events_named("client_retries").size(), 4U);
+    for (const ObservedEvent& retry : world.events_named("client_retries"))
         EXPECT_EQ(retry.to, A);
     EXPECT_EQ(world.client(1).state, State::Waiting);
     world.apply(Restart{A});
     world.advance(2 * kSecond);
-    EXPECT_EQ(world.client(1).state, State::Done) << "A sends it on to the leader";
+    EXPECT_EQ(world.client(1).state, State::Done) << "A redirects it to the leader";
 }
 
 // No request is answered, so a client does not learn who leads.
-TEST(Client, silence_makes_it_ask_every_other_node_sooner_or_later) {
-    std::vector<NodeId> asked;
+TEST(Client, timeout_makes_it_try_a_random_other_node) {
+    std::vector<NodeId> targets;
     for (std::uint64_t seed = 1; seed <= 8; ++seed) {
         WatchedWorld world(config_for(3, seed));
         world.elect(A);
         world.apply(Loss{100, {}, {}});
         world.apply(Request{1, std::nullopt, set(5)});
         world.advance(kAnswerTimeout);
-        const auto retries = world.named("client_retries");
+        const auto retries = world.events_named("client_retries");
         ASSERT_EQ(retries.size(), 1U);
-        asked.push_back(retries[0].to);
+        targets.push_back(retries[0].to);
     }
-    EXPECT_EQ(std::ranges::count(asked, A), 0) << "not the one that was silent";
-    EXPECT_GT(std::ranges::count(asked, B), 0);
-    EXPECT_GT(std::ranges::count(asked, C), 0);
+    EXPECT_EQ(std::ranges::count(targets, A), 0) << "not the one that was silent";
+    EXPECT_GT(std::ranges::count(targets, B), 0);
+    EXPECT_GT(std::ranges::count(targets, C), 0);
 }
 
-TEST(Client, pauses_and_redirects_are_no_failed_tries) {
+TEST(Client, backoffs_and_redirects_do_not_count_as_attempts) {
     WatchedWorld world(config_for(3));
     world.apply(Kill{B});
     world.apply(Kill{C});
     world.apply(Request{1, A, set(5)}); // A answers each time that it knows no leader
-    world.advance(2 * kMostTries * (kNoLeaderPause + 40 * kMillisecond));
-    EXPECT_GT(world.named("client_retries").size(), static_cast<std::size_t>(kMostTries));
+    world.advance(2 * kMaxAttempts * (kNoLeaderBackoff + 40 * kMillisecond));
+    EXPECT_GT(world.events_named("client_retries").size(), static_cast<std::size_t>(kMaxAttempts));
     EXPECT_EQ(world.client(1).state, State::Waiting);
-    EXPECT_EQ(world.client(1).tries, 1);
+    EXPECT_EQ(world.client(1).attempts, 1);
     world.apply(Restart{B});
     world.advance(2 * kSecond);
     EXPECT_EQ(world.client(1).state, State::Done);
 }
 
-TEST(Client, named_node_lost_the_entry_to_a_newer_leader_outcome_is_unknown) {
+TEST(Client, outcome_is_unknown_if_the_pinned_node_loses_the_entry_to_a_newer_leader) {
     WatchedWorld world(config_for(5));
     world.elect(A);
     world.apply(Isolate{A});
@@ -222,12 +222,12 @@ TEST(Client, named_node_lost_the_entry_to_a_newer_leader_outcome_is_unknown) {
     world.apply(Heal{});
     world.advance(kSecond);
     EXPECT_EQ(world.client(1).state, State::Unknown);
-    EXPECT_EQ(world.named("client_unknown").size(), 1U);
+    EXPECT_EQ(world.events_named("client_unknown").size(), 1U);
     EXPECT_EQ(world.client(2).state, State::Done);
 }
 
-// Leads, is cut off with the client's request, and loses it to C, who committed another one.
-WatchedWorld leader_that_lost_the_request_of(Request request) {
+// Leader A is isolated with the client's request, and loses the entry to C, which has committed another one.
+WatchedWorld world_where_leader_lost(Request request) {
     Config config = config_for(3);
     config.timing.election = {10 * kSecond, 20 * kSecond}; // no election without an input
     WatchedWorld world(config);
@@ -244,19 +244,19 @@ WatchedWorld leader_that_lost_the_request_of(Request request) {
     return world;
 }
 
-TEST(Client, leader_lost_the_entry_goes_on_under_the_same_number_at_the_new_one) {
-    WatchedWorld world = leader_that_lost_the_request_of({1, std::nullopt, add(3)});
+TEST(Client, lost_request_is_resent_to_the_new_leader_with_the_same_number) {
+    WatchedWorld world = world_where_leader_lost({1, std::nullopt, add(3)});
     world.advance(kSecond);
     EXPECT_EQ(world.client(1).state, State::Done);
     EXPECT_EQ(world.client(1).request, 1U);
-    EXPECT_EQ(world.client(1).tries, 1) << "every node answered";
+    EXPECT_EQ(world.client(1).attempts, 1) << "every node answered";
     EXPECT_EQ(world.client(1).result, 11);
     for (NodeId id = 0; id < 3; ++id)
         EXPECT_EQ(world.node(id).machine.value, 11);
 }
 
-// A took the request and cannot keep it; but when it says so, the client has already turned to C, which does.
-TEST(Client, loss_reported_by_a_node_asked_before_is_no_news) {
+// A accepts the request and loses it. By the time A reports that, the client has moved on to C, which keeps it.
+TEST(Client, ignores_a_loss_reported_by_a_previous_target) {
     Config config = config_for(5);
     config.timing.election = {10 * kSecond, 20 * kSecond}; // no election without an input
     WatchedWorld world(config);
@@ -296,25 +296,26 @@ TEST(Client, without_any_answer_gives_up_with_an_unknown_outcome) {
         world.apply(Kill{id});
     world.apply(Request{1, A, set(5)});
     world.apply(Request{1, A, set(6)});
-    world.advance(kMostTries * kAnswerTimeout);
+    world.advance(kMaxAttempts * kAnswerTimeout);
     EXPECT_EQ(world.client(1).state, State::Waiting);
-    EXPECT_EQ(world.client(1).request, 2U) << "the next one has its own tries";
-    EXPECT_EQ(world.named("client_unknown").size(), 1U);
-    EXPECT_EQ(world.named("client_retries").size(), static_cast<std::size_t>(kMostTries - 1));
-    world.advance((kMostTries + 1) * kAnswerTimeout);
+    EXPECT_EQ(world.client(1).request, 2U) << "the next one has its own attempts";
+    EXPECT_EQ(world.events_named("client_unknown").size(), 1U);
+    EXPECT_EQ(world.events_named("client_retries").size(), static_cast<std::size_t>(kMaxAttempts - 1));
+    world.advance((kMaxAttempts + 1) * kAnswerTimeout);
     EXPECT_EQ(world.client(1).state, State::Unknown);
     EXPECT_EQ(next_due(world.world), kNever);
 }
 
-// B, which would make the majority, is down, so A can only wait; when B is back, what A took is carried out.
-TEST(Client, request_that_was_given_up_may_take_effect_and_is_not_called_failed) {
+// B is needed for a majority and is stopped, so A can only wait. When B is back, the request that A accepted is
+// applied.
+TEST(Client, abandoned_request_may_take_effect_and_is_not_reported_as_failed) {
     WatchedWorld world(config_for(2));
     world.elect(A);
     world.apply(Kill{B});
     world.apply(Request{1, A, add(7)});
-    world.advance((kMostTries + 1) * kAnswerTimeout);
+    world.advance((kMaxAttempts + 1) * kAnswerTimeout);
     EXPECT_EQ(world.client(1).state, State::Unknown);
-    EXPECT_TRUE(world.named("client_failed").empty());
+    EXPECT_TRUE(world.events_named("client_failed").empty());
     EXPECT_EQ(world.node(A).machine.value, 0);
     world.apply(Restart{B});
     world.advance(kSecond);
@@ -323,8 +324,8 @@ TEST(Client, request_that_was_given_up_may_take_effect_and_is_not_called_failed)
     EXPECT_EQ(world.client(1).result, 7);
 }
 
-// A loses the entry, and B, which had stored it before, brings it to the others.
-TEST(Client, entry_removed_on_the_named_node_may_live_on_elsewhere) {
+// A loses the entry, but B, which had stored it, replicates it to the others.
+TEST(Client, entry_removed_on_the_pinned_node_may_survive_elsewhere) {
     Config config = config_for(5);
     config.timing.election = {10 * kSecond, 20 * kSecond}; // no election without an input
     WatchedWorld world(config);
@@ -345,7 +346,7 @@ TEST(Client, entry_removed_on_the_named_node_may_live_on_elsewhere) {
 
     world.apply(Partition{.group = {1, 2, 1, 2, 2}});
     world.apply(Kill{C});      // so that client 2 does not get through
-    world.apply(FireTimer{B}); // term 2 as well: D and E have voted in it, so once more
+    world.apply(FireTimer{B}); // also term 2, in which D and E have voted already, so fire again
     world.apply(FireTimer{B});
     world.advance(60 * kMillisecond);
     ASSERT_EQ(world.node(B).role, raft::Role::Leader);
@@ -354,7 +355,7 @@ TEST(Client, entry_removed_on_the_named_node_may_live_on_elsewhere) {
     EXPECT_EQ(world.node(B).machine.value, 8) << "7 of the request that A lost, and 1";
 }
 
-TEST(Client, waits_longer_where_messages_take_long) {
+TEST(Client, waits_longer_when_latency_is_high) {
     Config config = config_for(3);
     config.timing.latency = {900 * kMillisecond, 900 * kMillisecond};
     config.timing.election = {5 * kSecond, 9 * kSecond};
@@ -364,16 +365,16 @@ TEST(Client, waits_longer_where_messages_take_long) {
     world.apply(Request{1, A, set(5)});
     world.advance(5 * kSecond);
     EXPECT_EQ(world.client(1).state, State::Done);
-    EXPECT_EQ(world.client(1).tries, 1);
+    EXPECT_EQ(world.client(1).attempts, 1);
 }
 
-TEST(Client, sends_at_once_mode_is_answered_without_waiting_for_a_heartbeat) {
+TEST(Client, at_once_replication_answers_without_waiting_for_a_heartbeat) {
     Config config = config_for(3);
     config.options.replicate = raft::Replicate::AtOnce;
     WatchedWorld world(config);
     world.elect(A);
     world.apply(Request{1, A, set(5)});
-    world.advance(4 * config.timing.latency.most);
+    world.advance(4 * config.timing.latency.max);
     EXPECT_EQ(world.client(1).state, State::Done);
 }
 

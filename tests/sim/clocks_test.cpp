@@ -1,6 +1,6 @@
 // Clocks that run at different speeds, and the leases that are measured by them.
-#include "raft/core/observed_step.h"
 #include "raft/sim/lease.h"
+#include "raft/step_check/transitions.h"
 #include "tests/sim/watched_world.h"
 
 namespace sim::testing {
@@ -11,40 +11,40 @@ constexpr Time kMs = kMillisecond;
 Config lease_config() {
     Config config;
     config.options.nodes = 3;
-    config.options.additions = raft::RuleSet{raft::Rule::DisregardCandidates, raft::Rule::ReadByLease};
+    config.options.extensions = raft::RuleSet{raft::Rule::DisregardCandidates, raft::Rule::ReadByLease};
     return config;
 }
 
-TEST(Clocks, timers_take_accordingly_longer_and_what_has_passed_stays) {
+TEST(Clocks, slower_clock_stretches_timers_and_keeps_their_progress) {
     Config config;
     config.options.nodes = 3;
     WatchedWorld watched(config);
     watched.elect(A);
-    const auto left = [&] { return watched.world.servers[A].timer_due - watched.world.now; };
-    const Time before = left();
+    const auto remaining = [&] { return watched.world.servers[A].timer_due - watched.world.now; };
+    const Time before = remaining();
     ASSERT_GT(before, 0);
     watched.apply(SetClock{A, 50});
-    EXPECT_EQ(left(), 2 * before);
-    watched.advance(left());
-    EXPECT_EQ(left(), 100 * kMs) << "the next heartbeat";
+    EXPECT_EQ(remaining(), 2 * before);
+    watched.advance(remaining());
+    EXPECT_EQ(remaining(), 100 * kMs) << "the next heartbeat";
     watched.apply(SetClock{A, 100});
-    EXPECT_EQ(left(), 50 * kMs);
+    EXPECT_EQ(remaining(), 50 * kMs);
 }
 
-TEST(Leases, last_while_a_majority_answers_and_end_before_another_may_be_elected) {
+TEST(Leases, last_while_a_majority_responds_and_expire_before_another_election) {
     WatchedWorld watched(lease_config());
     watched.elect(A);
     watched.advance(300 * kMs);
     EXPECT_TRUE(has_lease(watched.world, A));
     watched.apply(Isolate{A});
-    const Time lasts = end_of_lease(watched.world, A) - watched.world.now;
-    EXPECT_GT(lasts, 0);
-    EXPECT_LT(lasts, watched.world.config.timing.election.least);
-    watched.advance(lasts);
+    const Time remaining_lease = lease_expiry(watched.world, A) - watched.world.now;
+    EXPECT_GT(remaining_lease, 0);
+    EXPECT_LT(remaining_lease, watched.world.config.timing.election.min);
+    watched.advance(remaining_lease);
     EXPECT_FALSE(has_lease(watched.world, A));
 }
 
-TEST(Leases, node_that_restarts_keeps_the_promise_that_it_forgot) {
+TEST(Leases, restarted_node_assumes_that_it_promised_not_to_vote) {
     WatchedWorld watched(lease_config());
     watched.elect(A);
     watched.advance(300 * kMs);
@@ -59,8 +59,8 @@ TEST(Leases, node_that_restarts_keeps_the_promise_that_it_forgot) {
     EXPECT_FALSE(has_lease(watched.world, B));
 }
 
-TEST(Leases, end_when_the_timing_changes_or_time_stands_still) {
-    for (const Input& input : {Input(SetTiming{{.heartbeat = 40 * kMs}}), Input(SetPace{Pace::ByHand})}) {
+TEST(Leases, are_revoked_by_a_timing_change_or_manual_mode) {
+    for (const Input& input : {Input(SetTiming{{.heartbeat = 40 * kMs}}), Input(SetTimeMode{TimeMode::Manual})}) {
         WatchedWorld watched(lease_config());
         watched.elect(A);
         watched.advance(300 * kMs);

@@ -1,5 +1,5 @@
 // An entry is committed when the cluster has committed it, even if no follower knows that yet.
-#include "raft/sim/commitment.h"
+#include "raft/sim/logs.h"
 
 #include <gtest/gtest.h>
 
@@ -8,11 +8,11 @@
 namespace sim::testing {
 namespace {
 
-Commitment of(const WatchedWorld& w, NodeId node, raft::Index index = 1) {
+Commitment commitment_of(const WatchedWorld& w, NodeId node, raft::Index index = 1) {
     return Commitments(w.world).of(node, index);
 }
 
-// C leads and has committed SET 5, which it alone knows; all others hold it.
+// Leader C has committed SET 5 and is the only node that knows it. All others hold the entry.
 WatchedWorld known_to_c_alone() {
     WatchedWorld w(config_for(5));
     w.elect(C);
@@ -24,39 +24,39 @@ WatchedWorld known_to_c_alone() {
     return w;
 }
 
-TEST(Commitment, is_none_while_no_leader_has_counted_a_majority) {
+TEST(Commitment, entry_is_not_committed_until_a_leader_counts_a_majority) {
     WatchedWorld w(config_for(5));
     w.elect(C);
     w.apply(Isolate{C});
     w.apply(Request{1, C, {raft::Op::Set, 5}});
     w.advance(100 * kMillisecond);
     ASSERT_EQ(w.node(C).log.last_index(), 1U);
-    EXPECT_EQ(of(w, C), Commitment::No);
+    EXPECT_EQ(commitment_of(w, C), Commitment::NotCommitted);
 }
 
-TEST(Commitment, a_follower_that_has_not_heard_of_it_does_not_know_it) {
+TEST(Commitment, follower_learns_of_a_commit_later_than_the_leader) {
     WatchedWorld w = known_to_c_alone();
-    EXPECT_EQ(of(w, C), Commitment::Known);
-    EXPECT_EQ(of(w, A), Commitment::NotKnownHere);
+    EXPECT_EQ(commitment_of(w, C), Commitment::Known);
+    EXPECT_EQ(commitment_of(w, A), Commitment::NotKnownHere);
     w.advance(100 * kMillisecond);
-    EXPECT_EQ(of(w, A), Commitment::Known);
+    EXPECT_EQ(commitment_of(w, A), Commitment::Known);
 }
 
-TEST(Commitment, outlives_all_who_knew_of_it) {
+TEST(Commitment, entry_stays_committed_when_all_nodes_forget_it) {
     WatchedWorld w = known_to_c_alone();
     w.apply(Kill{C});
     for (const NodeId node : {A, B, C, D, E})
-        EXPECT_EQ(of(w, node), Commitment::NotKnownHere) << int{node};
+        EXPECT_EQ(commitment_of(w, node), Commitment::NotKnownHere) << int{node};
     for (const NodeId node : {A, B, D, E}) {
         w.apply(Kill{node});
         w.apply(Restart{node});
     }
     w.apply(Restart{C});
     for (const NodeId node : {A, B, C, D, E})
-        EXPECT_EQ(of(w, node), Commitment::NotKnownHere) << int{node};
+        EXPECT_EQ(commitment_of(w, node), Commitment::NotKnownHere) << int{node};
 }
 
-TEST(Commitment, is_none_of_an_entry_in_the_place_of_the_committed_one) {
+TEST(Commitment, entry_that_conflicts_with_committed_entry_is_not_committed) {
     WatchedWorld w(config_for(5));
     w.elect(A);
     w.apply(Isolate{A});
@@ -66,11 +66,11 @@ TEST(Commitment, is_none_of_an_entry_in_the_place_of_the_committed_one) {
     w.apply(Request{2, C, {raft::Op::Set, 8}});
     w.advance(200 * kMillisecond);
     ASSERT_EQ(w.node(A).log.last_index(), 1U);
-    EXPECT_EQ(of(w, C), Commitment::Known);
-    EXPECT_EQ(of(w, A), Commitment::No);
+    EXPECT_EQ(commitment_of(w, C), Commitment::Known);
+    EXPECT_EQ(commitment_of(w, A), Commitment::NotCommitted);
 }
 
-TEST(Commitment, of_an_earlier_entry_comes_with_the_later_one) {
+TEST(Commitment, entry_before_the_last_committed_one_is_committed) {
     WatchedWorld w = known_to_c_alone();
     w.advance(100 * kMillisecond);
     w.apply(Kill{A});
@@ -78,17 +78,17 @@ TEST(Commitment, of_an_earlier_entry_comes_with_the_later_one) {
     w.advance(100 * kMillisecond);
     ASSERT_EQ(w.node(C).commit_index, 2U);
     w.apply(Restart{A});
-    EXPECT_EQ(of(w, A), Commitment::NotKnownHere) << "though its log lacks the last committed entry";
+    EXPECT_EQ(commitment_of(w, A), Commitment::NotKnownHere) << "though its log lacks the last committed entry";
 }
 
-TEST(Commitment, of_what_disks_held_at_the_start_is_not_known) {
+TEST(Commitment, entries_on_initial_disks_are_not_committed) {
     Config config = config_for(3);
     raft::Disk disk;
     disk.current_term = 1;
     disk.log.append({.term = 1, .command = {raft::Op::Set, 1}});
     config.disks = {disk, disk, disk};
     const WatchedWorld w(config);
-    EXPECT_EQ(of(w, A), Commitment::No) << "a majority holds it, but no leader has counted";
+    EXPECT_EQ(commitment_of(w, A), Commitment::NotCommitted) << "a majority holds it, but no leader has counted";
 }
 
 } // namespace

@@ -38,12 +38,12 @@ std::string votes(std::vector<raft::Disk> disks, raft::NodeSet known = {}) {
     sim::complete_votes(completed, known);
     EXPECT_FALSE(sim::find_problem(completed));
     std::string text;
-    for (const raft::Disk& one : completed.disks)
-        text += one.voted_for == kNobody ? '-' : raft::name_of(one.voted_for);
+    for (const raft::Disk& completed_disk : completed.disks)
+        text += completed_disk.voted_for == kNobody ? '-' : raft::name_of(completed_disk.voted_for);
     return text;
 }
 
-TEST(DiskCheck, wants_one_disk_for_each_node_or_none) {
+TEST(DiskCheck, requires_one_disk_for_each_node_or_none) {
     sim::Config config{.options = {.nodes = 3}};
     EXPECT_FALSE(sim::find_problem(config));
     config.disks.resize(2);
@@ -52,14 +52,14 @@ TEST(DiskCheck, wants_one_disk_for_each_node_or_none) {
     EXPECT_FALSE(sim::find_problem(config));
 }
 
-TEST(DiskCheck, finds_what_is_wrong_on_one_disk) {
+TEST(DiskCheck, finds_faults_on_a_single_disk) {
     EXPECT_EQ(fault_of({disk(2, 0, {2, 1})}), DiskFault::EntryTerm);
     EXPECT_EQ(fault_of({disk(1, 0, {2})}), DiskFault::OwnTerm);
     EXPECT_EQ(fault_of({disk(1, 1, {})}), DiskFault::VoteForNoNode);
     EXPECT_EQ(fault_of({disk(0, 0, {})}), DiskFault::VoteInTermZero);
     EXPECT_EQ(fault_of({disk(1, kNobody, {})}), DiskFault::NoCandidate);
-    EXPECT_EQ(fault_of({disk(sim::kLargestTerm + 1, 0, {})}), DiskFault::TermTooLarge);
-    EXPECT_FALSE(sim::find_problem(config({disk(sim::kLargestTerm, 0, {sim::kLargestTerm})})));
+    EXPECT_EQ(fault_of({disk(sim::kMaxTerm + 1, 0, {})}), DiskFault::TermTooLarge);
+    EXPECT_FALSE(sim::find_problem(config({disk(sim::kMaxTerm, 0, {sim::kMaxTerm})})));
 }
 
 TEST(DiskCheck, finds_where_disks_contradict_each_other) {
@@ -70,7 +70,7 @@ TEST(DiskCheck, finds_where_disks_contradict_each_other) {
     EXPECT_EQ(fault_of({disk(3, 0, {3}), disk(0, kNobody, {}), disk(0, kNobody, {})}), DiskFault::TooFewReached);
 }
 
-TEST(DiskCheck, lets_a_node_vote_for_the_leader_of_its_term) {
+TEST(DiskCheck, fills_in_votes_for_the_leader_of_the_term) {
     EXPECT_EQ(votes({disk(1, kNobody, {1}), disk(1, kNobody, {1}), disk(1, kNobody, {})}), "AAA");
     EXPECT_EQ(votes({disk(3, kNobody, {}), disk(3, kNobody, {1, 2}), disk(3, kNobody, {1, 3})}), "C-C")
         << "B's log was more up to date than C's";
@@ -78,11 +78,11 @@ TEST(DiskCheck, lets_a_node_vote_for_the_leader_of_its_term) {
         << "C led an earlier term";
 }
 
-TEST(DiskCheck, lets_a_node_begin_the_highest_term) {
+TEST(DiskCheck, fills_in_a_candidate_for_the_highest_term) {
     EXPECT_EQ(votes({disk(0, kNobody, {}), disk(9, kNobody, {}), disk(2, kNobody, {})}), "-B-");
     raft::NodeSet known{0};
     EXPECT_EQ(votes({disk(9, 2, {}), disk(0, kNobody, {}), disk(9, kNobody, {})}, known), "C-C");
-    // Each of these stood in its term, and no message of its election arrived.
+    // Each of these nodes started an election in its term, and none of its messages arrived.
     std::vector<Term> terms{0, 0, 1, 2, 3};
     do {
         std::vector<raft::Disk> disks;
@@ -92,12 +92,12 @@ TEST(DiskCheck, lets_a_node_begin_the_highest_term) {
     } while (std::ranges::next_permutation(terms).found);
 }
 
-// Each entry of a term of its own is the most that there can be to look at.
-TEST(DiskCheck, is_done_with_long_logs_of_nine_nodes) {
-    raft::Disk one{.current_term = 200'000};
+// The worst case is a different term for every entry.
+TEST(DiskCheck, handles_long_logs_of_nine_nodes) {
+    raft::Disk long_disk{.current_term = 200'000};
     for (Term term = 1; term <= 100'000; ++term)
-        one.log.append({.term = 2 * term, .command = {raft::Op::Set, 1}});
-    EXPECT_EQ(votes(std::vector(9, one)), "AAAAAAAAA");
+        long_disk.log.append({.term = 2 * term, .command = {raft::Op::Set, 1}});
+    EXPECT_EQ(votes(std::vector(9, long_disk)), "AAAAAAAAA");
 }
 
 } // namespace

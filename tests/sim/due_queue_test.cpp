@@ -1,11 +1,11 @@
-// The order of what is due.
+// The order in which a DueQueue returns its keys.
 #include "raft/sim/due_queue.h"
 
 #include <gtest/gtest.h>
 
 #include <set>
 
-#include "raft/sim/chance.h"
+#include "raft/sim/random.h"
 
 namespace sim {
 namespace {
@@ -25,7 +25,7 @@ TEST(DueQueue, empty_is_never_due) {
     EXPECT_EQ(queue.next().due, kNever);
 }
 
-TEST(DueQueue, equal_times_go_by_number) {
+TEST(DueQueue, equal_times_are_ordered_by_number) {
     DueQueue queue;
     for (const std::uint64_t number : {1, 2, 3})
         queue.push(10, number);
@@ -33,11 +33,11 @@ TEST(DueQueue, equal_times_go_by_number) {
     EXPECT_EQ(popped(queue), (std::vector<std::uint64_t>{4, 1, 2, 3}));
 }
 
-// Near and far behind each other, in floods and in drops, beside a set that is always in order.
-TEST(DueQueue, any_times_come_in_order) {
+// Compares the queue with a std::set, for close and distant times and for large and small batches.
+TEST(DueQueue, random_times_are_popped_in_order) {
     std::uint32_t drawn = 0;
-    const auto draw = [&](std::int64_t least, std::int64_t most) {
-        return Draw(1, Purpose::Latency, Whom::node(0), 0, drawn++).between(least, most);
+    const auto draw = [&](std::int64_t min, std::int64_t max) {
+        return Draw(1, DrawPurpose::Latency, DrawSubject::node(0), 0, drawn++).between(min, max);
     };
     DueQueue queue;
     std::set<std::pair<Time, std::uint64_t>> expected;
@@ -56,7 +56,7 @@ TEST(DueQueue, any_times_come_in_order) {
             expected.erase(expected.begin());
         }
         if (round % 50 == 0) {
-            queue.drop_if([](const DueQueue::Key& key) { return key.number % 3 == 0; });
+            queue.erase_if([](const DueQueue::Key& key) { return key.number % 3 == 0; });
             std::erase_if(expected, [](const auto& key) { return key.second % 3 == 0; });
         }
         ASSERT_EQ(queue.size(), expected.size());

@@ -1,25 +1,24 @@
-// The messages under way: found, taken and gone through by number.
-#include "raft/sim/in_flight.h"
+// Messages in flight are found, removed and iterated by id.
+#include "raft/sim/network.h"
 
 #include <gtest/gtest.h>
 
-#include "raft/sim/network.h"
 #include "raft/sim/world.h"
 
 namespace sim {
 namespace {
 
-std::vector<MessageId> ids_of(const MessagesUnderWay& messages) {
+std::vector<MessageId> ids_of(const MessagesInFlight& messages) {
     std::vector<MessageId> ids;
     for (const InFlight* message : messages)
         ids.push_back(message->id);
     return ids;
 }
 
-TEST(MessagesUnderWay, in_order_of_numbers_without_those_taken) {
-    MessagesUnderWay messages;
+TEST(MessagesInFlight, iterates_by_id_and_skips_removed_messages) {
+    MessagesInFlight messages;
     for (MessageId id = 1; id <= 6; ++id)
-        messages.put(id);
+        messages.add(id);
     for (const MessageId id : {1, 4, 6})
         messages.take(id);
     EXPECT_EQ(ids_of(messages), (std::vector<MessageId>{2, 3, 5}));
@@ -32,20 +31,20 @@ TEST(MessagesUnderWay, in_order_of_numbers_without_those_taken) {
     EXPECT_EQ(messages.find(0), nullptr);
 }
 
-TEST(MessagesUnderWay, taken_is_readable_until_the_next_is_put) {
-    MessagesUnderWay messages;
-    messages.put(1).sent = 77;
+TEST(MessagesInFlight, removed_message_is_readable_until_the_next_add) {
+    MessagesInFlight messages;
+    messages.add(1).sent = 77;
     EXPECT_EQ(messages.take(1).sent, 77);
-    messages.put(2);
+    messages.add(2);
     EXPECT_EQ(ids_of(messages), (std::vector<MessageId>{2}));
 }
 
-// One that waits for ever, among very many that come and go.
-TEST(MessagesUnderWay, longest_waiting_is_found_among_all_later) {
-    MessagesUnderWay messages;
-    messages.put(1);
+// One message stays forever while many others come and go.
+TEST(MessagesInFlight, oldest_message_is_found_among_many_later_ones) {
+    MessagesInFlight messages;
+    messages.add(1);
     for (MessageId id = 2; id <= 10'000; ++id) {
-        messages.put(id);
+        messages.add(id);
         if (id >= 12) messages.take(id - 10);
         ASSERT_NE(messages.find(1), nullptr);
         ASSERT_NE(messages.find(id), nullptr);
@@ -54,24 +53,24 @@ TEST(MessagesUnderWay, longest_waiting_is_found_among_all_later) {
     EXPECT_EQ(messages.size(), 11U);
 }
 
-TEST(MessagesUnderWay, copies_are_equal_and_go_on_alike) {
-    MessagesUnderWay messages;
+TEST(MessagesInFlight, copies_are_equal_and_behave_identically) {
+    MessagesInFlight messages;
     for (MessageId id = 1; id <= 100; ++id)
-        messages.put(id).sent = static_cast<Time>(id);
+        messages.add(id).sent = static_cast<Time>(id);
     for (MessageId id = 1; id <= 100; id += 2)
         messages.take(id);
-    MessagesUnderWay copy = messages;
+    MessagesInFlight copy = messages;
     EXPECT_EQ(copy, messages);
     EXPECT_EQ(ids_of(copy), ids_of(messages));
     copy.take(50);
     EXPECT_NE(copy, messages);
     messages.take(50);
-    copy.put(101);
-    messages.put(101);
+    copy.add(101);
+    messages.add(101);
     EXPECT_EQ(copy, messages);
 }
 
-TEST(Network, taken_by_number_is_due_no_more) {
+TEST(Network, message_removed_by_id_is_no_longer_due) {
     Network network;
     for (Time due = 100; due > 0; --due)
         network.send({}, 0, due, false, false);
@@ -87,12 +86,12 @@ TEST(Network, taken_by_number_is_due_no_more) {
     EXPECT_EQ(network.in_flight_count(), 0U);
 }
 
-// The timeline shows it later as it was then.
-TEST(InFlight, keeps_what_its_sender_was_and_who_was_parted_when_it_was_lost) {
+// The timeline later draws the message as it was when it was sent.
+TEST(InFlight, remembers_the_sender_role_and_the_partition_that_lost_it) {
     World world = make_world(Config{});
-    Partition parted;
-    parted.group = {0, 0, 1, 1, 1};
-    apply(world, parted);
+    Partition partition;
+    partition.group = {0, 0, 1, 1, 1};
+    apply(world, partition);
     apply(world, FireTimer{0});
     const std::vector<const InFlight*> sent(world.network.in_flight().begin(), world.network.in_flight().end());
     ASSERT_EQ(sent.size(), 4U);
@@ -104,10 +103,10 @@ TEST(InFlight, keeps_what_its_sender_was_and_who_was_parted_when_it_was_lost) {
     apply(world, Heal{});
     apply(world, Kill{0});
     EXPECT_EQ(sent.back()->sender_role, raft::Role::Candidate);
-    EXPECT_EQ(sent.back()->groups.of, (std::array<std::uint8_t, raft::kMaxNodes>{0, 0, 1, 1, 1}));
+    EXPECT_EQ(sent.back()->groups.by_node, (std::array<std::uint8_t, raft::kMaxNodes>{0, 0, 1, 1, 1}));
 }
 
-TEST(Network, latency_of_a_link_is_its_own_and_can_go_again) {
+TEST(Network, link_latency_can_be_set_and_cleared) {
     Network network;
     const Network before = network;
     EXPECT_EQ(network.latency(0, 1), nullptr);

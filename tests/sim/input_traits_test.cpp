@@ -1,21 +1,21 @@
-// What inputs mean for the cluster, where it depends on their values.
-#include "raft/sim/input_traits.h"
+// The traits of inputs whose meaning depends on their values.
+#include "raft/sim/input_group.h"
 
 #include <gtest/gtest.h>
 
 namespace sim::testing {
 namespace {
 
-TEST(InputTraits, a_fault_of_none_is_a_setting) {
+TEST(InputTraits, zero_percent_is_a_setting_and_not_a_fault) {
     EXPECT_EQ(traits_of(Loss{50, {}, {}}).meaning, InputMeaning::Fault);
     EXPECT_EQ(traits_of(Loss{0, {}, {}}).meaning, InputMeaning::Setting);
     EXPECT_EQ(traits_of(Duplicate{50}).meaning, InputMeaning::Disturbance);
     EXPECT_EQ(traits_of(Duplicate{0}).meaning, InputMeaning::Setting);
 }
 
-TEST(InputTraits, loads_begin_or_end) {
-    EXPECT_EQ(traits_of(Load{1, 5}).several, Act::Kind::BeginLoads);
-    EXPECT_EQ(traits_of(Load{1, 0}).several, Act::Kind::EndLoads);
+TEST(InputTraits, load_starts_or_stops_depending_on_its_rate) {
+    EXPECT_EQ(traits_of(Load{1, 5}).group_kind, InputGroup::Kind::StartLoads);
+    EXPECT_EQ(traits_of(Load{1, 0}).group_kind, InputGroup::Kind::StopLoads);
 }
 
 } // namespace

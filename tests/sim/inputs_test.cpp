@@ -1,4 +1,4 @@
-// Which inputs fit a world, and which would change anything.
+// Which inputs are valid in a world, and which have an effect.
 #include "tests/sim/watched_world.h"
 
 namespace sim::testing {
@@ -6,7 +6,7 @@ namespace {
 
 constexpr NodeId kOutside = 5;
 
-TEST(Valid, nodes_are_those_of_the_world) {
+TEST(Valid, nodes_must_exist_in_the_world) {
     const World world = make_world(config_for(5));
     const std::vector<std::pair<Input, Input>> inside_and_outside{
         {Kill{E}, Kill{kOutside}},
@@ -19,7 +19,7 @@ TEST(Valid, nodes_are_those_of_the_world) {
         {SetClock{E, kSlowestClock}, SetClock{E, kSlowestClock - 1}},
         {Isolate{E}, Isolate{kOutside}},
         {Cut{A, E, true}, Cut{A, kOutside, true}},
-        {Mend{E, A, true}, Mend{kOutside, A, true}},
+        {RestoreLink{E, A, true}, RestoreLink{kOutside, A, true}},
         {Loss{10, E, A}, Loss{10, kOutside, A}},
         {Loss{10, {}, E}, Loss{10, {}, kOutside}},
         {Latency{{0, 5}, E, {}}, Latency{{0, 5}, kOutside, {}}},
@@ -28,19 +28,19 @@ TEST(Valid, nodes_are_those_of_the_world) {
     for (const auto& [inside, outside] : inside_and_outside) {
         EXPECT_TRUE(valid(world, inside)) << name_of(inside);
         EXPECT_FALSE(valid(world, outside)) << name_of(outside);
-        EXPECT_FALSE(changes(world, outside)) << name_of(outside);
+        EXPECT_FALSE(has_effect(world, outside)) << name_of(outside);
     }
 }
 
-TEST(Valid, links_to_oneself_do_not_exist) {
+TEST(Valid, links_from_a_node_to_itself_are_invalid) {
     const World world = make_world(config_for(5));
     EXPECT_FALSE(valid(world, Cut{A, A, true}));
-    EXPECT_FALSE(valid(world, Mend{B, B, false}));
+    EXPECT_FALSE(valid(world, RestoreLink{B, B, false}));
     EXPECT_FALSE(valid(world, Loss{10, C, C}));
     EXPECT_FALSE(valid(world, Latency{{0, 5}, C, C}));
 }
 
-TEST(Valid, numbers_have_their_ranges) {
+TEST(Valid, numbers_must_be_in_range) {
     const World world = make_world(config_for(5));
     for (const int percent : {0, 1, 100}) {
         EXPECT_TRUE(valid(world, Loss{percent, {}, {}}));
@@ -51,30 +51,30 @@ TEST(Valid, numbers_have_their_ranges) {
         EXPECT_FALSE(valid(world, Duplicate{percent}));
     }
     EXPECT_TRUE(valid(world, Latency{{0, 0}, {}, {}}));
-    EXPECT_TRUE(valid(world, Latency{{0, kLongestTiming}, {}, {}}));
+    EXPECT_TRUE(valid(world, Latency{{0, kMaxTiming}, {}, {}}));
     EXPECT_FALSE(valid(world, Latency{{-1, 5}, {}, {}}));
     EXPECT_FALSE(valid(world, Latency{{6, 5}, {}, {}}));
-    EXPECT_FALSE(valid(world, Latency{{0, kLongestTiming + 1}, {}, {}}));
+    EXPECT_FALSE(valid(world, Latency{{0, kMaxTiming + 1}, {}, {}}));
     EXPECT_FALSE(valid(world, Deliver{0}));
     EXPECT_FALSE(valid(world, Drop{0}));
     EXPECT_TRUE(valid(world, Request{1, {}, {}}));
-    EXPECT_TRUE(valid(world, Request{kLargestClient, {}, {}}));
+    EXPECT_TRUE(valid(world, Request{kMaxClientId, {}, {}}));
     EXPECT_FALSE(valid(world, Request{0, {}, {}}));
-    EXPECT_FALSE(valid(world, Request{kLargestClient + 1, {}, {}}));
+    EXPECT_FALSE(valid(world, Request{kMaxClientId + 1, {}, {}}));
 }
 
 TEST(Valid, retry_and_load_need_a_client) {
     const World world = make_world(config_for(3));
     EXPECT_TRUE(valid(world, Retry{1}));
     EXPECT_FALSE(valid(world, Retry{0}));
-    EXPECT_FALSE(valid(world, Retry{kLargestClient + 1}));
-    EXPECT_TRUE(valid(world, Load{1, kLargestLoad}));
-    EXPECT_FALSE(valid(world, Load{1, kLargestLoad + 1}));
+    EXPECT_FALSE(valid(world, Retry{kMaxClientId + 1}));
+    EXPECT_TRUE(valid(world, Load{1, kMaxLoadRate}));
+    EXPECT_FALSE(valid(world, Load{1, kMaxLoadRate + 1}));
     EXPECT_FALSE(valid(world, Load{0, 1}));
     EXPECT_FALSE(valid(world, Load{1, 1, D}));
 }
 
-TEST(Valid, timing_needs_timers_that_let_time_pass) {
+TEST(Valid, timers_must_be_positive_and_ranges_ordered) {
     EXPECT_TRUE(valid(Timing{}));
     EXPECT_FALSE(valid(Timing{.heartbeat = 0}));
     EXPECT_FALSE(valid(Timing{.election = {0, 10}}));
@@ -82,13 +82,13 @@ TEST(Valid, timing_needs_timers_that_let_time_pass) {
     EXPECT_FALSE(valid(Timing{.latency = {-1, 10}}));
 }
 
-// An input that would change something tells of itself and does; afterwards it would not, and tells nothing.
-TEST(Changes, once_done_change_nothing_more) {
+// An input that has an effect emits an event. Applied again, it has no effect and emits nothing.
+TEST(HasEffect, repeated_input_has_no_effect) {
     const std::vector<std::pair<Input, Input>> undo_and_do{
         {Restart{B}, Kill{B}},
         {Resume{B}, Pause{B}},
-        {Mend{A, B, true}, Cut{A, B, true}},
-        {Mend{A, B, false}, Cut{A, B, false}},
+        {RestoreLink{A, B, true}, Cut{A, B, true}},
+        {RestoreLink{A, B, false}, Cut{A, B, false}},
         {Heal{}, Partition{.group = {1, 1, 2, 2, 2}}},
         {Heal{}, Isolate{C}},
         {Loss{0, {}, {}}, Loss{20, {}, {}}},
@@ -98,69 +98,69 @@ TEST(Changes, once_done_change_nothing_more) {
         {Latency{Timing{}.latency, {}, {}}, Latency{{1, 2}, {}, {}}},
         {SetTiming{}, SetTiming{Timing{.heartbeat = 20 * kMillisecond}}},
     };
-    for (const auto& [undo, act] : undo_and_do) {
+    for (const auto& [undo, input] : undo_and_do) {
         WatchedWorld world(config_for(5));
-        EXPECT_FALSE(changes(world.world, undo)) << name_of(undo);
-        EXPECT_TRUE(changes(world.world, act)) << name_of(act);
-        world.apply(act);
-        EXPECT_EQ(world.named(name_of(act)).size(), 1U) << name_of(act);
-        EXPECT_FALSE(changes(world.world, act)) << name_of(act);
-        EXPECT_TRUE(changes(world.world, undo)) << name_of(undo);
+        EXPECT_FALSE(has_effect(world.world, undo)) << name_of(undo);
+        EXPECT_TRUE(has_effect(world.world, input)) << name_of(input);
+        world.apply(input);
+        EXPECT_EQ(world.events_named(name_of(input)).size(), 1U) << name_of(input);
+        EXPECT_FALSE(has_effect(world.world, input)) << name_of(input);
+        EXPECT_TRUE(has_effect(world.world, undo)) << name_of(undo);
 
         const World before = world.world;
-        world.news();
-        world.apply(act);
-        EXPECT_EQ(world.world, before) << name_of(act);
-        EXPECT_TRUE(world.told.empty()) << name_of(act);
+        world.take_events();
+        world.apply(input);
+        EXPECT_EQ(world.world, before) << name_of(input);
+        EXPECT_TRUE(world.events.empty()) << name_of(input);
 
         world.apply(undo);
-        EXPECT_FALSE(changes(world.world, undo)) << name_of(undo);
+        EXPECT_FALSE(has_effect(world.world, undo)) << name_of(undo);
     }
 }
 
-TEST(Changes, timer_of_a_stopped_or_paused_node_cannot_fire) {
+TEST(HasEffect, timer_of_a_stopped_or_paused_node_cannot_fire) {
     WatchedWorld world(config_for(5));
-    EXPECT_TRUE(changes(world.world, FireTimer{A}));
+    EXPECT_TRUE(has_effect(world.world, FireTimer{A}));
     world.apply(Pause{A});
-    EXPECT_FALSE(changes(world.world, FireTimer{A}));
+    EXPECT_FALSE(has_effect(world.world, FireTimer{A}));
     world.apply(Kill{A});
-    EXPECT_FALSE(changes(world.world, FireTimer{A}));
-    EXPECT_FALSE(changes(world.world, Pause{A}));
-    EXPECT_FALSE(changes(world.world, Resume{A}));
+    EXPECT_FALSE(has_effect(world.world, FireTimer{A}));
+    EXPECT_FALSE(has_effect(world.world, Pause{A}));
+    EXPECT_FALSE(has_effect(world.world, Resume{A}));
 }
 
-TEST(Changes, deliver_and_drop_need_a_message_under_way) {
+TEST(HasEffect, deliver_and_drop_need_a_message_in_flight) {
     WatchedWorld world(config_for(5));
-    EXPECT_FALSE(changes(world.world, Deliver{1}));
+    EXPECT_FALSE(has_effect(world.world, Deliver{1}));
     world.apply(FireTimer{A});
-    EXPECT_TRUE(changes(world.world, Deliver{1}));
-    EXPECT_TRUE(changes(world.world, Drop{4}));
-    EXPECT_FALSE(changes(world.world, Drop{5}));
+    EXPECT_TRUE(has_effect(world.world, Deliver{1}));
+    EXPECT_TRUE(has_effect(world.world, Drop{4}));
+    EXPECT_FALSE(has_effect(world.world, Drop{5}));
     world.apply(Drop{4});
-    EXPECT_FALSE(changes(world.world, Deliver{4}));
+    EXPECT_FALSE(has_effect(world.world, Deliver{4}));
 }
 
 TEST(Deliver, timed_world_delivers_early) {
     WatchedWorld world(config_for(5));
     world.apply(FireTimer{A});
-    const MessageId id = world.of_link(A, C, "message_sent").at(0).message;
+    const MessageId id = world.events_on_link(A, C, "message_sent").at(0).message;
     world.apply(Deliver{id});
     EXPECT_EQ(world.node(C).voted_for, A);
     world.advance(20 * kMillisecond);
-    EXPECT_EQ(world.of_link(A, C, "message_delivered").size(), 1U) << "and only once";
+    EXPECT_EQ(world.events_on_link(A, C, "message_delivered").size(), 1U) << "and only once";
 }
 
 TEST(Drop, message_is_lost_now) {
     WatchedWorld world(config_for(5));
     world.apply(FireTimer{A});
-    const MessageId id = world.of_link(A, C, "message_sent").at(0).message;
+    const MessageId id = world.events_on_link(A, C, "message_sent").at(0).message;
     world.apply(Drop{id});
-    EXPECT_EQ(world.of_link(A, C, "message_lost").size(), 1U);
+    EXPECT_EQ(world.events_on_link(A, C, "message_lost").size(), 1U);
     world.advance(20 * kMillisecond);
     EXPECT_EQ(world.node(C).voted_for, raft::kNobody);
 }
 
-TEST(CurrentLeader, of_several_is_that_of_the_highest_term) {
+TEST(CurrentLeader, is_the_leader_with_the_highest_term) {
     WatchedWorld world(config_for(5));
     EXPECT_EQ(current_leader(world.world), std::nullopt);
     world.elect(A);

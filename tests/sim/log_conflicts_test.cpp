@@ -1,17 +1,16 @@
-#include "raft/sim/log_conflicts.h"
+#include "raft/sim/logs.h"
 
 #include <gtest/gtest.h>
 
-#include "raft/sim/log_of.h"
 #include "tests/sim/random_scenario.h"
 
 namespace sim {
 namespace {
 
-bool hold_different(const World& world, raft::Index index) {
-    for (const Server& one : world.servers) {
+bool logs_conflict_at(const World& world, raft::Index index) {
+    for (const Server& server : world.servers) {
         for (const Server& other : world.servers) {
-            const raft::Log& a = log_of(one);
+            const raft::Log& a = log_of(server);
             const raft::Log& b = log_of(other);
             if (index <= a.last_index() && index <= b.last_index() && a.at(index) != b.at(index)) return true;
         }
@@ -19,7 +18,7 @@ bool hold_different(const World& world, raft::Index index) {
     return false;
 }
 
-TEST(LogConflicts, the_first_is_the_lowest_index_at_which_two_nodes_hold_different_entries) {
+TEST(LogConflicts, first_conflict_is_the_lowest_index_with_different_entries) {
     int conflicts = 0;
     for (std::uint64_t seed = 1; seed <= 300; ++seed) {
         const testing::RandomScenario scenario = testing::random_scenario(seed);
@@ -27,7 +26,7 @@ TEST(LogConflicts, the_first_is_the_lowest_index_at_which_two_nodes_hold_differe
             const World world = testing::play(scenario, at);
             raft::Index expected = 0;
             for (raft::Index index = 1; index <= 60 && expected == 0; ++index) {
-                if (hold_different(world, index)) expected = index;
+                if (logs_conflict_at(world, index)) expected = index;
             }
             ASSERT_EQ(first_conflict(world), expected) << "seed " << seed << " at " << at;
             conflicts += expected > 0 ? 1 : 0;
@@ -36,19 +35,19 @@ TEST(LogConflicts, the_first_is_the_lowest_index_at_which_two_nodes_hold_differe
     EXPECT_GT(conflicts, 10);
 }
 
-TEST(LogConflicts, no_committed_entry_is_the_wrong_one) {
+TEST(LogConflicts, committed_entries_never_differ_from_the_authoritative_log) {
     int wrong = 0;
     for (std::uint64_t seed = 1; seed <= 300; ++seed) {
         const World world = testing::play(testing::random_scenario(seed), 2 * kSecond);
-        const RightLog right(world);
+        const AuthoritativeLog authoritative(world);
         const Commitments commitments(world);
         for (int i = 0; i < world.node_count(); ++i) {
             const auto node = static_cast<NodeId>(i);
             for (raft::Index index = 1; index <= log_of(world.servers[node]).last_index(); ++index) {
-                if (!right.differs(node, index)) continue;
+                if (!authoritative.differs(node, index)) continue;
                 ++wrong;
-                EXPECT_EQ(commitments.of(node, index), Commitment::No);
-                EXPECT_TRUE(hold_different(world, index));
+                EXPECT_EQ(commitments.of(node, index), Commitment::NotCommitted);
+                EXPECT_TRUE(logs_conflict_at(world, index));
             }
         }
     }

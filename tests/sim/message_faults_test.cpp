@@ -1,4 +1,4 @@
-// One message under way, held back or sent once more.
+// Delaying or duplicating a single message in flight.
 #include <gtest/gtest.h>
 
 #include "raft/sim/world.h"
@@ -9,7 +9,7 @@ namespace {
 
 constexpr Time kMs = kMillisecond;
 
-// A world with messages between nodes under way.
+// Returns a world in which messages between nodes are in flight.
 World with_messages() {
     Config config;
     config.seed = 3;
@@ -23,32 +23,33 @@ const InFlight& first(const World& world) {
     return *world.network.in_flight().front();
 }
 
-// When the messages of this number and of one that is equal to it arrived.
+// Returns the times at which messages equal to this one arrive.
 std::vector<Time> arrivals(World& world, const raft::Message& message, Time until) {
     std::vector<Time> times;
-    const auto hears = [&](const World& now, const TraceEvent& event) {
-        const auto* way = std::get_if<MessageEvent>(&event.what);
-        if (way != nullptr && way->kind == MessageEvent::Kind::Delivered && way->in_flight.message == message)
-            times.push_back(now.now);
+    const auto listener = [&](const World& current, const TraceEvent& event) {
+        const auto* message_event = std::get_if<MessageEvent>(&event.payload);
+        if (message_event != nullptr && message_event->kind == MessageEvent::Kind::Delivered &&
+            message_event->in_flight.message == message)
+            times.push_back(current.now);
     };
-    advance(world, until, hears);
+    advance(world, until, listener);
     return times;
 }
 
-TEST(Delay, lets_a_message_arrive_so_much_later) {
+TEST(Delay, message_arrives_later_by_the_delay) {
     World world = with_messages();
-    const InFlight one = first(world);
-    const Input input = Delay{one.id, 7 * kMs};
+    const InFlight original = first(world);
+    const Input input = Delay{original.id, 7 * kMs};
     ASSERT_TRUE(valid(world, input));
-    ASSERT_TRUE(changes(world, input));
+    ASSERT_TRUE(has_effect(world, input));
     sim::apply(world, input);
-    EXPECT_EQ(world.network.find(one.id)->due, one.due + 7 * kMs);
-    const auto times = arrivals(world, one.message, one.due + 8 * kMs);
+    EXPECT_EQ(world.network.find(original.id)->due, original.due + 7 * kMs);
+    const auto times = arrivals(world, original.message, original.due + 8 * kMs);
     ASSERT_EQ(times.size(), 1U);
-    EXPECT_EQ(times.front(), one.due + 7 * kMs);
+    EXPECT_EQ(times.front(), original.due + 7 * kMs);
 }
 
-TEST(Delay, again_and_again_and_of_all_keeps_the_order_of_time) {
+TEST(Delay, repeated_delays_keep_events_in_order_of_time) {
     World world = with_messages();
     for (int i = 0; i < 40; ++i) {
         std::vector<MessageId> ids;
@@ -58,51 +59,51 @@ TEST(Delay, again_and_again_and_of_all_keeps_the_order_of_time) {
             apply(world, Delay{id, static_cast<Time>(1 + (id * 7919) % 3'000)});
         if (!ids.empty()) sim::apply(world, i % 2 == 0 ? Input(Drop{ids.front()}) : Input(Deliver{ids.back()}));
         Time last = world.now;
-        const auto hears = [&](const World& now, const TraceEvent&) {
-            EXPECT_GE(now.now, last);
-            last = now.now;
+        const auto listener = [&](const World& current, const TraceEvent&) {
+            EXPECT_GE(current.now, last);
+            last = current.now;
         };
-        advance(world, world.now + 3 * kMs, hears);
+        advance(world, world.now + 3 * kMs, listener);
         for (const InFlight* message : world.network.in_flight())
             ASSERT_GT(message->due, world.now - 1) << "nothing that is due is forgotten";
     }
 }
 
-TEST(Delay, of_what_is_gone_or_by_nothing_is_none) {
+TEST(Delay, needs_a_positive_time_and_a_message_with_a_due_time) {
     World world = with_messages();
     const MessageId id = first(world).id;
     EXPECT_FALSE(valid(world, Delay{id, 0}));
-    EXPECT_FALSE(valid(world, Delay{id, kLongestTiming + 1}));
-    EXPECT_FALSE(changes(world, Delay{id + 1'000'000, kMs}));
+    EXPECT_FALSE(valid(world, Delay{id, kMaxTiming + 1}));
+    EXPECT_FALSE(has_effect(world, Delay{id + 1'000'000, kMs}));
     Config config;
-    config.pace = Pace::ByHand;
-    World hand = make_world(config);
-    apply(hand, FireTimer{0});
-    ASSERT_GT(hand.network.in_flight_count(), 0U);
-    EXPECT_FALSE(changes(hand, Delay{first(hand).id, kMs})) << "it has no time to arrive at";
+    config.time_mode = TimeMode::Manual;
+    World manual_world = make_world(config);
+    apply(manual_world, FireTimer{0});
+    ASSERT_GT(manual_world.network.in_flight_count(), 0U);
+    EXPECT_FALSE(has_effect(manual_world, Delay{first(manual_world).id, kMs})) << "it has no arrival time";
 }
 
 TEST(Copy, lets_the_same_message_arrive_twice) {
     World world = with_messages();
-    const InFlight one = first(world);
+    const InFlight original = first(world);
     const std::size_t before = world.network.in_flight_count();
-    ASSERT_TRUE(changes(world, Copy{one.id}));
-    apply(world, Copy{one.id});
+    ASSERT_TRUE(has_effect(world, Copy{original.id}));
+    apply(world, Copy{original.id});
     EXPECT_EQ(world.network.in_flight_count(), before + 1);
     const InFlight* copy = world.network.find(world.network.next_id() - 1);
     ASSERT_NE(copy, nullptr);
     EXPECT_TRUE(copy->duplicate);
     EXPECT_FALSE(copy->lost);
-    EXPECT_EQ(copy->message, one.message);
-    EXPECT_EQ(arrivals(world, one.message, world.now + 60 * kMs).size(), 2U);
+    EXPECT_EQ(copy->message, original.message);
+    EXPECT_EQ(arrivals(world, original.message, world.now + 60 * kMs).size(), 2U);
 }
 
-TEST(Copy, of_what_a_client_says_there_is_none) {
+TEST(Copy, client_messages_cannot_be_copied) {
     World world = with_messages();
     apply(world, Request{1, NodeId{0}, {raft::Op::Set, 5}});
     const InFlight* request = world.network.find(world.network.next_id() - 1);
     ASSERT_NE(request, nullptr);
-    EXPECT_FALSE(changes(world, Copy{request->id}));
+    EXPECT_FALSE(has_effect(world, Copy{request->id}));
 }
 
 } // namespace

@@ -16,25 +16,25 @@ TEST(Latency, every_message_takes_a_time_within_the_range) {
     WatchedWorld world(with_latency({8 * kMillisecond, 15 * kMillisecond}));
     world.elect(A);
     world.advance(2 * kSecond);
-    Time least = kNever;
-    Time most = 0;
-    for (const Told& sent : world.named("message_sent")) {
-        least = std::min(least, sent.due - sent.at);
-        most = std::max(most, sent.due - sent.at);
+    Time min = kNever;
+    Time max = 0;
+    for (const ObservedEvent& sent : world.events_named("message_sent")) {
+        min = std::min(min, sent.due - sent.at);
+        max = std::max(max, sent.due - sent.at);
     }
-    EXPECT_GE(least, 8 * kMillisecond);
-    EXPECT_LE(most, 15 * kMillisecond);
-    EXPECT_LT(least, 9 * kMillisecond) << "and the range is used";
-    EXPECT_GT(most, 14 * kMillisecond);
+    EXPECT_GE(min, 8 * kMillisecond);
+    EXPECT_LE(max, 15 * kMillisecond);
+    EXPECT_LT(min, 9 * kMillisecond) << "and the range is used";
+    EXPECT_GT(max, 14 * kMillisecond);
 }
 
 TEST(Latency, every_message_arrives_when_it_is_due_in_order_of_time) {
     WatchedWorld world(with_latency({1 * kMillisecond, 30 * kMillisecond}));
     world.elect(A);
     world.advance(kLong);
-    ASSERT_FALSE(world.named("message_delivered").empty());
+    ASSERT_FALSE(world.events_named("message_delivered").empty());
     Time before = 0;
-    for (const Told& delivered : world.named("message_delivered")) {
+    for (const ObservedEvent& delivered : world.events_named("message_delivered")) {
         EXPECT_EQ(delivered.at, delivered.due);
         EXPECT_LE(before, delivered.at);
         before = delivered.at;
@@ -46,34 +46,34 @@ TEST(Latency, messages_due_together_arrive_in_the_order_of_sending) {
     world.apply(FireTimer{A});
     world.advance(10 * kMillisecond);
     MessageId before = 0;
-    const auto delivered = world.named("message_delivered");
+    const auto delivered = world.events_named("message_delivered");
     ASSERT_EQ(delivered.size(), 8U);
-    for (const Told& event : delivered) {
+    for (const ObservedEvent& event : delivered) {
         EXPECT_LT(before, event.message);
         before = event.message;
     }
 }
 
-TEST(Latency, of_one_link_is_its_own_until_one_is_set_for_all) {
+TEST(Latency, link_keeps_its_own_latency_until_one_is_set_for_all) {
     WatchedWorld world(with_latency({10 * kMillisecond, 10 * kMillisecond}));
     world.apply(Latency{{40 * kMillisecond, 40 * kMillisecond}, A, B});
     world.apply(FireTimer{A});
-    EXPECT_EQ(world.of_link(A, B, "message_sent").at(0).due, 40 * kMillisecond);
-    EXPECT_EQ(world.of_link(A, C, "message_sent").at(0).due, 10 * kMillisecond);
+    EXPECT_EQ(world.events_on_link(A, B, "message_sent").at(0).due, 40 * kMillisecond);
+    EXPECT_EQ(world.events_on_link(A, C, "message_sent").at(0).due, 10 * kMillisecond);
     world.apply(Latency{{20 * kMillisecond, 20 * kMillisecond}, {}, {}});
-    world.news();
+    world.take_events();
     world.apply(FireTimer{A});
-    EXPECT_EQ(world.of_link(A, B, "message_sent").at(0).due, 20 * kMillisecond);
+    EXPECT_EQ(world.events_on_link(A, B, "message_sent").at(0).due, 20 * kMillisecond);
 }
 
-TEST(Loss, all_of_one_link_loses_nothing_else) {
+TEST(Loss, total_loss_on_one_link_does_not_affect_others) {
     WatchedWorld world(with_latency({10 * kMillisecond, 10 * kMillisecond}));
     world.apply(Loss{100, A, B});
     world.elect(A);
     world.advance(kLong);
-    EXPECT_TRUE(world.of_link(A, B, "message_delivered").empty());
-    EXPECT_FALSE(world.of_link(A, B, "message_lost").empty());
-    EXPECT_TRUE(world.of_link(A, C, "message_lost").empty());
+    EXPECT_TRUE(world.events_on_link(A, B, "message_delivered").empty());
+    EXPECT_FALSE(world.events_on_link(A, B, "message_lost").empty());
+    EXPECT_TRUE(world.events_on_link(A, C, "message_lost").empty());
 }
 
 TEST(Loss, lost_message_ends_halfway) {
@@ -81,53 +81,53 @@ TEST(Loss, lost_message_ends_halfway) {
     world.apply(Loss{100, A, B});
     world.apply(FireTimer{A});
     world.advance(20 * kMillisecond);
-    const Told sent = world.of_link(A, B, "message_sent").at(0);
+    const ObservedEvent sent = world.events_on_link(A, B, "message_sent").at(0);
     EXPECT_TRUE(sent.will_be_lost);
     EXPECT_EQ(sent.due, 5 * kMillisecond);
-    const Told lost = world.of_link(A, B, "message_lost").at(0);
+    const ObservedEvent lost = world.events_on_link(A, B, "message_lost").at(0);
     EXPECT_EQ(lost.message, sent.message);
     EXPECT_EQ(lost.at, 5 * kMillisecond);
 }
 
-TEST(Loss, everywhere_reaches_clients_too) {
+TEST(Loss, global_loss_affects_clients_too) {
     WatchedWorld world(config_for(3));
     world.apply(Loss{100, {}, {}});
     world.apply(Request{1, A, {raft::Op::Set, 5}});
     world.advance(100 * kMillisecond);
-    EXPECT_TRUE(world.named("message_delivered").empty());
+    EXPECT_TRUE(world.events_named("message_delivered").empty());
     world.apply(Loss{0, {}, {}});
-    world.news();
+    world.take_events();
     world.elect(A);
-    EXPECT_TRUE(world.named("message_lost").empty());
+    EXPECT_TRUE(world.events_named("message_lost").empty());
 }
 
-TEST(Loss, half_loses_about_half) {
+TEST(Loss, fifty_percent_loses_about_half) {
     Config config = config_for(5);
-    config.timing.election = {10 * kSecond, 20 * kSecond}; // so that A goes on leading
+    config.timing.election = {10 * kSecond, 20 * kSecond}; // so that A stays the leader
     WatchedWorld world(config);
     world.elect(A);
-    world.news();
+    world.take_events();
     world.apply(Loss{50, A, {}});
     world.advance(20 * kSecond);
-    const auto lost = static_cast<double>(world.of_link(A, B, "message_lost").size());
-    const auto all = static_cast<double>(world.of_link(A, B, "message_sent").size());
+    const auto lost = static_cast<double>(world.events_on_link(A, B, "message_lost").size());
+    const auto all = static_cast<double>(world.events_on_link(A, B, "message_sent").size());
     EXPECT_NEAR(lost / all, 0.5, 0.1);
 }
 
-TEST(Duplicate, every_message_comes_twice_with_numbers_of_its_own) {
+TEST(Duplicate, every_message_arrives_twice_with_different_ids) {
     WatchedWorld world(config_for(3));
     world.apply(Duplicate{100});
     world.apply(FireTimer{A});
-    const auto sent = world.of_link(A, B, "message_sent");
+    const auto sent = world.events_on_link(A, B, "message_sent");
     ASSERT_EQ(sent.size(), 2U);
     EXPECT_FALSE(sent[0].duplicate);
     EXPECT_TRUE(sent[1].duplicate);
     EXPECT_NE(sent[0].message, sent[1].message);
     world.advance(20 * kMillisecond);
-    EXPECT_EQ(world.of_link(A, B, "message_delivered").size(), 2U);
+    EXPECT_EQ(world.events_on_link(A, B, "message_delivered").size(), 2U);
 }
 
-TEST(Duplicate, doubled_messages_change_no_outcome) {
+TEST(Duplicate, duplicates_change_no_outcome) {
     WatchedWorld world(config_for(5));
     world.apply(Duplicate{100});
     world.elect(A);
@@ -140,34 +140,34 @@ TEST(Duplicate, doubled_messages_change_no_outcome) {
     }
 }
 
-TEST(Cut, one_direction_leaves_the_other) {
+TEST(Cut, cutting_one_direction_leaves_the_other_working) {
     WatchedWorld world(config_for(2));
     world.apply(Cut{A, B, false});
     world.apply(FireTimer{A});
     world.apply(FireTimer{B});
     world.advance(20 * kMillisecond);
-    EXPECT_TRUE(world.of_link(A, B, "message_delivered").empty());
-    EXPECT_FALSE(world.of_link(B, A, "message_delivered").empty());
+    EXPECT_TRUE(world.events_on_link(A, B, "message_delivered").empty());
+    EXPECT_FALSE(world.events_on_link(B, A, "message_delivered").empty());
 }
 
-TEST(Cut, messages_under_way_are_lost_at_once) {
+TEST(Cut, messages_in_flight_are_lost_at_once) {
     WatchedWorld world(config_for(3));
     world.apply(FireTimer{A});
     world.advance(5 * kMillisecond);
     world.apply(Cut{A, B, true});
-    const auto lost = world.of_link(A, B, "message_lost");
+    const auto lost = world.events_on_link(A, B, "message_lost");
     ASSERT_EQ(lost.size(), 1U);
     EXPECT_EQ(lost[0].at, 5 * kMillisecond);
-    EXPECT_EQ(world.world.network.in_flight_count(), 1U) << "that to C";
+    EXPECT_EQ(world.world.network.in_flight_count(), 1U) << "the message to C";
 }
 
-TEST(Cut, mending_one_direction_leaves_the_other_cut) {
+TEST(Cut, restoring_one_direction_leaves_the_other_cut) {
     WatchedWorld world(config_for(3));
     world.apply(Cut{A, B, true});
-    world.apply(Mend{A, B, false});
+    world.apply(RestoreLink{A, B, false});
     EXPECT_FALSE(world.world.network.link(A, B).cut);
     EXPECT_TRUE(world.world.network.link(B, A).cut);
-    world.apply(Mend{A, B, true});
+    world.apply(RestoreLink{A, B, true});
     EXPECT_FALSE(world.world.network.link(B, A).cut);
 }
 
@@ -175,13 +175,13 @@ TEST(Cut, clients_reach_every_node) {
     WatchedWorld world(config_for(3));
     world.elect(A);
     world.apply(Isolate{A});
-    world.news();
+    world.take_events();
     world.apply(Request{1, A, {raft::Op::Set, 5}});
     world.advance(20 * kMillisecond);
-    EXPECT_EQ(world.named("appends_request").size(), 1U);
+    EXPECT_EQ(world.events_named("appends_request").size(), 1U);
 }
 
-// Which links are cut, as "AB BA": from, to.
+// Lists the cut links as sender and receiver, e.g. "AB BA".
 std::string cuts(const World& world) {
     std::string text;
     for (NodeId from = 0; from < world.node_count(); ++from) {

@@ -11,12 +11,12 @@ TEST(Start, every_node_is_a_follower_with_a_timer_in_range) {
         EXPECT_TRUE(server.up);
         EXPECT_EQ(server.node.role, raft::Role::Follower);
         EXPECT_EQ(server.timer, raft::Timer::Election);
-        EXPECT_GE(server.timer_due, world.config.timing.election.least);
-        EXPECT_LE(server.timer_due, world.config.timing.election.most);
+        EXPECT_GE(server.timer_due, world.config.timing.election.min);
+        EXPECT_LE(server.timer_due, world.config.timing.election.max);
     }
 }
 
-TEST(Start, left_alone_elects_a_leader_which_stays) {
+TEST(Start, idle_cluster_elects_a_stable_leader) {
     for (int nodes = 1; nodes <= raft::kMaxNodes; ++nodes) {
         WatchedWorld world(config_for(nodes, 7));
         world.advance(3 * kSecond);
@@ -48,17 +48,17 @@ TEST(Kill, messages_to_it_are_lost_when_they_would_arrive) {
     world.apply(FireTimer{A});
     world.apply(Kill{B});
     world.advance(20 * kMillisecond);
-    const auto lost = world.of_link(A, B, "message_lost");
+    const auto lost = world.events_on_link(A, B, "message_lost");
     ASSERT_EQ(lost.size(), 1U);
     EXPECT_EQ(lost[0].at, lost[0].due);
 }
 
-TEST(Kill, messages_of_it_still_arrive) {
+TEST(Kill, messages_from_it_still_arrive) {
     WatchedWorld world(config_for(3));
     world.apply(FireTimer{A});
     world.apply(Kill{A});
     world.advance(20 * kMillisecond);
-    EXPECT_EQ(world.of_link(A, B, "message_delivered").size(), 1U);
+    EXPECT_EQ(world.events_on_link(A, B, "message_delivered").size(), 1U);
     EXPECT_EQ(world.node(B).voted_for, A);
 }
 
@@ -83,7 +83,7 @@ TEST(Restart, node_follows_and_catches_up) {
     world.advance(kSecond);
     EXPECT_EQ(world.node(C).log.last_index(), 0U);
     world.apply(Restart{C});
-    EXPECT_GE(world.world.servers[C].timer_due, world.world.now + world.world.config.timing.election.least);
+    EXPECT_GE(world.world.servers[C].timer_due, world.world.now + world.world.config.timing.election.min);
     world.advance(kSecond);
     EXPECT_EQ(world.node(C).machine, world.node(A).machine);
     EXPECT_EQ(current_leader(world.world), A);
@@ -106,14 +106,14 @@ TEST(Pause, resumed_leader_steps_down_before_its_heartbeat_is_late) {
     world.elect(A);
     world.apply(Pause{A});
     world.advance(kSecond);
-    world.news();
+    world.take_events();
     world.apply(Resume{A});
     EXPECT_EQ(world.node(A).role, raft::Role::Follower);
-    EXPECT_EQ(world.named("steps_down").size(), 1U);
+    EXPECT_EQ(world.events_named("steps_down").size(), 1U);
     EXPECT_TRUE(world.world.servers[A].backlog.empty());
 }
 
-TEST(Pause, resumed_acts_in_the_order_in_which_things_were_due) {
+TEST(Pause, resumed_node_handles_events_in_the_order_in_which_they_were_due) {
     Config config = config_for(3);
     config.timing.election = {200 * kMillisecond, 200 * kMillisecond};
     config.timing.latency = {10 * kMillisecond, 10 * kMillisecond};
@@ -122,13 +122,13 @@ TEST(Pause, resumed_acts_in_the_order_in_which_things_were_due) {
     world.advance(150 * kMillisecond);
     world.apply(FireTimer{A}); // its request arrives at 160, B's own timer is due at 200
     world.advance(100 * kMillisecond);
-    world.news();
+    world.take_events();
     world.apply(Resume{B});
     EXPECT_EQ(world.node(B).voted_for, A) << "the request came first, and postponed the timeout";
-    EXPECT_TRUE(world.named("starts_election").empty());
+    EXPECT_TRUE(world.events_named("starts_election").empty());
 }
 
-TEST(Pause, resumed_after_its_timeout_stands_before_it_reads_later_messages) {
+TEST(Pause, resumed_node_starts_an_overdue_election_before_reading_later_messages) {
     Config config = config_for(3);
     config.timing.election = {200 * kMillisecond, 200 * kMillisecond};
     config.timing.latency = {10 * kMillisecond, 10 * kMillisecond};
@@ -138,58 +138,58 @@ TEST(Pause, resumed_after_its_timeout_stands_before_it_reads_later_messages) {
     world.advance(205 * kMillisecond);
     ASSERT_EQ(world.node(A).role, raft::Role::Candidate);
     world.advance(15 * kMillisecond);
-    world.news();
+    world.take_events();
     world.apply(Resume{B});
     EXPECT_EQ(world.node(B).role, raft::Role::Candidate);
     EXPECT_EQ(world.node(B).voted_for, B);
-    EXPECT_EQ(world.named("refuses_vote").size(), 1U);
+    EXPECT_EQ(world.events_named("refuses_vote").size(), 1U);
 }
 
-TEST(FireTimer, follower_stands_now) {
+TEST(FireTimer, follower_starts_an_election_now) {
     WatchedWorld world(config_for(5));
     world.apply(FireTimer{D});
     EXPECT_EQ(world.node(D).role, raft::Role::Candidate);
-    EXPECT_EQ(world.named("timer_fires").size(), 1U);
+    EXPECT_EQ(world.events_named("timer_fires").size(), 1U);
     EXPECT_GT(world.world.servers[D].timer_due, world.world.now);
 }
 
 TEST(FireTimer, leader_sends_its_heartbeat_now) {
     WatchedWorld world(config_for(5));
     world.elect(A);
-    world.news();
+    world.take_events();
     world.apply(FireTimer{A});
-    EXPECT_EQ(world.named("message_sent").size(), 4U);
+    EXPECT_EQ(world.events_named("message_sent").size(), 4U);
     EXPECT_EQ(world.world.servers[A].timer_due, world.world.now + world.world.config.timing.heartbeat);
 }
 
-TEST(Heartbeat, idle_leader_speaks_as_often_as_the_timing_says) {
+TEST(Heartbeat, idle_leader_sends_at_the_configured_interval) {
     WatchedWorld world(config_for(5));
     world.elect(A);
-    world.news();
+    world.take_events();
     world.advance(10 * kSecond);
-    EXPECT_NEAR(static_cast<double>(world.named("sends_heartbeat").size()), 200, 1);
-    EXPECT_EQ(world.of_link(A, B, "message_sent").size(), world.named("sends_heartbeat").size());
+    EXPECT_NEAR(static_cast<double>(world.events_named("sends_heartbeat").size()), 200, 1);
+    EXPECT_EQ(world.events_on_link(A, B, "message_sent").size(), world.events_named("sends_heartbeat").size());
 }
 
-TEST(SetTiming, timers_armed_from_now_on_follow_it) {
+TEST(SetTiming, applies_to_timers_armed_afterwards) {
     WatchedWorld world(config_for(5));
     world.elect(A);
     Timing timing;
     timing.heartbeat = 20 * kMillisecond;
     world.apply(SetTiming{timing});
     world.advance(kSecond);
-    world.news();
+    world.take_events();
     world.advance(kSecond);
-    EXPECT_NEAR(static_cast<double>(world.named("sends_heartbeat").size()), 50, 1);
+    EXPECT_NEAR(static_cast<double>(world.events_named("sends_heartbeat").size()), 50, 1);
 }
 
-TEST(RoleSince, tells_when_the_role_changed) {
+TEST(RoleSince, records_when_the_role_changed) {
     WatchedWorld world(config_for(3));
     world.advance(10 * kMillisecond);
     world.apply(FireTimer{A});
     EXPECT_EQ(world.world.servers[A].role_since, 10 * kMillisecond);
     world.advance(60 * kMillisecond);
-    const Told elected = world.named("becomes_leader").at(0);
+    const ObservedEvent elected = world.events_named("becomes_leader").at(0);
     EXPECT_EQ(world.world.servers[A].role_since, elected.at);
     world.apply(Kill{A});
     EXPECT_EQ(world.world.servers[A].up_since, 70 * kMillisecond);

@@ -1,4 +1,4 @@
-// Random configurations and inputs, for what must be true of every run.
+// Random configurations and inputs, for testing properties of every run.
 #pragma once
 
 #include <algorithm>
@@ -34,11 +34,11 @@ inline Partition random_partition(Random& random) {
     return partition;
 }
 
-// Every kind there is but those below; what names a message may name one that is long gone.
+// Returns an input of any kind except those generated below. A message id may refer to a message that is long gone.
 inline Input random_input(Random& random, int nodes) {
-    const auto one = static_cast<NodeId>(random.between(0, nodes - 1));
-    const auto other = static_cast<NodeId>((one + 1) % nodes);
-    const NodeId node = random.chance(20) ? kTheLeader : one;
+    const auto chosen = static_cast<NodeId>(random.between(0, nodes - 1));
+    const auto other = static_cast<NodeId>((chosen + 1) % nodes);
+    const NodeId node = random.chance(20) ? kTheLeader : chosen;
     const auto client = static_cast<raft::ClientId>(random.between(1, 3));
     switch (random.between(0, 19)) {
         case 0: return Kill{node};
@@ -46,42 +46,42 @@ inline Input random_input(Random& random, int nodes) {
         case 2: return Pause{node};
         case 3: return Resume{node};
         case 4: return FireTimer{node};
-        case 5: return nodes > 1 ? Input{Cut{one, other, random.chance(50)}} : Input{Heal{}};
+        case 5: return nodes > 1 ? Input{Cut{chosen, other, random.chance(50)}} : Input{Heal{}};
         case 6: return Isolate{node};
         case 7: return Heal{};
         case 8: return Loss{static_cast<int>(random.between(0, 50)), {}, {}};
         case 9: return Duplicate{static_cast<int>(random.between(0, 50))};
         case 10: return Latency{{random.between(0, 5'000), random.between(5'000, 60'000)}, {}, {}};
-        case 11: return nodes > 1 ? Input{Mend{one, other, random.chance(50)}} : Input{Heal{}};
+        case 11: return nodes > 1 ? Input{RestoreLink{chosen, other, random.chance(50)}} : Input{Heal{}};
         case 12: return random_partition(random);
         case 13: return SetTiming{random_timing(random)};
         case 14: return Deliver{static_cast<MessageId>(random.between(1, 400))};
         case 15: return Drop{static_cast<MessageId>(random.between(1, 400))};
         case 16: return Retry{client};
         case 17: return Request{client, std::nullopt, {raft::Op::Set, random.between(0, 9)}};
-        default: return Request{client, one, {raft::Op::Add, random.between(0, 9)}};
+        default: return Request{client, chosen, {raft::Op::Add, random.between(0, 9)}};
     }
 }
 
-// A client begins to ask again and again, or no longer does.
+// Starts or stops a client's load.
 inline Input random_load(Random& random) {
     const auto client = static_cast<raft::ClientId>(random.between(1, 4));
     const auto per_second = static_cast<std::uint16_t>(random.chance(30) ? 0 : random.between(1, 200));
     return Load{client, per_second, {}, {raft::Op::Add, random.between(0, 9)}};
 }
 
-// One message is held back, or sent once more.
+// Delays or duplicates one message.
 inline Input random_message_fault(Random& random) {
     const auto message = static_cast<MessageId>(random.between(1, 400));
     if (random.chance(50)) return Copy{message};
     return Delay{message, random.between(1, 200'000)};
 }
 
-inline Input random_act_of_hand(Random& random, const Config& config) {
+inline Input random_manual_input(Random& random, const Config& config) {
     const auto node = static_cast<NodeId>(random.between(0, config.options.nodes - 1));
     switch (random.between(0, 3)) {
-        case 0: return SetPace{random.chance(50) ? Pace::ByHand : Pace::Timed};
-        case 1: return SetPace{Pace::Timed};
+        case 0: return SetTimeMode{random.chance(50) ? TimeMode::Manual : TimeMode::Timed};
+        case 1: return SetTimeMode{TimeMode::Timed};
         case 2: return EndWrite{node};
         default: return Deliver{static_cast<MessageId>(random.between(1, 400))};
     }
@@ -97,22 +97,22 @@ inline RandomScenario random_scenario(std::uint64_t seed) {
         scenario.inputs.push_back(
             {random.between(0, kScenarioLength), random_input(random, scenario.config.options.nodes)});
     }
-    // Drawn apart, and not in every run: the others stay what they were.
+    // These use a separate generator and only some seeds, so that the other scenarios stay unchanged.
     if (seed % 4 == 3) {
-        Random more(~seed);
+        Random extra(~seed);
         for (int i = 0; i < 30; ++i)
-            scenario.inputs.push_back({more.between(0, kScenarioLength), random_message_fault(more)});
+            scenario.inputs.push_back({extra.between(0, kScenarioLength), random_message_fault(extra)});
     }
     if (seed % 8 == 6) {
-        Random more(~seed);
+        Random extra(~seed);
         for (int i = 0; i < 6; ++i)
-            scenario.inputs.push_back({more.between(0, kScenarioLength), random_load(more)});
+            scenario.inputs.push_back({extra.between(0, kScenarioLength), random_load(extra)});
     }
     std::ranges::stable_sort(scenario.inputs, {}, &TimedInput::at);
     return scenario;
 }
 
-// The scenario with snapshots: each node's own, and by hand.
+// Adds automatic and manual snapshots to a scenario.
 inline RandomScenario with_snapshots(RandomScenario scenario, std::uint64_t seed) {
     Random random(~seed);
     scenario.config.options.snapshot_every = static_cast<std::uint32_t>(random.between(0, 4));
@@ -125,20 +125,20 @@ inline RandomScenario with_snapshots(RandomScenario scenario, std::uint64_t seed
     return scenario;
 }
 
-// The same, but time stands still for a while now and then, and some of what waits happens by hand.
-inline RandomScenario random_scenario_by_hand(std::uint64_t seed) {
+// Like random_scenario(), but with periods of manual mode in which inputs trigger some of the pending events.
+inline RandomScenario random_manual_scenario(std::uint64_t seed) {
     RandomScenario scenario = random_scenario(seed);
-    Random more(~seed);
+    Random extra(~seed);
     for (int i = 0; i < 30; ++i)
-        scenario.inputs.push_back({more.between(0, kScenarioLength), random_act_of_hand(more, scenario.config)});
+        scenario.inputs.push_back({extra.between(0, kScenarioLength), random_manual_input(extra, scenario.config)});
     std::ranges::stable_sort(scenario.inputs, {}, &TimedInput::at);
     return scenario;
 }
 
-// The world after playing straight from the beginning to `until`, told to `observer`.
+// Returns the world after playing from the beginning to `until`, emitting events to `observer`.
 inline World play(const RandomScenario& scenario, Time until, Listener observer = {}) {
     Cursor cursor(scenario.config);
-    cursor.play(Line(scenario.inputs), until, observer);
+    cursor.play(InputSequence(scenario.inputs), until, observer);
     return cursor.world();
 }
 

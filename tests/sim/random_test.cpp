@@ -52,7 +52,7 @@ TEST(Random, between_widest_range_stays_inside) {
     }
 }
 
-TEST(Random, chance_certain_answers_draw_nothing) {
+TEST(Random, certain_chance_consumes_no_random_number) {
     Random random(1);
     const Random before = random;
     EXPECT_FALSE(random.chance(0));
@@ -60,7 +60,7 @@ TEST(Random, chance_certain_answers_draw_nothing) {
     EXPECT_EQ(random, before);
 }
 
-TEST(Random, chance_comes_about_as_often_as_it_says) {
+TEST(Random, chance_has_the_given_probability) {
     Random random(1);
     int hits = 0;
     for (int i = 0; i < 10'000; ++i)
@@ -68,12 +68,12 @@ TEST(Random, chance_comes_about_as_often_as_it_says) {
     EXPECT_NEAR(hits, 3000, 200);
 }
 
-TEST(Random, copies_go_on_alike) {
-    Random one(5);
-    one.next();
-    Random two = one;
-    EXPECT_EQ(one.next(), two.next());
-    EXPECT_EQ(one, two);
+TEST(Random, copies_continue_identically) {
+    Random original(5);
+    original.next();
+    Random copy = original;
+    EXPECT_EQ(original.next(), copy.next());
+    EXPECT_EQ(original, copy);
 }
 
 } // namespace

@@ -1,4 +1,4 @@
-// What a node came to last, for the picture.
+// The recent events that a node keeps for display.
 
 #include <gtest/gtest.h>
 
@@ -12,7 +12,7 @@ const Recent& recent(const WatchedWorld& world, NodeId node) {
     return world.world.servers[node].recent;
 }
 
-TEST(Recent, a_commit_is_remembered_with_the_value_that_it_found) {
+TEST(Recent, commit_is_recorded_with_the_previous_value) {
     WatchedWorld world(config_for(3));
     world.elect(A);
     EXPECT_EQ(recent(world, A).commit, RecentCommit{});
@@ -20,7 +20,7 @@ TEST(Recent, a_commit_is_remembered_with_the_value_that_it_found) {
     world.advance(kSecond);
     world.apply(Request{1, A, {raft::Op::Add, 2}});
     world.advance(kSecond);
-    const std::vector<Told> commits = world.named("commits");
+    const std::vector<ObservedEvent> commits = world.events_named("commits");
     ASSERT_EQ(commits.size(), 2U);
     EXPECT_EQ(recent(world, A).commit, (RecentCommit{commits[1].at, 2, 2, 5}));
     EXPECT_EQ(recent(world, B).commit.first, 2U);
@@ -32,7 +32,7 @@ TEST(Recent, a_commit_is_remembered_with_the_value_that_it_found) {
     EXPECT_EQ(recent(world, A), Recent{});
 }
 
-TEST(Recent, a_leader_is_remembered_with_the_votes_that_made_it) {
+TEST(Recent, election_is_recorded_with_the_winning_votes) {
     WatchedWorld world(config_for(5));
     world.apply(Cut{D, A, false});
     world.elect(A);
@@ -45,15 +45,16 @@ TEST(Recent, a_leader_is_remembered_with_the_votes_that_made_it) {
     EXPECT_NE(election.decided_by, A);
 }
 
-TEST(Recent, alone_a_node_decides_itself) {
+TEST(Recent, single_node_casts_its_own_deciding_vote) {
     WatchedWorld world(config_for(1));
     world.elect(A);
     EXPECT_EQ(recent(world, A).election.decided_by, A);
     EXPECT_EQ(recent(world, A).election.granted.size(), 1);
 }
 
-// Whatever happens: a majority with the deciding vote in it, and entries that are there and applied.
-TEST(Recent, in_random_runs_fits_the_node) {
+// In every run, the recorded votes are a majority that includes the deciding vote, and the recorded entries are
+// committed.
+TEST(Recent, is_consistent_with_the_node_in_random_runs) {
     int leaders = 0;
     int commits = 0;
     for (std::uint64_t seed = 0; seed < 30; ++seed) {
@@ -81,7 +82,7 @@ TEST(Recent, in_random_runs_fits_the_node) {
     EXPECT_GT(commits, 20);
 }
 
-TEST(Recent, is_no_part_of_the_digest) {
+TEST(Recent, is_not_part_of_the_digest) {
     World world = make_world(config_for(3));
     const std::uint64_t before = digest(world);
     world.servers[A].recent.commit.at = 7;

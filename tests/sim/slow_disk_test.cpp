@@ -1,5 +1,5 @@
-// A disk that takes its time: what is not on it yet is not promised, and a crash loses both.
-#include "raft/sim/play.h"
+// A slow disk: a node promises nothing that is not on disk yet, and a crash loses both the write and the held messages.
+#include "raft/sim/simulator.h"
 #include "tests/sim/random_scenario.h"
 #include "tests/sim/watched_world.h"
 
@@ -8,7 +8,7 @@ namespace {
 
 constexpr Time kMs = kMillisecond;
 
-// A link takes a millisecond, a write `disk`.
+// Messages take a millisecond, and writes take `disk`.
 Config slow_config(int nodes, Time disk = 20 * kMs) {
     Config config = config_for(nodes);
     config.timing.latency = {kMs, kMs};
@@ -16,20 +16,20 @@ Config slow_config(int nodes, Time disk = 20 * kMs) {
     return config;
 }
 
-const Told* first_named(const WatchedWorld& watched, std::string_view name, NodeId node) {
-    for (const Told& told : watched.told) {
-        if (told.name == name && told.node == node) return &told;
+const ObservedEvent* first_named(const WatchedWorld& watched, std::string_view name, NodeId node) {
+    for (const ObservedEvent& event : watched.events) {
+        if (event.name == name && event.node == node) return &event;
     }
     return nullptr;
 }
 
-// A leads, and no disk has anything to write.
+// Makes A the leader, with no writes pending.
 void elect_a(WatchedWorld& watched) {
     watched.apply(FireTimer{A});
     watched.advance(80 * kMs);
     ASSERT_EQ(current_leader(watched.world), A);
     ASSERT_TRUE(watched.world.writes.empty());
-    watched.told.clear();
+    watched.events.clear();
 }
 
 TEST(SlowDisk, candidate_asks_for_votes_when_its_own_is_stored) {
@@ -39,30 +39,30 @@ TEST(SlowDisk, candidate_asks_for_votes_when_its_own_is_stored) {
     EXPECT_EQ(watched.world.servers[A].disk.current_term, 0U);
     EXPECT_EQ(watched.node(A).votes_granted.size(), 0);
     watched.advance(20 * kMs - 1);
-    EXPECT_TRUE(watched.named("message_sent").empty());
+    EXPECT_TRUE(watched.events_named("message_sent").empty());
     watched.advance(1);
     EXPECT_EQ(watched.world.servers[A].disk.voted_for, A);
     EXPECT_TRUE(watched.node(A).votes_granted.contains(A));
-    EXPECT_EQ(watched.of_link(A, B, "message_sent").size(), 1U);
-    EXPECT_EQ(watched.of_link(A, C, "message_sent").size(), 1U);
+    EXPECT_EQ(watched.events_on_link(A, B, "message_sent").size(), 1U);
+    EXPECT_EQ(watched.events_on_link(A, C, "message_sent").size(), 1U);
 }
 
 TEST(SlowDisk, voters_reply_waits_and_its_cause_is_the_step_that_sent_it) {
     WatchedWorld watched(slow_config(3));
     watched.apply(FireTimer{A});
     watched.advance(21 * kMs);
-    const Told* asked = first_named(watched, "message_delivered", B);
-    ASSERT_NE(asked, nullptr);
+    const ObservedEvent* request = first_named(watched, "message_delivered", B);
+    ASSERT_NE(request, nullptr);
     EXPECT_EQ(watched.node(B).voted_for, A);
-    EXPECT_TRUE(watched.of_link(B, A, "message_sent").empty());
+    EXPECT_TRUE(watched.events_on_link(B, A, "message_sent").empty());
     watched.advance(20 * kMs);
-    const auto replies = watched.of_link(B, A, "message_sent");
+    const auto replies = watched.events_on_link(B, A, "message_sent");
     ASSERT_EQ(replies.size(), 1U);
     EXPECT_EQ(replies[0].at, 41 * kMs);
-    EXPECT_EQ(replies[0].cause, asked->number);
-    const Told* written = first_named(watched, "disk_written", B);
+    EXPECT_EQ(replies[0].cause, request->number);
+    const ObservedEvent* written = first_named(watched, "disk_written", B);
     ASSERT_NE(written, nullptr);
-    EXPECT_EQ(written->cause, asked->number);
+    EXPECT_EQ(written->cause, request->number);
 }
 
 TEST(SlowDisk, crash_before_the_write_ends_loses_vote_and_reply) {
@@ -74,49 +74,49 @@ TEST(SlowDisk, crash_before_the_write_ends_loses_vote_and_reply) {
     watched.apply(Restart{B});
     EXPECT_EQ(watched.node(B).current_term, 0U);
     EXPECT_EQ(watched.node(B).voted_for, raft::kNobody);
-    watched.advance(20 * kMs); // past the moment at which it would have left
-    EXPECT_TRUE(watched.of_link(B, A, "message_sent").empty());
+    watched.advance(20 * kMs); // past the time at which the reply would have been sent
+    EXPECT_TRUE(watched.events_on_link(B, A, "message_sent").empty());
 }
 
-// What is told of a kill.
-Undone undone_by_killing(WatchedWorld& watched, NodeId node) {
-    Undone undone;
-    const auto listen = [&](const World&, const TraceEvent& event) {
-        if (const auto* taken = std::get_if<InputTaken>(&event.what)) undone = taken->undone;
+// Kills the node and returns the unsaved state that the event reports.
+UnsavedState unsaved_state_at_kill(WatchedWorld& watched, NodeId node) {
+    UnsavedState unsaved;
+    const auto listener = [&](const World&, const TraceEvent& event) {
+        if (const auto* applied = std::get_if<InputApplied>(&event.payload)) unsaved = applied->unsaved;
     };
-    apply(watched.world, Kill{node}, listen);
-    return undone;
+    apply(watched.world, Kill{node}, listener);
+    return unsaved;
 }
 
-TEST(SlowDisk, kill_tells_what_was_not_written) {
+TEST(SlowDisk, kill_reports_the_unwritten_term_and_vote) {
     WatchedWorld watched(slow_config(3));
     watched.apply(FireTimer{A});
     watched.advance(25 * kMs);
-    EXPECT_EQ(undone_by_killing(watched, B), (Undone{.term = 1, .voted_for = A, .messages = 1}));
-    EXPECT_EQ(undone_by_killing(watched, A), Undone{}) << "A's own vote is on its disk";
+    EXPECT_EQ(unsaved_state_at_kill(watched, B), (UnsavedState{.term = 1, .voted_for = A, .messages = 1}));
+    EXPECT_EQ(unsaved_state_at_kill(watched, A), UnsavedState{}) << "A's own vote is on its disk";
 }
 
-TEST(SlowDisk, kill_tells_which_entries_are_gone) {
+TEST(SlowDisk, kill_reports_the_unwritten_entries) {
     WatchedWorld watched(slow_config(3));
     elect_a(watched);
     watched.apply(Request{1, A, {raft::Op::Set, 5}});
     watched.apply(Request{2, A, {raft::Op::Set, 6}});
     watched.advance(2 * kMs);
     ASSERT_EQ(watched.node(A).log.last_index(), 2U);
-    EXPECT_EQ(undone_by_killing(watched, A), (Undone{.first = 1, .last = 2}));
+    EXPECT_EQ(unsaved_state_at_kill(watched, A), (UnsavedState{.first = 1, .last = 2}));
 }
 
-TEST(SlowDisk, deeds_say_that_they_wait_for_it) {
+TEST(SlowDisk, node_events_say_whether_they_wait_for_the_disk) {
     const auto waiting = [](Time disk) {
         WatchedWorld watched(slow_config(3, disk));
-        std::vector<std::string> deeds;
-        const auto listen = [&](const World&, const TraceEvent& event) {
-            const auto* acted = std::get_if<NodeActed>(&event.what);
-            if (acted != nullptr && acted->waits_for_disk) deeds.emplace_back(name_of(event));
+        std::vector<std::string> names;
+        const auto listener = [&](const World&, const TraceEvent& event) {
+            const auto* acted = std::get_if<NodeActed>(&event.payload);
+            if (acted != nullptr && acted->waits_for_disk) names.emplace_back(name_of(event));
         };
-        apply(watched.world, FireTimer{A}, listen);
-        advance(watched.world, 25 * kMs, listen);
-        return deeds;
+        apply(watched.world, FireTimer{A}, listener);
+        advance(watched.world, 25 * kMs, listener);
+        return names;
     };
     EXPECT_EQ(waiting(20 * kMs), (std::vector<std::string>{"starts_election", "adopts_term", "grants_vote",
                                                            "adopts_term", "grants_vote"}));
@@ -140,8 +140,8 @@ TEST(SlowDisk, lone_node_leads_when_its_vote_is_stored) {
     EXPECT_FALSE(current_leader(watched.world));
     watched.advance(1);
     EXPECT_EQ(current_leader(watched.world), A);
-    const auto elected = watched.named("becomes_leader");
-    const auto written = watched.named("disk_written");
+    const auto elected = watched.events_named("becomes_leader");
+    const auto written = watched.events_named("disk_written");
     ASSERT_EQ(elected.size(), 1U);
     ASSERT_EQ(written.size(), 1U);
     EXPECT_EQ(elected[0].cause, written[0].number);
@@ -164,33 +164,33 @@ TEST(SlowDisk, leader_counts_its_entry_when_it_is_stored) {
     EXPECT_EQ(watched.client(1).state, Client::State::Done);
 }
 
-Config writes_and_sends(int nodes) {
+Config send_while_writing_config(int nodes) {
     Config config = slow_config(nodes);
     config.options.replicate = raft::Replicate::AtOnce;
-    config.options.additions.insert(raft::Rule::SendWhileWriting);
+    config.options.extensions.insert(raft::Rule::SendWhileWriting);
     return config;
 }
 
 // Ongaro's thesis, 10.2.1.
-TEST(SendWhileWriting, entries_leave_before_they_are_on_the_leaders_disk) {
-    WatchedWorld watched(writes_and_sends(3));
+TEST(SendWhileWriting, entries_are_sent_before_they_are_on_the_leaders_disk) {
+    WatchedWorld watched(send_while_writing_config(3));
     elect_a(watched);
     watched.apply(Request{1, A, {raft::Op::Set, 5}});
     watched.advance(2 * kMs);
     EXPECT_EQ(watched.node(B).log.last_index(), 1U);
     EXPECT_EQ(watched.world.servers[A].disk.log.last_index(), 0U);
-    EXPECT_FALSE(watched.named("sends_while_writing").empty());
+    EXPECT_FALSE(watched.events_named("sends_while_writing").empty());
     watched.advance(10 * kMs);
-    EXPECT_TRUE(watched.of_link(B, A, "message_sent").empty()) << "a follower still waits for its disk";
+    EXPECT_TRUE(watched.events_on_link(B, A, "message_sent").empty()) << "a follower still waits for its disk";
 }
 
 TEST(SendWhileWriting, the_leader_counts_only_what_is_on_its_disk) {
-    Config config = writes_and_sends(3);
-    config.pace = Pace::ByHand;
+    Config config = send_while_writing_config(3);
+    config.time_mode = TimeMode::Manual;
     WatchedWorld watched(config);
-    const auto deliver = [&](const auto& which) {
+    const auto deliver = [&](const auto& matches) {
         for (const InFlight* in_flight : watched.world.network.in_flight()) {
-            if (which(in_flight->message)) return watched.apply(Deliver{in_flight->id});
+            if (matches(in_flight->message)) return watched.apply(Deliver{in_flight->id});
         }
         FAIL() << "there is no such message";
     };
@@ -235,20 +235,20 @@ TEST(SlowDisk, keeps_the_order_of_all_messages) {
     watched.apply(FireTimer{C});
     watched.advance(21 * kMs); // C has written and B has its request
     ASSERT_EQ(watched.node(B).voted_for, C);
-    watched.told.clear();
+    watched.events.clear();
     watched.apply(FireTimer{A});
     watched.advance(5 * kMs);
-    EXPECT_TRUE(watched.of_link(B, A, "message_sent").empty());
+    EXPECT_TRUE(watched.events_on_link(B, A, "message_sent").empty());
     watched.advance(30 * kMs);
-    const auto to_c = watched.of_link(B, C, "message_sent");
-    const auto to_a = watched.of_link(B, A, "message_sent");
+    const auto to_c = watched.events_on_link(B, C, "message_sent");
+    const auto to_a = watched.events_on_link(B, A, "message_sent");
     ASSERT_FALSE(to_c.empty());
     ASSERT_FALSE(to_a.empty());
     EXPECT_LT(to_c[0].number, to_a[0].number);
     EXPECT_EQ(to_c[0].at, to_a[0].at);
 }
 
-TEST(SlowDisk, writes_of_one_node_queue_and_what_waits_is_written_in_one_go) {
+TEST(SlowDisk, writes_queued_during_a_write_are_batched) {
     WatchedWorld watched(slow_config(1));
     elect_a(watched);
     for (raft::ClientId client = 1; client <= 3; ++client) {
@@ -258,14 +258,14 @@ TEST(SlowDisk, writes_of_one_node_queue_and_what_waits_is_written_in_one_go) {
     ASSERT_EQ(watched.world.writes.size(), 2U);
     EXPECT_EQ(watched.world.writes[1].due, kNever);
     watched.advance(60 * kMs);
-    const auto written = watched.named("disk_written");
+    const auto written = watched.events_named("disk_written");
     ASSERT_EQ(written.size(), 2U);
     EXPECT_EQ(written[1].at - written[0].at, 20 * kMs);
     EXPECT_EQ(watched.world.servers[A].disk.log.last_index(), 3U);
     EXPECT_EQ(watched.node(A).commit_index, 3U);
 }
 
-TEST(SlowDisk, disk_goes_on_while_the_process_is_paused) {
+TEST(SlowDisk, disk_keeps_writing_while_the_process_is_paused) {
     WatchedWorld watched(slow_config(3));
     watched.apply(FireTimer{A});
     watched.advance(25 * kMs);
@@ -273,9 +273,10 @@ TEST(SlowDisk, disk_goes_on_while_the_process_is_paused) {
     watched.apply(Pause{B});
     watched.advance(30 * kMs);
     EXPECT_EQ(watched.world.servers[B].disk.voted_for, A);
-    EXPECT_TRUE(watched.of_link(B, A, "message_sent").empty()) << "the process has not noticed";
+    EXPECT_TRUE(watched.events_on_link(B, A, "message_sent").empty()) << "the process has not noticed";
     watched.apply(Resume{B});
-    EXPECT_EQ(watched.of_link(B, A, "message_sent").size(), 2U) << "the vote, and the answer to a heartbeat behind it";
+    EXPECT_EQ(watched.events_on_link(B, A, "message_sent").size(), 2U)
+        << "the vote, and the answer to a heartbeat behind it";
     EXPECT_FALSE(has_writes(watched.world, B));
 }
 
@@ -289,33 +290,33 @@ TEST(SlowDisk, crash_of_a_paused_process_keeps_what_the_disk_wrote) {
     watched.apply(Restart{B});
     EXPECT_EQ(watched.node(B).voted_for, A);
     watched.advance(5 * kMs);
-    EXPECT_TRUE(watched.of_link(B, A, "message_sent").empty()) << "what waited to leave is gone";
+    EXPECT_TRUE(watched.events_on_link(B, A, "message_sent").empty()) << "the held messages are lost";
 }
 
 TEST(SlowDisk, in_manual_mode_ends_a_write_only_by_an_input) {
     Config config = slow_config(3);
-    config.pace = Pace::ByHand;
+    config.time_mode = TimeMode::Manual;
     WatchedWorld watched(config);
     watched.apply(FireTimer{A});
     watched.advance(kSecond);
     EXPECT_EQ(watched.world.servers[A].disk.voted_for, raft::kNobody);
-    EXPECT_TRUE(watched.named("message_sent").empty());
-    EXPECT_FALSE(changes(watched.world, EndWrite{B})) << "it has nothing to write";
+    EXPECT_TRUE(watched.events_named("message_sent").empty());
+    EXPECT_FALSE(has_effect(watched.world, EndWrite{B})) << "it has nothing to write";
     watched.apply(EndWrite{A});
     EXPECT_EQ(watched.world.servers[A].disk.voted_for, A);
-    EXPECT_EQ(watched.named("message_sent").size(), 2U);
+    EXPECT_EQ(watched.events_named("message_sent").size(), 2U);
     EXPECT_TRUE(watched.world.writes.empty());
-    EXPECT_EQ(watched.named("disk_written").at(0).cause, watched.named("written").at(0).number);
+    EXPECT_EQ(watched.events_named("disk_written").at(0).cause, watched.events_named("written").at(0).number);
 }
 
-TEST(SlowDisk, switched_off_while_it_writes_it_stays_slow_until_it_is_done) {
+TEST(SlowDisk, disk_set_to_zero_time_stays_slow_until_its_writes_finish) {
     WatchedWorld watched(slow_config(3));
     watched.apply(FireTimer{A});
     watched.advance(5 * kMs);
     Timing timing = watched.world.config.timing;
     timing.disk = 0;
     watched.apply(SetTiming{timing});
-    watched.apply(FireTimer{A}); // term 2, behind the write of term 1
+    watched.apply(FireTimer{A}); // term 2, queued after the write of term 1
     EXPECT_EQ(watched.node(A).votes_granted.size(), 0) << "its own vote is not on disk";
     watched.advance(15 * kMs);
     EXPECT_EQ(watched.world.servers[A].disk.current_term, 2U);
@@ -325,7 +326,7 @@ TEST(SlowDisk, switched_off_while_it_writes_it_stays_slow_until_it_is_done) {
     EXPECT_EQ(current_leader(watched.world), A);
 }
 
-TEST(SlowDisk, switched_off_does_not_change_a_run) {
+TEST(SlowDisk, zero_disk_time_does_not_change_a_run) {
     for (std::uint64_t seed = 0; seed < 20; ++seed) {
         RandomScenario scenario = random_scenario(seed);
         std::erase_if(scenario.inputs,
@@ -338,7 +339,7 @@ TEST(SlowDisk, switched_off_does_not_change_a_run) {
     }
 }
 
-TEST(SlowDisk, copy_in_the_midst_of_writes_goes_on_alike_and_differs_in_its_digest) {
+TEST(SlowDisk, pending_writes_are_copied_and_affect_the_digest) {
     WatchedWorld watched(slow_config(3));
     watched.apply(FireTimer{A});
     watched.advance(25 * kMs);
@@ -357,20 +358,20 @@ TEST(SlowDisk, copy_in_the_midst_of_writes_goes_on_alike_and_differs_in_its_dige
     EXPECT_EQ(copy, watched.world);
 }
 
-TEST(SlowDisk, random_runs_advance_and_listen_alike) {
+TEST(SlowDisk, random_runs_do_not_depend_on_listeners_or_step_size) {
     for (std::uint64_t seed = 0; seed < 20; ++seed) {
         RandomScenario scenario = random_scenario(seed);
         scenario.config.timing.disk = 7 * kMs;
-        const World unseen = play(scenario, kScenarioLength);
-        std::uint64_t told = 0;
-        World seen = play(scenario, kScenarioLength, [&](const World&, const TraceEvent&) { ++told; });
-        ASSERT_EQ(seen, unseen) << seed;
-        ASSERT_EQ(told, seen.events) << seed;
+        const World unobserved = play(scenario, kScenarioLength);
+        std::uint64_t event_count = 0;
+        World observed = play(scenario, kScenarioLength, [&](const World&, const TraceEvent&) { ++event_count; });
+        ASSERT_EQ(observed, unobserved) << seed;
+        ASSERT_EQ(event_count, observed.events) << seed;
         Cursor stepped(scenario.config);
         for (Time at = 0; at < kScenarioLength; at += 777)
-            stepped.play(Line(scenario.inputs), at);
-        stepped.play(Line(scenario.inputs), kScenarioLength);
-        ASSERT_EQ(stepped.world(), unseen) << seed;
+            stepped.play(InputSequence(scenario.inputs), at);
+        stepped.play(InputSequence(scenario.inputs), kScenarioLength);
+        ASSERT_EQ(stepped.world(), unobserved) << seed;
     }
 }
 

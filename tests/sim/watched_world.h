@@ -1,4 +1,4 @@
-// A world and the list of what happened in it.
+// A world together with the list of its events.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -17,8 +17,8 @@ inline constexpr NodeId C = 2;
 inline constexpr NodeId D = 3;
 inline constexpr NodeId E = 4;
 
-// An event as far as tests ask; messages do not outlive the telling.
-struct Told {
+// A copy of the event fields that tests need, since an event's references are valid only during the listener call.
+struct ObservedEvent {
     Time at = 0;
     std::uint64_t number = 0;
     std::uint64_t cause = 0;
@@ -32,28 +32,28 @@ struct Told {
     bool will_be_lost = false;
     raft::ClientId client = 0;
 
-    friend bool operator==(const Told&, const Told&) = default;
+    friend bool operator==(const ObservedEvent&, const ObservedEvent&) = default;
 };
 
-inline Told told_of(const TraceEvent& event) {
-    Told told{.at = event.at,
-              .number = event.number,
-              .cause = event.cause,
-              .node = event.node,
-              .name = std::string(name_of(event))};
-    if (const auto* message = std::get_if<MessageEvent>(&event.what)) {
-        told.message = message->in_flight.id;
-        told.from = message->in_flight.message.from;
-        told.to = message->in_flight.message.to;
-        told.due = message->in_flight.due;
-        told.duplicate = message->in_flight.duplicate;
-        told.will_be_lost = message->in_flight.lost;
+inline ObservedEvent observed_event_of(const TraceEvent& event) {
+    ObservedEvent observed{.at = event.at,
+                           .number = event.number,
+                           .cause = event.cause,
+                           .node = event.node,
+                           .name = std::string(name_of(event))};
+    if (const auto* message = std::get_if<MessageEvent>(&event.payload)) {
+        observed.message = message->in_flight.id;
+        observed.from = message->in_flight.message.from;
+        observed.to = message->in_flight.message.to;
+        observed.due = message->in_flight.due;
+        observed.duplicate = message->in_flight.duplicate;
+        observed.will_be_lost = message->in_flight.lost;
     }
-    if (const auto* client = std::get_if<ClientEvent>(&event.what)) {
-        told.client = client->client;
-        told.to = client->node;
+    if (const auto* client = std::get_if<ClientEvent>(&event.payload)) {
+        observed.client = client->client;
+        observed.to = client->node;
     }
-    return told;
+    return observed;
 }
 
 class WatchedWorld {
@@ -61,7 +61,7 @@ class WatchedWorld {
     explicit WatchedWorld(const Config& config) : world(make_world(config)) {}
 
     World world;
-    std::vector<Told> told;
+    std::vector<ObservedEvent> events;
 
     void apply(const Input& input) { sim::apply(world, input, *this); }
     void advance(Time by) { sim::advance(world, world.now + by, *this); }
@@ -69,35 +69,36 @@ class WatchedWorld {
     const raft::Node& node(NodeId id) const { return world.servers[id].node; }
     const Client& client(raft::ClientId id) const { return *find_client(world, id); }
 
-    // `id` stands now, and the others elect it.
+    // Makes `id` start an election now and win it.
     void elect(NodeId id) {
         apply(FireTimer{id});
         advance(60 * kMillisecond);
         ASSERT_EQ(current_leader(world), id);
     }
 
-    // What was told since the last call.
-    std::vector<Told> news() { return std::exchange(told, {}); }
+    // Returns the events since the last call, and clears the list.
+    std::vector<ObservedEvent> take_events() { return std::exchange(events, {}); }
 
-    // The names of all events told so far of messages between these nodes, in order: "message_sent"…
-    std::vector<Told> of_link(NodeId from, NodeId to, std::string_view name) const {
-        std::vector<Told> found;
-        std::ranges::copy_if(told, std::back_inserter(found), [&](const Told& event) {
+    // Returns the events with this name, such as "message_sent", for messages from `from` to `to`, in order.
+    std::vector<ObservedEvent> events_on_link(NodeId from, NodeId to, std::string_view name) const {
+        std::vector<ObservedEvent> found;
+        std::ranges::copy_if(events, std::back_inserter(found), [&](const ObservedEvent& event) {
             return event.from == from && event.to == to && event.name == name;
         });
         return found;
     }
 
-    std::vector<Told> named(std::string_view name) const {
-        std::vector<Told> found;
-        std::ranges::copy_if(told, std::back_inserter(found), [&](const Told& event) { return event.name == name; });
+    std::vector<ObservedEvent> events_named(std::string_view name) const {
+        std::vector<ObservedEvent> found;
+        std::ranges::copy_if(events, std::back_inserter(found),
+                             [&](const ObservedEvent& event) { return event.name == name; });
         return found;
     }
 
-    // So that it is the listener of its own world.
-    void operator()(const World& now, const TraceEvent& event) {
-        EXPECT_EQ(&now, &world);
-        told.push_back(told_of(event));
+    // Makes this object the listener of its own world.
+    void operator()(const World& current, const TraceEvent& event) {
+        EXPECT_EQ(&current, &world);
+        events.push_back(observed_event_of(event));
     }
 };
 

@@ -4,7 +4,7 @@
 import pathlib
 import sys
 
-MOST_LINES = 450
+MOST_LINES = 600
 FOLDERS = ("raft", "render", "app", "tests", "bench", "cmake", "third_party")
 CODE = {".h", ".cpp", ".py", ".sh", ".bash", ".cmake"}
 

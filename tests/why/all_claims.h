@@ -1,9 +1,9 @@
-// Everything that may be asked about a world.
+// Lists all applicable claims about a world.
 #pragma once
 
 #include <vector>
 
-#include "raft/sim/log_of.h"
+#include "raft/sim/logs.h"
 #include "raft/why/claim.h"
 
 namespace why_tests {
@@ -11,7 +11,7 @@ namespace why_tests {
 inline std::vector<why::Claim> all_claims(const sim::World& world) {
     std::vector<why::Claim> claims{why::HasLeader{}, why::SurvivesFailure{}};
     const auto add = [&](const why::Claim& claim) {
-        if (why::makes_sense(claim, world)) claims.push_back(claim);
+        if (why::is_applicable(claim, world)) claims.push_back(claim);
     };
     for (const sim::Server& server : world.servers) {
         const raft::NodeId node = server.node.id;

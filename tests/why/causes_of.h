@@ -1,4 +1,4 @@
-// The causes that are told of an event, as copies that outlive the run.
+// Test helpers that return the causes of an event as copies that outlive the run.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -12,10 +12,10 @@
 
 namespace why_tests {
 
+using history::Record;
 using raft::NodeEventKind;
-using sim::Record;
 
-// A copy of what is told of an event.
+// A copy of one reported cause.
 struct Cause {
     Record record;
     std::uint64_t number;
@@ -23,42 +23,42 @@ struct Cause {
     std::optional<sim::Input> input;
 };
 
-inline std::vector<Cause> causes_of(sim::Run& run, const why::EventAt& event) {
+inline std::vector<Cause> causes_of(history::Run& run, const why::EventAt& event) {
     std::vector<Cause> causes;
-    why::each_cause(run, event, 0, [&](const sim::RecordedEvent& one, std::uint64_t led_to) {
-        const bool taken = one.record.kind == Record::Kind::Taken;
-        causes.push_back(
-            {one.record, one.number(), led_to, taken ? std::optional(one.page.input_of(one.record)) : std::nullopt});
+    why::each_cause(run, event, 0, [&](const history::RecordedEvent& cause, std::uint64_t led_to) {
+        const bool is_input = cause.record.kind == Record::Kind::Input;
+        causes.push_back({cause.record, cause.number(), led_to,
+                          is_input ? std::optional(cause.page.input_of(cause.record)) : std::nullopt});
     });
     return causes;
 }
 
-// All deeds of a kind, as far as `until`.
-inline std::vector<why::EventAt> all_of(sim::Run& run, NodeEventKind deed, sim::Time until) {
+// Returns all node events of a kind up to `until`.
+inline std::vector<why::EventAt> events_of_kind(history::Run& run, NodeEventKind kind, sim::Time until) {
     run.at(until);
     std::vector<why::EventAt> found;
-    for (const sim::RecordedEvent event : run.history(0).events(0, until)) {
-        if (event.record.is(deed)) found.push_back({{0, event.record.at}, event.number()});
+    for (const history::RecordedEvent event : run.history(0).events(0, until)) {
+        if (event.record.is(kind)) found.push_back({{0, event.record.at}, event.number()});
     }
     return found;
 }
 
-// The nodes that did such a thing on the way.
-inline std::set<raft::NodeId> who(const std::vector<Cause>& causes, NodeEventKind deed) {
+// Returns the nodes that have an event of this kind among the causes.
+inline std::set<raft::NodeId> nodes_with(const std::vector<Cause>& causes, NodeEventKind kind) {
     std::set<raft::NodeId> nodes;
     for (const Cause& cause : causes) {
-        if (cause.record.is(deed)) nodes.insert(cause.record.node);
+        if (cause.record.is(kind)) nodes.insert(cause.record.node);
     }
     return nodes;
 }
 
 template <class Input>
 bool has_input(const std::vector<Cause>& causes) {
-    return std::ranges::any_of(causes,
-                               [](const Cause& one) { return one.input && std::holds_alternative<Input>(*one.input); });
+    return std::ranges::any_of(
+        causes, [](const Cause& cause) { return cause.input && std::holds_alternative<Input>(*cause.input); });
 }
 
-// When acts of this kind that are told happened.
+// Returns the times of the inputs of this kind among the causes.
 template <class Input>
 std::vector<sim::Time> times_of(const std::vector<Cause>& causes) {
     std::vector<sim::Time> times;
@@ -68,16 +68,16 @@ std::vector<sim::Time> times_of(const std::vector<Cause>& causes) {
     return times;
 }
 
-// Of the last thing of this kind that happened to the node.
-inline std::vector<Cause> causes_of_last(const std::vector<sim::TimedInput>& inputs, NodeEventKind deed,
+// Returns the causes of the node's last event of this kind.
+inline std::vector<Cause> causes_of_last(const std::vector<sim::TimedInput>& inputs, NodeEventKind kind,
                                          raft::NodeId node, sim::Time until, int nodes = 3,
-                                         std::optional<raft::Rule> addition = {}) {
+                                         std::optional<raft::Rule> extension = {}) {
     sim::Config config;
     config.options.nodes = static_cast<std::uint8_t>(nodes);
-    if (addition) config.options.additions.insert(*addition);
-    sim::Run run(config, inputs);
+    if (extension) config.options.extensions.insert(*extension);
+    history::Run run(config, inputs);
     std::vector<Cause> causes;
-    for (const why::EventAt& event : all_of(run, deed, until)) {
+    for (const why::EventAt& event : events_of_kind(run, kind, until)) {
         auto found = causes_of(run, event);
         if (found.front().record.node == node) causes = std::move(found);
     }

@@ -1,11 +1,11 @@
-// Whether the clients of a run saw a single register.
+// Checks whether the clients of a run observed a single register.
 #include <gtest/gtest.h>
 
 #include <vector>
 
 #include "raft/why/clients_verdict.h"
 #include "tests/sim/random_scenario.h"
-#include "tests/why/story.h"
+#include "tests/why/small_clusters.h"
 
 namespace {
 
@@ -15,48 +15,48 @@ TEST(ClientsVerdict, answers_fit_one_order_whatever_fails) {
     std::size_t answers = 0;
     for (std::uint64_t seed = 1; seed <= 60; ++seed) {
         const sim::testing::RandomScenario scenario = sim::testing::random_scenario(seed);
-        sim::Run run(scenario.config, scenario.inputs);
+        history::Run run(scenario.config, scenario.inputs);
         run.at(sim::testing::kScenarioLength);
         const why::ClientsVerdict verdict = why::judge_clients(run.history(0), sim::testing::kScenarioLength);
-        EXPECT_FALSE(verdict.misfit) << "seed " << seed;
-        answers += verdict.answers;
+        EXPECT_FALSE(verdict.first_inconsistent) << "seed " << seed;
+        answers += verdict.answer_count;
     }
     EXPECT_GT(answers, 100U);
 }
 
-// Without the rule that a commit needs a majority, a leader that is cut off answers its clients all the same.
+// Without the rule that a commit needs a majority, a leader that is cut off still answers its clients.
 TEST(ClientsVerdict, names_the_first_answer_that_fits_no_order) {
     sim::Config config;
     config.options.nodes = 3;
-    config.options.switched_off.insert(raft::Rule::CommitOnlyOnMajority);
-    sim::Run run(config, {{100 * kMs, sim::FireTimer{0}},
-                          {300 * kMs, sim::Isolate{0}},
-                          {900 * kMs, sim::Request{1, 0, {raft::Op::Set, 5}}},
-                          {1200 * kMs, sim::Request{2, 1, {raft::Op::Get, 0}}}});
+    config.options.disabled_rules.insert(raft::Rule::CommitOnlyOnMajority);
+    history::Run run(config, {{100 * kMs, sim::FireTimer{0}},
+                              {300 * kMs, sim::Isolate{0}},
+                              {900 * kMs, sim::Request{1, 0, {raft::Op::Set, 5}}},
+                              {1200 * kMs, sim::Request{2, 1, {raft::Op::Get, 0}}}});
     run.at(3000 * kMs);
-    EXPECT_FALSE(why::judge_clients(run.history(0), 1100 * kMs).misfit);
+    EXPECT_FALSE(why::judge_clients(run.history(0), 1100 * kMs).first_inconsistent);
     const why::ClientsVerdict verdict = why::judge_clients(run.history(0), 3000 * kMs);
-    ASSERT_TRUE(verdict.misfit);
-    EXPECT_EQ(verdict.misfit->client, 2U);
-    EXPECT_EQ(verdict.misfit->result, 0);
+    ASSERT_TRUE(verdict.first_inconsistent);
+    EXPECT_EQ(verdict.first_inconsistent->client, 2U);
+    EXPECT_EQ(verdict.first_inconsistent->result, 0);
 }
 
-// As a user does who stops time at the answer.
-TEST(ClientsVerdict, knows_that_a_client_asks_after_its_last_answer_although_at_the_same_moment) {
+// This happens when a user pauses time at the answer and then sends a request.
+TEST(ClientsVerdict, orders_a_clients_request_after_its_answer_at_the_same_instant) {
     sim::Config config;
     config.options.nodes = 3;
-    config.options.switched_off.insert(raft::Rule::CommitOnlyOnMajority);
+    config.options.disabled_rules.insert(raft::Rule::CommitOnlyOnMajority);
     std::vector<sim::TimedInput> inputs{{100 * kMs, sim::FireTimer{0}},
                                         {300 * kMs, sim::Isolate{0}},
                                         {900 * kMs, sim::Request{1, 0, {raft::Op::Set, 5}}}};
-    sim::Run first(config, inputs);
+    history::Run first(config, inputs);
     first.at(1200 * kMs);
     const sim::Time answer = first.history(0).operations().clients().front().all.front().ended;
     ASSERT_LT(answer, 1200 * kMs);
     inputs.push_back({answer, sim::Request{1, 1, {raft::Op::Get, 0}}});
-    sim::Run run(config, inputs);
+    history::Run run(config, inputs);
     run.at(3000 * kMs);
-    EXPECT_TRUE(why::judge_clients(run.history(0), 3000 * kMs).misfit);
+    EXPECT_TRUE(why::judge_clients(run.history(0), 3000 * kMs).first_inconsistent);
 }
 
 } // namespace

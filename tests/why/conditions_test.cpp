@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <map>
 
-#include "raft/sim/commitment.h"
+#include "raft/sim/logs.h"
 #include "raft/why/conditions.h"
 #include "tests/why/all_claims.h"
 #include "tests/why/varied_scenario.h"
@@ -14,19 +14,20 @@ namespace {
 
 using why::Condition;
 using why::Need;
-using why::Standing;
+using why::Status;
 
 bool all_met(const std::vector<Condition>& conditions) {
-    return std::ranges::all_of(conditions, [](const Condition& one) { return one.standing == Standing::Met; });
+    return std::ranges::all_of(conditions, [](const Condition& one) { return one.status == Status::Met; });
 }
 
 // Calls `look(world)` after each moment of a random run in which something happens.
 template <class Look>
 void each_moment(std::uint64_t seed, Look look) {
     const sim::testing::RandomScenario scenario = why_tests::varied_scenario(seed);
-    const sim::Line line(scenario.inputs);
+    const sim::InputSequence line(scenario.inputs);
     sim::Cursor cursor(scenario.config);
-    for (sim::Time next = cursor.next(line); next <= sim::testing::kScenarioLength; next = cursor.next(line)) {
+    for (sim::Time next = cursor.next_time(line); next <= sim::testing::kScenarioLength;
+         next = cursor.next_time(line)) {
         cursor.play(line, next);
         look(cursor.world());
     }
@@ -80,9 +81,9 @@ TEST(WhyNot, what_a_leader_has_committed_lacked_nothing) {
 class Foresight {
   public:
     void operator()(const sim::World& world, const sim::TraceEvent& event) {
-        if (const auto* message = std::get_if<sim::MessageEvent>(&event.what)) {
+        if (const auto* message = std::get_if<sim::MessageEvent>(&event.payload)) {
             if (message->kind == sim::MessageEvent::Kind::Delivered) foresee(world, event.number, message->in_flight);
-        } else if (const auto* acted = std::get_if<sim::NodeActed>(&event.what)) {
+        } else if (const auto* acted = std::get_if<sim::NodeActed>(&event.payload)) {
             compare(acted->event.kind, event);
         }
     }
@@ -107,7 +108,7 @@ class Foresight {
         }
         const auto* append = std::get_if<raft::AppendEntries>(&message.body);
         const bool newest = append != nullptr && from.role == raft::Role::Leader &&
-                            sim::current_leader(world) == message.from && reaches(from, message.to) &&
+                            sim::current_leader(world) == message.from && replicates_to(from, message.to) &&
                             append->prev_log_index + 1 == from.next_index[message.to];
         if (newest) expected_[number] = rules_are_met(why::conditions_of(why::HasLeadersLog{message.to}, world));
     }
@@ -119,7 +120,7 @@ class Foresight {
                 case Need::VoteIsFree:
                 case Need::CandidateUpToDate:
                 case Need::LeaderNotBehind:
-                case Need::PreviousMatches: return one.standing == Standing::Met;
+                case Need::PreviousMatches: return one.status == Status::Met;
                 default: return true;
             }
         });
@@ -149,7 +150,7 @@ TEST(WhyNot, conditions_of_votes_and_entries_are_those_by_which_nodes_decide) {
         const sim::testing::RandomScenario scenario = why_tests::varied_scenario(seed);
         Foresight foresight;
         sim::Cursor cursor(scenario.config);
-        cursor.play(sim::Line(scenario.inputs), sim::testing::kScenarioLength, foresight);
+        cursor.play(sim::InputSequence(scenario.inputs), sim::testing::kScenarioLength, foresight);
         votes += foresight.votes;
         entries += foresight.entries;
         if (HasFailure()) ADD_FAILURE() << "seed " << seed;

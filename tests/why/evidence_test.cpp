@@ -1,4 +1,4 @@
-// What is shown as the reason why a property holds, or does not, is so.
+// The evidence shown for why a property holds or is violated is correct.
 #include "raft/why/evidence.h"
 
 #include <gtest/gtest.h>
@@ -7,7 +7,7 @@
 
 #include "raft/check/schedules.h"
 #include "raft/check/trial.h"
-#include "raft/sim/log_of.h"
+#include "raft/sim/logs.h"
 #include "raft/why/contradiction.h"
 #include "tests/sim/random_scenario.h"
 
@@ -23,19 +23,19 @@ TEST(Evidence, of_an_election_is_a_majority_that_shares_a_node_with_what_was_com
     int overlaps = 0;
     for (std::uint64_t seed = 1; seed <= 60; ++seed) {
         const sim::testing::RandomScenario scenario = sim::testing::random_scenario(seed);
-        sim::Run run(scenario.config, scenario.inputs);
+        history::Run run(scenario.config, scenario.inputs);
         run.at(sim::testing::kScenarioLength);
         const int nodes = scenario.config.options.nodes;
         for (sim::Time at = 0; at <= sim::testing::kScenarioLength; at += 97 * sim::kMillisecond) {
-            const sim::RoleMoves::Win won = run.history(0).roles().highest_win(at);
+            const history::RoleChanges::Win won = run.history(0).roles().highest_win(at);
             if (won.node == raft::kNobody) continue;
             const Win win = win_of(run, 0, won);
             EXPECT_TRUE(win.voters.empty() || win.voters.size() >= raft::majority_of(nodes));
-            if (win.newest == 0 || win.voters.empty()) continue;
-            EXPECT_GE(win.stored.size(), raft::majority_of(nodes));
+            if (win.commit_index == 0 || win.voters.empty()) continue;
+            EXPECT_GE(win.stored_on.size(), raft::majority_of(nodes));
             EXPECT_GT(win.overlap().size(), 0);
-            EXPECT_EQ(win.log.at(win.newest), win.committed);
-            EXPECT_LT(win.committed.term, win.term);
+            EXPECT_EQ(win.log.at(win.commit_index), win.committed_entry);
+            EXPECT_LT(win.committed_entry.term, win.term);
             ++overlaps;
         }
         ASSERT_FALSE(HasFailure()) << "seed " << seed;
@@ -43,10 +43,10 @@ TEST(Evidence, of_an_election_is_a_majority_that_shares_a_node_with_what_was_com
     EXPECT_GT(overlaps, 50);
 }
 
-TEST(Evidence, of_equal_logs_and_values_is_what_comparing_all_entries_finds) {
+TEST(Evidence, of_equal_logs_and_values_matches_a_brute_force_comparison) {
     for (std::uint64_t seed = 1; seed <= 60; ++seed) {
         const sim::testing::RandomScenario scenario = sim::testing::random_scenario(seed);
-        sim::Run run(scenario.config, scenario.inputs);
+        history::Run run(scenario.config, scenario.inputs);
         for (sim::Time at = 0; at <= sim::testing::kScenarioLength; at += 59 * sim::kMillisecond) {
             const sim::World& world = run.at(at);
             // The highest index at which two logs have an entry of the same term.
@@ -55,8 +55,8 @@ TEST(Evidence, of_equal_logs_and_values_is_what_comparing_all_entries_finds) {
             for (const sim::Server& a : world.servers) {
                 if (a.up) ++applied[a.node.last_applied];
                 for (const sim::Server& b : world.servers) {
-                    const Index both = std::min(sim::log_of(a).last_index(), sim::log_of(b).last_index());
-                    for (Index i = 1; a.node.id < b.node.id && i <= both; ++i) {
+                    const Index common_length = std::min(sim::log_of(a).last_index(), sim::log_of(b).last_index());
+                    for (Index i = 1; a.node.id < b.node.id && i <= common_length; ++i) {
                         if (sim::log_of(a).term_at(i) == sim::log_of(b).term_at(i)) highest = std::max(highest, i);
                     }
                 }
@@ -66,65 +66,68 @@ TEST(Evidence, of_equal_logs_and_values_is_what_comparing_all_entries_finds) {
             EXPECT_TRUE(!shared || shared->nodes.size() >= 2);
             const auto newest = applied_entry(world);
             for (const sim::Server& server : world.servers) {
-                const bool has = newest && server.up && server.node.last_applied >= newest->index;
-                ASSERT_EQ(newest && newest->nodes.contains(server.node.id), has);
-                EXPECT_TRUE(!has || server.node.log.at(newest->index) == newest->entry);
+                const bool has_applied = newest && server.up && server.node.last_applied >= newest->index;
+                ASSERT_EQ(newest && newest->nodes.contains(server.node.id), has_applied);
+                EXPECT_TRUE(!has_applied || server.node.log.at(newest->index) == newest->entry);
             }
             EXPECT_TRUE(newest || applied.empty() || applied.rbegin()->first == 0);
         }
     }
 }
 
-// Nothing breaks without a rule that is not named as its guard.
+// A property breaks only if a rule that is listed as its guard is disabled.
 TEST(Guards, are_named_for_each_property_that_breaks) {
-    std::map<Property, raft::RuleSet> broke;
+    std::map<Property, raft::RuleSet> breaking_rules;
     for (const raft::RuleInfo& rule : raft::kSwitchableRules) {
-        const raft::RuleSet off{rule.rule};
+        const raft::RuleSet disabled{rule.rule};
         for (std::uint64_t seed = 0; seed < 120; ++seed) {
-            const check::Trial trial = check::play(check::random_schedule(seed, off));
+            const check::Trial trial = check::play(check::random_schedule(seed, disabled));
             for (const Violation& violation : trial.violations) {
-                if (static_cast<std::size_t>(violation.property) >= check::kFigure3) continue;
+                if (static_cast<std::size_t>(violation.property) >= check::kFigure3PropertyCount) continue;
                 ASSERT_TRUE(guards_of(violation.property, trial.end).contains(rule.rule))
                     << rule.id << " guards " << id_of(violation.property);
-                broke[violation.property].insert(rule.rule);
+                breaking_rules[violation.property].insert(rule.rule);
             }
         }
     }
-    EXPECT_GE(broke[Property::ElectionSafety].size(), 2);
-    EXPECT_GE(broke[Property::LogMatching].size(), 5);
-    EXPECT_GE(broke[Property::LeaderCompleteness].size(), 6);
+    EXPECT_GE(breaking_rules[Property::ElectionSafety].size(), 2);
+    EXPECT_GE(breaking_rules[Property::LogMatching].size(), 5);
+    EXPECT_GE(breaking_rules[Property::LeaderCompleteness].size(), 6);
 }
 
-// Each side is to be seen there.
-TEST(Contradiction, can_be_seen_at_both_places) {
+// Each side of a contradiction is visible at its time and node.
+TEST(Contradiction, is_visible_at_both_sides) {
     std::map<Property, int> seen;
     for (const raft::Rule rule :
          {raft::Rule::VoteOncePerTerm, raft::Rule::LeadWithMajority, raft::Rule::VoteOnlyIfUpToDate,
           raft::Rule::CommitOnlyOnMajority, raft::Rule::AppendOnlyIfPreviousMatches, raft::Rule::AppendOnlyAsLeader}) {
-        const raft::RuleSet off{rule};
+        const raft::RuleSet disabled{rule};
         for (std::uint64_t seed = 0; seed < 60; ++seed) {
-            const check::Schedule schedule = check::random_schedule(seed, off);
-            sim::Run run(schedule.config, schedule.inputs);
+            const check::Schedule schedule = check::random_schedule(seed, disabled);
+            history::Run run(schedule.config, schedule.inputs);
             run.at(schedule.until);
-            const sim::History& history = run.history(0);
+            const history::History& history = run.history(0);
             for (const Violation& violation : history.violations()) {
-                if (static_cast<std::size_t>(violation.property) >= check::kFigure3) continue;
-                const Contradiction both = contradiction_of(history, violation);
-                EXPECT_LE(both.first.at, violation.at);
-                EXPECT_LE(both.second.at, violation.at);
+                if (static_cast<std::size_t>(violation.property) >= check::kFigure3PropertyCount) continue;
+                const Contradiction contradiction = contradiction_of(history, violation);
+                EXPECT_LE(contradiction.first.at, violation.at);
+                EXPECT_LE(contradiction.second.at, violation.at);
                 const auto server = [&](const Contradiction::Side& side) { return run.at(side.at).servers[side.node]; };
                 const auto entry = [&](const Contradiction::Side& side) {
                     const raft::Log log = server(side).node.log;
                     return side.index <= log.last_index() ? log.at(side.index) : raft::Entry();
                 };
                 if (violation.property == Property::ElectionSafety) {
-                    EXPECT_EQ(history.roles().last(both.first.node, both.first.at)->to, sim::RoleState::Leader);
-                    EXPECT_EQ(history.roles().last(both.first.node, both.first.at)->term, violation.term);
-                    EXPECT_EQ(both.second.node, violation.node);
+                    EXPECT_EQ(history.roles().last(contradiction.first.node, contradiction.first.at)->to,
+                              history::RoleState::Leader);
+                    EXPECT_EQ(history.roles().last(contradiction.first.node, contradiction.first.at)->term,
+                              violation.term);
+                    EXPECT_EQ(contradiction.second.node, violation.node);
                 } else if (violation.property == Property::LogMatching) {
-                    EXPECT_EQ(entry(both.second), violation.found);
-                } else if (violation.property == Property::StateMachineSafety && both.first.at < violation.at) {
-                    EXPECT_GE(server(both.first).node.commit_index, violation.index);
+                    EXPECT_EQ(entry(contradiction.second), violation.found);
+                } else if (violation.property == Property::StateMachineSafety &&
+                           contradiction.first.at < violation.at) {
+                    EXPECT_GE(server(contradiction.first).node.commit_index, violation.index);
                 }
                 ++seen[violation.property];
             }

@@ -1,5 +1,5 @@
-// What the sentences of an answer mean, word for word, judged without the code that found them: by the state, by what
-// happened before and by what happens next.
+// Checks the literal meaning of each sentence of an answer, independently of the code that produced it: against the
+// state, the past and what happens next.
 #pragma once
 
 #include <string>
@@ -9,14 +9,14 @@
 
 namespace why_tests {
 
-inline std::string unless(bool so, const char* objection) {
-    return so ? std::string() : std::string(objection);
+inline std::string unless(bool is_true, const char* objection) {
+    return is_true ? std::string() : std::string(objection);
 }
 
-// What is not so; empty if the sentence about this condition is true, or says nothing that is judged here.
-std::string objection_to(const why::Condition& said, const Moment& moment);
+// Returns what is wrong with the sentence about this condition. Empty if the sentence is true or is not checked here.
+std::string objection_to(const why::Condition& stated, const Moment& moment);
 
-// The same for the reason that is named for one node.
-std::string objection_to(const why::Without& said, const why::Condition& about, const Moment& moment);
+// The same for the reason given for one node.
+std::string objection_to(const why::Without& stated, const why::Condition& condition, const Moment& moment);
 
 } // namespace why_tests

@@ -1,4 +1,4 @@
-// A moment of a run with all that happened before it, and what happens next if nobody does anything more.
+// A moment of a run, with everything that happened before it and what happens next without further inputs.
 #pragma once
 
 #include <algorithm>
@@ -15,11 +15,11 @@ enum class When : std::uint8_t { Before, Later };
 
 class Moment {
   public:
-    // Plays the inputs up to `at`, and then goes on for so long without further ones.
+    // Plays the inputs up to `at`, and then continues for `length` without further ones.
     Moment(const sim::Config& config, const std::vector<sim::TimedInput>& inputs, sim::Time at, sim::Time length) {
-        const auto listen = [this](const sim::World&, const sim::TraceEvent& event) { take(event); };
+        const auto listen = [this](const sim::World&, const sim::TraceEvent& event) { record(event); };
         sim::Cursor cursor(config);
-        cursor.play(sim::Line(inputs), at, listen);
+        cursor.play(sim::InputSequence(inputs), at, listen);
         now_ = cursor.world();
         sim::World later = now_;
         sim::advance(later, at + length, listen);
@@ -30,39 +30,41 @@ class Moment {
     raft::Term term(NodeId node) const { return server(node).node.current_term; }
     bool leads(NodeId node) const { return server(node).up && server(node).node.role == raft::Role::Leader; }
     bool is_cut(NodeId a, NodeId b) const { return now_.network.link(a, b).cut || now_.network.link(b, a).cut; }
-    bool members_change() const {
-        return std::ranges::any_of(now_.servers, [](const sim::Server& one) {
-            return one.node.configuration_index > one.node.commit_index || !one.node.wanted.empty();
+    bool is_changing_members() const {
+        return std::ranges::any_of(now_.servers, [](const sim::Server& other) {
+            return other.node.configuration_index > other.node.commit_index || !other.node.target_members.empty();
         });
     }
 
-    // Is there such a message that will arrive?
-    template <class Is>
-    bool is_on_the_way(Is is) const {
+    // Returns whether a matching message is in flight and will not be lost.
+    template <class Predicate>
+    bool is_in_flight(Predicate matches) const {
         const auto& all = now_.network.in_flight();
-        return std::any_of(all.begin(), all.end(), [&](const auto* one) { return !one->lost && is(one->message); });
+        return std::any_of(all.begin(), all.end(),
+                           [&](const auto* item) { return !item->lost && matches(item->message); });
     }
-    // One that has arrived at a paused node?
-    template <class Is>
-    bool has_arrived(Is is) const {
+    // Returns whether a matching message has arrived at a paused node.
+    template <class Predicate>
+    bool has_arrived(Predicate matches) const {
         return std::ranges::any_of(now_.servers, [&](const sim::Server& receiver) {
-            return std::ranges::any_of(receiver.backlog, [&](const auto& one) { return is(one.in_flight.message); });
+            return std::ranges::any_of(receiver.backlog,
+                                       [&](const auto& item) { return matches(item.in_flight.message); });
         });
     }
-    // One that waits for the disk of its sender?
-    template <class Is>
-    bool waits_for_disk(Is is) const {
+    // Returns whether a matching message is waiting for its sender's disk.
+    template <class Predicate>
+    bool waits_for_disk(Predicate matches) const {
         return std::ranges::any_of(now_.writes, [&](const sim::DiskWrite& write) {
-            return std::ranges::any_of(write.held, [&](const auto& one) { return is(one.message); });
+            return std::ranges::any_of(write.held, [&](const auto& item) { return matches(item.message); });
         });
     }
 
-    struct Way {
+    struct MessageRecord {
         sim::Time at;
         sim::MessageEvent::Kind kind;
         raft::Message message;
     };
-    struct Deed {
+    struct EventRecord {
         sim::Time at;
         NodeId node;
         raft::NodeEventKind kind;
@@ -71,44 +73,48 @@ class Moment {
         raft::Index index;
     };
 
-    // Was, or will, such a message be sent, delivered or lost?
-    template <class Is>
-    bool has(When when, sim::MessageEvent::Kind kind, Is is) const {
-        return std::ranges::any_of(
-            ways_, [&](const Way& one) { return one.kind == kind && is_in(when, one.at) && is(one.message); });
+    // Returns whether a matching message was, or will be, sent, delivered or lost.
+    template <class Predicate>
+    bool has_message_event(When when, sim::MessageEvent::Kind kind, Predicate matches) const {
+        return std::ranges::any_of(messages_, [&](const MessageRecord& item) {
+            return item.kind == kind && is_in(when, item.at) && matches(item.message);
+        });
     }
-    // Was, or will, a client's message be on its way, or a client do something, at this very time?
+    // Returns whether a client event or an event of a client's message happens at exactly this time.
     bool concerns_client(sim::Time at) const {
-        return std::ranges::find(of_clients_, at) != of_clients_.end() ||
-               std::ranges::any_of(ways_, [&](const Way& one) {
-                   const bool of_nodes = one.message.from < now_.node_count() && one.message.to < now_.node_count();
-                   return one.at == at && !of_nodes;
+        return std::ranges::find(client_event_times_, at) != client_event_times_.end() ||
+               std::ranges::any_of(messages_, [&](const MessageRecord& item) {
+                   const bool is_between_nodes =
+                       item.message.from < now_.node_count() && item.message.to < now_.node_count();
+                   return item.at == at && !is_between_nodes;
                });
     }
-    // Did, or will, a node do such a thing?
-    template <class Is>
-    bool does(When when, Is is) const {
-        return std::ranges::any_of(deeds_, [&](const Deed& one) { return is_in(when, one.at) && is(one); });
+    // Returns whether a matching node event happened, or will happen.
+    template <class Predicate>
+    bool has_node_event(When when, Predicate matches) const {
+        return std::ranges::any_of(node_events_,
+                                   [&](const EventRecord& item) { return is_in(when, item.at) && matches(item); });
     }
 
   private:
     bool is_in(When when, sim::Time at) const { return (when == When::Later) == (at > now_.now); }
 
-    void take(const sim::TraceEvent& event) {
-        if (const auto* way = std::get_if<sim::MessageEvent>(&event.what)) {
-            ways_.push_back({event.at, way->kind, way->in_flight.message});
-        } else if (const auto* acted = std::get_if<sim::NodeActed>(&event.what)) {
-            const raft::NodeEvent& did = acted->event;
-            deeds_.push_back({event.at, event.node, did.kind, did.term, did.peer, did.index});
-        } else if (std::holds_alternative<sim::ClientEvent>(event.what)) {
-            of_clients_.push_back(event.at);
+    void record(const sim::TraceEvent& event) {
+        if (const auto* message_event = std::get_if<sim::MessageEvent>(&event.payload)) {
+            messages_.push_back({event.at, message_event->kind, message_event->in_flight.message});
+        } else if (const auto* acted = std::get_if<sim::NodeActed>(&event.payload)) {
+            const raft::NodeEvent& node_event = acted->event;
+            node_events_.push_back(
+                {event.at, event.node, node_event.kind, node_event.term, node_event.peer, node_event.index});
+        } else if (std::holds_alternative<sim::ClientEvent>(event.payload)) {
+            client_event_times_.push_back(event.at);
         }
     }
 
     sim::World now_;
-    std::vector<Way> ways_;
-    std::vector<Deed> deeds_;
-    std::vector<sim::Time> of_clients_;
+    std::vector<MessageRecord> messages_;
+    std::vector<EventRecord> node_events_;
+    std::vector<sim::Time> client_event_times_;
 };
 
 } // namespace why_tests

@@ -11,7 +11,7 @@
 #include "tests/why/all_claims.h"
 #include "tests/why/find_condition.h"
 #include "tests/why/lecture_scenario.h"
-#include "tests/why/story.h"
+#include "tests/why/small_clusters.h"
 #include "tests/why/varied_scenario.h"
 
 namespace {
@@ -19,7 +19,7 @@ namespace {
 using why::Condition;
 using why::Hindrance;
 using why::Need;
-using why::Standing;
+using why::Status;
 
 constexpr std::uint64_t kEnough = 1'000'000;
 
@@ -31,10 +31,10 @@ bool lasts(Hindrance by) {
 
 // Plays on without further inputs, as long as `node` stays in its term, and calls `look` after each moment.
 template <class Look>
-void play_on_in_term(sim::Cursor cursor, const sim::Line& known, raft::NodeId node, Look look) {
+void play_on_in_term(sim::Cursor cursor, const sim::InputSequence& known, raft::NodeId node, Look look) {
     const raft::Term term = cursor.world().servers[node].node.current_term;
     const sim::Time latest = cursor.now() + sim::kSecond;
-    for (sim::Time at = cursor.next(known); at <= latest; at = cursor.next(known)) {
+    for (sim::Time at = cursor.next_time(known); at <= latest; at = cursor.next_time(known)) {
         cursor.play(known, at);
         const raft::Node& now = cursor.world().servers[node].node;
         if (!cursor.world().servers[node].up || now.current_term != term) return;
@@ -47,10 +47,11 @@ TEST(Outlook, what_lastingly_keeps_a_vote_or_a_copy_away_does_so) {
     int copies = 0;
     for (std::uint64_t seed = 1; seed <= 200 && !HasFailure(); ++seed) {
         const sim::testing::RandomScenario scenario = why_tests::varied_scenario(seed);
-        const sim::Line line(scenario.inputs);
+        const sim::InputSequence line(scenario.inputs);
         sim::Cursor cursor(scenario.config);
         int moment = 0;
-        for (sim::Time next = cursor.next(line); next <= sim::testing::kScenarioLength; next = cursor.next(line)) {
+        for (sim::Time next = cursor.next_time(line); next <= sim::testing::kScenarioLength;
+             next = cursor.next_time(line)) {
             cursor.play(line, next);
             if (++moment % 61 != 0) continue;
             const sim::World& world = cursor.world();
@@ -97,10 +98,11 @@ TEST(Outlook, an_answer_lists_something_as_missing_exactly_if_it_does_not_happen
     std::map<std::string_view, int> never;
     for (std::uint64_t seed = 1; seed <= 40 && !HasFailure(); ++seed) {
         const sim::testing::RandomScenario scenario = why_tests::varied_scenario(seed);
-        sim::Run run(scenario.config, scenario.inputs);
+        history::Run run(scenario.config, scenario.inputs);
         const sim::Time now = (200 + static_cast<sim::Time>(seed) * 67) * sim::kMillisecond;
         const sim::World world = run.at(now);
-        sim::Run alone(scenario.config, sim::Line(scenario.inputs).until(now).to_vector()); // nothing more is done
+        history::Run alone(scenario.config,
+                           sim::InputSequence(scenario.inputs).until(now).to_vector()); // nothing more is done
         for (const why::Claim& claim : why_tests::all_claims(world)) {
             if (why::is_true(claim, world)) continue;
             const auto outlook = why::outlook_of(run, {0, now}, claim, kEnough);
@@ -108,7 +110,7 @@ TEST(Outlook, an_answer_lists_something_as_missing_exactly_if_it_does_not_happen
             std::vector<Condition> conditions = why::conditions_of(claim, world);
             why::settle(conditions, *outlook);
             const bool missing = std::ranges::any_of(
-                conditions, [](const Condition& one) { return one.standing == Standing::Missing && !one.resolves; });
+                conditions, [](const Condition& one) { return one.status == Status::Missing && !one.resolves; });
             EXPECT_EQ(missing, !outlook->reached) << why::name_of(claim) << " at " << now << " with seed " << seed;
             const Condition* instead = why_tests::find(conditions, Need::ComesByItself);
             EXPECT_TRUE(instead == nullptr || names_a_reason(*instead)) << why::name_of(claim) << " with seed " << seed;
@@ -119,9 +121,9 @@ TEST(Outlook, an_answer_lists_something_as_missing_exactly_if_it_does_not_happen
             if (!names_nothing) continue;
             const auto is_so = [&](sim::Time at) {
                 const sim::World& later = alone.at(at);
-                return why::makes_sense(claim, later) && why::is_true(claim, later);
+                return why::is_applicable(claim, later) && why::is_true(claim, later);
             };
-            EXPECT_EQ(is_so(outlook->reached.value_or(now + why::kTried)), outlook->reached.has_value());
+            EXPECT_EQ(is_so(outlook->reached.value_or(now + why::kTrialDuration)), outlook->reached.has_value());
             if (outlook->reached) {
                 EXPECT_FALSE(is_so(*outlook->reached - 1)) << why::name_of(claim);
             }
@@ -139,7 +141,7 @@ TEST(Outlook, what_is_never_sent_or_answered_has_a_reason) {
     int answers = 0;
     for (std::uint64_t seed = 1; seed <= 900 && !HasFailure(); ++seed) {
         const why_tests::Lecture lecture = why_tests::lecture(seed);
-        sim::Run run(lecture.scenario.config, lecture.scenario.inputs);
+        history::Run run(lecture.scenario.config, lecture.scenario.inputs);
         const sim::World world = run.at(lecture.asked_at);
         for (const why::Claim& claim : why_tests::all_claims(world)) {
             if (std::ranges::find(kAsked, why::name_of(claim)) == kAsked.end() || why::is_true(claim, world)) continue;
@@ -157,9 +159,9 @@ TEST(Outlook, what_is_never_sent_or_answered_has_a_reason) {
 }
 
 // The first condition that is not met.
-Condition first_open(sim::Run& run, sim::Time at, const why::Claim& claim) {
+Condition first_open(history::Run& run, sim::Time at, const why::Claim& claim) {
     const std::vector<Condition> all = why::conditions_of(claim, run.at(at));
-    const auto open = std::ranges::find_if(all, [](const Condition& one) { return one.standing != Standing::Met; });
+    const auto open = std::ranges::find_if(all, [](const Condition& one) { return one.status != Status::Met; });
     return open == all.end() ? Condition{} : *open;
 }
 
@@ -183,29 +185,29 @@ TEST(Outlook, an_acknowledgement_on_its_way_counts_though_its_sender_has_stopped
     std::vector<sim::TimedInput> inputs = leader_with_request();
     for (raft::NodeId node = 1; node < 5; ++node)
         inputs.push_back({212 * kMs, sim::Kill{node}});
-    sim::Run run(at_once(), inputs);
+    history::Run run(at_once(), inputs);
     const Condition stored = first_open(run, 213 * kMs, why::Committed{0, 1});
     EXPECT_EQ(stored.need, Need::StoredByMajority);
-    EXPECT_EQ(stored.standing, Standing::Waits);
+    EXPECT_EQ(stored.status, Status::Waits);
     for (const why::Without& one : stored.without)
-        EXPECT_EQ(one.by, Hindrance::UnderWay);
+        EXPECT_EQ(one.by, Hindrance::InFlight);
 }
 
 TEST(Outlook, an_answer_on_its_way_counts_though_the_leader_has_stopped) {
     std::vector<sim::TimedInput> inputs = leader_with_request();
     inputs.push_back({217 * kMs, sim::Kill{0}});
-    sim::Run run(at_once(), inputs);
+    history::Run run(at_once(), inputs);
     const Condition comes = first_open(run, 218 * kMs, why::IsAnswered{1});
     EXPECT_EQ(comes.need, Need::AnswerComes);
-    EXPECT_EQ(comes.standing, Standing::Waits);
+    EXPECT_EQ(comes.status, Status::Waits);
 }
 
 TEST(Outlook, a_vote_remains_given_when_the_voter_moves_on_to_a_later_term) {
-    sim::Run run({}, {{0, sim::Latency{{5 * kMs, 5 * kMs}}},
-                      {0, sim::Latency{{60 * kMs, 60 * kMs}, 2, 1}},
-                      {0, sim::Latency{{100 * kMs, 100 * kMs}, 0, 1}},
-                      {100 * kMs, sim::FireTimer{1}},
-                      {110 * kMs, sim::FireTimer{0}}});
+    history::Run run({}, {{0, sim::Latency{{5 * kMs, 5 * kMs}}},
+                          {0, sim::Latency{{60 * kMs, 60 * kMs}, 2, 1}},
+                          {0, sim::Latency{{100 * kMs, 100 * kMs}, 0, 1}},
+                          {100 * kMs, sim::FireTimer{1}},
+                          {110 * kMs, sim::FireTimer{0}}});
     const sim::World& world = run.at(118 * kMs);
     ASSERT_EQ(world.servers[2].node.current_term, 2U);
     EXPECT_FALSE(why::is_true(why::VotesFor{2, 4}, world));
@@ -217,13 +219,13 @@ TEST(Outlook, a_vote_remains_given_when_the_voter_moves_on_to_a_later_term) {
 TEST(Outlook, a_vote_that_comes_too_late_to_count_is_given_all_the_same) {
     sim::Config config = why_tests::three_nodes();
     config.timing.disk = 200 * kMs;
-    sim::Run run(config, {{100 * kMs, sim::FireTimer{0}}});
+    history::Run run(config, {{100 * kMs, sim::FireTimer{0}}});
     run.at(200 * kMs);
     const auto outlook = why::outlook_of(run, {0, 200 * kMs}, why::VotesFor{1, 0}, kEnough);
     ASSERT_TRUE(outlook && outlook->reached);
     run.at(*outlook->reached);
     sim::Time first = sim::kNever;
-    for (const sim::RecordedEvent event : run.history(0).events(0, *outlook->reached)) {
+    for (const history::RecordedEvent event : run.history(0).events(0, *outlook->reached)) {
         const bool votes = event.record.is(raft::NodeEventKind::GrantsVote) && event.record.node == 1;
         if (votes) first = std::min(first, event.record.at);
     }
@@ -232,17 +234,17 @@ TEST(Outlook, a_vote_that_comes_too_late_to_count_is_given_all_the_same) {
 
 // It leads only a term that is over, and would be compared with itself.
 TEST(Outlook, an_old_leader_is_not_asked_about_the_log_of_the_leader) {
-    sim::Run run(why_tests::three_nodes(), {{100 * kMs, sim::FireTimer{0}},
-                                            {300 * kMs, sim::Isolate{0}},
-                                            {600 * kMs, sim::Request{1, std::nullopt, {raft::Op::Set, 3}}},
-                                            {800 * kMs, sim::Kill{sim::kTheLeader}}});
-    EXPECT_FALSE(why::makes_sense(why::HasLeadersLog{0}, run.at(801 * kMs)));
+    history::Run run(why_tests::three_nodes(), {{100 * kMs, sim::FireTimer{0}},
+                                                {300 * kMs, sim::Isolate{0}},
+                                                {600 * kMs, sim::Request{1, std::nullopt, {raft::Op::Set, 3}}},
+                                                {800 * kMs, sim::Kill{sim::kTheLeader}}});
+    EXPECT_FALSE(why::is_applicable(why::HasLeadersLog{0}, run.at(801 * kMs)));
 }
 
 TEST(Outlook, a_value_is_not_old_because_a_read_is_not_applied) {
     std::vector<sim::TimedInput> inputs = leader_with_request();
     inputs.push_back({400 * kMs, sim::Request{1, 0, {raft::Op::Get, 0}}});
-    sim::Run run(at_once(), inputs);
+    history::Run run(at_once(), inputs);
     const sim::World& world = run.at(418 * kMs);
     ASSERT_EQ(world.committed.index, 2U);
     ASSERT_EQ(world.servers[1].node.last_applied, 1U);
@@ -255,14 +257,14 @@ TEST(Outlook, one_of_two_leaders_learns_of_the_later_term_when_its_link_is_repai
     const auto newest = sim::current_leader(world);
     ASSERT_TRUE(newest && *newest != leader);
     const why::Claim claim = why::HasSteppedDown{leader};
-    ASSERT_TRUE(why::makes_sense(claim, world));
+    ASSERT_TRUE(why::is_applicable(claim, world));
     EXPECT_FALSE(why::is_true(claim, world));
     EXPECT_EQ(first_open(run, 1500 * kMs, claim).need, Need::HearsOfLaterTerm);
-    EXPECT_EQ(first_open(run, 1500 * kMs, claim).standing, Standing::Missing);
+    EXPECT_EQ(first_open(run, 1500 * kMs, claim).status, Status::Missing);
 }
 
 TEST(Outlook, a_cluster_of_five_survives_two_failures_and_no_third) {
-    sim::Run run({}, {{500 * kMs, sim::Kill{0}}, {600 * kMs, sim::Kill{1}}, {700 * kMs, sim::Kill{2}}});
+    history::Run run({}, {{500 * kMs, sim::Kill{0}}, {600 * kMs, sim::Kill{1}}, {700 * kMs, sim::Kill{2}}});
     EXPECT_TRUE(why::is_true(why::SurvivesFailure{}, run.at(550 * kMs)));
     EXPECT_FALSE(why::is_true(why::SurvivesFailure{}, run.at(650 * kMs)));
     EXPECT_EQ(why::failures_survived(run.at(450 * kMs)), 2);

@@ -5,14 +5,14 @@
 
 #include "raft/why/outlook.h"
 #include "tests/why/find_condition.h"
-#include "tests/why/story.h"
+#include "tests/why/small_clusters.h"
 
 namespace {
 
 using why::Condition;
 using why::Hindrance;
 using why::Need;
-using why::Standing;
+using why::Status;
 using why_tests::find;
 using why_tests::kMs;
 
@@ -20,7 +20,7 @@ constexpr std::uint64_t kEnough = 1'000'000;
 
 // Node 0 leads three nodes from 110 ms on, and appends a client's entry at 205 ms. Every message takes 5 ms, but those
 // from node 0 to node 1 take 60 ms.
-sim::Run slow_link(std::vector<sim::TimedInput> more) {
+history::Run slow_link(std::vector<sim::TimedInput> more) {
     std::vector<sim::TimedInput> inputs{{0, sim::Latency{{5 * kMs, 5 * kMs}, {}, {}}},
                                         {100 * kMs, sim::FireTimer{0}},
                                         {150 * kMs, sim::Latency{{60 * kMs, 60 * kMs}, 0, 1}},
@@ -29,32 +29,32 @@ sim::Run slow_link(std::vector<sim::TimedInput> more) {
     sim::Config config;
     config.options.nodes = 3;
     config.options.replicate = raft::Replicate::AtOnce;
-    return sim::Run(config, inputs);
+    return history::Run(config, inputs);
 }
 
 TEST(PlayedElection, is_lost_to_an_entry_that_is_on_its_way) {
-    sim::Run run = slow_link({{206 * kMs, sim::Kill{0}}});
+    history::Run run = slow_link({{206 * kMs, sim::Kill{0}}});
     const sim::World& world = run.at(207 * kMs);
     ASSERT_EQ(world.servers[2].node.log.last_index(), 0U) << "both logs are still empty";
     const std::vector<Condition> conditions = why::conditions_of(why::Leads{1}, world);
     const Condition* votes = find(conditions, Need::WouldGetVotes);
     ASSERT_NE(votes, nullptr);
-    EXPECT_EQ(votes->standing, Standing::Missing);
+    EXPECT_EQ(votes->status, Status::Missing);
     EXPECT_EQ(votes->without,
               (std::vector<why::Without>{{0, Hindrance::Stopped, Hindrance::None, true}, {2, Hindrance::LogGrows}}));
 }
 
 TEST(PlayedElection, is_won_by_the_node_that_gets_the_entry) {
-    sim::Run run = slow_link({{206 * kMs, sim::Kill{0}}});
+    history::Run run = slow_link({{206 * kMs, sim::Kill{0}}});
     const std::vector<Condition> conditions = why::conditions_of(why::Leads{2}, run.at(207 * kMs));
     const Condition* votes = find(conditions, Need::WouldGetVotes);
     ASSERT_NE(votes, nullptr);
-    EXPECT_EQ(votes->standing, Standing::Met);
+    EXPECT_EQ(votes->status, Status::Met);
     EXPECT_TRUE(votes->have.contains(1) && votes->have.contains(2));
 }
 
 TEST(Outlook, names_the_node_that_will_lead_instead) {
-    sim::Run run = slow_link({{206 * kMs, sim::Kill{0}}, {250 * kMs, sim::FireTimer{2}}});
+    history::Run run = slow_link({{206 * kMs, sim::Kill{0}}, {250 * kMs, sim::FireTimer{2}}});
     const why::Claim claim = why::Leads{1};
     const auto outlook = why::outlook_of(run, {0, 251 * kMs}, claim, kEnough);
     ASSERT_TRUE(outlook);
@@ -68,12 +68,12 @@ TEST(Outlook, names_the_node_that_will_lead_instead) {
 TEST(PlayedElection, is_lost_to_a_log_that_is_newer_already) {
     sim::Config config;
     config.options.nodes = 3;
-    config.options.additions.insert(raft::Rule::StandOnlyWithPreVotes);
-    sim::Run run(config, {{100 * kMs, sim::FireTimer{0}},
-                          {150 * kMs, sim::Isolate{1}},
-                          {200 * kMs, sim::Request{1, 0, {raft::Op::Set, 5}}},
-                          {300 * kMs, sim::Kill{0}},
-                          {310 * kMs, sim::Heal{}}});
+    config.options.extensions.insert(raft::Rule::PreVote);
+    history::Run run(config, {{100 * kMs, sim::FireTimer{0}},
+                              {150 * kMs, sim::Isolate{1}},
+                              {200 * kMs, sim::Request{1, 0, {raft::Op::Set, 5}}},
+                              {300 * kMs, sim::Kill{0}},
+                              {310 * kMs, sim::Heal{}}});
     std::set<Hindrance> reasons;
     for (sim::Time at = 350 * kMs; at < 450 * kMs; at += kMs) {
         const std::vector<Condition> conditions = why::conditions_of(why::Leads{1}, run.at(at));

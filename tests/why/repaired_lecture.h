@@ -1,4 +1,4 @@
-// Lectures in which most faults are repaired soon, and what is found wrong in them.
+// Lectures in which most faults are repaired soon, and a collector for the errors found in them.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "raft/history/run.h"
-#include "raft/sim/input_traits.h"
+#include "raft/sim/input_group.h"
 #include "raft/why/causes.h"
 #include "tests/why/lecture_scenario.h"
 
@@ -24,14 +24,14 @@ inline sim::Input repair_of(const sim::Input& fault) {
     return sim::Heal{};
 }
 
-// A lecture in which most faults are repaired soon. No two inputs are alike, so that each can be told from the others.
+// A lecture in which most faults are repaired soon. No two inputs are equal, so that each can be identified.
 inline Lecture repaired_lecture(std::uint64_t seed) {
-    Lecture lecture = seed % 2 == 0 ? modern_lecture(seed) : why_tests::lecture(seed);
+    Lecture lecture = seed % 2 == 0 ? lecture_with_extensions(seed) : why_tests::lecture(seed);
     sim::Random random(seed);
     std::vector<sim::TimedInput>& inputs = lecture.scenario.inputs;
     for (std::size_t i = inputs.size(); i-- > 0;) {
-        const bool harms = sim::traits_of(inputs[i].input).meaning == sim::InputMeaning::Fault;
-        if (!harms || random.chance(30)) continue;
+        const bool is_fault = sim::traits_of(inputs[i].input).meaning == sim::InputMeaning::Fault;
+        if (!is_fault || random.chance(30)) continue;
         const sim::Time at = inputs[i].at + random.between(20, 500) * sim::kMillisecond;
         if (at < lecture.asked_at) inputs.push_back({at, repair_of(inputs[i].input)});
     }
@@ -44,30 +44,31 @@ inline Lecture repaired_lecture(std::uint64_t seed) {
     return lecture;
 }
 
-// `look(seed, lecture, run)`: the run has been played up to the question.
-template <class Look>
-void each_lecture(Look look) {
-    for (std::uint64_t seed = 1; seed <= lectures(); ++seed) {
+// Calls `visit(seed, lecture, run)` for each lecture, with the run played up to the question.
+template <class Visitor>
+void each_lecture(Visitor visit) {
+    for (std::uint64_t seed = 1; seed <= lecture_count(); ++seed) {
         const Lecture lecture = repaired_lecture(seed);
-        sim::Run run(lecture.scenario.config, lecture.scenario.inputs);
+        history::Run run(lecture.scenario.config, lecture.scenario.inputs);
         run.at(lecture.asked_at);
-        look(seed, lecture, run);
+        visit(seed, lecture, run);
     }
 }
 
-// The newest deed of each kind.
-inline std::vector<why::EventAt> newest_deeds(const sim::History& history, sim::Time until) {
+// Returns the newest node event of each kind.
+inline std::vector<why::EventAt> newest_node_events(const history::History& history, sim::Time until) {
     std::map<std::uint8_t, why::EventAt> newest;
-    for (const sim::RecordedEvent one : history.events(0, until)) {
-        if (one.record.kind == sim::Record::Kind::Deed) newest[one.record.what] = {{0, one.record.at}, one.number()};
+    for (const history::RecordedEvent event : history.events(0, until)) {
+        if (event.record.kind == history::Record::Kind::NodeEvent)
+            newest[event.record.subkind] = {{0, event.record.at}, event.number()};
     }
-    std::vector<why::EventAt> deeds;
+    std::vector<why::EventAt> node_events;
     for (const auto& [kind, event] : newest)
-        deeds.push_back(event);
-    return deeds;
+        node_events.push_back(event);
+    return node_events;
 }
 
-// What is wrong, by kind: how often, and the first examples.
+// Collects errors by kind, with a count and the first examples.
 class Findings {
   public:
     void add(const std::string& kind, std::uint64_t seed, sim::Time at) {

@@ -1,16 +1,15 @@
 // Whether an entry can still be lost.
 #include <gtest/gtest.h>
 
-#include "raft/sim/commitment.h"
-#include "raft/sim/log_of.h"
+#include "raft/sim/logs.h"
 #include "raft/why/threats.h"
 #include "tests/why/lecture_scenario.h"
 #include "tests/why/varied_scenario.h"
 
 namespace {
 
-// An entry of a run, and since when nothing threatens it.
-struct Safe {
+// An entry of a run, and the time since which it has had no threats.
+struct SafeEntry {
     sim::EntryId entry;
     sim::Time since = 0;
 };
@@ -20,19 +19,20 @@ TEST(Threats, an_entry_without_threats_is_in_the_log_of_every_later_leader) {
     std::size_t early = 0; // entries that no node knew to be committed
     for (std::uint64_t seed = 1; seed <= 270 && !HasFailure(); ++seed) {
         const sim::testing::RandomScenario scenario = why_tests::varied_scenario(seed);
-        const sim::Line line(scenario.inputs);
+        const sim::InputSequence inputs(scenario.inputs);
         sim::Cursor cursor(scenario.config);
-        std::vector<Safe> safe;
+        std::vector<SafeEntry> safe;
         int moment = 0;
-        for (sim::Time next = cursor.next(line); next <= sim::testing::kScenarioLength; next = cursor.next(line)) {
-            cursor.play(line, next);
+        for (sim::Time next = cursor.next_time(inputs); next <= sim::testing::kScenarioLength;
+             next = cursor.next_time(inputs)) {
+            cursor.play(inputs, next);
             const sim::World& world = cursor.world();
             for (const sim::Server& server : world.servers) {
                 if (!server.up || server.node.role != raft::Role::Leader || server.role_since != world.now) continue;
-                for (const Safe& one : safe) {
-                    EXPECT_TRUE(sim::holds(server.node.log, one.entry))
-                        << "entry " << one.entry.index << " of term " << one.entry.term << ", safe since " << one.since
-                        << ", is lost at " << world.now << " with seed " << seed;
+                for (const SafeEntry& known : safe) {
+                    EXPECT_TRUE(sim::holds(server.node.log, known.entry))
+                        << "entry " << known.entry.index << " of term " << known.entry.term << ", safe since "
+                        << known.since << ", is lost at " << world.now << " with seed " << seed;
                 }
             }
             if (++moment % 5 != 0) continue;
@@ -40,7 +40,7 @@ TEST(Threats, an_entry_without_threats_is_in_the_log_of_every_later_leader) {
                 const raft::Log& log = sim::log_of(server);
                 if (log.last_index() == 0) continue;
                 const sim::EntryId last{log.last_index(), log.last_term()};
-                const auto same = [&](const Safe& one) { return one.entry == last; };
+                const auto same = [&](const SafeEntry& known) { return known.entry == last; };
                 if (std::ranges::any_of(safe, same) || !why::threats_to(world, last).empty()) continue;
                 safe.push_back({last, world.now});
                 if (last.index > world.committed.index) ++early;
@@ -52,8 +52,9 @@ TEST(Threats, an_entry_without_threats_is_in_the_log_of_every_later_leader) {
     EXPECT_GT(early, 20U);
 }
 
-// Leaders follow each other quickly, each reaches only some nodes, and their messages wait long (Figure 8).
-sim::testing::RandomScenario hasty_leaders(std::uint64_t seed) {
+// Leaders follow each other quickly, each reaches only some nodes, and their messages are delayed for a long time
+// (Figure 8).
+sim::testing::RandomScenario rapid_leader_changes(std::uint64_t seed) {
     constexpr sim::Time kMs = sim::kMillisecond;
     sim::Random random(seed);
     sim::testing::RandomScenario scenario;
@@ -64,52 +65,54 @@ sim::testing::RandomScenario hasty_leaders(std::uint64_t seed) {
     config.timing = {.election = {900 * kMs, 1000 * kMs}, .latency = {kMs, 4 * kMs}};
     config.timing.max_entries = random.chance(30) ? 1 : 0;
     config.timing.disk = random.chance(25) ? 3 * kMs : 0;
-    const auto any = [&] { return static_cast<raft::NodeId>(random.between(0, config.options.nodes - 1)); };
+    const auto random_node = [&] { return static_cast<raft::NodeId>(random.between(0, config.options.nodes - 1)); };
     sim::Time at = 0;
     const auto add = [&](const sim::Input& input) {
         scenario.inputs.push_back({at += random.between(0, 6 * kMs), input});
     };
     for (raft::ClientId round = 1; round <= 10; ++round) {
-        const raft::NodeId node = any();
+        const raft::NodeId node = random_node();
         if (random.chance(60)) add(sim::Heal{});
         add(sim::FireTimer{node});
         at += random.between(0, 25 * kMs);
         if (random.chance(70)) add(sim::testing::random_partition(random));
-        if (random.chance(40)) add(sim::Pause{any()});
-        if (const raft::NodeId to = any(); to != node && random.chance(40))
+        if (random.chance(40)) add(sim::Pause{random_node()});
+        if (const raft::NodeId to = random_node(); to != node && random.chance(40))
             add(sim::Latency{{50 * kMs, 200 * kMs}, node, to});
         if (random.chance(60)) add(sim::Request{round, node, {raft::Op::Set, round}});
-        if (seed % 2 == 0 && random.chance(40)) add(sim::ChangeMembers{{any(), any(), any()}, random.chance(50)});
-        add(sim::Resume{any()});
-        if (const raft::NodeId crashes = any(); random.chance(20)) {
-            add(sim::Kill{crashes});
-            add(sim::Restart{crashes});
+        if (seed % 2 == 0 && random.chance(40))
+            add(sim::ChangeMembers{{random_node(), random_node(), random_node()}, random.chance(50)});
+        add(sim::Resume{random_node()});
+        if (const raft::NodeId victim = random_node(); random.chance(20)) {
+            add(sim::Kill{victim});
+            add(sim::Restart{victim});
         }
     }
     return scenario;
 }
 
-// Few runs go on to lose an entry that could be lost; many more go on to where the threat is plain to see.
-TEST(Threats, never_come_to_an_entry_that_had_none) {
+// Few runs actually lose an entry that could be lost, but many reach a state in which the threat is visible.
+TEST(Threats, never_appear_for_an_entry_that_had_none) {
     std::size_t early = 0; // entries that no node knew to be committed
-    for (std::uint64_t seed = 1; seed <= 10 * why_tests::lectures() && !HasFailure(); ++seed) {
-        const sim::testing::RandomScenario scenario = hasty_leaders(seed);
-        const sim::Line line(scenario.inputs);
+    for (std::uint64_t seed = 1; seed <= 10 * why_tests::lecture_count() && !HasFailure(); ++seed) {
+        const sim::testing::RandomScenario scenario = rapid_leader_changes(seed);
+        const sim::InputSequence inputs(scenario.inputs);
         sim::Cursor cursor(scenario.config);
-        std::vector<Safe> safe;
+        std::vector<SafeEntry> safe;
         while (cursor.now() < scenario.inputs.back().at) {
-            cursor.play(line, cursor.next(line));
+            cursor.play(inputs, cursor.next_time(inputs));
             const sim::World& world = cursor.world();
-            for (const Safe& one : safe) {
-                EXPECT_TRUE(why::threats_to(world, one.entry).empty())
-                    << "entry " << one.entry.index << " of term " << one.entry.term << ", safe since " << one.since
-                    << ", at " << world.now << " with seed " << seed;
+            for (const SafeEntry& known : safe) {
+                EXPECT_TRUE(why::threats_to(world, known.entry).empty())
+                    << "entry " << known.entry.index << " of term " << known.entry.term << ", safe since "
+                    << known.since << ", at " << world.now << " with seed " << seed;
             }
             for (const sim::Server& server : world.servers) {
                 const raft::Log& log = sim::log_of(server);
                 for (raft::Index index = 1; index <= log.last_index(); ++index) {
                     const sim::EntryId entry{index, log.term_at(index)};
-                    if (std::ranges::count(safe, entry, &Safe::entry) > 0 || !why::threats_to(world, entry).empty())
+                    if (std::ranges::count(safe, entry, &SafeEntry::entry) > 0 ||
+                        !why::threats_to(world, entry).empty())
                         continue;
                     safe.push_back({entry, world.now});
                     if (index > world.committed.index) ++early;
@@ -120,15 +123,16 @@ TEST(Threats, never_come_to_an_entry_that_had_none) {
     EXPECT_GT(early, 100U);
 }
 
-TEST(Threats, do_not_exist_to_a_committed_entry) {
+TEST(Threats, do_not_exist_for_a_committed_entry) {
     int entries = 0;
     for (std::uint64_t seed = 1; seed <= 200 && !HasFailure(); ++seed) {
         const sim::testing::RandomScenario scenario = why_tests::varied_scenario(seed);
-        const sim::Line line(scenario.inputs);
+        const sim::InputSequence inputs(scenario.inputs);
         sim::Cursor cursor(scenario.config);
         int moment = 0;
-        for (sim::Time next = cursor.next(line); next <= sim::testing::kScenarioLength; next = cursor.next(line)) {
-            cursor.play(line, next);
+        for (sim::Time next = cursor.next_time(inputs); next <= sim::testing::kScenarioLength;
+             next = cursor.next_time(inputs)) {
+            cursor.play(inputs, next);
             const sim::World& world = cursor.world();
             const raft::Log* committed = sim::Commitments(world).log();
             if (++moment % 11 != 0 || committed == nullptr || world.committed.index == 0) continue;

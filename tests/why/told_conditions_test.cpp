@@ -5,19 +5,19 @@
 
 #include <algorithm>
 
-#include "raft/file/told_json.h"
+#include "raft/file/import/trace_json.h"
 #include "raft/sim/cursor.h"
 
 namespace why_tests {
 namespace {
 
 using why::Need;
-using why::Standing;
+using why::Status;
 
 sim::World told(const std::string& lines) {
-    const auto read = file::read_told_run("{ \"event\": \"cluster\", \"nodes\": 3 }\n" + lines);
+    const auto read = file::read_trace("{ \"event\": \"cluster\", \"nodes\": 3 }\n" + lines);
     if (const auto* problem = std::get_if<file::Problem>(&read)) {
-        ADD_FAILURE() << problem->where << ": " << problem->what;
+        ADD_FAILURE() << problem->location << ": " << problem->message;
         return sim::Cursor(sim::Config{}).world();
     }
     const auto& scenario = std::get<file::Scenario>(read);
@@ -27,11 +27,11 @@ sim::World told(const std::string& lines) {
 }
 
 std::vector<Need> missing(const why::Claim& claim, const sim::World& world) {
-    EXPECT_TRUE(why::makes_sense(claim, world));
+    EXPECT_TRUE(why::is_applicable(claim, world));
     EXPECT_FALSE(why::is_true(claim, world));
     std::vector<Need> needs;
     for (const why::Condition& one : why::conditions_of(claim, world)) {
-        if (one.standing != Standing::Met) needs.push_back(one.need);
+        if (one.status != Status::Met) needs.push_back(one.need);
     }
     return needs;
 }
@@ -114,9 +114,9 @@ TEST(ToldConditions, do_not_take_another_entry_in_the_same_place_for_this_one) {
 
 TEST(ToldConditions, are_not_asked_for_where_too_little_is_told) {
     const sim::World world = told(R"({ "node": "A", "role": "candidate", "term": 2 })");
-    EXPECT_FALSE(why::makes_sense(why::VotesFor{1, 0}, world)) << "nothing is told of B";
-    EXPECT_FALSE(why::makes_sense(why::HasLeader{}, world));
-    EXPECT_TRUE(why::makes_sense(why::Leads{0}, world));
+    EXPECT_FALSE(why::is_applicable(why::VotesFor{1, 0}, world)) << "nothing is told of B";
+    EXPECT_FALSE(why::is_applicable(why::HasLeader{}, world));
+    EXPECT_TRUE(why::is_applicable(why::Leads{0}, world));
 }
 
 } // namespace

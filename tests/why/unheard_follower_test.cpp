@@ -1,15 +1,16 @@
-// A follower that hears the leader, but whose answers do not come back: the leader goes on sending it the same.
+// A follower that hears from the leader but whose replies are lost, so that the leader keeps sending it the same
+// message.
 #include <gtest/gtest.h>
 
 #include "raft/why/outlook.h"
 #include "tests/why/find_condition.h"
-#include "tests/why/story.h"
+#include "tests/why/small_clusters.h"
 
 namespace {
 
 using raft::Op;
 using why::Need;
-using why::Standing;
+using why::Status;
 using why_tests::copy_of;
 using why_tests::find;
 using why_tests::kA;
@@ -19,7 +20,7 @@ using why_tests::kMs;
 
 // A leads three nodes from 100 ms on, and does not hear C from 200 ms on. Every message takes 5 ms. Two entries are
 // committed.
-sim::Run unheard(sim::Config config, std::vector<sim::TimedInput> more = {}) {
+history::Run run_with_unheard_follower(sim::Config config, std::vector<sim::TimedInput> later_inputs = {}) {
     config.options.nodes = 3;
     config.options.replicate = raft::Replicate::AtOnce;
     std::vector<sim::TimedInput> inputs{{0, sim::Latency{{5 * kMs, 5 * kMs}}},
@@ -27,8 +28,8 @@ sim::Run unheard(sim::Config config, std::vector<sim::TimedInput> more = {}) {
                                         {200 * kMs, sim::Cut{kC, kA, false}},
                                         {210 * kMs, sim::Request{1, kA, {Op::Set, 5}}},
                                         {250 * kMs, sim::Request{1, kA, {Op::Add, 1}}}};
-    inputs.insert(inputs.end(), more.begin(), more.end());
-    return sim::Run(config, inputs);
+    inputs.insert(inputs.end(), later_inputs.begin(), later_inputs.end());
+    return history::Run(config, inputs);
 }
 
 sim::Config one_entry_in_a_message() {
@@ -37,16 +38,16 @@ sim::Config one_entry_in_a_message() {
     return config;
 }
 
-TEST(UnheardFollower, gets_only_what_the_first_message_has_room_for) {
-    sim::Run run = unheard(one_entry_in_a_message());
+TEST(UnheardFollower, gets_only_what_fits_into_the_first_message) {
+    history::Run run = run_with_unheard_follower(one_entry_in_a_message());
     for (const why::Claim& claim : {why::Claim(why::HasLeadersLog{kC}), why::Claim(why::IsUpToDate{kC})}) {
-        EXPECT_EQ(copy_of(why::conditions_of(claim, run.at(400 * kMs)), Need::LeaderHears).standing, Standing::Missing);
+        EXPECT_EQ(copy_of(why::conditions_of(claim, run.at(400 * kMs)), Need::LeaderHears).status, Status::Missing);
         EXPECT_FALSE(why::is_true(claim, run.at(4000 * kMs)));
     }
 }
 
-TEST(UnheardFollower, gets_everything_where_a_message_has_room_for_all) {
-    sim::Run run = unheard({});
+TEST(UnheardFollower, gets_everything_if_it_fits_into_one_message) {
+    history::Run run = run_with_unheard_follower({});
     const sim::World& world = run.at(262 * kMs);
     ASSERT_FALSE(why::is_true(why::KnowsCommitted{kC, 2}, world));
     EXPECT_EQ(find(why::conditions_of(why::KnowsCommitted{kC, 2}, world), Need::LeaderHears), nullptr);
@@ -55,10 +56,10 @@ TEST(UnheardFollower, gets_everything_where_a_message_has_room_for_all) {
 
 // The snapshot covers both entries, and C has them already. So it learns nothing from it (Figure 13, 6).
 TEST(UnheardFollower, does_not_learn_from_a_snapshot_what_is_committed) {
-    sim::Run run = unheard({}, {{267 * kMs, sim::TakeSnapshot{kA}}});
+    history::Run run = run_with_unheard_follower({}, {{267 * kMs, sim::TakeSnapshot{kA}}});
     const auto conditions = why::conditions_of(why::KnowsCommitted{kC, 2}, run.at(270 * kMs));
-    EXPECT_EQ(copy_of(conditions, Need::LeaderHears).standing, Standing::Missing);
-    EXPECT_EQ(copy_of(conditions, Need::HearsFromLeader).standing, Standing::Met);
+    EXPECT_EQ(copy_of(conditions, Need::LeaderHears).status, Status::Missing);
+    EXPECT_EQ(copy_of(conditions, Need::HearsFromLeader).status, Status::Met);
     EXPECT_FALSE(why::is_true(why::KnowsCommitted{kC, 2}, run.at(4000 * kMs)));
 }
 
@@ -67,29 +68,30 @@ TEST(UnheardFollower, gets_a_snapshot_only_if_it_comes_in_one_part) {
     for (const std::uint32_t parts : {1, 3}) {
         sim::Config config;
         config.options.snapshot_parts = parts;
-        sim::Run run = unheard(
+        history::Run run = run_with_unheard_follower(
             config, {{205 * kMs, sim::Kill{kC}}, {290 * kMs, sim::TakeSnapshot{kA}}, {300 * kMs, sim::Restart{kC}}});
         const auto conditions = why::conditions_of(why::IsUpToDate{kC}, run.at(301 * kMs));
-        const bool whole = parts == 1;
-        EXPECT_EQ(copy_of(conditions, Need::EntriesCome).standing, whole ? Standing::Waits : Standing::Missing);
-        EXPECT_EQ(why::is_true(why::IsUpToDate{kC}, run.at(4000 * kMs)), whole);
+        const bool in_one_part = parts == 1;
+        EXPECT_EQ(copy_of(conditions, Need::EntriesCome).status, in_one_part ? Status::Waits : Status::Missing);
+        EXPECT_EQ(why::is_true(why::IsUpToDate{kC}, run.at(4000 * kMs)), in_one_part);
     }
 }
 
-// Each heartbeat brings it the same snapshot once more, which changes nothing.
+// Each heartbeat carries the same snapshot again, which changes nothing.
 TEST(UnheardFollower, gains_nothing_by_a_snapshot_that_it_has) {
-    sim::Run run = unheard({}, {{267 * kMs, sim::TakeSnapshot{kA}}, {280 * kMs, sim::Request{1, kA, {Op::Add, 2}}}});
-    int on_the_way = 0;
+    history::Run run = run_with_unheard_follower(
+        {}, {{267 * kMs, sim::TakeSnapshot{kA}}, {280 * kMs, sim::Request{1, kA, {Op::Add, 2}}}});
+    int in_flight_count = 0;
     for (sim::Time at = 400 * kMs; at < 500 * kMs; at += kMs) {
         const sim::World& world = run.at(at);
-        const auto is_snapshot = [](const sim::InFlight* one) {
-            return std::holds_alternative<raft::InstallSnapshot>(one->message.body);
+        const auto is_snapshot = [](const sim::InFlight* in_flight) {
+            return std::holds_alternative<raft::InstallSnapshot>(in_flight->message.body);
         };
-        on_the_way += std::ranges::any_of(world.network.in_flight(), is_snapshot) ? 1 : 0;
-        EXPECT_EQ(copy_of(why::conditions_of(why::HasLeadersLog{kC}, world), Need::EntriesCome).standing,
-                  Standing::Missing);
+        in_flight_count += std::ranges::any_of(world.network.in_flight(), is_snapshot) ? 1 : 0;
+        EXPECT_EQ(copy_of(why::conditions_of(why::HasLeadersLog{kC}, world), Need::EntriesCome).status,
+                  Status::Missing);
     }
-    EXPECT_GT(on_the_way, 0);
+    EXPECT_GT(in_flight_count, 0);
 }
 
 } // namespace

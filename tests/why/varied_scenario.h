@@ -1,5 +1,5 @@
-// Random runs. In half of them the members of the cluster change, in a third leaders hand over, and in a fifth the
-// cluster has rules that Figure 2 lacks, clocks go wrong and clients read.
+// Random runs. Half of them have membership changes, a third have leadership transfers, and a fifth have extensions,
+// drifting clocks and reads.
 #pragma once
 
 #include <algorithm>
@@ -12,11 +12,13 @@ inline sim::testing::RandomScenario with_changing_members(std::uint64_t seed) {
     sim::testing::RandomScenario scenario = sim::testing::random_scenario(seed);
     sim::Random random(seed);
     const int nodes = scenario.config.options.nodes;
-    const auto any = [&] { return raft::NodeSet(static_cast<std::uint16_t>(random.between(1, (1 << nodes) - 1))); };
-    if (random.chance(50)) scenario.config.options.first_members = any();
+    const auto random_members = [&] {
+        return raft::NodeSet(static_cast<std::uint16_t>(random.between(1, (1 << nodes) - 1)));
+    };
+    if (random.chance(50)) scenario.config.options.initial_members = random_members();
     for (int i = 0; i < 12; ++i) {
         scenario.inputs.push_back({.at = random.between(0, sim::testing::kScenarioLength),
-                                   .input = sim::ChangeMembers{any(), random.chance(50)}});
+                                   .input = sim::ChangeMembers{random_members(), random.chance(50)}});
     }
     for (sim::TimedInput& input : scenario.inputs)
         input.same_action = false;
@@ -24,24 +26,25 @@ inline sim::testing::RandomScenario with_changing_members(std::uint64_t seed) {
     return scenario;
 }
 
-inline void add_hand_overs(sim::testing::RandomScenario& scenario, std::uint64_t seed) {
+inline void add_transfers(sim::testing::RandomScenario& scenario, std::uint64_t seed) {
     sim::Random random(seed);
     for (int i = 0; i < 12; ++i) {
         const auto to = static_cast<raft::NodeId>(random.between(0, scenario.config.options.nodes - 1));
-        scenario.inputs.push_back({.at = random.between(0, sim::testing::kScenarioLength), .input = sim::HandOver{to}});
+        scenario.inputs.push_back(
+            {.at = random.between(0, sim::testing::kScenarioLength), .input = sim::TransferLeadership{to}});
     }
     for (sim::TimedInput& input : scenario.inputs)
         input.same_action = false;
     std::ranges::stable_sort(scenario.inputs, {}, &sim::TimedInput::at);
 }
 
-inline void add_additions(sim::testing::RandomScenario& scenario, std::uint64_t seed) {
+inline void add_extensions(sim::testing::RandomScenario& scenario, std::uint64_t seed) {
     sim::Random random(seed);
-    raft::RuleSet& additions = scenario.config.options.additions;
-    for (const raft::RuleInfo& one : raft::kAdditions) {
-        if (random.chance(50)) additions.insert(one.rule);
+    raft::RuleSet& extensions = scenario.config.options.extensions;
+    for (const raft::RuleInfo& rule : raft::kExtensions) {
+        if (random.chance(50)) extensions.insert(rule.rule);
     }
-    if (additions.contains(raft::Rule::ReadByLease)) additions.insert(raft::Rule::DisregardCandidates);
+    if (extensions.contains(raft::Rule::ReadByLease)) extensions.insert(raft::Rule::DisregardCandidates);
     for (int i = 0; i < 12; ++i) {
         const auto node = static_cast<raft::NodeId>(random.between(0, scenario.config.options.nodes - 1));
         const sim::Time at = random.between(0, sim::testing::kScenarioLength);
@@ -57,8 +60,8 @@ inline void add_additions(sim::testing::RandomScenario& scenario, std::uint64_t 
 
 inline sim::testing::RandomScenario varied_scenario(std::uint64_t seed) {
     auto scenario = seed % 2 == 0 ? with_changing_members(seed) : sim::testing::random_scenario(seed);
-    if (seed % 3 == 0) add_hand_overs(scenario, seed);
-    if (seed % 5 == 0) add_additions(scenario, seed);
+    if (seed % 3 == 0) add_transfers(scenario, seed);
+    if (seed % 5 == 0) add_extensions(scenario, seed);
     return scenario;
 }
 

@@ -44,7 +44,7 @@ constexpr const char* kChooser = "org.freedesktop.portal.FileChooser";
 constexpr const char* kRequest = "org.freedesktop.portal.Request";
 
 // How long the bus waits for the portal to open a dialog. On some desktops this takes 25 seconds. A dialog that opens
-// after `patience` must be closed, so its late reply is still needed.
+// after `timeout` must be closed, so its late reply is still needed.
 constexpr std::uint64_t kReplyTimeout = 300'000'000; // microseconds
 
 struct CloseBus {
@@ -52,10 +52,10 @@ struct CloseBus {
 };
 using Bus = std::unique_ptr<sd_bus, CloseBus>;
 
-struct DropMessage {
+struct UnrefMessage {
     void operator()(sd_bus_message* message) const { sd_bus_message_unref(message); }
 };
-using Message = std::unique_ptr<sd_bus_message, DropMessage>;
+using Message = std::unique_ptr<sd_bus_message, UnrefMessage>;
 
 // Adds an entry to the dictionary of options. Returns false on failure.
 template <class... Values>
@@ -72,25 +72,25 @@ bool add_folder(sd_bus_message* message, const std::string& folder) {
            sd_bus_message_close_container(message) >= 0 && sd_bus_message_close_container(message) >= 0;
 }
 
-bool add_filter(sd_bus_message* message, const FileDialogRequest& question) {
+bool add_filter(sd_bus_message* message, const FileDialogRequest& request) {
     constexpr const char* kType = "a(sa(us))";
-    const char* const kind = question.kind.c_str();
+    const char* const kind = request.kind.c_str();
     // In the filters, 0 marks a pattern for file names.
-    if (question.dialog == Dialog::Open) {
+    if (request.dialog == Dialog::Open) {
         return add_option(message, "filters", kType, 2, kind, 6, 0U, "*.json", 0U, "*.jsonl", 0U, "*.ndjson", 0U,
                           "*.log", 0U, "*.out", 0U, "*.txt", "*", 1, 0U, "*");
     }
-    if (question.dialog == Dialog::Save) return add_option(message, "filters", kType, 1, kind, 1, 0U, "*.json");
+    if (request.dialog == Dialog::Save) return add_option(message, "filters", kType, 1, kind, 1, 0U, "*.json");
     return add_option(message, "filters", kType, 1, kind, 2, 0U, "*.png", 0U, "*.svg");
 }
 
-bool add_options(sd_bus_message* message, const FileDialogRequest& question, const std::string& token) {
-    const std::filesystem::path path = question.path;
+bool add_options(sd_bus_message* message, const FileDialogRequest& request, const std::string& token) {
+    const std::filesystem::path path = request.path;
     const std::string name = path.filename().string();
     const std::string folder = path.parent_path().string();
     return sd_bus_message_open_container(message, 'a', "{sv}") >= 0 &&
            add_option(message, "handle_token", "s", token.c_str()) &&
-           add_option(message, "accept_label", "s", question.button.c_str()) && add_filter(message, question) &&
+           add_option(message, "accept_label", "s", request.button.c_str()) && add_filter(message, request) &&
            (name.empty() || add_option(message, "current_name", "s", name.c_str())) &&
            (folder.empty() || add_folder(message, folder)) && sd_bus_message_close_container(message) >= 0;
 }
@@ -116,21 +116,21 @@ std::optional<std::string> chosen_path(sd_bus_message* response) {
 } // namespace
 
 struct FilePortal::Connection {
-    // What a response says; 1 is cancelled.
+    // Response codes; 1 means cancelled.
     static constexpr std::uint32_t kChosen = 0;
     static constexpr std::uint32_t kEndedOtherwise = 2;
-    static constexpr std::chrono::seconds kBeforeAnybodyActs{1};
+    static constexpr std::chrono::seconds kMinUserResponseTime{1};
 
     using Clock = std::chrono::steady_clock;
 
     Bus bus;
-    std::chrono::milliseconds patience = kDialogPatience;
+    std::chrono::milliseconds timeout = kDialogTimeout;
     unsigned request_count = 0; // number of requests; part of the token by which answers are matched
     std::string handle;         // object path of the open dialog; empty until the portal has returned it
     bool waiting = false;
-    Clock::time_point latest; // when the dialog must be open
-    Clock::time_point asked;
-    int missing_replies = 0; // requests to which the portal has not replied yet
+    Clock::time_point deadline; // the time by which the dialog must be open
+    Clock::time_point requested_at;
+    int pending_replies = 0; // requests to which the portal has not replied yet
     std::optional<FileDialogAnswer> answer;
 
     std::string token() const { return "raftarium" + std::to_string(request_count); }
@@ -171,29 +171,29 @@ struct FilePortal::Connection {
         answer.reset();
     }
 
-    bool ask(const FileDialogRequest& question, const std::string& parent) {
+    bool ask(const FileDialogRequest& request, const std::string& parent) {
         ++request_count;
         sd_bus_message* raw = nullptr;
-        const char* const method = question.dialog == Dialog::Open ? "OpenFile" : "SaveFile";
+        const char* const method = request.dialog == Dialog::Open ? "OpenFile" : "SaveFile";
         if (sd_bus_message_new_method_call(bus.get(), &raw, kPortal, kObject, kChooser, method) < 0) return false;
         const Message call(raw);
-        if (sd_bus_message_append(raw, "ss", parent.c_str(), question.title.c_str()) < 0) return false;
-        if (!add_options(raw, question, token())) return false;
+        if (sd_bus_message_append(raw, "ss", parent.c_str(), request.title.c_str()) < 0) return false;
+        if (!add_options(raw, request, token())) return false;
         waiting = sd_bus_call_async(bus.get(), nullptr, raw, on_reply, this, kReplyTimeout) >= 0;
-        missing_replies += waiting ? 1 : 0;
-        asked = Clock::now();
-        latest = asked + patience;
+        pending_replies += waiting ? 1 : 0;
+        requested_at = Clock::now();
+        deadline = requested_at + timeout;
         return waiting;
     }
 
     void give_up_if_late() {
-        if (waiting && handle.empty() && Clock::now() >= latest) finish(FileDialogAnswer::Answer::Unavailable);
+        if (waiting && handle.empty() && Clock::now() >= deadline) finish(FileDialogAnswer::Answer::Unavailable);
     }
 
     // The portal returned the object path of the dialog, or an error.
     static int on_reply(sd_bus_message* reply, void* data, sd_bus_error*) {
         Connection& connection = *static_cast<Connection*>(data);
-        --connection.missing_replies;
+        --connection.pending_replies;
         const char* handle = nullptr;
         const bool succeeded =
             sd_bus_message_is_method_error(reply, nullptr) <= 0 && sd_bus_message_read(reply, "o", &handle) >= 0;
@@ -218,9 +218,9 @@ struct FilePortal::Connection {
             connection.finish(FileDialogAnswer::Answer::Chosen, std::move(*chosen));
             return 0;
         }
-        // A desktop that could not show the dialog says the same as one whose user closed its window, only sooner.
-        const bool failed =
-            outcome == kChosen || (outcome == kEndedOtherwise && Clock::now() < connection.asked + kBeforeAnybodyActs);
+        // A desktop that cannot show the dialog sends the same code as when the user closes its window, only sooner.
+        const bool failed = outcome == kChosen || (outcome == kEndedOtherwise &&
+                                                   Clock::now() < connection.requested_at + kMinUserResponseTime);
         connection.finish(failed ? FileDialogAnswer::Answer::Unavailable : FileDialogAnswer::Answer::Cancelled);
         return 0;
     }
@@ -229,19 +229,19 @@ struct FilePortal::Connection {
 FilePortal::FilePortal() : connection_(std::make_unique<Connection>()) {}
 FilePortal::~FilePortal() = default;
 
-FilePortal::FilePortal(int socket, std::chrono::milliseconds patience) : FilePortal() {
-    connection_->patience = patience;
+FilePortal::FilePortal(int socket, std::chrono::milliseconds timeout) : FilePortal() {
+    connection_->timeout = timeout;
     if (!connection_->connect(socket)) connection_->bus.reset();
 }
 
-bool FilePortal::ask(const FileDialogRequest& question, const std::string& parent) {
+bool FilePortal::ask(const FileDialogRequest& request, const std::string& parent) {
     connection_->close_dialog();
-    if (question.dialog == Dialog::None) return true;
-    return connection_->connect() && connection_->ask(question, parent);
+    if (request.dialog == Dialog::None) return true;
+    return connection_->connect() && connection_->ask(request, parent);
 }
 
 bool FilePortal::waits() const {
-    return connection_->waiting || connection_->missing_replies > 0;
+    return connection_->waiting || connection_->pending_replies > 0;
 }
 
 std::optional<FileDialogAnswer> FilePortal::take_answer() {
@@ -252,7 +252,7 @@ std::optional<FileDialogAnswer> FilePortal::take_answer() {
     } while (more > 0 && !connection_->answer);
     if (more < 0) {
         connection_->bus.reset(); // the connection to the bus is lost
-        connection_->missing_replies = 0;
+        connection_->pending_replies = 0;
         if (connection_->waiting) connection_->finish(FileDialogAnswer::Answer::Unavailable);
     }
     connection_->give_up_if_late();

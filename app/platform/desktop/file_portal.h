@@ -8,29 +8,29 @@
 #include <string>
 #include <string_view>
 
-#include "app/files/file_dialog_request.h"
+#include "app/files/user_files.h"
 
 namespace app {
 
 // If no dialog has opened after this time, the answer is Unavailable, and the program shows its own. The desktop's
 // dialog is closed if it opens later.
-inline constexpr std::chrono::seconds kDialogPatience{3};
+inline constexpr std::chrono::seconds kDialogTimeout{3};
 
 class FilePortal {
   public:
     // Connects to the session bus at the first request.
     FilePortal();
     // Uses this socket instead of the session bus and closes it at the end. For tests.
-    explicit FilePortal(int socket, std::chrono::milliseconds patience = kDialogPatience);
+    explicit FilePortal(int socket, std::chrono::milliseconds timeout = kDialogTimeout);
     FilePortal(const FilePortal&) = delete;
     FilePortal& operator=(const FilePortal&) = delete;
     ~FilePortal();
 
     // Opens a dialog and closes the previous one. `parent`: the id of the parent window for the portal, such as
     // "x11:1a00007"; may be empty. Returns false if there is no portal.
-    bool ask(const FileDialogRequest& question, const std::string& parent);
+    bool ask(const FileDialogRequest& request, const std::string& parent);
 
-    // Will the desktop or the user still answer? Then take_answer must be called often.
+    // Returns whether an answer from the desktop or the user is still pending. If so, poll take_answer frequently.
     bool waits() const;
 
     std::optional<FileDialogAnswer> take_answer();
@@ -40,7 +40,7 @@ class FilePortal {
     std::unique_ptr<Connection> connection_;
 };
 
-// The path of a file URI: "/a b" for "file:///a%20b". Nothing if it names no file on this machine.
+// The path of a file URI: "/a b" for "file:///a%20b". Returns nullopt if it does not name a local file.
 std::optional<std::string> path_of_uri(std::string_view uri);
 
 } // namespace app

@@ -9,7 +9,7 @@ namespace app {
 OffscreenContext::OffscreenContext() : egl_(std::make_unique<EglContext>()) {
     if (egl_->current()) return;
     egl_.reset();
-    auto window = Window::open({.width = 64, .height = 64, .title = "Raftarium", .shown = false});
+    auto window = Window::open({.width = 64, .height = 64, .title = "Raftarium", .visible = false});
     if (auto* opened = std::get_if<std::unique_ptr<Window>>(&window)) window_ = std::move(*opened);
 }
 

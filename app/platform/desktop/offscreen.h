@@ -13,8 +13,8 @@
 
 namespace app {
 
-// An OpenGL context without a visible window: that of EGL or, if EGL fails but there is a display, of a hidden window.
-// It is current as long as the object lives.
+// An OpenGL context without a visible window. Uses EGL, or a hidden window if EGL fails but there is a display. The
+// context is current for the object's lifetime.
 class OffscreenContext {
   public:
     OffscreenContext();
@@ -25,7 +25,7 @@ class OffscreenContext {
     std::unique_ptr<Window> window_;
 };
 
-// A PngPainter. Returns half a sentence that says what is missing if there is no such context.
+// A PngPainter. If no context can be created, returns an error message fragment that says what is missing.
 std::variant<PictureBytes, std::string> paint_png(std::span<const render::Scene> scenes, int width, int height,
                                                   render::Color background);
 

@@ -60,8 +60,8 @@ bool open_address(const std::string& address) {
     if (child == 0) {
         ::setsid();
         if (::fork() == 0) {
-            // A command inherits ignored signals, but the browser and its helpers need these as usual. The program
-            // ignores them (app/cli/command_line.cpp).
+            // A child process inherits ignored signals. This program ignores these two (app/cli/command_line.cpp), but
+            // the browser and its helpers need the default handlers.
             for (const int signal : {SIGPIPE, SIGXFSZ})
                 ::signal(signal, SIG_DFL);
             ::execl(path.c_str(), path.c_str(), address.c_str(), static_cast<char*>(nullptr));

@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-#include "app/io/read_write_file.h"
+#include "app/io/file_system.h"
 #include "app/platform/desktop/file_portal.h"
 #include "app/platform/desktop/film.h"
 #include "app/platform/desktop/offscreen.h"
@@ -15,53 +15,53 @@
 #include "app/platform/desktop/window.h"
 #include "app/platform/pixels.h"
 #include "app/program/program.h"
-#include "raft/core/overloaded.h"
+#include "raft/core/reflection.h"
 
 namespace app {
 namespace {
 
 // Frames to draw after the last event, because Dear ImGui needs several until its layout is stable.
 constexpr int kFramesToSettle = 6;
-constexpr double kFrame = 1.0 / 60;
+constexpr double kFrameTime = 1.0 / 60;
 // Seconds after which a frame is painted even if more input is waiting.
-constexpr double kLongestUnpainted = 0.1;
-// Seconds. If nothing moves, the program still wakes up now and then, in case an event was missed.
-constexpr double kLongestSleep = 60;
+constexpr double kMaxUnpaintedTime = 0.1;
+// Seconds. Even if nothing moves, the program wakes up occasionally in case it missed an event.
+constexpr double kMaxSleep = 60;
 constexpr double kTextCursorBlink = 0.2;
-constexpr double kPollDesktop = 0.05; // seconds between two checks for the answer of the desktop's file dialog
+constexpr double kPortalPollInterval = 0.05; // seconds between two checks for the answer of the desktop's file dialog
 
-int report(const std::string& what) {
-    std::fprintf(stderr, "raftarium: %s\n", what.c_str());
-    return kBadInput;
+int report(const std::string& message) {
+    std::fprintf(stderr, "raftarium: %s\n", message.c_str());
+    return kExitBadInput;
 }
 
 void do_window_actions(Program& program, Window& window) {
     for (const WindowAction& action : program.take_window_actions()) {
         std::visit(raft::Overloaded{
-                       [&](ToggleFullScreen) { window.toggle_full_screen(); }, [&](Quit) { window.ask_to_close(); },
+                       [&](ToggleFullScreen) { window.toggle_full_screen(); }, [&](Quit) { window.request_close(); },
                        [&](const OpenAddress& open) {
                            if (open_address(open.address)) return;
                            program.apply(ShowNotice{
-                               {.trouble = true, .key = "error.no_opener", .values = {{"what", open.address}}}});
+                               {.is_error = true, .key = "error.no_opener", .values = {{"what", open.address}}}});
                        }},
                    action);
     }
 }
 
 // Handles all waiting input before it paints, because painting may be slow.
-void draw(Program& program, Window& window, double seconds, const std::function<void(int, int)>& before_shown = {}) {
-    const double latest = Window::seconds() + kLongestUnpainted;
+void draw(Program& program, Window& window, double seconds, const std::function<void(int, int)>& before_swap = {}) {
+    const double deadline = Window::seconds() + kMaxUnpaintedTime;
     while (true) {
         window.begin_frame();
         program.prepare_frame(window.fonts(), window.content_scale(), PointingDevice::Mouse);
         ImGui::NewFrame();
         program.frame(seconds);
         do_window_actions(program, window);
-        if (!program.input_waits() || window.wants_close() || Window::seconds() > latest) break;
+        if (!program.has_pending_input() || window.wants_close() || Window::seconds() > deadline) break;
         window.skip_frame();
         seconds = 0;
     }
-    window.present(program.theme().background, before_shown);
+    window.present(program.theme().background, before_swap);
 }
 
 void run(Program& program, Window& window, FilePortal& portal) {
@@ -69,19 +69,18 @@ void run(Program& program, Window& window, FilePortal& portal) {
     int frames_left = kFramesToSettle;
     std::string title;
     while (!window.wants_close()) {
-        const bool minimised = window.minimised() && !program.records_film();
+        const bool minimized = window.minimized() && !program.is_recording_film();
         const bool typing = ImGui::GetIO().WantTextInput;
         // Nothing needs to move while the window is minimised.
-        const double seconds_until_change =
-            minimised ? kLongestSleep : std::min(program.seconds_until_change(), kLongestSleep);
-        const bool sleeps = seconds_until_change > 0 && frames_left <= 0 && !program.input_waits();
+        const double seconds_until_change = minimized ? kMaxSleep : std::min(program.seconds_until_change(), kMaxSleep);
+        const bool sleeps = seconds_until_change > 0 && frames_left <= 0 && !program.has_pending_input();
         if (sleeps) {
             window.wait(std::min({seconds_until_change, typing ? kTextCursorBlink : seconds_until_change,
-                                  portal.waits() ? kPollDesktop : seconds_until_change}));
-            // The run was paused, so the time does not count for it.
+                                  portal.waits() ? kPortalPollInterval : seconds_until_change}));
+            // The run was paused, so this time does not advance it.
             const double now = Window::seconds();
             if (typing) frames_left = 1;
-            if (!minimised && program.rest(now - last)) frames_left = kFramesToSettle;
+            if (!minimized && program.idle(now - last)) frames_left = kFramesToSettle;
             last = now;
         } else {
             window.wait_for_next_frame(last);
@@ -100,53 +99,54 @@ void run(Program& program, Window& window, FilePortal& portal) {
         draw(program, window, now - last);
         last = now;
         --frames_left;
-        if (std::string wanted = program.window_title(); wanted != title) window.set_title(title = std::move(wanted));
+        if (std::string new_title = program.window_title(); new_title != title)
+            window.set_title(title = std::move(new_title));
     }
 }
 
 int save_picture(Program& program, Window& window, const StartupRequest& request) {
     if (program.lesson() != nullptr && !request.at) {
-        while (program.lesson()->phase() != LessonPlayer::Phase::Resting)
+        while (program.lesson()->phase() != LessonPlayer::Phase::Finished)
             program.apply(ContinueLesson{});
     } else {
         if (program.session().playing()) program.apply(PlayOrPause{});
         program.apply(GoTo{request.at.value_or(0)});
     }
-    const auto moving = [&] { return program.session().goal() || program.memory().camera.way < 1; };
+    const auto moving = [&] { return program.session().goal() || program.memory().camera.progress < 1; };
     for (int frame = 0; frame < kFramesToSettle || moving(); ++frame) {
         window.wait(0);
-        draw(program, window, kFrame);
+        draw(program, window, kFrameTime);
     }
     std::variant<PictureBytes, std::string> png = "nothing was painted";
     draw(program, window, 0, [&png](int width, int height) { png = as_png(read_pixels(width, height)); });
     if (const auto* error = std::get_if<std::string>(&png)) return report(*request.picture + ": " + *error);
     const auto problem = write_whole_file(*request.picture, std::get<PictureBytes>(png).bytes);
-    return problem ? report(*request.picture + ": " + problem->what) : kFine;
+    return problem ? report(*request.picture + ": " + problem->message) : kExitSuccess;
 }
 
 } // namespace
 
 int run_window(const StartupRequest& request) {
-    auto beginning = prepare_startup(request);
-    if (const auto* error = std::get_if<std::string>(&beginning)) return report(*error);
-    const WindowPlace place = request.picture ? WindowPlace{} : std::get<Startup>(beginning).settings.window;
-    auto opened = Window::open({.width = 1600, .height = 1000, .title = "Raftarium", .place = place});
+    auto startup = prepare_startup(request);
+    if (const auto* error = std::get_if<std::string>(&startup)) return report(*error);
+    const WindowGeometry placement = request.picture ? WindowGeometry{} : std::get<Startup>(startup).settings.window;
+    auto opened = Window::open({.width = 1600, .height = 1000, .title = "Raftarium", .placement = placement});
     if (const auto* error = std::get_if<std::string>(&opened)) return report(*error);
     Window& window = *std::get<std::unique_ptr<Window>>(opened);
 
     FilePortal portal;
-    std::get<Startup>(beginning).paint_png = paint_picture;
-    std::get<Startup>(beginning).start_film = film_in_window;
-    std::get<Startup>(beginning).open_desktop_dialog = [&](const FileDialogRequest& question) {
-        return portal.ask(question, window.window_id());
+    std::get<Startup>(startup).paint_png = paint_picture;
+    std::get<Startup>(startup).start_film = film_in_window;
+    std::get<Startup>(startup).open_desktop_dialog = [&](const FileDialogRequest& dialog_request) {
+        return portal.ask(dialog_request, window.window_id());
     };
-    Program program(std::get<Startup>(std::move(beginning)));
+    Program program(std::get<Startup>(std::move(startup)));
     window.start_imgui();
     if (request.picture) return save_picture(program, window, request);
     run(program, window, portal);
-    program.apply(window.place());
-    if (const auto problem = program.close()) return report("the run was not saved: " + problem->what);
-    return kFine;
+    program.apply(window.placement());
+    if (const auto problem = program.close()) return report("the run was not saved: " + problem->message);
+    return kExitSuccess;
 }
 
 } // namespace app

@@ -1,5 +1,10 @@
 #include "app/platform/desktop/window.h"
 
+#include <algorithm>
+#include <optional>
+#include <span>
+#include <utility>
+
 #include <GLFW/glfw3.h>
 #include <fmt/format.h>
 #include <glad/gl.h>
@@ -7,13 +12,36 @@
 #include <imgui_impl_glfw.h>
 #include <imgui_impl_opengl3.h>
 
-#include <algorithm>
-#include <optional>
-#include <span>
-#include <utility>
-
-#include "app/platform/desktop/window_placement.h"
 #include "app/ui/shared/style.h"
+
+namespace app {
+namespace {
+
+constexpr int kTitleBarHeight = 32; // height of the title bar, by which the user moves a window
+constexpr int kMinVisibleWidth = 120;
+
+} // namespace
+
+long overlap(const WindowGeometry& window, const ScreenArea& screen) {
+    const long width = std::min<long>(window.x + window.width, screen.x + screen.width) - std::max(window.x, screen.x);
+    const long height =
+        std::min<long>(window.y + window.height, screen.y + screen.height) - std::max(window.y, screen.y);
+    return width > 0 && height > 0 ? width * height : 0;
+}
+
+std::optional<WindowGeometry> restored_placement(WindowGeometry saved, std::span<const ScreenArea> screens) {
+    if (saved.width <= 0 || saved.height <= 0 || screens.empty()) return std::nullopt;
+    WindowGeometry title_bar = saved;
+    title_bar.height = kTitleBarHeight;
+    const auto visible_title_bar = [&](const ScreenArea& screen) { return overlap(title_bar, screen); };
+    const ScreenArea& screen = *std::ranges::max_element(screens, {}, visible_title_bar);
+    if (visible_title_bar(screen) < static_cast<long>(kMinVisibleWidth) * kTitleBarHeight / 2) return std::nullopt;
+    saved.width = std::min(saved.width, screen.width);
+    saved.height = std::min(saved.height, screen.height);
+    return saved;
+}
+
+} // namespace app
 
 // GLFW declares this function only together with all X11 headers. It is missing if GLFW was built for Wayland alone.
 // NOLINTNEXTLINE(readability-identifier-naming): GLFW's own name
@@ -22,12 +50,12 @@ extern "C" [[gnu::weak]] unsigned long glfwGetX11Window(GLFWwindow* window);
 namespace app {
 namespace {
 
-constexpr int kSmallestWidth = 640;
-constexpr int kSmallestHeight = 400;
-constexpr int kUsualRefreshRate = 60;
+constexpr int kMinWidth = 640;
+constexpr int kMinHeight = 400;
+constexpr int kDefaultRefreshRate = 60;
 // The program's own limit of the frame rate is a little above that of the screen, so that vsync sets the pace where the
 // driver has it.
-constexpr double kFasterThanScreen = 0.9;
+constexpr double kFrameTimeFactor = 0.9;
 
 // The name of the entry in packaging/, by which a Wayland desktop finds the icon. The hint is GLFW_WAYLAND_APP_ID of
 // GLFW 3.4; the program may be built with an older GLFW and run with this one. An older one ignores it.
@@ -57,20 +85,20 @@ std::span<GLFWmonitor* const> monitors() {
     return {all, static_cast<std::size_t>(std::max(0, count))};
 }
 
-// Seconds between two pictures of the fastest screen.
+// The refresh period of the fastest screen, in seconds.
 double refresh_time() {
     int rate = 0;
     for (GLFWmonitor* const monitor : monitors()) {
         if (const GLFWvidmode* mode = glfwGetVideoMode(monitor)) rate = std::max(rate, mode->refreshRate);
     }
-    return 1.0 / (rate > 0 ? rate : kUsualRefreshRate);
+    return 1.0 / (rate > 0 ? rate : kDefaultRefreshRate);
 }
 
-std::optional<WindowPlace> visible_place(const WindowPlace& left) {
+std::optional<WindowGeometry> visible_placement(const WindowGeometry& saved) {
     std::vector<ScreenArea> screens;
     for (GLFWmonitor* const monitor : monitors())
         screens.push_back(area_of(monitor));
-    return restored_place(left, screens);
+    return restored_placement(saved, screens);
 }
 
 Window& owner(GLFWwindow* window) {
@@ -90,41 +118,42 @@ std::variant<std::unique_ptr<Window>, std::string> Window::open(const WindowOpti
     // screen.
     glfwWindowHint(GLFW_AUTO_ICONIFY, GLFW_FALSE);
     glfwWindowHintString(kWaylandAppIdHint, kAppId);
-    const auto place = visible_place(options.place);
-    // If the window has a place, show it only after it was moved there.
-    glfwWindowHint(GLFW_VISIBLE, options.shown && !place ? GLFW_TRUE : GLFW_FALSE);
-    const auto [width, height] = place ? std::pair{place->width, place->height} : size_on_screen(options);
-    if (place) glfwWindowHint(GLFW_SCALE_TO_MONITOR, GLFW_FALSE); // its size was measured with the scale of its screen
+    const auto placement = visible_placement(options.placement);
+    // If the window has a saved placement, show it only after it has been moved there.
+    glfwWindowHint(GLFW_VISIBLE, options.visible && !placement ? GLFW_TRUE : GLFW_FALSE);
+    const auto [width, height] = placement ? std::pair{placement->width, placement->height} : size_on_screen(options);
+    if (placement)
+        glfwWindowHint(GLFW_SCALE_TO_MONITOR, GLFW_FALSE); // its size was measured with the scale of its screen
     GLFWwindow* handle = glfwCreateWindow(width, height, options.title.c_str(), nullptr, nullptr);
     if (handle == nullptr) {
         glfwTerminate();
         return "no OpenGL 3.3, expected a graphics driver that has it";
     }
     std::unique_ptr<Window> window(new Window(handle));
-    if (place) {
-        window->normal_place_ = *place;
-        glfwSetWindowPos(handle, place->x, place->y);
-        if (options.shown) glfwShowWindow(handle);
-        if (place->maximised) glfwMaximizeWindow(handle);
-        if (place->full_screen) window->toggle_full_screen();
+    if (placement) {
+        window->normal_placement_ = *placement;
+        glfwSetWindowPos(handle, placement->x, placement->y);
+        if (options.visible) glfwShowWindow(handle);
+        if (placement->maximized) glfwMaximizeWindow(handle);
+        if (placement->full_screen) window->toggle_full_screen();
     } else {
-        window->normal_place_ = window->place(); // the place to return to from full screen
+        window->normal_placement_ = window->placement(); // to restore when leaving full screen
     }
     glfwMakeContextCurrent(handle);
     if (gladLoadGL(glfwGetProcAddress) == 0) return "no OpenGL 3.3, expected a graphics driver that has it";
-    if (options.shown) {
-        glfwSetWindowSizeLimits(handle, kSmallestWidth, kSmallestHeight, GLFW_DONT_CARE, GLFW_DONT_CARE);
+    if (options.visible) {
+        glfwSetWindowSizeLimits(handle, kMinWidth, kMinHeight, GLFW_DONT_CARE, GLFW_DONT_CARE);
         // On Wayland, showing a frame with vsync waits until the desktop wants another one, which never happens while
         // the window is minimised or hidden. Wayland shows only whole frames, so the program needs no vsync there.
         const bool on_wayland = window->window_id().empty();
         glfwSwapInterval(on_wayland ? 0 : 1);
-        window->shortest_frame_ = kFasterThanScreen * refresh_time();
+        window->min_frame_time_ = kFrameTimeFactor * refresh_time();
     }
     return window;
 }
 
 Window::~Window() {
-    if (imgui_) {
+    if (imgui_started_) {
         ImGui_ImplOpenGL3_Shutdown();
         ImGui_ImplGlfw_Shutdown();
         ImGui::DestroyContext();
@@ -160,25 +189,25 @@ void Window::start_imgui() {
     fonts_ = load_fonts();
     ImGui_ImplGlfw_InitForOpenGL(window_, true);
     ImGui_ImplOpenGL3_Init("#version 330");
-    imgui_ = true;
+    imgui_started_ = true;
 }
 
 bool Window::wants_close() const {
     return glfwWindowShouldClose(window_) == GLFW_TRUE;
 }
 
-void Window::ask_to_close() {
+void Window::request_close() {
     glfwSetWindowShouldClose(window_, GLFW_TRUE);
 }
 
-void Window::wait(double at_most) {
-    if (at_most <= 0) return glfwPollEvents();
-    glfwWaitEventsTimeout(at_most);
+void Window::wait(double timeout) {
+    if (timeout <= 0) return glfwPollEvents();
+    glfwWaitEventsTimeout(timeout);
 }
 
 void Window::wait_for_next_frame(double last) {
     glfwPollEvents();
-    const double next = last + shortest_frame_;
+    const double next = last + min_frame_time_;
     for (double now = seconds(); now < next; now = seconds())
         glfwWaitEventsTimeout(next - now);
 }
@@ -196,7 +225,7 @@ void Window::begin_frame() {
     ImGui_ImplGlfw_NewFrame();
 }
 
-void Window::present(render::Color background, const std::function<void(int, int)>& before) {
+void Window::present(render::Color background, const std::function<void(int, int)>& before_swap) {
     ImGui::Render();
     int width = 0;
     int height = 0;
@@ -206,7 +235,7 @@ void Window::present(render::Color background, const std::function<void(int, int
     glClearColor(to_float(background.r), to_float(background.g), to_float(background.b), 1);
     glClear(GL_COLOR_BUFFER_BIT);
     ImGui_ImplOpenGL3_RenderDrawData(ImGui::GetDrawData());
-    if (before) before(width, height);
+    if (before_swap) before_swap(width, height);
     glfwSwapBuffers(window_);
 }
 
@@ -218,7 +247,7 @@ void Window::skip_frame() {
     }
 }
 
-bool Window::minimised() const {
+bool Window::minimized() const {
     return glfwGetWindowAttrib(window_, GLFW_ICONIFIED) == GLFW_TRUE;
 }
 
@@ -234,27 +263,27 @@ float Window::content_scale() const {
     return std::clamp(scale, 0.5F, 8.0F);
 }
 
-WindowPlace Window::place() const {
-    WindowPlace now = normal_place_;
-    now.full_screen = glfwGetWindowMonitor(window_) != nullptr;
-    now.maximised = !now.full_screen && glfwGetWindowAttrib(window_, GLFW_MAXIMIZED) == GLFW_TRUE;
-    if (now.full_screen || now.maximised || minimised()) return now;
-    glfwGetWindowPos(window_, &now.x, &now.y);
-    glfwGetWindowSize(window_, &now.width, &now.height);
-    return now;
+WindowGeometry Window::placement() const {
+    WindowGeometry current = normal_placement_;
+    current.full_screen = glfwGetWindowMonitor(window_) != nullptr;
+    current.maximized = !current.full_screen && glfwGetWindowAttrib(window_, GLFW_MAXIMIZED) == GLFW_TRUE;
+    if (current.full_screen || current.maximized || minimized()) return current;
+    glfwGetWindowPos(window_, &current.x, &current.y);
+    glfwGetWindowSize(window_, &current.width, &current.height);
+    return current;
 }
 
 void Window::toggle_full_screen() {
     if (glfwGetWindowMonitor(window_) != nullptr) {
-        const WindowPlace& old = normal_place_;
+        const WindowGeometry& old = normal_placement_;
         glfwSetWindowMonitor(window_, nullptr, old.x, old.y, old.width, old.height, GLFW_DONT_CARE);
-        if (old.maximised) glfwMaximizeWindow(window_);
+        if (old.maximized) glfwMaximizeWindow(window_);
         return;
     }
-    normal_place_ = place();
+    normal_placement_ = placement();
     const auto all = monitors();
-    const auto monitor =
-        std::ranges::max_element(all, {}, [&](GLFWmonitor* one) { return overlap(normal_place_, area_of(one)); });
+    const auto monitor = std::ranges::max_element(
+        all, {}, [&](GLFWmonitor* candidate) { return overlap(normal_placement_, area_of(candidate)); });
     const GLFWvidmode* mode = monitor == all.end() ? nullptr : glfwGetVideoMode(*monitor);
     if (mode == nullptr) return;
     glfwSetWindowMonitor(window_, *monitor, 0, 0, mode->width, mode->height, mode->refreshRate);

@@ -1,8 +1,10 @@
-// A desktop window with an OpenGL 3.3 context and Dear ImGui's backends for GLFW and OpenGL. Knows nothing of Raft.
+// The desktop window, and the placement at which it opens.
 #pragma once
 
 #include <functional>
 #include <memory>
+#include <optional>
+#include <span>
 #include <string>
 #include <variant>
 #include <vector>
@@ -12,6 +14,29 @@
 #include "render/paint/png.h"
 #include "render/scene.h"
 
+namespace app {
+
+// Decides where the window opens: at its last position, if that is still on a screen.
+
+// The usable area of a screen, in the desktop's units.
+struct ScreenArea {
+    int x = 0;
+    int y = 0;
+    int width = 0;
+    int height = 0;
+};
+
+// The area of the window that lies on this screen, in square units.
+long overlap(const WindowGeometry& window, const ScreenArea& screen);
+
+// The saved placement, with its size limited to the screen. Returns nullopt if the title bar would not be visible, for
+// example because a screen was removed.
+std::optional<WindowGeometry> restored_placement(WindowGeometry saved, std::span<const ScreenArea> screens);
+
+} // namespace app
+
+// A desktop window with an OpenGL 3.3 context and Dear ImGui's backends for GLFW and OpenGL. Knows nothing of Raft.
+
 struct GLFWwindow;
 
 namespace app {
@@ -20,13 +45,14 @@ struct WindowOptions {
     int width = 1280;
     int height = 800;
     std::string title;
-    bool shown = true;
-    WindowPlace place = {}; // where it was at the end of the last session; ignored if no screen shows it now
+    bool visible = true;
+    // The placement at the end of the last session; ignored if it is not on any screen now.
+    WindowGeometry placement = {};
 };
 
 class Window {
   public:
-    // On failure returns half a sentence that says what is missing: "no display, …".
+    // On failure, returns an error message fragment that says what is missing: "no display, …".
     static std::variant<std::unique_ptr<Window>, std::string> open(const WindowOptions& options);
 
     Window(const Window&) = delete;
@@ -38,21 +64,21 @@ class Window {
     const render::PaintFonts& fonts() const { return fonts_; }
 
     bool wants_close() const;
-    void ask_to_close();
+    void request_close();
 
-    // Sleeps until an event arrives, at most so many seconds. 0: only handles waiting events.
-    void wait(double at_most);
+    // Sleeps until an event arrives, for at most `timeout` seconds. With 0, only handles pending events.
+    void wait(double timeout);
 
-    // Was there any input since the last call, or must the window be repainted?
+    // Returns whether there was any input since the last call, or the window needs repainting.
     bool take_had_event();
 
     // Paths of the files dropped on the window since the last call.
     std::vector<std::string> take_dropped();
 
-    // Call begin_frame before ImGui::NewFrame and present after the frame's contents. `before` is called when the frame
-    // is painted but not shown yet, and can read its pixels.
+    // Call begin_frame before ImGui::NewFrame, and present after the frame's contents. `before_swap` is called when the
+    // frame is painted but not yet shown, and can read its pixels.
     void begin_frame();
-    void present(render::Color background, const std::function<void(int width, int height)>& before = {});
+    void present(render::Color background, const std::function<void(int width, int height)>& before_swap = {});
 
     // Ends a frame without painting it, because another one follows immediately.
     void skip_frame();
@@ -60,12 +86,12 @@ class Window {
     // Sleeps until the next frame may begin; `last`: when the last one began. This limits the frame rate, since a
     // driver may show frames without waiting for the screen (vsync). Events do not end the sleep.
     void wait_for_next_frame(double last);
-    bool minimised() const;
+    bool minimized() const;
 
-    // How much larger this screen shows things than an ordinary one, in the window's units.
+    // The screen's DPI scale factor, in the window's units.
     float content_scale() const;
-    void toggle_full_screen(); // on the screen that shows most of the window
-    WindowPlace place() const; // with the size that it has when neither maximised nor full screen
+    void toggle_full_screen();        // on the screen that shows most of the window
+    WindowGeometry placement() const; // with the size that it has when neither maximised nor full screen
     void set_title(const std::string& title);
 
     // The id of the window for other programs: "x11:1a00007". Empty on Wayland.
@@ -79,11 +105,11 @@ class Window {
 
     GLFWwindow* window_;
     render::PaintFonts fonts_;
-    bool imgui_ = false;
-    double shortest_frame_ = 0; // seconds between the starts of two frames
+    bool imgui_started_ = false;
+    double min_frame_time_ = 0; // seconds between the starts of two frames
     bool had_event_ = true;
     std::vector<std::string> dropped_;
-    WindowPlace normal_place_; // the last place at which it was neither full screen nor maximised
+    WindowGeometry normal_placement_; // the last placement at which it was neither full screen nor maximised
 };
 
 } // namespace app

@@ -8,9 +8,8 @@
 #include <string>
 #include <utility>
 
-#include "app/io/read_write_file.h"
-#include "app/platform/web/finger.h"
-#include "app/platform/web/keys_of_page.h"
+#include "app/io/file_system.h"
+#include "app/platform/web/input.h"
 #include "app/platform/web/page.h"
 #include "app/platform/web/script.h"
 #include "third_party/fonts/fonts.h"
@@ -19,9 +18,9 @@ using app::Page;
 
 namespace {
 
-void show_trouble(Page* page, app::Notice notice) {
+void show_error(Page* page, app::Notice notice) {
     page->program().apply(app::ShowNotice{std::move(notice)});
-    page->stir();
+    page->wake();
 }
 
 } // namespace
@@ -30,14 +29,14 @@ extern "C" {
 
 // `link`: the part of the page's address from the '#' on; may be empty. Returns null if the link cannot be opened; the
 // error was then passed to the script.
-EMSCRIPTEN_KEEPALIVE Page* raftarium_open(const char* link, bool dark, bool less_motion) {
+EMSCRIPTEN_KEEPALIVE Page* raftarium_open(const char* link, bool dark, bool reduced_motion) {
     app::StartupRequest request;
     if (*link != 0) request.file = link;
-    request.likes_dark = dark;
-    request.likes_less_motion = less_motion;
+    request.prefers_dark = dark;
+    request.prefers_reduced_motion = reduced_motion;
     auto opened = Page::open(request);
     if (const auto* error = std::get_if<std::string>(&opened)) {
-        app::script::complain(*error);
+        app::script::show_fatal_error(*error);
         return nullptr;
     }
     return std::get<std::unique_ptr<Page>>(std::move(opened)).release();
@@ -51,7 +50,7 @@ EMSCRIPTEN_KEEPALIVE double raftarium_frame(Page* page, double now, int width, i
 EMSCRIPTEN_KEEPALIVE void raftarium_pointer(Page* page, float x, float y, bool touch) {
     ImGui::GetIO().AddMouseSourceEvent(touch ? ImGuiMouseSource_TouchScreen : ImGuiMouseSource_Mouse);
     ImGui::GetIO().AddMousePosEvent(x, y);
-    page->stir();
+    page->wake();
 }
 
 EMSCRIPTEN_KEEPALIVE bool raftarium_menu_open(Page* page) {
@@ -60,48 +59,48 @@ EMSCRIPTEN_KEEPALIVE bool raftarium_menu_open(Page* page) {
 
 EMSCRIPTEN_KEEPALIVE void raftarium_close_menus(Page* page) {
     ImGui::ClosePopupsExceptModals();
-    page->stir();
+    page->wake();
 }
 
-// Would Escape close or cancel anything?
+// Returns whether Escape would close or cancel anything.
 EMSCRIPTEN_KEEPALIVE bool raftarium_closes(Page* page) {
     const app::ViewState& view_state = page->program().view_state();
     return view_state.dialog != app::Dialog::None || view_state.menu_open || view_state.keyboard_focus ||
-           view_state.beside || view_state.near || view_state.selected ||
-           (view_state.panel_folds && view_state.panel_called) || ImGui::GetIO().WantTextInput;
+           view_state.compared_branch || view_state.zoomed_node || view_state.selected ||
+           (view_state.panel_collapsed && view_state.panel_revealed) || ImGui::GetIO().WantTextInput;
 }
 
-// A finger that touched the screen at (x, y) moved down by `down` pixels. Returns true if this only scrolls.
+// A touch that began at (x, y) has moved down by `down` pixels. Returns true if this only scrolls.
 EMSCRIPTEN_KEEPALIVE bool raftarium_scroll(Page* page, float x, float y, float down) {
-    page->stir();
-    return app::scroll_with_finger({x, y}, down);
+    page->wake();
+    return app::scroll_by_touch({x, y}, down);
 }
 
-// Is the device mainly used by touch?
-EMSCRIPTEN_KEEPALIVE void raftarium_fingers(Page* page, bool so) {
-    page->point_with(so ? app::PointingDevice::Finger : app::PointingDevice::Mouse);
-    page->stir();
+// Sets whether the device is mainly used by touch.
+EMSCRIPTEN_KEEPALIVE void raftarium_fingers(Page* page, bool touch) {
+    page->set_pointing_device(touch ? app::PointingDevice::Touch : app::PointingDevice::Mouse);
+    page->wake();
 }
 
 EMSCRIPTEN_KEEPALIVE void raftarium_button(Page* page, int button, bool down) {
     ImGui::GetIO().AddMouseButtonEvent(button, down);
-    page->stir();
+    page->wake();
 }
 
-// `pinches`: two fingers move apart or together. On a screen with keys that is Ctrl and the wheel.
+// `pinches`: the event comes from a pinch gesture, which is passed on as Ctrl and the wheel.
 EMSCRIPTEN_KEEPALIVE void raftarium_wheel(Page* page, float x, float y, bool pinches) {
     ImGuiIO& io = ImGui::GetIO();
     if (pinches) io.AddKeyEvent(ImGuiMod_Ctrl, true);
     io.AddMouseWheelEvent(x, y);
     if (pinches) io.AddKeyEvent(ImGuiMod_Ctrl, false);
-    page->stir();
+    page->wake();
 }
 
 EMSCRIPTEN_KEEPALIVE bool raftarium_uses_movement(Page* page, float x, float y, float down) {
-    return app::uses_movement(page->program().view_state(), {x, y}, down);
+    return app::consumes_scroll(page->program().view_state(), {x, y}, down);
 }
 
-// Does Tab move between the controls of the program?
+// Returns whether Tab currently moves between the program's controls.
 EMSCRIPTEN_KEEPALIVE bool raftarium_uses_tab(Page* page) {
     const app::ViewState& view_state = page->program().view_state();
     return view_state.dialog != app::Dialog::None || view_state.menu_open || view_state.keyboard_focus ||
@@ -111,7 +110,7 @@ EMSCRIPTEN_KEEPALIVE bool raftarium_uses_tab(Page* page) {
 // The system changed between light and dark: the program follows, and the user may change it back.
 EMSCRIPTEN_KEEPALIVE void raftarium_system_theme(Page* page, bool dark) {
     if (page->program().settings().dark != dark) page->program().apply(app::SwitchTheme{});
-    page->stir();
+    page->wake();
 }
 
 EMSCRIPTEN_KEEPALIVE void raftarium_key(Page* page, const char* code, bool down, int modifiers) {
@@ -120,70 +119,70 @@ EMSCRIPTEN_KEEPALIVE void raftarium_key(Page* page, const char* code, bool down,
     io.AddKeyEvent(ImGuiMod_Shift, (modifiers & 2) != 0);
     io.AddKeyEvent(ImGuiMod_Alt, (modifiers & 4) != 0);
     if (const ImGuiKey key = app::key_of(code); key != ImGuiKey_None) io.AddKeyEvent(key, down);
-    page->stir();
+    page->wake();
 }
 
 EMSCRIPTEN_KEEPALIVE void raftarium_text(Page* page, const char* text) {
     ImGui::GetIO().AddInputCharactersUTF8(text);
-    page->stir();
+    page->wake();
 }
 
 // Pastes the text as if the user had copied it and pressed Ctrl V.
 EMSCRIPTEN_KEEPALIVE void raftarium_paste(Page* page, const char* text) {
-    app::script::take_pasted(text);
+    app::script::set_pasted_text(text);
     ImGuiIO& io = ImGui::GetIO();
     for (const bool down : {true, false}) {
         io.AddKeyEvent(ImGuiMod_Ctrl, down);
         io.AddKeyEvent(ImGuiKey_V, down);
     }
-    page->stir();
+    page->wake();
 }
 
 // Opens the text that the page has read from the clipboard.
 EMSCRIPTEN_KEEPALIVE void raftarium_open_copied(Page* page, const char* text) {
-    app::script::take_pasted(text);
+    app::script::set_pasted_text(text);
     page->program().apply(app::PasteRun{});
-    page->stir();
+    page->wake();
 }
 
-// The page has fetched the Chinese letters: files of the program's file system, in regular and bold.
+// Called when the page has fetched the Chinese fonts. The arguments are paths in the program's file system.
 EMSCRIPTEN_KEEPALIVE void raftarium_letters(Page* page, const char* regular, const char* bold) {
-    static std::array<std::string, 2> kept; // the fonts point into them
+    static std::array<std::string, 2> font_data; // the fonts point into them
     const std::array paths{regular, bold};
-    for (std::size_t i = 0; i < kept.size(); ++i) {
+    for (std::size_t i = 0; i < font_data.size(); ++i) {
         auto read = app::read_whole_file(paths[i]);
-        if (auto* bytes = std::get_if<std::string>(&read)) kept[i] = std::move(*bytes);
+        if (auto* bytes = std::get_if<std::string>(&read)) font_data[i] = std::move(*bytes);
     }
-    fonts::provide(fonts::Face::CjkRegular, std::as_bytes(std::span(kept[0])));
-    fonts::provide(fonts::Face::CjkBold, std::as_bytes(std::span(kept[1])));
-    page->load_letters();
+    fonts::provide(fonts::Face::CjkRegular, std::as_bytes(std::span(font_data[0])));
+    fonts::provide(fonts::Face::CjkBold, std::as_bytes(std::span(font_data[1])));
+    page->reload_fonts();
 }
 
-EMSCRIPTEN_KEEPALIVE void raftarium_focus(Page* page, bool has) {
-    ImGui::GetIO().AddFocusEvent(has);
-    page->stir();
+EMSCRIPTEN_KEEPALIVE void raftarium_focus(Page* page, bool focused) {
+    ImGui::GetIO().AddFocusEvent(focused);
+    page->wake();
 }
 
 EMSCRIPTEN_KEEPALIVE void raftarium_draw_anew(Page* page) {
-    page->draw_anew();
+    page->on_context_restored();
 }
 
 // The page's address changed to another link.
 EMSCRIPTEN_KEEPALIVE void raftarium_go(Page* page, const char* link) {
     page->program().apply(app::OpenLink{link});
-    page->stir();
+    page->wake();
 }
 
 EMSCRIPTEN_KEEPALIVE void raftarium_not_kept(Page* page) {
-    show_trouble(page, {.trouble = true, .key = "error.browser_keeps_nothing", .values = {}});
+    show_error(page, {.is_error = true, .key = "error.browser_keeps_nothing", .values = {}});
 }
 
 EMSCRIPTEN_KEEPALIVE void raftarium_not_copied(Page* page) {
-    show_trouble(page, {.trouble = true, .key = "error.browser_copies_nothing", .values = {}});
+    show_error(page, {.is_error = true, .key = "error.browser_copies_nothing", .values = {}});
 }
 
 EMSCRIPTEN_KEEPALIVE void raftarium_not_read(Page* page, const char* name) {
-    show_trouble(page, {.trouble = true, .key = "error.browser_cannot_read", .values = {{"name", name}}});
+    show_error(page, {.is_error = true, .key = "error.browser_cannot_read", .values = {{"name", name}}});
 }
 
 EMSCRIPTEN_KEEPALIVE void raftarium_hand_over(Page* page) {
@@ -196,12 +195,12 @@ EMSCRIPTEN_KEEPALIVE void raftarium_answer(Page* page, const char* path) {
     const std::string chosen(path);
     page->program().apply(
         app::FileDialogAnswer{.answer = chosen.empty() ? Answer::Cancelled : Answer::Chosen, .path = chosen});
-    page->stir();
+    page->wake();
 }
 
 EMSCRIPTEN_KEEPALIVE void raftarium_drop(Page* page, const char* path) {
     page->program().apply(app::OpenDropped{{std::string(path)}});
-    page->stir();
+    page->wake();
 }
 
 } // extern "C"

@@ -59,7 +59,7 @@ class PageFilm : public FilmWriter {
         if (!ended_) raftarium_end_film(false);
     }
 
-    bool is_ready() override { return emscripten_get_now() >= begin_ + count_ * 1000.0 / kFilmPictures; }
+    bool is_ready() override { return emscripten_get_now() >= begin_ + count_ * 1000.0 / kFilmFrameRate; }
     std::optional<std::string> add(std::span<const render::Scene> scenes) override {
         painter_->paint(scenes);
         const render::Image image = painter_->image();
@@ -81,14 +81,14 @@ class PageFilm : public FilmWriter {
 
 } // namespace
 
-std::string film_ending_in_page() {
+std::string film_extension_in_page() {
     return raftarium_records(kMp4) ? ".mp4" : ".webm";
 }
 
 std::variant<std::unique_ptr<FilmWriter>, std::string> film_in_page(const FilmFormat& format) {
     const char* const kind = film_kind(format.path) == FilmKind::Mp4 ? kMp4 : kWebM;
     if (film_kind(format.path) == FilmKind::Gif || !raftarium_records(kind)) {
-        return "this browser does not record this kind of film, expected " + film_ending_in_page();
+        return "this browser does not record this kind of film, expected " + film_extension_in_page();
     }
     auto painter = PixelPainter::start(format.width, format.height, format.background);
     if (auto* error = std::get_if<std::string>(&painter)) return std::move(*error);

@@ -6,9 +6,9 @@
 
 namespace app {
 
-std::optional<std::string> unpack(std::string_view letters, std::size_t most) {
-    auto text = script::unpacked(std::string(letters));
-    if (text && text->size() > most) return std::nullopt;
+std::optional<std::string> unpack(std::string_view encoded, std::size_t max_size) {
+    auto text = script::unpacked(std::string(encoded));
+    if (text && text->size() > max_size) return std::nullopt;
     return text;
 }
 

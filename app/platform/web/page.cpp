@@ -8,49 +8,49 @@
 
 #include "app/platform/opengl.h"
 #include "app/platform/pixels.h"
-#include "app/platform/web/browser_letters.h"
+#include "app/platform/web/browser_glyphs.h"
 #include "app/platform/web/film.h"
-#include "app/platform/web/focused_control.h"
+#include "app/platform/web/input.h"
 #include "app/platform/web/script.h"
-#include "raft/core/overloaded.h"
+#include "raft/core/reflection.h"
 
 namespace app {
 namespace {
 
 // Frames to draw after the last event, because Dear ImGui needs several until its layout is stable.
 constexpr int kFramesToSettle = 6;
-// Seconds. If nothing moves, the page still draws now and then.
-constexpr double kLongestSleep = 60;
+// Seconds. Even if nothing moves, the page draws occasionally.
+constexpr double kMaxSleep = 60;
 constexpr double kTextCursorBlink = 0.2;
-// Most frames that are computed without being painted while input is waiting.
-constexpr int kMostUnpainted = 8;
+// The maximum number of frames that are computed without painting while input is pending.
+constexpr int kMaxUnpaintedFrames = 8;
 
 } // namespace
 
 std::variant<std::unique_ptr<Page>, std::string> Page::open(const StartupRequest& request) {
     auto read = prepare_startup(request);
     if (auto* error = std::get_if<std::string>(&read)) return std::move(*error);
-    auto& beginning = std::get<Startup>(read);
-    beginning.paint_png = paint_picture;
-    beginning.start_film = film_in_page;
-    beginning.film_ending = film_ending_in_page();
-    beginning.open_desktop_dialog = script::ask;
-    beginning.share = script::share;
-    beginning.open_copied = script::open_copied;
-    beginning.downloads_files = true;
-    return std::unique_ptr<Page>(new Page(std::move(beginning)));
+    auto& startup = std::get<Startup>(read);
+    startup.paint_png = paint_picture;
+    startup.start_film = film_in_page;
+    startup.film_extension = film_extension_in_page();
+    startup.open_desktop_dialog = script::open_file_dialog;
+    startup.share = script::share;
+    startup.open_clipboard = script::open_copied;
+    startup.downloads_files = true;
+    return std::unique_ptr<Page>(new Page(std::move(startup)));
 }
 
-Page::Page(Startup beginning) : program_(std::move(beginning)) {
+Page::Page(Startup startup) : program_(std::move(startup)) {
     ImGui::CreateContext();
     ImGuiIO& io = ImGui::GetIO();
     io.IniFilename = nullptr;
     io.BackendFlags |= ImGuiBackendFlags_HasMouseCursors;
-    load_letters();
+    reload_fonts();
     ImGui_ImplOpenGL3_Init(kShaderVersion);
     watch_controls();
-    script::take_clipboard();
-    stir();
+    script::connect_clipboard();
+    wake();
 }
 
 Page::~Page() {
@@ -58,67 +58,68 @@ Page::~Page() {
     ImGui::DestroyContext();
 }
 
-void Page::stir() {
+void Page::wake() {
     frames_left_ = kFramesToSettle;
 }
 
-void Page::load_letters() {
+void Page::reload_fonts() {
     ImGui::GetIO().Fonts->Clear();
     fonts_ = load_fonts();
-    add_browser_letters(fonts_);
-    stir();
+    add_browser_glyphs(fonts_);
+    wake();
 }
 
-void Page::draw_anew() {
+void Page::on_context_restored() {
     ImGui_ImplOpenGL3_DestroyDeviceObjects(); // the next frame creates them again
-    stir();
+    wake();
 }
 
 // Passes on to the script what changes outside the canvas: the cursor, the title, texts for screen readers, the
 // address.
 void Page::update_page() {
-    script::show(ImGui::GetMouseCursor(), ImGui::GetIO().WantTextInput, program_.window_title(),
-                 program_.settings().language);
+    script::update_page(ImGui::GetMouseCursor(), ImGui::GetIO().WantTextInput, program_.window_title(),
+                        program_.settings().language);
     const std::optional<Notice>& notice = program_.view_state().notice;
-    ScreenReaderText text{program_.screen_reader_text(), notice ? text_of(*notice, program_.words()) : std::string()};
-    if (text != screen_reader_text_) script::say(text.told, text.notice);
+    ScreenReaderText text{program_.screen_reader_text(), notice ? text_of(*notice, program_.catalog()) : std::string()};
+    if (text != screen_reader_text_) script::announce(text.status, text.notice);
     screen_reader_text_ = std::move(text);
-    say_focus();
+    announce_focus();
     const Session& session = program_.session();
-    const std::size_t beat = program_.lesson() == nullptr ? 0 : program_.lesson()->beat() + 1;
-    const sim::Identity& run = session.run().identity(0);
+    const std::size_t step = program_.lesson() == nullptr ? 0 : program_.lesson()->step() + 1;
+    const history::Identity& run = session.run().identity(0);
     const bool same_run = std::exchange(run_, run) == run;
     const std::string& language = program_.settings().language;
     const bool same_language = std::exchange(language_, language) == language;
-    if (std::exchange(beat_, beat) != beat || !same_run || !same_language) {
-        const ShareLink place = beat == 0 ? ShareLink() : program_.link();
-        if (std::string words = place.lesson.empty() ? std::string() : link_parameters(place); words != address_) {
-            script::stand(address_ = std::move(words));
+    if (std::exchange(step_, step) != step || !same_run || !same_language) {
+        const ShareLink link = step == 0 ? ShareLink() : program_.link();
+        if (std::string parameters = link.lesson.empty() ? std::string() : link_parameters(link);
+            parameters != address_) {
+            script::set_location(address_ = std::move(parameters));
         }
     }
     // The address names a lesson or scenario only until the user changes the run. From then on a reload must open the
     // saved run instead.
-    const std::size_t inputs = session.run().line(session.place().branch).size();
-    if (std::exchange(inputs_, inputs) != inputs && same_run && beat == 0) script::stand({});
+    const std::size_t inputs = session.run().inputs(session.position().branch).size();
+    if (std::exchange(input_count_, inputs) != inputs && same_run && step == 0) script::set_location({});
 }
 
-void Page::say_focus() {
+void Page::announce_focus() {
     const ViewState& view_state = program_.view_state();
-    const render::Words& words = program_.words();
-    Focus now{.thing = view_state.keyboard_focus && view_state.hovered ? view_state.hovered : view_state.selected,
-              .asked = view_state.tab == Tab::Why ? view_state.asked : std::nullopt,
-              .control = focused_control(words),
-              .types = ImGui::GetIO().WantTextInput};
-    // What the panels show of a question is computed at the beginning of the next frame.
-    if (now.asked && now.asked != focus_.asked && !std::exchange(awaits_answer_, true)) return;
+    const render::Catalog& catalog = program_.catalog();
+    Focus current{.target = view_state.keyboard_focus && view_state.hovered ? view_state.hovered : view_state.selected,
+                  .question = view_state.tab == Tab::Why ? view_state.question : std::nullopt,
+                  .control = focused_control(catalog),
+                  .typing = ImGui::GetIO().WantTextInput};
+    // The answer to a question is computed at the beginning of the next frame.
+    if (current.question && current.question != focus_.question && !std::exchange(awaits_answer_, true)) return;
     awaits_answer_ = false;
-    if (now == focus_) return;
-    const bool control = now.control != focus_.control && !now.control.empty();
-    const bool types = now.types && !focus_.types;
-    script::say_focus(types     ? std::string(words.get("spoken.types"))
-                      : control ? now.control
-                                : program_.screen_reader_focus());
-    focus_ = std::move(now);
+    if (current == focus_) return;
+    const bool control_changed = current.control != focus_.control && !current.control.empty();
+    const bool started_typing = current.typing && !focus_.typing;
+    script::announce_focus(started_typing    ? std::string(catalog.get("spoken.types"))
+                           : control_changed ? current.control
+                                             : program_.screen_reader_focus());
+    focus_ = std::move(current);
 }
 
 void Page::do_window_actions() {
@@ -135,9 +136,9 @@ void Page::draw(double since_last, double seconds, int width, int height, float 
         io.DisplaySize = {static_cast<float>(width), static_cast<float>(height)};
         io.DeltaTime = static_cast<float>(std::clamp(since_last, 0.0001, 60.0));
         ImGui_ImplOpenGL3_NewFrame();
-        program_.prepare_frame(fonts_, scale, points_with_);
-        // Even on a device with a mouse, the user may touch the screen sometimes. Then small things also react to
-        // touches near them, and two taps may be further apart than two clicks.
+        program_.prepare_frame(fonts_, scale, pointing_device_);
+        // Even on a device with a mouse, the user may sometimes touch the screen. Small controls then also react to
+        // nearby touches, and two taps may be further apart than two clicks.
         const bool touched = io.MouseSource == ImGuiMouseSource_TouchScreen;
         const float padding = touched ? 5 * scale : 0;
         ImGui::GetStyle().TouchExtraPadding = {padding, padding};
@@ -145,7 +146,7 @@ void Page::draw(double since_last, double seconds, int width, int height, float 
         ImGui::NewFrame();
         program_.frame(seconds);
         do_window_actions();
-        if (!program_.input_waits() || unpainted == kMostUnpainted) break;
+        if (!program_.has_pending_input() || unpainted == kMaxUnpaintedFrames) break;
         ImGui::EndFrame();
         for (ImTextureData* texture : ImGui::GetPlatformIO().Textures) {
             if (texture->Status != ImTextureStatus_OK) ImGui_ImplOpenGL3_UpdateTexture(texture);
@@ -162,26 +163,26 @@ void Page::draw(double since_last, double seconds, int width, int height, float 
 }
 
 double Page::frame(double now, int width, int height, float scale) {
-    if (width != width_ || height != height_ || scale != scale_) stir();
+    if (width != width_ || height != height_ || scale != scale_) wake();
     width_ = width;
     height_ = height;
     scale_ = scale;
     const double since_last = last_ == 0 ? 0 : now - last_;
-    double passed = since_last;
+    double elapsed = since_last;
     last_ = now;
-    if (was_idle_) { // the run was paused, so the time does not count for it
-        if (program_.rest(passed)) stir();
-        passed = 0;
+    if (was_idle_) { // the run was paused, so this time does not advance it
+        if (program_.idle(elapsed)) wake();
+        elapsed = 0;
     }
     const bool typing = ImGui::GetIO().WantTextInput;
-    const bool moving = program_.seconds_until_change() <= 0 || program_.input_waits();
+    const bool moving = program_.seconds_until_change() <= 0 || program_.has_pending_input();
     if (moving || frames_left_ > 0 || typing) {
-        draw(since_last, passed, width, height, scale);
+        draw(since_last, elapsed, width, height, scale);
         --frames_left_;
         update_page();
     }
-    const bool continues = frames_left_ > 0 || program_.input_waits();
-    const double idle = continues ? 0 : std::min(program_.seconds_until_change(), kLongestSleep);
+    const bool continues = frames_left_ > 0 || program_.has_pending_input();
+    const double idle = continues ? 0 : std::min(program_.seconds_until_change(), kMaxSleep);
     was_idle_ = idle > 0;
     return typing ? std::min(idle, kTextCursorBlink) : idle;
 }

@@ -26,24 +26,24 @@ class Page {
     // before.
     double frame(double now, int width, int height, float scale);
 
-    // To be called after every event: draws the next frames.
-    void stir();
+    // Call after every event, so that the next few frames are drawn.
+    void wake();
 
-    void point_with(PointingDevice pointer) { points_with_ = pointer; }
+    void set_pointing_device(PointingDevice pointer) { pointing_device_ = pointer; }
 
-    // To be called when the browser has restored a lost WebGL context.
-    void draw_anew();
-    void load_letters(); // again, with the Chinese ones
+    // Call when the browser has restored a lost WebGL context.
+    void on_context_restored();
+    void reload_fonts(); // also used when the Chinese fonts have arrived
 
     Program& program() { return program_; }
 
   private:
-    explicit Page(Startup beginning);
+    explicit Page(Startup startup);
     // `since_last`: seconds since the last frame; `seconds`: the part of them by which the run advances.
     void draw(double since_last, double seconds, int width, int height, float scale);
     void do_window_actions();
     void update_page();
-    void say_focus();
+    void announce_focus();
 
     Program program_;
     render::PaintFonts fonts_;
@@ -52,29 +52,29 @@ class Page {
     int width_ = 0;
     int height_ = 0;
     float scale_ = 1;
-    PointingDevice points_with_ = PointingDevice::Mouse;
+    PointingDevice pointing_device_ = PointingDevice::Mouse;
     bool was_idle_ = false;
     struct ScreenReaderText {
-        std::string told;
+        std::string status;
         std::string notice;
         friend bool operator==(const ScreenReaderText&, const ScreenReaderText&) = default;
     };
     ScreenReaderText screen_reader_text_;
-    // What the last sentence about the focus was about. Values change all the time, but are said only once.
+    // The subject of the last focus announcement. Values change all the time, but are announced only once.
     struct Focus {
-        std::optional<render::Target> thing;
-        std::optional<why::Claim> asked;
+        std::optional<render::Target> target;
+        std::optional<why::Claim> question;
         std::string control;
-        bool types = false;
+        bool typing = false;
         friend bool operator==(const Focus&, const Focus&) = default;
     };
     Focus focus_;
-    bool awaits_answer_ = false; // to a question that was asked in the last frame
-    std::size_t inputs_ = 0;     // number of inputs of the run that is shown
-    sim::Identity run_;
+    bool awaits_answer_ = false;  // a question was asked in the last frame, and its answer is not computed yet
+    std::size_t input_count_ = 0; // of the current branch
+    history::Identity run_;
     std::string language_;
-    std::size_t beat_ = 0; // of the current lesson, counted from 1; 0: no lesson
-    std::string address_;  // the place in the lesson, as in a link; empty without a lesson
+    std::size_t step_ = 0; // of the current lesson, counted from 1; 0: no lesson
+    std::string address_;  // the position in the lesson, as link parameters; empty without a lesson
 };
 
 } // namespace app

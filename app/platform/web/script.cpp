@@ -40,18 +40,18 @@ namespace app::script {
 
 namespace {
 
-// Has the page passed a text that open_copied() has not seen yet?
+// Whether the page has passed a text that open_copied() has not seen yet.
 bool pasted = false;
 
 void set_clipboard(ImGuiContext& context, std::string_view text) {
-    ImVector<char>& kept = context.ClipboardHandlerData;
-    kept.resize(static_cast<int>(text.size()) + 1);
-    *std::ranges::copy(text, kept.begin()).out = 0;
+    ImVector<char>& buffer = context.ClipboardHandlerData;
+    buffer.resize(static_cast<int>(text.size()) + 1);
+    *std::ranges::copy(text, buffer.begin()).out = 0;
 }
 
 } // namespace
 
-void take_pasted(std::string_view text) {
+void set_pasted_text(std::string_view text) {
     set_clipboard(*ImGui::GetCurrentContext(), text);
     pasted = true;
 }
@@ -62,7 +62,7 @@ bool open_copied() {
     return true;
 }
 
-void take_clipboard() {
+void connect_clipboard() {
     ImGuiPlatformIO& platform = ImGui::GetPlatformIO();
     platform.Platform_SetClipboardTextFn = [](ImGuiContext* context, const char* text) {
         set_clipboard(*context, text);
@@ -82,12 +82,12 @@ void open_address(const std::string& address) {
     raftarium_open_address(address.c_str());
 }
 
-void complain(const std::string& what) {
-    raftarium_complain(what.c_str());
+void show_fatal_error(const std::string& message) {
+    raftarium_complain(message.c_str());
 }
 
-bool ask(const FileDialogRequest& question) {
-    if (question.dialog != Dialog::None) raftarium_ask(question.dialog == Dialog::Open, question.path.c_str());
+bool open_file_dialog(const FileDialogRequest& request) {
+    if (request.dialog != Dialog::None) raftarium_ask(request.dialog == Dialog::Open, request.path.c_str());
     return true;
 }
 
@@ -100,20 +100,20 @@ std::optional<std::string> unpacked(const std::string& letters) {
     return text == nullptr ? std::nullopt : std::optional<std::string>(text.get());
 }
 
-void say(const std::string& told, const std::string& notice) {
-    raftarium_say(told.c_str(), notice.c_str());
+void announce(const std::string& status, const std::string& notice) {
+    raftarium_say(status.c_str(), notice.c_str());
 }
 
-void say_focus(const std::string& text) {
+void announce_focus(const std::string& text) {
     raftarium_say_focus(text.c_str());
 }
 
-void stand(const std::string& words) {
-    raftarium_stand(words.c_str());
+void set_location(const std::string& parameters) {
+    raftarium_stand(parameters.c_str());
 }
 
-void show(int cursor, bool writes, const std::string& title, const std::string& language) {
-    raftarium_show(cursor, writes, title.c_str(), language.c_str());
+void update_page(int cursor, bool typing, const std::string& title, const std::string& language) {
+    raftarium_show(cursor, typing, title.c_str(), language.c_str());
 }
 
 } // namespace app::script

@@ -4,28 +4,27 @@
 #include <fmt/format.h>
 
 #include "app/files/open_document.h"
-#include "app/files/scenario_file.h"
 #include "app/platform/web/script.h"
-#include "raft/file/fingerprint.h"
-#include "raft/file/milliseconds.h"
+#include "raft/file/scenario/fingerprint.h"
+#include "raft/file/text/numbers.h"
 #include "raft/sim/cursor.h"
 
 namespace {
 
-// One line for each beat: id, start, end, and the digest of the world at the end.
-std::string worlds_of(const lesson::CompiledLesson& lesson) {
+// One line for each step: id, start, end, and the digest of the world at the end.
+std::string digests_of(const lesson::CompiledLesson& lesson) {
     std::string text;
-    for (std::size_t i = 0; i < lesson.beats.size(); ++i) {
-        const lesson::CompiledBeat& beat = lesson.beats[i];
-        sim::Run run = lesson.episodes[beat.episode].run();
-        text += fmt::format("{} {} {} {:x}\n", lesson.beat(i).id, beat.start, beat.end, sim::digest(run.at(beat.end)));
+    for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
+        const lesson::CompiledStep& step = lesson.steps[i];
+        history::Run run = lesson.episodes[step.episode].run();
+        text += fmt::format("{} {} {} {:x}\n", lesson.step(i).id, step.start, step.end, sim::digest(run.at(step.end)));
     }
     return text;
 }
 
-std::string world_of(const file::Scenario& scenario) {
+std::string digest_of(const file::Scenario& scenario) {
     sim::Cursor cursor(scenario.config);
-    cursor.play(sim::Line(scenario.inputs), scenario.until.value_or(0));
+    cursor.play(sim::InputSequence(scenario.inputs), scenario.until.value_or(0));
     return fmt::format("{:x}", sim::digest(cursor.world()));
 }
 
@@ -33,23 +32,24 @@ std::string world_of(const file::Scenario& scenario) {
 
 extern "C" {
 
-// For a lesson or scenario. The result goes to the page through script::say.
+// Computes the digests of a lesson or scenario. The result goes to the page through script::announce.
 EMSCRIPTEN_KEEPALIVE void raftarium_worlds(const char* path) {
     const app::OpenedFile opened = app::open_file(path);
-    if (const auto* lesson = std::get_if<lesson::CompiledLesson>(&opened)) app::script::say(worlds_of(*lesson), {});
-    if (const auto* scenario = std::get_if<file::Scenario>(&opened)) app::script::say(world_of(*scenario), {});
+    if (const auto* lesson = std::get_if<lesson::CompiledLesson>(&opened))
+        app::script::announce(digests_of(*lesson), {});
+    if (const auto* scenario = std::get_if<file::Scenario>(&opened)) app::script::announce(digest_of(*scenario), {});
 }
 
-// For one future of a scenario at a time in milliseconds: 0 is the scenario itself, 1 its first branch.
-EMSCRIPTEN_KEEPALIVE void raftarium_future(const char* path, int future, const char* at) {
+// Computes the fingerprint of one branch of a scenario at a time in milliseconds. Branch 0 is the scenario itself.
+EMSCRIPTEN_KEEPALIVE void raftarium_future(const char* path, int branch, const char* at) {
     auto read = app::load_scenario(path);
     auto* scenario = std::get_if<file::Scenario>(&read);
-    if (scenario == nullptr) return app::script::say("is refused", {});
-    scenario->shown = static_cast<std::size_t>(future);
-    const std::vector<sim::TimedInput> inputs = file::shown_inputs(*scenario);
+    if (scenario == nullptr) return app::script::announce("is refused", {});
+    scenario->current_branch = static_cast<std::size_t>(branch);
+    const std::vector<sim::TimedInput> inputs = file::current_inputs(*scenario);
     sim::Cursor cursor(scenario->config);
-    cursor.play(sim::Line(inputs), std::get<sim::Time>(file::parse_milliseconds(at)));
-    app::script::say(fmt::format("{:016x}", file::fingerprint(cursor.world())), {});
+    cursor.play(sim::InputSequence(inputs), std::get<sim::Time>(file::parse_milliseconds(at)));
+    app::script::announce(fmt::format("{:016x}", file::fingerprint(cursor.world())), {});
 }
 
 } // extern "C"

@@ -5,38 +5,39 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/session/cluster_presets.h"
+#include "app/session/cluster_form.h"
 #include "app/text/unusual_settings_text.h"
-#include "app/ui/shared/buttons.h"
 #include "app/ui/shared/dialog_window.h"
-#include "app/ui/shared/wrapped_text.h"
-#include "render/short_words.h"
+#include "app/ui/shared/rich_text.h"
+#include "app/ui/shared/widgets.h"
+#include "render/format.h"
 
 namespace app {
 namespace {
 
-constexpr float kLabels = 12; // em
-constexpr float kField = 5.5F;
-constexpr float kSmallestWide = 34; // in a narrower dialog the labels are above the fields
+constexpr float kLabelWidth = 12; // em
+constexpr float kFieldWidth = 5.5F;
+constexpr float kNarrowWidth = 34; // in a narrower dialog the labels are above the fields
 constexpr float kTimingWidth = 44;
-constexpr float kNewClusterWidth = 60; // so that its rules take two lines, and warnings have room below the buttons
+// Wide enough for the extensions to fit in two lines, which leaves space for warnings below the buttons.
+constexpr float kNewClusterWidth = 60;
 
 bool is_narrow(const Style& style) {
-    return ImGui::GetWindowWidth() < style.em * kSmallestWide;
+    return ImGui::GetWindowWidth() < style.em * kNarrowWidth;
 }
 
-// Fields begin at the same horizontal position in every row.
-void label(const Style& style, std::string_view key) {
+// Draws a label, so that the fields start at the same horizontal position in every row.
+void field_label(const Style& style, std::string_view key) {
     ImGui::AlignTextToFramePadding();
-    text(style.word(key), style.theme.muted_text);
-    if (!is_narrow(style)) ImGui::SameLine(style.em * kLabels);
+    text_colored(style.text(key), style.theme.muted_text);
+    if (!is_narrow(style)) ImGui::SameLine(style.em * kLabelWidth);
 }
 
 // A number field with two buttons that change it by one step. A narrow dialog has no space for the buttons.
-bool number(const Style& style, ClusterForm& draft, ClusterField field, const char* id, bool wrong) {
-    ImGui::SetNextItemWidth(style.em * kField);
-    ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, wrong ? std::max(1.0F, 0.09F * style.em) : 0);
-    ImGui::PushStyleColor(ImGuiCol_Border, packed(style.theme.trouble_text));
+bool number_field(const Style& style, ClusterForm& draft, ClusterField field, const char* id, bool invalid) {
+    ImGui::SetNextItemWidth(style.em * kFieldWidth);
+    ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, invalid ? std::max(1.0F, 0.09F * style.em) : 0);
+    ImGui::PushStyleColor(ImGuiCol_Border, to_u32(style.theme.trouble_text));
     const std::string name = std::string("###") + id;
     const bool entered = ImGui::InputText(name.c_str(), &draft.text(field),
                                           ImGuiInputTextFlags_EnterReturnsTrue | ImGuiInputTextFlags_AutoSelectAll);
@@ -48,80 +49,80 @@ bool number(const Style& style, ClusterForm& draft, ClusterField field, const ch
     for (const int direction : {-1, 1}) {
         ImGui::SameLine(0, style.em * 0.25F);
         const std::string button = std::string(direction < 0 ? "−###less_" : "+###more_") + id;
-        if (ImGui::Button(button.c_str(), side)) step(draft, field, direction);
+        if (ImGui::Button(button.c_str(), side)) step_field(draft, field, direction);
     }
     ImGui::PopItemFlag();
     return entered;
 }
 
-void unit(const Style& style, std::string_view words) {
+void unit_label(const Style& style, std::string_view text) {
     ImGui::SameLine(0, style.em * 0.5F);
     ImGui::AlignTextToFramePadding();
-    text(words, style.theme.muted_text);
+    text_colored(text, style.theme.muted_text);
 }
 
 // A button of a group of which exactly one is selected.
-bool segment(const Style& style, const std::string& label, bool chosen) {
-    ImGui::PushStyleColor(ImGuiCol_Button, packed(chosen ? style.theme.text : style.theme.sunken));
-    ImGui::PushStyleColor(ImGuiCol_ButtonHovered, packed(chosen ? style.theme.text : style.theme.border));
-    ImGui::PushStyleColor(ImGuiCol_Text, packed(chosen ? style.theme.surface : style.theme.text));
+bool segment_button(const Style& style, const std::string& label, bool selected) {
+    ImGui::PushStyleColor(ImGuiCol_Button, to_u32(selected ? style.theme.text : style.theme.sunken));
+    ImGui::PushStyleColor(ImGuiCol_ButtonHovered, to_u32(selected ? style.theme.text : style.theme.border));
+    ImGui::PushStyleColor(ImGuiCol_Text, to_u32(selected ? style.theme.surface : style.theme.text));
     const bool pressed = ImGui::Button(label.c_str(), {button_width(style, label), 0});
     ImGui::PopStyleColor(3);
     return pressed;
 }
 
-// The digit keys choose a number, too, unless the user is typing in a field. Returns whether one of the buttons has the
+// The digit keys also select a number, unless the user is typing in a field. Returns whether one of the buttons has the
 // keyboard focus.
-bool choose_nodes(const Style& style, ClusterForm& draft, bool focus) {
+bool node_count_row(const Style& style, ClusterForm& draft, bool focus) {
     bool focused = false;
-    label(style, "setup.nodes");
+    field_label(style, "setup.nodes");
     for (int nodes = 1; nodes <= static_cast<int>(raft::kMaxNodes); ++nodes) {
         if (nodes > 1) ImGui::SameLine(0, style.em * 0.25F);
         if (ImGui::GetContentRegionAvail().x < button_width(style, "9")) ImGui::NewLine();
         const auto digit = static_cast<ImGuiKey>(ImGuiKey_0 + nodes);
-        const auto on_pad = static_cast<ImGuiKey>(ImGuiKey_Keypad0 + nodes);
-        const bool pressed = ImGui::IsKeyPressed(digit, false) || ImGui::IsKeyPressed(on_pad, false);
+        const auto keypad_digit = static_cast<ImGuiKey>(ImGuiKey_Keypad0 + nodes);
+        const bool pressed = ImGui::IsKeyPressed(digit, false) || ImGui::IsKeyPressed(keypad_digit, false);
         const bool typed = pressed && !ImGui::GetIO().WantTextInput;
         if (typed) draft.nodes = nodes;
         if (typed || (focus && draft.nodes == nodes)) ImGui::SetKeyboardFocusHere();
         const std::string name = std::to_string(nodes);
-        if (segment(style, name + "###nodes_" + name, draft.nodes == nodes)) draft.nodes = nodes;
+        if (segment_button(style, name + "###nodes_" + name, draft.nodes == nodes)) draft.nodes = nodes;
         focused |= ImGui::IsItemFocused();
     }
     return focused;
 }
 
-// Who is no member yet runs, but has no vote until it joins.
-void choose_members(const Style& style, ClusterForm& draft) {
+// Selects the number of initial members. The other nodes are up, but cannot vote until they join.
+void members_row(const Style& style, ClusterForm& draft) {
     if (draft.nodes < 2) return;
-    label(style, "setup.members");
-    const int chosen = first_members(draft);
+    field_label(style, "setup.members");
+    const int selected = initial_members(draft);
     for (int members = 1; members <= draft.nodes; ++members) {
         if (members > 1) ImGui::SameLine(0, style.em * 0.25F);
         if (ImGui::GetContentRegionAvail().x < button_width(style, "9")) ImGui::NewLine();
         const std::string name = std::to_string(members);
-        // All stay all, also when the number of nodes changes later.
-        if (segment(style, name + "###members_" + name, chosen == members))
+        // 0 means all nodes, even if the number of nodes changes later.
+        if (segment_button(style, name + "###members_" + name, selected == members))
             draft.members = members == draft.nodes ? 0 : members;
     }
-    const std::string others(style.word("setup.members_unit"));
+    const std::string suffix(style.text("setup.members_unit"));
     const float used = ImGui::GetItemRectMax().x - ImGui::GetCursorScreenPos().x + style.em * 0.5F;
-    const bool fits = used + ImGui::CalcTextSize(others.c_str()).x <= ImGui::GetContentRegionAvail().x;
-    if (chosen < draft.nodes && fits) unit(style, others);
+    const bool fits = used + ImGui::CalcTextSize(suffix.c_str()).x <= ImGui::GetContentRegionAvail().x;
+    if (selected < draft.nodes && fits) unit_label(style, suffix);
 }
 
-// Buttons of one field in as many lines as they need.
-class Segments {
+// The buttons of one field, wrapped onto as many lines as necessary.
+class SegmentGroup {
   public:
-    Segments(const Style& style, std::string_view field) : style_(style) { label(style, field); }
+    SegmentGroup(const Style& style, std::string_view field) : style_(style) { field_label(style, field); }
 
-    bool add(const std::string& name, bool chosen) {
+    bool add(const std::string& name, bool selected) {
         if (!std::exchange(first_, false)) ImGui::SameLine(0, style_.em * 0.25F);
         if (ImGui::GetContentRegionAvail().x < button_width(style_, name)) {
             ImGui::NewLine();
-            if (!is_narrow(style_)) ImGui::SetCursorPosX(style_.em * kLabels);
+            if (!is_narrow(style_)) ImGui::SetCursorPosX(style_.em * kLabelWidth);
         }
-        return segment(style_, name, chosen);
+        return segment_button(style_, name, selected);
     }
 
   private:
@@ -129,68 +130,69 @@ class Segments {
     bool first_ = true;
 };
 
-void choose_preset(const Style& style, ClusterForm& draft) {
-    Segments presets(style, "setup.like");
+void preset_row(const Style& style, ClusterForm& draft) {
+    SegmentGroup presets(style, "setup.like");
     for (const ClusterPreset& preset : kClusterPresets) {
         const std::string key = "setup.like_" + std::string(preset.id);
-        if (presets.add(style.imgui_label(key, "like_" + std::string(preset.id)), is_like(draft, preset))) {
-            set_like(draft, preset);
+        if (presets.add(style.imgui_label(key, "like_" + std::string(preset.id)), matches_preset(draft, preset))) {
+            apply_preset(draft, preset);
         }
-        explain(style, style.word(key + ".source"));
+        item_tooltip(style, style.text(key + ".source"));
     }
 }
 
 template <class Choice>
-void choose(const Style& style, std::string_view field, Choice& chosen, std::string_view first, Choice if_first,
-            std::string_view second, Choice if_second) {
-    Segments segments(style, field);
-    for (const auto& [id, choice] : {std::pair(first, if_first), std::pair(second, if_second)}) {
-        if (segments.add(style.imgui_label("setup." + std::string(id), id), chosen == choice)) chosen = choice;
+void two_choice_row(const Style& style, std::string_view field, Choice& selected, std::string_view first,
+                    Choice first_value, std::string_view second, Choice second_value) {
+    SegmentGroup segments(style, field);
+    for (const auto& [id, choice] : {std::pair(first, first_value), std::pair(second, second_value)}) {
+        if (segments.add(style.imgui_label("setup." + std::string(id), id), selected == choice)) selected = choice;
     }
 }
 
-// A lease rests on nodes that do not vote while they hear a leader: it brings that rule along, and goes off with it.
-// It also brings the no-op: before an entry of its own term is committed, a leader reads through the log.
-void keep_leases_safe(raft::RuleSet& additions, raft::Rule changed) {
-    const bool lease = additions.contains(raft::Rule::ReadByLease);
+// Leases require that nodes do not vote while they hear from a leader. Enabling leases enables that rule, and disabling
+// the rule disables leases. Leases also enable the no-op entry, because a leader reads through the log until an entry
+// of its own term is committed.
+void keep_leases_safe(raft::RuleSet& extensions, raft::Rule changed) {
+    const bool lease = extensions.contains(raft::Rule::ReadByLease);
     if (changed == raft::Rule::ReadByLease && lease) {
-        additions.insert(raft::Rule::DisregardCandidates);
-        additions.insert(raft::Rule::BeginTermWithNoOp);
+        extensions.insert(raft::Rule::DisregardCandidates);
+        extensions.insert(raft::Rule::BeginTermWithNoOp);
     }
-    if (!additions.contains(raft::Rule::DisregardCandidates)) additions.erase(raft::Rule::ReadByLease);
+    if (!extensions.contains(raft::Rule::DisregardCandidates)) extensions.erase(raft::Rule::ReadByLease);
 }
 
-// Rules that Figure 2 lacks: each on or off, or all.
-void choose_additions(const Style& style, ClusterForm& draft) {
-    Segments segments(style, "box.additions");
+// Toggles the extensions to Figure 2, individually or all at once.
+void extensions_row(const Style& style, ClusterForm& draft) {
+    SegmentGroup segments(style, "box.additions");
     raft::RuleSet all;
-    for (const raft::RuleInfo& rule : raft::kAdditions) {
+    for (const raft::RuleInfo& rule : raft::kExtensions) {
         all.insert(rule.rule);
-        const bool chosen = draft.additions.contains(rule.rule);
-        if (segments.add(style.imgui_label("setup." + std::string(rule.id), rule.id), chosen)) {
-            chosen ? draft.additions.erase(rule.rule) : draft.additions.insert(rule.rule);
-            keep_leases_safe(draft.additions, rule.rule);
+        const bool selected = draft.extensions.contains(rule.rule);
+        if (segments.add(style.imgui_label("setup." + std::string(rule.id), rule.id), selected)) {
+            selected ? draft.extensions.erase(rule.rule) : draft.extensions.insert(rule.rule);
+            keep_leases_safe(draft.extensions, rule.rule);
         }
-        explain(style, style.word("rule." + std::string(rule.id) + ".says"));
+        item_tooltip(style, style.text("rule." + std::string(rule.id) + ".says"));
     }
-    const bool has_all = draft.additions == all;
+    const bool has_all = draft.extensions == all;
     if (segments.add(style.imgui_label("setup.all_additions", "all_additions"), has_all)) {
-        draft.additions = has_all ? raft::RuleSet() : all;
+        draft.extensions = has_all ? raft::RuleSet() : all;
     }
 }
 
-void show_warnings(const Style& style, const std::vector<sim::TimingDoubt>& doubts) {
-    for (const sim::TimingDoubt& doubt : doubts) {
-        text_wrapped(doubt_text(doubt, style.words), style.theme.trouble_text);
+void show_warnings(const Style& style, const std::vector<sim::TimingWarning>& warnings) {
+    for (const sim::TimingWarning& warning : warnings) {
+        text_wrapped(timing_warning_text(warning, style.catalog), style.theme.trouble_text);
     }
-    if (doubts.empty()) return;
+    if (warnings.empty()) return;
     const TextStyle text_style(style, kSmall);
-    text_wrapped(style.word("setup.rule"), style.theme.muted_text);
+    text_wrapped(style.text("setup.rule"), style.theme.muted_text);
 }
 
 } // namespace
 
-void ClusterDialog::begin(const PanelContext& context, Dialog dialog) {
+void ClusterDialog::init(const PanelContext& context, Dialog dialog) {
     open_dialog_ = dialog;
     focus_requested_ = true;
     if (dialog == Dialog::Timing) {
@@ -203,65 +205,65 @@ void ClusterDialog::begin(const PanelContext& context, Dialog dialog) {
     }
 }
 
-std::variant<Cluster, ClusterFormProblem> ClusterDialog::read() const {
+std::variant<Cluster, ClusterFormProblem> ClusterDialog::parse() const {
     return open_dialog_ == Dialog::Timing ? read_timing(draft_, base_config_) : read_cluster_form(draft_, base_config_);
 }
 
-bool ClusterDialog::fields(const Style& style) {
-    const auto before = read();
+bool ClusterDialog::draw_fields(const Style& style) {
+    const auto before = parse();
     const auto* problem = std::get_if<ClusterFormProblem>(&before);
     bool entered = false;
-    const auto field = [&](ClusterField which, const char* id) {
-        entered |= number(style, draft_, which, id, problem != nullptr && problem->field == which);
+    const auto field = [&](ClusterField form_field, const char* id) {
+        entered |= number_field(style, draft_, form_field, id, problem != nullptr && problem->field == form_field);
     };
-    const auto range = [&](std::string_view key, ClusterField least, ClusterField most, const char* first,
-                           const char* second) {
-        label(style, key);
-        field(least, first);
-        unit(style, style.word("setup.to"));
+    const auto range = [&](std::string_view key, ClusterField min_field, ClusterField max_field, const char* min_id,
+                           const char* max_id) {
+        field_label(style, key);
+        field(min_field, min_id);
+        unit_label(style, style.text("setup.to"));
         ImGui::SameLine(0, style.em * 0.5F);
-        field(most, second);
-        unit(style, "ms");
+        field(max_field, max_id);
+        unit_label(style, "ms");
     };
     const auto snapshots = [&] {
-        label(style, "setup.snapshots");
+        field_label(style, "setup.snapshots");
         field(ClusterField::SnapshotEvery, "snapshots");
-        unit(style, style.word("setup.snapshots_unit"));
+        unit_label(style, style.text("setup.snapshots_unit"));
     };
 
     const bool focus = std::exchange(focus_requested_, false);
     choice_focused_ = false;
     if (open_dialog_ == Dialog::NewCluster) {
-        choice_focused_ = choose_nodes(style, draft_, focus);
-        choose_preset(style, draft_);
+        choice_focused_ = node_count_row(style, draft_, focus);
+        preset_row(style, draft_);
     } else if (focus) {
         ImGui::SetKeyboardFocusHere();
     }
-    range("setup.election", ClusterField::ElectionLeast, ClusterField::ElectionMost, "election_least", "election_most");
-    label(style, "setup.heartbeat");
+    range("setup.election", ClusterField::ElectionMin, ClusterField::ElectionMax, "election_least", "election_most");
+    field_label(style, "setup.heartbeat");
     field(ClusterField::Heartbeat, "heartbeat");
-    unit(style, "ms");
-    range("setup.latency", ClusterField::LatencyLeast, ClusterField::LatencyMost, "latency_least", "latency_most");
-    label(style, "setup.disk");
+    unit_label(style, "ms");
+    range("setup.latency", ClusterField::LatencyMin, ClusterField::LatencyMax, "latency_least", "latency_most");
+    field_label(style, "setup.disk");
     field(ClusterField::Disk, "disk");
-    unit(style, "ms");
+    unit_label(style, "ms");
     if (open_dialog_ == Dialog::Timing) {
         snapshots();
         return entered;
     }
-    label(style, "setup.loss");
+    field_label(style, "setup.loss");
     field(ClusterField::Loss, "loss");
-    unit(style, "%");
-    choose(style, "setup.replicate", draft_.replicate, "with_heartbeat", raft::Replicate::Heartbeat, "at_once",
-           raft::Replicate::AtOnce);
-    choose(style, "setup.back_up", draft_.back_up, "back_up_by_one", raft::BackUp::ByOne, "back_up_by_term",
-           raft::BackUp::ByTerm);
+    unit_label(style, "%");
+    two_choice_row(style, "setup.replicate", draft_.replicate, "with_heartbeat", raft::Replicate::Heartbeat, "at_once",
+                   raft::Replicate::AtOnce);
+    two_choice_row(style, "setup.back_up", draft_.back_up, "back_up_by_one", raft::BackUp::ByOne, "back_up_by_term",
+                   raft::BackUp::ByTerm);
     snapshots();
-    label(style, "setup.snapshot_parts");
+    field_label(style, "setup.snapshot_parts");
     field(ClusterField::SnapshotParts, "snapshot_parts");
-    choose_members(style, draft_);
-    choose_additions(style, draft_);
-    label(style, "setup.seed");
+    members_row(style, draft_);
+    extensions_row(style, draft_);
+    field_label(style, "setup.seed");
     field(ClusterField::Seed, "seed");
     ImGui::SameLine(0, style.em * 0.5F);
     if (ImGui::Button(style.imgui_label("setup.roll", "roll").c_str())) roll_seed(draft_);
@@ -269,46 +271,46 @@ bool ClusterDialog::fields(const Style& style) {
 }
 
 void ClusterDialog::show(const Style& style, const PanelContext& context, Dialog dialog, Actions& actions) {
-    if (open_dialog_ != dialog) begin(context, dialog);
+    if (open_dialog_ != dialog) init(context, dialog);
     const bool is_new = dialog == Dialog::NewCluster;
-    if (!begin_dialog(style, style.word(is_new ? "setup.title" : "setup.timing_title"), "cluster_window",
+    if (!begin_dialog(style, style.text(is_new ? "setup.title" : "setup.timing_title"), "cluster_window",
                       is_new ? kNewClusterWidth : kTimingWidth, actions)) {
         return;
     }
     bool entered = false;
     {
         const DialogBody body(style);
-        entered = fields(style);
+        entered = draw_fields(style);
     }
     ImGui::Dummy({0, style.em * 0.2F});
 
-    const auto result = read();
+    const auto result = parse();
     const auto* cluster = std::get_if<Cluster>(&result);
     const std::string button = style.imgui_label(is_new ? "setup.begin" : "setup.apply", "accept");
     const bool pressed = primary_button(style, button.c_str(), cluster != nullptr);
     cancel_button(style, actions);
 
-    // Below the buttons, so that these stay in their place.
-    if (is_new && draft_.additions.contains(raft::Rule::ReadByLease)) {
+    // Messages go below the buttons, so that the buttons do not move.
+    if (is_new && draft_.extensions.contains(raft::Rule::ReadByLease)) {
         const TextStyle text_style(style, kSmall);
-        text_wrapped(style.word("setup.lease_needs"), style.theme.muted_text);
+        text_wrapped(style.text("setup.lease_needs"), style.theme.muted_text);
     }
     if (cluster != nullptr) {
         const sim::Config& config = cluster->config;
-        show_warnings(style, is_new ? sim::doubts_about(config.timing, raft::first_members(config.options).size())
-                                    : doubts_in(context.world, config.timing));
-        if (!is_new && has_own_latencies(context.world))
-            text_wrapped(style.word("setup.own_latencies"), style.theme.muted_text);
+        show_warnings(style, is_new ? sim::timing_warnings(config.timing, raft::initial_members(config.options).size())
+                                    : timing_warnings(context.world, config.timing));
+        if (!is_new && has_link_latencies(context.world))
+            text_wrapped(style.text("setup.own_latencies"), style.theme.muted_text);
     } else {
         const auto& problem = std::get<ClusterFormProblem>(result);
-        text_wrapped(text_of(problem.notice, style.words), style.theme.trouble_text);
+        text_wrapped(text_of(problem.notice, style.catalog), style.theme.trouble_text);
     }
     entered |= enter_accepts(choice_focused_);
     if (cluster != nullptr && (pressed || entered)) {
         actions.emplace_back(ShowDialog{Dialog::None});
         if (is_new) {
             new_cluster_ = draft_;
-            actions.emplace_back(BeginCluster{cluster->config, cluster->loss_percent});
+            actions.emplace_back(CreateCluster{cluster->config, cluster->loss_percent});
         } else {
             actions.emplace_back(ApplyInputs({sim::SetTiming{cluster->config.timing},
                                               sim::SetSnapshotEvery{cluster->config.options.snapshot_every}}));

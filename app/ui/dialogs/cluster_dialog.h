@@ -1,4 +1,5 @@
-// The dialog for a new cluster, or for the timing of the current one. Warns if the numbers make an election unlikely.
+// The dialog for a new cluster, or for the timing of the current one. It warns if the values make a successful election
+// unlikely.
 #pragma once
 
 #include "app/actions/action.h"
@@ -13,20 +14,20 @@ class ClusterDialog {
     // Draws the dialog. `dialog` is NewCluster or Timing.
     void show(const Style& style, const PanelContext& context, Dialog dialog, Actions& actions);
 
-    // To be called when the dialog was closed: the next time it starts again.
-    void forget() { open_dialog_ = Dialog::None; }
+    // Call when the dialog has closed, so that it is initialized again the next time.
+    void reset() { open_dialog_ = Dialog::None; }
 
   private:
-    void begin(const PanelContext& context, Dialog dialog);
-    std::variant<Cluster, ClusterFormProblem> read() const;
-    bool fields(const Style& style); // returns whether the user pressed Enter in a field
+    void init(const PanelContext& context, Dialog dialog);
+    std::variant<Cluster, ClusterFormProblem> parse() const;
+    bool draw_fields(const Style& style); // returns whether the user pressed Enter in a field
 
     Dialog open_dialog_ = Dialog::None;
     sim::Config base_config_; // the settings without a field in the dialog
     ClusterForm draft_;
-    ClusterForm new_cluster_ = cluster_form_of({}); // the last cluster that was started
+    ClusterForm new_cluster_ = cluster_form_of({}); // the form of the most recently started cluster
     bool focus_requested_ = false;
-    bool choice_focused_ = false; // a button for the number of nodes has the keyboard focus
+    bool choice_focused_ = false; // one of the node count buttons has the keyboard focus
 };
 
 } // namespace app

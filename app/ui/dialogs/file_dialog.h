@@ -1,4 +1,4 @@
-// The program's own dialog for opening, saving and exporting: a field for the path, and the files in its folder.
+// The built-in dialog for opening, saving and exporting: a path field and a list of the files in its folder.
 #pragma once
 
 #include <filesystem>
@@ -11,36 +11,36 @@
 
 namespace app {
 
-// The texts of a file dialog, as keys of the catalogue; nullptr if `dialog` is no file dialog.
-struct FileDialogWords {
+// The catalog keys of a file dialog's texts. file_dialog_labels() returns nullptr if `dialog` is not a file dialog.
+struct FileDialogLabels {
     std::string_view title;
     std::string_view button;
     std::string_view kind; // name of the accepted file type
 };
-const FileDialogWords* file_dialog_words(Dialog dialog);
+const FileDialogLabels* file_dialog_labels(Dialog dialog);
 
-// The action for the chosen file.
+// Returns the action for the selected file.
 Action action_of(Dialog dialog, const std::string& path);
 
 class FileDialog {
   public:
-    // Draws the dialog. `dialog` is one of those for files. `suggestion`: the initial path. Before replacing a file
-    // other than `saved_file`, the dialog asks for confirmation.
+    // Draws the dialog. `dialog` must be a file dialog, and `suggestion` is the initial path. Asks for confirmation
+    // before overwriting a file other than `saved_file`.
     void show(const Style& style, Dialog dialog, const std::string& suggestion, const std::string& saved_file,
               Actions& actions);
 
-    // To be called when the dialog was closed: the next time it starts again.
-    void forget() { open_dialog_ = Dialog::None; }
+    // Call when the dialog has closed, so that it is initialized again the next time.
+    void reset() { open_dialog_ = Dialog::None; }
 
   private:
-    void begin(Dialog dialog, const std::string& suggestion);
-    void list(const Style& style, Dialog dialog);
+    void init(Dialog dialog, const std::string& suggestion);
+    void draw_file_list(const Style& style, Dialog dialog);
     void read_folder();
-    bool replaces(Dialog dialog, const std::string& saved_file) const;
+    bool would_overwrite(Dialog dialog, const std::string& saved_file) const;
 
     struct Item {
         std::string name;
-        bool folder = false;
+        bool is_folder = false;
     };
 
     Dialog open_dialog_ = Dialog::None;
@@ -49,7 +49,7 @@ class FileDialog {
     std::vector<Item> items_;
     bool focus_requested_ = false;
     std::string warned_path_;     // the path for which the dialog has asked for confirmation
-    bool double_clicked_ = false; // a file in the list
+    bool double_clicked_ = false; // a file in the list was double-clicked
 };
 
 } // namespace app

@@ -1,10 +1,10 @@
-// The dialog that records a film of a part of the run, and shows its progress.
+// The dialog that records a film of part of the run and shows the progress.
 #pragma once
 
 #include <string>
 
 #include "app/actions/action.h"
-#include "app/session/film_form.h"
+#include "app/session/film.h"
 #include "app/ui/shared/panel_context.h"
 #include "app/ui/shared/style.h"
 
@@ -14,17 +14,17 @@ class FilmDialog {
   public:
     void show(const Style& style, const PanelContext& context, Actions& actions);
 
-    // To be called when the dialog was closed: the next time it suggests the times that the timeline shows then.
-    void forget() { open_ = false; }
+    // Call when the dialog has closed. The next time it suggests the time range that is visible in the timeline.
+    void reset() { open_ = false; }
 
   private:
-    void begin(const PanelContext& context);
-    void fields(const Style& style);
-    bool replaces_file(const RecordFilm& film);
+    void init(const PanelContext& context);
+    void draw_fields(const Style& style);
+    bool would_overwrite(const RecordFilm& film);
 
     FilmForm form_;
-    std::string checked_path_; // the path for which replaces_file() last asked the disk
-    bool exists_ = false;      // and the answer
+    std::string checked_path_; // the path that would_overwrite() checked last
+    bool exists_ = false;      // whether that file exists
     bool open_ = false;
 };
 

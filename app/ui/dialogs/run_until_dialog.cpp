@@ -7,19 +7,19 @@
 #include <utility>
 
 #include "app/text/short_text.h"
-#include "app/ui/shared/buttons.h"
 #include "app/ui/shared/dialog_window.h"
-#include "app/ui/shared/wrapped_text.h"
+#include "app/ui/shared/rich_text.h"
+#include "app/ui/shared/widgets.h"
 
 namespace app {
 namespace {
 
-// The search gives up after this much time of the run.
-constexpr sim::Time kLongestSearch = 600 * sim::kSecond;
+// The search gives up after this much simulated time.
+constexpr sim::Time kMaxSearchTime = 600 * sim::kSecond;
 
-constexpr float kNumber = 5; // em, the width of a field
+constexpr float kNumberFieldWidth = 5; // em
 
-// Buttons that fill in a condition, and show the syntax by example.
+// A button that fills in a condition and so demonstrates the syntax.
 struct Example {
     const char* id;
     std::string_view key;
@@ -34,11 +34,11 @@ constexpr std::array<Example, 4> kExamples{{
 
 } // namespace
 
-void RunUntilDialog::choose(const Style& style, Choice choice, const char* id) {
+void RunUntilDialog::radio_button(const Style& style, Choice choice, const char* id) {
     const std::string label = style.imgui_label("until." + std::string(id), id);
     ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, std::max(1.0F, 0.09F * style.em));
-    // makes the circle visible while it is not selected
-    ImGui::PushStyleColor(ImGuiCol_Border, packed(style.theme.muted_text));
+    // The border makes the circle visible while it is not selected.
+    ImGui::PushStyleColor(ImGuiCol_Border, to_u32(style.theme.muted_text));
     if (just_opened_ && draft_.choice == choice) ImGui::SetKeyboardFocusHere();
     if (ImGui::RadioButton(label.c_str(), draft_.choice == choice)) draft_.choice = choice;
     choice_focused_ |= ImGui::IsItemFocused();
@@ -47,73 +47,74 @@ void RunUntilDialog::choose(const Style& style, Choice choice, const char* id) {
 }
 
 // A field beside its radio button. Typing in the field selects the button, too.
-bool RunUntilDialog::number(const Style& style, std::string& text, Choice choice, const char* id) {
+bool RunUntilDialog::number_field(const Style& style, std::string& text, Choice choice, const char* id) {
     ImGui::SameLine(0, style.em * 0.5F);
-    if (ImGui::GetContentRegionAvail().x < style.em * kNumber) ImGui::NewLine();
-    ImGui::SetNextItemWidth(style.em * kNumber);
+    if (ImGui::GetContentRegionAvail().x < style.em * kNumberFieldWidth) ImGui::NewLine();
+    ImGui::SetNextItemWidth(style.em * kNumberFieldWidth);
     const bool entered = ImGui::InputText((std::string("###") + id).c_str(), &text,
                                           ImGuiInputTextFlags_EnterReturnsTrue | ImGuiInputTextFlags_AutoSelectAll);
     if (ImGui::IsItemActive()) draft_.choice = choice;
     return entered;
 }
 
-bool RunUntilDialog::own_condition(const Style& style) {
+bool RunUntilDialog::custom_condition(const Style& style) {
     ImGui::SetNextItemWidth(-1);
-    const bool entered = ImGui::InputText("###condition", &draft_.own, ImGuiInputTextFlags_EnterReturnsTrue);
-    if (ImGui::IsItemActive()) draft_.choice = Choice::Own;
+    const bool entered = ImGui::InputText("###condition", &draft_.custom, ImGuiInputTextFlags_EnterReturnsTrue);
+    if (ImGui::IsItemActive()) draft_.choice = Choice::Custom;
     const TextStyle text_style(style, kSmall);
     ImGui::AlignTextToFramePadding();
-    text(style.word("until.examples"), style.theme.muted_text);
+    text_colored(style.text("until.examples"), style.theme.muted_text);
     for (const Example& example : kExamples) {
         const std::string label = style.imgui_label(example.key, example.id);
-        const float width = text_width(style.word(example.key)) + ImGui::GetStyle().FramePadding.x * 2;
+        const float width = text_width(style.text(example.key)) + ImGui::GetStyle().FramePadding.x * 2;
         ImGui::SameLine(0, style.em * 0.3F);
         if (ImGui::GetContentRegionAvail().x < width) ImGui::NewLine();
-        if (!quiet_button(style, label.c_str())) continue;
-        draft_.own = example.condition;
-        draft_.choice = Choice::Own;
+        if (!flat_button(style, label.c_str())) continue;
+        draft_.custom = example.condition;
+        draft_.choice = Choice::Custom;
     }
     return entered;
 }
 
 void RunUntilDialog::show(const Style& style, const PanelContext& context, Actions& actions) {
-    if (!begin_dialog(style, style.word("until.title"), "until_window", 42, actions)) return;
+    if (!begin_dialog(style, style.text("until.title"), "until_window", 42, actions)) return;
     just_opened_ = !std::exchange(open_, true);
     choice_focused_ = false;
     bool entered = false;
     {
         const DialogBody body(style);
-        choose(style, Choice::HasLeader, "somebody_leads");
-        choose(style, Choice::NobodyLeads, "nobody_leads");
-        choose(style, Choice::Committed, "committed");
-        entered |= number(style, draft_.entry, Choice::Committed, "entry");
-        choose(style, Choice::Value, "value_everywhere");
-        entered |= number(style, draft_.value, Choice::Value, "value");
-        choose(style, Choice::Broken, "broken");
-        choose(style, Choice::Own, "own");
-        entered |= own_condition(style);
+        radio_button(style, Choice::HasLeader, "somebody_leads");
+        radio_button(style, Choice::NobodyLeads, "nobody_leads");
+        radio_button(style, Choice::Committed, "committed");
+        entered |= number_field(style, draft_.entry, Choice::Committed, "entry");
+        radio_button(style, Choice::Value, "value_everywhere");
+        entered |= number_field(style, draft_.value, Choice::Value, "value");
+        radio_button(style, Choice::Broken, "broken");
+        radio_button(style, Choice::Custom, "own");
+        entered |= custom_condition(style);
     }
     ImGui::Dummy({0, style.em * 0.2F});
 
-    const auto result = read_until(draft_, context.world.node_count());
+    const auto result = read_run_until_form(draft_, context.world.node_count());
     const auto* target = std::get_if<SearchTarget>(&result);
     if (target == nullptr) {
-        text_wrapped(text_of(std::get<Notice>(result), style.words), style.theme.trouble_text);
+        text_wrapped(text_of(std::get<Notice>(result), style.catalog), style.theme.trouble_text);
     } else {
-        text_wrapped(style.words.fill("until.gives_up", {{"time", seconds_text(kLongestSearch, 0)}}),
+        text_wrapped(style.catalog.fill("until.gives_up", {{"time", seconds_text(kMaxSearchTime, 0)}}),
                      style.theme.muted_text);
     }
     ImGui::Dummy({0, style.em * 0.2F});
-    const bool at_once = primary_button(style, style.imgui_label("until.at_once", "accept").c_str(), target != nullptr);
+    const bool jump_pressed =
+        primary_button(style, style.imgui_label("until.at_once", "accept").c_str(), target != nullptr);
     ImGui::SameLine();
     ImGui::BeginDisabled(target == nullptr);
-    const bool plays = ImGui::Button(style.imgui_label("until.play", "play_until").c_str());
+    const bool play_pressed = ImGui::Button(style.imgui_label("until.play", "play_until").c_str());
     ImGui::EndDisabled();
     cancel_button(style, actions);
     entered |= enter_accepts(choice_focused_);
-    if (target != nullptr && (at_once || plays || entered)) {
+    if (target != nullptr && (jump_pressed || play_pressed || entered)) {
         actions.emplace_back(ShowDialog{Dialog::None});
-        actions.emplace_back(GoOnTo{.what = *target, .at_once = !plays, .within = kLongestSearch});
+        actions.emplace_back(SeekForward{.target = *target, .immediate = !play_pressed, .within = kMaxSearchTime});
     }
     end_dialog();
 }

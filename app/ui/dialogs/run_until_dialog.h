@@ -1,8 +1,8 @@
-// The dialog "run until": a condition, and whether to jump to its time or to play until then.
+// The Run Until dialog: a condition, and whether to jump or to play to the time when it holds.
 #pragma once
 
 #include "app/actions/action.h"
-#include "app/session/run_until_form.h"
+#include "app/session/event_search.h"
 #include "app/ui/shared/panel_context.h"
 #include "app/ui/shared/style.h"
 
@@ -12,15 +12,15 @@ class RunUntilDialog {
   public:
     void show(const Style& style, const PanelContext& context, Actions& actions);
 
-    // To be called when the dialog was closed. Its fields keep their contents.
-    void forget() { open_ = false; }
+    // Call when the dialog has closed. The fields keep their contents.
+    void reset() { open_ = false; }
 
   private:
     using Choice = RunUntilForm::Choice;
 
-    void choose(const Style& style, Choice choice, const char* id);
-    bool number(const Style& style, std::string& text, Choice choice, const char* id);
-    bool own_condition(const Style& style);
+    void radio_button(const Style& style, Choice choice, const char* id);
+    bool number_field(const Style& style, std::string& text, Choice choice, const char* id);
+    bool custom_condition(const Style& style);
 
     RunUntilForm draft_;
     bool open_ = false;

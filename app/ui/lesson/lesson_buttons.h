@@ -1,5 +1,5 @@
-// The lowest row of the lesson's card: the buttons "back" and "next", which never move, and the offers at the end of a
-// lesson.
+// The bottom row of the lesson card: the Back and Next buttons, which never move, and the extra buttons at the start
+// and end of a lesson.
 #pragma once
 
 #include "app/actions/action.h"
@@ -9,27 +9,28 @@
 
 namespace app {
 
-// The size of the buttons "back" and "next", at the right end of the row.
+// The sizes of the Back and Next buttons at the right end of the row.
 struct LessonButtonsPlan {
     float height = 0;
-    float back = 0; // width
-    float on = 0;
+    float back_width = 0;
+    float next_width = 0;
     float gap = 0;
 
-    float both() const { return back + gap + on; }
+    float total_width() const { return back_width + gap + next_width; }
 };
 
 LessonButtonsPlan plan_lesson_buttons(const Style& style);
 
-// What the buttons leave of the row for the dots of the chapter. `row`: its width.
-float width_for_dots(const Style& style, const PanelContext& context, const LessonButtonsPlan& plan, float row);
+// Returns the width that the buttons leave for the chapter's step dots.
+float width_for_dots(const Style& style, const PanelContext& context, const LessonButtonsPlan& plan, float row_width);
 
-// `row` is in screen coordinates and as high as planned. `focus`: move the keyboard focus to the next step.
+// `row` is in screen coordinates and has the planned height. If `focus` is true, the button that continues gets the
+// keyboard focus.
 void lesson_buttons(const Style& style, const PanelContext& context, const LessonButtonsPlan& plan,
                     const render::Rect& row, bool focus, Actions& actions);
 
-// The row while the user explores a future of their own: says so, and has a button that returns to the lesson.
-void taken_over_row(const Style& style, const LessonButtonsPlan& plan, const render::Rect& row, bool focus,
-                    Actions& actions);
+// Draws the row while the user explores a branch of their own: a remark, and a button that returns to the lesson.
+void exploring_row(const Style& style, const LessonButtonsPlan& plan, const render::Rect& row, bool focus,
+                   Actions& actions);
 
 } // namespace app

@@ -1,5 +1,5 @@
-// The card of a lesson: the text of the beat, its question, and the buttons "back" and "next". It stands in a strip
-// below the stage; in a low and wide window, such as that of a phone held sideways, beside it.
+// The lesson card: the text of the step, its question, and the Back and Next buttons. It is in a strip below the stage,
+// or beside the stage in a short, wide window such as a phone in landscape orientation.
 #pragma once
 
 #include "app/actions/action.h"
@@ -10,8 +10,8 @@
 
 namespace app {
 
-// The positions of the card's parts, relative to the upper left corner of the strip. After the user has taken over,
-// only the row of buttons exists.
+// The positions of the card's parts, relative to the top left corner of the strip. After the user has taken over, only
+// the row of buttons exists.
 struct LessonCardPlan {
     float height = 0; // of the strip
     render::Rect card;
@@ -19,41 +19,42 @@ struct LessonCardPlan {
     render::Rect text;
     render::Rect row; // the row with the dots and the buttons
     LessonButtonsPlan buttons;
-    float text_size = 1; // text size of this beat, relative to Style::em
+    float text_size = 1; // for this step, relative to Style::em
 };
 
-// The room for the card. A strip below the stage takes only a part of the height; a column beside it takes all of it.
-struct CardRoom {
+// The space available for the card. A strip below the stage uses only part of the height; a column beside the stage
+// uses all of it.
+struct CardSpace {
     float width = 0;
     float height = 0;
     bool column = false;
 
-    friend bool operator==(const CardRoom&, const CardRoom&) = default;
+    friend bool operator==(const CardSpace&, const CardSpace&) = default;
 };
 
-// Measures the longest beat and gives the strip the same height at every beat, so that neither the stage nor the
+// Measures the longest step and gives the strip the same height at every step, so that neither the stage nor the
 // buttons move.
 class LessonCard {
   public:
-    LessonCardPlan plan(const Style& style, const PanelContext& context, const CardRoom& room);
+    LessonCardPlan plan(const Style& style, const PanelContext& context, const CardSpace& space);
 
   private:
-    struct Measured {
+    struct Measurement {
         float em = 0;
         bool presenting = false;
-        CardRoom room;
+        CardSpace space;
         CardLanguages languages;
-        float text_size = 1; // text size of the longest beat
-        float body = 0;      // height of its text in pixels
+        float text_size = 1;   // for the longest step
+        float body_height = 0; // of the longest step, in pixels
     };
-    float size_of(const Style& style, const CardBody& body, float width) const;
-    void measure(const Style& style, const PanelContext& context, const CardRoom& room);
+    float fitting_text_size(const Style& style, const CardBody& body, float width) const;
+    void measure(const Style& style, const PanelContext& context, const CardSpace& space);
 
-    Measured measured_;
+    Measurement measurement_;
 };
 
-// Fills the current ImGui window, which must have the planned size. `focus`: move the keyboard focus to the next step:
-// the first choice, or the button "next".
+// Fills the current ImGui window, which must have the planned size. If `focus` is true, the first choice or the Next
+// button gets the keyboard focus.
 void lesson_card(const Style& style, const PanelContext& context, const LessonCardPlan& plan, bool focus,
                  Actions& actions);
 

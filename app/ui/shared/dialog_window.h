@@ -1,4 +1,4 @@
-// The window of a dialog, in the middle of the program's window. It blocks everything below it.
+// The modal window of a dialog, centered in the program's window.
 #pragma once
 
 #include <cstddef>
@@ -9,13 +9,13 @@
 
 namespace app {
 
-// Returns true if the dialog is open: the caller then adds the contents and calls end_dialog. `width` in em, limited to
-// the program's window.
+// Returns true if the dialog is open: the caller then adds the contents and calls end_dialog. `width` is in em and is
+// limited to the program's window.
 bool begin_dialog(const Style& style, std::string_view title, const char* id, float width, Actions& actions);
 void end_dialog();
 
-// As long as it exists, the items are in the part of the dialog above its buttons. Where the window is too low for the
-// whole dialog, as on a phone, this part scrolls, and the buttons below it are in sight.
+// While this object exists, items go into the part of the dialog above its buttons. If the window is too short for the
+// whole dialog, as on a phone, this part scrolls and the buttons stay visible.
 class DialogBody {
   public:
     explicit DialogBody(const Style& style);
@@ -27,14 +27,14 @@ class DialogBody {
     float padding_ = 0;
 };
 
-// Beside the button that accepts the dialog.
+// Draws a Cancel button beside the button that accepts the dialog.
 void cancel_button(const Style& style, Actions& actions);
 
-// The number of columns that fit into the dialog, at most `most`. `column`: the smallest width of a column in em.
-std::size_t dialog_columns(const Style& style, float column, std::size_t most);
+// Returns the number of columns that fit in the dialog, from 1 to `max_columns`. `min_column_width` is in em.
+std::size_t dialog_columns(const Style& style, float min_column_width, std::size_t max_columns);
 
-// Should Enter accept the dialog? To be called after all items. True if Enter was pressed and does not activate an
-// item. `at_choice`: the focused item is one of several choices; Enter then accepts the dialog, too.
-bool enter_accepts(bool at_choice);
+// Returns whether Enter accepts the dialog: it was pressed and does not activate an item. Call after all items. If
+// `choice_focused` is true, the focused item is one of several choices, and Enter accepts the dialog too.
+bool enter_accepts(bool choice_focused);
 
 } // namespace app

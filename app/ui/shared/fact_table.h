@@ -3,22 +3,22 @@
 
 #include <span>
 
-#include "app/text/thing_text.h"
+#include "app/text/target_facts.h"
 #include "app/ui/shared/style.h"
 
 namespace app {
 
-// Meanings: adds an explanation to each line.
+// `Meanings` adds an explanation to each line.
 enum class FactDetail { Values, Meanings };
 void fact_card(const Style& style, const render::Target& target, const sim::World& world,
                FactDetail detail = FactDetail::Values);
 
-// The same as a tooltip. Call place_next_beside first to show it beside the thing.
+// Shows the same card as a tooltip. Call set_next_window_beside first to position it beside the item.
 void fact_tooltip(const Style& style, const render::Target& target, const sim::World& world);
 
-// Places the next window beside a thing on the screen, towards the middle of the window, where it covers neither the
-// thing nor its label.
-void place_next_beside(const Style& style, const render::Rect& thing);
+// Positions the next window beside `item` (in screen coordinates), toward the middle of the screen, so that it covers
+// neither the item nor its label.
+void set_next_window_beside(const Style& style, const render::Rect& item);
 
 void fact_table(const Style& style, std::span<const FactLine> lines);
 void fact_table(const Style& style, std::span<const FactLine> lines, FactDetail detail);

@@ -1,18 +1,115 @@
 #include "app/ui/shared/faults_menu.h"
 
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <string>
+
 #include <fmt/format.h>
 
-#include <array>
-
-#include "app/commands/link_commands.h"
+#include "app/commands/cluster_commands.h"
 #include "app/text/short_text.h"
-#include "app/ui/shared/buttons.h"
-#include "app/ui/shared/command_item.h"
-#include "app/ui/shared/partition_chooser.h"
-#include "app/ui/shared/submenu.h"
-#include "render/short_words.h"
+#include "app/ui/shared/menu_items.h"
+#include "app/ui/shared/widgets.h"
+#include "raft/sim/cuts.h"
+#include "render/format.h"
 
 namespace app {
+namespace {
+
+// In em.
+constexpr float kColumnWidth = 2.1F;
+constexpr float kRowHeight = 1.75F;
+constexpr float kChipRadius = 0.7F;
+
+// Returns the initial partition: the selected nodes against the others, or else the two existing groups, or else a
+// minority against the rest.
+sim::Partition suggested_partition(const PanelContext& context) {
+    const int nodes = context.world.node_count();
+    const raft::NodeSet selected = context.view_state.multi_selection;
+    const sim::Groups groups = sim::groups_of(context.world);
+    sim::Partition partition;
+    for (raft::NodeId node = 0; node < nodes; ++node) {
+        bool first = node < nodes - raft::majority_of(nodes);
+        if (groups.count == 2) first = groups.by_node[node] == 0;
+        if (!selected.empty() && selected.size() < nodes) first = selected.contains(node);
+        partition.group[node] = first ? 0 : 1;
+    }
+    return partition;
+}
+
+bool has_two_groups(const sim::Partition& partition, int nodes) {
+    const auto end = partition.group.begin() + nodes;
+    return std::find(partition.group.begin(), end, 0) != end && std::find(partition.group.begin(), end, 1) != end;
+}
+
+// Draws the column of a node: the node in its row, and the empty slot in the other row.
+void draw_column(const Style& style, ImVec2 corner, ImVec2 size, std::string_view name, int row, bool is_leader,
+                 bool hovered) {
+    const render::Theme& theme = style.theme;
+    const float height = size.y / 2;
+    const float radius = kChipRadius * style.em;
+    const float thickness = std::max(1.0F, 0.09F * style.em);
+    const float x = corner.x + size.x / 2;
+    const ImVec2 at{x, corner.y + height * (static_cast<float>(row) + 0.5F)};
+    const ImVec2 other{x, corner.y + height * (1.5F - static_cast<float>(row))};
+    ImDrawList& draw = *ImGui::GetWindowDrawList();
+    draw.AddCircle(other, hovered ? radius : 0.12F * style.em, to_u32(theme.muted_text), 0, thickness);
+    draw.AddCircleFilled(at, radius, to_u32(is_leader ? theme.leader : theme.text));
+    const TextStyle text_style(style, kNormal, render::Weight::Bold);
+    draw.AddText({std::round(at.x - text_width(name) / 2), std::round(at.y - ImGui::GetTextLineHeight() / 2)},
+                 to_u32(theme.surface), name.data(), name.data() + name.size());
+}
+
+} // namespace
+
+void partition_chooser(const Style& style, const PanelContext& context, Actions& actions) {
+    const sim::World& world = context.world;
+    const int nodes = world.node_count();
+    if (nodes < 2) return;
+    text_colored(style.text("faults.move_node"), style.theme.muted_text);
+
+    // The choice is stored in the menu's window, like the state of an expanded submenu.
+    ImGuiStorage& storage = *ImGui::GetStateStorage();
+    const auto key_of = [](raft::NodeId node) { return ImGui::GetID(("group_of_" + std::to_string(node)).c_str()); };
+    sim::Partition partition = suggested_partition(context);
+    const bool appearing = ImGui::IsWindowAppearing();
+    for (raft::NodeId node = 0; node < nodes; ++node) {
+        if (appearing) storage.SetInt(key_of(node), partition.group[node]);
+        partition.group[node] = static_cast<std::uint8_t>(storage.GetInt(key_of(node), partition.group[node]));
+    }
+
+    const float max_column_width = (ImGui::GetIO().DisplaySize.x - 4 * style.em) / static_cast<float>(nodes);
+    const ImVec2 size{std::round(std::min(std::max(kColumnWidth * style.em, style.touch_size), max_column_width)),
+                      std::max(2 * std::round(kRowHeight * style.em), style.touch_size)};
+    const ImVec2 corner = ImGui::GetCursorScreenPos();
+    const float gap = std::round(0.1F * style.em);
+    for (int row = 0; row < 2; ++row) {
+        const float y = corner.y + size.y / 2 * static_cast<float>(row);
+        ImGui::GetWindowDrawList()->AddRectFilled({corner.x, y + gap},
+                                                  {corner.x + size.x * static_cast<float>(nodes), y + size.y / 2 - gap},
+                                                  to_u32(style.theme.sunken), size.y / 4);
+    }
+    const auto leader = sim::leader_even_if_paused(world);
+    for (raft::NodeId node = 0; node < nodes; ++node) {
+        if (node > 0) ImGui::SameLine(0, 0);
+        const std::string id = "###group_of_" + std::to_string(node);
+        const ImVec2 position = ImGui::GetCursorScreenPos();
+        if (ImGui::InvisibleButton(id.c_str(), size, ImGuiButtonFlags_EnableNav)) {
+            partition.group[node] = partition.group[node] == 0 ? 1 : 0;
+            storage.SetInt(key_of(node), partition.group[node]);
+        }
+        draw_column(style, position, size, node_name(node, style.catalog), partition.group[node], leader == node,
+                    ImGui::IsItemHovered() || (ImGui::GetIO().NavVisible && ImGui::IsItemFocused()));
+    }
+    const std::string label = input_text(partition, nodes, style.catalog) + "###partition_groups";
+    const bool possible = has_two_groups(partition, nodes) && sim::has_effect(world, partition);
+    if (primary_button(style, label.c_str(), possible)) {
+        actions.emplace_back(ApplyInputs{partition});
+        ImGui::CloseCurrentPopup();
+    }
+}
+
 namespace {
 
 constexpr std::array kLosses{0, 5, 10, 25, 50};
@@ -22,7 +119,7 @@ constexpr std::array<sim::Range, 4> kLatencies{{{1 * sim::kMillisecond, 3 * sim:
                                                 {30 * sim::kMillisecond, 60 * sim::kMillisecond},
                                                 {100 * sim::kMillisecond, 200 * sim::kMillisecond}}};
 
-void partitions(const Style& style, const PanelContext& context, Actions& actions) {
+void partition_items(const Style& style, const PanelContext& context, Actions& actions) {
     const sim::World& world = context.world;
     partition_chooser(style, context, actions);
     for (const PartitionPreset& preset : partition_presets(world)) {
@@ -32,25 +129,25 @@ void partitions(const Style& style, const PanelContext& context, Actions& action
             input_item(style, label, world, *preset.partition, actions, groups.c_str());
         } else {
             const auto leader = sim::leader_even_if_paused(world);
-            const std::string_view why = !leader ? "faults.no_leader"
-                                         : world.servers[*leader].node.configuration.is_joint()
-                                             ? "faults.members_change"
-                                             : "faults.leader_outside";
-            ImGui::MenuItem(label.c_str(), std::string(style.word(why)).c_str(), false, false);
+            const std::string_view reason = !leader ? "faults.no_leader"
+                                            : world.servers[*leader].node.configuration.is_joint()
+                                                ? "faults.members_change"
+                                                : "faults.leader_outside";
+            ImGui::MenuItem(label.c_str(), std::string(style.text(reason)).c_str(), false, false);
         }
     }
-    line_item(style, "menu.hint_slash", "Ctrl", StageLine::Cut, actions);
+    draw_line_item(style, "menu.hint_slash", "Ctrl", LineTool::Cut, actions);
     command_item(style, context, Command::Heal, actions, {.id = "heal"});
 }
 
-void processes(const Style& style, const sim::World& world, Actions& actions) {
+void process_items(const Style& style, const sim::World& world, Actions& actions) {
     const auto leader = sim::leader_even_if_paused(world);
     const std::string kill = style.imgui_label("faults.kill_leader", "kill_leader");
     if (leader) {
-        const std::string name = style.words.fill("facts.node_n", {{"node", node_name(*leader, style.words)}});
+        const std::string name = style.catalog.fill("facts.node_n", {{"node", node_name(*leader, style.catalog)}});
         input_item(style, kill, world, sim::Kill{*leader}, actions, name.c_str());
     } else {
-        ImGui::MenuItem(kill.c_str(), std::string(style.word("faults.no_leader")).c_str(), false, false);
+        ImGui::MenuItem(kill.c_str(), std::string(style.text("faults.no_leader")).c_str(), false, false);
     }
 
     std::vector<sim::Input> restarts;
@@ -65,23 +162,23 @@ void processes(const Style& style, const sim::World& world, Actions& actions) {
     }
 }
 
-void set_pieces(const Style& style, Actions& actions) {
-    constexpr std::array<std::pair<sim::SetPiece, std::string_view>, 5> kPieces{
-        {{sim::SetPiece::SplitVote, "split_vote"},
-         {sim::SetPiece::KillAfterFirstCopy, "kill_after_copy"},
-         {sim::SetPiece::TwoAtOnce, "two_at_once"},
-         {sim::SetPiece::TwoChanges, "two_changes"},
-         {sim::SetPiece::DropInFlight, "drop_in_flight"}}};
-    for (const auto& [piece, id] : kPieces) {
+void situation_items(const Style& style, Actions& actions) {
+    constexpr std::array<std::pair<sim::Situation, std::string_view>, 5> kSituations{
+        {{sim::Situation::SplitVote, "split_vote"},
+         {sim::Situation::KillAfterFirstCopy, "kill_after_copy"},
+         {sim::Situation::TwoAtOnce, "two_at_once"},
+         {sim::Situation::TwoChanges, "two_changes"},
+         {sim::Situation::DropInFlight, "drop_in_flight"}}};
+    for (const auto& [situation, id] : kSituations) {
         const std::string label = style.imgui_label("faults." + std::string(id), id);
-        if (ImGui::MenuItem(label.c_str())) actions.emplace_back(CreateSituation{piece});
+        if (ImGui::MenuItem(label.c_str())) actions.emplace_back(CreateSituation{situation});
     }
 }
 
-void network(const Style& style, const PanelContext& context, Actions& actions) {
+void network_items(const Style& style, const PanelContext& context, Actions& actions) {
     const auto row = [&](const std::string& label, const sim::Input& input) {
-        const bool in_force = !sim::changes(context.world, input) && !why_unchangeable(context.world);
-        return MenuRow{label, ApplyInputs{input}, in_force};
+        const bool active = !sim::has_effect(context.world, input) && !read_only_reason(context.world);
+        return MenuRow{label, ApplyInputs{input}, active};
     };
     std::vector<MenuRow> losses;
     losses.reserve(kLosses.size());
@@ -91,7 +188,7 @@ void network(const Style& style, const PanelContext& context, Actions& actions) 
 
     std::vector<MenuRow> latencies;
     for (const sim::Range& range : kLatencies) {
-        const std::string id = "###latency" + std::to_string(range.least / sim::kMillisecond);
+        const std::string id = "###latency" + std::to_string(range.min / sim::kMillisecond);
         latencies.push_back(row(render::milliseconds(range) + id, sim::Latency{range, {}, {}}));
     }
     submenu_of_rows(style, style.imgui_label("faults.latency", "latency"), latencies, actions);
@@ -106,27 +203,27 @@ void network(const Style& style, const PanelContext& context, Actions& actions) 
 
 } // namespace
 
-void line_item(const Style& style, std::string_view key, const char* keys, StageLine line, Actions& actions) {
-    if (!ImGui::MenuItem(style.imgui_label(key, key).c_str(), shown_keys(style, keys))) return;
-    actions.emplace_back(DrawNext{line});
+void draw_line_item(const Style& style, std::string_view key, const char* keys, LineTool line, Actions& actions) {
+    if (!ImGui::MenuItem(style.imgui_label(key, key).c_str(), visible_shortcut(style, keys))) return;
+    actions.emplace_back(SetLineTool{line});
     actions.emplace_back(ShowNotice{{.key = std::string(key), .values = {}}});
 }
 
-void faults_items(const Style& style, const PanelContext& context, Actions& actions) {
-    const auto why_not = why_unchangeable(context.world);
-    if (why_not) menu_heading(style, style.word(why_not->key));
-    ImGui::BeginDisabled(why_not.has_value());
-    menu_heading(style, style.word("faults.partition"));
-    partitions(style, context, actions);
-    menu_line();
-    menu_heading(style, style.word("faults.processes"));
-    processes(style, context.world, actions);
-    menu_line();
-    menu_heading(style, style.word("faults.set_pieces"));
-    set_pieces(style, actions);
-    menu_line();
-    menu_heading(style, style.word("faults.network"));
-    network(style, context, actions);
+void faults_menu_items(const Style& style, const PanelContext& context, Actions& actions) {
+    const auto reason = read_only_reason(context.world);
+    if (reason) menu_heading(style, style.text(reason->key));
+    ImGui::BeginDisabled(reason.has_value());
+    menu_heading(style, style.text("faults.partition"));
+    partition_items(style, context, actions);
+    menu_separator();
+    menu_heading(style, style.text("faults.processes"));
+    process_items(style, context.world, actions);
+    menu_separator();
+    menu_heading(style, style.text("faults.set_pieces"));
+    situation_items(style, actions);
+    menu_separator();
+    menu_heading(style, style.text("faults.network"));
+    network_items(style, context, actions);
     ImGui::EndDisabled();
 }
 

@@ -5,10 +5,10 @@
 #include <span>
 #include <string_view>
 
-#include "app/files/earlier_runs.h"
-#include "app/files/recent_files.h"
+#include "app/files/autosave.h"
 #include "app/files/scenario_library.h"
 #include "app/files/settings.h"
+#include "app/files/user_files.h"
 #include "app/lesson/lesson_library.h"
 #include "app/lesson/lesson_player.h"
 #include "app/lesson/lesson_text.h"
@@ -18,10 +18,10 @@
 
 namespace app {
 
-// Of a film that is being recorded.
+// The progress of a film that is being recorded.
 struct FilmProgress {
-    int done = 0; // pictures
-    int pictures = 0;
+    int frames_done = 0;
+    int frame_count = 0;
 };
 
 struct PanelContext {
@@ -37,19 +37,19 @@ struct PanelContext {
     const LessonPlayer* lesson = nullptr;     // the open lesson, or nullptr
     CardLanguages card_languages;             // of the lesson
     const LessonLibrary& lessons;
-    double seconds_to_answer;     // seconds until an unanswered question is skipped; infinity if it is not
+    double seconds_to_answer;     // until an unanswered question is skipped; infinity if it never is
     std::string_view lesson_name; // the open lesson's name in the library; may be empty
-    const Settings& settings;
+    const Settings& lesson_settings_items;
     std::string_view suggested_path; // for the open file dialog
-    std::string saved_file;          // saving may replace this file without confirmation
+    std::string saved_file;          // saving may overwrite this file without confirmation
     std::span<const RecentFile> recent_files;
-    bool can_share = false; // as a link
+    bool can_share = false; // the run can be shared as a link
     std::optional<FilmProgress> film = {};
     double seconds = 0; // since the last frame
-    double speed = 0;   // at which time runs now; the session has the one that the user chose
+    double speed = 0;   // the current playback speed; the session holds the speed that the user selected
 
-    // Does a lesson control what is shown? False while the user explores a future of their own.
-    bool led() const { return lesson != nullptr && !lesson->taken_over(); }
+    // Returns whether a lesson controls what is shown. False while the user explores a branch of their own.
+    bool lesson_in_control() const { return lesson != nullptr && !lesson->taken_over(); }
 };
 
 } // namespace app

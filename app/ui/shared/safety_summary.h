@@ -11,18 +11,18 @@
 
 namespace app {
 
-// The state that is judged.
+// The state to evaluate.
 struct SafetyView {
-    const sim::History& history;
+    const history::History& history;
     const sim::World& world;
     sim::Time now = 0;
-    bool nothing_yet = false; // no event yet could have violated a property
-    bool has_tab = false;     // the tab "Safety" is available
+    bool nothing_to_check = false; // no event so far could have violated a property
+    bool has_tab = false;          // the Safety tab is available
 };
 
-enum class Verdict { Holds, Broken, NotTold };
+enum class Verdict { Holds, Violated, Unknown };
 Verdict verdict_of(const SafetyView& safety, check::Property property);
-std::string_view sign_of(Verdict verdict);
+std::string_view icon_of(Verdict verdict);
 render::Color color_of(const Style& style, Verdict verdict);
 
 struct SafetySummaryPlan {
@@ -32,17 +32,18 @@ struct SafetySummaryPlan {
         float y = 0;
         float width = 0;
     };
-    // in lines from left to right; empty if there would be too many lines: then a single line describes all properties
+    // The properties, filling lines from left to right. Empty if they would need too many lines or on a touch screen;
+    // then a single line summarizes them all.
     std::vector<Item> items;
-    float line = 0; // distance between two lines
+    float line_height = 0;
     float width = 0;
     float height = 0;
 };
 
 SafetySummaryPlan plan_safety_summary(const Style& style, float width);
 
-// Draws at ImGui's cursor. A click on a property opens the tab "Safety", or goes to the time of the violation if that
-// tab is hidden.
+// Draws at ImGui's cursor. A click on a property opens the Safety tab, or goes to the time of the violation if that tab
+// is hidden.
 void safety_summary(const Style& style, const SafetyView& safety, const SafetySummaryPlan& plan, Actions& actions);
 
 } // namespace app

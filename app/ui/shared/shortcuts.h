@@ -1,18 +1,18 @@
-// Translates the keys of Dear ImGui to commands.
+// Translates Dear ImGui's key events into commands.
 #pragma once
 
 #include "app/commands/command.h"
 
 namespace app {
 
-// What the keys ask for that went down in this frame.
+// Returns the actions for the keys that were pressed in this frame.
 Actions actions_of_keys(const CommandState& state);
 
-// Did a key of the command go down in this frame?
+// Returns whether a key of the command was pressed in this frame.
 bool is_pressed(Command command);
 
-// Dear ImGui moves to the next text field with Tab unless another owner has that key. Call it in every frame, in a
-// window.
-void keep_tab_from_imgui(const ViewState& view_state);
+// Takes ownership of the Tab key, with which Dear ImGui would otherwise move to the next text field. Call in every
+// frame, inside a window.
+void claim_tab_key(const ViewState& view_state);
 
 } // namespace app

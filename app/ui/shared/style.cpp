@@ -6,18 +6,18 @@
 #include <cmath>
 #include <vector>
 
-#include "render/utf8.h"
+#include "render/text_layout.h"
 #include "third_party/fonts/fonts.h"
 
 namespace app {
 namespace {
 
-constexpr float kOrdinaryEm = 16; // in a window of 1600 × 1000
+constexpr float kDefaultEm = 16; // in a window of 1600 × 1000
 
 ImFont* add_face(fonts::Face face) {
     ImFont* font = nullptr;
-    for (const fonts::Face part : fonts::chain(face)) {
-        const auto bytes = fonts::file(part);
+    for (const fonts::Face fallback : fonts::chain(face)) {
+        const auto bytes = fonts::file(fallback);
         if (bytes.empty()) continue;
         ImFontConfig config;
         config.MergeMode = font != nullptr;
@@ -32,7 +32,7 @@ ImFont* add_face(fonts::Face face) {
 }
 
 ImVec4 with_alpha(render::Color color, float alpha) {
-    ImVec4 value = unpacked(color);
+    ImVec4 value = to_vec4(color);
     value.w *= alpha;
     return value;
 }
@@ -40,7 +40,7 @@ ImVec4 with_alpha(render::Color color, float alpha) {
 } // namespace
 
 std::string Style::imgui_label(std::string_view key, std::string_view id) const {
-    return app::imgui_label(words, key, id);
+    return app::imgui_label(catalog, key, id);
 }
 
 TextStyle::TextStyle(const Style& style, float size, render::Weight weight) {
@@ -55,30 +55,30 @@ TextStyle::~TextStyle() {
     ImGui::PopFont();
 }
 
-ImU32 packed(render::Color color) {
+ImU32 to_u32(render::Color color) {
     return IM_COL32(color.r, color.g, color.b, color.a);
 }
 
-ImVec4 unpacked(render::Color color) {
-    return ImGui::ColorConvertU32ToFloat4(packed(color));
+ImVec4 to_vec4(render::Color color) {
+    return ImGui::ColorConvertU32ToFloat4(to_u32(color));
 }
 
-void text(std::string_view words, render::Color color) {
-    ImGui::PushStyleColor(ImGuiCol_Text, packed(color));
-    ImGui::TextUnformatted(words.data(), words.data() + words.size());
+void text_colored(std::string_view text, render::Color color) {
+    ImGui::PushStyleColor(ImGuiCol_Text, to_u32(color));
+    ImGui::TextUnformatted(text.data(), text.data() + text.size());
     ImGui::PopStyleColor();
 }
 
-float text_width(std::string_view words) {
-    return ImGui::CalcTextSize(words.data(), words.data() + words.size()).x;
+float text_width(std::string_view text) {
+    return ImGui::CalcTextSize(text.data(), text.data() + text.size()).x;
 }
 
-std::string shortened(std::string_view words, float width) {
-    if (text_width(words) <= width) return std::string(words);
+std::string ellipsize(std::string_view text, float width) {
+    if (text_width(text) <= width) return std::string(text);
     std::vector<render::Character> characters;
-    for (std::string_view rest = words; !rest.empty(); rest.remove_prefix(characters.back().bytes))
+    for (std::string_view rest = text; !rest.empty(); rest.remove_prefix(characters.back().bytes))
         characters.push_back(render::first_character(rest));
-    std::string shorter(words);
+    std::string shorter(text);
     while (!characters.empty()) {
         shorter.resize(shorter.size() - characters.back().bytes);
         characters.pop_back();
@@ -97,7 +97,7 @@ render::PaintFonts load_fonts() {
     return loaded;
 }
 
-void set_style(const render::Theme& theme, float em, float finger) {
+void set_style(const render::Theme& theme, float em, float touch_size) {
     ImGuiStyle imgui;
     imgui.FontSizeBase = fonts::imgui_size(em);
     imgui.WindowPadding = {0, 0};
@@ -107,7 +107,7 @@ void set_style(const render::Theme& theme, float em, float finger) {
     imgui.PopupRounding = std::round(em * 0.6F);
     imgui.PopupBorderSize = 1;
     imgui.FramePadding = {std::round(em * 0.75F),
-                          std::max(std::round(em * 0.36F), std::ceil((finger - imgui.FontSizeBase * kSmall) / 2))};
+                          std::max(std::round(em * 0.36F), std::ceil((touch_size - imgui.FontSizeBase * kSmall) / 2))};
     imgui.FrameRounding = std::round(em * 0.5F);
     imgui.FrameBorderSize = 0;
     imgui.ItemSpacing = {std::round(em * 0.55F), std::round(em * 0.45F)};
@@ -166,26 +166,27 @@ void set_style(const render::Theme& theme, float em, float finger) {
     ImGui::GetStyle() = imgui;
 }
 
-float em_for(float width, float height, float content_scale, const TextSizeSettings& wish) {
+float em_for(float width, float height, float content_scale, const TextSizeSettings& settings) {
     // The default text size fits a window of 1600 × 1000. In other windows it changes with the square root of their
     // size.
     const float fit = std::min(width / 1600, height / 1000) / std::max(content_scale, 0.5F);
     const float window_factor = std::clamp(std::sqrt(fit), 0.86F, 1.4F);
-    float em = kOrdinaryEm * content_scale * window_factor;
-    // However large a text size the user has chosen, the menus must fit beside each other.
+    float em = kDefaultEm * content_scale * window_factor;
+    // The menus must fit side by side at any text size that the user selects.
     constexpr float kMenuBarWidth = 31; // em
-    float most = width / kMenuBarWidth;
-    // With a finger there is only one menu. So on a phone, where this limit is the usual size, text can still grow.
+    float max_em = width / kMenuBarWidth;
+    // A touch screen has only one menu. On a phone, where the limit above determines the default size, text can
+    // therefore still grow.
     constexpr float kOneMenuWidth = 23;
-    if (wish.finger) {
-        em = std::min(em, most);
-        most = width / kOneMenuWidth;
+    if (settings.touch) {
+        em = std::min(em, max_em);
+        max_em = width / kOneMenuWidth;
     }
-    em *= static_cast<float>(wish.percent) / 100;
-    const float limited = fonts::crisp_em(std::clamp(em, 6.0F, std::clamp(most, 6.0F, 96.0F)));
-    if (!wish.presenting) return limited;
-    const float larger = static_cast<float>(std::max(wish.percent, 100)) / 100;
-    return render::presenting_em(std::min(render::kLeastText * height * larger, width / kMenuBarWidth), height);
+    em *= static_cast<float>(settings.percent) / 100;
+    const float limited = fonts::crisp_em(std::clamp(em, 6.0F, std::clamp(max_em, 6.0F, 96.0F)));
+    if (!settings.presenting) return limited;
+    const float scale = static_cast<float>(std::max(settings.percent, 100)) / 100;
+    return render::presenting_em(std::min(render::kMinNormalText * height * scale, width / kMenuBarWidth), height);
 }
 
 } // namespace app

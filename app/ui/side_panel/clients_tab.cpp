@@ -1,18 +1,117 @@
 #include "app/ui/side_panel/clients_tab.h"
 
+#include <algorithm>
+#include <array>
 #include <string>
 #include <vector>
 
+#include "app/commands/cluster_commands.h"
 #include "app/text/short_text.h"
-#include "app/ui/shared/buttons.h"
-#include "app/ui/shared/client_label.h"
-#include "app/ui/shared/wrapped_text.h"
-#include "app/ui/side_panel/client_card.h"
+#include "app/ui/shared/labels.h"
+#include "app/ui/shared/rich_text.h"
+#include "app/ui/shared/widgets.h"
 
 namespace app {
 namespace {
 
 using State = sim::Client::State;
+
+constexpr std::size_t kMaxListed = 4;
+
+std::string answer_text(State state, std::int64_t result) {
+    return state == State::Done ? " → " + std::to_string(result) : std::string();
+}
+
+void current_request(const Style& style, const sim::Client& client) {
+    const ClientStateLabel state = client_state_label(style, client.state);
+    text_colored(request_text(style, client), style.theme.client_text);
+    ImGui::SameLine(0, style.em);
+    text_colored(state.text + answer_text(client.state, client.result), state.color);
+    if (client.attempts < 2) return;
+    ImGui::SameLine(0, style.em);
+    text_colored(style.catalog.fill("client.tries", {{"count", std::to_string(client.attempts - 1)}}),
+                 style.theme.muted_text);
+}
+
+void steady_load(const Style& style, const sim::Client& client, sim::Time now) {
+    if (!client.load.is_active()) return;
+    const std::uint64_t waiting = client.load.waiting(now);
+    text_wrapped(style.catalog.fill(waiting == 0 ? "client.steady" : "client.steady_waiting",
+                                    {{"op", command_text(client.load.command)},
+                                     {"rate", std::to_string(client.load.per_second)},
+                                     {"count", std::to_string(waiting)}}),
+                 style.theme.text);
+}
+
+void queued_requests(const Style& style, const sim::Client& client) {
+    if (client.queued.empty()) return;
+    std::string list;
+    for (const sim::Request& request : client.queued.requests().first(std::min(client.queued.size(), kMaxListed)))
+        list += (list.empty() ? "" : " · ") + command_text(request.command);
+    if (client.queued.size() > kMaxListed) {
+        list += " · +" + std::to_string(client.queued.size() - kMaxListed);
+    }
+    text_wrapped(style.catalog.fill("client.then", {{"list", list}}), style.theme.text);
+}
+
+void past_requests(const Style& style, const sim::Client& client) {
+    if (client.recent.past.front().request == 0) return;
+    const TextStyle text_style(style, kSmall);
+    text_colored(style.text("client.before"), style.theme.muted_text);
+    constexpr ImGuiTableFlags kFlags = ImGuiTableFlags_SizingStretchProp;
+    if (!ImGui::BeginTable("###past", 3, kFlags)) return;
+    setup_columns({1.3F, 1.5F, 0.9F});
+    for (const sim::Client::PastRequest& past : client.recent.past) {
+        if (past.request == 0) break;
+        const ClientStateLabel state = client_state_label(style, past.state);
+        ImGui::TableNextRow();
+        ImGui::TableNextColumn();
+        text_colored(ellipsize(command_text(past.command), ImGui::GetContentRegionAvail().x), style.theme.text);
+        ImGui::TableNextColumn();
+        text_colored(ellipsize(state.text + answer_text(past.state, past.result), ImGui::GetContentRegionAvail().x),
+                     state.color);
+        ImGui::TableNextColumn();
+        text_colored(seconds_text(past.since), style.theme.muted_text);
+    }
+    ImGui::EndTable();
+}
+
+// Fills lines from left to right with as many buttons as fit.
+void command_buttons(const Style& style, const PanelContext& context, const sim::Client& client, Actions& actions) {
+    const float right = ImGui::GetCursorScreenPos().x + ImGui::GetContentRegionAvail().x;
+    const float gap = style.em * 0.4F;
+    bool first = true;
+    for (const ClientCommand& command : client_commands(style.catalog, context.view_state, context.world, client)) {
+        const std::string_view text = std::string_view(command.label).substr(0, command.label.find("###"));
+        const float width = text_width(text) + 2 * ImGui::GetStyle().FramePadding.x;
+        if (!first && ImGui::GetItemRectMax().x + gap + width <= right) ImGui::SameLine(0, gap);
+        first = false;
+        ImGui::BeginDisabled(command.actions.empty());
+        if (ImGui::Button(command.label.c_str()))
+            actions.insert(actions.end(), command.actions.begin(), command.actions.end());
+        ImGui::EndDisabled();
+        if (!command.help.empty()) item_tooltip(style, command.help);
+    }
+}
+
+} // namespace
+
+void client_card(const Style& style, const PanelContext& context, const sim::Client& client, Actions& actions) {
+    {
+        const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
+        text_colored(client_name(client.id, style.catalog), style.theme.text);
+    }
+    if (client.request > 0) current_request(style, client);
+    steady_load(style, client, context.world.now);
+    queued_requests(style, client);
+    past_requests(style, client);
+    ImGui::Dummy({0, style.em * 0.1F});
+    command_buttons(style, context, client, actions);
+}
+
+namespace {
+
+using ClientState = sim::Client::State;
 using Clients = std::vector<const sim::Client*>;
 
 constexpr float kAllColumnsWidth = 23; // em; below this width the last column is left out
@@ -20,23 +119,23 @@ constexpr float kAllColumnsWidth = 23; // em; below this width the last column i
 Clients visible_clients(const PanelContext& context) {
     Clients clients;
     for (const sim::Client& client : context.world.clients) {
-        if (!render::is_hidden(context.view_state.put_away, client)) clients.push_back(&client);
+        if (!render::is_hidden(context.view_state.hidden_clients, client)) clients.push_back(&client);
     }
     return clients;
 }
 
-const sim::Client* selected(const PanelContext& context) {
+const sim::Client* find_selected_client(const PanelContext& context) {
     const auto* target =
         context.view_state.selected ? std::get_if<render::ClientTarget>(&*context.view_state.selected) : nullptr;
     return target == nullptr ? nullptr : sim::find_client(context.world, target->client);
 }
 
-void head(const Style& style, bool wide) {
+void clients_header(const Style& style, bool wide) {
     const TextStyle text_style(style, kSmall);
     ImGui::TableNextRow();
     const auto cell = [&](std::string_view key) {
         ImGui::TableNextColumn();
-        text(style.word(key), style.theme.muted_text);
+        text_colored(style.text(key), style.theme.muted_text);
     };
     cell("client.number");
     cell("client.request");
@@ -46,8 +145,8 @@ void head(const Style& style, bool wide) {
     cell("client.since");
 }
 
-void row(const Style& style, const sim::Client& client, bool wide, bool is_selected, Actions& actions) {
-    const float above = above_words(style, 0);
+void client_row(const Style& style, const sim::Client& client, bool wide, bool is_selected, Actions& actions) {
+    const float padding_y = row_padding_y(style, 0);
     ImGui::TableNextRow();
     ImGui::TableNextColumn();
     const std::string number = std::to_string(client.id);
@@ -55,7 +154,7 @@ void row(const Style& style, const sim::Client& client, bool wide, bool is_selec
         const TextStyle text_style(style, kNormal, render::Weight::Bold);
         const std::string label = number + "###client_row" + number;
         if (ImGui::Selectable(label.c_str(), is_selected, ImGuiSelectableFlags_SpanAllColumns,
-                              {0, ImGui::GetTextLineHeight() + 2 * above})) {
+                              {0, ImGui::GetTextLineHeight() + 2 * padding_y})) {
             actions.emplace_back(is_selected ? Select{} : Select{render::ClientTarget{client.id}});
         }
         if (ImGui::IsItemClicked(ImGuiMouseButton_Right)) {
@@ -63,57 +162,57 @@ void row(const Style& style, const sim::Client& client, bool wide, bool is_selec
             actions.emplace_back(OpenMenu{render::ClientTarget{client.id}});
         }
     }
-    const auto cell = [&](const std::string& words, render::Color color) {
+    const auto cell = [&](const std::string& text, render::Color color) {
         ImGui::TableNextColumn();
-        ImGui::SetCursorPosY(ImGui::GetCursorPosY() + above);
-        text(shortened(words, ImGui::GetContentRegionAvail().x), color);
+        ImGui::SetCursorPosY(ImGui::GetCursorPosY() + padding_y);
+        text_colored(ellipsize(text, ImGui::GetContentRegionAvail().x), color);
     };
     if (client.request == 0) return; // the client has a steady load and has not sent a request yet
-    const ClientStateLabel state = look_of(style, client.state);
+    const ClientStateLabel state = client_state_label(style, client.state);
     cell(request_text(style, client), style.theme.client_text);
-    cell(state.words, state.color);
-    const std::size_t queued = client.next.size();
-    const std::string more = queued == 0 ? "" : "+" + std::to_string(queued); // the number of queued requests
-    cell(client.state == State::Done ? std::to_string(client.result) : more, style.theme.text);
+    cell(state.text, state.color);
+    const std::size_t queued = client.queued.size();
+    const std::string queued_text = queued == 0 ? "" : "+" + std::to_string(queued); // the number of queued requests
+    cell(client.state == ClientState::Done ? std::to_string(client.result) : queued_text, style.theme.text);
     if (!wide) return;
-    cell(seconds_text(client.state == State::Waiting ? client.since : client.ended), style.theme.muted_text);
+    cell(seconds_text(client.state == ClientState::Waiting ? client.since : client.ended), style.theme.muted_text);
 }
 
 // The clipper draws only the visible rows, however many clients there are.
-void table(const Style& style, const PanelContext& context, const Clients& clients, Actions& actions) {
+void clients_table(const Style& style, const PanelContext& context, const Clients& clients, Actions& actions) {
     const bool wide = ImGui::GetContentRegionAvail().x >= kAllColumnsWidth * style.em;
     constexpr ImGuiTableFlags kFlags = ImGuiTableFlags_SizingStretchSame | ImGuiTableFlags_BordersInnerH;
     if (!ImGui::BeginTable("###clients_table", wide ? 5 : 4, kFlags)) return;
     if (wide) {
-        set_up_columns({0.6F, 2, 1.6F, 1.1F, 1.8F});
+        setup_columns({0.6F, 2, 1.6F, 1.1F, 1.8F});
     } else {
-        set_up_columns({0.6F, 2.1F, 1.7F, 1.2F});
+        setup_columns({0.6F, 2.1F, 1.7F, 1.2F});
     }
-    head(style, wide);
-    const sim::Client* selected_client = selected(context);
+    clients_header(style, wide);
+    const sim::Client* selected_client = find_selected_client(context);
     ImGuiListClipper clipper;
     clipper.Begin(static_cast<int>(clients.size()));
     while (clipper.Step()) {
         for (int i = clipper.DisplayStart; i < clipper.DisplayEnd; ++i) {
             const sim::Client* client = clients[static_cast<std::size_t>(i)];
-            row(style, *client, wide, client == selected_client, actions);
+            client_row(style, *client, wide, client == selected_client, actions);
         }
     }
     ImGui::EndTable();
 }
 
 // Buttons that affect many clients at once.
-void buttons_for_all(const Style& style, const PanelContext& context, const Clients& clients, Actions& actions) {
+void bulk_buttons(const Style& style, const PanelContext& context, const Clients& clients, Actions& actions) {
     std::vector<sim::Input> end_loads;
     HideClients finished;
     for (const sim::Client* client : clients) {
-        if (client->load.on()) end_loads.emplace_back(sim::Load{client->id, 0});
+        if (client->load.is_active()) end_loads.emplace_back(sim::Load{client->id, 0});
         if (render::can_be_hidden(*client)) finished.clients.push_back({client->id, client->request});
     }
     const TextStyle text_style(style, kSmall);
     const auto button = [&](std::string_view key, std::string_view id, std::size_t count, const Action& action) {
-        const std::string label = style.words.fill(key, {{"count", std::to_string(count)}}) + "###" + std::string(id);
-        if (quiet_button(style, label.c_str())) actions.push_back(action);
+        const std::string label = style.catalog.fill(key, {{"count", std::to_string(count)}}) + "###" + std::string(id);
+        if (flat_button(style, label.c_str())) actions.push_back(action);
     };
     if (end_loads.size() > 1) button("client.end_loads", "end_loads", end_loads.size(), ApplyInputs{end_loads});
     if (finished.clients.size() > 1) button("client.put_all_away", "put_all_away", finished.clients.size(), finished);
@@ -125,16 +224,16 @@ void buttons_for_all(const Style& style, const PanelContext& context, const Clie
 
 void clients_tab(const Style& style, const PanelContext& context, Actions& actions) {
     if (context.world.clients.empty()) {
-        text_wrapped(style.word("client.none"), style.theme.muted_text);
-        return text_wrapped(style.word("help.try_request"), style.theme.muted_text);
+        text_wrapped(style.text("client.none"), style.theme.muted_text);
+        return text_wrapped(style.text("help.try_request"), style.theme.muted_text);
     }
-    if (const sim::Client* client = selected(context)) {
+    if (const sim::Client* client = find_selected_client(context)) {
         client_card(style, context, *client, actions);
         ImGui::Dummy({0, style.em * 0.5F});
     }
     const Clients clients = visible_clients(context);
-    if (!clients.empty()) table(style, context, clients, actions);
-    buttons_for_all(style, context, clients, actions);
+    if (!clients.empty()) clients_table(style, context, clients, actions);
+    bulk_buttons(style, context, clients, actions);
 }
 
 } // namespace app

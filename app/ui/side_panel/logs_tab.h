@@ -1,11 +1,33 @@
-// The tab "Logs": the table of all logs, with a legend.
+// The Logs tab and its table of all logs.
 #pragma once
 
 #include "app/actions/action.h"
 #include "app/ui/shared/panel_context.h"
 #include "app/ui/shared/style.h"
+#include "render/log_table.h"
 
 namespace app {
+
+// A widget that shows the table of all logs. It reacts to the mouse and the keyboard like the stage.
+
+struct LogTableParams {
+    const sim::World& world;
+    const render::View& view;
+    Picture picture = Picture::Logs;
+    const char* id = "###log_table";
+    ImVec2 size;
+    bool numbers = true;
+};
+
+// Draws at ImGui's cursor. The result says which columns are visible.
+render::LogTable log_table(const Style& style, const ViewState& view_state, const LogTableParams& params,
+                           Actions& actions);
+
+// Returns the action that scrolls the table to start at column `first`, or at an earlier one if too few columns would
+// follow to fill it.
+ShowLogsFrom logs_from(const render::LogTable& table, raft::Index first);
+
+// The Logs tab: the table of all logs, with a legend.
 
 void logs_tab(const Style& style, const PanelContext& context, Actions& actions);
 

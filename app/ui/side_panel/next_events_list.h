@@ -1,22 +1,23 @@
-// The list of manual mode: what may happen next. A click lets an event happen; the event under the mouse is highlighted
+// The list of events that can happen next in manual mode. A click triggers an event; the hovered event is highlighted
 // on the stage.
 #pragma once
 
 #include <string>
 #include <vector>
 
-#include "app/commands/manual_mode.h"
+#include "app/commands/step_commands.h"
 #include "app/ui/shared/style.h"
 
 namespace app {
 
 struct NextEventsPlan {
     float height = 0;
-    float row = 0; // height
+    float row_height = 0;
     std::vector<std::string> rows;
 };
-// Not higher than `most`: a longer list scrolls.
-NextEventsPlan plan_next_events_list(const Style& style, const ManualMode& manual, const sim::World& world, float most);
+// The list is at most `max_height` tall; a longer list scrolls.
+NextEventsPlan plan_next_events_list(const Style& style, const ManualMode& manual, const sim::World& world,
+                                     float max_height);
 
 // Fills the current window.
 void next_events_list(const Style& style, const NextEventsPlan& plan, const ManualMode& manual,

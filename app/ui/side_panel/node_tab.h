@@ -1,18 +1,26 @@
-// All details of a node: its state on disk, its state in memory, and its timer.
+// The Node tab: the details of the selected node, or a table of all nodes.
 #pragma once
 
+#include "app/actions/action.h"
+#include "app/session/view_state.h"
 #include "app/ui/shared/style.h"
 #include "raft/sim/world.h"
 
 namespace app {
 
+// A table of all nodes, shown while no node is selected.
+
+void cluster_table(const Style& style, const ViewState& view_state, const sim::World& world, Actions& actions);
+
+// The Node tab: a node's state on disk, its state in memory, and its timer.
+
 enum class DetailOrder {
-    AsInThePaper, // persistent state, volatile state, state of candidates and leaders: the order of Figure 2, "State"
-    RoleFirst,    // the state of candidates and leaders first, so that it is visible without scrolling
+    Figure2,   // persistent state, volatile state, state of candidates and leaders: the order of Figure 2, "State"
+    RoleFirst, // the state of candidates and leaders first, so that it is visible without scrolling
 };
 
 void node_tab_content(const Style& style, const sim::World& world, raft::NodeId node,
-                      DetailOrder order = DetailOrder::AsInThePaper);
+                      DetailOrder order = DetailOrder::Figure2);
 
 // nextIndex and matchIndex for each follower.
 void followers_table(const Style& style, const sim::World& world, const raft::Node& leader);

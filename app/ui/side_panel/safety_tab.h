@@ -1,5 +1,5 @@
-// The tab "Safety": the five properties of Figure 3, what each means, and why it holds now. If one is violated, it
-// shows the two contradicting facts, with buttons that go to them.
+// The Safety tab: the five properties of Figure 3, what each means, and why it currently holds. If one is violated, the
+// tab shows the two contradicting facts, with buttons that go to them.
 #pragma once
 
 #include "app/actions/action.h"

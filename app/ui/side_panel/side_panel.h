@@ -5,33 +5,33 @@
 #include "app/ui/shared/panel_context.h"
 #include "app/ui/shared/safety_summary.h"
 #include "app/ui/shared/style.h"
-#include "app/ui/shared/tab_row.h"
-#include "app/ui/side_panel/event_list.h"
+#include "app/ui/shared/tab_bar.h"
+#include "app/ui/side_panel/events_tab.h"
 #include "app/ui/side_panel/rules_tab.h"
 
 namespace app {
 
-// The layout from top to bottom: the row of tabs, the content of the current tab, and the summary of the safety
-// properties. Where a lesson points at the panel and there is little room, it has only the content.
+// The layout from top to bottom: the tab bar, the content of the current tab, and the summary of the safety properties.
+// If a lesson highlights the panel and space is tight, there is only the content.
 struct SidePanelPlan {
-    TabRowPlan tabs;
-    Tab shown{};
+    TabBarPlan tabs;
+    Tab current_tab{};
     float width = 0;
     float margin = 0; // left and right
     float tabs_top = 0;
     float tabs_height = 0;
-    float top = 0;   // of the tab's content
-    float close = 0; // width of the close button; 0: the panel cannot be closed
+    float content_top = 0;
+    float close_button_width = 0; // 0 if the panel cannot be closed
     SafetySummaryPlan safety;
-    float safety_above = 0;
-    float footer = 0; // height of the summary with its margins; 0: no summary
+    float safety_margin = 0;
+    float footer_height = 0; // of the summary with its margins; 0 if there is no summary
 };
 
 // On a phone the panel takes the whole width of the window.
 float side_panel_width(const Style& style, float window_width);
 
-// `tabs` must not be empty. If the tab of the view is not among them, another one is shown. `width`: of the panel.
-// `only_content`: no row of tabs and no summary.
+// `tabs` must not be empty. If the selected tab is not among them, another one is shown. `width` is the width of the
+// panel. `only_content` omits the tab bar and the summary.
 SidePanelPlan plan_side_panel(const Style& style, TabSet tabs, const PanelContext& context, float width,
                               bool only_content);
 
@@ -41,9 +41,9 @@ struct SidePanelMemory {
     RulesTab rules;
 };
 
-// Fills the current ImGui window, which must have the planned width. `pointed`: a lesson points at the panel, so it
-// shows what the lesson is about.
+// Fills the current ImGui window, which must have the planned width. If `highlighted` is true, a lesson refers to the
+// panel, which then shows what the lesson is about.
 void side_panel(const Style& style, const PanelContext& context, const SidePanelPlan& plan, SidePanelMemory& memory,
-                bool pointed, Actions& actions);
+                bool highlighted, Actions& actions);
 
 } // namespace app

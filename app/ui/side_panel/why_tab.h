@@ -1,4 +1,4 @@
-// The tab "Why": why an event happened, or why something has not happened.
+// The Why tab: why an event happened, or why something has not happened.
 #pragma once
 
 #include "app/actions/action.h"

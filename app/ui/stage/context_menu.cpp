@@ -2,26 +2,22 @@
 
 #include <array>
 
-#include "app/commands/client_commands.h"
-#include "app/commands/link_commands.h"
-#include "app/commands/message_commands.h"
-#include "app/commands/node_commands.h"
+#include "app/commands/cluster_commands.h"
 #include "app/text/short_text.h"
 #include "app/text/why_not_text.h"
-#include "app/ui/shared/buttons.h"
-#include "app/ui/shared/command_item.h"
+#include "app/ui/shared/context_menus.h"
 #include "app/ui/shared/fact_table.h"
-#include "app/ui/shared/moment_menu.h"
-#include "app/ui/shared/submenu.h"
-#include "raft/core/overloaded.h"
-#include "raft/sim/free_client.h"
-#include "raft/sim/next_heartbeat.h"
+#include "app/ui/shared/menu_items.h"
+#include "app/ui/shared/widgets.h"
+#include "raft/core/reflection.h"
+#include "raft/sim/leader_actions.h"
+#include "raft/sim/world.h"
 
 namespace app {
 namespace {
 
-std::string node_item(const Style& style, std::string_view key, raft::NodeId node) {
-    return style.words.fill(key, {{"node", node_name(node, style.words)}}) + "###" + std::string(key);
+std::string node_item_label(const Style& style, std::string_view key, raft::NodeId node) {
+    return style.catalog.fill(key, {{"node", node_name(node, style.catalog)}}) + "###" + std::string(key);
 }
 
 void request_items(const Style& style, const sim::World& world, raft::ClientId client, std::optional<raft::NodeId> to,
@@ -33,37 +29,37 @@ void request_items(const Style& style, const sim::World& world, raft::ClientId c
     }
 }
 
-// Questions why something about it is not so.
+// Adds the "Why not?" questions about the target.
 void why_items(const Style& style, const PanelContext& context, const render::Target& target, Actions& actions) {
     if (!context.view_state.tabs.contains(Tab::Why)) return; // a step of a lesson may hide the answers
     const sim::World& world = context.world;
-    const std::vector<why::Claim> open = why::false_claims(target, world);
-    if (open.empty()) return;
-    menu_line();
-    for (std::size_t i = 0; i < open.size(); ++i) {
-        const std::string label = question_text(open[i], world, style.words) + "###why_" + std::to_string(i + 1);
-        const char* keys = i == 0 ? shown_keys(style, info(Command::AskWhy).menu_key()) : nullptr;
+    const std::vector<why::Claim> claims = why::false_claims(target, world);
+    if (claims.empty()) return;
+    menu_separator();
+    for (std::size_t i = 0; i < claims.size(); ++i) {
+        const std::string label = question_text(claims[i], world, style.catalog) + "###why_" + std::to_string(i + 1);
+        const char* keys = i == 0 ? visible_shortcut(style, info(Command::AskWhy).menu_key()) : nullptr;
         if (!ImGui::MenuItem(label.c_str(), keys)) continue;
         actions.emplace_back(Select{target});
-        actions.emplace_back(AskWhyNot{open[i]});
+        actions.emplace_back(AskWhyNot{claims[i]});
     }
 }
 
-// Acts on all messages in flight of a node or link.
+// Adds the items that deliver or drop all messages in flight of a node or link.
 void messages_items(const Style& style, const sim::World& world, const std::vector<sim::MessageId>& messages,
                     Actions& actions) {
     const auto item = [&](std::string_view key, const char* id, const Inputs& inputs) {
-        const std::string label = style.words.fill(key, {{"count", std::to_string(inputs.size())}}) + "###" + id;
+        const std::string label = style.catalog.fill(key, {{"count", std::to_string(inputs.size())}}) + "###" + id;
         if (ImGui::MenuItem(label.c_str(), nullptr, false, !inputs.empty())) actions.emplace_back(ApplyInputs{inputs});
     };
     item("menu.deliver_messages", "deliver_all", deliver_all(world, messages));
     item("menu.drop_messages", "drop_all", drop_all(messages));
 }
 
-// A clock that is a little off, and others with which a lease lasts too long.
+// Offers clock speeds that are slightly off, and others with which a lease lasts too long.
 void clock_menu(const Style& style, const sim::World& world, raft::NodeId node, Actions& actions) {
     constexpr std::array<int, 7> kSpeeds{25, 50, 90, 100, 110, 200, 400}; // percent
-    const Submenu menu(style, node_item(style, "menu.clock", node));
+    const Submenu menu(style, node_item_label(style, "menu.clock", node));
     if (!menu) return;
     for (const int speed : kSpeeds) {
         const std::string percent = std::to_string(speed);
@@ -71,60 +67,62 @@ void clock_menu(const Style& style, const sim::World& world, raft::NodeId node, 
     }
 }
 
-// To whom this leader may hand over.
-void successors_menu(const Style& style, const PanelContext& context, raft::NodeId leader, Actions& actions) {
+// Lists the nodes to which this leader can transfer leadership.
+void transferee_menu(const Style& style, const PanelContext& context, raft::NodeId leader, Actions& actions) {
     const int nodes = context.world.node_count();
-    const Submenu menu(style, node_item(style, "menu.hand_over_from", leader), nodes > 1);
+    const Submenu menu(style, node_item_label(style, "menu.hand_over_from", leader), nodes > 1);
     if (!menu) return;
     for (raft::NodeId node = 0; node < nodes; ++node) {
         if (node == leader) continue;
         CommandState state = command_state(context);
         state.nodes = {node};
-        Outcome outcome = outcome_of(Command::HandOver, state);
-        // No key beside it: that would look like one more node.
-        const std::string name = node_name(node, style.words);
+        Outcome outcome = outcome_of(Command::TransferLeadership, state);
+        // No shortcut is shown, because it would look like another node's name.
+        const std::string name = node_name(node, style.catalog);
         const bool chosen =
             ImGui::MenuItem((name + "###successor_" + name).c_str(), nullptr, false, !outcome.actions.empty());
-        explain_why_not(style, outcome.why_not, actions);
+        explain_disabled(style, outcome.why_not, actions);
         if (chosen) append(actions, std::move(outcome));
     }
 }
 
-// A change that the leader has not begun yet is taken back.
+// Returns the catalog key of the membership item. The item cancels a change that the leader has not started yet.
 std::string_view join_or_leave_key(const sim::World& world, raft::NodeId node) {
-    const auto leader = sim::current_leader(world); // it is asked, even if its term is over
-    const raft::Configuration its = leader ? world.servers[*leader].node.configuration : sim::configuration_of(world);
-    const bool is_member = its.members.contains(node);
+    const auto leader = sim::current_leader(world); // receives the request, even if its term is stale
+    const raft::Configuration configuration =
+        leader ? world.servers[*leader].node.configuration : sim::configuration_of(world);
+    const bool is_member = configuration.members.contains(node);
     if (would_leave(world, {node})) return is_member ? "menu.leave" : "menu.stay_out";
-    return is_member ? "menu.stay" : its.contains(node) ? "menu.join_again" : "menu.join";
+    return is_member ? "menu.stay" : configuration.contains(node) ? "menu.join_again" : "menu.join";
 }
 
 void node_menu(const Style& style, const PanelContext& context, raft::NodeId node, Actions& actions) {
     const sim::World& world = context.world;
     const sim::Server& server = world.servers[node];
     const raft::NodeSet nodes{node};
-    const auto item = [&](Command command, std::string_view words_key) {
-        command_item(style, context, command, actions, {.label = node_item(style, words_key, node), .nodes = nodes});
+    const auto item = [&](Command command, std::string_view label_key) {
+        command_item(style, context, command, actions,
+                     {.label = node_item_label(style, label_key, node), .nodes = nodes});
     };
-    const bool leads = server.up && server.node.role == raft::Role::Leader;
+    const bool is_leader = server.up && server.node.role == raft::Role::Leader;
     item(Command::KillOrRestart, server.up ? "menu.kill" : "menu.restart");
     item(Command::PauseOrResume, server.paused ? "menu.resume" : "menu.pause");
-    const std::string_view beat = sim::would_send_heartbeat(server.node) ? "menu.beat" : "menu.fire_timer";
-    item(Command::FireTimer, leads ? beat : "menu.timeout");
+    const std::string_view heartbeat_key = sim::would_send_heartbeat(server.node) ? "menu.beat" : "menu.fire_timer";
+    item(Command::FireTimer, is_leader ? heartbeat_key : "menu.timeout");
     item(Command::TakeSnapshot, "menu.snapshot");
     item(Command::JoinOrLeave, join_or_leave_key(world, node));
     if (sim::current_leader(world) == node) {
-        successors_menu(style, context, node, actions);
+        transferee_menu(style, context, node, actions);
     } else {
-        item(Command::HandOver, "menu.hand_over");
+        item(Command::TransferLeadership, "menu.hand_over");
     }
-    menu_line();
+    menu_separator();
     item(Command::IsolateOrRejoin, is_isolated(world, node) ? "menu.rejoin" : "menu.isolate");
-    menu_line();
-    if (const Submenu menu(style, node_item(style, "menu.request", node)); menu) {
+    menu_separator();
+    if (const Submenu menu(style, node_item_label(style, "menu.request", node)); menu) {
         request_items(style, world, free_client(world), node, actions);
     }
-    if (const Submenu menu(style, node_item(style, "menu.messages", node)); menu) {
+    if (const Submenu menu(style, node_item_label(style, "menu.messages", node)); menu) {
         messages_items(style, world, messages_of(world, node), actions);
     }
     clock_menu(style, world, node, actions);
@@ -134,58 +132,58 @@ void node_menu(const Style& style, const PanelContext& context, raft::NodeId nod
     }
 }
 
-void several_menu(const Style& style, const sim::World& world, raft::NodeSet nodes, Actions& actions) {
+void multi_selection_menu(const Style& style, const sim::World& world, raft::NodeSet nodes, Actions& actions) {
     const auto item = [&](std::optional<Command> command, std::string_view id, const Inputs& inputs) {
         std::string label = style.imgui_label("menu." + std::string(id), id);
-        // It names the groups, as the menu of faults does.
+        // The label names the groups, as in the menu of faults.
         const auto* partition = inputs.size() == 1 ? std::get_if<sim::Partition>(&inputs.front()) : nullptr;
         if (partition != nullptr) {
-            label = input_text(*partition, world.node_count(), style.words) + "###" + std::string(id);
+            label = input_text(*partition, world.node_count(), style.catalog) + "###" + std::string(id);
         }
-        const char* keys = command ? shown_keys(style, info(*command).menu_key()) : nullptr;
+        const char* keys = command ? visible_shortcut(style, info(*command).menu_key()) : nullptr;
         const bool chosen = ImGui::MenuItem(label.c_str(), keys, false, !inputs.empty());
-        explain_why_not(style, why_unchangeable(world), actions);
+        explain_disabled(style, read_only_reason(world), actions);
         if (chosen) actions.emplace_back(ApplyInputs{inputs});
     };
     item(Command::SeparateOrReunite, "separate", separate(world, nodes));
     item(Command::SeparateOrReunite, "reunite", reunite(world, nodes));
-    menu_line();
+    menu_separator();
     item(Command::KillOrRestart, "kill_all", to_each<sim::Kill>(world, nodes));
     item(Command::KillOrRestart, "restart_all", to_each<sim::Restart>(world, nodes));
     item(Command::PauseOrResume, "pause_all", to_each<sim::Pause>(world, nodes));
     item(Command::PauseOrResume, "resume_all", to_each<sim::Resume>(world, nodes));
     item(Command::FireTimer, "timeout_all", to_each<sim::FireTimer>(world, nodes));
     item(Command::TakeSnapshot, "snapshot_all", to_each<sim::TakeSnapshot>(world, nodes));
-    menu_line();
+    menu_separator();
     item(Command::JoinOrLeave, would_leave(world, nodes) ? "leave_all" : "join_all", join_or_leave(world, nodes));
     item(std::nullopt, "only_members", make_only_members(world, nodes, false));
     item(std::nullopt, "only_members_jointly", make_only_members(world, nodes, true));
-    menu_line();
+    menu_separator();
     item(Command::IsolateOrRejoin, "isolate_all", to_each<sim::Isolate>(world, nodes));
     item(Command::IsolateOrRejoin, "rejoin_all", rejoin_all(world, nodes));
 }
 
-// Of a node; of all selected nodes if it is one of them.
+// Shows the menu of a node, or that of all selected nodes if it is one of them.
 void nodes_menu(const Style& style, const PanelContext& context, raft::NodeId node, Actions& actions) {
-    const raft::NodeSet several = context.view_state.several;
-    if (several.contains(node)) return several_menu(style, context.world, several, actions);
+    const raft::NodeSet selection = context.view_state.multi_selection;
+    if (selection.contains(node)) return multi_selection_menu(style, context.world, selection, actions);
     node_menu(style, context, node, actions);
 }
 
 void link_menu(const Style& style, const sim::World& world, const render::LinkTarget& link, Actions& actions) {
-    const std::string a = node_name(link.from, style.words);
-    const std::string b = node_name(link.to, style.words);
+    const std::string a = node_name(link.from, style.catalog);
+    const std::string b = node_name(link.to, style.catalog);
     const auto item = [&](std::string_view key, const std::string& arrow, const char* id, const sim::Input& input) {
-        input_item(style, style.words.fill(key, {{"link", arrow}}) + "###" + id, world, input, actions);
+        input_item(style, style.catalog.fill(key, {{"link", arrow}}) + "###" + id, world, input, actions);
     };
     item("menu.cut", a + " – " + b, "cut_both", sim::Cut{link.from, link.to, true});
     item("menu.cut", a + " → " + b, "cut_forth", sim::Cut{link.from, link.to, false});
     item("menu.cut", b + " → " + a, "cut_back", sim::Cut{link.to, link.from, false});
-    menu_line();
-    item("menu.mend", a + " – " + b, "mend_both", sim::Mend{link.from, link.to, true});
-    item("menu.mend", a + " → " + b, "mend_forth", sim::Mend{link.from, link.to, false});
-    item("menu.mend", b + " → " + a, "mend_back", sim::Mend{link.to, link.from, false});
-    menu_line();
+    menu_separator();
+    item("menu.mend", a + " – " + b, "mend_both", sim::RestoreLink{link.from, link.to, true});
+    item("menu.mend", a + " → " + b, "mend_forth", sim::RestoreLink{link.from, link.to, false});
+    item("menu.mend", b + " → " + a, "mend_back", sim::RestoreLink{link.to, link.from, false});
+    menu_separator();
     messages_items(style, world, messages_between(world, link.from, link.to), actions);
 }
 
@@ -195,38 +193,38 @@ void load_menu(const Style& style, const sim::World& world, const sim::Client& c
     if (!menu) return;
     for (const std::uint16_t rate : kRates) {
         const std::string number = std::to_string(rate);
-        input_item(style, style.words.fill("client.load", {{"rate", number}}) + "###load_" + number, world,
-                   sim::Load{client.id, rate, client.named, client.command}, actions);
+        input_item(style, style.catalog.fill("client.load", {{"rate", number}}) + "###load_" + number, world,
+                   sim::Load{client.id, rate, client.pinned_node, client.command}, actions);
     }
 }
 
-// Its requests are from this client: while that waits for an answer, a new request waits, too.
+// The menu's requests come from this client, so a new request is queued while the client waits for a reply.
 void client_menu(const Style& style, const ViewState& view_state, const sim::World& world, raft::ClientId client,
                  Actions& actions) {
     if (const sim::Client* found = sim::find_client(world, client)) {
-        for (const ClientCommand& act : client_commands(style.words, view_state, world, *found)) {
-            if (ImGui::MenuItem(act.label.c_str(), nullptr, false, !act.actions.empty())) {
-                actions.insert(actions.end(), act.actions.begin(), act.actions.end());
+        for (const ClientCommand& command : client_commands(style.catalog, view_state, world, *found)) {
+            if (ImGui::MenuItem(command.label.c_str(), nullptr, false, !command.actions.empty())) {
+                actions.insert(actions.end(), command.actions.begin(), command.actions.end());
             }
-            if (!act.help.empty()) explain(style, act.help);
+            if (!command.help.empty()) item_tooltip(style, command.help);
         }
         load_menu(style, world, *found, actions);
-        menu_line();
+        menu_separator();
     }
-    text(style.word("menu.ask_leader"), style.theme.muted_text);
+    text_colored(style.text("menu.ask_leader"), style.theme.muted_text);
     request_items(style, world, client, std::nullopt, actions);
 }
 
-// Empty if it can be delivered.
-std::string why_not_delivered(const Style& style, const sim::World& world, const sim::InFlight& message) {
+// Returns an empty string if the message can be delivered.
+std::string undeliverable_reason(const Style& style, const sim::World& world, const sim::InFlight& message) {
     if (can_arrive(world, message)) return {};
-    if (message.lost) return std::string(style.word("menu.deliver_lost"));
-    return style.words.fill("menu.deliver_stopped", {{"node", node_name(message.message.to, style.words)}});
+    if (message.lost) return std::string(style.text("menu.deliver_lost"));
+    return style.catalog.fill("menu.deliver_stopped", {{"node", node_name(message.message.to, style.catalog)}});
 }
 
 void delay_menu(const Style& style, const sim::World& world, sim::MessageId message, Actions& actions) {
     constexpr std::array<int, 5> kDelays{5, 20, 50, 200, 1000}; // ms
-    const bool possible = sim::changes(world, sim::Delay{message, sim::kMillisecond});
+    const bool possible = sim::has_effect(world, sim::Delay{message, sim::kMillisecond});
     const Submenu menu(style, style.imgui_label("menu.delay", "delay"), possible);
     if (!menu) return;
     for (const int delay : kDelays) {
@@ -238,8 +236,8 @@ void delay_menu(const Style& style, const sim::World& world, sim::MessageId mess
 void message_menu(const Style& style, const sim::World& world, sim::MessageId message, Actions& actions) {
     const sim::InFlight* found = world.network.find(message);
     if (found == nullptr) return;
-    if (const std::string why = why_not_delivered(style, world, *found); !why.empty()) {
-        ImGui::MenuItem((why + "###deliver").c_str(), nullptr, false, false);
+    if (const std::string reason = undeliverable_reason(style, world, *found); !reason.empty()) {
+        ImGui::MenuItem((reason + "###deliver").c_str(), nullptr, false, false);
     } else {
         input_item(style, style.imgui_label("menu.deliver", "deliver"), world, sim::Deliver{message}, actions);
     }
@@ -248,17 +246,17 @@ void message_menu(const Style& style, const sim::World& world, sim::MessageId me
     input_item(style, style.imgui_label("menu.copy", "copy"), world, sim::Copy{message}, actions);
 }
 
-void card_above(const Style& style, const ViewState& view_state, const render::Target& target,
-                const sim::World& world) {
+void menu_header(const Style& style, const ViewState& view_state, const render::Target& target,
+                 const sim::World& world) {
     const auto* node = std::get_if<render::NodeTarget>(&target);
-    if (node == nullptr || !view_state.several.contains(node->node)) {
+    if (node == nullptr || !view_state.multi_selection.contains(node->node)) {
         return fact_card(style, target, world, FactDetail::Meanings);
     }
     std::string names;
-    for (const raft::NodeId one : nodes_in(view_state.several))
-        names += (names.empty() ? "" : " ") + node_name(one, style.words);
+    for (const raft::NodeId id : nodes_in(view_state.multi_selection))
+        names += (names.empty() ? "" : " ") + node_name(id, style.catalog);
     const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
-    text(style.words.fill("menu.several", {{"nodes", names}}), style.theme.text);
+    text_colored(style.catalog.fill("menu.several", {{"nodes", names}}), style.theme.text);
 }
 
 } // namespace
@@ -267,23 +265,23 @@ void context_menu(const Style& style, const PanelContext& context, Actions& acti
     const ViewState& view_state = context.view_state;
     const sim::World& world = context.world;
     if (view_state.open_menu) ImGui::OpenPopup("###menu");
-    begin_popup_style(style, Popup::Menu);
+    push_popup_style(style, Popup::Menu);
     const ImVec2 screen = ImGui::GetIO().DisplaySize;
     ImGui::SetNextWindowSizeConstraints({0, 0}, screen);
     if (ImGui::BeginPopup("###menu")) {
-        // On a phone there may be no room beside what was clicked.
-        const float lowest = std::max(0.0F, screen.y - ImGui::GetWindowHeight());
-        if (ImGui::GetWindowPos().y > lowest || ImGui::GetWindowPos().y < 0) {
-            ImGui::SetWindowPos({ImGui::GetWindowPos().x, std::clamp(ImGui::GetWindowPos().y, 0.0F, lowest)});
+        // On a phone the menu may not fit beside the clicked item.
+        const float max_y = std::max(0.0F, screen.y - ImGui::GetWindowHeight());
+        if (ImGui::GetWindowPos().y > max_y || ImGui::GetWindowPos().y < 0) {
+            ImGui::SetWindowPos({ImGui::GetWindowPos().x, std::clamp(ImGui::GetWindowPos().y, 0.0F, max_y)});
         }
-        if (view_state.menu && !view_state.menu->target) stage_menu(style, context, actions);
+        if (view_state.menu && !view_state.menu->target) stage_context_menu(style, context, actions);
         if (view_state.menu && view_state.menu->target) {
             const render::Target& target = *view_state.menu->target;
             {
-                const FramedRows close;
-                card_above(style, view_state, target, world);
+                const CompactRows compact_rows;
+                menu_header(style, view_state, target, world);
             }
-            menu_line();
+            menu_separator();
             std::visit(
                 raft::Overloaded{
                     [&](const render::NodeTarget& t) { nodes_menu(style, context, t.node, actions); },
@@ -292,7 +290,7 @@ void context_menu(const Style& style, const PanelContext& context, Actions& acti
                     [&](const render::MessageTarget& t) { message_menu(style, world, t.message, actions); },
                     [&](const render::ClientTarget& t) { client_menu(style, view_state, world, t.client, actions); },
                     [&](const render::TimeTarget& t) {
-                        moment_menu(style, context, t.at, view_state.menu->node, actions);
+                        time_context_menu(style, context, t.at, view_state.menu->node, actions);
                     },
                 },
                 target);
@@ -300,7 +298,7 @@ void context_menu(const Style& style, const PanelContext& context, Actions& acti
         }
         ImGui::EndPopup();
     }
-    end_popup_style();
+    pop_popup_style();
 }
 
 } // namespace app

@@ -7,7 +7,7 @@
 
 namespace app {
 
-// Draws the menu that is open, as ViewState says.
+// Draws the menu that ViewState says is open.
 void context_menu(const Style& style, const PanelContext& context, Actions& actions);
 
 } // namespace app

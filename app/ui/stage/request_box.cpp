@@ -1,51 +1,182 @@
 #include "app/ui/stage/request_box.h"
 
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <string>
+
 #include <imgui_stdlib.h>
 
-#include <algorithm>
-#include <cmath>
-
-#include "app/ui/shared/buttons.h"
-#include "app/ui/shared/wrapped_text.h"
-#include "app/ui/stage/request_choices.h"
+#include "app/text/short_text.h"
+#include "app/ui/shared/labels.h"
+#include "app/ui/shared/rich_text.h"
+#include "app/ui/shared/widgets.h"
+#include "raft/sim/world.h"
 #include "third_party/imgui/outlines.h"
 
 namespace app {
 namespace {
 
+constexpr std::array kClientCounts{3, 10};
+constexpr std::array kRates{1, 2, 5, 10, 20, 50, 100, 200};
+
+std::string client_count_label(const Style& style, int clients) {
+    return style.catalog.fill("request.clients", {{"count", std::to_string(clients)}});
+}
+
+// The selected client or clients, as the closed list shows them.
+std::string client_preview(const Style& style, const sim::World& world, const RequestForm& draft) {
+    if (!draft.client && draft.clients > 1) return client_count_label(style, draft.clients);
+    const std::vector<raft::ClientId> clients = clients_of(draft, world);
+    return clients.empty() ? std::string(style.text("app.nobody")) : client_name(clients.front(), style.catalog);
+}
+
+// Why the client cannot send a request at once; empty if it can.
+std::string client_remark(const Style& style, const sim::Client& client) {
+    if (client.load.is_active()) {
+        return style.catalog.fill("client.load", {{"rate", std::to_string(client.load.per_second)}});
+    }
+    if (client.state != sim::Client::State::Waiting) return {};
+    const std::string queued = std::to_string(client.queued.size());
+    return client.queued.empty() ? std::string(style.text("facts.client_waiting"))
+                                 : style.catalog.fill("client.queued", {{"count", queued}});
+}
+
+// The remark of a leader includes its term, to distinguish two leaders.
+std::string server_remark(const Style& style, const sim::World& world, raft::NodeId node) {
+    const sim::Server& server = world.servers[node];
+    std::string role = role_label(style, world, node);
+    if (!server.up || server.node.role != raft::Role::Leader) return role;
+    return style.catalog.fill("request.leads", {{"role", role}, {"term", std::to_string(server.node.current_term)}});
+}
+
+// A list entry with a remark.
+bool list_item(const std::string& name, const std::string& id, const std::string& remark, bool selected) {
+    return ImGui::MenuItem((name + "###" + id).c_str(), remark.empty() ? nullptr : remark.c_str(), selected);
+}
+
+// The node that receives a request "to the leader" first. Without a running leader it is the node that the client asked
+// last.
+std::string leader_text(const Style& style, const sim::World& world, const RequestForm& draft) {
+    if (const auto leader = sim::current_leader(world)) {
+        return style.catalog.fill("request.leader", {{"node", node_name(*leader, style.catalog)}});
+    }
+    const std::vector<raft::ClientId> clients = clients_of(draft, world);
+    const sim::Client* client = clients.empty() ? nullptr : sim::find_client(world, clients.front());
+    const raft::NodeId node = client == nullptr ? raft::NodeId{0} : client->target;
+    const auto paused = sim::leader_even_if_paused(world);
+    const std::string_view key = !paused           ? "request.no_leader"
+                                 : *paused == node ? "request.paused_leader"
+                                                   : "request.paused_leader_and";
+    return style.catalog.fill(
+        key, {{"node", node_name(node, style.catalog)}, {"leader", node_name(paused.value_or(node), style.catalog)}});
+}
+
+// The caller chooses `key`, because the open list has space for a longer text than the closed one.
+std::string rate_text(const Style& style, int per_second, std::string_view key) {
+    if (per_second == 0) return std::string(style.text("request.once"));
+    return style.catalog.fill(key, {{"rate", std::to_string(per_second)}});
+}
+
+} // namespace
+
+void choose_client(const Style& style, const sim::World& world, RequestForm& draft, float width) {
+    if (!begin_combo(style, "###client", client_preview(style, world, draft).c_str(), width)) return;
+    const raft::ClientId free_id = sim::free_client(world);
+    const bool is_automatic = !draft.client;
+    const std::string next = free_id == 0 ? std::string(style.text("app.nobody")) : client_name(free_id, style.catalog);
+    if (list_item(next, "client_free", std::string(style.text("request.next_free")),
+                  is_automatic && draft.clients == 1)) {
+        draft.client.reset();
+        draft.clients = 1;
+    }
+    for (const int count : kClientCounts) {
+        if (!list_item(client_count_label(style, count), "clients_" + std::to_string(count),
+                       std::string(style.text("request.at_once")), is_automatic && draft.clients == count)) {
+            continue;
+        }
+        draft.client.reset();
+        draft.clients = count;
+    }
+    if (!world.clients.empty()) menu_separator();
+    ImGuiListClipper clipper;
+    clipper.Begin(static_cast<int>(world.clients.size()));
+    while (clipper.Step()) {
+        for (int i = clipper.DisplayStart; i < clipper.DisplayEnd; ++i) {
+            const sim::Client& client = world.clients[static_cast<std::size_t>(i)];
+            const std::string id = "client_" + std::to_string(client.id);
+            if (list_item(client_name(client.id, style.catalog), id, client_remark(style, client),
+                          draft.client == client.id)) {
+                draft.client = client.id;
+            }
+        }
+    }
+    end_combo();
+}
+
+void choose_target(const Style& style, const sim::World& world, RequestForm& draft, float width) {
+    const std::string leader = leader_text(style, world, draft);
+    const std::string preview = draft.to ? node_name(*draft.to, style.catalog) : leader;
+    if (!begin_combo(style, "###to", preview.c_str(), width)) return;
+    if (list_item(leader, "to_leader", {}, !draft.to)) draft.to.reset();
+    menu_separator();
+    for (const sim::Server& server : world.servers) {
+        const std::string name = node_name(server.node.id, style.catalog);
+        if (list_item(name, "to_" + name, server_remark(style, world, server.node.id), draft.to == server.node.id))
+            draft.to = server.node.id;
+    }
+    end_combo();
+}
+
+void choose_rate(const Style& style, RequestForm& draft, float width) {
+    if (!begin_combo(style, "###rate", rate_text(style, draft.per_second, "request.rate").c_str(), width)) return;
+    if (list_item(std::string(style.text("request.once")), "rate_once", {}, draft.per_second == 0))
+        draft.per_second = 0;
+    menu_separator();
+    for (const int rate : kRates) {
+        if (list_item(rate_text(style, rate, "client.load"), "rate_" + std::to_string(rate), {},
+                      draft.per_second == rate)) {
+            draft.per_second = rate;
+        }
+    }
+    end_combo();
+}
+
+namespace {
+
 // Widths in em: the preferred one, and the smallest one that is still usable.
 struct Width {
-    float wanted;
-    float least;
+    float preferred;
+    float min;
 };
-constexpr Width kOp{4.6F, 4};
-constexpr Width kNumber{6, 3};
-constexpr Width kTarget{11, 4.5F}; // for texts such as "nobody leads → A"
+constexpr Width kOpWidth{4.6F, 4};
+constexpr Width kNumberWidth{6, 3};
+constexpr Width kTargetWidth{11, 4.5F}; // for texts such as "nobody leads → A"
 // These parts are hidden if the window is too narrow.
-constexpr float kClient = 7;
-constexpr float kRate = 7;
+constexpr float kClientWidth = 7;
+constexpr float kRateWidth = 7;
 constexpr float kSendGap = 0.8F;
 constexpr float kMargin = 1; // left and right
 
 void choose_op(const Style& style, raft::Op& op, float width) {
-    if (!begin_choice(style, "###op", kOperations[static_cast<std::size_t>(op)].second.data(), width)) return;
+    if (!begin_combo(style, "###op", kOperations[static_cast<std::size_t>(op)].second.data(), width)) return;
     for (const auto& [value, name] : kOperations) {
         if (ImGui::Selectable(name.data(), value == op)) op = value;
     }
-    end_choice();
+    end_combo();
 }
 
-// The text is free: an invalid number is marked and not changed, and an operation may come before the number ("add 5").
-// Returns whether the user pressed Enter in the field.
-bool type_number(const Style& style, const PanelContext& context, RequestForm& draft, float width) {
+// The field accepts any text: an invalid number is marked but not changed, and an operation may precede the number
+// ("add 5"). Returns whether the user pressed Enter in the field.
+bool number_field(const Style& style, const PanelContext& context, RequestForm& draft, float width) {
     const bool has_number = draft.op != raft::Op::Get;
     RequestForm effective = draft;
-    take_typed_op(effective);
-    const bool wrong = effective.op != raft::Op::Get && read_number(effective.number).problem != NumberProblem::None;
+    extract_typed_op(effective);
+    const bool is_invalid = effective.op != raft::Op::Get && parse_number(effective.number).error != NumberError::None;
     ImGui::SetNextItemWidth(width);
-    if (context.view_state.focus_request_box) give_keyboard_to_next();
-    ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, wrong ? std::max(1.0F, 0.09F * style.em) : 0);
-    ImGui::PushStyleColor(ImGuiCol_Border, packed(style.theme.trouble_text));
+    if (context.view_state.focus_request_box) focus_next_item();
+    ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, is_invalid ? std::max(1.0F, 0.09F * style.em) : 0);
+    ImGui::PushStyleColor(ImGuiCol_Border, to_u32(style.theme.trouble_text));
     std::string typed; // GET has no number. If the user types one, the operation becomes SET.
     ImGui::InputText("###number", has_number ? &draft.number : &typed, ImGuiInputTextFlags_AutoSelectAll);
     ImGui::PopStyleColor();
@@ -55,19 +186,19 @@ bool type_number(const Style& style, const PanelContext& context, RequestForm& d
         draft.number = typed;
     }
     // Do not change the text while the user types.
-    if (!ImGui::IsItemActive()) take_typed_op(draft);
+    if (!ImGui::IsItemActive()) extract_typed_op(draft);
     return enter_pressed() && ImGui::IsItemDeactivated();
 }
 
-std::string_view send_word(const RequestForm& draft) {
+std::string_view send_label_key(const RequestForm& draft) {
     return draft.per_second == 0 ? "request.send" : "request.start";
 }
 
 // The width that never changes: margins, arrow and button.
 float fixed_width(const Style& style) {
     const ImGuiStyle& imgui = ImGui::GetStyle();
-    const float words = std::max(text_width(style.word("request.send")), text_width(style.word("request.start")));
-    return style.em * (2 * kMargin + kSendGap) + text_width("→") + imgui.ItemSpacing.x * 3 + words +
+    const float label_width = std::max(text_width(style.text("request.send")), text_width(style.text("request.start")));
+    return style.em * (2 * kMargin + kSendGap) + text_width("→") + imgui.ItemSpacing.x * 3 + label_width +
            imgui.FramePadding.x * 2;
 }
 
@@ -78,14 +209,14 @@ RequestForm visible_part(RequestForm draft, const RequestBoxPlan& plan) {
         draft.clients = 1;
     }
     if (plan.rate == 0) draft.per_second = 0;
-    take_typed_op(draft);
+    extract_typed_op(draft);
     return draft;
 }
 
 } // namespace
 
-float least_request_box(const Style& style) {
-    return std::ceil(fixed_width(style) + style.em * (kOp.least + kNumber.least + kTarget.least + 1));
+float min_request_box_width(const Style& style) {
+    return std::ceil(fixed_width(style) + style.em * (kOpWidth.min + kNumberWidth.min + kTargetWidth.min + 1));
 }
 
 // If there is little space, the client and the rate are hidden first; then the other parts get narrower.
@@ -94,33 +225,35 @@ RequestBoxPlan plan_request_box(const Style& style, const PanelContext& context,
     const float gap = ImGui::GetStyle().ItemSpacing.x;
     const float above = std::round(em * 0.2F);
     const float fixed = fixed_width(style);
-    const float controls = em * (kOp.wanted + kNumber.wanted + kTarget.wanted);
-    const float room = width - em;
-    float left_over = room - fixed - controls;
+    const float controls = em * (kOpWidth.preferred + kNumberWidth.preferred + kTargetWidth.preferred);
+    const float available_width = width - em;
+    float remaining = available_width - fixed - controls;
     RequestBoxPlan plan;
-    for (const auto& [part, wanted] : {std::pair(&plan.client, kClient), std::pair(&plan.rate, kRate)}) {
-        if (left_over < em * wanted + gap) continue;
-        *part = std::round(em * wanted);
-        left_over -= *part + gap;
+    for (const auto& [part_width, preferred] :
+         {std::pair(&plan.client, kClientWidth), std::pair(&plan.rate, kRateWidth)}) {
+        if (remaining < em * preferred + gap) continue;
+        *part_width = std::round(em * preferred);
+        remaining -= *part_width + gap;
     }
     // 1: all parts have their preferred width; 0: all have the smallest width.
-    const float least = em * (kOp.least + kNumber.least + kTarget.least);
-    const float part = std::clamp((room - fixed - least) / (controls - least), 0.0F, 1.0F);
-    const auto width_of = [&](const Width& one) {
-        return std::round(em * (one.least + part * (one.wanted - one.least)));
+    const float min_controls = em * (kOpWidth.min + kNumberWidth.min + kTargetWidth.min);
+    const float fraction = std::clamp((available_width - fixed - min_controls) / (controls - min_controls), 0.0F, 1.0F);
+    const auto width_of = [&](const Width& range) {
+        return std::round(em * (range.min + fraction * (range.preferred - range.min)));
     };
-    plan.op = width_of(kOp);
-    plan.number = width_of(kNumber);
-    plan.target = width_of(kTarget);
+    plan.op = width_of(kOpWidth);
+    plan.number = width_of(kNumberWidth);
+    plan.target = width_of(kTargetWidth);
     float total = fixed + plan.op + plan.number + plan.target;
-    for (const float one : {plan.client, plan.rate})
-        total += one > 0 ? one + gap : 0;
-    total = std::min(room, std::ceil(total));
+    for (const float part_width : {plan.client, plan.rate})
+        total += part_width > 0 ? part_width + gap : 0;
+    total = std::min(available_width, std::ceil(total));
     float height = std::round(ImGui::GetFrameHeight() + em * 0.8F);
-    if (const std::string_view wrong = problem_of(visible_part(context.view_state.draft, plan), context.world);
-        !wrong.empty()) {
+    if (const std::string_view problem_key =
+            validation_error(visible_part(context.view_state.draft, plan), context.world);
+        !problem_key.empty()) {
         const TextStyle text_style(style, kSmall);
-        plan.problem = style.word(wrong);
+        plan.problem = style.text(problem_key);
         height += std::round(wrapped_height(plan.problem, total - 2 * kMargin * em) + em * 0.3F);
     }
     plan.frame = {std::round((width - total) / 2), above, total, height};
@@ -132,13 +265,13 @@ void request_box(const Style& style, const PanelContext& context, const RequestB
     const sim::World& world = context.world;
     const float em = style.em;
     const ImVec2 corner = ImGui::GetCursorScreenPos();
-    const ImVec2 least{corner.x + plan.frame.x, corner.y + plan.frame.y};
-    const ImVec2 most{least.x + plan.frame.width, least.y + plan.frame.height};
+    const ImVec2 top_left{corner.x + plan.frame.x, corner.y + plan.frame.y};
+    const ImVec2 bottom_right{top_left.x + plan.frame.width, top_left.y + plan.frame.height};
     ImDrawList& draw = *ImGui::GetWindowDrawList();
-    draw.AddRectFilled(least, most, packed(style.theme.surface), em * 0.75F);
-    outlines::rect(draw, least, most, packed(style.theme.border), em * 0.75F);
+    draw.AddRectFilled(top_left, bottom_right, to_u32(style.theme.surface), em * 0.75F);
+    outlines::rect(draw, top_left, bottom_right, to_u32(style.theme.border), em * 0.75F);
 
-    ImGui::SetCursorScreenPos({least.x + em * kMargin, std::round(least.y + em * 0.4F)});
+    ImGui::SetCursorScreenPos({top_left.x + em * kMargin, std::round(top_left.y + em * 0.4F)});
     RequestForm draft = context.view_state.draft;
     if (plan.client > 0) {
         choose_client(style, world, draft, plan.client);
@@ -146,12 +279,12 @@ void request_box(const Style& style, const PanelContext& context, const RequestB
     }
     choose_op(style, draft.op, plan.op);
     ImGui::SameLine();
-    const bool entered = type_number(style, context, draft, plan.number);
+    const bool entered = number_field(style, context, draft, plan.number);
     // On a phone the keyboard covers half of the window, so the layout must keep this box visible.
-    const bool opens_keyboard = style.finger > 0 && ImGui::IsItemActivated();
-    if (opens_keyboard && !context.view_state.request_called) actions.emplace_back(FocusRequestBox{});
+    const bool opens_keyboard = style.touch_size > 0 && ImGui::IsItemActivated();
+    if (opens_keyboard && !context.view_state.request_revealed) actions.emplace_back(FocusRequestBox{});
     ImGui::SameLine();
-    text("→", style.theme.muted_text);
+    text_colored("→", style.theme.muted_text);
     ImGui::SameLine();
     RequestForm effective = visible_part(draft, plan);
     choose_target(style, world, effective, plan.target);
@@ -164,16 +297,18 @@ void request_box(const Style& style, const PanelContext& context, const RequestB
 
     effective = visible_part(draft, plan);
     const std::vector<sim::Input> inputs = inputs_of(effective, world);
-    const bool possible = std::ranges::any_of(inputs, [&](const sim::Input& one) { return sim::changes(world, one); });
-    const bool pressed = primary_button(style, style.imgui_label(send_word(effective), "send").c_str(), possible);
+    const bool possible =
+        std::ranges::any_of(inputs, [&](const sim::Input& input) { return sim::has_effect(world, input); });
+    const bool pressed = primary_button(style, style.imgui_label(send_label_key(effective), "send").c_str(), possible);
     if (!plan.problem.empty()) {
         const TextStyle text_style(style, kSmall);
         const float width = plan.frame.width - 2 * kMargin * em;
-        draw_wrapped({least.x + em * kMargin, std::round(most.y - em * 0.4F - wrapped_height(plan.problem, width))},
-                     width, plan.problem, style.theme.trouble_text);
+        draw_wrapped(
+            {top_left.x + em * kMargin, std::round(bottom_right.y - em * 0.4F - wrapped_height(plan.problem, width))},
+            width, plan.problem, style.theme.trouble_text);
     }
     const bool sent = possible && (pressed || entered);
-    if (sent) offer_next_value(draft);
+    if (sent) increment_value(draft);
     if (draft != context.view_state.draft) actions.emplace_back(draft);
     if (sent) actions.emplace_back(ApplyInputs{inputs});
     if (!possible && entered) actions.emplace_back(FocusRequestBox{}); // let the user correct the input

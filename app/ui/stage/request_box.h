@@ -1,14 +1,24 @@
-// The box for sending a client's request: which client, which operation, to which node, and how often.
+// The box for sending client requests, and its drop-down lists.
 #pragma once
 
 #include <string>
 
 #include "app/actions/action.h"
+#include "app/actions/request_form.h"
 #include "app/ui/shared/panel_context.h"
 #include "app/ui/shared/style.h"
 #include "render/geometry.h"
 
 namespace app {
+
+// The lists of the request box: the client, the receiver, and the rate. Each entry has a remark about its current
+// state.
+
+void choose_client(const Style& style, const sim::World& world, RequestForm& draft, float width);
+void choose_target(const Style& style, const sim::World& world, RequestForm& draft, float width);
+void choose_rate(const Style& style, RequestForm& draft, float width);
+
+// The box for sending a client's request: which client, which operation, to which node, and how often.
 
 struct RequestBoxPlan {
     float height = 0;   // including the margins above and below
@@ -22,8 +32,8 @@ struct RequestBoxPlan {
     std::string problem; // what is wrong with the input, and what was expected; shown in a line of its own
 };
 
-// The smallest width in which all necessary parts fit.
-float least_request_box(const Style& style);
+// Returns the smallest width in which all required parts fit.
+float min_request_box_width(const Style& style);
 
 RequestBoxPlan plan_request_box(const Style& style, const PanelContext& context, float width);
 

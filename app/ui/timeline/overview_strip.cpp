@@ -3,27 +3,27 @@
 #include <algorithm>
 #include <cmath>
 
-#include "app/ui/shared/buttons.h"
-#include "app/ui/shared/stage_view.h"
+#include "app/ui/shared/scene_view.h"
+#include "app/ui/shared/widgets.h"
 #include "render/run_strip.h"
 
 namespace app {
 namespace {
 
-constexpr float kHeight = 1.7F;            // em
-constexpr float kSmallestWindow = 50;      // smallest height of the window in em
-constexpr float kSmallestTouchWindow = 80; // the same on a touch screen, where the strip is higher
+constexpr float kHeight = 1.7F;             // em
+constexpr float kMinWindowHeight = 50;      // em
+constexpr float kMinTouchWindowHeight = 80; // em; on a touch screen, where the strip is taller
 
 // Moves the playhead to the mouse and centres the timeline there.
-void handle_mouse(const PanelContext& context, const render::Rect& times, ImVec2 corner, sim::Time end,
+void handle_mouse(const PanelContext& context, const render::Rect& axis, ImVec2 corner, sim::Time end,
                   Actions& actions) {
     if (!is_dragged(ImGuiMouseButton_Left)) return;
-    const float part = std::clamp((ImGui::GetIO().MousePos.x - corner.x - times.x) / times.width, 0.0F, 1.0F);
-    const auto at = static_cast<sim::Time>(std::llround(static_cast<double>(part) * static_cast<double>(end)));
+    const float fraction = std::clamp((ImGui::GetIO().MousePos.x - corner.x - axis.x) / axis.width, 0.0F, 1.0F);
+    const auto at = static_cast<sim::Time>(std::llround(static_cast<double>(fraction) * static_cast<double>(end)));
     if (at == context.session.now()) return;
-    const sim::Time span = context.view_state.shown_to - context.view_state.shown_from;
+    const sim::Time span = context.view_state.visible_to - context.view_state.visible_from;
     const sim::Time from = std::max<sim::Time>(0, at - span / 2);
-    actions.emplace_back(ShowTimes{from, from + span});
+    actions.emplace_back(ShowTimeRange{from, from + span});
     actions.emplace_back(GoTo{at});
 }
 
@@ -31,10 +31,10 @@ void handle_mouse(const PanelContext& context, const render::Rect& times, ImVec2
 
 std::optional<OverviewStripPlan> plan_overview_strip(const Style& style, const PanelContext& context,
                                                      float window_height) {
-    const bool hidden = context.led() || context.data.comparison != nullptr || style.presenting;
-    const float least = style.finger > 0 ? kSmallestTouchWindow : kSmallestWindow;
-    if (hidden || window_height < least * style.em) return {};
-    return OverviewStripPlan{.height = std::max(std::round(kHeight * style.em), style.finger)};
+    const bool hidden = context.lesson_in_control() || context.data.comparison != nullptr || style.presenting;
+    const float min_height = style.touch_size > 0 ? kMinTouchWindowHeight : kMinWindowHeight;
+    if (hidden || window_height < min_height * style.em) return {};
+    return OverviewStripPlan{.height = std::max(std::round(kHeight * style.em), style.touch_size)};
 }
 
 void overview_strip(const Style& style, const PanelContext& context, Actions& actions) {
@@ -45,14 +45,14 @@ void overview_strip(const Style& style, const PanelContext& context, Actions& ac
     const render::Scene scene = render::run_strip_scene(
         context.data.timeline, view_of(style, context.view_state, context.session.speed()), area,
         {.end = end,
-         .shown_from = context.view_state.shown_from,
-         .shown_to = context.view_state.shown_to,
+         .visible_from = context.view_state.visible_from,
+         .visible_to = context.view_state.visible_to,
          .now = context.session.now(),
          .bookmarks = context.session.bookmarks()});
     render::paint(scene, *ImGui::GetWindowDrawList(), style.fonts, {corner.x, corner.y});
     ImGui::InvisibleButton("###run_strip", size);
     handle_mouse(context, render::run_strip_area(area, style.em), corner, end, actions);
-    explain(style, style.word("panel.run_strip"));
+    item_tooltip(style, style.text("panel.run_strip"));
 }
 
 } // namespace app

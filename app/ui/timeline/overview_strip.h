@@ -12,7 +12,7 @@ namespace app {
 struct OverviewStripPlan {
     float height = 0;
 };
-// Nothing if the window is too low, and during a lesson, a comparison or a presentation.
+// Returns nullopt if the window is too short, and during a lesson, a comparison or a presentation.
 std::optional<OverviewStripPlan> plan_overview_strip(const Style& style, const PanelContext& context,
                                                      float window_height);
 

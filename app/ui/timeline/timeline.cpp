@@ -5,100 +5,144 @@
 
 #include "app/panel_data/why_data.h"
 #include "app/text/short_text.h"
-#include "app/ui/shared/buttons.h"
-#include "app/ui/shared/keyboard_targets.h"
-#include "app/ui/shared/moment_menu.h"
-#include "app/ui/shared/shared_hover.h"
-#include "app/ui/shared/stage_view.h"
-#include "app/ui/shared/wrapped_text.h"
-#include "app/ui/timeline/timeline_card.h"
+#include "app/ui/shared/context_menus.h"
+#include "app/ui/shared/fact_table.h"
+#include "app/ui/shared/rich_text.h"
+#include "app/ui/shared/scene_view.h"
+#include "app/ui/shared/widgets.h"
+#include "app/ui/timeline/branch_strip.h"
 #include "render/timeline_layout.h"
 
 namespace app {
 namespace {
 
-constexpr float kSmallestHint = 18; // em; narrower space is left empty
+constexpr float kMaxWidth = 30; // em
+
+void draw_sentence(const Style& style, const Sentence& sentence) {
+    const float width = style.em * kMaxWidth;
+    {
+        const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
+        text_wrapped(sentence.title, style.theme.text, width);
+    }
+    const TextStyle text_style(style, kSmall);
+    for (const std::string& part : sentence.parts)
+        text_wrapped(part, style.theme.muted_text, width);
+    if (!sentence.detail.empty()) text_wrapped(sentence.detail, style.theme.text, width);
+    if (!sentence.citation.empty()) text_wrapped(sentence.citation, style.theme.muted_text, width);
+}
+
+void card_content(const Style& style, const TimelineCard& card) {
+    if (!card.title.empty()) {
+        const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
+        text_colored(card.title, style.theme.text);
+    }
+    for (const Sentence& sentence : card.sentences)
+        draw_sentence(style, sentence);
+    const TextStyle text_style(style, kSmall);
+    if (!card.sentences.empty()) text_colored(seconds_text(card.sentences.front().at), style.theme.muted_text);
+    if (!card.lines.empty()) fact_table(style, card.lines);
+    if (!card.remark.empty()) text_colored(card.remark, style.theme.muted_text);
+}
+
+} // namespace
+
+void timeline_card(const Style& style, const TimelineCard& card, const render::Rect& item_rect) {
+    set_next_window_beside(style, item_rect);
+    push_popup_style(style);
+    if (ImGui::BeginTooltip()) {
+        card_content(style, card);
+        ImGui::EndTooltip();
+    }
+    pop_popup_style();
+}
+
+namespace {
+
+constexpr float kMinHintWidth = 18; // em; a narrower space is left empty
 constexpr float kNameHeight = 1.5F; // em; height of the name above each of two timelines
 
 // A hint in the empty part of the timeline, after the playhead.
 void draw_empty_hint(const Style& style, const PanelContext& context, const render::Rect& lanes, ImVec2 corner) {
     const ViewState& view_state = context.view_state;
     const sim::Time now = context.session.now();
-    if (now < view_state.shown_from || now >= view_state.shown_to) return;
-    const auto part = static_cast<float>(now - view_state.shown_from) /
-                      static_cast<float>(view_state.shown_to - view_state.shown_from);
+    if (now < view_state.visible_from || now >= view_state.visible_to) return;
+    const auto fraction = static_cast<float>(now - view_state.visible_from) /
+                          static_cast<float>(view_state.visible_to - view_state.visible_from);
     const TextStyle text_style(style, kSmall);
-    const float left = lanes.x + lanes.width * part + style.em * 2;
-    const float room = lanes.right() - style.em * 2 - left;
-    if (room < style.em * kSmallestHint) return;
-    const std::string_view words = style.word("panel.no_times");
-    const float width = std::min(room, text_width(words) + 1);
-    draw_wrapped({corner.x + std::round(left + (room - width) / 2),
-                  corner.y + std::round(lanes.center().y - wrapped_height(words, width) / 2)},
-                 width, words, style.theme.muted_text);
+    const float left = lanes.x + lanes.width * fraction + style.em * 2;
+    const float available_width = lanes.right() - style.em * 2 - left;
+    if (available_width < style.em * kMinHintWidth) return;
+    const std::string_view hint = style.text("panel.no_times");
+    const float width = std::min(available_width, text_width(hint) + 1);
+    draw_wrapped({corner.x + std::round(left + (available_width - width) / 2),
+                  corner.y + std::round(lanes.center().y - wrapped_height(hint, width) / 2)},
+                 width, hint, style.theme.muted_text);
 }
 
-struct TimelineOf {
-    sim::BranchId branch;
+struct TimelineSource {
+    history::BranchId branch;
     const render::Timeline& timeline;
     const char* id;
-    Picture picture; // the stage of the same future
+    Picture picture; // the stage of the same branch
 };
 
-// Says which messages are hidden, with a button that shows all of them again.
+// Describes the message filter, with a button that shows all messages again.
 void filter_line(const Style& style, const ViewState& view_state, Actions& actions) {
     if (!view_state.messages.is_active()) return;
     const TextStyle text_style(style, kSmall);
     const ImVec2 corner = ImGui::GetCursorScreenPos();
-    std::string words;
+    std::string label;
     if (!view_state.messages.nodes.empty()) {
-        words = style.words.fill("timeline.only_of", {{"nodes", listed_names(view_state.messages.nodes, style.words)}});
+        label =
+            style.catalog.fill("timeline.only_of", {{"nodes", listed_names(view_state.messages.nodes, style.catalog)}});
     }
     if (!view_state.messages.heartbeats) {
-        words += (words.empty() ? "" : " · ") + std::string(style.word("timeline.no_heartbeats"));
+        label += (label.empty() ? "" : " · ") + std::string(style.text("timeline.no_heartbeats"));
     }
     const std::string button = style.imgui_label("timeline.all_messages", "all_messages");
-    const float room = ImGui::GetContentRegionAvail().x - 3 * style.em -
-                       text_width(style.word("timeline.all_messages")) - 2 * ImGui::GetStyle().FramePadding.x;
+    const float available_width = ImGui::GetContentRegionAvail().x - 3 * style.em -
+                                  text_width(style.text("timeline.all_messages")) -
+                                  2 * ImGui::GetStyle().FramePadding.x;
     ImGui::SetCursorScreenPos({corner.x + style.em, corner.y + std::round(style.em * 0.1F)});
     ImGui::AlignTextToFramePadding();
-    text(shortened(words, room), style.theme.text);
+    text_colored(ellipsize(label, available_width), style.theme.text);
     ImGui::SameLine(0, style.em);
-    if (quiet_button(style, button.c_str())) actions.emplace_back(ShowAllMessages{});
+    if (flat_button(style, button.c_str())) actions.emplace_back(ShowAllMessages{});
     ImGui::SetCursorScreenPos({corner.x, corner.y + filter_height(style, view_state)});
 }
 
 // The mark on the timeline that has the keyboard focus. Keyboard navigation knows only its time.
-std::optional<render::TimelineThing> mark_at(std::span<const render::ThingPlace> things, const render::Target& target) {
+std::optional<render::TimelineItem> mark_at(std::span<const render::TimelineItemArea> items,
+                                            const render::Target& target) {
     const auto* moment = std::get_if<render::TimeTarget>(&target);
-    const auto found = std::ranges::find_if(things, [&](const render::ThingPlace& place) {
-        return moment != nullptr && place.thing.at == moment->at &&
-               place.thing.kind >= render::TimelineThing::Kind::Commit;
+    const auto found = std::ranges::find_if(items, [&](const render::TimelineItemArea& item_area) {
+        return moment != nullptr && item_area.item.at == moment->at &&
+               item_area.item.kind >= render::TimelineItem::Kind::Commit;
     });
-    return found == things.end() ? std::nullopt : std::optional(found->thing);
+    return found == items.end() ? std::nullopt : std::optional(found->item);
 }
 
-// With keyboard navigation, the focused moment counts as hovered. Returns its place on the screen.
-std::optional<render::Rect> handle_keys(const Style& style, const PanelContext& context, const DrawnTimeline& ground,
-                                        TimelineMemory& memory, Actions& actions) {
+// With keyboard navigation, the focused moment counts as hovered. Returns its rectangle on the screen.
+std::optional<render::Rect> handle_keys(const Style& style, const PanelContext& context, const DrawnTimeline& drawn,
+                                        TimelineState& state, Actions& actions) {
     const KeyboardTargets keys =
         context.view_state.keyboard_focus
-            ? keyboard_moments(style, ground.scene, {ground.corner.x, ground.corner.y}, context.session.now())
+            ? navigate_timeline(style, drawn.scene, {drawn.corner.x, drawn.corner.y}, context.session.now())
             : KeyboardTargets{};
     if (keys.focused && menu_key_pressed()) actions.emplace_back(OpenMenu{keys.focused});
     if (keys.pressed) actions.emplace_back(GoTo{std::get<render::TimeTarget>(*keys.pressed).at});
     if (!keys.focused) {
         // The keyboard focus has moved away.
-        const bool here = memory.pointed && memory.pointed->branch == ground.branch;
-        if (here && memory.under_mouse != ground.branch) memory.pointed.reset();
+        const bool in_this_branch = state.hovered && state.hovered->branch == drawn.branch;
+        if (in_this_branch && state.under_mouse != drawn.branch) state.hovered.reset();
         return std::nullopt;
     }
-    if (const auto thing = mark_at(ground.things, *keys.focused)) memory.pointed = {ground.branch, *thing};
+    if (const auto item = mark_at(drawn.items, *keys.focused)) state.hovered = {drawn.branch, *item};
     if (keys.focused != context.view_state.hovered) actions.emplace_back(Hover{keys.focused, Picture::Timeline});
-    return keys.place;
+    return keys.rect;
 }
 
-// While the tab "Rules" shows a rule: the times when the rule was applied.
+// The times at which the rule selected in the Rules tab was applied; empty if there is none.
 std::span<const render::Occurrence> occurrences_of(const PanelContext& context) {
     return context.data.rules ? std::span<const render::Occurrence>(context.data.rules->occurrences)
                               : std::span<const render::Occurrence>();
@@ -107,99 +151,102 @@ std::span<const render::Occurrence> occurrences_of(const PanelContext& context) 
 // The times when a property of Figure 3 was violated. Violations at the same time are one alarm with several names.
 std::vector<render::Alarm> alarms_of(const Style& style, const Session& session) {
     std::vector<render::Alarm> alarms;
-    for (const check::Violation* broken : session.history().first_violations()) {
-        const std::string name(style.word("safety." + std::string(check::id_of(*broken))));
-        if (!alarms.empty() && alarms.back().at == broken->at) {
-            alarms.back().words += " · ✗ " + name;
+    for (const check::Violation* violation : session.history().first_violations()) {
+        const std::string name(style.text("safety." + std::string(check::id_of(*violation))));
+        if (!alarms.empty() && alarms.back().at == violation->at) {
+            alarms.back().label += " · ✗ " + name;
         } else {
-            alarms.push_back({broken->at, "✗ " + name});
+            alarms.push_back({violation->at, "✗ " + name});
         }
     }
     return alarms;
 }
 
 // Draws one timeline at ImGui's cursor, in this size.
-void draw_timeline(const Style& style, const PanelContext& context, const TimelineOf& of, ImVec2 size,
-                   TimelineMemory& memory, Actions& actions) {
+void draw_timeline(const Style& style, const PanelContext& context, const TimelineSource& source, ImVec2 size,
+                   TimelineState& state, Actions& actions) {
     const ViewState& view_state = context.view_state;
     const Session& session = context.session;
     const ImVec2 corner = ImGui::GetCursorScreenPos();
-    const bool is_highlighted = memory.pointed && memory.pointed->branch == of.branch;
+    const bool is_highlighted = state.hovered && state.hovered->branch == source.branch;
     const TimelineCard* card = is_highlighted ? context.data.timeline_card : nullptr;
     render::View view = view_of(style, view_state, session.speed());
-    if (context.data.comparison != nullptr) hide_other_messages(of.picture, view_state, view);
-    if (is_highlighted) view.hovered = memory.pointed->thing.target;
-    std::vector<render::ThingPlace> things;
+    if (context.data.comparison != nullptr) hide_other_messages(source.picture, view_state, view);
+    if (is_highlighted) view.hovered = state.hovered->item.target;
+    std::vector<render::TimelineItemArea> items;
     std::span<const render::CausePoint> causes;
     if (card != nullptr) {
         causes = card->causes;
-    } else if (of.picture == Picture::Stage && context.data.why != nullptr && context.data.why->event) {
+    } else if (source.picture == Picture::Stage && context.data.why != nullptr && context.data.why->event) {
         causes = context.data.why->event->path;
     }
-    const bool shown_future = of.branch == session.place().branch;
-    const std::vector<render::Alarm> alarms = shown_future ? alarms_of(style, session) : std::vector<render::Alarm>();
-    const render::TimelineOptions wish{
+    const bool is_current_branch = source.branch == session.position().branch;
+    const std::vector<render::Alarm> alarms =
+        is_current_branch ? alarms_of(style, session) : std::vector<render::Alarm>();
+    const render::TimelineOptions options{
         .filter = view_state.messages,
-        .bookmarks = context.led() ? std::span<const sim::Bookmark>() : session.bookmarks(),
+        .bookmarks = context.lesson_in_control() ? std::span<const sim::Bookmark>() : session.bookmarks(),
         .alarms = alarms,
         .causes = causes,
-        .occurrences = shown_future ? occurrences_of(context) : std::span<const render::Occurrence>(),
-        .things = &things};
-    const render::Scene scene = render::timeline_scene(of.timeline, view, {0, 0, size.x, size.y}, view_state.shown_from,
-                                                       view_state.shown_to, session.now(), wish);
+        .occurrences = is_current_branch ? occurrences_of(context) : std::span<const render::Occurrence>(),
+        .items = &items};
+    const render::Scene scene =
+        render::timeline_scene(source.timeline, view, {0, 0, size.x, size.y}, view_state.visible_from,
+                               view_state.visible_to, session.now(), options);
     render::paint(scene, *ImGui::GetWindowDrawList(), style.fonts, {corner.x, corner.y});
 
-    // Before the lanes: where both are under the mouse, the first one counts. In a lesson, the lesson decides.
+    // Added before the lanes, because of two overlapping items the first gets the mouse. In a lesson, the lesson
+    // decides whether the timeline is open.
     if (context.lesson == nullptr && context.data.comparison == nullptr) {
         ImGui::SetCursorScreenPos({corner.x + style.em * 0.3F, corner.y});
-        // The keyboard goes to the events at once; it has the menu View for this.
+        // Keyboard navigation goes straight to the events; keyboard users close the timeline from the View menu.
         ImGui::PushItemFlag(ImGuiItemFlags_NoNav, true);
-        if (quiet_button(style, "▼###close_timeline")) actions.emplace_back(ToggleTimeline{});
+        if (flat_button(style, "▼###close_timeline")) actions.emplace_back(ToggleTimeline{});
         ImGui::PopItemFlag();
-        explain(style, style.word("help.close_timeline"));
+        item_tooltip(style, style.text("help.close_timeline"));
         ImGui::SetCursorScreenPos(corner);
     }
     ImGui::InvisibleButton(
-        of.id, size,
+        source.id, size,
         ImGuiButtonFlags_MouseButtonLeft | ImGuiButtonFlags_MouseButtonRight | ImGuiButtonFlags_MouseButtonMiddle);
-    const DrawnTimeline ground{of.branch, scene, things, corner, style.em, style.finger};
-    handle_timeline_mouse(context, ground, memory, actions);
-    const auto focused_place = handle_keys(style, context, ground, memory, actions);
+    const DrawnTimeline drawn{source.branch, scene, items, corner, style.em, style.touch_size};
+    handle_timeline_mouse(context, drawn, state, actions);
+    const auto focused_rect = handle_keys(style, context, drawn, state, actions);
 
     const bool mouse_rests =
         view_state.hovered && view_state.hovered_in == Picture::Timeline && view_state.hovered_for >= kHoverDelay;
     if (card == nullptr || !mouse_rests || view_state.menu_open || ImGui::IsAnyMouseDown()) return;
     const ImVec2 mouse = ImGui::GetIO().MousePos;
-    timeline_card(style, *card, focused_place.value_or(render::Rect{mouse.x, mouse.y, 1, 1}));
+    timeline_card(style, *card, focused_rect.value_or(render::Rect{mouse.x, mouse.y, 1, 1}));
 }
 
-// Dims the part of the timeline that both futures have in common, and draws a dashed line where they part.
+// Dims the part of the timeline that both branches have in common, and draws a dashed line where they diverge.
 void dim_common_part(const Style& style, const PanelContext& context, const Comparison& comparison, ImVec2 corner,
                      ImVec2 size) {
     const ViewState& view_state = context.view_state;
-    // before the comparison is ready, nothing is known
-    const sim::Time known_equal_until = comparison.has_come ? context.session.now() : 0;
-    const sim::Time parting_at = comparison.parting ? comparison.parting->at : known_equal_until;
-    if (parting_at < view_state.shown_from) return;
+    // Nothing is known until the comparison is ready.
+    const sim::Time known_equal_until = comparison.caught_up ? context.session.now() : 0;
+    const sim::Time diverges_at = comparison.divergence ? comparison.divergence->at : known_equal_until;
+    if (diverges_at < view_state.visible_from) return;
     const render::Rect lanes = render::lanes_area({0, 0, size.x, size.y}, style.em);
-    const double part = static_cast<double>(parting_at - view_state.shown_from) /
-                        static_cast<double>(view_state.shown_to - view_state.shown_from);
-    const float x = std::round(corner.x + lanes.x + lanes.width * static_cast<float>(std::min(part, 1.0)));
+    const double fraction = static_cast<double>(diverges_at - view_state.visible_from) /
+                            static_cast<double>(view_state.visible_to - view_state.visible_from);
+    const float x = std::round(corner.x + lanes.x + lanes.width * static_cast<float>(std::min(fraction, 1.0)));
     ImDrawList& draw = *ImGui::GetWindowDrawList();
     render::Color cover = style.theme.background;
     cover.a = 150;
-    draw.AddRectFilled({corner.x + lanes.x, corner.y + lanes.y}, {x, corner.y + lanes.bottom()}, packed(cover));
-    if (!comparison.parting || part > 1) return;
+    draw.AddRectFilled({corner.x + lanes.x, corner.y + lanes.y}, {x, corner.y + lanes.bottom()}, to_u32(cover));
+    if (!comparison.divergence || fraction > 1) return;
     const float dash = style.em * 0.3F;
     for (float y = corner.y + lanes.y; y < corner.y + lanes.bottom(); y += 2 * dash) {
-        draw.AddLine({x, y}, {x, std::min(y + dash, corner.y + lanes.bottom())}, packed(style.theme.text),
+        draw.AddLine({x, y}, {x, std::min(y + dash, corner.y + lanes.bottom())}, to_u32(style.theme.text),
                      std::max(1.0F, style.em * 0.09F));
     }
 }
 
-// The last known time in the visible part of the timeline.
+// The last simulated time in the visible part of the timeline.
 sim::Time last_known_in_view(const Session& session, const ViewState& view_state) {
-    return std::clamp(session.history().known_until(), view_state.shown_from, view_state.shown_to);
+    return std::clamp(session.history().known_until(), view_state.visible_from, view_state.visible_to);
 }
 
 } // namespace
@@ -210,22 +257,22 @@ float filter_height(const Style& style, const ViewState& view_state) {
 }
 
 TimelinePlan plan_timeline(const Style& style, int nodes, float window_height) {
-    // A single lane is too low for the clients' requests beside it.
+    // A single lane alone leaves too little height for the clients' requests.
     const float preferred = style.em * std::max(3.6F + 2.5F * static_cast<float>(nodes), 7.4F);
-    const float lowest = style.em * (3.2F + 1.1F * static_cast<float>(nodes));
-    // While presenting, the nodes need the room, and the lowest lanes can be read already.
+    const float min_height = style.em * (3.2F + 1.1F * static_cast<float>(nodes));
+    // When presenting, the nodes need the space, and lanes of the minimum height are already readable.
     const float share = style.presenting ? 0 : window_height * 0.26F;
-    return {.height = std::round(std::min(preferred, std::max(lowest, share)))};
+    return {.height = std::round(std::min(preferred, std::max(min_height, share)))};
 }
 
-void timeline(const Style& style, const PanelContext& context, TimelineMemory& memory, Actions& actions) {
+void timeline(const Style& style, const PanelContext& context, TimelineState& state, Actions& actions) {
     filter_line(style, context.view_state, actions);
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     const ImVec2 size = ImGui::GetContentRegionAvail();
     const Session& session = context.session;
-    draw_timeline(style, context, {session.place().branch, context.data.timeline, "###times", Picture::Stage}, size,
-                  memory, actions);
-    if (context.data.events->past == 0 && last_known_in_view(session, context.view_state) <= session.now()) {
+    draw_timeline(style, context, {session.position().branch, context.data.timeline, "###times", Picture::Stage}, size,
+                  state, actions);
+    if (context.data.events->past_count == 0 && last_known_in_view(session, context.view_state) <= session.now()) {
         draw_empty_hint(style, context, render::lanes_area({0, 0, size.x, size.y}, style.em), corner);
     }
 }
@@ -233,40 +280,62 @@ void timeline(const Style& style, const PanelContext& context, TimelineMemory& m
 TimelinePlan plan_timelines(const Style& style, int nodes, float height) {
     struct Choice {
         int count;
-        float most; // of the height
+        float max_fraction; // of the height
     };
-    for (const auto [count, most] : {Choice{2, 0.42F}, Choice{1, 0.25F}}) {
-        const float all = static_cast<float>(count) * style.em;
-        const float lowest = all * (kNameHeight + 3.2F + 1.1F * static_cast<float>(nodes));
-        const float preferred = all * (kNameHeight + 3.4F + 1.7F * static_cast<float>(nodes));
-        if (lowest <= most * height) return {.height = std::round(std::min(preferred, most * height)), .count = count};
+    for (const auto [count, max_fraction] : {Choice{2, 0.42F}, Choice{1, 0.25F}}) {
+        const float unit = static_cast<float>(count) * style.em;
+        const float min_height = unit * (kNameHeight + 3.2F + 1.1F * static_cast<float>(nodes));
+        const float preferred = unit * (kNameHeight + 3.4F + 1.7F * static_cast<float>(nodes));
+        if (min_height <= max_fraction * height)
+            return {.height = std::round(std::min(preferred, max_fraction * height)), .count = count};
     }
     return {};
 }
 
-void timelines(const Style& style, const PanelContext& context, const TimelinePlan& plan, TimelineMemory& memory,
+void timelines(const Style& style, const PanelContext& context, const TimelinePlan& plan, TimelineState& state,
                Actions& actions) {
     const Comparison& comparison = *context.data.comparison;
     filter_line(style, context.view_state, actions);
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     const ImVec2 size = ImGui::GetContentRegionAvail();
-    const float name = std::round(style.em * kNameHeight);
-    const float each = std::floor(size.y / static_cast<float>(plan.count));
-    const auto part = [&](const std::string& words, const TimelineOf& of, float y) {
+    const float name_height = std::round(style.em * kNameHeight);
+    const float height_each = std::floor(size.y / static_cast<float>(plan.count));
+    const auto draw_one = [&](const std::string& label, const TimelineSource& source, float y) {
         {
             const TextStyle text_style(style, kSmall, render::Weight::SemiBold);
             ImGui::SetCursorScreenPos({corner.x + style.em, y + std::round(style.em * 0.3F)});
-            text(shortened(words, size.x - 2 * style.em), style.theme.text);
+            text_colored(ellipsize(label, size.x - 2 * style.em), style.theme.text);
         }
-        ImGui::SetCursorScreenPos({corner.x, y + name});
-        draw_timeline(style, context, of, {size.x, each - name}, memory, actions);
-        dim_common_part(style, context, comparison, {corner.x, y + name}, {size.x, each - name});
+        ImGui::SetCursorScreenPos({corner.x, y + name_height});
+        draw_timeline(style, context, source, {size.x, height_each - name_height}, state, actions);
+        dim_common_part(style, context, comparison, {corner.x, y + name_height}, {size.x, height_each - name_height});
     };
-    part(comparison.here, {context.session.place().branch, context.data.timeline, "###times", Picture::Stage},
-         corner.y);
+    draw_one(comparison.current_name,
+             {context.session.position().branch, context.data.timeline, "###times", Picture::Stage}, corner.y);
     if (plan.count < 2) return;
-    part(comparison.there, {comparison.branch, context.data.timeline_beside, "###times_beside", Picture::StageBeside},
-         corner.y + each);
+    draw_one(comparison.other_name,
+             {comparison.branch, context.data.comparison_timeline, "###times_beside", Picture::ComparisonStage},
+             corner.y + height_each);
+}
+
+namespace {
+
+constexpr float kMargin = 0.2F; // em, above and below the buttons
+
+}
+
+ClosedTimelinePlan plan_closed_timeline(const Style& style) {
+    return {std::round(ImGui::GetFrameHeight() + 2 * kMargin * style.em)};
+}
+
+void closed_timeline(const Style& style, const PanelContext& context, Actions& actions) {
+    ImGui::SetCursorPos({style.em * 0.6F, std::round(kMargin * style.em)});
+    const std::string label = "▲  " + style.imgui_label("menu.timeline", "open_timeline");
+    if (flat_button(style, label.c_str())) actions.emplace_back(ToggleTimeline{});
+    item_tooltip(style, style.text("help.timeline"));
+    if (context.lesson_in_control()) return;
+    ImGui::SameLine(0, style.em);
+    branch_buttons(style, context, actions);
 }
 
 } // namespace app

@@ -1,34 +1,53 @@
-// The timeline: events and messages over time, and the playhead.
+// The timeline panel, open and collapsed, and its tooltip card.
 #pragma once
 
 #include "app/actions/action.h"
+#include "app/panel_data/timeline_card_data.h"
 #include "app/session/session.h"
 #include "app/session/view_state.h"
 #include "app/ui/shared/panel_context.h"
 #include "app/ui/shared/style.h"
 #include "app/ui/timeline/timeline_mouse.h"
+#include "render/geometry.h"
 
 namespace app {
 
-// The preferred height for its lanes, limited by that of the window.
+// The tooltip card for the timeline item that is hovered or has the keyboard focus.
+
+// `item_rect` is the item's rectangle on the screen.
+void timeline_card(const Style& style, const TimelineCard& card, const render::Rect& item_rect);
+
+// The timeline: events and messages over time, and the playhead.
+
+// The preferred height for the lanes, limited by the window's height.
 struct TimelinePlan {
     float height = 0;
-    int count = 1; // below each other: while two futures are compared, one or two
+    int count = 1; // number of stacked timelines: one, or up to two while branches are compared
 };
 TimelinePlan plan_timeline(const Style& style, int nodes, float window_height);
 
-// Additional height while messages are hidden, for the line that says so.
+// The additional height for the line that describes the message filter; 0 if no filter is active.
 float filter_height(const Style& style, const ViewState& view_state);
 
 // Fills the current ImGui window. Shows a hint until the first event.
-void timeline(const Style& style, const PanelContext& context, TimelineMemory& memory, Actions& actions);
+void timeline(const Style& style, const PanelContext& context, TimelineState& state, Actions& actions);
 
-// For two timelines, one below the other, or only the first one if both would make the stages too small. The height is
-// 0 if there is not enough space for one either.
+// Plans two stacked timelines, or only the first one if both would make the stages too small. The height is 0 if there
+// is not enough space for even one.
 TimelinePlan plan_timelines(const Style& style, int nodes, float height);
-// Draws the timeline of the future that is shown, and below it that of the other future. The part that both have in
-// common is dimmed.
-void timelines(const Style& style, const PanelContext& context, const TimelinePlan& plan, TimelineMemory& memory,
+// Draws the timeline of the current branch, and below it that of the other branch. The part that both have in common is
+// dimmed.
+void timelines(const Style& style, const PanelContext& context, const TimelinePlan& plan, TimelineState& state,
                Actions& actions);
+
+// The thin strip that replaces the timeline while it is collapsed. The branches remain accessible from it.
+
+struct ClosedTimelinePlan {
+    float height = 0;
+};
+ClosedTimelinePlan plan_closed_timeline(const Style& style);
+
+// Fills the current ImGui window.
+void closed_timeline(const Style& style, const PanelContext& context, Actions& actions);
 
 } // namespace app

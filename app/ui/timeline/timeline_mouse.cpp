@@ -4,9 +4,9 @@
 #include <cmath>
 #include <utility>
 
-#include "app/ui/shared/buttons.h"
-#include "app/ui/shared/shared_hover.h"
-#include "render/hit.h"
+#include "app/ui/shared/scene_view.h"
+#include "app/ui/shared/widgets.h"
+#include "render/scene.h"
 #include "render/timeline_layout.h"
 
 namespace app {
@@ -15,56 +15,57 @@ namespace {
 constexpr double kZoomStep = 1.25;
 constexpr double kPanStep = 0.12;
 
-void pan(const ViewState& view_state, double part, Actions& actions) {
-    const sim::Time span = view_state.shown_to - view_state.shown_from;
-    const sim::Time from = std::max<sim::Time>(0, view_state.shown_from + part_of(span, part));
-    actions.emplace_back(ShowTimes{from, from + span});
+void pan(const ViewState& view_state, double fraction, Actions& actions) {
+    const sim::Time span = view_state.visible_to - view_state.visible_from;
+    const sim::Time from = std::max<sim::Time>(0, view_state.visible_from + fraction_of(span, fraction));
+    actions.emplace_back(ShowTimeRange{from, from + span});
 }
 
-// Zooms around the time under the mouse, which stays at its place. Does not zoom out further than to the whole run.
-void zoom(const PanelContext& context, sim::Time around, float wheel, Actions& actions) {
+// Zooms around the time under the mouse, which stays fixed. Does not zoom out beyond the whole run.
+void zoom(const PanelContext& context, sim::Time pivot, float wheel, Actions& actions) {
     const ViewState& view_state = context.view_state;
     const double factor = std::pow(kZoomStep, -static_cast<double>(wheel));
-    const sim::Time before = view_state.shown_to - view_state.shown_from;
-    sim::Time from = around - part_of(around - view_state.shown_from, factor);
-    sim::Time span = part_of(before, factor);
+    const sim::Time old_span = view_state.visible_to - view_state.visible_from;
+    sim::Time from = pivot - fraction_of(pivot - view_state.visible_from, factor);
+    sim::Time span = fraction_of(old_span, factor);
     if (factor > 1) {
-        const ShowTimes whole = whole_run(context.session);
-        span = std::min(span, std::max(before, whole.to));
-        const sim::Time end = std::max(view_state.shown_to, context.session.end() + part_of(span, kRoomForFuture));
+        const ShowTimeRange full_range = full_time_range(context.session);
+        span = std::min(span, std::max(old_span, full_range.to));
+        const sim::Time end =
+            std::max(view_state.visible_to, context.session.end() + fraction_of(span, kTrailingMargin));
         from = std::min(from, end - span);
     }
     from = std::max<sim::Time>(0, from);
-    actions.emplace_back(ShowTimes{from, from + span});
+    actions.emplace_back(ShowTimeRange{from, from + span});
 }
 
-// Shows the whole run, or returns to the part that was shown before.
-void toggle_whole_run(const PanelContext& context, TimelineMemory& memory, Actions& actions) {
-    const ShowTimes now{context.view_state.shown_from, context.view_state.shown_to};
-    const ShowTimes whole = whole_run(context.session);
-    memory.pointed.reset();
-    const bool shows_whole = 10 * (now.to - now.from) >= 9 * whole.to;
-    if (!shows_whole) {
-        memory.before_whole = now;
-        actions.emplace_back(whole);
-    } else if (memory.before_whole) {
-        actions.emplace_back(*std::exchange(memory.before_whole, std::nullopt));
+// Shows the whole run, or returns to the previously visible range.
+void toggle_whole_run(const PanelContext& context, TimelineState& state, Actions& actions) {
+    const ShowTimeRange current_range{context.view_state.visible_from, context.view_state.visible_to};
+    const ShowTimeRange full_range = full_time_range(context.session);
+    state.hovered.reset();
+    const bool shows_full_range = 10 * (current_range.to - current_range.from) >= 9 * full_range.to;
+    if (!shows_full_range) {
+        state.previous_range = current_range;
+        actions.emplace_back(full_range);
+    } else if (state.previous_range) {
+        actions.emplace_back(*std::exchange(state.previous_range, std::nullopt));
     }
 }
 
-// What the mouse points at: a thing in the lanes, or the name of a lane.
-struct Pointed {
-    std::optional<render::TimelineThing> thing;
+// The target under the mouse: an item in the lanes, or the name of a lane.
+struct MouseTarget {
+    std::optional<render::TimelineItem> item;
     std::optional<render::Target> name;
 
-    std::optional<render::Target> target() const { return thing ? std::optional(thing->target) : name; }
+    std::optional<render::Target> target() const { return item ? std::optional(item->target) : name; }
 };
 
-Pointed pointed_at(const DrawnTimeline& ground, render::Point mouse) {
-    if (mouse.x < render::lanes_area(ground.scene.area, ground.em).x) {
-        return {{}, render::hit(ground.scene, mouse, ground.finger)};
+MouseTarget target_at(const DrawnTimeline& drawn, render::Point mouse) {
+    if (mouse.x < render::lanes_area(drawn.scene.area, drawn.em).x) {
+        return {{}, render::hit_test(drawn.scene, mouse, drawn.touch_size)};
     }
-    return {render::thing_at(ground.things, mouse, ground.finger), {}};
+    return {render::item_at(drawn.items, mouse, drawn.touch_size), {}};
 }
 
 void press_name(const render::Target& name, Actions& actions) {
@@ -79,48 +80,49 @@ void press_name(const render::Target& name, Actions& actions) {
     }
 }
 
-// Goes to the thing's time and selects what it belongs to.
-void press_thing(const render::TimelineThing& thing, Actions& actions) {
-    actions.emplace_back(GoTo{thing.at});
-    if (!std::holds_alternative<render::TimeTarget>(thing.target)) actions.emplace_back(Select{thing.target});
+// Goes to the item's time and selects its target.
+void press_item(const render::TimelineItem& item, Actions& actions) {
+    actions.emplace_back(GoTo{item.at});
+    if (!std::holds_alternative<render::TimeTarget>(item.target)) actions.emplace_back(Select{item.target});
 }
 
-void handle_press(const PanelContext& context, const Pointed& pointed, bool on_names, TimelineMemory& memory,
+void handle_press(const PanelContext& context, const MouseTarget& under_pointer, bool on_names, TimelineState& state,
                   Actions& actions) {
-    memory.on_names = on_names;
-    memory.holds = pointed.thing.has_value();
-    if (pointed.name) return press_name(*pointed.name, actions);
+    state.on_names = on_names;
+    state.holds_playhead = under_pointer.item.has_value();
+    if (under_pointer.name) return press_name(*under_pointer.name, actions);
     if (on_names || ImGui::GetIO().KeyShift) return;
     if (ImGui::IsMouseDoubleClicked(ImGuiMouseButton_Left)) {
-        memory.holds = true;
-        if (context.session.now() != memory.now_before) actions.emplace_back(GoTo{memory.now_before});
-        return toggle_whole_run(context, memory, actions);
+        state.holds_playhead = true;
+        if (context.session.now() != state.time_before_press) actions.emplace_back(GoTo{state.time_before_press});
+        return toggle_whole_run(context, state, actions);
     }
-    memory.now_before = context.session.now();
-    if (pointed.thing) press_thing(*pointed.thing, actions);
+    state.time_before_press = context.session.now();
+    if (under_pointer.item) press_item(*under_pointer.item, actions);
 }
 
-// If things move under a resting mouse, the pointed thing stays the same, and its data are updated.
-void update_pointed(const DrawnTimeline& ground, const Pointed& pointed, TimelineMemory& memory) {
+// If items move under a stationary mouse, the hovered item stays the same and its data is updated.
+void update_hovered(const DrawnTimeline& drawn, const MouseTarget& under_pointer, TimelineState& state) {
     const ImVec2 moved_by = ImGui::GetIO().MouseDelta;
     if (moved_by.x != 0 || moved_by.y != 0) {
-        memory.pointed = pointed.thing ? std::optional(PointedThing{ground.branch, *pointed.thing}) : std::nullopt;
+        state.hovered =
+            under_pointer.item ? std::optional(HoveredItem{drawn.branch, *under_pointer.item}) : std::nullopt;
         return;
     }
-    if (!memory.pointed || memory.pointed->branch != ground.branch) return;
-    const render::TimelineThing& old = memory.pointed->thing;
-    const auto current = std::ranges::find_if(ground.things, [&](const render::ThingPlace& place) {
-        return place.thing.kind == old.kind && place.thing.at == old.at && place.thing.target == old.target;
+    if (!state.hovered || state.hovered->branch != drawn.branch) return;
+    const render::TimelineItem& old = state.hovered->item;
+    const auto current = std::ranges::find_if(drawn.items, [&](const render::TimelineItemArea& item_area) {
+        return item_area.item.kind == old.kind && item_area.item.at == old.at && item_area.item.target == old.target;
     });
-    if (current == ground.things.end()) return memory.pointed.reset();
-    memory.pointed->thing = current->thing;
+    if (current == drawn.items.end()) return state.hovered.reset();
+    state.hovered->item = current->item;
 }
 
-// Zooming and scrolling move the things away from the mouse, so none is pointed at any more.
-void handle_wheel(const PanelContext& context, sim::Time at, TimelineMemory& memory, Actions& actions) {
+// Zooming and scrolling move the items away from the mouse, so none stays hovered.
+void handle_wheel(const PanelContext& context, sim::Time at, TimelineState& state, Actions& actions) {
     const ImGuiIO& io = ImGui::GetIO();
     const float sideways = io.MouseWheelH + (io.KeyShift ? io.MouseWheel : 0);
-    if (sideways != 0 || io.MouseWheel != 0) memory.pointed.reset();
+    if (sideways != 0 || io.MouseWheel != 0) state.hovered.reset();
     if (sideways != 0) {
         pan(context.view_state, -kPanStep * static_cast<double>(sideways), actions);
     } else if (io.MouseWheel != 0) {
@@ -130,14 +132,14 @@ void handle_wheel(const PanelContext& context, sim::Time at, TimelineMemory& mem
 
 } // namespace
 
-void handle_timeline_mouse(const PanelContext& context, const DrawnTimeline& ground, TimelineMemory& memory,
+void handle_timeline_mouse(const PanelContext& context, const DrawnTimeline& drawn, TimelineState& state,
                            Actions& actions) {
     const ViewState& view_state = context.view_state;
     const ImGuiIO& io = ImGui::GetIO();
-    const render::Rect area = ground.scene.area;
-    const render::Rect lanes = render::lanes_area(area, ground.em);
-    const render::Point mouse{io.MousePos.x - ground.corner.x, io.MousePos.y - ground.corner.y};
-    const sim::Time at = render::time_at(mouse.x, area, ground.em, view_state.shown_from, view_state.shown_to);
+    const render::Rect area = drawn.scene.area;
+    const render::Rect lanes = render::lanes_area(area, drawn.em);
+    const render::Point mouse{io.MousePos.x - drawn.corner.x, io.MousePos.y - drawn.corner.y};
+    const sim::Time at = render::time_at(mouse.x, area, drawn.em, view_state.visible_from, view_state.visible_to);
 
     const bool panning = is_dragged(ImGuiMouseButton_Middle) || is_dragged(ImGuiMouseButton_Right) ||
                          (io.KeyShift && is_dragged(ImGuiMouseButton_Left));
@@ -145,32 +147,33 @@ void handle_timeline_mouse(const PanelContext& context, const DrawnTimeline& gro
         pan(view_state, -static_cast<double>(io.MouseDelta.x / std::max(1.0F, lanes.width)), actions);
     }
     const bool hovered = ImGui::IsItemHovered();
-    const Pointed pointed = hovered ? pointed_at(ground, mouse) : Pointed{};
+    const MouseTarget under_pointer = hovered ? target_at(drawn, mouse) : MouseTarget{};
     if (hovered && ImGui::IsMouseClicked(ImGuiMouseButton_Left)) {
-        handle_press(context, pointed, mouse.x < lanes.x, memory, actions);
+        handle_press(context, under_pointer, mouse.x < lanes.x, state, actions);
     }
-    if (ImGui::IsMouseDragging(ImGuiMouseButton_Left)) memory.holds = false;
-    const bool scrubbing = is_dragged(ImGuiMouseButton_Left) && !io.KeyShift && !memory.holds && !memory.on_names;
+    if (ImGui::IsMouseDragging(ImGuiMouseButton_Left)) state.holds_playhead = false;
+    const bool scrubbing =
+        is_dragged(ImGuiMouseButton_Left) && !io.KeyShift && !state.holds_playhead && !state.on_names;
     if (scrubbing && at != context.session.now()) actions.emplace_back(GoTo{at});
 
     if (!hovered) {
-        if (memory.under_mouse != ground.branch) return;
-        memory.under_mouse.reset();
-        memory.pointed.reset();
-        return hover(view_state, Picture::Timeline, false, {}, actions);
+        if (state.under_mouse != drawn.branch) return;
+        state.under_mouse.reset();
+        state.hovered.reset();
+        return update_hover(view_state, Picture::Timeline, false, {}, actions);
     }
-    memory.under_mouse = ground.branch;
-    update_pointed(ground, pointed, memory);
-    hover(view_state, Picture::Timeline, true, pointed.target(), actions);
+    state.under_mouse = drawn.branch;
+    update_hovered(drawn, under_pointer, state);
+    update_hover(view_state, Picture::Timeline, true, under_pointer.target(), actions);
     // A right click opens the menu. If the mouse was moved with the right button, it has panned the timeline instead.
     const bool not_moved =
         io.MouseDragMaxDistanceSqr[ImGuiMouseButton_Right] < io.MouseDragThreshold * io.MouseDragThreshold;
     if (ImGui::IsMouseReleased(ImGuiMouseButton_Right) && not_moved) {
-        const auto* node = pointed.name ? std::get_if<render::NodeTarget>(&*pointed.name) : nullptr;
-        actions.emplace_back(OpenMenu{render::TimeTarget{pointed.thing ? pointed.thing->at : at},
+        const auto* node = under_pointer.name ? std::get_if<render::NodeTarget>(&*under_pointer.name) : nullptr;
+        actions.emplace_back(OpenMenu{render::TimeTarget{under_pointer.item ? under_pointer.item->at : at},
                                       node != nullptr ? std::optional(node->node) : std::nullopt});
     }
-    handle_wheel(context, at, memory, actions);
+    handle_wheel(context, at, state, actions);
 }
 
 } // namespace app

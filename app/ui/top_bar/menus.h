@@ -1,4 +1,4 @@
-// The menus at the right end of the top bar; in a narrow window, one menu that contains them all.
+// The menus of the toolbar.
 #pragma once
 
 #include "app/actions/action.h"
@@ -7,10 +7,17 @@
 
 namespace app {
 
+// The Lesson menu: the lessons and chapters with the progress in each, and the lesson settings.
+
+// Adds the items to the open menu.
+void lesson_menu_items(const Style& style, const PanelContext& context, Actions& actions);
+
+// The menus at the right end of the toolbar. In a narrow window, one menu contains them all.
+
 float menus_width(const Style& style);
 void menus(const Style& style, const PanelContext& context, Actions& actions);
 
-float one_menu_width(const Style& style);
-void one_menu(const Style& style, const PanelContext& context, Actions& actions);
+float combined_menu_width(const Style& style);
+void combined_menu(const Style& style, const PanelContext& context, Actions& actions);
 
 } // namespace app

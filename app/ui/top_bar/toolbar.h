@@ -1,4 +1,4 @@
-// The bar at the top: title, playback buttons, speed, time, menus.
+// The toolbar and its playback controls.
 #pragma once
 
 #include "app/actions/action.h"
@@ -7,17 +7,31 @@
 
 namespace app {
 
-// The widths of its parts, from left to right. Where not all of them fit, the least important ones get 0; the playback
-// buttons and the menus are always there.
+// A slider for the playback speed, on a logarithmic scale.
+
+void speed_slider(const Style& style, double speed, float width, Actions& actions);
+
+// The menu beside the step buttons: go to the next or the previous event of a kind, and Run Until.
+
+float step_menu_width(const Style& style);
+void step_menu(const Style& style, const PanelContext& context, Actions& actions);
+
+// The same items below the speed, start, end and undo controls, for windows whose toolbar is too narrow for those.
+void playback_items(const Style& style, const PanelContext& context, Actions& actions);
+
+// The toolbar: title, playback buttons, speed, time and menus.
+
+// The widths of the toolbar's parts, from left to right. If not all of them fit, the least important ones get 0. The
+// playback buttons and the menus are always present.
 struct ToolbarPlan {
     float height = 0;
-    bool one_menu = false; // instead of several
+    bool use_combined_menu = false; // instead of separate menus
 
     float name = 0;
     float title = 0;
-    float transport = 0;
-    bool ends = true; // with the buttons to the start and to the end
-    float steps = 0;  // the menu beside the step button
+    float playback = 0;
+    bool has_end_buttons = true; // the buttons that go to the start and to the end
+    float steps = 0;             // the menu beside the step button
     float speed_label = 0;
     float slider = 0;
     float speed = 0;
@@ -26,13 +40,11 @@ struct ToolbarPlan {
     float menus = 0;
     float gap = 0; // between the four groups
 
-    float total() const {
-        return name + title + transport + steps + speed_label + slider + speed + time + seed + menus;
-    }
+    float total() const { return name + title + playback + steps + speed_label + slider + speed + time + seed + menus; }
 };
 
-// Where the playback buttons end.
-float end_of_buttons(const Style& style, const ToolbarPlan& plan);
+// Returns the x coordinate at which the playback buttons end.
+float playback_buttons_right(const Style& style, const ToolbarPlan& plan);
 
 ToolbarPlan plan_toolbar(const Style& style, const PanelContext& context, float width);
 

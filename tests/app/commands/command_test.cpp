@@ -1,4 +1,4 @@
-// The table of commands is complete: each command has its words in every language, and its row in docs/keys.md.
+// The command table is complete: each command has its texts in every language and its row in docs/keys.md.
 #include <gtest/gtest.h>
 
 #include <fstream>
@@ -8,51 +8,51 @@
 #include <sstream>
 
 #include "app/commands/command.h"
-#include "app/files/scenario_file.h"
+#include "app/files/open_document.h"
 #include "tests/source_folder.h"
 
 namespace {
 
 using app::Command;
 
-nlohmann::json words_in(const std::string& language) {
+nlohmann::json catalog_json(const std::string& language) {
     std::ifstream file(tests::source_folder() / "assets" / "i18n" / (language + ".json"));
     return nlohmann::json::parse(file);
 }
 
 // "F1  ?" in the help is "F1, ?" in the manual.
-std::string without_gaps(std::string_view keys) {
-    std::string same;
-    for (const char one : keys) {
-        if (one != ' ' && one != ',') same += one;
+std::string without_separators(std::string_view keys) {
+    std::string result;
+    for (const char c : keys) {
+        if (c != ' ' && c != ',') result += c;
     }
-    return same;
+    return result;
 }
 
-// The rows of the tables of keys in the manual: what they say of which keys.
+// Returns the rows of the manual's key tables, as a map from keys to description.
 std::map<std::string, std::string> manual_rows() {
     std::ifstream page(tests::source_folder() / "docs" / "keys.md");
     std::map<std::string, std::string> rows;
-    bool of_keys = false;
+    bool in_key_table = false;
     for (std::string line; std::getline(page, line);) {
         if (!line.starts_with("| ")) {
-            of_keys = of_keys && line.starts_with("|");
+            in_key_table = in_key_table && line.starts_with("|");
             continue;
         }
         const std::size_t middle = line.find(" | ");
         const std::string keys = line.substr(2, middle - 2);
-        if (of_keys) rows[without_gaps(keys)] = line.substr(middle + 3);
-        of_keys = of_keys || keys == "key";
+        if (in_key_table) rows[without_separators(keys)] = line.substr(middle + 3);
+        in_key_table = in_key_table || keys == "key";
     }
     return rows;
 }
 
-TEST(CommandTable, has_words_in_both_languages) {
+TEST(CommandTable, has_texts_in_both_languages) {
     for (const char* language : {"en", "zh"}) {
-        const nlohmann::json words = words_in(language);
+        const nlohmann::json catalog = catalog_json(language);
         for (const app::CommandInfo& command : app::all_commands()) {
             for (const std::string_view key : {command.help, command.menu})
-                EXPECT_TRUE(key.empty() || words.contains(key)) << language << " lacks " << key;
+                EXPECT_TRUE(key.empty() || catalog.contains(key)) << language << " lacks " << key;
         }
     }
 }
@@ -66,28 +66,28 @@ TEST(CommandTable, gives_each_key_to_one_command) {
     }
 }
 
-// Each row begins with the words of the help; the manual may add to them.
-TEST(CommandTable, is_what_the_manual_says) {
+// Each row begins with the text of the help; the manual may add to it.
+TEST(CommandTable, matches_the_manual) {
     auto rows = manual_rows();
-    const nlohmann::json words = words_in("en");
+    const nlohmann::json catalog = catalog_json("en");
     for (const app::CommandInfo& command : app::all_commands()) {
         if (command.keys.front().empty()) continue;
-        const std::string said = command.help.empty() ? "" : words.at(command.help);
-        const auto row = rows.find(without_gaps(command.keys_in_help()));
-        ASSERT_TRUE(row != rows.end()) << "docs/keys.md lacks: | " << command.keys_in_help() << " | " << said << " |";
-        EXPECT_TRUE(row->second.starts_with(said)) << "docs/keys.md: " << row->second << "\nthe help: " << said;
+        const std::string text = command.help.empty() ? "" : catalog.at(command.help);
+        const auto row = rows.find(without_separators(command.keys_in_help()));
+        ASSERT_TRUE(row != rows.end()) << "docs/keys.md lacks: | " << command.keys_in_help() << " | " << text << " |";
+        EXPECT_TRUE(row->second.starts_with(text)) << "docs/keys.md: " << row->second << "\nthe help: " << text;
         const std::string_view other = command.keys.back();
         EXPECT_TRUE(command.keys_in_help().find(other) != std::string_view::npos ||
                     row->second.find(other) != std::string::npos)
             << "docs/keys.md does not name the key " << other;
     }
     for (const app::CommandInfo& command : app::all_commands())
-        rows.erase(without_gaps(command.keys_in_help()));
-    for (const auto& [keys, said] : rows)
+        rows.erase(without_separators(command.keys_in_help()));
+    for (const auto& [keys, text] : rows)
         ADD_FAILURE() << "docs/keys.md: no command has the keys " << keys;
 }
 
-// The key of the reason; empty for a command that is available.
+// Returns the catalog key of the reason, or an empty string if the command is available.
 std::string why_not(const file::Scenario& scenario, Command command) {
     const app::Session session(scenario);
     const app::ViewState view_state;
@@ -105,11 +105,11 @@ TEST(CommandTable, says_why_a_command_is_not_available) {
     EXPECT_EQ(why_not(scenario, Command::Save), "");
 }
 
-TEST(CommandTable, changes_no_run_of_another_program) {
-    const auto read =
-        app::scenario_of("{\"event\": \"cluster\", \"nodes\": 3}\n{\"node\": \"A\", \"role\": \"leader\"}");
-    const auto& scenario = std::get<file::Scenario>(read);
-    ASSERT_TRUE(scenario.config.told);
+TEST(CommandTable, commands_that_change_the_cluster_are_refused_for_an_imported_trace) {
+    const auto parsed =
+        app::parse_scenario("{\"event\": \"cluster\", \"nodes\": 3}\n{\"node\": \"A\", \"role\": \"leader\"}");
+    const auto& scenario = std::get<file::Scenario>(parsed);
+    ASSERT_TRUE(scenario.config.imported);
     for (const app::CommandInfo& command : app::all_commands()) {
         const bool refused = why_not(scenario, command.command) == "keys.why_told";
         EXPECT_EQ(refused, (command.traits & app::ChangesCluster) != 0) << command.keys.front();

@@ -1,11 +1,11 @@
-// The pace of a hand: time waits, what may happen next is listed, and keys, rows and the stage let it happen.
+// Manual mode: timers are frozen, the possible next events are listed, and keys, rows and the stage trigger them.
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <set>
 
-#include "app/commands/manual_mode.h"
-#include "app/text/next_event_text.h"
+#include "app/commands/step_commands.h"
+#include "app/text/event_text.h"
 #include "tests/app/interface.h"
 
 namespace {
@@ -13,23 +13,23 @@ namespace {
 using app_tests::Interface;
 constexpr sim::Time kMs = sim::kMillisecond;
 
-app::ManualMode hand_in(Interface& ui) {
-    const auto hand = app::manual_mode_of(ui.session(), ui.world(), ui.view_state());
-    EXPECT_TRUE(hand);
-    return hand.value_or(app::ManualMode{});
+app::ManualMode manual_mode_in(Interface& ui) {
+    const auto manual = app::manual_mode_of(ui.session(), ui.world(), ui.view_state());
+    EXPECT_TRUE(manual);
+    return manual.value_or(app::ManualMode{});
 }
 
-// What the keys are about: the first, or the one that was selected.
+// Returns the input that the keys act on: the selected one, or else the first.
 sim::Input selected(Interface& ui) {
-    const app::ManualMode hand = hand_in(ui);
-    return hand.chosen() == nullptr ? sim::Input(sim::Heal{}) : hand.chosen()->input;
+    const app::ManualMode manual = manual_mode_in(ui);
+    return manual.chosen() == nullptr ? sim::Input(sim::Heal{}) : manual.chosen()->input;
 }
 
 sim::Input last_input(Interface& ui) {
     return app_tests::inputs_of(ui.session()).back().input;
 }
 
-// Messages are under way between nodes, and there is a leader.
+// Advances to a time with a leader and several messages in flight.
 void wait_for_messages(Interface& ui) {
     sim::Time at = 600 * kMs;
     do {
@@ -44,38 +44,38 @@ TEST(ManualMode, is_switched_on_and_off_by_M) {
     ASSERT_TRUE(ui.session().playing());
     ui.key(ImGuiKey_M);
     const sim::Time at = ui.session().now();
-    ui.frames(30);
+    ui.run_frames(30);
     EXPECT_EQ(ui.session().now(), at);
     EXPECT_TRUE(ui.exists("next_0"));
-    const sim::World stands = ui.world();
-    const auto leader = sim::current_leader(stands);
+    const sim::World frozen = ui.world();
+    const auto leader = sim::current_leader(frozen);
     ui.key(ImGuiKey_M);
     EXPECT_FALSE(ui.exists("next_0"));
-    ui.frames(30);
+    ui.run_frames(30);
     EXPECT_GT(ui.session().now(), at);
     ui.pause_at(at + 900 * kMs);
     EXPECT_EQ(sim::current_leader(ui.world()), leader);
-    EXPECT_EQ(ui.world().servers[0].node.current_term, stands.servers[0].node.current_term)
+    EXPECT_EQ(ui.world().servers[0].node.current_term, frozen.servers[0].node.current_term)
         << "no election timer fired";
 }
 
-// ImGui remembers what was clicked last; that must not hold the selection there.
-TEST(ManualMode, arrow_keys_go_on_from_a_row_that_was_clicked) {
+// ImGui remembers the last clicked item; that must not pin the selection to it.
+TEST(ManualMode, arrow_keys_continue_from_a_clicked_row) {
     Interface ui;
     wait_for_messages(ui);
     ui.key(ImGuiKey_M);
-    ASSERT_GE(hand_in(ui).next.size(), 3U);
+    ASSERT_GE(manual_mode_in(ui).next.size(), 3U);
     ui.click("next_0");
-    ASSERT_GE(hand_in(ui).next.size(), 3U);
-    const std::size_t before = hand_in(ui).selected;
+    ASSERT_GE(manual_mode_in(ui).next.size(), 3U);
+    const std::size_t before = manual_mode_in(ui).selected;
     for (std::size_t i = 1; i <= 2; ++i) {
         ui.key(ImGuiKey_DownArrow);
-        ui.frames();
-        EXPECT_EQ(hand_in(ui).selected, (before + i) % hand_in(ui).next.size());
+        ui.run_frames();
+        EXPECT_EQ(manual_mode_in(ui).selected, (before + i) % manual_mode_in(ui).next.size());
     }
 }
 
-TEST(ManualMode, space_does_the_selected_and_undo_takes_back_exactly_that) {
+TEST(ManualMode, space_triggers_the_selected_event_and_undo_reverts_exactly_that) {
     Interface ui;
     wait_for_messages(ui);
     ui.key(ImGuiKey_M);
@@ -85,7 +85,7 @@ TEST(ManualMode, space_does_the_selected_and_undo_takes_back_exactly_that) {
         const sim::Input next = selected(ui);
         ui.key(ImGuiKey_Space);
         ASSERT_EQ(last_input(ui), next);
-        EXPECT_GT(ui.session().now(), before.back().now) << "one after the other";
+        EXPECT_GT(ui.session().now(), before.back().now) << "each event advances the clock";
     }
     for (; !before.empty(); before.pop_back()) {
         ui.key(ImGuiKey_Z, ImGuiMod_Ctrl);
@@ -95,35 +95,36 @@ TEST(ManualMode, space_does_the_selected_and_undo_takes_back_exactly_that) {
     ui.key(ImGuiKey_Y, ImGuiMod_Ctrl);
     ui.key(ImGuiKey_Y, ImGuiMod_Ctrl);
     EXPECT_EQ(app_tests::inputs_of(ui.session()).size(), 3U);
-    EXPECT_EQ(ui.session().now(), app_tests::inputs_of(ui.session()).back().at) << "and it is seen done";
-    EXPECT_EQ(ui.session().run().branch_count(), 2U) << "undoing leaves no futures behind";
+    EXPECT_EQ(ui.session().now(), app_tests::inputs_of(ui.session()).back().at) << "the redone input has taken effect";
+    EXPECT_EQ(ui.session().run().branch_count(), 2U) << "undoing leaves no branches behind";
 }
 
-TEST(ManualMode, each_act_is_one_also_in_a_recording_that_is_opened_again) {
+TEST(ManualMode, each_action_is_one_undo_step_after_reopening_the_run) {
     Interface ui;
     ui.pause_at(600 * kMs);
     ui.key(ImGuiKey_M);
     for (const raft::NodeId node : {1, 2, 3})
         ui.program().apply(app::ApplyInputs{sim::FireTimer{node}});
-    ui.frames();
+    ui.run_frames();
     for (const app::ListedEvent& row : ui.program().data().events->rows)
-        EXPECT_TRUE(std::ranges::all_of(row.said, [](const app::Sentence& one) { return one.parts.empty(); }));
-    app::Session again(ui.session().scenario());
-    again.own_inputs();
-    again.set_playing(false);
-    again.apply(app::GoToEnd{});
-    EXPECT_EQ(again.world(), ui.world());
-    for (std::size_t left = 4; left-- > 0;) {
-        again.apply(app::Undo{});
-        EXPECT_EQ(app_tests::inputs_of(again).size(), left);
+        EXPECT_TRUE(
+            std::ranges::all_of(row.sentences, [](const app::Sentence& sentence) { return sentence.parts.empty(); }));
+    app::Session reopened(ui.session().scenario());
+    reopened.make_undoable();
+    reopened.set_playing(false);
+    reopened.apply(app::GoToEnd{});
+    EXPECT_EQ(reopened.world(), ui.world());
+    for (std::size_t remaining = 4; remaining-- > 0;) {
+        reopened.apply(app::Undo{});
+        EXPECT_EQ(app_tests::inputs_of(reopened).size(), remaining);
     }
 }
 
-TEST(ManualMode, the_selection_is_moved_and_goes_on_to_the_next) {
+TEST(ManualMode, selection_moves_with_arrow_keys_and_advances_after_a_drop) {
     Interface ui;
     wait_for_messages(ui);
     ui.key(ImGuiKey_M);
-    const std::vector<sim::Choice> next = hand_in(ui).next;
+    const std::vector<sim::Choice> next = manual_mode_in(ui).next;
     ASSERT_GE(next.size(), 4U);
     EXPECT_EQ(selected(ui), next[0].input);
     ui.key(ImGuiKey_DownArrow);
@@ -136,31 +137,31 @@ TEST(ManualMode, the_selection_is_moved_and_goes_on_to_the_next) {
     ui.key(ImGuiKey_UpArrow);
     EXPECT_EQ(selected(ui), next[0].input);
     ui.key(ImGuiKey_UpArrow);
-    EXPECT_EQ(selected(ui), hand_in(ui).next.back().input) << "from the first to the last";
+    EXPECT_EQ(selected(ui), manual_mode_in(ui).next.back().input) << "from the first to the last";
     const std::size_t inputs = app_tests::inputs_of(ui.session()).size();
     ui.key(ImGuiKey_Delete);
     EXPECT_EQ(app_tests::inputs_of(ui.session()).size(), inputs) << "a timer cannot be dropped";
     EXPECT_TRUE(ui.view_state().notice);
     ui.key(ImGuiKey_RightArrow);
-    EXPECT_EQ(last_input(ui), next[0].input) << "what has waited longest, whatever is selected";
+    EXPECT_EQ(last_input(ui), next[0].input) << "the oldest event, whatever is selected";
 }
 
-TEST(ManualMode, what_is_clicked_happens_in_the_list_and_on_the_stage) {
+TEST(ManualMode, click_in_the_list_or_on_the_stage_triggers_the_event) {
     Interface ui;
     wait_for_messages(ui);
     ui.click("by_hand");
-    const std::vector<sim::Choice> next = hand_in(ui).next;
+    const std::vector<sim::Choice> next = manual_mode_in(ui).next;
     ui.click("next_1");
     EXPECT_EQ(last_input(ui), next[1].input);
-    const app::ManualMode hand = hand_in(ui);
-    const auto* message = std::get_if<sim::Deliver>(&hand.next[0].input);
+    const app::ManualMode manual = manual_mode_in(ui);
+    const auto* message = std::get_if<sim::Deliver>(&manual.next[0].input);
     ASSERT_NE(message, nullptr);
-    const sim::Input arrives = *message;
+    const sim::Input delivery = *message;
     ui.click_at(ui.on_stage(render::MessageTarget{message->message}));
-    EXPECT_EQ(last_input(ui), arrives);
+    EXPECT_EQ(last_input(ui), delivery);
 }
 
-TEST(ManualMode, arrow_goes_along_what_is_known_and_another_act_there_is_another_future) {
+TEST(ManualMode, right_arrow_replays_known_events_and_a_new_action_starts_a_branch) {
     Interface ui;
     wait_for_messages(ui);
     ui.key(ImGuiKey_M);
@@ -174,23 +175,24 @@ TEST(ManualMode, arrow_goes_along_what_is_known_and_another_act_there_is_another
     EXPECT_EQ(ui.session().now(), begin + 10 * kMs);
     ui.key(ImGuiKey_DownArrow);
     ui.key(ImGuiKey_Space);
-    EXPECT_EQ(app_tests::inputs_of(ui.session()).size(), 3U) << "to the change of pace, the first act, and this one";
+    EXPECT_EQ(app_tests::inputs_of(ui.session()).size(), 3U)
+        << "the switch to manual mode, the first action, and this one";
     EXPECT_EQ(ui.session().run().branch_count(), 2U);
     ui.key(ImGuiKey_Z, ImGuiMod_Ctrl);
     EXPECT_EQ(app_tests::inputs_of(ui.session()), inputs);
 }
 
-TEST(ManualMode, each_choice_has_a_sentence_of_its_own_in_every_language) {
+TEST(ManualMode, each_choice_has_a_distinct_text_in_every_language) {
     Interface ui;
     wait_for_messages(ui);
     ui.program().apply(app::ApplyInputs{sim::Request{1, std::nullopt, {raft::Op::Set, 5}}});
     ui.key(ImGuiKey_M);
     for (const app::Language& language : app_tests::languages().all()) {
-        std::set<std::string> told;
-        for (const sim::Choice& choice : hand_in(ui).next)
-            told.insert(app::next_event_text(choice, ui.world(), language.words));
-        EXPECT_EQ(told.size(), hand_in(ui).next.size());
-        EXPECT_FALSE(told.contains(""));
+        std::set<std::string> texts;
+        for (const sim::Choice& choice : manual_mode_in(ui).next)
+            texts.insert(app::next_event_text(choice, ui.world(), language.catalog));
+        EXPECT_EQ(texts.size(), manual_mode_in(ui).next.size());
+        EXPECT_FALSE(texts.contains(""));
     }
 }
 
@@ -199,7 +201,7 @@ TEST(ManualMode, a_stopped_cluster_says_that_nothing_can_happen) {
     ui.pause_at(600 * kMs);
     ui.key(ImGuiKey_M);
     ui.program().apply(app::ApplyInputs{sim::Kill{0}});
-    ui.frames();
+    ui.run_frames();
     const sim::Time at = ui.session().now();
     ui.key(ImGuiKey_Space);
     EXPECT_EQ(ui.session().now(), at);

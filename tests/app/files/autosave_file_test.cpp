@@ -1,4 +1,4 @@
-// A recording grows by what happens, and nothing that was kept is lost, whatever ends the writing.
+// The autosave file grows by one input at a time, and no saved input is lost however writing is interrupted.
 #include <gtest/gtest.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
@@ -11,16 +11,15 @@
 #include <set>
 #include <variant>
 
-#include "app/files/autosave_file.h"
-#include "app/files/autosave_format.h"
-#include "raft/file/input_json.h"
+#include "app/files/autosave.h"
+#include "raft/file/scenario/input_json.h"
 #include "tests/app/interface.h"
 
 namespace {
 
 constexpr sim::Time kMs = sim::kMillisecond;
 
-// The i-th of many inputs, of every length.
+// Returns the i-th test input. Their texts vary in length.
 sim::TimedInput input(int i) {
     const sim::Time at = 600 * kMs + i * 1'003;
     if (i % 5 == 0) return {at, sim::Kill{static_cast<raft::NodeId>(i % 3)}};
@@ -30,8 +29,8 @@ sim::TimedInput input(int i) {
     return {at, sim::Partition{}};
 }
 
-// One of each kind, with everything that it may say: what half of it says must not be taken for it.
-const std::vector<sim::Input>& talkative_inputs() {
+// One input of each kind with all optional fields set, so that a truncated one could pass for a different input.
+const std::vector<sim::Input>& verbose_inputs() {
     static const std::vector<sim::Input> kInputs{
         sim::Kill{1},
         sim::Restart{sim::kTheLeader},
@@ -39,7 +38,7 @@ const std::vector<sim::Input>& talkative_inputs() {
         sim::Resume{2},
         sim::FireTimer{0},
         sim::Cut{0, 1, false},
-        sim::Mend{0, 1, false},
+        sim::RestoreLink{0, 1, false},
         sim::Partition{{0, 0, 1}},
         sim::Isolate{1},
         sim::Heal{},
@@ -52,10 +51,10 @@ const std::vector<sim::Input>& talkative_inputs() {
         sim::EndWrite{1},
         sim::TakeSnapshot{1},
         sim::ChangeMembers{raft::NodeSet(0b10011), false},
-        sim::HandOver{2},
+        sim::TransferLeadership{2},
         sim::SetClock{1, 150},
         sim::SetSnapshotEvery{12},
-        sim::SetPace{sim::Pace::ByHand},
+        sim::SetTimeMode{sim::TimeMode::Manual},
         sim::Deliver{1234},
         sim::Drop{1234},
         sim::Delay{1234, 20'000},
@@ -66,7 +65,7 @@ const std::vector<sim::Input>& talkative_inputs() {
     return kInputs;
 }
 
-// With the first `count` inputs.
+// Returns a scenario with the first `count` inputs.
 file::Scenario scenario(int count) {
     file::Scenario scenario = app_tests::quiet_scenario();
     scenario.name = "\"]}, [{";
@@ -78,55 +77,56 @@ file::Scenario scenario(int count) {
 
 class RecordingFile : public testing::Test {
   protected:
-    app_tests::OwnFolder folder;
+    app_tests::TempFolder folder;
     std::filesystem::path file = folder.path() / "state" / "last.json";
-    app::AutosaveFile recording{file};
+    app::AutosaveFile autosave{file};
 
-    // As a program that knows nothing of how it was written reads it.
-    file::Scenario read_plainly() {
-        auto read = file::read_scenario(app_tests::text_of(file));
-        if (const auto* problem = std::get_if<file::Problem>(&read)) ADD_FAILURE() << problem->where << problem->what;
+    // Reads the file as an ordinary scenario, without any repair.
+    file::Scenario read_as_scenario() {
+        auto read = file::read_scenario(app_tests::read_text_file(file));
+        if (const auto* problem = std::get_if<file::Problem>(&read))
+            ADD_FAILURE() << problem->location << problem->message;
         return std::holds_alternative<file::Scenario>(read) ? std::get<file::Scenario>(read) : file::Scenario{};
     }
-    void keep(int count) { ASSERT_FALSE(recording.keep(scenario(count))); }
-    bool append(int i) { return recording.append(input(i), input(i).at); }
+    void save(int count) { ASSERT_FALSE(autosave.save(scenario(count))); }
+    bool append(int i) { return autosave.append(input(i), input(i).at); }
 };
 
 TEST_F(RecordingFile, is_an_ordinary_scenario_after_every_input) {
-    keep(1);
+    save(1);
     for (int i = 1; i < 20; ++i) {
         ASSERT_TRUE(append(i));
-        EXPECT_EQ(read_plainly(), scenario(i + 1));
-        EXPECT_EQ(recording.last(), scenario(i + 1));
+        EXPECT_EQ(read_as_scenario(), scenario(i + 1));
+        EXPECT_EQ(autosave.load_last(), scenario(i + 1));
     }
 }
 
-TEST_F(RecordingFile, grows_by_an_input_and_not_by_all_of_them) {
+TEST_F(RecordingFile, append_writes_only_the_new_input) {
     constexpr int kInputs = 1'000;
-    keep(1);
-    const std::uint64_t before = recording.written();
-    std::uint64_t most = 0;
+    save(1);
+    const std::uint64_t before = autosave.bytes_written();
+    std::uint64_t max_written = 0;
     for (int i = 1; i < kInputs; ++i) {
-        const std::uint64_t had = recording.written();
+        const std::uint64_t written_before = autosave.bytes_written();
         ASSERT_TRUE(append(i));
-        most = std::max(most, recording.written() - had);
+        max_written = std::max(max_written, autosave.bytes_written() - written_before);
     }
-    EXPECT_LT(most, 200U);
-    EXPECT_LT(recording.written() - before, std::filesystem::file_size(file) * 2);
-    EXPECT_EQ(read_plainly(), scenario(kInputs));
+    EXPECT_LT(max_written, 200U);
+    EXPECT_LT(autosave.bytes_written() - before, std::filesystem::file_size(file) * 2);
+    EXPECT_EQ(read_as_scenario(), scenario(kInputs));
 }
 
-TEST_F(RecordingFile, cut_off_at_any_byte_holds_all_complete_inputs) {
-    for (const bool grown_at_once : {false, true}) { // does the file's size grow before its bytes are there?
-        keep(3);
-        const std::string before = app_tests::text_of(file);
+TEST_F(RecordingFile, truncation_at_any_byte_keeps_all_complete_inputs) {
+    for (const bool size_grows_first : {false, true}) { // whether the file's size grows before its bytes are written
+        save(3);
+        const std::string before = app_tests::read_text_file(file);
         ASSERT_TRUE(append(3));
-        const std::string after = app_tests::text_of(file);
+        const std::string after = app_tests::read_text_file(file);
         ASSERT_GT(after.size(), before.size());
         for (std::size_t written = before.size() - app::autosave_text(scenario(3)).closing.size();
              written <= after.size(); ++written) {
             std::string torn = before.size() > written ? before : after.substr(0, written);
-            if (grown_at_once) torn.resize(after.size(), '\0');
+            if (size_grows_first) torn.resize(after.size(), '\0');
             torn.replace(0, written, after.substr(0, written));
             const auto read = app::read_autosave(torn);
             ASSERT_TRUE(read) << torn;
@@ -135,33 +135,33 @@ TEST_F(RecordingFile, cut_off_at_any_byte_holds_all_complete_inputs) {
     }
 }
 
-TEST_F(RecordingFile, cut_off_within_an_input_never_holds_a_different_one) {
+TEST_F(RecordingFile, truncation_inside_an_input_never_yields_a_different_input) {
     std::set<std::size_t> kinds;
-    for (const sim::Input& talkative : talkative_inputs())
-        kinds.insert(talkative.index());
+    for (const sim::Input& verbose : verbose_inputs())
+        kinds.insert(verbose.index());
     ASSERT_EQ(kinds.size(), std::variant_size_v<sim::Input>) << "one of each kind";
-    for (const sim::Input& talkative : talkative_inputs()) {
+    for (const sim::Input& verbose : verbose_inputs()) {
         for (const bool in_branch : {false, true}) {
-            file::Scenario kept = scenario(3);
+            file::Scenario saved = scenario(3);
             if (in_branch) {
-                kept.branches.push_back({"other", 0, 5, scenario(3).inputs});
-                kept.shown = 1;
+                saved.branches.push_back({"other", 0, 5, scenario(3).inputs});
+                saved.current_branch = 1;
             }
-            ASSERT_FALSE(recording.keep(kept));
-            const std::string before = app_tests::text_of(file);
-            const sim::TimedInput more{2 * sim::kSecond, talkative};
-            ASSERT_TRUE(recording.append(more, 3 * sim::kSecond)) << sim::name_of(talkative);
-            const std::string after = app_tests::text_of(file);
-            const auto old_inputs = file::shown_inputs(kept);
-            const std::size_t closing = app::autosave_text(kept).closing.size();
+            ASSERT_FALSE(autosave.save(saved));
+            const std::string before = app_tests::read_text_file(file);
+            const sim::TimedInput extra{2 * sim::kSecond, verbose};
+            ASSERT_TRUE(autosave.append(extra, 3 * sim::kSecond)) << sim::name_of(verbose);
+            const std::string after = app_tests::read_text_file(file);
+            const auto old_inputs = file::current_inputs(saved);
+            const std::size_t closing = app::autosave_text(saved).closing.size();
             for (std::size_t written = before.size() - closing; written <= after.size(); ++written) {
                 std::string torn = before.size() > written ? before : after.substr(0, written);
                 torn.replace(0, written, after.substr(0, written));
                 const auto read = app::read_autosave(torn);
                 ASSERT_TRUE(read) << torn;
-                auto inputs = file::shown_inputs(*read);
+                auto inputs = file::current_inputs(*read);
                 if (inputs.size() > old_inputs.size()) {
-                    ASSERT_EQ(inputs.back(), more) << torn;
+                    ASSERT_EQ(inputs.back(), extra) << torn;
                     inputs.pop_back();
                 }
                 ASSERT_EQ(inputs, old_inputs) << torn;
@@ -170,22 +170,22 @@ TEST_F(RecordingFile, cut_off_within_an_input_never_holds_a_different_one) {
     }
 }
 
-// The last branch, where it is shown, grows as the only line does.
-TEST_F(RecordingFile, of_a_branch_grows_and_can_be_cut_off_as_well) {
+// If the last branch is the current one, inputs are appended to it in the same way.
+TEST_F(RecordingFile, branch_inputs_are_appended_and_survive_truncation) {
     file::Scenario branched = scenario(2);
     branched.branches.push_back({"other", 0, 5, scenario(3).inputs});
     for (sim::TimedInput& input : branched.branches[0].inputs)
         input.at += sim::kSecond;
-    branched.shown = 1;
-    ASSERT_FALSE(recording.keep(branched));
-    const std::string before = app_tests::text_of(file);
-    const sim::TimedInput more{2 * sim::kSecond, sim::Kill{1}};
-    ASSERT_TRUE(recording.append(more, 3 * sim::kSecond));
-    const std::string after = app_tests::text_of(file);
+    branched.current_branch = 1;
+    ASSERT_FALSE(autosave.save(branched));
+    const std::string before = app_tests::read_text_file(file);
+    const sim::TimedInput extra{2 * sim::kSecond, sim::Kill{1}};
+    ASSERT_TRUE(autosave.append(extra, 3 * sim::kSecond));
+    const std::string after = app_tests::read_text_file(file);
     EXPECT_LT(after.size() - before.size(), 200U);
 
     file::Scenario grown = branched;
-    grown.branches[0].inputs.push_back(more);
+    grown.branches[0].inputs.push_back(extra);
     grown.until = 3 * sim::kSecond;
     EXPECT_EQ(app::read_autosave(after), grown);
     for (std::size_t written = before.size() - 12; written <= after.size(); ++written) {
@@ -197,25 +197,25 @@ TEST_F(RecordingFile, of_a_branch_grows_and_can_be_cut_off_as_well) {
     }
 }
 
-TEST_F(RecordingFile, other_json_is_not_repaired_into_a_recording) {
-    keep(3);
-    const std::string whole = app_tests::text_of(file);
-    std::string other = whole;
+TEST_F(RecordingFile, other_json_is_not_repaired_into_an_autosave) {
+    save(3);
+    const std::string complete = app_tests::read_text_file(file);
+    std::string other = complete;
     other.replace(other.rfind("heal"), 4, "heel");
-    EXPECT_FALSE(app::read_autosave(other)); // JSON of another program, and complete
-    EXPECT_FALSE(app::read_autosave(whole.substr(0, 20)));
+    EXPECT_FALSE(app::read_autosave(other)); // complete JSON, but not a valid run
+    EXPECT_FALSE(app::read_autosave(complete.substr(0, 20)));
     EXPECT_FALSE(app::read_autosave(""));
     EXPECT_FALSE(app::read_autosave("\n\n\n\n\n\n"));
 }
 
-// A file may grow no further than this while it lives; a write that would is cut short, as on a full disk.
+// Limits the size of files while this object lives. A write beyond the limit is cut short, as on a full disk.
 class FullDisk {
   public:
-    explicit FullDisk(std::size_t most) {
+    explicit FullDisk(std::size_t max_size) {
         ::getrlimit(RLIMIT_FSIZE, &before_);
         handler_ = std::signal(SIGXFSZ, SIG_IGN);
-        const rlimit less{.rlim_cur = most, .rlim_max = before_.rlim_max};
-        ::setrlimit(RLIMIT_FSIZE, &less);
+        const rlimit limit{.rlim_cur = max_size, .rlim_max = before_.rlim_max};
+        ::setrlimit(RLIMIT_FSIZE, &limit);
     }
     FullDisk(const FullDisk&) = delete;
     FullDisk& operator=(const FullDisk&) = delete;
@@ -229,75 +229,76 @@ class FullDisk {
     void (*handler_)(int) = SIG_DFL;
 };
 
-TEST_F(RecordingFile, on_a_full_disk_stays_as_it_was_and_grows_again_when_there_is_room) {
-    for (std::size_t room = 0; room < 40; room += 3) {
-        keep(3);
-        const std::string before = app_tests::text_of(file);
+TEST_F(RecordingFile, is_unchanged_on_a_full_disk_and_grows_again_once_there_is_space) {
+    for (std::size_t space = 0; space < 40; space += 3) {
+        save(3);
+        const std::string before = app_tests::read_text_file(file);
         {
-            const FullDisk disk(before.size() + room);
+            const FullDisk disk(before.size() + space);
             EXPECT_FALSE(append(3));
-            EXPECT_EQ(app_tests::text_of(file).substr(before.find("\"nodes\"")),
+            EXPECT_EQ(app_tests::read_text_file(file).substr(before.find("\"nodes\"")),
                       before.substr(before.find("\"nodes\"")));
-            EXPECT_EQ(read_plainly().inputs, scenario(3).inputs);
-            EXPECT_TRUE(recording.keep(scenario(4))) << "room for less than the input, and yet it was kept";
-            EXPECT_EQ(read_plainly().inputs, scenario(3).inputs);
+            EXPECT_EQ(read_as_scenario().inputs, scenario(3).inputs);
+            EXPECT_TRUE(autosave.save(scenario(4))) << "saving must fail when the input does not fit";
+            EXPECT_EQ(read_as_scenario().inputs, scenario(3).inputs);
         }
-        keep(4);
+        save(4);
         ASSERT_TRUE(append(4));
-        EXPECT_EQ(read_plainly(), scenario(5));
+        EXPECT_EQ(read_as_scenario(), scenario(5));
     }
 }
 
-TEST_F(RecordingFile, of_another_window_is_never_mixed_with_this_one) {
+TEST_F(RecordingFile, is_not_appended_to_after_another_window_replaced_it) {
     app::AutosaveFile other(file);
-    keep(3);
-    ASSERT_FALSE(other.keep(app_tests::quiet_scenario()));
+    save(3);
+    ASSERT_FALSE(other.save(app_tests::quiet_scenario()));
     EXPECT_FALSE(append(3));
-    EXPECT_EQ(read_plainly(), app_tests::quiet_scenario());
-    keep(4);
-    EXPECT_EQ(read_plainly(), scenario(4));
+    EXPECT_EQ(read_as_scenario(), app_tests::quiet_scenario());
+    save(4);
+    EXPECT_EQ(read_as_scenario(), scenario(4));
 }
 
-TEST_F(RecordingFile, that_another_program_changed_is_not_appended_to) {
-    keep(3);
+TEST_F(RecordingFile, is_not_appended_to_after_another_program_changed_it) {
+    save(3);
     std::ofstream(file, std::ios::app) << " ";
     EXPECT_FALSE(append(3));
-    EXPECT_EQ(read_plainly(), scenario(3));
+    EXPECT_EQ(read_as_scenario(), scenario(3));
 }
 
-TEST_F(RecordingFile, without_inputs_grows_by_being_written_anew) {
-    keep(0);
+TEST_F(RecordingFile, first_input_cannot_be_appended) {
+    save(0);
     EXPECT_FALSE(append(0));
-    EXPECT_EQ(read_plainly(), scenario(0));
+    EXPECT_EQ(read_as_scenario(), scenario(0));
 }
 
-TEST_F(RecordingFile, of_a_killed_program_holds_every_input_that_was_reported_as_saved) {
+TEST_F(RecordingFile, killed_program_keeps_every_input_that_was_reported_as_saved) {
     for (const int until : {1, 40, 200}) {
-        std::array<int, 2> told{};
-        ASSERT_EQ(::pipe(told.data()), 0);
+        std::array<int, 2> pipe_fds{};
+        ASSERT_EQ(::pipe(pipe_fds.data()), 0);
         const pid_t child = ::fork();
         ASSERT_GE(child, 0);
         if (child == 0) {
-            ::close(told[0]);
-            recording.keep(scenario(1));
+            ::close(pipe_fds[0]);
+            autosave.save(scenario(1));
             const char done = '.';
-            for (int i = 1; append(i) && ::write(told[1], &done, 1) == 1; ++i) {
+            for (int i = 1; append(i) && ::write(pipe_fds[1], &done, 1) == 1; ++i) {
             }
             ::_exit(1);
         }
-        ::close(told[1]);
-        int kept = 0;
-        for (char done = 0; kept < until && ::read(told[0], &done, 1) == 1;)
-            ++kept;
+        ::close(pipe_fds[1]);
+        int saved_count = 0;
+        for (char done = 0; saved_count < until && ::read(pipe_fds[0], &done, 1) == 1;)
+            ++saved_count;
         ::kill(child, SIGKILL);
         ::waitpid(child, nullptr, 0);
-        for (char done = 0; ::read(told[0], &done, 1) == 1;)
-            ++kept;
-        ::close(told[0]);
-        ASSERT_GE(kept, until);
-        const auto last = recording.last();
+        for (char done = 0; ::read(pipe_fds[0], &done, 1) == 1;)
+            ++saved_count;
+        ::close(pipe_fds[0]);
+        ASSERT_GE(saved_count, until);
+        const auto last = autosave.load_last();
         ASSERT_TRUE(last);
-        EXPECT_TRUE(last->inputs == scenario(kept + 1).inputs || last->inputs == scenario(kept + 2).inputs);
+        EXPECT_TRUE(last->inputs == scenario(saved_count + 1).inputs ||
+                    last->inputs == scenario(saved_count + 2).inputs);
     }
 }
 

@@ -1,9 +1,9 @@
-// Opening, saving and exporting in the window: what goes wrong is said, and the world stays as it was.
+// Opening, saving and exporting in the window: errors are reported and leave the world unchanged.
 #include <gtest/gtest.h>
 
 #include <fstream>
 
-#include "raft/file/events_head.h"
+#include "raft/file/export/events_json.h"
 #include "tests/app/interface.h"
 
 namespace {
@@ -18,22 +18,22 @@ TEST(Files, saved_run_opens_again) {
     ui.key(ImGuiKey_K);
     const auto inputs = app_tests::inputs_of(ui.session());
     const std::string path = (ui.folder() / "mine.json").string();
-    ui.take(app::SaveScenario{path});
+    ui.apply(app::SaveScenario{path});
     EXPECT_EQ(ui.view_state().notice->key, "app.saved");
     ui.click("scenario");
     ui.click("story");
     EXPECT_NE(app_tests::inputs_of(ui.session()), inputs);
-    ui.take(app::OpenScenario{path});
+    ui.apply(app::OpenScenario{path});
     EXPECT_EQ(app_tests::inputs_of(ui.session()), inputs);
     EXPECT_EQ(ui.session().now(), 600 * kMs) << "the moment that was shown when it was saved";
     EXPECT_FALSE(ui.session().playing());
 }
 
-// As a shell or an editor of Windows saves it.
+// Encodes the text as a Windows shell or editor would.
 std::string in_utf16(std::string_view ascii) {
     std::string bytes = "\xFF\xFE";
-    for (const char letter : ascii)
-        bytes.append({letter, '\0'});
+    for (const char c : ascii)
+        bytes.append({c, '\0'});
     return bytes;
 }
 
@@ -42,26 +42,26 @@ TEST(Files, scenarios_and_events_open_from_utf16_too) {
     const auto open = [&](const std::string& name, const std::string& text) {
         const std::string path = (ui.folder() / name).string();
         std::ofstream(path, std::ios::binary) << in_utf16(text);
-        ui.take(app::OpenScenario{path});
-        EXPECT_FALSE(ui.view_state().notice && ui.view_state().notice->trouble) << name;
+        ui.apply(app::OpenScenario{path});
+        EXPECT_FALSE(ui.view_state().notice && ui.view_state().notice->is_error) << name;
     };
     open("mine.json", "{\"raftarium\": 1, \"nodes\": 4}\r\n");
     EXPECT_EQ(ui.world().node_count(), 4);
-    open("events.jsonl", file::write_events_head(app_tests::quiet_scenario(3), kMs) + "{\"event\": \"starts\"}\r\n");
+    open("events.jsonl", file::write_events_header(app_tests::quiet_scenario(3), kMs) + "{\"event\": \"starts\"}\r\n");
     EXPECT_EQ(ui.world().node_count(), 3);
     open("trace.jsonl", "{\"event\": \"cluster\", \"nodes\": 2}\r\n{\"node\": \"A\", \"role\": \"leader\"}\r\n");
     EXPECT_EQ(ui.world().node_count(), 2);
 }
 
-TEST(Files, file_in_an_old_encoding_says_which_and_changes_nothing) {
+TEST(Files, file_in_a_legacy_encoding_is_reported_by_name_and_changes_nothing) {
     Interface ui;
     ui.pause_at(600 * kMs);
     const auto before = sim::digest(ui.world());
     const std::string path = (ui.folder() / "gbk.json").string();
     std::ofstream(path, std::ios::binary) << "{\"raftarium\": 1, \"name\": \"\xCD\xF8\xC2\xE7\xB7\xD6\xC7\xF8\"}";
-    ui.take(app::OpenScenario{path});
+    ui.apply(app::OpenScenario{path});
     ASSERT_TRUE(ui.view_state().notice);
-    EXPECT_NE(text_of(*ui.view_state().notice, ui.program().words()).find("GBK"), std::string::npos);
+    EXPECT_NE(text_of(*ui.view_state().notice, ui.program().catalog()).find("GBK"), std::string::npos);
     EXPECT_EQ(sim::digest(ui.world()), before);
 }
 
@@ -72,9 +72,9 @@ TEST(Files, file_that_cannot_be_opened_is_reported_and_changes_nothing) {
     std::ofstream(broken) << "{\"raftarium\": 1, \"nodes\": 99}";
     const auto before = sim::digest(ui.world());
     for (const std::string& path : {broken, (ui.folder() / "missing.json").string(), ui.folder().string()}) {
-        ui.take(app::OpenScenario{path});
+        ui.apply(app::OpenScenario{path});
         ASSERT_TRUE(ui.view_state().notice) << path;
-        EXPECT_TRUE(ui.view_state().notice->trouble);
+        EXPECT_TRUE(ui.view_state().notice->is_error);
         EXPECT_EQ(sim::digest(ui.world()), before);
         EXPECT_FALSE(ui.session().playing());
     }
@@ -86,9 +86,9 @@ TEST(Files, file_that_cannot_be_written_is_reported) {
                                            app::ExportPicture{(ui.folder() / "no" / "folder.svg").string()},
                                            app::ExportPicture{(ui.folder() / "picture.bmp").string()}};
     for (const app::Action& action : actions) {
-        ui.take(action);
+        ui.apply(action);
         ASSERT_TRUE(ui.view_state().notice);
-        EXPECT_TRUE(ui.view_state().notice->trouble);
+        EXPECT_TRUE(ui.view_state().notice->is_error);
     }
     EXPECT_FALSE(std::filesystem::exists(ui.folder() / "picture.bmp"));
 }
@@ -97,17 +97,17 @@ TEST(Files, exports_a_picture_of_this_moment) {
     Interface ui;
     ui.pause_at(600 * kMs);
     const auto path = ui.folder() / "picture.svg";
-    ui.take(app::ExportPicture{path.string()});
+    ui.apply(app::ExportPicture{path.string()});
     EXPECT_EQ(ui.view_state().notice->key, "app.exported");
-    EXPECT_NE(app_tests::text_of(path).find("<svg"), std::string::npos);
+    EXPECT_NE(app_tests::read_text_file(path).find("<svg"), std::string::npos);
 }
 
-TEST(Files, dialogs_save_by_the_name_that_is_typed) {
+TEST(Files, save_dialog_uses_the_typed_name) {
     Interface ui;
     ui.pause_at(600 * kMs);
     ui.program().apply(app::SaveScenario{(ui.folder() / "first.json").string()});
     ui.key(ImGuiKey_S, ImGuiMod_Ctrl | ImGuiMod_Shift);
-    ui.frames(5);
+    ui.run_frames(5);
     ASSERT_TRUE(ImGui::GetIO().WantTextInput);
     ui.key(ImGuiKey_A, ImGuiMod_Ctrl);
     ui.type((ui.folder() / "typed.json").string());
@@ -122,21 +122,21 @@ TEST(Files, existing_file_is_replaced_only_after_a_second_confirmation) {
     const auto path = ui.folder() / "grades.json";
     std::ofstream(path) << "{\"my\": \"grades\"}";
     ui.key(ImGuiKey_S, ImGuiMod_Ctrl);
-    ui.frames(5);
+    ui.run_frames(5);
     ui.key(ImGuiKey_A, ImGuiMod_Ctrl);
     ui.type(path.string());
     ui.key(ImGuiKey_Enter);
-    ui.frames(5);
-    EXPECT_EQ(app_tests::text_of(path), "{\"my\": \"grades\"}");
+    ui.run_frames(5);
+    EXPECT_EQ(app_tests::read_text_file(path), "{\"my\": \"grades\"}");
     EXPECT_EQ(ui.view_state().dialog, app::Dialog::Save);
     ui.key(ImGuiKey_Enter);
-    ui.frames(5);
-    EXPECT_NE(app_tests::text_of(path).find("raftarium"), std::string::npos);
+    ui.run_frames(5);
+    EXPECT_NE(app_tests::read_text_file(path).find("raftarium"), std::string::npos);
     EXPECT_EQ(ui.view_state().dialog, app::Dialog::None);
 
-    // From now on it is this document's own.
+    // From now on the file belongs to this document, so no confirmation is needed.
     ui.key(ImGuiKey_S, ImGuiMod_Ctrl | ImGuiMod_Shift);
-    ui.frames(5);
+    ui.run_frames(5);
     ui.click("accept");
     EXPECT_EQ(ui.view_state().dialog, app::Dialog::None);
 }
@@ -148,7 +148,7 @@ TEST(Files, open_dialog_lists_the_folder) {
     std::ofstream(ui.folder() / "slides.pdf") << "not a scenario";
     std::ofstream(ui.folder() / "test.LOG") << "000100 TERM S1 Converting to Candidate T:1";
     ui.key(ImGuiKey_O, ImGuiMod_Ctrl);
-    ui.frames(5);
+    ui.run_frames(5);
     EXPECT_FALSE(ui.enabled("accept"));
     EXPECT_FALSE(ui.exists("file_slides.pdf"));
     EXPECT_TRUE(ui.exists("file_test.LOG"));

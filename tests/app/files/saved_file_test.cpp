@@ -3,7 +3,7 @@
 
 #include <fstream>
 
-#include "raft/file/events_head.h"
+#include "raft/file/export/events_json.h"
 #include "tests/app/interface.h"
 
 namespace {
@@ -18,18 +18,18 @@ void kill(Interface& ui, std::string_view node, sim::Time at) {
 }
 
 std::vector<sim::TimedInput> inputs_in(const std::filesystem::path& path) {
-    const auto read = file::read_scenario(app_tests::text_of(path));
-    return std::holds_alternative<file::Scenario>(read) ? file::shown_inputs(std::get<file::Scenario>(read))
+    const auto read = file::read_scenario(app_tests::read_text_file(path));
+    return std::holds_alternative<file::Scenario>(read) ? file::current_inputs(std::get<file::Scenario>(read))
                                                         : std::vector<sim::TimedInput>{};
 }
 
-TEST(Save, asks_for_a_name_once_and_then_writes_at_once) {
+TEST(Save, asks_for_a_name_once_and_then_writes_immediately) {
     Interface ui;
     kill(ui, "3", 600 * kMs);
     ui.key(ImGuiKey_S, ImGuiMod_Ctrl);
     EXPECT_EQ(ui.view_state().dialog, app::Dialog::Save);
     const auto path = ui.folder() / "mine.json";
-    ui.take(app::SaveScenario{path.string()});
+    ui.apply(app::SaveScenario{path.string()});
     kill(ui, "2", 700 * kMs);
     EXPECT_TRUE(ui.program().window_title().starts_with("• "));
     ui.key(ImGuiKey_S, ImGuiMod_Ctrl);
@@ -44,21 +44,21 @@ TEST(Save, asks_for_a_name_once_and_then_writes_at_once) {
 TEST(Save, does_not_overwrite_changes_of_another_program) {
     Interface ui;
     const auto path = ui.folder() / "mine.json";
-    ui.take(app::SaveScenario{path.string()});
+    ui.apply(app::SaveScenario{path.string()});
     std::ofstream(path) << "{\"my\": \"grades\"}";
     ui.key(ImGuiKey_S, ImGuiMod_Ctrl);
     EXPECT_EQ(ui.view_state().dialog, app::Dialog::Save);
     EXPECT_EQ(ui.view_state().notice->key, "app.changed_meanwhile");
-    ui.frames(3);
+    ui.run_frames(3);
     ui.key(ImGuiKey_Enter);
-    EXPECT_EQ(app_tests::text_of(path), "{\"my\": \"grades\"}") << "it asks first";
+    EXPECT_EQ(app_tests::read_text_file(path), "{\"my\": \"grades\"}") << "it asks first";
     ui.key(ImGuiKey_Enter);
-    EXPECT_NE(app_tests::text_of(path).find("raftarium"), std::string::npos);
+    EXPECT_NE(app_tests::read_text_file(path).find("raftarium"), std::string::npos);
 }
 
-TEST(Save, never_writes_into_what_comes_with_the_program_or_into_a_file_of_events) {
+TEST(Save, never_overwrites_bundled_files_or_event_files) {
     Interface ui;
-    ui.take(app::OpenScenario{(app_tests::assets() / "scenarios" / "story.json").string()});
+    ui.apply(app::OpenScenario{(app_tests::assets() / "scenarios" / "story.json").string()});
     ui.key(ImGuiKey_S, ImGuiMod_Ctrl);
     EXPECT_EQ(ui.view_state().dialog, app::Dialog::Save);
     ui.key(ImGuiKey_Escape);
@@ -66,15 +66,15 @@ TEST(Save, never_writes_into_what_comes_with_the_program_or_into_a_file_of_event
     const auto events = ui.folder() / "events.jsonl";
     file::Scenario run = app_tests::quiet_scenario();
     run.inputs = {{300 * kMs, sim::Kill{2}}};
-    std::ofstream(events) << file::write_events_head(run, 500 * kMs);
-    ui.take(app::OpenScenario{events.string()});
+    std::ofstream(events) << file::write_events_header(run, 500 * kMs);
+    ui.apply(app::OpenScenario{events.string()});
     EXPECT_EQ(app_tests::inputs_of(ui.session()), run.inputs);
     ui.key(ImGuiKey_S, ImGuiMod_Ctrl);
     EXPECT_EQ(ui.view_state().dialog, app::Dialog::Save);
 }
 
-TEST(RecentFiles, are_in_the_menu_at_the_next_start_and_go_with_their_files) {
-    app_tests::OwnFolder folder;
+TEST(RecentFiles, appear_in_the_menu_after_a_restart_unless_deleted) {
+    app_tests::TempFolder folder;
     const std::string first = (folder.path() / "first.json").string();
     const std::string second = (folder.path() / "second.json").string();
     {
@@ -82,9 +82,9 @@ TEST(RecentFiles, are_in_the_menu_at_the_next_start_and_go_with_their_files) {
         ui.click("scenario");
         EXPECT_FALSE(ui.exists("recent_files"));
         ui.key(ImGuiKey_Escape);
-        ui.take(app::SaveScenario{first});
-        ui.take(app::SaveScenario{second});
-        ui.take(app::OpenScenario{(app_tests::assets() / "scenarios" / "story.json").string()});
+        ui.apply(app::SaveScenario{first});
+        ui.apply(app::SaveScenario{second});
+        ui.apply(app::OpenScenario{(app_tests::assets() / "scenarios" / "story.json").string()});
     }
     Interface ui({.scenario = app_tests::quiet_scenario(9), .folder = folder.path()});
     ui.click("scenario");
@@ -99,8 +99,8 @@ TEST(RecentFiles, are_in_the_menu_at_the_next_start_and_go_with_their_files) {
     EXPECT_FALSE(ui.exists(second));
 }
 
-TEST(RecentFiles, of_one_name_are_told_apart_by_their_folders) {
-    app_tests::OwnFolder folder;
+TEST(RecentFiles, with_the_same_name_are_distinguished_by_folder) {
+    app_tests::TempFolder folder;
     app::RecentFiles recent(folder.path() / "recent.json");
     for (const char* name : {"monday", "tuesday"}) {
         std::filesystem::create_directories(folder.path() / name);
@@ -108,50 +108,50 @@ TEST(RecentFiles, of_one_name_are_told_apart_by_their_folders) {
         std::ofstream(path) << "{}";
         EXPECT_FALSE(recent.add(path.string()));
     }
-    ASSERT_EQ(recent.there().size(), 2U);
-    EXPECT_EQ(recent.there()[0].name, "tuesday/run.json");
-    EXPECT_EQ(recent.there()[1].name, "monday/run.json");
+    ASSERT_EQ(recent.existing().size(), 2U);
+    EXPECT_EQ(recent.existing()[0].name, "tuesday/run.json");
+    EXPECT_EQ(recent.existing()[1].name, "monday/run.json");
 }
 
 TEST(Drop, opens_the_first_file_and_says_so) {
     Interface ui;
     const std::string first = (ui.folder() / "first.json").string();
     std::ofstream(first) << file::write_scenario(app_tests::quiet_scenario(3));
-    ui.take(app::OpenDropped{{first, (ui.folder() / "second.json").string()}});
+    ui.apply(app::OpenDropped{{first, (ui.folder() / "second.json").string()}});
     EXPECT_EQ(ui.world().node_count(), 3);
     ASSERT_TRUE(ui.view_state().notice);
     EXPECT_EQ(ui.view_state().notice->key, "app.first_of");
 }
 
-TEST(Drop, of_rubbish_says_what_is_wrong_and_changes_nothing) {
+TEST(Drop, invalid_file_is_reported_and_changes_nothing) {
     Interface ui;
     ui.pause_at(600 * kMs);
     const auto before = sim::digest(ui.world());
     const std::string picture = (ui.folder() / "picture.png").string();
     std::ofstream(picture) << "\x89PNG\r\n\x1a\n" << std::string(100, '\0');
-    ui.take(app::OpenDropped{{picture}});
+    ui.apply(app::OpenDropped{{picture}});
     ASSERT_TRUE(ui.view_state().notice);
-    EXPECT_TRUE(ui.view_state().notice->trouble);
+    EXPECT_TRUE(ui.view_state().notice->is_error);
     EXPECT_EQ(sim::digest(ui.world()), before);
 }
 
-TEST(Clipboard, carries_a_run_with_all_its_futures) {
+TEST(Clipboard, carries_a_run_with_all_its_branches) {
     Interface ui;
     kill(ui, "3", 900 * kMs);
-    kill(ui, "2", 600 * kMs); // another future
+    kill(ui, "2", 600 * kMs); // starts another branch
     const file::Scenario before = ui.session().scenario();
     ASSERT_FALSE(before.branches.empty());
     ui.key(ImGuiKey_C, ImGuiMod_Ctrl);
     EXPECT_EQ(ui.view_state().notice->key, "app.copied");
-    ui.take(app::OpenScenario{(app_tests::assets() / "scenarios" / "story.json").string()});
+    ui.apply(app::OpenScenario{(app_tests::assets() / "scenarios" / "story.json").string()});
     ui.key(ImGuiKey_V, ImGuiMod_Ctrl);
     const file::Scenario after = ui.session().scenario();
     EXPECT_EQ(after.inputs, before.inputs);
     EXPECT_EQ(after.branches, before.branches);
-    EXPECT_EQ(after.shown, before.shown);
+    EXPECT_EQ(after.current_branch, before.current_branch);
 }
 
-TEST(Clipboard, opens_lessons_and_events_too_and_refuses_the_rest_in_one_line) {
+TEST(Clipboard, opens_lessons_and_event_files_and_rejects_other_text) {
     Interface ui;
     ui.pause_at(600 * kMs);
     const auto paste = [&](const std::string& text) {
@@ -164,15 +164,15 @@ TEST(Clipboard, opens_lessons_and_events_too_and_refuses_the_rest_in_one_line) {
     paste("{\"raftarium\": 1, \"nodes\": 99}");
     EXPECT_EQ(ui.view_state().notice->key, "error.paste");
     EXPECT_EQ(sim::digest(ui.world()), before);
-    paste("\n  " + file::write_events_head(app_tests::quiet_scenario(3), kMs));
+    paste("\n  " + file::write_events_header(app_tests::quiet_scenario(3), kMs));
     EXPECT_EQ(ui.world().node_count(), 3);
     paste("```json\n// from the course page\n{\"raftarium\": 1, \"nodes\": 4,}\n```\n");
     EXPECT_EQ(ui.world().node_count(), 4);
-    paste(app_tests::text_of(app_tests::assets() / "lessons" / "log-repair.json"));
+    paste(app_tests::read_text_file(app_tests::assets() / "lessons" / "log-repair.json"));
     EXPECT_NE(ui.program().lesson(), nullptr);
 }
 
-TEST(Clipboard, belongs_to_the_text_field_that_has_the_keyboard) {
+TEST(Clipboard, paste_goes_to_the_focused_text_field) {
     Interface ui;
     ui.pause_at(600 * kMs);
     ImGui::SetClipboardText("17");

@@ -1,4 +1,4 @@
-// What a lesson says of single entries can be seen: at the end of each beat every log that shows is there whole.
+// Entries that a lesson talks about are visible: at the end of each step, every log on the stage shows all its entries.
 #include <gtest/gtest.h>
 
 #include <set>
@@ -23,32 +23,32 @@ std::set<std::pair<raft::NodeId, raft::Index>> all_entries(const sim::World& wor
     return all;
 }
 
-std::set<std::pair<raft::NodeId, raft::Index>> shown_entries(const render::Scene& stage) {
-    std::set<std::pair<raft::NodeId, raft::Index>> shown;
+std::set<std::pair<raft::NodeId, raft::Index>> visible_entries(const render::Scene& stage) {
+    std::set<std::pair<raft::NodeId, raft::Index>> visible;
     for (const render::HitArea& area : stage.hits) {
         if (const auto* entry = std::get_if<render::EntryTarget>(&area.target))
-            shown.emplace(entry->node, entry->index);
+            visible.emplace(entry->node, entry->index);
     }
-    return shown;
+    return visible;
 }
 
-TEST(LessonLogs, every_entry_is_seen_at_every_beat) {
+TEST(LessonLogs, every_entry_is_visible_at_every_step) {
     for (const char* lesson : {"log-repair", "walkthrough", "old-term-commit", "nine-nodes"}) {
         for (const ImVec2 size : {ImVec2{1024, 640}, ImVec2{1280, 720}, ImVec2{1600, 1000}, ImVec2{2560, 1440}}) {
             app_tests::Setup setup{.scenario = {}, .settings = {.ask_first = false}, .lesson = lesson};
             setup.size = size;
             Interface ui(setup);
-            const app::LessonPlayer& playing = *ui.program().lesson();
-            const std::size_t beats = playing.lesson().beats.size();
+            const app::LessonPlayer& player = *ui.program().lesson();
+            const std::size_t steps = player.lesson().steps.size();
             std::size_t seen = 0;
-            for (std::size_t beat = 0; beat < beats; ++beat) {
-                ui.program().apply(app::GoToBeat{beat});
-                if (playing.phase() == Phase::Playing) ui.program().apply(app::ContinueLesson{});
-                ui.frames(1);
-                if (!app::focus_of(playing, ui.world()).shows.logs) continue;
+            for (std::size_t step = 0; step < steps; ++step) {
+                ui.program().apply(app::GoToStep{step});
+                if (player.phase() == Phase::Playing) ui.program().apply(app::ContinueLesson{});
+                ui.run_frames(1);
+                if (!app::focus_of(player, ui.world()).shows.logs) continue;
                 const auto all = all_entries(ui.world());
-                EXPECT_EQ(shown_entries(ui.program().memory().stage), all)
-                    << lesson << ", " << playing.said().id << " at " << size.x;
+                EXPECT_EQ(visible_entries(ui.program().memory().stage), all)
+                    << lesson << ", " << player.content().id << " at " << size.x;
                 seen += all.size();
             }
             EXPECT_GT(seen, 50U) << lesson;

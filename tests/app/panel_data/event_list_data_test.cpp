@@ -1,4 +1,4 @@
-// The event list: the sentences, and which of them are shown when.
+// The event list: its sentences, and which of them are shown at which time.
 #include <gtest/gtest.h>
 #include <imgui_internal.h>
 
@@ -12,34 +12,34 @@ namespace {
 using app_tests::Interface;
 constexpr sim::Time kMs = sim::kMillisecond;
 
-render::Words english() {
-    return app_tests::languages().get("en").words;
+render::Catalog english() {
+    return app_tests::languages().get("en").catalog;
 }
 
-// All sentences up to a place, gathered in one go.
-std::vector<app::Sentence> all_until(sim::Run& run, sim::Place place, bool small_ones) {
+// Returns all sentences up to a position, collected in one pass.
+std::vector<app::Sentence> sentences_until(history::Run& run, history::BranchTime position, bool with_minor) {
     std::vector<app::Sentence> all;
-    const render::Words words = english();
-    run.at(place);
-    for (const auto& [page, record] : run.history(place.branch).events(0, place.at)) {
-        if (!small_ones && sim::is_minor(page, record)) continue;
-        all.push_back(app::sentence_of(page, record, run.config().options.nodes, words));
+    const render::Catalog catalog = english();
+    run.at(position);
+    for (const auto& [page, record] : run.history(position.branch).events(0, position.at)) {
+        if (!with_minor && history::is_minor(page, record)) continue;
+        all.push_back(app::sentence_of(page, record, run.config().options.nodes, catalog));
     }
     return all;
 }
 
-// What the list shows where a session stands.
+// The event list at a session's current time.
 class List {
   public:
     explicit List(const app::Session& session, std::string_view language = "en")
-        : session_(session), words_(app_tests::languages().get(language).words), language_(language) {}
+        : session_(session), catalog_(app_tests::languages().get(language).catalog), language_(language) {}
 
     const app::EventListData& data() {
         return app::list_events(cache_, session_.history(),
-                                {.now = session_.now(), .language = language_, .unfolded = unfolded_}, words_);
+                                {.now = session_.now(), .language = language_, .expanded = expanded_}, catalog_);
     }
     const std::vector<app::ListedEvent>& rows() { return data().rows; }
-    std::size_t past() { return data().past; }
+    std::size_t past() { return data().past_count; }
     std::vector<std::string> headings() {
         std::vector<std::string> all;
         for (const app::ListedEvent& row : rows()) {
@@ -47,14 +47,14 @@ class List {
         }
         return all;
     }
-    std::string title() { return rows()[past() - 1].said.front().title; }
-    void unfold(const app::ListedEvent& row) { unfolded_.insert(row.folds); }
+    std::string title() { return rows()[past() - 1].sentences.front().title; }
+    void expand(const app::ListedEvent& row) { expanded_.insert(row.expand_key); }
 
   private:
     const app::Session& session_;
-    const render::Words& words_;
+    const render::Catalog& catalog_;
     std::string_view language_;
-    sim::UnfoldedRows unfolded_;
+    history::ExpandedRows expanded_;
     app::EventListCache cache_;
 };
 
@@ -67,127 +67,127 @@ file::Scenario story() {
 TEST(EventList, has_a_heading_for_each_period_of_leadership) {
     app::Session session(story());
     List list(session);
-    app_tests::stand(session, 2000 * kMs);
-    const auto told = list.headings();
-    ASSERT_GE(told.size(), 4U);
-    EXPECT_EQ(told[0], "Election of term 1: C wins with 3 votes");
-    EXPECT_EQ(told[1], "Term 1 · C leads · 1 entry committed");
+    app_tests::seek_to(session, 2000 * kMs);
+    const auto headings = list.headings();
+    ASSERT_GE(headings.size(), 4U);
+    EXPECT_EQ(headings[0], "Election of term 1: C wins with 3 votes");
+    EXPECT_EQ(headings[1], "Term 1 · C leads · 1 entry committed");
     // C is killed at 0.9 s.
-    EXPECT_TRUE(told[2].starts_with("No leader for 0.")) << told[2];
-    EXPECT_TRUE(told[3].starts_with("Election of term 2: ")) << told[3];
+    EXPECT_TRUE(headings[2].starts_with("No leader for 0.")) << headings[2];
+    EXPECT_TRUE(headings[3].starts_with("Election of term 2: ")) << headings[3];
 }
 
-TEST(EventList, has_nothing_later_above_the_shown_moment) {
+TEST(EventList, rows_up_to_now_do_not_depend_on_later_events) {
     app::Session session(story());
-    app_tests::stand(session, 3000 * kMs);
+    app_tests::seek_to(session, 3000 * kMs);
     List list(session);
     for (const sim::Time now : {100 * kMs, 200 * kMs, 640 * kMs, 900 * kMs, 905 * kMs, 1200 * kMs}) {
-        app_tests::stand(session, now);
+        app_tests::seek_to(session, now);
         const std::vector<app::ListedEvent> rows = list.rows();
-        ASSERT_GT(rows.size(), list.past()) << "what comes is known, and stands below";
+        ASSERT_GT(rows.size(), list.past()) << "later events are known and listed below";
         for (std::size_t i = 0; i < rows.size(); ++i) {
             const bool past = i < list.past();
             EXPECT_EQ(rows[i].at <= now, past);
             EXPECT_TRUE(past || rows[i].heading.empty());
         }
-        // A session that was never further shows the same of the past.
+        // A session that never went further shows the same past rows.
         app::Session fresh(story());
-        app_tests::stand(fresh, now);
-        List own(fresh);
-        const std::vector<app::ListedEvent>& known = own.rows();
+        app_tests::seek_to(fresh, now);
+        List fresh_list(fresh);
+        const std::vector<app::ListedEvent>& known = fresh_list.rows();
         ASSERT_EQ(known.size(), list.past());
         for (std::size_t i = 0; i < known.size(); ++i) {
             EXPECT_EQ(known[i].heading, rows[i].heading) << now;
-            EXPECT_EQ(known[i].said.front().title, rows[i].said.front().title) << now;
+            EXPECT_EQ(known[i].sentences.front().title, rows[i].sentences.front().title) << now;
         }
     }
 }
 
-TEST(EventList, puts_steps_that_are_alike_into_one_row) {
+TEST(EventList, groups_similar_steps_into_one_row) {
     app::Session session(story());
-    app_tests::stand(session, 880 * kMs);
+    app_tests::seek_to(session, 880 * kMs);
     List list(session);
     int copies = 0;
     for (const app::ListedEvent& row : list.rows()) {
-        if (row.said.front().title != "A, B, D and E append entry 1 (SET 5)") continue;
+        if (row.sentences.front().title != "A, B, D and E append entry 1 (SET 5)") continue;
         ++copies;
-        EXPECT_EQ(row.steps, 4U);
+        EXPECT_EQ(row.step_count, 4U);
     }
     EXPECT_EQ(copies, 1);
 }
 
-bool is_told(std::span<const app::ListedEvent> rows, std::string_view words) {
+bool has_title(std::span<const app::ListedEvent> rows, std::string_view text) {
     return std::ranges::any_of(rows, [&](const app::ListedEvent& row) {
-        return std::ranges::any_of(row.said,
-                                   [&](const auto& said) { return said.title.find(words) != std::string::npos; });
+        return std::ranges::any_of(
+            row.sentences, [&](const auto& sentence) { return sentence.title.find(text) != std::string::npos; });
     });
 }
 
-TEST(EventList, tells_of_too_few_copies_only_where_no_majority_can_be_reached) {
+TEST(EventList, mentions_too_few_copies_only_if_no_majority_is_reachable) {
     const std::string too_few = "C cannot yet conclude that entry 1 is committed";
     app::Session session(story());
-    app_tests::stand(session, 880 * kMs);
-    EXPECT_FALSE(is_told(List(session).rows(), too_few)) << "so it goes with every entry";
+    app_tests::seek_to(session, 880 * kMs);
+    EXPECT_FALSE(has_title(List(session).rows(), too_few)) << "every entry passes through that state";
     file::Scenario scenario = story();
     scenario.inputs = {{550 * kMs, sim::Partition{{1, 1, 2, 2, 1}}},
                        {600 * kMs, sim::Request{1, raft::NodeId{2}, {raft::Op::Set, 5}}}};
-    app::Session parted(scenario);
-    app_tests::stand(parted, 880 * kMs);
-    List list(parted);
-    EXPECT_TRUE(is_told(list.rows(), too_few));
+    app::Session partitioned(scenario);
+    app_tests::seek_to(partitioned, 880 * kMs);
+    List list(partitioned);
+    EXPECT_TRUE(has_title(list.rows(), too_few));
 }
 
-TEST(EventList, puts_a_steady_load_into_one_row_that_unfolds_to_its_entries) {
+TEST(EventList, groups_a_steady_load_into_one_row_that_expands_to_its_entries) {
     file::Scenario scenario = story();
     scenario.inputs = {{600 * kMs, sim::Load{1, 10, std::nullopt, {raft::Op::Add, 1}}}};
     app::Session session(scenario);
-    app_tests::stand(session, 2090 * kMs);
+    app_tests::seek_to(session, 2090 * kMs);
     List list(session);
     const app::ListedEvent row = list.rows()[list.past() - 1];
-    EXPECT_EQ(row.said.front().title, "Steady load: 15 entries committed");
-    EXPECT_EQ(row.steps, 15U);
-    const std::size_t folded = list.rows().size();
-    EXPECT_EQ(list.rows()[folded - 2].at, 600 * kMs) << "before it is its beginning";
-    list.unfold(row);
-    EXPECT_GE(list.rows().size(), folded + 14);
-    EXPECT_LE(list.rows().size(), folded + 15) << "perhaps with one under way";
-    EXPECT_TRUE(is_told(list.rows(), "advances commitIndex to 15"));
+    EXPECT_EQ(row.sentences.front().title, "Steady load: 15 entries committed");
+    EXPECT_EQ(row.step_count, 15U);
+    const std::size_t collapsed_size = list.rows().size();
+    EXPECT_EQ(list.rows()[collapsed_size - 2].at, 600 * kMs) << "the previous row starts the load";
+    list.expand(row);
+    EXPECT_GE(list.rows().size(), collapsed_size + 14);
+    EXPECT_LE(list.rows().size(), collapsed_size + 15) << "one more entry may be in flight";
+    EXPECT_TRUE(has_title(list.rows(), "advances commitIndex to 15"));
 }
 
 TEST(EventList, finds_the_newest_event_however_long_ago_it_was) {
     app::Session session(app_tests::quiet_scenario());
-    app_tests::stand(session, 1800 * sim::kSecond);
+    app_tests::seek_to(session, 1800 * sim::kSecond);
     List list(session);
     ASSERT_GE(list.rows().size(), 3U);
     EXPECT_TRUE(list.title().find("rounds of heartbeats") != std::string::npos) << list.title();
 }
 
-TEST(EventList, names_a_minor_event_of_the_shown_moment_below_the_last_row) {
+TEST(EventList, lists_a_minor_event_of_the_current_time_below_the_last_row) {
     app::Session session(story());
-    app_tests::stand(session, 500 * kMs);
-    session.apply(app::GoOnTo{app::MessageTo{0}});
+    app_tests::seek_to(session, 500 * kMs);
+    session.apply(app::SeekForward{app::MessageTo{0}});
     session.tick(0);
     app::EventListCache cache;
-    const sim::UnfoldedRows unfolded;
+    const history::ExpandedRows expanded;
     const app::EventListData& list =
         app::list_events(cache, session.history(),
-                         {.now = session.now(), .language = "en", .unfolded = unfolded, .stands = true}, english());
-    const app::ListedEvent& row = list.rows[list.past - 1];
+                         {.now = session.now(), .language = "en", .expanded = expanded, .paused = true}, english());
+    const app::ListedEvent& row = list.rows[list.past_count - 1];
     EXPECT_LT(row.at, session.now());
-    ASSERT_EQ(row.also.size(), 1U);
-    EXPECT_TRUE(row.also.front().ends_with("A accepts the heartbeat of C")) << row.also.front();
+    ASSERT_EQ(row.details.size(), 1U);
+    EXPECT_TRUE(row.details.front().ends_with("A accepts the heartbeat of C")) << row.details.front();
 }
 
-TEST(EventList, forgets_a_future_that_was_cut_off) {
+TEST(EventList, drops_the_events_of_a_replaced_branch) {
     app::Session session(story());
     List list(session);
-    app_tests::stand(session, 2000 * kMs);
+    app_tests::seek_to(session, 2000 * kMs);
     list.rows();
-    app_tests::stand(session, 700 * kMs);
+    app_tests::seek_to(session, 700 * kMs);
     session.apply(app::ApplyInputs{sim::Kill{4}});
     session.tick(0);
     EXPECT_EQ(list.title(), "E is killed");
-    EXPECT_EQ(list.rows().size(), list.past()) << "nothing is known to come";
+    EXPECT_EQ(list.rows().size(), list.past()) << "no later events are known";
     session.apply(app::Undo{});
     session.tick(0);
     list.rows();
@@ -197,74 +197,74 @@ TEST(EventList, forgets_a_future_that_was_cut_off) {
 TEST(EventList, has_complete_texts_in_every_language) {
     for (const app::Language& language : app_tests::languages().all()) {
         app::Session session(story());
-        app_tests::stand(session, 2500 * kMs);
+        app_tests::seek_to(session, 2500 * kMs);
         List list(session, language.code);
         for (const app::ListedEvent& row : list.rows()) {
             EXPECT_EQ(row.heading.find('{'), std::string::npos) << row.heading;
-            for (const app::Sentence& said : row.said)
-                EXPECT_EQ(said.title.find('{'), std::string::npos) << said.title;
+            for (const app::Sentence& sentence : row.sentences)
+                EXPECT_EQ(sentence.title.find('{'), std::string::npos) << sentence.title;
         }
     }
 }
 
-TEST(Sentence, says_where_a_rule_that_is_switched_off_was_not_kept_to) {
+TEST(Sentence, mentions_a_disabled_rule_that_was_ignored) {
     sim::Config config;
-    config.options.switched_off.insert(raft::Rule::VoteOncePerTerm);
-    sim::Run run(config, {{10 * kMs, sim::FireTimer{0}}, {10 * kMs, sim::FireTimer{1}}});
+    config.options.disabled_rules.insert(raft::Rule::VoteOncePerTerm);
+    history::Run run(config, {{10 * kMs, sim::FireTimer{0}}, {10 * kMs, sim::FireTimer{1}}});
     const std::string note = "; the rule “one vote in a term” (RequestVote 2 · §5.2) is switched off and was ignored";
     int second_votes = 0;
-    for (const app::Sentence& told : all_until(run, {0, 60 * kMs}, true)) {
-        if (!told.detail.ends_with(note)) continue;
+    for (const app::Sentence& sentence : sentences_until(run, {0, 60 * kMs}, true)) {
+        if (!sentence.detail.ends_with(note)) continue;
         ++second_votes;
-        EXPECT_TRUE(told.title.find("grants its vote") != std::string::npos) << told.title;
+        EXPECT_TRUE(sentence.title.find("grants its vote") != std::string::npos) << sentence.title;
     }
     EXPECT_GT(second_votes, 0);
 }
 
 TEST(Sentence, has_the_event_its_reason_and_the_rule) {
-    sim::Run run(story().config, story().inputs);
+    history::Run run(story().config, story().inputs);
     bool commits = false;
     bool wins = false;
-    for (const app::Sentence& told : all_until(run, {0, 1500 * kMs}, false)) {
-        EXPECT_EQ(told.title.find('{'), std::string::npos) << told.title;
-        EXPECT_EQ(told.detail.find('{'), std::string::npos) << told.detail;
-        if (told.title.find("advances commitIndex to 1") != std::string::npos) {
+    for (const app::Sentence& sentence : sentences_until(run, {0, 1500 * kMs}, false)) {
+        EXPECT_EQ(sentence.title.find('{'), std::string::npos) << sentence.title;
+        EXPECT_EQ(sentence.detail.find('{'), std::string::npos) << sentence.detail;
+        if (sentence.title.find("advances commitIndex to 1") != std::string::npos) {
             commits = true;
-            EXPECT_EQ(told.detail,
+            EXPECT_EQ(sentence.detail,
                       "it has counted copies of entry 1 on 3 of 5 nodes, and the entry is from its own term 1");
-            EXPECT_EQ(told.citation, "Leaders · §5.4.2");
+            EXPECT_EQ(sentence.citation, "Leaders · §5.4.2");
         }
-        if (told.title.find("becomes leader of term 1") != std::string::npos) {
+        if (sentence.title.find("becomes leader of term 1") != std::string::npos) {
             wins = true;
-            EXPECT_EQ(told.detail, "it has counted 3 votes of 5; a majority is 3");
-            EXPECT_EQ(told.citation, "Candidates · §5.2");
+            EXPECT_EQ(sentence.detail, "it has counted 3 votes of 5; a majority is 3");
+            EXPECT_EQ(sentence.citation, "Candidates · §5.2");
         }
     }
     EXPECT_TRUE(commits);
     EXPECT_TRUE(wins);
 }
 
-TEST(EventList, a_click_goes_to_the_row_and_it_stays_in_sight) {
+TEST(EventList, click_goes_to_the_row_and_keeps_it_visible) {
     Interface ui({.scenario = story()});
     ui.pause_at(2500 * kMs);
-    ui.click("event"); // the first in sight
-    const sim::Time there = ui.session().now();
-    EXPECT_LT(there, 2500 * kMs);
+    ui.click("event"); // the first visible row
+    const sim::Time clicked_time = ui.session().now();
+    EXPECT_LT(clicked_time, 2500 * kMs);
     const app::EventListData& list = *ui.program().data().events;
-    const app::ListedEvent& row = list.rows[list.past - 1];
-    EXPECT_EQ(row.at, there);
-    const raft::NodeId node = row.said.front().node;
+    const app::ListedEvent& row = list.rows[list.past_count - 1];
+    EXPECT_EQ(row.at, clicked_time);
+    const raft::NodeId node = row.sentences.front().node;
     EXPECT_EQ(ui.view_state().selected_node(), node < raft::kMaxNodes ? std::optional(node) : std::nullopt)
-        << "whom it happened to";
-    EXPECT_GT(list.rows.size(), list.past);
+        << "the node of the event is selected";
+    EXPECT_GT(list.rows.size(), list.past_count);
     ui.key(ImGuiKey_RightArrow);
-    EXPECT_GT(ui.session().now(), there);
+    EXPECT_GT(ui.session().now(), clicked_time);
     ui.key(ImGuiKey_LeftArrow);
-    EXPECT_EQ(ui.session().now(), there);
+    EXPECT_EQ(ui.session().now(), clicked_time);
 }
 
-// A frame gathers the list before it does what was asked for in it, and time goes on before the next one.
-TEST(EventList, tells_what_was_done_while_the_run_plays) {
+// A frame builds the list before it applies its actions, and time advances before the next frame.
+TEST(EventList, lists_inputs_applied_during_playback) {
     Interface ui;
     ui.pause_at(600 * kMs);
     const auto leader = sim::current_leader(ui.world()).value();
@@ -272,39 +272,39 @@ TEST(EventList, tells_what_was_done_while_the_run_plays) {
     ui.program().apply(app::PlayOrPause{});
     ui.click("faults");
     ui.click("kill_leader");
-    ui.frames(5);
+    ui.run_frames(5);
     ui.program().apply(app::Select{render::NodeTarget{other}});
     ui.key(ImGuiKey_K);
-    ui.frames(5);
+    ui.run_frames(5);
     ASSERT_TRUE(ui.session().playing());
     const std::vector<app::ListedEvent>& rows = ui.program().data().events->rows;
-    EXPECT_TRUE(is_told(rows, raft::name_of(leader) + std::string(" is killed")));
-    EXPECT_TRUE(is_told(rows, raft::name_of(other) + std::string(" is killed")));
+    EXPECT_TRUE(has_title(rows, raft::name_of(leader) + std::string(" is killed")));
+    EXPECT_TRUE(has_title(rows, raft::name_of(other) + std::string(" is killed")));
 }
 
 TEST(EventList, keeps_the_newest_row_visible_when_the_window_gets_smaller) {
     Interface ui({.scenario = story()});
     ui.pause_at(5000 * kMs);
     ui.resize({1600, 720});
-    ui.frames(3);
+    ui.run_frames(3);
     const ImGuiWindow* list = nullptr;
     for (const ImGuiWindow* window : ImGui::GetCurrentContext()->Windows) {
         if (std::string_view(window->Name).find("event_rows") != std::string_view::npos) list = window;
     }
     ASSERT_NE(list, nullptr);
     ASSERT_GT(list->ScrollMax.y, 0);
-    const auto last_line = ui.place("parts");
+    const auto last_line = ui.rect_of("parts");
     ASSERT_TRUE(last_line);
     EXPECT_LE(last_line->bottom(), list->InnerRect.Max.y);
 }
 
-TEST(EventList, small_events_can_be_listed_too) {
+TEST(EventList, minor_events_can_be_toggled) {
     Interface ui;
     ui.pause_at(600 * kMs);
     ui.click("small_events");
-    EXPECT_TRUE(ui.view_state().small_events);
+    EXPECT_TRUE(ui.view_state().minor_events);
     ui.click("small_events");
-    EXPECT_FALSE(ui.view_state().small_events);
+    EXPECT_FALSE(ui.view_state().minor_events);
 }
 
 TEST(NodePanel, shows_the_cluster_and_then_the_node_that_is_chosen) {

@@ -1,13 +1,12 @@
-// The numbers beside each rule of Figure 2 are what a count of all events gives, at any moment of any
-// future.
+// The counts next to each rule of Figure 2 match a count over all events, at any time on any branch.
 #include <gtest/gtest.h>
 #include <imgui_internal.h>
 
 #include <algorithm>
 
 #include "app/panel_data/rules_data.h"
-#include "app/ui/side_panel/rule_card.h"
-#include "raft/history/judged_rules.h"
+#include "app/ui/side_panel/rules_tab.h"
+#include "raft/history/rule_usage.h"
 #include "tests/app/interface.h"
 #include "tests/sim/random_scenario.h"
 
@@ -17,29 +16,29 @@ using app_tests::Interface;
 using raft::Rule;
 constexpr sim::Time kMs = sim::kMillisecond;
 
-const render::Words& english() {
-    return app_tests::languages().get("en").words;
+const render::Catalog& english() {
+    return app_tests::languages().get("en").catalog;
 }
 
-// Counted from the beginning, on a run of its own.
-sim::RuleUses counted(const sim::Run& shown, sim::Place place) {
-    sim::Cursor cursor(shown.config());
-    sim::RuleUses uses(shown.config().options.nodes);
-    sim::RuleReader reader;
+// Counts the uses from the start, in a separate simulation.
+history::RuleUses count_uses(const history::Run& run, history::BranchTime position) {
+    sim::Cursor cursor(run.config());
+    history::RuleUses uses(run.config().options.nodes);
+    history::RuleReader reader;
     const auto listen = [&](const sim::World&, const sim::TraceEvent& event) {
-        const auto* acted = std::get_if<sim::NodeActed>(&event.what);
+        const auto* acted = std::get_if<sim::NodeActed>(&event.payload);
         if (acted != nullptr) uses.add(event.node, event.at, reader.read(event.node, event.cause, *acted));
     };
-    const std::vector<sim::TimedInput> inputs = shown.line(place.branch).until(place.at).to_vector();
-    cursor.play(sim::Line(inputs), place.at, listen);
+    const std::vector<sim::TimedInput> inputs = run.inputs(position.branch).until(position.at).to_vector();
+    cursor.play(sim::InputSequence(inputs), position.at, listen);
     return uses;
 }
 
-TEST(Rules, are_counted_as_they_were_applied_at_any_moment_of_any_future) {
+TEST(Rules, counts_match_a_full_recount_at_any_time_on_any_branch) {
     sim::Random random(4);
     for (std::uint64_t seed = 1; seed <= 12; ++seed) {
         sim::testing::RandomScenario scenario = sim::testing::random_scenario(seed);
-        if (seed % 3 == 0) scenario.config.options.switched_off.insert(static_cast<Rule>(seed));
+        if (seed % 3 == 0) scenario.config.options.disabled_rules.insert(static_cast<Rule>(seed));
         app::Session session({.config = scenario.config, .inputs = scenario.inputs});
         session.set_playing(false);
         for (int i = 0; i < 25; ++i) {
@@ -52,21 +51,21 @@ TEST(Rules, are_counted_as_they_were_applied_at_any_moment_of_any_future) {
                 session.apply(app::GoTo{at});
             }
             session.tick(0);
-            app_tests::stand(session, session.now());
+            app_tests::seek_to(session, session.now());
             const int node = static_cast<int>(random.between(0, scenario.config.options.nodes));
-            const auto of = node == 0 ? std::nullopt : std::optional(static_cast<raft::NodeId>(node - 1));
-            const app::RulesData data =
-                app::rules_data(session.history(), {.now = session.now(), .node = of, .unfolded = {}}, english());
-            const sim::RuleUses expected = counted(session.run(), session.place());
+            const auto node_filter = node == 0 ? std::nullopt : std::optional(static_cast<raft::NodeId>(node - 1));
+            const app::RulesData data = app::rules_data(
+                session.history(), {.now = session.now(), .node = node_filter, .expanded = {}}, english());
+            const history::RuleUses expected = count_uses(session.run(), session.position());
             for (const raft::RuleInfo& rule : raft::kRules) {
-                ASSERT_EQ(data.use(rule.rule), expected.of(rule.rule, of))
+                ASSERT_EQ(data.use(rule.rule), expected.of(rule.rule, node_filter))
                     << rule.id << " at " << session.now() << ", seed " << seed << ", step " << i;
             }
         }
     }
 }
 
-// A leader from about 0.2 s on, and one request, in a window so high that the whole tab is in sight.
+// A run with a leader from about 0.2 s and one request, in a window tall enough to show the whole tab.
 Interface with_request() {
     file::Scenario scenario = app_tests::quiet_scenario();
     scenario.inputs = {{600 * kMs, sim::Request{1, std::nullopt, {raft::Op::Set, 5}}}};
@@ -74,35 +73,35 @@ Interface with_request() {
 }
 
 void show_rules(Interface& ui) {
-    ui.take(app::ShowTab{app::Tab::Rules});
-    ui.frames(3);
+    ui.apply(app::ShowTab{app::Tab::Rules});
+    ui.run_frames(3);
 }
 
-TEST(Rules, unfold_with_a_press_and_lead_to_where_they_had_a_say) {
+TEST(Rules, expanded_rule_links_to_where_it_was_applied) {
     Interface ui = with_request();
     ui.pause_at(900 * kMs);
     show_rules(ui);
-    ui.take(app::UnfoldRule{Rule::CommitOnlyCurrentTerm});
-    ui.frames(3);
+    ui.apply(app::ToggleRuleExpanded{Rule::CommitOnlyCurrentTerm});
+    ui.run_frames(3);
     const app::RulesData data = *ui.program().data().rules;
     ASSERT_TRUE(data.newest);
     EXPECT_TRUE(data.newest->decided);
-    const sim::Time commits = data.newest->said.at;
+    const sim::Time commit_time = data.newest->sentence.at;
     EXPECT_EQ(data.use(Rule::CommitOnlyCurrentTerm).held, 1U);
     ASSERT_EQ(data.occurrences.size(), 1U) << "the timeline shows it";
-    EXPECT_EQ(data.occurrences.front().from, commits);
+    EXPECT_EQ(data.occurrences.front().from, commit_time);
 
     ui.click("rule_previous");
-    ui.frames(3);
-    EXPECT_EQ(ui.session().now(), commits);
+    ui.run_frames(3);
+    EXPECT_EQ(ui.session().now(), commit_time);
     ui.pause_at(300 * kMs);
-    ui.frames(3);
+    ui.run_frames(3);
     EXPECT_FALSE(ui.program().data().rules->newest) << "it comes later";
     ui.click("rule_next");
-    ui.frames(3);
-    EXPECT_EQ(ui.session().now(), commits);
-    ui.take(app::UnfoldRule{Rule::CommitOnlyCurrentTerm});
-    ui.frames(3);
+    ui.run_frames(3);
+    EXPECT_EQ(ui.session().now(), commit_time);
+    ui.apply(app::ToggleRuleExpanded{Rule::CommitOnlyCurrentTerm});
+    ui.run_frames(3);
     EXPECT_FALSE(ui.exists("rule_next"));
 }
 
@@ -113,45 +112,46 @@ TEST(Rules, are_counted_for_the_selected_node) {
     const raft::NodeId leader = sim::current_leader(ui.world()).value();
     const auto use = [&] { return ui.program().data().rules->use(Rule::VoteOnlyIfUpToDate).held; };
     EXPECT_GE(use(), 2U);
-    ui.take(app::Select{render::NodeTarget{leader}});
-    ui.frames(2);
+    ui.apply(app::Select{render::NodeTarget{leader}});
+    ui.run_frames(2);
     EXPECT_EQ(use(), 0U) << "a candidate votes for itself without that rule";
 }
 
-TEST(Rules, unfold_with_a_click) {
+TEST(Rules, click_expands_and_collapses_a_rule) {
     Interface ui = with_request();
     ui.pause_at(900 * kMs);
     show_rules(ui);
     ui.click("rule_start_election_on_timeout");
-    EXPECT_EQ(ui.view_state().rule, Rule::StartElectionOnTimeout);
-    ui.frames(2);
+    EXPECT_EQ(ui.view_state().expanded_rule, Rule::StartElectionOnTimeout);
+    ui.run_frames(2);
     ui.click("rule_start_election_on_timeout");
-    EXPECT_FALSE(ui.view_state().rule);
+    EXPECT_FALSE(ui.view_state().expanded_rule);
 }
 
-// What is offered as a world without the rule is one.
-TEST(Rules, lessons_without_them_have_them_switched_off) {
+// A lesson that is offered to show the effect of omitting a rule must really disable it.
+TEST(Rules, lesson_about_omitting_a_rule_disables_that_rule) {
     int lessons = 0;
     for (const raft::RuleInfo& rule : raft::kSwitchableRules) {
-        const app::RuleLesson wanted = app::lesson_without(rule.rule);
-        if (wanted.lesson.empty()) continue;
+        const app::RuleLesson rule_lesson = app::lesson_without(rule.rule);
+        if (rule_lesson.lesson.empty()) continue;
         ++lessons;
-        const lesson::CompiledLesson lesson = app_tests::shipped_lesson(std::string(wanted.lesson));
-        const auto beat = std::ranges::find(lesson.beats, wanted.chapter, &lesson::CompiledBeat::chapter);
-        ASSERT_NE(beat, lesson.beats.end()) << rule.id;
-        EXPECT_TRUE(lesson.episodes[beat->episode].run().config().options.switched_off.contains(rule.rule)) << rule.id;
+        const lesson::CompiledLesson lesson = app_tests::shipped_lesson(std::string(rule_lesson.lesson));
+        const auto step = std::ranges::find(lesson.steps, rule_lesson.chapter, &lesson::CompiledStep::chapter);
+        ASSERT_NE(step, lesson.steps.end()) << rule.id;
+        EXPECT_TRUE(lesson.episodes[step->episode].run().config().options.disabled_rules.contains(rule.rule))
+            << rule.id;
     }
     EXPECT_EQ(lessons, 5);
 }
 
-TEST(Rules, a_lesson_shows_what_happens_without_one) {
+TEST(Rules, button_opens_the_lesson_about_omitting_the_rule) {
     Interface ui = with_request();
     ui.pause_at(900 * kMs);
     show_rules(ui);
-    ui.take(app::UnfoldRule{Rule::VoteOncePerTerm});
-    ui.frames(3);
+    ui.apply(app::ToggleRuleExpanded{Rule::VoteOncePerTerm});
+    ui.run_frames(3);
     ui.click("rule_lesson");
-    ui.frames(2);
+    ui.run_frames(2);
     ASSERT_NE(ui.program().lesson(), nullptr);
     EXPECT_EQ(ui.program().lesson()->lesson().lesson.title.in("en"), "What must be on disk");
 }
@@ -161,23 +161,24 @@ TEST(Rules, have_texts_in_every_language) {
         for (const raft::RuleInfo& rule : raft::kAllRules) {
             for (const char* part : {".says", ".without"}) {
                 const std::string key = "rule." + std::string(rule.id) + part;
-                EXPECT_TRUE(language.words.contains(key)) << language.code << ": " << key;
+                EXPECT_TRUE(language.catalog.contains(key)) << language.code << ": " << key;
             }
         }
     }
 }
 
-TEST(Roles, tokens_are_selected_like_nodes_and_the_newest_move_is_told) {
+TEST(Roles, latest_transition_is_explained) {
     Interface ui = with_request();
     ui.pause_at(500 * kMs);
     show_rules(ui);
     const raft::NodeId leader = sim::current_leader(ui.world()).value();
     ASSERT_TRUE(ui.program().data().roles);
     EXPECT_EQ(ui.program().data().roles->node, leader);
-    EXPECT_EQ(ui.program().data().roles->said.title, raft::name_of(leader) + std::string(" becomes leader of term 1"));
-    ui.take(app::ApplyInputs{sim::Kill{leader}});
-    ui.frames(2);
-    EXPECT_EQ(ui.program().data().roles->moves[leader]->to, sim::RoleState::Stopped);
+    EXPECT_EQ(ui.program().data().roles->explanation.title,
+              raft::name_of(leader) + std::string(" becomes leader of term 1"));
+    ui.apply(app::ApplyInputs{sim::Kill{leader}});
+    ui.run_frames(2);
+    EXPECT_EQ(ui.program().data().roles->moves[leader]->to, history::RoleState::Stopped);
     EXPECT_EQ(ui.program().data().roles->node, leader);
 }
 

@@ -1,4 +1,4 @@
-// A property that breaks stops the time that plays, at exactly that moment, and what shows it can be gone to.
+// A violated property stops playback at exactly that time, and the user can jump to the evidence.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -14,12 +14,12 @@ constexpr sim::Time kMs = sim::kMillisecond;
 // Every candidate gets every vote, so two leaders of one term are possible.
 file::Scenario two_leaders() {
     file::Scenario scenario = app_tests::quiet_scenario();
-    scenario.config.options.switched_off.insert(raft::Rule::VoteOncePerTerm);
+    scenario.config.options.disabled_rules.insert(raft::Rule::VoteOncePerTerm);
     scenario.inputs = {{10 * kMs, sim::FireTimer{0}}, {10 * kMs, sim::FireTimer{1}}};
     return scenario;
 }
 
-// Plays on until time stands, in frames of 1/60 s.
+// Plays until playback stops, in frames of 1/60 s.
 void play(app::Session& session) {
     session.set_playing(true);
     for (int i = 0; i < 600 && session.playing(); ++i)
@@ -35,9 +35,9 @@ TEST(Violation, stops_playback_at_that_moment_once) {
     ASSERT_NE(broken, nullptr);
     EXPECT_EQ(broken->at, session.now());
     EXPECT_EQ(session.run().known_until(0), session.now()) << "what comes later is not known yet";
-    const auto news = session.take_news();
-    ASSERT_TRUE(news);
-    EXPECT_EQ(news->key, "safety.election_safety.broken");
+    const auto notice = session.take_notice();
+    ASSERT_TRUE(notice);
+    EXPECT_EQ(notice->key, "safety.election_safety.broken");
 
     const sim::Time stopped = session.now();
     session.set_playing(true);
@@ -62,66 +62,66 @@ TEST(Violation, does_not_stop_a_lesson) {
     const lesson::CompiledLesson lesson = app_tests::shipped_lesson("what-must-be-on-disk");
     Interface ui({.scenario = {}, .lesson = "what-must-be-on-disk"});
     bool broken = false;
-    for (std::size_t beat = 0; beat < lesson.beats.size() && lesson.beats[beat].chapter == 0; ++beat) {
-        ui.take(app::GoToBeat{beat});
-        ui.take(app::SetSpeed{4});
+    for (std::size_t step = 0; step < lesson.steps.size() && lesson.steps[step].chapter == 0; ++step) {
+        ui.apply(app::GoToStep{step});
+        ui.apply(app::SetSpeed{4});
         const auto is_over = [&] {
-            return ui.program().lesson()->beat() != beat || ui.session().now() >= lesson.beats[beat].end;
+            return ui.program().lesson()->step() != step || ui.session().now() >= lesson.steps[step].end;
         };
         for (int i = 0; i < 400 && !is_over(); ++i) {
-            if (ui.program().lesson()->asks()) ui.take(app::ContinueLesson{});
-            ui.frames(1);
+            if (ui.program().lesson()->asks()) ui.apply(app::ContinueLesson{});
+            ui.run_frames(1);
         }
-        EXPECT_TRUE(is_over()) << "beat " << beat << " stands at " << ui.session().now();
+        EXPECT_TRUE(is_over()) << "step " << step << " is stuck at " << ui.session().now();
         broken = broken || !ui.session().history().first_violations().empty();
     }
-    EXPECT_TRUE(broken) << "or nothing was tried";
+    EXPECT_TRUE(broken) << "the lesson must violate a property, or this test checks nothing";
 }
 
-TEST(Safety, row_leads_to_the_tab_and_that_to_both_sides_of_a_contradiction) {
+TEST(Safety, row_opens_the_tab_which_links_to_both_sides_of_a_contradiction) {
     Interface ui({.scenario = two_leaders()});
     ui.pause_at(500 * kMs);
     ui.click("election_safety");
-    ui.frames(3);
+    ui.run_frames(3);
     ASSERT_EQ(ui.view_state().tab, app::Tab::Safety);
     const check::Violation broken =
         *ui.session().history().first_violation(Property::ElectionSafety, ui.session().now());
     ui.click("first_election_safety");
-    ui.frames(3);
+    ui.run_frames(3);
     EXPECT_EQ(ui.view_state().selected, render::Target(render::NodeTarget{broken.other}));
     EXPECT_EQ(ui.world().servers[broken.other].node.role, raft::Role::Leader);
     EXPECT_EQ(ui.world().servers[broken.other].role_since, ui.session().now());
     ui.pause_at(500 * kMs);
     ui.click("second_election_safety");
-    ui.frames(3);
+    ui.run_frames(3);
     EXPECT_EQ(ui.session().now(), broken.at);
     EXPECT_EQ(ui.view_state().selected, render::Target(render::NodeTarget{broken.node}));
 }
 
-TEST(Safety, a_property_names_the_rules_that_it_rests_on_and_leads_to_them) {
+TEST(Safety, property_links_to_the_rules_that_it_depends_on) {
     Interface ui;
     ui.pause_at(500 * kMs);
-    ui.take(app::ShowTab{app::Tab::Safety});
-    ui.frames(3);
+    ui.apply(app::ShowTab{app::Tab::Safety});
+    ui.run_frames(3);
     ui.click("property_election_safety");
-    ui.frames(3);
+    ui.run_frames(3);
     ui.click("guard_lead_with_majority");
-    ui.frames(3);
+    ui.run_frames(3);
     EXPECT_EQ(ui.view_state().tab, app::Tab::Rules);
-    EXPECT_EQ(ui.view_state().rule, raft::Rule::LeadWithMajority);
+    EXPECT_EQ(ui.view_state().expanded_rule, raft::Rule::LeadWithMajority);
 }
 
-// Its disks hold 10 at the start, and a client adds 1.
-TEST(Safety, a_client_may_be_told_what_the_disks_held_at_the_start) {
+// In this scenario the disks hold 10 at the start, and a client adds 1.
+TEST(Safety, client_reply_may_reflect_the_initial_disk_contents) {
     Interface ui;
-    ui.take(app::OpenScenario{(app_tests::assets() / "scenarios" / "foreign-entries.json").string()});
+    ui.apply(app::OpenScenario{(app_tests::assets() / "scenarios" / "foreign-entries.json").string()});
     ui.pause_at(500 * kMs);
-    ui.take(app::ShowTab{app::Tab::Safety});
-    ui.frames(3);
+    ui.apply(app::ShowTab{app::Tab::Safety});
+    ui.run_frames(3);
     ASSERT_NE(ui.program().data().safety, nullptr);
     const why::ClientsVerdict& clients = ui.program().data().safety->clients;
-    EXPECT_EQ(clients.answers, 1U);
-    EXPECT_FALSE(clients.misfit);
+    EXPECT_EQ(clients.answer_count, 1U);
+    EXPECT_FALSE(clients.first_inconsistent);
 }
 
 } // namespace

@@ -1,9 +1,7 @@
-// What a film shows, and what its form accepts.
-#include "app/session/film_form.h"
+// The times that a film shows, and the validation of its form.
+#include "app/session/film.h"
 
 #include <gtest/gtest.h>
-
-#include "app/session/film_times.h"
 
 namespace {
 
@@ -11,14 +9,14 @@ using app::FilmForm;
 using app::FilmTimes;
 constexpr sim::Time kMs = sim::kMillisecond;
 
-TEST(FilmTimes, are_steady_and_end_where_the_film_ends) {
-    const FilmTimes times{.from = 100 * kMs, .to = 400 * kMs, .speed = 0.1, .stands_for = 1};
+TEST(FilmTimes, are_evenly_spaced_and_stop_at_the_end) {
+    const FilmTimes times{.from = 100 * kMs, .to = 400 * kMs, .speed = 0.1, .hold_seconds = 1};
     EXPECT_EQ(times.at(0), 100 * kMs);
-    EXPECT_EQ(times.moving(), 3 * app::kFilmPictures);
-    for (int i = 1; i < times.moving(); ++i)
-        EXPECT_NEAR(static_cast<double>(times.at(i) - times.at(i - 1)), 1e5 / app::kFilmPictures, 1) << i;
-    EXPECT_EQ(times.at(times.moving()), 400 * kMs);
-    EXPECT_EQ(times.at(times.pictures() - 1), 400 * kMs);
+    EXPECT_EQ(times.moving_frames(), 3 * app::kFilmFrameRate);
+    for (int i = 1; i < times.moving_frames(); ++i)
+        EXPECT_NEAR(static_cast<double>(times.at(i) - times.at(i - 1)), 1e5 / app::kFilmFrameRate, 1) << i;
+    EXPECT_EQ(times.at(times.moving_frames()), 400 * kMs);
+    EXPECT_EQ(times.at(times.frame_count() - 1), 400 * kMs);
 }
 
 TEST(FilmForm, reads_seconds_and_names_what_is_wrong) {
@@ -31,9 +29,9 @@ TEST(FilmForm, reads_seconds_and_names_what_is_wrong) {
     EXPECT_NEAR(duration_of(*film), 20, 1e-9);
 
     const auto problem = [&](auto change) {
-        FilmForm wrong = form;
-        change(wrong);
-        const auto result = app::read_film_form(wrong);
+        FilmForm changed = form;
+        change(changed);
+        const auto result = app::read_film_form(changed);
         const auto* notice = std::get_if<app::Notice>(&result);
         return notice == nullptr ? std::string() : notice->key;
     };

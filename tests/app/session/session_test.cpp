@@ -1,4 +1,4 @@
-// A session: time, inputs, and the future that an input in the past cuts off.
+// Session: time, inputs, and the branch that an input in the past replaces.
 #include "app/session/session.h"
 
 #include <gtest/gtest.h>
@@ -18,7 +18,7 @@ Session paused_at(sim::Time at, file::Scenario scenario = app_tests::quiet_scena
     return session;
 }
 
-TEST(Session, starts_playing_at_a_twentieth) {
+TEST(Session, starts_playing_at_one_twentieth_speed) {
     Session session(app_tests::quiet_scenario());
     EXPECT_TRUE(session.playing());
     session.tick(1);
@@ -33,15 +33,15 @@ TEST(Session, the_slowest_speed_loses_no_time_between_frames) {
     EXPECT_NEAR(static_cast<double>(session.now()), 1000, 1);
 }
 
-TEST(Session, paused_time_stands) {
+TEST(Session, time_does_not_pass_while_paused) {
     Session session = paused_at(70 * kMs);
     session.tick(10);
     EXPECT_EQ(session.now(), 70 * kMs);
 }
 
-TEST(Session, has_the_world_of_the_shown_moment) {
+TEST(Session, has_the_world_of_the_current_time) {
     Session session = paused_at(600 * kMs);
-    sim::Run run(session.run().config());
+    history::Run run(session.run().config());
     EXPECT_EQ(session.world(), run.at(600 * kMs));
     session.apply(app::GoTo{200 * kMs});
     EXPECT_EQ(session.world(), run.at(200 * kMs));
@@ -68,11 +68,11 @@ TEST(Session, impossible_input_is_refused_with_a_message) {
     Session session = paused_at(600 * kMs);
     const auto notice = session.apply(app::ApplyInputs{sim::Kill{8}});
     ASSERT_TRUE(notice);
-    EXPECT_TRUE(notice->trouble);
+    EXPECT_TRUE(notice->is_error);
     EXPECT_TRUE(app_tests::inputs_of(session).empty());
 }
 
-TEST(Session, input_in_the_past_cuts_the_future_and_can_bring_it_back) {
+TEST(Session, input_in_the_past_replaces_the_branch_which_can_be_restored) {
     Session session = paused_at(600 * kMs);
     session.apply(app::ApplyInputs{sim::Kill{1}});
     session.apply(app::GoTo{900 * kMs});
@@ -82,60 +82,60 @@ TEST(Session, input_in_the_past_cuts_the_future_and_can_bring_it_back) {
     session.apply(app::GoTo{300 * kMs});
     const auto notice = session.apply(app::ApplyInputs{sim::Isolate{3}});
     ASSERT_TRUE(notice);
-    EXPECT_EQ(notice->offers, app::Notice::Offer::CutFuture);
-    EXPECT_EQ(session.undo_history().cut_off(), 2U);
+    EXPECT_EQ(notice->offer, app::Notice::Offer::ReplacedBranch);
+    EXPECT_EQ(session.undo_history().dropped_actions(), 2U);
     EXPECT_EQ(app_tests::inputs_of(session).size(), 1U);
 
-    session.apply(app::RestoreFuture{});
+    session.apply(app::RestoreBranch{});
     EXPECT_EQ(app_tests::inputs_of(session), inputs);
-    EXPECT_EQ(session.undo_history().cut_off(), 0U);
+    EXPECT_EQ(session.undo_history().dropped_actions(), 0U);
     EXPECT_EQ(session.now(), 300 * kMs);
     session.apply(app::GoTo{950 * kMs});
     EXPECT_TRUE(session.world().servers[1].up);
 }
 
-TEST(Session, counts_in_acts_what_is_set_aside) {
+TEST(Session, counts_dropped_inputs_by_group) {
     Session session = paused_at(900 * kMs);
     session.apply(app::ApplyInputs{{sim::Kill{0}, sim::Kill{1}, sim::Kill{2}}});
     session.apply(app::GoTo{300 * kMs});
     const auto notice = session.apply(app::ApplyInputs{sim::Isolate{3}});
     ASSERT_TRUE(notice);
     EXPECT_EQ(notice->key, "app.future_cut_one");
-    EXPECT_EQ(session.undo_history().cut_off(), 1U);
+    EXPECT_EQ(session.undo_history().dropped_actions(), 1U);
 }
 
-TEST(Session, input_at_the_end_cuts_nothing) {
+TEST(Session, input_at_the_end_drops_nothing) {
     Session session = paused_at(600 * kMs);
     session.apply(app::ApplyInputs{sim::Kill{1}});
     EXPECT_FALSE(session.apply(app::ApplyInputs{sim::Kill{2}}));
-    EXPECT_EQ(session.undo_history().cut_off(), 0U);
+    EXPECT_EQ(session.undo_history().dropped_actions(), 0U);
 }
 
-// A long recording says what its worlds were; where it plays differently that is said once.
-TEST(Session, a_recording_that_plays_differently_says_from_when_on) {
+// A long recording stores checkpoints of its world. A replay that differs from them is reported once.
+TEST(Session, replay_that_differs_from_its_checkpoints_is_reported) {
     Session session = paused_at(0);
     while (session.now() < 60 * sim::kSecond) {
         session.apply(app::GoTo{60 * sim::kSecond});
     }
-    file::Scenario kept = session.scenario();
-    ASSERT_GT(kept.checkpoints.size(), 1U);
-    ASSERT_LE(kept.checkpoints.size(), 16U);
-    const auto news_of = [&kept] {
-        Session again(kept);
-        for (int i = 0; i < 100 && again.now() < 60 * sim::kSecond; ++i)
-            again.apply(app::GoTo{60 * sim::kSecond});
-        return again.take_news();
+    file::Scenario saved = session.scenario();
+    ASSERT_GT(saved.checkpoints.size(), 1U);
+    ASSERT_LE(saved.checkpoints.size(), 16U);
+    const auto replay_notice = [&saved] {
+        Session reopened(saved);
+        for (int i = 0; i < 100 && reopened.now() < 60 * sim::kSecond; ++i)
+            reopened.apply(app::GoTo{60 * sim::kSecond});
+        return reopened.take_notice();
     };
-    EXPECT_FALSE(news_of());
-    kept.checkpoints[1].world ^= 1U;
-    const auto notice = news_of();
+    EXPECT_FALSE(replay_notice());
+    saved.checkpoints[1].hash ^= 1U;
+    const auto notice = replay_notice();
     ASSERT_TRUE(notice);
-    EXPECT_TRUE(notice->trouble);
+    EXPECT_TRUE(notice->is_error);
     EXPECT_EQ(notice->key, "app.plays_differently");
 }
 
-// Another future begins in the midst of its first moment, before the act that made it.
-TEST(Session, a_recording_of_acts_in_the_past_plays_as_it_was) {
+// A branch forks in the middle of a moment, just before the input that created it.
+TEST(Session, recording_with_inputs_in_the_past_replays_identically) {
     Session session = paused_at(2000 * kMs);
     session.apply(app::GoTo{1000 * kMs});
     session.apply(app::ApplyInputs{sim::Kill{0}});
@@ -143,22 +143,22 @@ TEST(Session, a_recording_of_acts_in_the_past_plays_as_it_was) {
     session.apply(app::GoTo{20 * sim::kSecond});
     session.apply(app::ApplyInputs{sim::Restart{0}});
     session.apply(app::GoTo{30 * sim::kSecond});
-    const file::Scenario kept = session.scenario();
-    ASSERT_FALSE(kept.checkpoints.empty());
-    Session again(kept);
-    again.apply(app::GoTo{30 * sim::kSecond});
-    EXPECT_FALSE(again.take_news());
+    const file::Scenario saved = session.scenario();
+    ASSERT_FALSE(saved.checkpoints.empty());
+    Session reopened(saved);
+    reopened.apply(app::GoTo{30 * sim::kSecond});
+    EXPECT_FALSE(reopened.take_notice());
 }
 
-TEST(Session, saved_and_opened_again_it_is_the_same_run) {
+TEST(Session, saved_and_reopened_run_is_the_same) {
     Session session = paused_at(600 * kMs);
     session.apply(app::ApplyInputs{sim::Kill{0}});
     session.apply(app::GoTo{1500 * kMs});
     const auto read = file::read_scenario(file::write_scenario(session.scenario()));
     ASSERT_TRUE(std::holds_alternative<file::Scenario>(read));
-    Session again = paused_at(1500 * kMs, std::get<file::Scenario>(read));
-    EXPECT_EQ(sim::digest(again.world()), sim::digest(session.world()));
-    EXPECT_EQ(again.end(), session.end());
+    Session reopened = paused_at(1500 * kMs, std::get<file::Scenario>(read));
+    EXPECT_EQ(sim::digest(reopened.world()), sim::digest(session.world()));
+    EXPECT_EQ(reopened.end(), session.end());
 }
 
 TEST(Session, end_is_the_furthest_that_is_known_or_scripted) {
@@ -172,7 +172,7 @@ TEST(Session, end_is_the_furthest_that_is_known_or_scripted) {
     EXPECT_EQ(session.end(), 2500 * kMs);
 }
 
-TEST(PlaybackSpeed, keys_go_through_the_round_ones) {
+TEST(PlaybackSpeed, keys_step_through_the_round_speeds) {
     double speed = app::kSlowest;
     for (const double expected : app::kSpeeds) {
         EXPECT_DOUBLE_EQ(speed, expected);
@@ -185,15 +185,15 @@ TEST(PlaybackSpeed, keys_go_through_the_round_ones) {
 }
 
 TEST(PlaybackSpeed, slider_is_logarithmic_and_finds_round_speeds) {
-    EXPECT_DOUBLE_EQ(app::slider_place(app::kSlowest), 0);
-    EXPECT_DOUBLE_EQ(app::slider_place(app::kFastest), 1);
+    EXPECT_DOUBLE_EQ(app::slider_position(app::kSlowest), 0);
+    EXPECT_DOUBLE_EQ(app::slider_position(app::kFastest), 1);
     for (const double speed : app::kSpeeds) {
-        EXPECT_NEAR(app::speed_at(app::slider_place(speed)), speed, speed * 1e-9);
-        EXPECT_DOUBLE_EQ(app::snapped_speed_at(app::slider_place(speed) + 0.005), speed);
+        EXPECT_NEAR(app::speed_at(app::slider_position(speed)), speed, speed * 1e-9);
+        EXPECT_DOUBLE_EQ(app::snapped_speed_at(app::slider_position(speed) + 0.005), speed);
     }
 }
 
-TEST(PlaybackSpeed, has_a_name_that_a_class_can_read) {
+TEST(PlaybackSpeed, has_a_readable_name) {
     EXPECT_EQ(app::speed_name(0.05), "1/20×");
     EXPECT_EQ(app::speed_name(0.001), "1/1000×");
     EXPECT_EQ(app::speed_name(4), "4×");

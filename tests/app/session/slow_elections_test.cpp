@@ -1,4 +1,4 @@
-#include "app/session/slow_elections.h"
+#include "app/session/playback_speed.h"
 
 #include <gtest/gtest.h>
 
@@ -9,7 +9,7 @@ namespace {
 
 constexpr double kChosen = 0.05;
 
-// Five nodes of which one stands for election, with its requests in flight.
+// Returns five nodes, one of which has started an election and has its requests in flight.
 sim::World voting(const std::vector<sim::Input>& before = {}) {
     sim::World world = sim::make_world({});
     for (const sim::Input& input : before)
@@ -27,10 +27,10 @@ TEST(SlowElections, play_slowly_while_nodes_vote) {
     EXPECT_EQ(slowed_for_votes(kChosen, world), kChosen);
 }
 
-TEST(SlowElections, leave_a_candidate_alone_that_cannot_win) {
-    sim::Partition parted;
-    parted.group = {0, 0, 1, 1, 1};
-    EXPECT_EQ(slowed_for_votes(kChosen, voting({parted})), kChosen);
+TEST(SlowElections, ignore_a_candidate_that_cannot_win) {
+    sim::Partition partition;
+    partition.group = {0, 0, 1, 1, 1};
+    EXPECT_EQ(slowed_for_votes(kChosen, voting({partition})), kChosen);
     EXPECT_EQ(slowed_for_votes(kChosen, voting({sim::Kill{1}, sim::Kill{2}, sim::Kill{3}})), kChosen);
 }
 

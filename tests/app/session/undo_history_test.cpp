@@ -1,4 +1,4 @@
-// Undo and redo: whatever was done, one key goes back to before it and another goes there again.
+// Undo and redo work for every action.
 #include <gtest/gtest.h>
 
 #include "app/session/session.h"
@@ -17,20 +17,20 @@ Session five_nodes() {
     return session;
 }
 
-void act(Session& session, sim::Time at, const sim::Input& input) {
+void apply_at(Session& session, sim::Time at, const sim::Input& input) {
     session.apply(app::GoTo{at * kMs});
     session.apply(app::ApplyInputs{input});
 }
 
-TEST(Undo, takes_back_the_newest_act_and_redo_does_it_again) {
+TEST(Undo, reverts_the_latest_action_and_redo_repeats_it) {
     Session session = five_nodes();
-    act(session, 600, sim::Kill{1});
-    act(session, 900, sim::Kill{2});
+    apply_at(session, 600, sim::Kill{1});
+    apply_at(session, 900, sim::Kill{2});
     EXPECT_FALSE(session.undo_history().can_redo());
 
     session.apply(app::Undo{});
     EXPECT_EQ(app_tests::inputs_of(session), (Inputs{{600 * kMs, sim::Kill{1}}}));
-    EXPECT_EQ(session.now(), 900 * kMs) << "there the act was";
+    EXPECT_EQ(session.now(), 900 * kMs) << "the time of the undone action";
     EXPECT_TRUE(session.world().servers[2].up);
     session.apply(app::Undo{});
     EXPECT_TRUE(app_tests::inputs_of(session).empty());
@@ -47,30 +47,30 @@ TEST(Undo, takes_back_the_newest_act_and_redo_does_it_again) {
     EXPECT_FALSE(session.undo_history().can_redo());
 }
 
-TEST(Undo, of_an_act_within_a_scenario_leaves_its_end_where_it_was) {
+TEST(Undo, keeps_the_end_time_of_a_scenario) {
     file::Scenario scenario;
     scenario.until = 5'000 * kMs;
     Session session(scenario);
     session.set_playing(false);
-    act(session, 600, sim::Kill{1});
+    apply_at(session, 600, sim::Kill{1});
     session.apply(app::Undo{});
     EXPECT_EQ(session.end(), 5'000 * kMs);
 }
 
-TEST(Undo, of_several_acts_at_one_moment_takes_back_one) {
+TEST(Undo, reverts_only_one_of_several_actions_at_the_same_time) {
     Session session = five_nodes();
     for (const raft::NodeId node : {0, 1, 2})
-        act(session, 0, sim::Kill{node});
+        apply_at(session, 0, sim::Kill{node});
     session.apply(app::Undo{});
     EXPECT_EQ(app_tests::inputs_of(session), (Inputs{{0, sim::Kill{0}}, {0, sim::Kill{1}}}));
     EXPECT_FALSE(session.world().servers[1].up);
     EXPECT_TRUE(session.world().servers[2].up);
 }
 
-TEST(Undo, of_an_act_in_the_past_brings_the_future_back) {
+TEST(Undo, of_an_action_in_the_past_restores_the_replaced_branch) {
     Session session = five_nodes();
-    act(session, 600, sim::Kill{1});
-    act(session, 300, sim::Isolate{3});
+    apply_at(session, 600, sim::Kill{1});
+    apply_at(session, 300, sim::Isolate{3});
     EXPECT_EQ(app_tests::inputs_of(session).size(), 1U);
     session.apply(app::Undo{});
     EXPECT_EQ(app_tests::inputs_of(session), (Inputs{{600 * kMs, sim::Kill{1}}}));
@@ -78,38 +78,38 @@ TEST(Undo, of_an_act_in_the_past_brings_the_future_back) {
     EXPECT_EQ(app_tests::inputs_of(session), (Inputs{{300 * kMs, sim::Isolate{3}}}));
 }
 
-TEST(Undo, what_was_undone_stays_a_future_of_the_run) {
+TEST(Undo, undone_action_remains_as_a_branch) {
     Session session = five_nodes();
-    act(session, 600, sim::Kill{1});
+    apply_at(session, 600, sim::Kill{1});
     session.apply(app::Undo{});
-    act(session, 600, sim::Kill{2});
-    EXPECT_FALSE(session.undo_history().can_redo()) << "another act was done instead";
-    const file::Scenario kept = session.scenario();
-    EXPECT_EQ(kept.inputs, (Inputs{{600 * kMs, sim::Kill{1}}}));
-    EXPECT_EQ(file::shown_inputs(kept), (Inputs{{600 * kMs, sim::Kill{2}}}));
+    apply_at(session, 600, sim::Kill{2});
+    EXPECT_FALSE(session.undo_history().can_redo()) << "another action was done instead";
+    const file::Scenario saved = session.scenario();
+    EXPECT_EQ(saved.inputs, (Inputs{{600 * kMs, sim::Kill{1}}}));
+    EXPECT_EQ(file::current_inputs(saved), (Inputs{{600 * kMs, sim::Kill{2}}}));
 }
 
-// Random inputs, undo, redo and moves in time, against a list of what must be there.
-TEST(Undo, agrees_with_a_list_of_what_was_done) {
+// Checks random inputs, undos, redos and seeks against a simple model.
+TEST(Undo, agrees_with_a_reference_model) {
     for (std::uint64_t seed = 0; seed < 40; ++seed) {
         SCOPED_TRACE(seed);
-        sim::Random dice(seed);
+        sim::Random random(seed);
         Session session = five_nodes();
-        std::vector<Inputs> states(1); // before the first act, after each
+        std::vector<Inputs> states(1); // the inputs before the first action and after each one
         std::size_t at = 0;
         for (int step = 0; step < 60; ++step) {
-            const std::int64_t way = dice.between(0, 9);
-            if (way < 3) {
-                session.apply(app::GoTo{dice.between(0, 20) * 100 * kMs});
-            } else if (way < 7) {
-                const sim::Input input = sim::Request{1, std::nullopt, {raft::Op::Add, dice.between(1, 9)}};
+            const std::int64_t choice = random.between(0, 9);
+            if (choice < 3) {
+                session.apply(app::GoTo{random.between(0, 20) * 100 * kMs});
+            } else if (choice < 7) {
+                const sim::Input input = sim::Request{1, std::nullopt, {raft::Op::Add, random.between(1, 9)}};
                 Inputs after = states[at];
-                std::erase_if(after, [&](const auto& one) { return one.at > session.now(); });
+                std::erase_if(after, [&](const auto& entry) { return entry.at > session.now(); });
                 after.push_back({session.now(), input});
                 session.apply(app::ApplyInputs{input});
                 states.resize(++at);
                 states.push_back(after);
-            } else if (way < 9) {
+            } else if (choice < 9) {
                 if (at > 0) --at;
                 session.apply(app::Undo{});
             } else {
@@ -119,20 +119,20 @@ TEST(Undo, agrees_with_a_list_of_what_was_done) {
             ASSERT_EQ(app_tests::inputs_of(session), states[at]) << step;
             ASSERT_EQ(session.undo_history().can_undo(), at > 0);
             ASSERT_EQ(session.undo_history().can_redo(), at + 1 < states.size());
-            sim::Run straight(session.run().config(), states[at]);
-            ASSERT_EQ(sim::digest(session.world()), sim::digest(straight.at(session.now())));
+            history::Run reference(session.run().config(), states[at]);
+            ASSERT_EQ(sim::digest(session.world()), sim::digest(reference.at(session.now())));
         }
         const auto read = file::read_scenario(file::write_scenario(session.scenario()));
-        ASSERT_TRUE(std::holds_alternative<file::Scenario>(read)) << std::get<file::Problem>(read).what;
-        EXPECT_EQ(file::shown_inputs(std::get<file::Scenario>(read)), states[at]);
+        ASSERT_TRUE(std::holds_alternative<file::Scenario>(read)) << std::get<file::Problem>(read).message;
+        EXPECT_EQ(file::current_inputs(std::get<file::Scenario>(read)), states[at]);
     }
 }
 
-TEST(Undo, has_keys) {
+TEST(Undo, works_by_keyboard) {
     app_tests::Interface ui;
     ui.pause_at(500 * kMs);
     ui.program().apply(app::ApplyInputs{sim::Kill{2}});
-    ui.frames();
+    ui.run_frames();
     ui.key(ImGuiKey_Z, ImGuiMod_Ctrl);
     EXPECT_TRUE(ui.world().servers[2].up);
     ui.key(ImGuiKey_Y, ImGuiMod_Ctrl);
@@ -142,19 +142,19 @@ TEST(Undo, has_keys) {
     EXPECT_FALSE(ui.world().servers[2].up);
 }
 
-TEST(Undo, in_a_field_is_about_its_text) {
+TEST(Undo, in_a_text_field_affects_only_the_text) {
     app_tests::Interface ui;
     ui.pause_at(500 * kMs);
     ui.program().apply(app::ApplyInputs{sim::Kill{2}});
-    ui.frames();
+    ui.run_frames();
     ui.key(ImGuiKey_C); // into the request box
-    ui.frames();
+    ui.run_frames();
     ui.type("7");
     ui.key(ImGuiKey_Z, ImGuiMod_Ctrl);
     EXPECT_FALSE(ui.world().servers[2].up);
 }
 
-TEST(Undo, takes_the_offer_to_bring_the_future_back_with_it) {
+TEST(Undo, dismisses_the_offer_to_restore_the_branch) {
     app_tests::Interface ui;
     ui.pause_at(900 * kMs);
     ui.program().apply(app::ApplyInputs{sim::Kill{2}});
@@ -165,27 +165,27 @@ TEST(Undo, takes_the_offer_to_bring_the_future_back_with_it) {
     EXPECT_FALSE(ui.view_state().notice);
 }
 
-TEST(Undo, the_end_is_that_of_the_future_that_is_shown) {
+TEST(Undo, end_time_follows_the_current_branch) {
     file::Scenario scenario;
     scenario.inputs = {{2200 * kMs, sim::Heal{}}};
     scenario.until = 3000 * kMs;
     Session session(scenario);
-    act(session, 500, sim::Kill{1});
+    apply_at(session, 500, sim::Kill{1});
     EXPECT_EQ(session.end(), 500 * kMs);
     session.apply(app::Undo{});
     EXPECT_EQ(session.end(), 3000 * kMs);
 }
 
-// A moment that is hours ahead is come to in many frames, and any other act ends the way there.
-TEST(FarMoment, is_reached_in_slices_and_any_action_ends_that) {
+// A time that is hours ahead is reached over many frames, and any other action cancels the seek.
+TEST(LongSeek, runs_in_slices_and_any_action_cancels_it) {
     Session session = five_nodes();
     session.apply(app::GoTo{3600 * sim::kSecond});
     ASSERT_EQ(session.goal(), 3600 * sim::kSecond);
     EXPECT_LT(session.now(), 3600 * sim::kSecond);
     EXPECT_FALSE(session.settled());
-    const sim::Time came = session.now();
+    const sim::Time reached = session.now();
     session.tick(0.01);
-    EXPECT_GT(session.now(), came);
+    EXPECT_GT(session.now(), reached);
     session.apply(app::PlayOrPause{});
     EXPECT_FALSE(session.goal());
 
@@ -196,12 +196,12 @@ TEST(FarMoment, is_reached_in_slices_and_any_action_ends_that) {
     EXPECT_EQ(session.now(), 60 * sim::kSecond);
 }
 
-// A file's future may leave its parent late: the parent's past is played in slices as well.
-TEST(FarMoment, of_an_unknown_future_is_reached_in_slices) {
+// A branch in a file may fork late from its parent. The parent's past is simulated in slices too.
+TEST(LongSeek, on_an_unsimulated_branch_runs_in_slices) {
     file::Scenario scenario;
     scenario.branches = {{"", 0, 1800 * sim::kSecond, {{1800 * sim::kSecond, sim::Kill{0}}}}};
     scenario.branches.push_back({"", 1, 1900 * sim::kSecond, {{1900 * sim::kSecond, sim::Kill{1}}}});
-    scenario.shown = 2;
+    scenario.current_branch = 2;
     Session session(scenario);
     session.set_playing(false);
     EXPECT_EQ(session.run().known_until(2), 0);
@@ -223,16 +223,16 @@ TEST(FarMoment, of_an_unknown_future_is_reached_in_slices) {
     EXPECT_TRUE(session.world().servers[1].up);
 }
 
-// Other looks at what is known add nothing to it.
-TEST(Frame, of_a_run_that_stands_still_makes_nothing_known) {
+// Changing the view does not extend the known history.
+TEST(Frame, of_a_paused_run_simulates_nothing) {
     app_tests::Interface ui;
     ui.pause_at(3 * sim::kSecond);
     const std::uint64_t known = ui.session().history().event_count();
-    ui.program().apply(app::ShowTimes{500 * kMs, 3500 * kMs});
-    ui.frames(5);
-    ui.program().apply(app::ToggleSmallEvents{});
-    ui.program().apply(app::ShowTimes{0, 2500 * kMs});
-    ui.frames(5);
+    ui.program().apply(app::ShowTimeRange{500 * kMs, 3500 * kMs});
+    ui.run_frames(5);
+    ui.program().apply(app::ToggleMinorEvents{});
+    ui.program().apply(app::ShowTimeRange{0, 2500 * kMs});
+    ui.run_frames(5);
     EXPECT_EQ(ui.session().history().event_count(), known);
 }
 

@@ -1,5 +1,6 @@
-// Ellipsis and dash in Chinese texts are Chinese: in the middle of the line, from the same face as what stands around.
-#include "app/text/chinese_punctuation.h"
+// Chinese texts use the Chinese ellipsis and dash: centred on the line, and from the same font face as the surrounding
+// text.
+#include "app/text/languages.h"
 
 #include <gtest/gtest.h>
 
@@ -8,22 +9,22 @@
 
 namespace {
 
-TEST(ChineseSigns, only_chinese_texts_get_them) {
-    EXPECT_EQ(app::with_chinese_signs("E 收到 SET 3……", "zh"), "E 收到 SET 3⋯⋯");
-    EXPECT_EQ(app::with_chinese_signs("领导者——唯一的——", "zh"), "领导者⸺唯一的⸺");
-    EXPECT_EQ(app::with_chinese_signs("E takes SET 3 …", "en"), "E takes SET 3 …");
+TEST(ChinesePunctuation, applies_only_to_chinese_texts) {
+    EXPECT_EQ(app::with_chinese_punctuation("E 收到 SET 3……", "zh"), "E 收到 SET 3⋯⋯");
+    EXPECT_EQ(app::with_chinese_punctuation("领导者——唯一的——", "zh"), "领导者⸺唯一的⸺");
+    EXPECT_EQ(app::with_chinese_punctuation("E takes SET 3 …", "en"), "E takes SET 3 …");
 }
 
-TEST(ChineseSigns, a_text_that_stands_in_for_a_missing_one_keeps_its_own) {
+TEST(ChinesePunctuation, a_fallback_text_keeps_its_own_punctuation) {
     lesson::Texts texts;
-    EXPECT_EQ(app::shown_text(texts, "zh"), "");
+    EXPECT_EQ(app::localized_text(texts, "zh"), "");
     texts.add("en", "and then …");
-    EXPECT_EQ(app::shown_text(texts, "zh"), "and then …");
+    EXPECT_EQ(app::localized_text(texts, "zh"), "and then …");
     texts.add("zh", "然后……");
-    EXPECT_EQ(app::shown_text(texts, "zh"), "然后⋯⋯");
+    EXPECT_EQ(app::localized_text(texts, "zh"), "然后⋯⋯");
 }
 
-TEST(ChineseSigns, are_of_the_chinese_face_and_as_wide_as_its_characters) {
+TEST(ChinesePunctuation, comes_from_the_chinese_face_and_is_full_width) {
     for (const fonts::Face face : {fonts::Face::Regular, fonts::Face::SemiBold, fonts::Face::Bold}) {
         EXPECT_FALSE(fonts::has_glyph(face, U'⋯'));
         EXPECT_FALSE(fonts::has_glyph(face, U'⸺'));
@@ -31,9 +32,9 @@ TEST(ChineseSigns, are_of_the_chinese_face_and_as_wide_as_its_characters) {
     }
 }
 
-TEST(ChineseSigns, no_text_of_the_window_has_the_ordinary_ones) {
-    for (const auto& [key, text] : app_tests::languages().get("zh").words.all()) {
-        if (app_tests::languages().get("en").words.get(key) == text) continue; // a name, or not translated
+TEST(ChinesePunctuation, replaces_the_ordinary_characters_in_the_whole_catalog) {
+    for (const auto& [key, text] : app_tests::languages().get("zh").catalog.all()) {
+        if (app_tests::languages().get("en").catalog.get(key) == text) continue; // a name, or not translated
         EXPECT_EQ(text.find("…"), std::string::npos) << key;
         EXPECT_EQ(text.find("——"), std::string::npos) << key;
     }

@@ -1,8 +1,7 @@
-// The rows of the event list in situations that are easily told wrong.
+// The rows of the event list in situations that are easy to describe incorrectly.
 #include <gmock/gmock.h>
 
-#include "app/text/event_group_text.h"
-#include "app/text/moment_text.h"
+#include "app/text/event_list_text.h"
 #include "raft/history/run.h"
 #include "tests/app/interface.h"
 
@@ -18,26 +17,26 @@ std::vector<std::string> lines_of_rows(const std::string& keys, const std::strin
                                           R"(, "inputs": [{"at": 10, "do": "timeout", "node": "A"}, )" + inputs + "]}");
     const auto& scenario = std::get<file::Scenario>(read);
     constexpr sim::Time kEnd = 2 * sim::kSecond;
-    sim::Run run(scenario.config, scenario.inputs);
+    history::Run run(scenario.config, scenario.inputs);
     run.at(kEnd);
-    const sim::History& history = run.history(0);
-    const render::Words& words = app_tests::languages().get("en").words;
+    const history::History& history = run.history(0);
+    const render::Catalog& catalog = app_tests::languages().get("en").catalog;
     std::vector<std::string> lines;
-    for (const sim::EventRow& row : sim::rows_around(history.highlights(), kEnd, 1000, 0, {}).rows) {
+    for (const history::EventRow& row : history::rows_around(history.highlights(), kEnd, 1000, 0, {}).rows) {
         if (row.count == 0) continue;
-        const app::MomentText text = app::text_of_moment(history, row.from, false, words);
+        const app::MomentText text = app::text_of_moment(history, row.from, false, catalog);
         if (row.count > 1) {
-            lines.push_back(app::sentence_of_group(history.highlights(), row, text, words).title);
+            lines.push_back(app::sentence_of_group(history.highlights(), row, text, catalog).title);
             continue;
         }
-        for (const app::Sentence& sentence : text.said)
+        for (const app::Sentence& sentence : text.sentences)
             lines.push_back(sentence.title);
-        lines.insert(lines.end(), text.also.begin(), text.also.end());
+        lines.insert(lines.end(), text.other_titles.begin(), text.other_titles.end());
     }
     return lines;
 }
 
-TEST(EventRows, tell_that_an_unheard_leader_steps_down_and_then_only_asks) {
+TEST(EventRows, show_that_an_isolated_leader_steps_down_and_then_only_asks_for_pre_votes) {
     const auto lines = lines_of_rows(R"("additions": ["stand_only_with_pre_votes", "step_down_unheard"])",
                                      R"({"at": 200, "do": "isolate", "node": "A"})");
     EXPECT_THAT(lines, Contains("A becomes a follower"));
@@ -45,7 +44,7 @@ TEST(EventRows, tell_that_an_unheard_leader_steps_down_and_then_only_asks) {
     EXPECT_THAT(lines, Not(Contains(HasSubstr("RequestVote"))));
 }
 
-TEST(EventRows, tell_of_a_forgotten_change_only_if_it_was_not_appended) {
+TEST(EventRows, mention_a_forgotten_change_only_if_it_was_not_appended) {
     const std::string change =
         R"({"at": 200, "do": "members", "members": "ABC"}, {"at": 900, "do": "timeout", "node": "B"})";
     EXPECT_THAT(lines_of_rows(R"("members": "AB")", R"({"at": 100, "do": "kill", "node": "C"}, )" + change),
@@ -56,19 +55,19 @@ TEST(EventRows, tell_of_a_forgotten_change_only_if_it_was_not_appended) {
     EXPECT_THAT(lines_of_rows(R"("seed": 1)", joint), Not(Contains(HasSubstr("forgets"))));
 }
 
-TEST(EventRows, do_not_doubt_an_entry_that_is_committed_at_the_same_moment) {
+TEST(EventRows, do_not_call_an_entry_uncommitted_if_it_is_committed_at_the_same_moment) {
     const auto lines = lines_of_rows(R"("timing": {"latency_ms": [10, 10]})",
                                      R"({"at": 200, "do": "members", "members": "AC", "one_at_a_time": false})");
     EXPECT_EQ(std::ranges::count(lines, "A cannot yet conclude that entry 2 is committed"), 1) << "when it appends it";
 }
 
 TEST(EventRows, show_that_a_removed_leader_steps_down_when_it_commits) {
-    sim::Run run(sim::Config{},
-                 {{0, sim::FireTimer{0}}, {100 * sim::kMillisecond, sim::ChangeMembers{raft::NodeSet{1, 2, 3, 4}}}});
+    history::Run run(sim::Config{}, {{0, sim::FireTimer{0}},
+                                     {100 * sim::kMillisecond, sim::ChangeMembers{raft::NodeSet{1, 2, 3, 4}}}});
     run.at(sim::kSecond);
     const sim::Time at = run.history(0).roles().last(0, sim::kSecond)->at;
-    const auto text = app::text_of_moment(run.history(0), at, false, app_tests::languages().get("en").words);
-    EXPECT_THAT(text.said, Contains(testing::Field(&app::Sentence::title, "A becomes a follower")));
+    const auto text = app::text_of_moment(run.history(0), at, false, app_tests::languages().get("en").catalog);
+    EXPECT_THAT(text.sentences, Contains(testing::Field(&app::Sentence::title, "A becomes a follower")));
 }
 
 TEST(EventRows, do_not_hide_that_a_leader_without_a_majority_steps_down) {
@@ -80,14 +79,14 @@ TEST(EventRows, do_not_hide_that_a_leader_without_a_majority_steps_down) {
     EXPECT_THAT(lines, Contains("A becomes a follower"));
 }
 
-TEST(EventRows, do_not_let_the_only_member_send_heartbeats) {
+TEST(EventRows, do_not_claim_that_the_only_member_sends_heartbeats) {
     sim::Config config;
-    config.options.first_members = raft::NodeSet{0};
-    sim::Run run(config, {{0, sim::FireTimer{0}}});
+    config.options.initial_members = raft::NodeSet{0};
+    history::Run run(config, {{0, sim::FireTimer{0}}});
     run.at(config.timing.heartbeat);
     const auto text =
-        app::text_of_moment(run.history(0), config.timing.heartbeat, true, app_tests::languages().get("en").words);
-    EXPECT_THAT(text.said.at(0).title, HasSubstr("there is no other member"));
+        app::text_of_moment(run.history(0), config.timing.heartbeat, true, app_tests::languages().get("en").catalog);
+    EXPECT_THAT(text.sentences.at(0).title, HasSubstr("there is no other member"));
     run.at(sim::kSecond);
     EXPECT_EQ(run.history(0).highlights().rounds_between(0, sim::kSecond).size(), 0U);
 }

@@ -1,4 +1,5 @@
-// Both languages are complete: the same keys with the same places, all that the program asks for, and letters for all.
+// Both languages are complete: they have the same keys and placeholders, every key that the program uses, and a glyph
+// for every character.
 #include <gtest/gtest.h>
 #include <imgui_internal.h>
 
@@ -17,16 +18,16 @@
 
 namespace {
 
-const render::Words& words_of(std::string_view language) {
-    return app_tests::languages().get(language).words;
+const render::Catalog& catalog_of(std::string_view language) {
+    return app_tests::languages().get(language).catalog;
 }
 
-std::set<std::string> places_in(const std::string& text) {
-    std::set<std::string> places;
-    const std::regex place("\\{[a-z_]+\\}");
-    for (std::sregex_iterator it(text.begin(), text.end(), place), end; it != end; ++it)
-        places.insert(it->str());
-    return places;
+std::set<std::string> placeholders_in(const std::string& text) {
+    std::set<std::string> placeholders;
+    const std::regex placeholder("\\{[a-z_]+\\}");
+    for (std::sregex_iterator it(text.begin(), text.end(), placeholder), end; it != end; ++it)
+        placeholders.insert(it->str());
+    return placeholders;
 }
 
 std::string read(const std::filesystem::path& path) {
@@ -34,52 +35,52 @@ std::string read(const std::filesystem::path& path) {
     return {std::istreambuf_iterator<char>(file), {}};
 }
 
-// Every text in the sources that looks like a key of a part of the catalogue.
-std::set<std::string> keys_in_sources(const render::Words& words) {
-    std::set<std::string> parts;
-    for (const auto& [key, text] : words.all())
-        parts.insert(key.substr(0, key.find('.')));
+// Returns every string literal in the sources that looks like a catalog key.
+std::set<std::string> keys_in_sources(const render::Catalog& catalog) {
+    std::set<std::string> prefixes;
+    for (const auto& [key, text] : catalog.all())
+        prefixes.insert(key.substr(0, key.find('.')));
     std::set<std::string> keys;
     const std::regex literal("\"([a-z]+)\\.([a-z0-9_.-]*[a-z0-9])\"");
-    for (const char* room : {"app", "render"}) {
-        for (const auto& entry : std::filesystem::recursive_directory_iterator(tests::source_folder() / room)) {
+    for (const char* folder : {"app", "render"}) {
+        for (const auto& entry : std::filesystem::recursive_directory_iterator(tests::source_folder() / folder)) {
             if (entry.path().extension() != ".cpp" && entry.path().extension() != ".h") continue;
             const std::string text = read(entry.path());
             for (std::sregex_iterator it(text.begin(), text.end(), literal), end; it != end; ++it) {
                 const bool file_name = (*it)[2] == "json" || (*it)[2] == "h" || (*it)[2] == "png";
-                if (parts.contains((*it)[1]) && !file_name) keys.insert((*it)[1].str() + "." + (*it)[2].str());
+                if (prefixes.contains((*it)[1]) && !file_name) keys.insert((*it)[1].str() + "." + (*it)[2].str());
             }
         }
     }
     return keys;
 }
 
-// As the file has it: a program that lacks a text says it in English.
+// Reads the file directly, because the program falls back to English for missing texts.
 nlohmann::json file_of(const std::string& language) {
     std::ifstream file(app_tests::assets() / "i18n" / (language + ".json"));
     return nlohmann::json::parse(file);
 }
 
-TEST(Words, both_languages_have_the_same_keys_and_places) {
+TEST(Catalog, both_languages_have_the_same_keys_and_placeholders) {
     const nlohmann::json english = file_of("en");
     const nlohmann::json chinese = file_of("zh");
     for (const auto& [key, text] : english.items()) {
         ASSERT_TRUE(chinese.contains(key)) << key;
-        EXPECT_EQ(places_in(text), places_in(chinese[key])) << key;
+        EXPECT_EQ(placeholders_in(text), placeholders_in(chinese[key])) << key;
     }
     for (const auto& [key, text] : chinese.items())
         EXPECT_TRUE(english.contains(key)) << key;
 }
 
-TEST(Words, every_key_that_the_sources_name_exists) {
-    const render::Words english = words_of("en");
+TEST(Catalog, every_key_used_in_the_sources_exists) {
+    const render::Catalog english = catalog_of("en");
     const auto keys = keys_in_sources(english);
     EXPECT_GT(keys.size(), 100U);
     for (const std::string& key : keys)
         EXPECT_TRUE(english.contains(key)) << key;
 }
 
-TEST(Words, every_scenario_has_a_title_and_what_to_look_for_in_every_language) {
+TEST(Catalog, every_scenario_has_a_title_and_a_hint_in_every_language) {
     std::set<std::string> keys;
     for (const auto& path : app::scenario_files(app_tests::assets())) {
         const std::string title = "scenario." + path.stem().string();
@@ -87,24 +88,24 @@ TEST(Words, every_scenario_has_a_title_and_what_to_look_for_in_every_language) {
     }
     EXPECT_GE(keys.size(), 2U * 16U);
     for (const char* language : {"en", "zh"}) {
-        const nlohmann::json words = file_of(language);
+        const nlohmann::json texts = file_of(language);
         for (const std::string& key : keys)
-            EXPECT_TRUE(words.contains(key)) << language << ": " << key;
-        for (const auto& [key, text] : words.items())
+            EXPECT_TRUE(texts.contains(key)) << language << ": " << key;
+        for (const auto& [key, text] : texts.items())
             EXPECT_TRUE(!key.starts_with("scenario.") || keys.contains(key)) << language << ": of no scenario: " << key;
     }
 }
 
-TEST(Words, a_judgement_of_one_vote_speaks_of_one) {
-    const render::Words& words = words_of("en");
+TEST(Catalog, a_judgement_with_one_vote_uses_the_singular) {
+    const render::Catalog& catalog = catalog_of("en");
     const raft::Judgement won{.rule = raft::Rule::LeadWithMajority,
                               .held = true,
                               .facts = {raft::FactValue{raft::Fact::Votes, 1}, {raft::Fact::Needed, 1}}};
-    EXPECT_EQ(app::judgement_text(won, {}, 1, words), "it has counted 1 vote of 1; a majority is 1");
+    EXPECT_EQ(app::judgement_text(won, {}, 1, catalog), "it has counted 1 vote of 1; a majority is 1");
 }
 
-TEST(Words, every_event_judgement_and_property_has_a_sentence) {
-    const render::Words english = words_of("en");
+TEST(Catalog, every_event_judgement_and_property_has_a_sentence) {
+    const render::Catalog english = catalog_of("en");
     for (std::size_t kind = 0; kind < raft::kNodeEventNames.size(); ++kind) {
         const std::string key = app::event_key(static_cast<raft::NodeEventKind>(kind));
         EXPECT_TRUE(english.contains(key)) << key;
@@ -125,24 +126,24 @@ TEST(Words, every_event_judgement_and_property_has_a_sentence) {
     }
 }
 
-TEST(Words, every_letter_has_a_glyph) {
+TEST(Catalog, every_character_has_a_glyph) {
     for (const char* language : {"en", "zh"}) {
-        const render::Words words = words_of(language);
-        for (const auto& [key, text] : words.all()) {
+        const render::Catalog catalog = catalog_of(language);
+        for (const auto& [key, text] : catalog.all()) {
             const char* at = text.c_str();
             while (*at != '\0') {
-                unsigned letter = 0;
-                at += ImTextCharFromUtf8(&letter, at, nullptr);
+                unsigned code_point = 0;
+                at += ImTextCharFromUtf8(&code_point, at, nullptr);
                 for (const fonts::Face face : {fonts::Face::Regular, fonts::Face::SemiBold, fonts::Face::Bold}) {
-                    EXPECT_TRUE(fonts::can_show(face, letter)) << key << ": U+" << std::hex << letter;
+                    EXPECT_TRUE(fonts::can_show(face, code_point)) << key << ": U+" << std::hex << code_point;
                 }
             }
         }
     }
 }
 
-TEST(Words, a_broken_file_is_named) {
-    app_tests::OwnFolder folder;
+TEST(Catalog, the_error_for_a_broken_file_names_the_key) {
+    app_tests::TempFolder folder;
     std::filesystem::create_directories(folder.path() / "i18n");
     std::ofstream(folder.path() / "i18n" / "en.json") << "{\"app.product\": 5}";
     const auto languages = app::Languages::load(folder.path());
@@ -151,7 +152,7 @@ TEST(Words, a_broken_file_is_named) {
 }
 
 TEST(Languages, one_more_file_is_one_more_language) {
-    app_tests::OwnFolder folder;
+    app_tests::TempFolder folder;
     std::filesystem::copy(app_tests::assets() / "i18n", folder.path() / "i18n");
     std::ofstream(folder.path() / "i18n" / "de.json")
         << R"({"language.name": "Deutsch", "language.sign": "DE", "app.yes": "Ja"})";
@@ -159,12 +160,12 @@ TEST(Languages, one_more_file_is_one_more_language) {
     ASSERT_TRUE(std::holds_alternative<app::Languages>(loaded));
     const auto& languages = std::get<app::Languages>(loaded);
     EXPECT_EQ(languages.codes(), "en or de or zh");
-    EXPECT_EQ(languages.signs(), "EN / DE / 中");
+    EXPECT_EQ(languages.abbreviations(), "EN / DE / 中");
     EXPECT_EQ(languages.after("en").code, "de");
     EXPECT_EQ(languages.after("zh").code, "en");
-    EXPECT_EQ(languages.get("de").words.get("app.yes"), "Ja");
-    EXPECT_EQ(languages.get("de").words.get("app.no"), languages.get("en").words.get("app.no"))
-        << "what it lacks is said in English";
+    EXPECT_EQ(languages.get("de").catalog.get("app.yes"), "Ja");
+    EXPECT_EQ(languages.get("de").catalog.get("app.no"), languages.get("en").catalog.get("app.no"))
+        << "missing texts fall back to English";
 
     std::ofstream(folder.path() / "i18n" / "fr.json") << "{ half";
     std::filesystem::create_symlink("nowhere", folder.path() / "i18n" / ".#zh.json");
@@ -173,14 +174,14 @@ TEST(Languages, one_more_file_is_one_more_language) {
     EXPECT_EQ(std::get<app::Languages>(again).codes(), "en or de or zh");
 }
 
-TEST(Languages, of_the_system) {
+TEST(Languages, follow_the_system_locale) {
     EXPECT_EQ(app_tests::languages().of_locale("zh_CN.UTF-8").code, "zh");
     EXPECT_EQ(app_tests::languages().of_locale("de_DE.UTF-8").code, "en");
     EXPECT_EQ(app_tests::languages().of_locale("C").code, "en");
 }
 
-TEST(Assets, are_found_where_the_variable_says_first) {
-    app_tests::OwnFolder folder;
+TEST(Assets, are_looked_up_in_the_environment_variable_first) {
+    app_tests::TempFolder folder;
     std::filesystem::create_directories(folder.path() / "bin");
     std::filesystem::create_directories(folder.path() / "mine" / "i18n");
     std::filesystem::create_directories(folder.path() / "share" / "raftarium" / "i18n");
@@ -191,11 +192,11 @@ TEST(Assets, are_found_where_the_variable_says_first) {
     EXPECT_EQ(app::find_assets("", program), folder.path() / "share" / "raftarium");
 }
 
-TEST(Words, of_an_input_that_ends_a_fault_say_that_it_ends) {
-    const render::Words& words = words_of("en");
-    EXPECT_EQ(app::input_text(sim::Loss{0, {}, {}}, 5, words), "No more messages are lost by chance (everywhere)");
-    EXPECT_EQ(app::input_text(sim::Duplicate{0}, 5, words), "Messages between nodes are no longer duplicated");
-    EXPECT_EQ(app::input_text(sim::Kill{sim::kTheLeader}, 5, words).find("nobody"), std::string::npos);
+TEST(Catalog, an_input_that_ends_a_fault_says_so) {
+    const render::Catalog& catalog = catalog_of("en");
+    EXPECT_EQ(app::input_text(sim::Loss{0, {}, {}}, 5, catalog), "No more messages are lost by chance (everywhere)");
+    EXPECT_EQ(app::input_text(sim::Duplicate{0}, 5, catalog), "Messages between nodes are no longer duplicated");
+    EXPECT_EQ(app::input_text(sim::Kill{sim::kTheLeader}, 5, catalog).find("nobody"), std::string::npos);
 }
 
 } // namespace

@@ -1,22 +1,22 @@
-// The headings of the event list in situations that are easily told wrong: each is what the cluster was like.
+// The headings of the event list describe the cluster correctly, even in situations that are easy to get wrong.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "app/text/leadership_text.h"
+#include "app/text/event_list_text.h"
 #include "tests/app/interface.h"
 
 namespace {
 
 constexpr sim::Time kMs = sim::kMillisecond;
 
-std::vector<std::string> headings(const std::string& inputs, sim::Time now, const std::string& more = "") {
-    const auto read = file::read_scenario(R"({"raftarium": 9, )" + more + R"("inputs": [)" + inputs + "]}");
+std::vector<std::string> headings(const std::string& inputs, sim::Time now, const std::string& extra_keys = "") {
+    const auto read = file::read_scenario(R"({"raftarium": 9, )" + extra_keys + R"("inputs": [)" + inputs + "]}");
     app::Session session(std::get<file::Scenario>(read));
-    app_tests::stand(session, now);
-    const sim::Highlights& known = session.history().highlights();
+    app_tests::seek_to(session, now);
+    const history::Highlights& highlights = session.history().highlights();
     std::vector<std::string> all;
-    for (std::size_t i = 0; i <= known.periods().at(now); ++i)
-        all.push_back(app::leadership_text(known, i, now, 5, app_tests::languages().get("en").words));
+    for (std::size_t i = 0; i <= highlights.periods().at(now); ++i)
+        all.push_back(app::leadership_text(highlights, i, now, 5, app_tests::languages().get("en").catalog));
     return all;
 }
 
@@ -26,13 +26,13 @@ constexpr const char* kWinsAfterAll = R"({"at": 0, "do": "pause", "node": "C"}, 
     {"at": 121, "do": "resume", "node": "E"}, {"at": 500, "do": "kill", "node": "A"})";
 
 TEST(Heading, of_an_election_that_began_without_a_majority_and_was_won) {
-    const auto told = headings(kWinsAfterAll, 560 * kMs);
-    EXPECT_TRUE(std::ranges::count(told, "Election of term 1: A wins with 3 votes") == 1)
-        << testing::PrintToString(told);
-    EXPECT_EQ(told.back(), "No leader for 0.1 s");
+    const auto titles = headings(kWinsAfterAll, 560 * kMs);
+    EXPECT_TRUE(std::ranges::count(titles, "Election of term 1: A wins with 3 votes") == 1)
+        << testing::PrintToString(titles);
+    EXPECT_EQ(titles.back(), "No leader for 0.1 s");
 }
 
-TEST(Heading, calls_no_election_lost_whose_votes_are_under_way) {
+TEST(Heading, does_not_call_an_election_lost_while_votes_are_in_flight) {
     constexpr const char* kCutMeanwhile =
         R"({"at": 100, "do": "timeout", "node": "A"}, {"at": 110, "do": "isolate", "node": "E"})";
     EXPECT_EQ(headings(kCutMeanwhile, 118 * kMs)[1], "Election of term 1");
@@ -40,71 +40,71 @@ TEST(Heading, calls_no_election_lost_whose_votes_are_under_way) {
 }
 
 TEST(Heading, counts_from_when_the_last_leader_was_gone) {
-    const auto told = headings(R"({"at": 100, "do": "timeout", "node": "A"},
+    const auto titles = headings(R"({"at": 100, "do": "timeout", "node": "A"},
         {"at": 160, "do": "cut", "from": "A", "to": "E", "both": false},
         {"at": 200, "do": "request", "client": 1, "to": "A", "op": "SET 5"},
         {"at": 400, "do": "timeout", "node": "E"}, {"at": 600, "do": "isolate", "node": "E"})",
-                               680 * kMs, R"("timing": {"election_ms": [300, 600]}, )");
-    EXPECT_EQ(told.back(), "Partition A B C D | E · No leader for 0.3 s");
+                                 680 * kMs, R"("timing": {"election_ms": [300, 600]}, )");
+    EXPECT_EQ(titles.back(), "Partition A B C D | E · No leader for 0.3 s");
 }
 
-TEST(Heading, a_link_that_works_one_way_brings_no_majority) {
-    const auto told = headings(R"({"at": 100, "do": "timeout", "node": "A"},
+TEST(Heading, a_one_way_link_does_not_make_a_majority) {
+    const auto titles = headings(R"({"at": 100, "do": "timeout", "node": "A"},
         {"at": 200, "do": "partition", "groups": ["AB", "CDE"]},
         {"at": 250, "do": "mend", "from": "A", "to": "C", "both": false})",
-                               300 * kMs, R"("timing": {"election_ms": [500, 900]}, )");
-    EXPECT_EQ(told.back(), "Some links are still cut · A leads, but too few members answer it");
+                                 300 * kMs, R"("timing": {"election_ms": [500, 900]}, )");
+    EXPECT_EQ(titles.back(), "Some links are still cut · A leads, but too few members answer it");
 }
 
-TEST(Heading, counts_the_members_that_the_log_of_the_leader_names) {
+TEST(Heading, uses_the_configuration_in_the_leaders_log) {
     // A and B are a majority of ABC, and the change from ABCD is not committed yet.
-    const auto told = headings(R"({"at": 100, "do": "timeout", "node": "A"},
+    const auto titles = headings(R"({"at": 100, "do": "timeout", "node": "A"},
         {"at": 150, "do": "request", "client": 1, "to": "A", "op": "SET 5"},
         {"at": 300, "do": "partition", "groups": ["AB", "CDE"]},
         {"at": 305, "do": "members", "members": "ABC"})",
-                               306 * kMs, R"("members": "ABCD", )");
-    ASSERT_GE(told.size(), 2U);
-    EXPECT_TRUE(told[told.size() - 2].ends_with("A leads, but too few members answer it"))
-        << testing::PrintToString(told);
-    EXPECT_EQ(told.back(), "Term 1 · A leads");
+                                 306 * kMs, R"("members": "ABCD", )");
+    ASSERT_GE(titles.size(), 2U);
+    EXPECT_TRUE(titles[titles.size() - 2].ends_with("A leads, but too few members answer it"))
+        << testing::PrintToString(titles);
+    EXPECT_EQ(titles.back(), "Term 1 · A leads");
 }
 
-TEST(Heading, gives_a_leader_that_leaves_its_last_commit_and_counts_no_votes_of_one_majority_alone) {
-    const auto told = headings(R"({"at": 100, "do": "timeout", "node": "A"},
+TEST(Heading, credits_a_departing_leaders_last_commit_and_omits_joint_vote_counts) {
+    const auto titles = headings(R"({"at": 100, "do": "timeout", "node": "A"},
         {"at": 200, "do": "members", "members": "CDE", "one_at_a_time": false},
         {"at": 285, "do": "kill", "node": "A"}, {"at": 290, "do": "timeout", "node": "B"})",
-                               500 * kMs, R"("members": "ABC", )");
-    EXPECT_THAT(told, testing::Contains("Election of term 2: B wins"));
-    EXPECT_THAT(told, testing::Contains("Term 2 · B leads · 3 entries committed"));
-    EXPECT_EQ(told.back(), "No leader for 0.1 s");
+                                 500 * kMs, R"("members": "ABC", )");
+    EXPECT_THAT(titles, testing::Contains("Election of term 2: B wins"));
+    EXPECT_THAT(titles, testing::Contains("Term 2 · B leads · 3 entries committed"));
+    EXPECT_EQ(titles.back(), "No leader for 0.1 s");
 }
 
-TEST(Heading, where_logs_have_entries_there_were_leaders) {
+TEST(Heading, does_not_say_no_leader_yet_if_logs_have_entries) {
     const std::string path = (app_tests::assets() / "scenarios" / "figure-8.json").string();
-    app::Session session(std::get<file::Scenario>(file::read_scenario(app_tests::text_of(path))));
-    app_tests::stand(session, 50 * kMs);
+    app::Session session(std::get<file::Scenario>(file::read_scenario(app_tests::read_text_file(path))));
+    app_tests::seek_to(session, 50 * kMs);
     EXPECT_EQ(app::leadership_text(session.history().highlights(), 0, session.now(), 5,
-                                   app_tests::languages().get("en").words)
+                                   app_tests::languages().get("en").catalog)
                   .find("yet"),
               std::string::npos);
 }
 
 TEST(Heading, of_an_election_ends_when_no_candidate_is_left) {
-    const auto told = headings(R"({"at": 100, "do": "timeout", "node": "A"},
+    const auto titles = headings(R"({"at": 100, "do": "timeout", "node": "A"},
         {"at": 300, "do": "request", "client": 1, "to": "A", "op": "SET 5"},
         {"at": 500, "do": "members", "members": "AB"}, {"at": 560, "do": "kill", "node": "A"})",
-                               1300 * kMs, R"("nodes": 3, "seed": 3, )");
-    EXPECT_THAT(told.back(), testing::StartsWith("No leader for"));
+                                 1300 * kMs, R"("nodes": 3, "seed": 3, )");
+    EXPECT_THAT(titles.back(), testing::StartsWith("No leader for"));
 }
 
-TEST(Heading, stays_with_the_leader_while_a_removed_server_stands_in_vain) {
-    const auto told = headings(R"({"at": 100, "do": "timeout", "node": "A"},
+TEST(Heading, stays_with_the_leader_while_a_removed_server_campaigns) {
+    const auto titles = headings(R"({"at": 100, "do": "timeout", "node": "A"},
         {"at": 200, "do": "members", "members": "ABCD"})",
-                               2000 * kMs, R"("additions": ["disregard_candidates"], )");
-    EXPECT_THAT(told.back(), testing::StartsWith("Term 1 · A leads"));
+                                 2000 * kMs, R"("additions": ["disregard_candidates"], )");
+    EXPECT_THAT(titles.back(), testing::StartsWith("Term 1 · A leads"));
 }
 
-TEST(Heading, knows_of_each_win_at_one_moment_and_of_a_winner_that_stops_at_once) {
+TEST(Heading, reports_simultaneous_wins_and_a_winner_that_stops_at_once) {
     const std::string cluster = R"("nodes": 3, "timing": {"latency_ms": [10, 10], "election_ms": [2000, 3000]}, )";
     const auto both = headings(R"({"at": 50, "do": "latency", "from": "B", "to": "A", "ms": [40, 40]},
         {"at": 50, "do": "latency", "from": "C", "to": "A", "ms": [40, 40]},
@@ -118,9 +118,9 @@ TEST(Heading, knows_of_each_win_at_one_moment_and_of_a_winner_that_stops_at_once
 }
 
 TEST(Heading, counts_a_link_that_loses_all_messages_as_cut) {
-    const auto told =
+    const auto titles =
         headings(R"({"at": 10, "do": "timeout", "node": "A"}, {"at": 100, "do": "loss", "percent": 100})", 150 * kMs);
-    EXPECT_THAT(told.back(), testing::EndsWith("too few members answer it"));
+    EXPECT_THAT(titles.back(), testing::EndsWith("too few members answer it"));
 }
 
 } // namespace

@@ -1,5 +1,5 @@
-// Why a property holds is told truly: in random runs, with and without a rule that is switched off, each sentence is
-// read back and compared with what an observer of its own has seen.
+// The explanations of why a property holds are true. In random runs, with and without a disabled rule, each sentence is
+// parsed and compared with what an independent observer has seen.
 #include "app/text/safety_text.h"
 
 #include <gtest/gtest.h>
@@ -8,11 +8,11 @@
 #include <map>
 #include <set>
 
-#include "app/panel_data/safety_data.h"
-#include "raft/sim/log_of.h"
-#include "render/short_words.h"
+#include "app/panel_data/rules_data.h"
+#include "raft/sim/logs.h"
+#include "render/format.h"
 #include "tests/app/interface.h"
-#include "tests/app/text/read_back.h"
+#include "tests/app/text/sentence_parser.h"
 #include "tests/sim/random_scenario.h"
 
 namespace app_tests {
@@ -21,8 +21,8 @@ namespace {
 using check::Property;
 using raft::Index;
 
-const render::Words& english() {
-    return languages().get("en").words;
+const render::Catalog& english() {
+    return languages().get("en").catalog;
 }
 
 // Each election that was won, and the state at that moment.
@@ -34,7 +34,7 @@ struct Election {
     Index committed = 0;
 };
 
-// Hears a run from its beginning on, and notes what it needs by itself.
+// Observes a run from its start and records what the checks need.
 class Observer {
   public:
     void operator()(const sim::World& world, const sim::TraceEvent& event) {
@@ -42,7 +42,7 @@ class Observer {
             if (server.node.voted_for != raft::kNobody)
                 votes_[{server.node.current_term, server.node.voted_for}].insert(server.node.id);
         }
-        const auto* acted = std::get_if<sim::NodeActed>(&event.what);
+        const auto* acted = std::get_if<sim::NodeActed>(&event.payload);
         if (acted != nullptr && acted->event.kind == raft::NodeEventKind::BecomesLeader) {
             const raft::Term term = world.servers[event.node].node.current_term;
             Election election{.term = term, .node = event.node, .voters = votes_[{term, event.node}]};
@@ -55,11 +55,11 @@ class Observer {
             committed_ = std::max(committed_, server.up ? server.node.commit_index : 0);
     }
 
-    // Of the highest term; nullptr: there was no election.
+    // Returns the election with the highest term, or nullptr if there was none.
     const Election* newest() const {
         const Election* newest = nullptr;
-        for (const Election& one : elections) {
-            if (newest == nullptr || one.term > newest->term) newest = &one;
+        for (const Election& election : elections) {
+            if (newest == nullptr || election.term > newest->term) newest = &election;
         }
         return newest;
     }
@@ -71,7 +71,7 @@ class Observer {
     Index committed_ = 0;
 };
 
-struct Seen {
+struct Observed {
     const sim::World& world;
     const Observer& observer;
     const Election* election;
@@ -81,7 +81,7 @@ struct Seen {
         return server.up && server.node.role == raft::Role::Leader && server.node.current_term == election->term;
     }
     const raft::Log& leaders_log() const { return world.servers[election->node].node.log; }
-    Index log_then() const { return election->logs[election->node].last_index(); }
+    Index length_when_elected() const { return election->logs[election->node].last_index(); }
 };
 
 // "A", "A and B", "A, B and C".
@@ -95,15 +95,15 @@ std::vector<raft::NodeId> nodes_in(const std::string& text) {
     return nodes;
 }
 
-bool is_majority_of_voters(const Seen& seen, const std::vector<raft::NodeId>& nodes) {
+bool is_majority_of_voters(const Observed& observed, const std::vector<raft::NodeId>& nodes) {
     const bool voted =
-        std::ranges::all_of(nodes, [&](raft::NodeId node) { return seen.election->voters.contains(node); });
-    return voted && static_cast<int>(nodes.size()) >= raft::majority_of(seen.world.node_count());
+        std::ranges::all_of(nodes, [&](raft::NodeId node) { return observed.election->voters.contains(node); });
+    return voted && static_cast<int>(nodes.size()) >= raft::majority_of(observed.world.node_count());
 }
 
-bool is_of_election(const Seen& seen, const Values& values) {
-    return seen.election != nullptr && values.node("leader") == seen.election->node &&
-           values.number("term") == seen.election->term;
+bool matches_election(const Observed& observed, const Values& values) {
+    return observed.election != nullptr && values.node("leader") == observed.election->node &&
+           values.number("term") == observed.election->term;
 }
 
 bool all_the_same_until(const sim::World& world, const std::vector<raft::NodeId>& nodes, Index index) {
@@ -118,84 +118,90 @@ bool all_the_same_until(const sim::World& world, const std::vector<raft::NodeId>
     return true;
 }
 
-bool is_applied(const Seen& seen, const Values& values) {
+bool is_applied(const Observed& observed, const Values& values) {
     const Index index = values.number("index");
     const auto holders = nodes_in(values.text("holders"));
     return !holders.empty() && std::ranges::all_of(holders, [&](raft::NodeId node) {
-        const sim::Server& server = seen.world.servers[node];
+        const sim::Server& server = observed.world.servers[node];
         return server.up && server.node.last_applied >= index &&
                render::short_command(server.node.log.at(index).command) == values.text("op");
     });
 }
 
-// Do the named nodes have the entry, and the same log up to it?
-bool is_shared(const Seen& seen, const Values& values) {
+// Returns whether the named nodes have the entry and the same log up to it.
+bool is_shared(const Observed& observed, const Values& values) {
     const auto holders = nodes_in(values.text("holders"));
     const Index index = values.number("index");
-    return holders.size() >= 2 && all_the_same_until(seen.world, holders, index) &&
-           sim::log_of(seen.world.servers[holders.front()]).term_at(index) == values.number("term");
+    return holders.size() >= 2 && all_the_same_until(observed.world, holders, index) &&
+           sim::log_of(observed.world.servers[holders.front()]).term_at(index) == values.number("term");
 }
 
-using Truth = std::function<bool(const Seen&, const Values&)>;
-const std::map<std::string, Truth>& truths() {
-    static const std::map<std::string, Truth> kAll{
-        {"safety.see.nobody_elected", [](const Seen& seen, const Values&) { return seen.election == nullptr; }},
-        {"safety.see.one_node", [](const Seen& seen, const Values&) { return seen.world.node_count() == 1; }},
-        {"safety.see.one_log", [](const Seen& seen, const Values&) { return seen.world.node_count() == 1; }},
-        {"safety.see.elected", is_of_election},
+using TextCheck = std::function<bool(const Observed&, const Values&)>;
+const std::map<std::string, TextCheck>& checks() {
+    static const std::map<std::string, TextCheck> kAll{
+        {"safety.see.nobody_elected",
+         [](const Observed& observed, const Values&) { return observed.election == nullptr; }},
+        {"safety.see.one_node",
+         [](const Observed& observed, const Values&) { return observed.world.node_count() == 1; }},
+        {"safety.see.one_log",
+         [](const Observed& observed, const Values&) { return observed.world.node_count() == 1; }},
+        {"safety.see.elected", matches_election},
         {"safety.see.leads",
-         [](const Seen& seen, const Values& values) {
-             return is_of_election(seen, values) && seen.leads() &&
-                    is_majority_of_voters(seen, nodes_in(values.text("voters")));
+         [](const Observed& observed, const Values& values) {
+             return matches_election(observed, values) && observed.leads() &&
+                    is_majority_of_voters(observed, nodes_in(values.text("voters")));
          }},
         {"safety.see.led",
-         [](const Seen& seen, const Values& values) {
-             return is_of_election(seen, values) && !seen.leads() &&
-                    is_majority_of_voters(seen, nodes_in(values.text("voters")));
+         [](const Observed& observed, const Values& values) {
+             return matches_election(observed, values) && !observed.leads() &&
+                    is_majority_of_voters(observed, nodes_in(values.text("voters")));
          }},
         {"safety.see.leads_by_one",
-         [](const Seen& seen, const Values& values) {
-             return is_of_election(seen, values) && seen.leads() &&
-                    seen.election->voters.contains(nodes_in(values.text("voters")).front());
+         [](const Observed& observed, const Values& values) {
+             return matches_election(observed, values) && observed.leads() &&
+                    observed.election->voters.contains(nodes_in(values.text("voters")).front());
          }},
         {"safety.see.led_by_one",
-         [](const Seen& seen, const Values& values) {
-             return is_of_election(seen, values) && !seen.leads() &&
-                    seen.election->voters.contains(nodes_in(values.text("voters")).front());
+         [](const Observed& observed, const Values& values) {
+             return matches_election(observed, values) && !observed.leads() &&
+                    observed.election->voters.contains(nodes_in(values.text("voters")).front());
          }},
         {"safety.see.leads_no_more",
-         [](const Seen& seen, const Values& values) { return is_of_election(seen, values) && !seen.leads(); }},
+         [](const Observed& observed, const Values& values) {
+             return matches_election(observed, values) && !observed.leads();
+         }},
         {"safety.see.log_is_empty",
-         [](const Seen& seen, const Values& values) {
-             return is_of_election(seen, values) && seen.leads() && seen.leaders_log().last_index() == 0;
+         [](const Observed& observed, const Values& values) {
+             return matches_election(observed, values) && observed.leads() && observed.leaders_log().last_index() == 0;
          }},
         {"safety.see.log_was_empty",
-         [](const Seen& seen, const Values& values) {
-             return seen.leads() && seen.log_then() == 0 && seen.leaders_log().last_index() == values.number("now");
+         [](const Observed& observed, const Values& values) {
+             return observed.leads() && observed.length_when_elected() == 0 &&
+                    observed.leaders_log().last_index() == values.number("now");
          }},
         {"safety.see.log_is_the_same",
-         [](const Seen& seen, const Values& values) {
-             return seen.leads() && seen.log_then() == values.number("then") &&
-                    seen.leaders_log() == seen.election->logs[seen.election->node];
+         [](const Observed& observed, const Values& values) {
+             return observed.leads() && observed.length_when_elected() == values.number("then") &&
+                    observed.leaders_log() == observed.election->logs[observed.election->node];
          }},
         {"safety.see.log_grew",
-         [](const Seen& seen, const Values& values) {
-             const raft::Log& then = seen.election->logs[seen.election->node];
-             return seen.leads() && then.last_index() == values.number("then") &&
-                    seen.leaders_log().last_index() == values.number("now") &&
-                    first_difference(then, seen.leaders_log()) == then.last_index() + 1;
+         [](const Observed& observed, const Values& values) {
+             const raft::Log& log_when_elected = observed.election->logs[observed.election->node];
+             return observed.leads() && log_when_elected.last_index() == values.number("then") &&
+                    observed.leaders_log().last_index() == values.number("now") &&
+                    first_difference(log_when_elected, observed.leaders_log()) == log_when_elected.last_index() + 1;
          }},
         {"safety.see.log_compacted",
-         [](const Seen& seen, const Values& values) {
-             const raft::Log& then = seen.election->logs[seen.election->node];
-             return seen.leads() && then.last_index() == values.number("then") &&
-                    first_difference(then, seen.leaders_log()) == then.last_index() + 1;
+         [](const Observed& observed, const Values& values) {
+             const raft::Log& log_when_elected = observed.election->logs[observed.election->node];
+             return observed.leads() && log_when_elected.last_index() == values.number("then") &&
+                    first_difference(log_when_elected, observed.leaders_log()) == log_when_elected.last_index() + 1;
          }},
         {"safety.see.nothing_shared",
-         [](const Seen& seen, const Values&) {
+         [](const Observed& observed, const Values&) {
              int with_entries = 0;
              std::set<raft::Term> first;
-             for (const sim::Server& server : seen.world.servers) {
+             for (const sim::Server& server : observed.world.servers) {
                  if (sim::log_of(server).last_index() == 0) continue;
                  ++with_entries;
                  first.insert(sim::log_of(server).term_at(1));
@@ -205,48 +211,49 @@ const std::map<std::string, Truth>& truths() {
         {"safety.see.shared", is_shared},
         {"safety.see.shared_compacted", is_shared},
         {"safety.see.nothing_committed",
-         [](const Seen& seen, const Values& values) {
-             return is_of_election(seen, values) && seen.election->committed == 0;
+         [](const Observed& observed, const Values& values) {
+             return matches_election(observed, values) && observed.election->committed == 0;
          }},
         {"safety.see.committed",
-         [](const Seen& seen, const Values& values) {
+         [](const Observed& observed, const Values& values) {
              const Index index = values.number("index");
              const auto both = nodes_in(values.text("both"));
-             const auto had_it = [&](raft::NodeId node) {
-                 const raft::Log& log = seen.election->logs[node];
-                 return seen.election->voters.contains(node) && log.last_index() >= index &&
+             const auto had_entry = [&](raft::NodeId node) {
+                 const raft::Log& log = observed.election->logs[node];
+                 return observed.election->voters.contains(node) && log.last_index() >= index &&
                         render::short_command(log.at(index).command) == values.text("op");
              };
-             return is_of_election(seen, values) && index <= seen.election->committed && !both.empty() &&
-                    std::ranges::all_of(both, had_it);
+             return matches_election(observed, values) && index <= observed.election->committed && !both.empty() &&
+                    std::ranges::all_of(both, had_entry);
          }},
         {"safety.see.nothing_applied",
-         [](const Seen& seen, const Values&) {
-             return std::ranges::all_of(seen.world.servers, [](const sim::Server& server) {
+         [](const Observed& observed, const Values&) {
+             return std::ranges::all_of(observed.world.servers, [](const sim::Server& server) {
                  return !server.up || server.node.last_applied == 0;
              });
          }},
         {"safety.see.applied",
-         [](const Seen& seen, const Values& values) {
-             return is_applied(seen, values) && nodes_in(values.text("holders")).size() >= 2;
+         [](const Observed& observed, const Values& values) {
+             return is_applied(observed, values) && nodes_in(values.text("holders")).size() >= 2;
          }},
         {"safety.see.applied_compacted",
-         [](const Seen& seen, const Values& values) { return is_applied(seen, values); }},
+         [](const Observed& observed, const Values& values) { return is_applied(observed, values); }},
         {"safety.see.applied_by_one",
-         [](const Seen& seen, const Values& values) {
-             const raft::NodeId one = nodes_in(values.text("holders")).front();
-             return is_applied(seen, values) && std::ranges::all_of(seen.world.servers, [&](const sim::Server& server) {
-                        return server.node.id == one || !server.up || server.node.last_applied == 0;
+         [](const Observed& observed, const Values& values) {
+             const raft::NodeId holder = nodes_in(values.text("holders")).front();
+             return is_applied(observed, values) &&
+                    std::ranges::all_of(observed.world.servers, [&](const sim::Server& server) {
+                        return server.node.id == holder || !server.up || server.node.last_applied == 0;
                     });
          }},
     };
     return kAll;
 }
 
-// Takes the reason away, or the rules that are off, and looks whether it may be given.
+// Removes the reason, or the list of disabled rules, from the text, and checks that it was appropriate.
 std::string without_reason(std::string text, Property property, const sim::World& world) {
     const std::string because(english().get("safety." + std::string(check::id_of(property)) + ".because"));
-    const raft::RuleSet guards(why::guards_of(property, world).bits() & world.config.options.switched_off.bits());
+    const raft::RuleSet guards(why::guards_of(property, world).bits() & world.config.options.disabled_rules.bits());
     if (text.ends_with(because)) {
         EXPECT_TRUE(guards.empty()) << text;
         text.resize(text.size() - because.size());
@@ -260,10 +267,11 @@ std::string without_reason(std::string text, Property property, const sim::World
     return text;
 }
 
-// Where chance hardly ever leads: a leader whose process ends at the moment of its election, or that needs no majority.
-const std::set<std::string> kSeldom{"safety.see.elected", "safety.see.leads_by_one", "safety.see.led_by_one"};
+// Texts that random runs almost never produce: a leader that is killed at the moment of its election, or that needs no
+// majority.
+const std::set<std::string> kRareKeys{"safety.see.elected", "safety.see.leads_by_one", "safety.see.led_by_one"};
 
-TEST(ContradictionText, tells_two_requests_for_the_same_apart) {
+TEST(ContradictionText, distinguishes_two_requests_with_the_same_command) {
     check::Violation violation{.property = Property::LogMatching, .node = 1, .other = 4, .term = 1, .index = 1};
     violation.expected = {.term = 1, .command = {.op = raft::Op::Get}, .client = 0, .request = 1};
     violation.found = {.term = 1, .command = {.op = raft::Op::Get}, .client = 1, .request = 1};
@@ -273,12 +281,12 @@ TEST(ContradictionText, tells_two_requests_for_the_same_apart) {
 }
 
 TEST(WhyItHolds, is_true_in_random_runs) {
-    std::set<std::string> said;
+    std::set<std::string> produced;
     for (std::uint64_t seed = 1; seed <= 90 && !HasFailure(); ++seed) {
         sim::testing::RandomScenario scenario = sim::testing::random_scenario(seed);
         if (seed % 4 == 1) scenario = sim::testing::with_snapshots(scenario, seed);
         if (seed % 3 == 0)
-            scenario.config.options.switched_off.insert(static_cast<raft::Rule>(seed / 3 % raft::kRuleCount));
+            scenario.config.options.disabled_rules.insert(static_cast<raft::Rule>(seed / 3 % raft::kRuleCount));
         for (sim::Time at = 400'000; at < sim::testing::kScenarioLength; at += 300'000)
             scenario.inputs.push_back({at, sim::Request{9, std::nullopt, {raft::Op::Add, 1}}});
         std::ranges::stable_sort(scenario.inputs, {}, &sim::TimedInput::at);
@@ -288,35 +296,35 @@ TEST(WhyItHolds, is_true_in_random_runs) {
         sim::Cursor cursor(scenario.config);
         Observer observer;
         for (sim::Time at = 0; at <= sim::testing::kScenarioLength; at += 113 * sim::kMillisecond) {
-            cursor.play(sim::Line(scenario.inputs), at, observer);
-            stand(session, at);
+            cursor.play(sim::InputSequence(scenario.inputs), at, observer);
+            seek_to(session, at);
             session.tick(0);
             const app::SafetyData& data = app::safety_data(cache, session);
-            const Seen seen{session.world(), observer, observer.newest()};
-            for (std::size_t i = 0; i < check::kFigure3; ++i) {
+            const Observed observed{session.world(), observer, observer.newest()};
+            for (std::size_t i = 0; i < check::kFigure3PropertyCount; ++i) {
                 const auto property = static_cast<Property>(i);
                 if (session.history().first_violation(property, at) != nullptr) continue;
-                const std::string whole =
-                    app::why_it_holds(property, seen.world, data.win ? &*data.win : nullptr, english());
-                EXPECT_FALSE(whole.empty()) << check::id_of(property);
-                const std::string text = without_reason(whole, property, seen.world);
+                const std::string full_text =
+                    app::why_it_holds(property, observed.world, data.win ? &*data.win : nullptr, english());
+                EXPECT_FALSE(full_text.empty()) << check::id_of(property);
+                const std::string text = without_reason(full_text, property, observed.world);
                 if (text.empty()) {
-                    EXPECT_FALSE(scenario.config.options.switched_off.empty()) << whole;
+                    EXPECT_FALSE(scenario.config.options.disabled_rules.empty()) << full_text;
                     continue;
                 }
-                bool is_so = false;
-                for (const auto& [key, truth] : truths()) {
-                    const auto values = read_back(english().get(key), text);
-                    if (!values || !truth(seen, *values)) continue;
-                    said.insert(key);
-                    is_so = true;
+                bool is_true = false;
+                for (const auto& [key, is_satisfied] : checks()) {
+                    const auto values = parse_sentence(english().get(key), text);
+                    if (!values || !is_satisfied(observed, *values)) continue;
+                    produced.insert(key);
+                    is_true = true;
                 }
-                EXPECT_TRUE(is_so) << text << " (seed " << seed << " at " << at << ")";
+                EXPECT_TRUE(is_true) << text << " (seed " << seed << " at " << at << ")";
             }
         }
     }
-    for (const auto& [key, truth] : truths())
-        EXPECT_TRUE(said.contains(key) || kSeldom.contains(key)) << "never said: " << key;
+    for (const auto& [key, is_satisfied] : checks())
+        EXPECT_TRUE(produced.contains(key) || kRareKeys.contains(key)) << "never produced: " << key;
 }
 
 } // namespace

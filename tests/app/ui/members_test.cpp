@@ -1,8 +1,8 @@
-// What the window says of servers that join, leave or stand outside.
+// What the interface shows for servers that join, leave or are not members.
 #include <gmock/gmock.h>
 
-#include "app/commands/node_commands.h"
-#include "app/panel_data/safety_data.h"
+#include "app/commands/cluster_commands.h"
+#include "app/panel_data/rules_data.h"
 #include "app/text/safety_text.h"
 #include "tests/app/interface.h"
 
@@ -18,7 +18,7 @@ app::Session session_at(sim::Time now, const std::string& inputs) {
         {"at": 100, "do": "request", "client": 1, "to": "A", "op": "SET 1"}, )" +
                                           inputs + "]}");
     app::Session session(std::get<file::Scenario>(read));
-    app_tests::stand(session, now * kMs);
+    app_tests::seek_to(session, now * kMs);
     return session;
 }
 
@@ -26,29 +26,29 @@ std::string why_it_holds(check::Property property, const app::Session& session) 
     app::SafetyCache cache;
     const app::SafetyData& data = app::safety_data(cache, session);
     return app::why_it_holds(property, session.world(), data.win ? &*data.win : nullptr,
-                             app_tests::languages().get("en").words);
+                             app_tests::languages().get("en").catalog);
 }
 
-TEST(Members, a_learner_is_offered_to_leave) {
+TEST(Members, learner_can_be_removed) {
     const app::Session session = session_at(500, R"({"at": 300, "do": "isolate", "node": "D"},
         {"at": 310, "do": "members", "members": "ABCD"})");
     EXPECT_TRUE(app::would_leave(session.world(), {3}));
     EXPECT_EQ(app::join_or_leave(session.world(), {3}), (app::Inputs{sim::ChangeMembers{{0, 1, 2}}}));
 }
 
-TEST(Members, a_leader_that_removes_itself_is_not_offered_to_join) {
+TEST(Members, leader_that_is_removing_itself_cannot_be_added) {
     const app::Session session = session_at(305, R"({"at": 300, "do": "members", "members": "BC"})");
     EXPECT_TRUE(app::join_or_leave(session.world(), {0}).empty());
 }
 
-TEST(Members, are_not_those_of_a_leader_that_missed_a_committed_change) {
+TEST(Members, configuration_ignores_a_leader_that_missed_a_committed_change) {
     const app::Session session = session_at(810, R"({"at": 200, "do": "isolate", "node": "A"},
         {"at": 250, "do": "timeout", "node": "B"}, {"at": 400, "do": "members", "members": "ABCD"},
         {"at": 800, "do": "kill", "node": "B"})");
     EXPECT_TRUE(sim::configuration_of(session.world()).contains(3));
 }
 
-TEST(Members, the_own_vote_of_a_leader_that_is_no_member_is_not_listed) {
+TEST(Members, own_vote_of_a_non_member_leader_is_not_listed) {
     const app::Session session = session_at(650, R"({"at": 500, "do": "members", "members": "BC"},
         {"at": 500, "do": "isolate", "node": "A"}, {"at": 600, "do": "kill", "node": "A"},
         {"at": 610, "do": "restart", "node": "A"}, {"at": 610, "do": "heal"}, {"at": 620, "do": "timeout", "node": "A"})");

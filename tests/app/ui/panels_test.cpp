@@ -1,5 +1,5 @@
-// Every panel draws within the room that it was measured for: nothing is clipped, in either language, on small and
-// large screens, with ordinary and with large letters.
+// Every panel draws within its planned size: nothing is clipped, in either language, on small and large screens, with
+// normal and large text.
 #include <gtest/gtest.h>
 #include <imgui_internal.h>
 
@@ -12,8 +12,8 @@ namespace {
 using app_tests::Interface;
 using Phase = app::LessonPlayer::Phase;
 
-// A line's soft edge may lie outside by this much.
-constexpr float kSoftEdge = 1.5F;
+// The anti-aliased edge of a line may extend this far outside.
+constexpr float kEdgeTolerance = 1.5F;
 
 struct Screen {
     ImVec2 size;
@@ -32,116 +32,113 @@ std::vector<Screen> screens() {
     return all;
 }
 
-std::string told(const Screen& screen) {
+std::string describe(const Screen& screen) {
     return std::to_string(static_cast<int>(screen.size.x)) + " wide, " + screen.language + ", " +
            std::to_string(screen.text_percent) + " %";
 }
 
-app::Settings preferences_of(const Screen& screen) {
+app::Settings settings_of(const Screen& screen) {
     return {.language = screen.language, .text_percent = screen.text_percent, .reduced_motion = true};
 }
 
-// To the end of the beat.
-void rest(Interface& ui) {
-    while (ui.program().lesson()->phase() != Phase::Resting)
+// Plays to the end of the step.
+void finish_step(Interface& ui) {
+    while (ui.program().lesson()->phase() != Phase::Finished)
         ui.program().apply(app::ContinueLesson{});
 }
 
-void expect_inside(const ImGuiWindow& window, ImVec2 point, std::string_view what) {
-    const ImRect room = window.Rect();
-    EXPECT_GE(point.x, room.Min.x - kSoftEdge) << what;
-    EXPECT_GE(point.y, room.Min.y - kSoftEdge) << what;
-    EXPECT_LE(point.x, room.Max.x + kSoftEdge) << what;
-    EXPECT_LE(point.y, room.Max.y + kSoftEdge) << what;
+void expect_inside(const ImGuiWindow& window, ImVec2 point, std::string_view context) {
+    const ImRect bounds = window.Rect();
+    EXPECT_GE(point.x, bounds.Min.x - kEdgeTolerance) << context;
+    EXPECT_GE(point.y, bounds.Min.y - kEdgeTolerance) << context;
+    EXPECT_LE(point.x, bounds.Max.x + kEdgeTolerance) << context;
+    EXPECT_LE(point.y, bounds.Max.y + kEdgeTolerance) << context;
 }
 
-// What stands in the panel, and what it painted itself.
+// Checks both the panel's items and what it drew directly.
 void expect_fits(std::string_view id, std::string_view where) {
     const ImGuiWindow* window = app_tests::window_of(id);
     ASSERT_NE(window, nullptr) << id;
-    const std::string what = std::string(id) + " " + std::string(where);
-    expect_inside(*window, window->DC.CursorMaxPos, what);
+    const std::string context = std::string(id) + " " + std::string(where);
+    expect_inside(*window, window->DC.CursorMaxPos, context);
     ImRect drawn(window->Pos, window->Pos);
-    // The stage is a picture that the camera may come near; it has a clip of its own.
+    // The camera may zoom in on the stage, which has its own clip rectangle.
     if (id == "###stage") return;
     for (const ImDrawVert& vertex : window->DrawList->VtxBuffer)
         drawn.Add(vertex.pos);
-    expect_inside(*window, drawn.Min, what);
-    expect_inside(*window, drawn.Max, what);
+    expect_inside(*window, drawn.Min, context);
+    expect_inside(*window, drawn.Max, context);
 }
 
-TEST(Panels, of_a_run_fit_what_they_were_measured_for) {
-    app_tests::OwnFolder folder;
+TEST(Panels, fit_their_planned_size_in_a_run) {
+    app_tests::TempFolder folder;
     {
         Interface before({.scenario = app_tests::quiet_scenario(), .folder = folder.path()});
         before.program().apply(app::ApplyInputs{sim::Kill{raft::NodeId{0}}});
     }
     for (const Screen& screen : screens()) {
         Interface ui({.scenario = app_tests::quiet_scenario(9),
-                      .settings = preferences_of(screen),
+                      .settings = settings_of(screen),
                       .size = screen.size,
                       .offers_last_run = true,
                       .folder = folder.path()});
         ui.pause_at(1'234'567);
         for (const char* id : {"###toolbar", "###offer", "###stage"})
-            expect_fits(id, told(screen));
-        // With large letters they leave their room to the stage.
+            expect_fits(id, describe(screen));
+        // With large text these panels may be hidden to make space for the stage.
         for (const char* id : {"###panel", "###timeline"}) {
-            if (screen.text_percent == 100 || app_tests::window_of(id) != nullptr) expect_fits(id, told(screen));
+            if (screen.text_percent == 100 || app_tests::window_of(id) != nullptr) expect_fits(id, describe(screen));
         }
-        ui.program().apply(app::ApplyInputs{sim::SetPace{sim::Pace::ByHand}});
-        ui.frames();
-        expect_fits("###hand_bar", told(screen) + ", by hand");
+        ui.program().apply(app::ApplyInputs{sim::SetTimeMode{sim::TimeMode::Manual}});
+        ui.run_frames();
+        expect_fits("###hand_bar", describe(screen) + ", manual mode");
         for (const char* id : {"###hand_list", "###panel"}) {
             if (screen.text_percent == 100 || app_tests::window_of(id) != nullptr)
-                expect_fits(id, told(screen) + ", by hand");
+                expect_fits(id, describe(screen) + ", manual mode");
         }
     }
 }
 
-TEST(Panels, of_a_lesson_fit_at_every_beat) {
+TEST(Panels, fit_their_planned_size_at_every_step_of_a_lesson) {
     for (const Screen& screen : screens()) {
-        Interface ui(
-            {.scenario = {}, .settings = preferences_of(screen), .size = screen.size, .lesson = "walkthrough"});
-        const std::size_t beats = ui.program().lesson()->lesson().beats.size();
-        for (std::size_t beat = 0; beat < beats; beat += beat + 8 < beats ? 7 : 1) {
-            ui.program().apply(app::GoToBeat{beat});
-            ui.frames(2);
-            rest(ui);
-            ui.frames(2);
-            const std::string where = told(screen) + ", beat " + std::to_string(beat + 1);
+        Interface ui({.scenario = {}, .settings = settings_of(screen), .size = screen.size, .lesson = "walkthrough"});
+        const std::size_t steps = ui.program().lesson()->lesson().steps.size();
+        for (std::size_t step = 0; step < steps; step += step + 8 < steps ? 7 : 1) {
+            ui.program().apply(app::GoToStep{step});
+            ui.run_frames(2);
+            finish_step(ui);
+            ui.run_frames(2);
+            const std::string where = describe(screen) + ", step " + std::to_string(step + 1);
             for (const char* id : {"###toolbar", "###stage", "###lesson_card"})
                 expect_fits(id, where);
         }
         ui.program().apply(app::TakeOver{});
-        ui.frames(3);
+        ui.run_frames(3);
         for (const char* id : {"###stage", "###lesson_card", "###panel", "###timeline"}) {
             if (screen.text_percent == 100 || app_tests::window_of(id) != nullptr)
-                expect_fits(id, told(screen) + ", taken over");
+                expect_fits(id, describe(screen) + ", taken over");
         }
     }
 }
 
-// The text of the card has the room that its longest beat wants; where that is more than the stage can bear, it
-// scrolls.
-TEST(Panels, text_of_a_lesson_is_seen_whole_with_ordinary_letters) {
+// The card has space for the text of its longest step. If that would take too much from the stage, the text scrolls.
+TEST(Panels, lesson_text_is_fully_visible_at_normal_text_size) {
     for (const Screen& screen : screens()) {
         if (screen.text_percent != 100) continue;
-        Interface ui(
-            {.scenario = {}, .settings = preferences_of(screen), .size = screen.size, .lesson = "walkthrough"});
-        const std::size_t beats = ui.program().lesson()->lesson().beats.size();
-        for (std::size_t beat = 0; beat < beats; ++beat) {
-            const std::string where = told(screen) + ", beat " + std::to_string(beat + 1);
-            if (beat == 0) ui.program().apply(app::GoToBeat{0});
-            if (beat > 0) ui.program().apply(app::ContinueLesson{});
+        Interface ui({.scenario = {}, .settings = settings_of(screen), .size = screen.size, .lesson = "walkthrough"});
+        const std::size_t steps = ui.program().lesson()->lesson().steps.size();
+        for (std::size_t step = 0; step < steps; ++step) {
+            const std::string where = describe(screen) + ", step " + std::to_string(step + 1);
+            if (step == 0) ui.program().apply(app::GoToStep{0});
+            if (step > 0) ui.program().apply(app::ContinueLesson{});
             if (ui.program().lesson()->phase() == Phase::Asking) {
-                ui.frames(2);
+                ui.run_frames(2);
                 expect_fits("###lesson_text", where + ", asked");
-                const bool first_is_right = ui.program().lesson()->place().ask->right == 0;
-                ui.program().apply(app::Choose{first_is_right ? 1U : 0U});
+                const bool first_is_right = ui.program().lesson()->compiled_step().question->correct == 0;
+                ui.program().apply(app::ChooseAnswer{first_is_right ? 1U : 0U});
             }
-            rest(ui);
-            ui.frames(2);
+            finish_step(ui);
+            ui.run_frames(2);
             expect_fits("###lesson_text", where);
         }
     }

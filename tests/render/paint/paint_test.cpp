@@ -2,9 +2,8 @@
 
 #include <gtest/gtest.h>
 
-#include "render/paint/dashes.h"
-#include "render/paint/hatching.h"
-#include "render/pen.h"
+#include "render/draw.h"
+#include "render/paint/line_patterns.h"
 
 namespace render {
 namespace {
@@ -16,7 +15,7 @@ float length_of(std::span<const Point> path) {
     return length;
 }
 
-TEST(Dashes, dashes_are_as_long_as_asked_for_also_around_corners) {
+TEST(Dashes, dashes_keep_their_length_around_corners) {
     const Point path[]{{0, 0}, {25, 0}, {25, 40}};
     std::vector<float> lengths;
     for_each_dash(path, false, 10, 5, [&](std::span<const Point> dash) { lengths.push_back(length_of(dash)); });

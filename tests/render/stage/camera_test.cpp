@@ -1,11 +1,11 @@
-// Looking at a part of the stage from nearby.
+// Tests for zooming in on a part of the stage.
 #include <gtest/gtest.h>
 
 #include <algorithm>
 
-#include "render/hit.h"
-#include "render/pen.h"
-#include "render/stage_layout.h"
+#include "render/draw.h"
+#include "render/scene.h"
+#include "render/stage_scene.h"
 #include "tests/render/worlds.h"
 
 namespace render {
@@ -15,7 +15,7 @@ using render_tests::ms;
 
 constexpr Rect kStage{0, 40, 1040, 620};
 
-Camera on(std::initializer_list<raft::NodeId> nodes) {
+Camera camera_on(std::initializer_list<raft::NodeId> nodes) {
     Camera camera;
     for (const raft::NodeId node : nodes)
         camera.to.insert(node);
@@ -23,68 +23,68 @@ Camera on(std::initializer_list<raft::NodeId> nodes) {
     return camera;
 }
 
-Scene seen(const Camera& camera, int nodes = 5) {
-    sim::Run run(render_tests::config(nodes), {{ms(10), sim::FireTimer{0}}});
+Scene scene_with(const Camera& camera, int nodes = 5) {
+    history::Run run(render_tests::config(nodes), {{ms(10), sim::FireTimer{0}}});
     View view = render_tests::view();
     view.camera = camera;
     return stage_scene(run.at(ms(300)), view, kStage);
 }
 
-const HitArea& place_of(const Scene& scene, raft::NodeId node) {
+const HitArea& hit_area_of(const Scene& scene, raft::NodeId node) {
     return *std::ranges::find(scene.hits, Target(NodeTarget{node}), &HitArea::target);
 }
 
-TEST(Camera, on_no_node_or_on_all_nodes_shows_the_whole_stage) {
-    const Scene whole = seen({});
-    EXPECT_TRUE(seen(on({0, 1, 2, 3, 4})) == whole);
-    EXPECT_FALSE(seen(on({0})) == whole);
+TEST(Camera, shows_whole_stage_when_aimed_at_no_node_or_all_nodes) {
+    const Scene unzoomed = scene_with({});
+    EXPECT_TRUE(scene_with(camera_on({0, 1, 2, 3, 4})) == unzoomed);
+    EXPECT_FALSE(scene_with(camera_on({0})) == unzoomed);
 }
 
-TEST(Camera, shows_a_node_larger_and_inside_the_stage_wherever_it_stands) {
+TEST(Camera, enlarges_any_node_and_keeps_it_inside_the_stage) {
     for (const int nodes : {2, 3, 5, 9}) {
-        const Scene whole = seen({}, nodes);
+        const Scene unzoomed = scene_with({}, nodes);
         for (int i = 0; i < nodes; ++i) {
             const auto node = static_cast<raft::NodeId>(i);
-            const Scene near = seen(on({node}), nodes);
-            const HitArea& before = place_of(whole, node);
-            const HitArea& after = place_of(near, node);
-            EXPECT_GT(after.reach, 1.19F * before.reach) << nodes << ' ' << i;
-            EXPECT_GE(after.a.x - after.reach, kStage.x);
-            EXPECT_LE(after.a.x + after.reach, kStage.right());
-            EXPECT_GE(after.a.y - after.reach, kStage.y);
-            EXPECT_LE(after.a.y + after.reach, kStage.bottom());
-            EXPECT_EQ(hit(near, after.a), Target(NodeTarget{node})) << "the mouse finds it where it is seen";
+            const Scene zoomed = scene_with(camera_on({node}), nodes);
+            const HitArea& before = hit_area_of(unzoomed, node);
+            const HitArea& after = hit_area_of(zoomed, node);
+            EXPECT_GT(after.radius, 1.19F * before.radius) << nodes << ' ' << i;
+            EXPECT_GE(after.a.x - after.radius, kStage.x);
+            EXPECT_LE(after.a.x + after.radius, kStage.right());
+            EXPECT_GE(after.a.y - after.radius, kStage.y);
+            EXPECT_LE(after.a.y + after.radius, kStage.bottom());
+            EXPECT_EQ(hit_test(zoomed, after.a), Target(NodeTarget{node})) << "its hit area moves with it";
         }
     }
 }
 
-TEST(Camera, goes_all_the_way_between_two_parts) {
-    Camera camera = on({0});
-    camera.to = on({2}).to;
-    camera.way = 0;
-    EXPECT_TRUE(seen(camera) == seen(on({0})));
-    camera.way = 1;
-    EXPECT_TRUE(seen(camera) == seen(on({2})));
-    camera.way = 0.5F;
-    const float here = place_of(seen(camera), 0).a.x;
-    EXPECT_LT(here, place_of(seen(on({0})), 0).a.x);
-    EXPECT_GT(here, place_of(seen(on({2})), 0).a.x);
+TEST(Camera, moves_from_one_node_to_another) {
+    Camera camera = camera_on({0});
+    camera.to = camera_on({2}).to;
+    camera.progress = 0;
+    EXPECT_TRUE(scene_with(camera) == scene_with(camera_on({0})));
+    camera.progress = 1;
+    EXPECT_TRUE(scene_with(camera) == scene_with(camera_on({2})));
+    camera.progress = 0.5F;
+    const float x = hit_area_of(scene_with(camera), 0).a.x;
+    EXPECT_LT(x, hit_area_of(scene_with(camera_on({0})), 0).a.x);
+    EXPECT_GT(x, hit_area_of(scene_with(camera_on({2})), 0).a.x);
 }
 
-TEST(Camera, takes_halos_along) {
-    sim::Run run = render_tests::led_by_c();
+TEST(Camera, moves_halos_with_their_nodes) {
+    history::Run run = render_tests::led_by_c();
     View view = render_tests::view();
-    view.pointed = {PartTarget{2, NodePart::Term}};
-    // Where the halo is, seen from the centre of the node and measured in its radius.
+    view.highlighted = {PartTarget{2, NodePart::Term}};
+    // Returns the position of the halo relative to the center of the node, in node radii.
     const auto halo_in_node = [&] {
         const Scene scene = stage_scene(run.at(ms(200)), view, kStage);
-        const HitArea& node = place_of(scene, 2);
-        return scene.pointed.size() == 1 ? (scene.pointed.front().center() - node.a) * (1 / node.reach) : Point{9, 9};
+        const HitArea& node = hit_area_of(scene, 2);
+        return scene.halos.size() == 1 ? (scene.halos.front().center() - node.a) * (1 / node.radius) : Point{9, 9};
     };
-    const Point from_afar = halo_in_node();
-    view.camera = on({2});
-    EXPECT_LT(distance(halo_in_node(), from_afar), 0.05F);
-    EXPECT_LT(distance(from_afar, {}), 1);
+    const Point unzoomed_offset = halo_in_node();
+    view.camera = camera_on({2});
+    EXPECT_LT(distance(halo_in_node(), unzoomed_offset), 0.05F);
+    EXPECT_LT(distance(unzoomed_offset, {}), 1);
 }
 
 } // namespace

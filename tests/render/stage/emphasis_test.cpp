@@ -6,8 +6,8 @@
 #include <cmath>
 #include <string_view>
 
-#include "render/stage/node_places.h"
-#include "render/stage_layout.h"
+#include "render/stage/node_layout.h"
+#include "render/stage_scene.h"
 #include "tests/render/worlds.h"
 
 namespace render {
@@ -16,22 +16,22 @@ namespace {
 using render_tests::ms;
 
 constexpr Rect kArea{0, 0, 1130, 690};
-constexpr sim::Time kMoment = ms(600); // C leads, A B are cut off, all hold SET 5
+constexpr sim::Time kMoment = ms(600); // C is leader, A and B are cut off, and all logs contain SET 5
 
 Scene draw(const View& view) {
-    sim::Run run = render_tests::partitioned();
+    history::Run run = render_tests::partitioned();
     return stage_scene(run.at(kMoment), view, kArea);
 }
 
-bool has_text(const Scene& scene, std::string_view part) {
-    return std::ranges::any_of(scene.shapes, [part](const Shape& shape) {
+bool has_text(const Scene& scene, std::string_view substring) {
+    return std::ranges::any_of(scene.shapes, [substring](const Shape& shape) {
         const auto* text = std::get_if<Text>(&shape);
-        return text != nullptr && text->text.find(part) != std::string::npos;
+        return text != nullptr && text->text.find(substring) != std::string::npos;
     });
 }
 
 template <class Kind>
-bool answers(const Scene& scene) {
+bool has_hit_area(const Scene& scene) {
     return std::ranges::any_of(scene.hits, [](const HitArea& hit) { return std::holds_alternative<Kind>(hit.target); });
 }
 
@@ -40,47 +40,47 @@ TEST(Shows, shows_everything_by_default) {
     EXPECT_TRUE(has_text(scene, "Leader"));
     EXPECT_TRUE(has_text(scene, "term") || has_text(scene, "t1"));
     EXPECT_TRUE(has_text(scene, "ms"));
-    EXPECT_TRUE(answers<EntryTarget>(scene));
-    EXPECT_TRUE(answers<LinkTarget>(scene));
-    EXPECT_TRUE(answers<ClientTarget>(scene));
-    EXPECT_TRUE(scene.pointed.empty());
+    EXPECT_TRUE(has_hit_area<EntryTarget>(scene));
+    EXPECT_TRUE(has_hit_area<LinkTarget>(scene));
+    EXPECT_TRUE(has_hit_area<ClientTarget>(scene));
+    EXPECT_TRUE(scene.halos.empty());
 }
 
-TEST(Shows, what_is_hidden_is_neither_drawn_nor_answers_the_mouse) {
+TEST(Shows, hidden_parts_are_not_drawn_and_have_no_hit_area) {
     View view = render_tests::view();
-    view.shows = {.roles = false,
-                  .values = true,
-                  .terms = false,
-                  .rings = false,
-                  .logs = false,
-                  .clients = false,
-                  .links = false,
-                  .messages = false};
+    view.visible = {.roles = false,
+                    .values = true,
+                    .terms = false,
+                    .rings = false,
+                    .logs = false,
+                    .clients = false,
+                    .links = false,
+                    .messages = false};
     const Scene scene = draw(view);
     EXPECT_FALSE(has_text(scene, "Leader"));
     EXPECT_FALSE(has_text(scene, "term") || has_text(scene, "t1"));
     EXPECT_FALSE(has_text(scene, " ms"));
-    EXPECT_FALSE(answers<EntryTarget>(scene));
-    EXPECT_FALSE(answers<LinkTarget>(scene));
-    EXPECT_FALSE(answers<ClientTarget>(scene));
-    EXPECT_FALSE(answers<MessageTarget>(scene));
-    EXPECT_TRUE(answers<NodeTarget>(scene));
+    EXPECT_FALSE(has_hit_area<EntryTarget>(scene));
+    EXPECT_FALSE(has_hit_area<LinkTarget>(scene));
+    EXPECT_FALSE(has_hit_area<ClientTarget>(scene));
+    EXPECT_FALSE(has_hit_area<MessageTarget>(scene));
+    EXPECT_TRUE(has_hit_area<NodeTarget>(scene));
     EXPECT_TRUE(has_text(scene, "5")) << "the value is still there";
 }
 
-TEST(Pointing, halo_is_where_the_thing_is) {
+TEST(Highlighting, halo_surrounds_its_target) {
     View view = render_tests::view();
-    view.pointed = {Target(NodeTarget{2}),     PartTarget{1, NodePart::Value}, PartTarget{0, NodePart::Log},
-                    Target(EntryTarget{3, 1}), Target(LinkTarget{2, 3}),       Target(ClientTarget{1})};
+    view.highlighted = {Target(NodeTarget{2}),     PartTarget{1, NodePart::Value}, PartTarget{0, NodePart::Log},
+                        Target(EntryTarget{3, 1}), Target(LinkTarget{2, 3}),       Target(ClientTarget{1})};
     const Scene scene = draw(view);
-    ASSERT_EQ(scene.pointed.size(), view.pointed.size());
-    const StagePlaces places = place_nodes(5, kArea, view.font_size);
+    ASSERT_EQ(scene.halos.size(), view.highlighted.size());
+    const StageLayout layout = layout_nodes(5, kArea, view.font_size);
     const auto is_covered = [&](Point p) {
-        return std::ranges::any_of(scene.pointed, [p](const Rect& rect) { return rect.contains(p); });
+        return std::ranges::any_of(scene.halos, [p](const Rect& rect) { return rect.contains(p); });
     };
-    EXPECT_TRUE(is_covered(places.nodes[2].center));
-    EXPECT_TRUE(is_covered(places.nodes[1].center + Point{0, 0.45F * places.body()})) << "below the term";
-    EXPECT_FALSE(is_covered(places.nodes[0].center)) << "a log stands beside its node";
+    EXPECT_TRUE(is_covered(layout.nodes[2].center));
+    EXPECT_TRUE(is_covered(layout.nodes[1].center + Point{0, 0.45F * layout.body_radius()})) << "below the term";
+    EXPECT_FALSE(is_covered(layout.nodes[0].center)) << "a log is beside its node";
     for (const HitArea& hit : scene.hits) {
         if (hit.rect && is_highlighted(view, hit.target)) {
             EXPECT_TRUE(is_covered(hit.rect->center()));
@@ -88,23 +88,23 @@ TEST(Pointing, halo_is_where_the_thing_is) {
     }
 }
 
-TEST(Pointing, halo_lies_under_its_thing) {
+TEST(Highlighting, halo_is_painted_under_its_target) {
     View view = render_tests::view();
     const std::size_t plain = draw(view).shapes.size();
-    view.pointed = {Target(NodeTarget{2})};
+    view.highlighted = {Target(NodeTarget{2})};
     const Scene scene = draw(view);
     ASSERT_GT(scene.shapes.size(), plain);
-    const StagePlaces places = place_nodes(5, kArea, 16);
+    const StageLayout layout = layout_nodes(5, kArea, 16);
     std::vector<float> radii; // in the order of painting
     for (const Shape& shape : scene.shapes) {
         const auto* circle = std::get_if<Circle>(&shape);
-        if (circle != nullptr && circle->center == places.nodes[2].center) radii.push_back(circle->radius);
+        if (circle != nullptr && circle->center == layout.nodes[2].center) radii.push_back(circle->radius);
     }
     EXPECT_EQ(std::ranges::max_element(radii), radii.begin());
 }
 
-TEST(Pointing, small_things_get_an_arrow) {
-    sim::Run run = render_tests::partitioned();
+TEST(Highlighting, small_targets_get_an_arrow) {
+    history::Run run = render_tests::partitioned();
     sim::Time busy = ms(310);
     while (run.at(busy).network.in_flight_count() == 0)
         busy += ms(1);
@@ -116,82 +116,82 @@ TEST(Pointing, small_things_get_an_arrow) {
         });
     };
     View view = render_tests::view();
-    view.pointed = {Target(NodeTarget{2}), PartTarget{1, NodePart::Value}};
+    view.highlighted = {Target(NodeTarget{2}), PartTarget{1, NodePart::Value}};
     EXPECT_EQ(arrows(view), 0);
     const sim::MessageId message = run.at(busy).network.in_flight().front()->id;
-    view.pointed = {Target(MessageTarget{message}), Target(EntryTarget{1, 1})};
+    view.highlighted = {Target(MessageTarget{message}), Target(EntryTarget{1, 1})};
     EXPECT_EQ(arrows(view), 2);
 }
 
-// Halos of everything at once, on stages of every kind: all of them can be seen whole, and none of a number or a log
-// reaches into another node.
-TEST(Pointing, halos_lie_within_the_stage_and_by_their_node) {
+// Highlights everything at once, on stages of every size. No halo is clipped, and the halo of a number or a log does
+// not overlap another node.
+TEST(Highlighting, halos_stay_inside_the_stage_and_off_other_nodes) {
     for (const int nodes : {1, 3, 4, 5, 9}) {
         for (const Rect area : {Rect{0, 0, 660, 400}, Rect{20, 10, 1024, 440}, kArea, Rect{0, 0, 1600, 760}}) {
-            sim::Run run(render_tests::config(nodes),
-                         {{ms(5), sim::FireTimer{0}}, {ms(100), sim::Request{1, 0, {raft::Op::Set, 999'999}}}});
+            history::Run run(render_tests::config(nodes),
+                             {{ms(5), sim::FireTimer{0}}, {ms(100), sim::Request{1, 0, {raft::Op::Set, 999'999}}}});
             View view = render_tests::view(nodes % 2 == 0 ? "zh" : "en", nodes % 3 == 0);
             for (int i = 0; i < nodes; ++i) {
                 const auto node = static_cast<raft::NodeId>(i);
                 for (const NodePart part : {NodePart::Timer, NodePart::Value, NodePart::Term, NodePart::Log})
-                    view.pointed.emplace_back(PartTarget{node, part});
+                    view.highlighted.emplace_back(PartTarget{node, part});
             }
             const Scene scene = stage_scene(run.at(ms(400)), view, area);
-            ASSERT_EQ(scene.pointed.size(), view.pointed.size());
-            const StagePlaces places = place_nodes(nodes, area, view.font_size);
-            for (const Rect& halo : scene.pointed) {
+            ASSERT_EQ(scene.halos.size(), view.highlighted.size());
+            const StageLayout layout = layout_nodes(nodes, area, view.font_size);
+            for (const Rect& halo : scene.halos) {
                 EXPECT_GE(halo.x, area.x);
                 EXPECT_GE(halo.y, area.y);
                 EXPECT_LE(halo.right(), area.right());
                 EXPECT_LE(halo.bottom(), area.bottom());
-                if (halo.width > 2 * places.outside()) continue; // around a whole ring
-                const auto reached = std::ranges::count_if(places.nodes, [&](const NodePlace& place) {
-                    const float x = std::clamp(place.center.x, halo.x, halo.right()) - place.center.x;
-                    const float y = std::clamp(place.center.y, halo.y, halo.bottom()) - place.center.y;
-                    return std::hypot(x, y) < places.outside();
+                if (halo.width > 2 * layout.outer_radius()) continue; // around a whole ring
+                const auto overlapped_nodes = std::ranges::count_if(layout.nodes, [&](const NodeLayout& node_layout) {
+                    const float x = std::clamp(node_layout.center.x, halo.x, halo.right()) - node_layout.center.x;
+                    const float y = std::clamp(node_layout.center.y, halo.y, halo.bottom()) - node_layout.center.y;
+                    return std::hypot(x, y) < layout.outer_radius();
                 });
-                EXPECT_LE(reached, 1);
+                EXPECT_LE(overlapped_nodes, 1);
             }
         }
     }
 }
 
-TEST(Pointing, an_empty_log_shows_only_while_it_is_spoken_of) {
-    sim::Run run = render_tests::led_by_c();
+TEST(Highlighting, empty_log_is_drawn_only_while_highlighted) {
+    history::Run run = render_tests::led_by_c();
     View view = render_tests::view();
     EXPECT_FALSE(has_text(stage_scene(run.at(ms(200)), view, kArea), "empty log"));
-    view.pointed = {PartTarget{1, NodePart::Log}};
+    view.highlighted = {PartTarget{1, NodePart::Log}};
     const Scene scene = stage_scene(run.at(ms(200)), view, kArea);
     EXPECT_TRUE(has_text(scene, "empty log"));
-    EXPECT_EQ(scene.pointed.size(), 1U);
+    EXPECT_EQ(scene.halos.size(), 1U);
 }
 
-TEST(Pointing, what_is_not_there_has_no_halo) {
+TEST(Highlighting, missing_target_has_no_halo) {
     View view = render_tests::view();
-    view.pointed = {Target(MessageTarget{999'999}), Target(EntryTarget{0, 99}), PartTarget{8, NodePart::Timer}};
-    EXPECT_TRUE(draw(view).pointed.empty());
+    view.highlighted = {Target(MessageTarget{999'999}), Target(EntryTarget{0, 99}), PartTarget{8, NodePart::Timer}};
+    EXPECT_TRUE(draw(view).halos.empty());
 }
 
-TEST(Pointing, the_rest_steps_back_only_where_something_is_pointed_at) {
+TEST(Highlighting, rest_is_dimmed_only_if_something_is_highlighted) {
     const View plain = render_tests::view();
-    View quiet = plain;
-    quiet.dim_rest = true;
-    EXPECT_EQ(draw(plain).shapes.size(), draw(quiet).shapes.size());
+    View dimming = plain;
+    dimming.dim_rest = true;
+    EXPECT_EQ(draw(plain).shapes.size(), draw(dimming).shapes.size());
     const auto border = [](const Scene& scene, raft::NodeId node) {
-        const StagePlaces places = place_nodes(5, kArea, 16);
+        const StageLayout layout = layout_nodes(5, kArea, 16);
         const auto found = std::ranges::find_if(scene.shapes, [&](const Shape& shape) {
             const auto* circle = std::get_if<Circle>(&shape);
-            return circle != nullptr && circle->center == places.nodes[node].center &&
-                   circle->radius == places.body() && circle->stroke.width > 0;
+            return circle != nullptr && circle->center == layout.nodes[node].center &&
+                   circle->radius == layout.body_radius() && circle->stroke.width > 0;
         });
         return found == scene.shapes.end() ? kNone : std::get<Circle>(*found).stroke.color;
     };
-    EXPECT_EQ(border(draw(quiet), 3), plain.theme->follower);
-    quiet.pointed = {Target(NodeTarget{2})};
-    EXPECT_EQ(border(draw(quiet), 2), plain.theme->leader);
-    EXPECT_EQ(border(draw(quiet), 3), quiet_theme(*plain.theme).follower);
-    quiet.pointed = {Target(MessageTarget{999'999})};
-    EXPECT_EQ(border(draw(quiet), 3), plain.theme->follower) << "nothing of what is pointed at is there";
+    EXPECT_EQ(border(draw(dimming), 3), plain.theme->follower);
+    dimming.highlighted = {Target(NodeTarget{2})};
+    EXPECT_EQ(border(draw(dimming), 2), plain.theme->leader);
+    EXPECT_EQ(border(draw(dimming), 3), dimmed_theme(*plain.theme).follower);
+    dimming.highlighted = {Target(MessageTarget{999'999})};
+    EXPECT_EQ(border(draw(dimming), 3), plain.theme->follower) << "the highlighted message does not exist";
 }
 
 } // namespace

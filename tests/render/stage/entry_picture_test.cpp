@@ -1,11 +1,11 @@
-// The three looks of a log entry.
+// Tests the three styles of a log entry.
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <variant>
 
-#include "render/stage_layout.h"
+#include "render/stage_scene.h"
 #include "tests/picture/scene_checks.h"
 #include "tests/render/worlds.h"
 
@@ -16,14 +16,14 @@ using render_tests::ms;
 
 constexpr Rect kArea{0, 0, 1130, 690};
 
-// What is known on the entry's own node, of what the cluster has committed.
-TEST(EntryLook, not_committed_is_dashed_committed_is_filled_and_pale_in_between) {
-    sim::Run run = render_tests::led_by_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}});
+// The style depends on whether the entry is committed and whether its own node knows that.
+TEST(EntryStyle, is_dashed_until_committed_then_pale_until_its_node_knows) {
+    history::Run run = render_tests::led_by_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}});
     sim::Time committed = ms(150);
     while (run.at(committed).servers[2].node.commit_index == 0)
         committed += ms(1);
     const View view = render_tests::view();
-    const auto look = [&](sim::Time at, raft::NodeId node) {
+    const auto box_at = [&](sim::Time at, raft::NodeId node) {
         const Scene scene = stage_scene(run.at(at), view, kArea);
         const auto entry = std::ranges::find(scene.hits, Target(EntryTarget{node, 1}), &HitArea::target);
         const Rect rect = entry->rect.value();
@@ -37,21 +37,21 @@ TEST(EntryLook, not_committed_is_dashed_committed_is_filled_and_pale_in_between)
     sim::Time stored = ms(150);
     while (run.at(stored).servers[2].node.log.last_index() == 0)
         stored += ms(1);
-    const Box open = look(stored, 2);
-    const Box leaders = look(committed, 2);
-    const Box followers = look(committed, 0);
-    EXPECT_GT(open.stroke.dash, 0);
-    EXPECT_EQ(leaders.stroke.dash, 0);
-    EXPECT_EQ(followers.stroke.dash, 0);
-    EXPECT_EQ(leaders.fill, term_colors(*view.theme, 1).fill);
-    EXPECT_NE(followers.fill, leaders.fill);
-    EXPECT_NE(followers.fill, open.fill);
-    EXPECT_EQ(look(ms(600), 0).fill, leaders.fill);
+    const Box uncommitted = box_at(stored, 2);
+    const Box on_leader = box_at(committed, 2);
+    const Box on_follower = box_at(committed, 0);
+    EXPECT_GT(uncommitted.stroke.dash, 0);
+    EXPECT_EQ(on_leader.stroke.dash, 0);
+    EXPECT_EQ(on_follower.stroke.dash, 0);
+    EXPECT_EQ(on_leader.fill, term_colors(*view.theme, 1).fill);
+    EXPECT_NE(on_follower.fill, on_leader.fill);
+    EXPECT_NE(on_follower.fill, uncommitted.fill);
+    EXPECT_EQ(box_at(ms(600), 0).fill, on_leader.fill);
 }
 
-// In the low rows below the nodes of an upright picture there is no room for the tick above the command.
-TEST(EntryLook, tick_of_an_applied_entry_stands_free_of_its_command) {
-    sim::Run run = render_tests::led_by_c(
+// In the flat rows below the nodes of a portrait picture, the tick does not fit above the command.
+TEST(EntryStyle, tick_of_applied_entry_does_not_touch_its_command) {
+    history::Run run = render_tests::led_by_c(
         {{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}, {ms(160), sim::Request{2, 2, {raft::Op::Add, 2}}}});
     View view = render_tests::view();
     for (const float em : {13.F, 14.F, 16.F}) {
@@ -67,9 +67,9 @@ TEST(EntryLook, tick_of_an_applied_entry_stands_free_of_its_command) {
                 for (const Shape& other : scene.shapes) {
                     const auto* command = std::get_if<Text>(&other);
                     if (command == nullptr || !area.rect->contains(command->at)) continue;
-                    const Rect ink = grown(picture_tests::ink_of(*command), tick->stroke.width / 2);
-                    EXPECT_FALSE(line_touches(ink, tick->points[0], tick->points[1])) << command->text << em;
-                    EXPECT_FALSE(line_touches(ink, tick->points[1], tick->points[2])) << command->text << em;
+                    const Rect text_bounds = grown(picture_tests::glyph_bounds(*command), tick->stroke.width / 2);
+                    EXPECT_FALSE(line_touches(text_bounds, tick->points[0], tick->points[1])) << command->text << em;
+                    EXPECT_FALSE(line_touches(text_bounds, tick->points[1], tick->points[2])) << command->text << em;
                 }
             }
         }
@@ -77,15 +77,15 @@ TEST(EntryLook, tick_of_an_applied_entry_stands_free_of_its_command) {
     }
 }
 
-// What is selected is outlined, not painted over: a cut link is dotted and crossed as before.
+// A selected item is outlined, not painted over, so a cut link keeps its dots and its cross.
 TEST(Selection, selected_cut_link_still_looks_cut) {
-    sim::Run run = render_tests::led_by_c({{ms(150), sim::Cut{0, 1}}});
+    history::Run run = render_tests::led_by_c({{ms(150), sim::Cut{0, 1}}});
     View view = render_tests::view();
     const Scene before = stage_scene(run.at(ms(200)), view, kArea);
     view.selected = LinkTarget{0, 1};
     const Scene selected = stage_scene(run.at(ms(200)), view, kArea);
     const auto link = std::ranges::find(selected.hits, Target(LinkTarget{0, 1}), &HitArea::target);
-    const auto along = [&](const Scene& scene) {
+    const auto lines_of_link = [&](const Scene& scene) {
         std::vector<Line> lines;
         for (const Shape& shape : scene.shapes) {
             const auto* line = std::get_if<Line>(&shape);
@@ -93,13 +93,13 @@ TEST(Selection, selected_cut_link_still_looks_cut) {
         }
         return lines;
     };
-    ASSERT_EQ(along(before).size(), 1U);
-    const std::vector<Line> lines = along(selected);
+    ASSERT_EQ(lines_of_link(before).size(), 1U);
+    const std::vector<Line> lines = lines_of_link(selected);
     ASSERT_EQ(lines.size(), 3U);
     EXPECT_EQ(lines[0].stroke.color, view.theme->text);
     EXPECT_EQ(lines[1].stroke.color, view.theme->background) << "so that it is an edge on either side";
     EXPECT_LT(lines[1].stroke.width, lines[0].stroke.width - 2);
-    EXPECT_EQ(lines[2], along(before)[0]);
+    EXPECT_EQ(lines[2], lines_of_link(before)[0]);
     for (const Shape& shape : before.shapes) {
         if (!std::holds_alternative<Line>(shape)) continue;
         EXPECT_TRUE(std::ranges::find(selected.shapes, shape) != selected.shapes.end()) << "the cross is gone";

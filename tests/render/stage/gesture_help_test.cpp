@@ -1,5 +1,5 @@
 // Each gesture's picture stays in its frame.
-#include "render/stage/gesture_help.h"
+#include "render/stage/gesture_picture.h"
 
 #include <gtest/gtest.h>
 
@@ -13,12 +13,12 @@ std::vector<Point> extent(const Shape& shape) {
     if (const auto* box = std::get_if<Box>(&shape))
         return {{box->rect.x, box->rect.y}, {box->rect.right(), box->rect.bottom()}};
     if (const auto* circle = std::get_if<Circle>(&shape)) {
-        const Point reach{circle->radius, circle->radius};
-        return {circle->center - reach, circle->center + reach};
+        const Point half_size{circle->radius, circle->radius};
+        return {circle->center - half_size, circle->center + half_size};
     }
     if (const auto* arc = std::get_if<Arc>(&shape)) {
-        const Point reach{arc->radius, arc->radius};
-        return {arc->center - reach, arc->center + reach};
+        const Point half_size{arc->radius, arc->radius};
+        return {arc->center - half_size, arc->center + half_size};
     }
     return {std::get<Text>(shape).at};
 }
@@ -32,7 +32,7 @@ TEST(GestureHelp, pictures_stay_in_their_frames) {
             for (const Shape& shape : scene.shapes) {
                 for (const Point point : extent(shape))
                     EXPECT_TRUE(grown(kArea, 1).contains(point))
-                        << gesture.words_key << ": " << point.x << ", " << point.y;
+                        << gesture.text_key << ": " << point.x << ", " << point.y;
             }
         }
     }

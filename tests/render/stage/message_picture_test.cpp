@@ -4,10 +4,10 @@
 #include <cmath>
 #include <vector>
 
-#include "render/pen.h"
-#include "render/stage/message_places.h"
-#include "render/stage_layout.h"
-#include "render/text_measure.h"
+#include "render/draw.h"
+#include "render/stage/message_positions.h"
+#include "render/stage_scene.h"
+#include "render/text_layout.h"
 #include "tests/render/worlds.h"
 
 namespace render {
@@ -25,108 +25,108 @@ raft::Message vote_request() {
     return {.from = 0, .to = 1, .term = 1, .body = raft::RequestVote{}};
 }
 
-MessagePlace place_at(sim::World& world, sim::Time now) {
+MessagePosition position_at(sim::World& world, sim::Time now) {
     world.now = now;
-    const StagePlaces places = place_nodes(world.node_count(), kArea, 16);
-    return place_messages(world, places, {}, {kArea, {}, {}}).at(0);
+    const StageLayout layout = layout_nodes(world.node_count(), kArea, 16);
+    return place_messages(world, layout, {}, {kArea, {}, {}}).at(0);
 }
 
-TEST(Message, way_is_covered_from_sent_to_due) {
+TEST(Message, travels_its_path_between_send_time_and_due_time) {
     sim::World world = two_nodes();
     world.network.send(vote_request(), ms(10), ms(20), false, false);
-    const StagePlaces places = place_nodes(2, kArea, 16);
-    const Point start = places.nodes[0].center;
-    const Point end = places.nodes[1].center;
+    const StageLayout layout = layout_nodes(2, kArea, 16);
+    const Point start = layout.nodes[0].center;
+    const Point end = layout.nodes[1].center;
 
-    EXPECT_NEAR(place_at(world, ms(10)).at.x, start.x + places.outside(), 0.5);
-    EXPECT_NEAR(place_at(world, ms(15)).at.x, (start.x + end.x) / 2, 0.5);
-    EXPECT_NEAR(place_at(world, ms(20)).at.x, end.x - places.outside(), 0.5);
+    EXPECT_NEAR(position_at(world, ms(10)).at.x, start.x + layout.outer_radius(), 0.5);
+    EXPECT_NEAR(position_at(world, ms(15)).at.x, (start.x + end.x) / 2, 0.5);
+    EXPECT_NEAR(position_at(world, ms(20)).at.x, end.x - layout.outer_radius(), 0.5);
 }
 
 TEST(Message, lost_message_ends_halfway) {
     sim::World world = two_nodes();
     world.network.send(vote_request(), ms(10), ms(20), true, false);
-    const StagePlaces places = place_nodes(2, kArea, 16);
-    EXPECT_NEAR(place_at(world, ms(20)).at.x, (places.nodes[0].center.x + places.nodes[1].center.x) / 2, 0.5);
+    const StageLayout layout = layout_nodes(2, kArea, 16);
+    EXPECT_NEAR(position_at(world, ms(20)).at.x, (layout.nodes[0].center.x + layout.nodes[1].center.x) / 2, 0.5);
 }
 
-// Where a message was dropped, the user sees that; a cut link drops those that are on it.
+// The user sees where a message was dropped. Cutting a link drops the messages on it.
 TEST(Message, lost_in_flight_leaves_a_cross_until_it_would_have_arrived) {
-    for (const bool by_hand : {false, true}) {
+    for (const bool manual : {false, true}) {
         sim::World world = two_nodes();
         world.network.send(vote_request(), 0, ms(20), false, false);
         world.now = ms(5);
-        const Point before = place_at(world, ms(5)).at;
-        sim::apply(world, by_hand ? sim::Input(sim::Drop{1}) : sim::Input(sim::Cut{.from = 0, .to = 1, .both = true}));
+        const Point before = position_at(world, ms(5)).at;
+        sim::apply(world, manual ? sim::Input(sim::Drop{1}) : sim::Input(sim::Cut{.from = 0, .to = 1, .both = true}));
         EXPECT_EQ(world.network.in_flight_count(), 0U);
-        const MessagePlace place = place_at(world, ms(19));
-        EXPECT_TRUE(place.gone);
-        EXPECT_LT(distance(place.at, before), 0.5F);
+        const MessagePosition position = position_at(world, ms(19));
+        EXPECT_TRUE(position.just_lost);
+        EXPECT_LT(distance(position.at, before), 0.5F);
         world.now = ms(21);
-        EXPECT_TRUE(place_messages(world, place_nodes(2, kArea, 16), {}, {kArea, {}, {}}).empty());
+        EXPECT_TRUE(place_messages(world, layout_nodes(2, kArea, 16), {}, {kArea, {}, {}}).empty());
     }
 }
 
-std::vector<MessagePlace> places_in(const sim::World& world) {
-    return place_messages(world, place_nodes(world.node_count(), kArea, 16), {}, {kArea, {}, {}});
+std::vector<MessagePosition> positions_in(const sim::World& world) {
+    return place_messages(world, layout_nodes(world.node_count(), kArea, 16), {}, {kArea, {}, {}});
 }
 
 TEST(Message, does_not_move_when_manual_mode_begins) {
-    int seen = 0;
+    int checked = 0;
     for (int step = 0; step < 20; ++step) {
         sim::World world = sim::make_world(render_tests::config(5));
         sim::apply(world, sim::FireTimer{2});
         sim::advance(world, ms(4) + step * 900);
-        const auto before = places_in(world);
-        sim::apply(world, sim::SetPace{sim::Pace::ByHand});
+        const auto before = positions_in(world);
+        sim::apply(world, sim::SetTimeMode{sim::TimeMode::Manual});
         sim::advance(world, world.now + sim::kSecond);
-        const auto after = places_in(world);
+        const auto after = positions_in(world);
         ASSERT_EQ(after.size(), before.size());
         for (std::size_t i = 0; i < before.size(); ++i) {
             const float em = 16;
             const float from_end = std::min(before[i].progress, 1 - before[i].progress);
-            if (from_end < 0.25F) continue; // those beside a node step away from it
+            if (from_end < 0.25F) continue; // messages near a node are moved away from it
             EXPECT_LT(distance(before[i].at, after[i].at), 0.1F * em);
-            ++seen;
+            ++checked;
         }
     }
-    EXPECT_GT(seen, 20);
+    EXPECT_GT(checked, 20);
 }
 
 TEST(Message, in_manual_mode_does_not_cover_another_one) {
-    for (const int standing : {0, 3}) {
+    for (const int frozen : {0, 3}) {
         sim::World world = two_nodes();
-        for (int i = 0; i < standing; ++i) {
+        for (int i = 0; i < frozen; ++i) {
             world.network.send(vote_request(), 0, ms(20), false, false);
         }
         world.now = ms(9);
-        sim::apply(world, sim::SetPace{sim::Pace::ByHand});
+        sim::apply(world, sim::SetTimeMode{sim::TimeMode::Manual});
         for (int i = 0; i < 4; ++i)
             world.network.send(vote_request(), world.now, sim::kNever, false, false);
-        auto places = places_in(world);
-        std::ranges::sort(places, {}, [](const MessagePlace& place) { return place.at.x; });
-        for (std::size_t i = 1; i < places.size(); ++i)
-            EXPECT_GE(places[i].at.x - places[i - 1].at.x, 16) << "more than one is wide";
-        const StagePlaces nodes = place_nodes(2, kArea, 16);
-        EXPECT_GT(places.front().at.x, nodes.nodes[0].center.x + nodes.outside());
-        EXPECT_LT(places.back().at.x, nodes.nodes[1].center.x - nodes.outside());
+        auto positions = positions_in(world);
+        std::ranges::sort(positions, {}, [](const MessagePosition& position) { return position.at.x; });
+        for (std::size_t i = 1; i < positions.size(); ++i)
+            EXPECT_GE(positions[i].at.x - positions[i - 1].at.x, 16) << "further apart than a message is wide";
+        const StageLayout layout = layout_nodes(2, kArea, 16);
+        EXPECT_GT(positions.front().at.x, layout.nodes[0].center.x + layout.outer_radius());
+        EXPECT_LT(positions.back().at.x, layout.nodes[1].center.x - layout.outer_radius());
     }
 }
 
-// To the wall of the partition under which it was lost, whatever becomes of that meanwhile.
-TEST(Message, lost_message_comes_as_far_as_it_was_to_come_when_it_was_sent) {
-    const auto place_of = [](const sim::World& world, sim::MessageId id) {
+// A lost message travels to the partition line that existed when it was sent, even if the partition changes meanwhile.
+TEST(Message, position_of_lost_message_depends_on_the_partition_at_send_time) {
+    const auto position_of = [](const sim::World& world, sim::MessageId id) {
         const Scene scene = stage_scene(world, render_tests::view(), kArea);
         const auto hit = std::ranges::find(scene.hits, Target{MessageTarget{id}}, &HitArea::target);
         return hit == scene.hits.end() ? Point{} : hit->a;
     };
-    sim::Partition parted;
-    parted.group = {0, 0, 1, 1, 1};
-    for (const bool parted_at_first : {false, true}) {
+    sim::Partition partition;
+    partition.group = {0, 0, 1, 1, 1};
+    for (const bool partitioned_at_send : {false, true}) {
         sim::World world = sim::make_world(render_tests::config(5));
         sim::advance(world, ms(100));
-        if (parted_at_first) {
-            sim::apply(world, parted);
+        if (partitioned_at_send) {
+            sim::apply(world, partition);
         } else {
             sim::apply(world, sim::Loss{100, {}, {}});
         }
@@ -135,14 +135,14 @@ TEST(Message, lost_message_comes_as_far_as_it_was_to_come_when_it_was_sent) {
         for (const sim::InFlight* in_flight : world.network.in_flight()) {
             if (!in_flight->lost) continue;
             sim::World other = world;
-            sim::apply(other, parted_at_first ? sim::Input{sim::Heal{}} : sim::Input{parted});
-            EXPECT_EQ(place_of(other, in_flight->id), place_of(world, in_flight->id)) << in_flight->message.to;
+            sim::apply(other, partitioned_at_send ? sim::Input{sim::Heal{}} : sim::Input{partition});
+            EXPECT_EQ(position_of(other, in_flight->id), position_of(world, in_flight->id)) << in_flight->message.to;
         }
         EXPECT_GE(world.network.in_flight_count(), 3U);
     }
 }
 
-// A candidate that has become a leader meanwhile did not grant as one.
+// The colour is that of the sender's role at the time of sending, even if the sender has become leader since.
 TEST(Message, has_the_color_of_the_role_that_sent_it) {
     sim::World world = two_nodes();
     sim::InFlight& sent =
@@ -153,7 +153,7 @@ TEST(Message, has_the_color_of_the_role_that_sent_it) {
     world.now = ms(15);
     const Scene scene = stage_scene(world, render_tests::view(), kArea);
     const Color follower = light_theme().follower;
-    const Point at = place_at(world, ms(15)).at;
+    const Point at = position_at(world, ms(15)).at;
     EXPECT_TRUE(std::ranges::any_of(scene.shapes, [&](const Shape& shape) {
         const auto* circle = std::get_if<Circle>(&shape);
         return circle != nullptr && distance(circle->center, at) < 1 && circle->stroke.color == follower;
@@ -176,46 +176,46 @@ TEST(Message, lost_message_ends_in_a_cross) {
     EXPECT_EQ(crosses(ms(20)), 2);
 }
 
-TEST(Message, meeting_messages_pass_each_other) {
+TEST(Message, messages_in_opposite_directions_do_not_overlap) {
     sim::World world = two_nodes();
     world.network.send(vote_request(), ms(10), ms(20), false, false);
     world.network.send({.from = 1, .to = 0, .term = 1, .body = raft::RequestVote{}}, ms(10), ms(20), false, false);
     world.now = ms(15);
-    const StagePlaces places = place_nodes(2, kArea, 16);
-    const std::vector<MessagePlace> placed = place_messages(world, places, {}, {kArea, {}, {}});
-    EXPECT_GT(distance(placed[0].at, placed[1].at), 0.3F * places.em);
+    const StageLayout layout = layout_nodes(2, kArea, 16);
+    const std::vector<MessagePosition> placed = place_messages(world, layout, {}, {kArea, {}, {}});
+    EXPECT_GT(distance(placed[0].at, placed[1].at), 0.3F * layout.em);
 }
 
 TEST(Message, in_manual_mode_waits_near_its_sender) {
     sim::World world = two_nodes();
     for (int i = 0; i < 4; ++i)
         world.network.send(vote_request(), ms(1), sim::kNever, false, false);
-    const StagePlaces places = place_nodes(2, kArea, 16);
+    const StageLayout layout = layout_nodes(2, kArea, 16);
     world.now = ms(5);
-    const std::vector<MessagePlace> before = place_messages(world, places, {}, {kArea, {}, {}});
+    const std::vector<MessagePosition> before = place_messages(world, layout, {}, {kArea, {}, {}});
     world.now = ms(500);
-    const std::vector<MessagePlace> after = place_messages(world, places, {}, {kArea, {}, {}});
+    const std::vector<MessagePosition> after = place_messages(world, layout, {}, {kArea, {}, {}});
     for (std::size_t i = 0; i < before.size(); ++i) {
         EXPECT_EQ(before[i].at, after[i].at);
-        EXPECT_TRUE(before[i].waits);
+        EXPECT_TRUE(before[i].is_waiting);
         if (i > 0) {
             EXPECT_GT(before[i].at.x, before[i - 1].at.x);
         }
     }
-    const float middle = (places.nodes[0].center.x + places.nodes[1].center.x) / 2;
+    const float middle = (layout.nodes[0].center.x + layout.nodes[1].center.x) / 2;
     EXPECT_LT(before[0].at.x, middle);
-    EXPECT_LT(before[3].at.x, places.nodes[1].center.x - places.outside());
+    EXPECT_LT(before[3].at.x, layout.nodes[1].center.x - layout.outer_radius());
 }
 
-TEST(Message, requests_are_filled_and_replies_hollow_with_a_sign) {
+TEST(Message, requests_are_filled_and_replies_are_hollow) {
     sim::World world = two_nodes();
     world.network.send(vote_request(), ms(10), ms(20), false, false).sender_role = raft::Role::Candidate;
     world.network.send({.from = 1, .to = 0, .term = 1, .body = raft::RequestVoteReply{true}}, ms(10), ms(20), false,
                        false);
     world.now = ms(13);
     const Scene scene = stage_scene(world, render_tests::view(), kArea);
-    const StagePlaces places = place_nodes(2, kArea, 16);
-    const std::vector<MessagePlace> placed = place_messages(world, places, {}, {kArea, {}, {}});
+    const StageLayout layout = layout_nodes(2, kArea, 16);
+    const std::vector<MessagePosition> placed = place_messages(world, layout, {}, {kArea, {}, {}});
     const auto dot = [&](Point at) -> const Circle* {
         for (auto shape = scene.shapes.rbegin(); shape != scene.shapes.rend(); ++shape) {
             const auto* circle = std::get_if<Circle>(&*shape);
@@ -230,13 +230,13 @@ TEST(Message, requests_are_filled_and_replies_hollow_with_a_sign) {
     EXPECT_EQ(dot(placed[1].at)->stroke.color, light_theme().follower);
 }
 
-// Through a busy run: labels of messages never lie on a node, on a node's label or on each other.
-TEST(Message, labels_lie_on_nothing) {
-    sim::Run run = render_tests::led_by_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}},
-                                           {ms(300), sim::FireTimer{0}},
-                                           {ms(303), sim::FireTimer{4}}});
-    const StagePlaces places = place_nodes(5, kArea, 16);
-    const float size = crisp_size(0.75F * places.em);
+// Throughout a busy run, message labels never overlap a node, a node's label or each other.
+TEST(Message, labels_overlap_nothing) {
+    history::Run run = render_tests::led_by_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}},
+                                               {ms(300), sim::FireTimer{0}},
+                                               {ms(303), sim::FireTimer{4}}});
+    const StageLayout layout = layout_nodes(5, kArea, 16);
+    const float size = crisp_size(0.75F * layout.em);
     for (sim::Time at = ms(100); at < ms(420); at += ms(3)) {
         const Scene scene = stage_scene(run.at(at), render_tests::view(), kArea);
         std::vector<Rect> labels;
@@ -252,55 +252,56 @@ TEST(Message, labels_lie_on_nothing) {
             };
             for (std::size_t j = 0; j < i; ++j)
                 EXPECT_TRUE(apart(labels[i], labels[j]));
-            for (const NodePlace& place : places.nodes) {
-                EXPECT_TRUE(apart(labels[i], place.label)) << at;
+            for (const NodeLayout& node_layout : layout.nodes) {
+                EXPECT_TRUE(apart(labels[i], node_layout.label)) << at;
                 const Point c = labels[i].center();
-                EXPECT_GT(distance(c, place.center), 0.9F * places.ring) << at;
+                EXPECT_GT(distance(c, node_layout.center), 0.9F * layout.ring_radius) << at;
             }
         }
     }
 }
 
-// What stands below the name of a node would be read as a word about this node.
-TEST(Message, words_far_from_it_stand_at_no_other_node) {
-    const auto away = [](const Rect& box, Point at) {
+// Text below the name of a node would be read as a statement about that node.
+TEST(Message, label_far_from_its_message_is_not_next_to_another_node) {
+    const auto distance_to = [](const Rect& box, Point at) {
         return std::hypot(std::max({box.x - at.x, at.x - box.right(), 0.0F}),
                           std::max({box.y - at.y, at.y - box.bottom(), 0.0F}));
     };
-    int words = 0;
+    int label_count = 0;
     for (const Rect& area : {Rect{0, 0, 360, 365}, Rect{0, 0, 393, 375}, Rect{0, 0, 412, 440}}) {
         View view = render_tests::view();
         view.font_size = area.width / 31;
-        const StagePlaces places = place_nodes(5, area, view.font_size);
+        const StageLayout layout = layout_nodes(5, area, view.font_size);
         for (sim::Time at = 150; at < 190; at += 2) {
             for (raft::NodeId leader = 0; leader < 5; ++leader) {
-                sim::Run run(render_tests::config(5), {{ms(100), sim::FireTimer{leader}},
-                                                       {ms(140), sim::Request{1, leader, {raft::Op::Set, 5}}}});
+                history::Run run(render_tests::config(5), {{ms(100), sim::FireTimer{leader}},
+                                                           {ms(140), sim::Request{1, leader, {raft::Op::Set, 5}}}});
                 const sim::World& world = run.at(ms(at));
-                view.pointed.clear();
+                view.highlighted.clear();
                 for (const sim::InFlight* message : world.network.in_flight())
-                    view.pointed.emplace_back(Target(MessageTarget{message->id}));
+                    view.highlighted.emplace_back(Target(MessageTarget{message->id}));
                 const Scene scene = stage_scene(world, view, area);
                 for (const Shape& shape : scene.shapes) {
                     const auto* text = std::get_if<Text>(&shape);
                     if (text == nullptr || !text->text.starts_with("stored")) continue;
                     const Rect box = text_box(*text);
-                    const HitArea* own = nullptr;
+                    const HitArea* nearest = nullptr;
                     for (const HitArea& hit : scene.hits) {
                         if (!std::holds_alternative<MessageTarget>(hit.target)) continue;
-                        if (own == nullptr || away(box, hit.a) < away(box, own->a)) own = &hit;
+                        if (nearest == nullptr || distance_to(box, hit.a) < distance_to(box, nearest->a))
+                            nearest = &hit;
                     }
-                    ASSERT_NE(own, nullptr);
-                    ++words;
-                    const float far = away(box, own->a) - own->reach;
-                    if (far < 2 * places.em) continue;
-                    const auto flying = world.network.in_flight();
-                    const auto message = std::ranges::find_if(flying, [&](const sim::InFlight* one) {
-                        return Target(MessageTarget{one->id}) == own->target;
+                    ASSERT_NE(nearest, nullptr);
+                    ++label_count;
+                    const float gap = distance_to(box, nearest->a) - nearest->radius;
+                    if (gap < 2 * layout.em) continue;
+                    const auto in_flight = world.network.in_flight();
+                    const auto message = std::ranges::find_if(in_flight, [&](const sim::InFlight* candidate) {
+                        return Target(MessageTarget{candidate->id}) == nearest->target;
                     });
                     for (raft::NodeId node = 0; node < 5; ++node) {
                         if (node == (*message)->message.from || node == (*message)->message.to) continue;
-                        EXPECT_FALSE(overlap(grown(box, 0.8F * far), shown_label(places, places.nodes[node])))
+                        EXPECT_FALSE(overlap(grown(box, 0.8F * gap), label_bounds(layout, layout.nodes[node])))
                             << area.width << " wide, " << at << " ms, leader " << raft::name_of(leader) << ", at "
                             << raft::name_of(node);
                     }
@@ -308,7 +309,7 @@ TEST(Message, words_far_from_it_stand_at_no_other_node) {
             }
         }
     }
-    EXPECT_GT(words, 20);
+    EXPECT_GT(label_count, 20);
 }
 
 } // namespace

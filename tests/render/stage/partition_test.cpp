@@ -1,19 +1,18 @@
-#include "render/stage/partition.h"
+#include "render/stage/partition_picture.h"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <cmath>
 
-#include "render/stage/contour.h"
-#include "render/stage_layout.h"
-#include "render/text_measure.h"
+#include "render/stage_scene.h"
+#include "render/text_layout.h"
 #include "tests/render/worlds.h"
 
 namespace render {
 namespace {
 
-TEST(Partition, groups_are_what_still_talks_to_each_other) {
+TEST(Partition, groups_are_the_connected_nodes) {
     sim::World world = sim::make_world(render_tests::config(5));
     EXPECT_EQ(groups_of(world).count, 1);
     sim::apply(world, sim::Partition{{0, 1, 0, 1, 2, 0, 0, 0, 0}});
@@ -22,21 +21,22 @@ TEST(Partition, groups_are_what_still_talks_to_each_other) {
     EXPECT_EQ(groups_of(world).count, 1);
 }
 
-TEST(Partition, cuts_within_a_group_do_not_part_it) {
+TEST(Partition, cut_link_within_a_group_does_not_split_it) {
     sim::World world = sim::make_world(render_tests::config(3));
     sim::apply(world, sim::Cut{0, 1, true});
-    EXPECT_EQ(groups_of(world).count, 1) << "A and B still meet in C";
+    EXPECT_EQ(groups_of(world).count, 1) << "A and B are still connected through C";
 }
 
-// The caption of a partition is read where it stands; on a link it hides messages, and their words hide it.
-TEST(Partition, has_its_caption_beside_the_links) {
+// A caption on a link would hide messages, and their labels would hide the caption.
+TEST(Partition, caption_does_not_cover_links) {
     for (const Rect area : {Rect{0, 0, 1280, 610}, Rect{0, 0, 1280, 520}, Rect{0, 0, 1130, 800}}) {
         for (const bool presenting : {false, true}) {
             sim::Partition groups;
             groups.group = {0, 1, 1, 0, 0};
-            sim::Run run = render_tests::led_by_c({{render_tests::ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}},
-                                                   {render_tests::ms(300), groups},
-                                                   {render_tests::ms(310), sim::Request{1, 2, {raft::Op::Set, 6}}}});
+            history::Run run =
+                render_tests::led_by_c({{render_tests::ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}},
+                                        {render_tests::ms(300), groups},
+                                        {render_tests::ms(310), sim::Request{1, 2, {raft::Op::Set, 6}}}});
             View view = render_tests::view();
             view.presenting = presenting;
             view.font_size = presenting ? 22 : 16;
@@ -48,9 +48,9 @@ TEST(Partition, has_its_caption_beside_the_links) {
             ASSERT_NE(caption, scene.shapes.end())
                 << area.width << " × " << area.height << (presenting ? ", presenting" : "");
             const Rect box = text_box(std::get<Text>(*caption));
-            for (const HitArea& thing : scene.hits) {
-                if (!std::holds_alternative<LinkTarget>(thing.target)) continue;
-                EXPECT_FALSE(line_touches(box, thing.a, thing.b))
+            for (const HitArea& hit_area : scene.hits) {
+                if (!std::holds_alternative<LinkTarget>(hit_area.target)) continue;
+                EXPECT_FALSE(line_touches(box, hit_area.a, hit_area.b))
                     << area.width << " × " << area.height << (presenting ? ", presenting" : "");
             }
         }

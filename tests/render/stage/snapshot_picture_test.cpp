@@ -5,7 +5,7 @@
 #include <set>
 #include <string_view>
 
-#include "render/stage_layout.h"
+#include "render/stage_scene.h"
 #include "tests/render/worlds.h"
 
 namespace render {
@@ -25,21 +25,21 @@ std::set<raft::Index> entries_of(const Scene& scene, raft::NodeId node) {
     return found;
 }
 
-bool has_text(const Scene& scene, std::string_view wanted) {
-    return std::ranges::any_of(scene.shapes, [wanted](const Shape& shape) {
+bool has_text(const Scene& scene, std::string_view expected) {
+    return std::ranges::any_of(scene.shapes, [expected](const Shape& shape) {
         const auto* text = std::get_if<Text>(&shape);
-        return text != nullptr && text->text == wanted;
+        return text != nullptr && text->text == expected;
     });
 }
 
-TEST(SnapshotPicture, stands_in_place_of_the_entries_that_it_covers) {
-    const auto ask = [](sim::Time at, raft::Command command) {
+TEST(SnapshotPicture, replaces_the_entries_that_it_covers) {
+    const auto request = [](sim::Time at, raft::Command command) {
         return sim::TimedInput{ms(at), sim::Request{1, kC, command}};
     };
-    sim::Run run = render_tests::led_by_c({ask(200, {raft::Op::Set, 5}),
-                                           ask(400, {raft::Op::Add, 1}),
-                                           {ms(600), sim::TakeSnapshot{kC}},
-                                           ask(610, {raft::Op::Add, 2})});
+    history::Run run = render_tests::led_by_c({request(200, {raft::Op::Set, 5}),
+                                               request(400, {raft::Op::Add, 1}),
+                                               {ms(600), sim::TakeSnapshot{kC}},
+                                               request(610, {raft::Op::Add, 2})});
     const Scene scene = stage_scene(run.at(ms(800)), render_tests::view(), {0, 0, 1130, 690});
     EXPECT_EQ(entries_of(scene, kC), (std::set<raft::Index>{2, 3})) << "the last covered entry stands for the snapshot";
     EXPECT_EQ(entries_of(scene, kA), (std::set<raft::Index>{1, 2, 3}));

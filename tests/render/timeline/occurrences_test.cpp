@@ -1,5 +1,5 @@
-// Moments that are looked at by themselves lie on their lanes, and a breach is told above all others.
-#include "render/timeline/occurrences.h"
+// Highlighted rule occurrences lie on their lanes, and a safety violation's label has priority over all others.
+#include "render/timeline/highlights.h"
 
 #include <gtest/gtest.h>
 
@@ -25,8 +25,8 @@ std::vector<Box> marks(const Scene& scene, const Theme& theme) {
     return found;
 }
 
-TEST(Occurrences, lie_at_their_moments_filled_where_the_condition_was_true) {
-    sim::Run run = render_tests::led_by_c();
+TEST(Occurrences, are_drawn_at_their_times_and_filled_if_the_condition_held) {
+    history::Run run = render_tests::led_by_c();
     const Timeline timeline = render_tests::timeline_of(run, 0, ms(1000));
     const View view = render_tests::view();
     const std::vector<Occurrence> occurrences{{ms(200), ms(200), 1, true}, {ms(600), ms(600), 3, false}};
@@ -42,8 +42,8 @@ TEST(Occurrences, lie_at_their_moments_filled_where_the_condition_was_true) {
     EXPECT_EQ(found[1].fill, view.theme->surface);
 }
 
-TEST(Occurrences, that_would_touch_are_one) {
-    sim::Run run = render_tests::led_by_c();
+TEST(Occurrences, are_merged_if_they_would_touch) {
+    history::Run run = render_tests::led_by_c();
     const Timeline timeline = render_tests::timeline_of(run, 0, ms(1000));
     const View view = render_tests::view();
     std::vector<Occurrence> occurrences;
@@ -53,18 +53,18 @@ TEST(Occurrences, that_would_touch_are_one) {
     EXPECT_EQ(marks(scene, *view.theme).size(), 1U);
 }
 
-TEST(Alarm, is_told_above_all_other_marks) {
-    sim::Run run = render_tests::partitioned();
+TEST(Alarm, label_has_priority_over_all_other_marks) {
+    history::Run run = render_tests::partitioned();
     const Timeline timeline = render_tests::timeline_of(run, 0, ms(1000));
     const View view = render_tests::view();
     const std::vector<Alarm> alarms{{ms(310), "✗ Log Matching"}};
     const Scene scene = timeline_scene(timeline, view, kArea, 0, ms(1000), ms(900), {.alarms = alarms});
     picture_tests::expect_readable(scene, *view.theme);
-    const bool told = std::ranges::any_of(scene.shapes, [&](const Shape& shape) {
+    const bool labeled = std::ranges::any_of(scene.shapes, [&](const Shape& shape) {
         const auto* text = std::get_if<Text>(&shape);
         return text != nullptr && text->text.starts_with("✗ Log Matching") && text->color == view.theme->trouble_text;
     });
-    EXPECT_TRUE(told);
+    EXPECT_TRUE(labeled);
 }
 
 } // namespace

@@ -1,4 +1,4 @@
-// The desktop's dialog for files, with a desktop of our own at the other end of the wire.
+// Tests the desktop's file dialog against a fake desktop at the other end of a socket pair.
 #include "app/platform/desktop/file_portal.h"
 
 #include <gtest/gtest.h>
@@ -19,19 +19,20 @@ namespace {
 
 using Answer = app::FileDialogAnswer::Answer;
 
-TEST(PathOfUri, knows_files_of_this_machine_only) {
+TEST(PathOfUri, accepts_only_valid_file_uris) {
     EXPECT_EQ(app::path_of_uri("file:///home/ada/run.json"), "/home/ada/run.json");
     EXPECT_EQ(app::path_of_uri("file://desk/a%20b/%E8%BF%90%E8%A1%8C.json"), "/a b/运行.json");
-    for (const char* wrong : {"https://raft.github.io/x.json", "file://", "file:///a%2", "file:///a%zz", "file:///%00"})
-        EXPECT_FALSE(app::path_of_uri(wrong)) << wrong;
+    for (const char* invalid :
+         {"https://raft.github.io/x.json", "file://", "file:///a%2", "file:///a%zz", "file:///%00"})
+        EXPECT_FALSE(app::path_of_uri(invalid)) << invalid;
 }
 
 #ifdef RAFTARIUM_SD_BUS
 
-// Keeps what it is asked; answers when it is told to.
+// Records the requests that it receives, and responds when the test calls respond().
 class FakeDesktop {
   public:
-    explicit FakeDesktop(std::chrono::milliseconds patience = std::chrono::hours(1)) {
+    explicit FakeDesktop(std::chrono::milliseconds timeout = std::chrono::hours(1)) {
         std::array<int, 2> ends{};
         EXPECT_EQ(::socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0, ends.data()), 0);
         sd_id128_t id{};
@@ -41,22 +42,22 @@ class FakeDesktop {
         EXPECT_GE(sd_bus_set_server(bus_, 1, id), 0);
         EXPECT_GE(sd_bus_start(bus_), 0);
         EXPECT_GE(sd_bus_add_filter(bus_, nullptr, on_message, this), 0);
-        portal_ = std::make_unique<app::FilePortal>(ends[1], patience);
+        portal_ = std::make_unique<app::FilePortal>(ends[1], timeout);
     }
     FakeDesktop(const FakeDesktop&) = delete;
     FakeDesktop& operator=(const FakeDesktop&) = delete;
-    ~FakeDesktop() { leave(); }
+    ~FakeDesktop() { disconnect(); }
 
     app::FilePortal& portal() { return *portal_; }
-    void leave() { bus_ = sd_bus_close_unref(bus_); }
+    void disconnect() { bus_ = sd_bus_close_unref(bus_); }
 
-    // Both ends read what there is until neither has anything more to say.
+    // Processes messages at both ends until there are none left.
     std::optional<app::FileDialogAnswer> settle() {
         std::optional<app::FileDialogAnswer> answer;
-        for (int quiet = 0; quiet < 3; ++quiet) {
-            if (auto got = portal_->take_answer()) answer = std::move(got);
+        for (int idle_rounds = 0; idle_rounds < 3; ++idle_rounds) {
+            if (auto received = portal_->take_answer()) answer = std::move(received);
             while (bus_ != nullptr && sd_bus_process(bus_, nullptr) > 0)
-                quiet = 0;
+                idle_rounds = 0;
         }
         return answer;
     }
@@ -71,10 +72,10 @@ class FakeDesktop {
     }
 
     bool refuses = false;
-    std::vector<std::string> called; // methods, and the titles of the dialogs
-    std::string handle;              // of the last dialog
+    std::vector<std::string> calls; // methods, and the titles of the dialogs
+    std::string handle;             // of the last dialog
     std::string parent;
-    std::map<std::string, std::string> options; // and the types of their values
+    std::map<std::string, std::string> options; // option name → D-Bus type of its value
 
   private:
     static int on_message(sd_bus_message* message, void* data, sd_bus_error*) {
@@ -82,7 +83,7 @@ class FakeDesktop {
         if (sd_bus_message_is_method_call(message, nullptr, nullptr) <= 0) return 0;
         const std::string method = sd_bus_message_get_member(message);
         if (method == "Close") {
-            self.called.push_back(method + " " + sd_bus_message_get_path(message));
+            self.calls.push_back(method + " " + sd_bus_message_get_path(message));
             return sd_bus_reply_method_return(message, "");
         }
         if (self.refuses) return sd_bus_reply_method_errorf(message, SD_BUS_ERROR_SERVICE_UNKNOWN, "nobody");
@@ -103,7 +104,7 @@ class FakeDesktop {
             sd_bus_message_exit_container(message);
         }
         self.parent = parent;
-        self.called.push_back(method + " " + title);
+        self.calls.push_back(method + " " + title);
         self.handle = std::string("/org/freedesktop/portal/desktop/request/1_7/") + token;
         return sd_bus_reply_method_return(message, "o", self.handle.c_str());
     }
@@ -112,7 +113,7 @@ class FakeDesktop {
     std::unique_ptr<app::FilePortal> portal_;
 };
 
-app::FileDialogRequest question(app::Dialog dialog) {
+app::FileDialogRequest make_request(app::Dialog dialog) {
     return {.dialog = dialog, .title = "Which?", .button = "This", .kind = "Runs", .path = "/home/ada/run.json"};
 }
 
@@ -120,19 +121,19 @@ std::optional<Answer> kind_of(const std::optional<app::FileDialogAnswer>& answer
     return answer ? std::optional(answer->answer) : std::nullopt;
 }
 
-TEST(FilePortal, tells_which_file_was_chosen) {
+TEST(FilePortal, reports_the_chosen_file) {
     FakeDesktop desktop;
-    ASSERT_TRUE(desktop.portal().ask(question(app::Dialog::Open), "x11:1a"));
+    ASSERT_TRUE(desktop.portal().ask(make_request(app::Dialog::Open), "x11:1a"));
     EXPECT_FALSE(desktop.settle());
     EXPECT_TRUE(desktop.portal().waits());
-    EXPECT_EQ(desktop.called, std::vector<std::string>{"OpenFile Which?"});
+    EXPECT_EQ(desktop.calls, std::vector<std::string>{"OpenFile Which?"});
     EXPECT_EQ(desktop.parent, "x11:1a");
-    const std::map<std::string, std::string> as_the_portal_wants_them{{"handle_token", "s"},
-                                                                      {"accept_label", "s"},
-                                                                      {"filters", "a(sa(us))"},
-                                                                      {"current_name", "s"},
-                                                                      {"current_folder", "ay"}};
-    EXPECT_EQ(desktop.options, as_the_portal_wants_them);
+    const std::map<std::string, std::string> expected_options{{"handle_token", "s"},
+                                                              {"accept_label", "s"},
+                                                              {"filters", "a(sa(us))"},
+                                                              {"current_name", "s"},
+                                                              {"current_folder", "ay"}};
+    EXPECT_EQ(desktop.options, expected_options);
     desktop.respond(0, "file:///home/ada/my%20run.json");
     const auto answer = desktop.settle();
     ASSERT_TRUE(answer);
@@ -143,28 +144,28 @@ TEST(FilePortal, tells_which_file_was_chosen) {
 
 TEST(FilePortal, reports_a_cancelled_dialog_and_a_missing_portal) {
     FakeDesktop desktop;
-    ASSERT_TRUE(desktop.portal().ask(question(app::Dialog::Save), ""));
+    ASSERT_TRUE(desktop.portal().ask(make_request(app::Dialog::Save), ""));
     desktop.settle();
-    EXPECT_EQ(desktop.called, std::vector<std::string>{"SaveFile Which?"});
+    EXPECT_EQ(desktop.calls, std::vector<std::string>{"SaveFile Which?"});
     desktop.respond(1, "");
     EXPECT_EQ(kind_of(desktop.settle()), Answer::Cancelled);
 
     desktop.refuses = true;
-    ASSERT_TRUE(desktop.portal().ask(question(app::Dialog::Export), ""));
+    ASSERT_TRUE(desktop.portal().ask(make_request(app::Dialog::Export), ""));
     EXPECT_EQ(kind_of(desktop.settle()), Answer::Unavailable);
 
     desktop.refuses = false;
-    ASSERT_TRUE(desktop.portal().ask(question(app::Dialog::Open), ""));
+    ASSERT_TRUE(desktop.portal().ask(make_request(app::Dialog::Open), ""));
     desktop.settle();
-    desktop.leave();
+    desktop.disconnect();
     EXPECT_EQ(kind_of(desktop.settle()), Answer::Unavailable) << "the bus has gone";
 }
 
-// Nobody has seen a dialog, or the file is not on this machine: what was to be saved must not be lost silently.
+// If no dialog was shown, or the file is not local, the save must not fail silently.
 TEST(FilePortal, reports_a_dialog_that_failed) {
     FakeDesktop desktop;
     for (const auto& [outcome, uri] : {std::pair(2U, ""), std::pair(0U, "sftp://desk/run.json")}) {
-        ASSERT_TRUE(desktop.portal().ask(question(app::Dialog::Save), ""));
+        ASSERT_TRUE(desktop.portal().ask(make_request(app::Dialog::Save), ""));
         EXPECT_FALSE(desktop.settle());
         desktop.respond(outcome, uri);
         EXPECT_EQ(kind_of(desktop.settle()), Answer::Unavailable) << outcome;
@@ -173,65 +174,65 @@ TEST(FilePortal, reports_a_dialog_that_failed) {
 
 TEST(FilePortal, closes_a_dialog_whose_answer_is_not_needed_any_more) {
     FakeDesktop desktop;
-    ASSERT_TRUE(desktop.portal().ask(question(app::Dialog::Open), ""));
+    ASSERT_TRUE(desktop.portal().ask(make_request(app::Dialog::Open), ""));
     desktop.settle();
     const std::string first = desktop.handle;
-    ASSERT_TRUE(desktop.portal().ask(question(app::Dialog::Save), ""));
+    ASSERT_TRUE(desktop.portal().ask(make_request(app::Dialog::Save), ""));
     desktop.settle();
-    EXPECT_EQ(desktop.called, (std::vector<std::string>{"OpenFile Which?", "Close " + first, "SaveFile Which?"}));
+    EXPECT_EQ(desktop.calls, (std::vector<std::string>{"OpenFile Which?", "Close " + first, "SaveFile Which?"}));
     desktop.handle = first;
     desktop.respond(0, "file:///late.json");
-    EXPECT_FALSE(desktop.settle()) << "that question was taken back";
+    EXPECT_FALSE(desktop.settle()) << "that request was withdrawn";
 }
 
-TEST(FilePortal, closes_a_dialog_that_was_named_too_late) {
+TEST(FilePortal, closes_a_superseded_dialog_whose_handle_arrives_late) {
     FakeDesktop desktop;
-    ASSERT_TRUE(desktop.portal().ask(question(app::Dialog::Open), ""));
-    ASSERT_TRUE(desktop.portal().ask(question(app::Dialog::Save), ""));
+    ASSERT_TRUE(desktop.portal().ask(make_request(app::Dialog::Open), ""));
+    ASSERT_TRUE(desktop.portal().ask(make_request(app::Dialog::Save), ""));
     desktop.settle();
     const std::string first = "/org/freedesktop/portal/desktop/request/1_7/raftarium1";
-    EXPECT_EQ(desktop.called, (std::vector<std::string>{"OpenFile Which?", "SaveFile Which?", "Close " + first}));
+    EXPECT_EQ(desktop.calls, (std::vector<std::string>{"OpenFile Which?", "SaveFile Which?", "Close " + first}));
     EXPECT_TRUE(desktop.portal().waits());
 }
 
 TEST(FilePortal, closes_a_dialog_that_opens_after_the_program_has_shown_its_own) {
     FakeDesktop desktop(std::chrono::milliseconds(0));
-    ASSERT_TRUE(desktop.portal().ask(question(app::Dialog::Save), ""));
+    ASSERT_TRUE(desktop.portal().ask(make_request(app::Dialog::Save), ""));
     EXPECT_EQ(kind_of(desktop.portal().take_answer()), Answer::Unavailable);
     EXPECT_TRUE(desktop.portal().waits()) << "the dialog may still open";
     EXPECT_FALSE(desktop.settle());
-    EXPECT_EQ(desktop.called, (std::vector<std::string>{"SaveFile Which?", "Close " + desktop.handle}));
+    EXPECT_EQ(desktop.calls, (std::vector<std::string>{"SaveFile Which?", "Close " + desktop.handle}));
     EXPECT_FALSE(desktop.portal().waits());
 }
 
 #endif
 
-// What the program does with the answers.
-struct AskedDesktop {
-    std::vector<app::FileDialogRequest> asked;
-    bool there = true;
+// The remaining tests cover how the program handles the answers.
+struct DialogRecorder {
+    std::vector<app::FileDialogRequest> requests;
+    bool available = true;
 };
 
-TEST(DesktopDialog, is_asked_instead_of_ours_while_time_stands_still) {
-    AskedDesktop desktop;
+TEST(DesktopDialog, replaces_the_builtin_dialog_and_pauses_the_run) {
+    DialogRecorder desktop;
     app_tests::Interface ui(
-        {.scenario = app_tests::quiet_scenario(), .open_desktop_dialog = [&](const app::FileDialogRequest& one) {
-             desktop.asked.push_back(one);
-             return desktop.there;
+        {.scenario = app_tests::quiet_scenario(), .open_desktop_dialog = [&](const app::FileDialogRequest& request) {
+             desktop.requests.push_back(request);
+             return desktop.available;
          }});
     ui.key(ImGuiKey_S, ImGuiMod_Ctrl);
-    ASSERT_EQ(desktop.asked.size(), 1U);
-    EXPECT_EQ(desktop.asked[0].dialog, app::Dialog::Save);
-    EXPECT_TRUE(desktop.asked[0].path.ends_with("/run.json"));
+    ASSERT_EQ(desktop.requests.size(), 1U);
+    EXPECT_EQ(desktop.requests[0].dialog, app::Dialog::Save);
+    EXPECT_TRUE(desktop.requests[0].path.ends_with("/run.json"));
     EXPECT_EQ(ui.view_state().dialog, app::Dialog::None);
     const sim::Time now = ui.session().now();
-    ui.frames(10);
+    ui.run_frames(10);
     EXPECT_EQ(ui.session().now(), now);
 
     const std::string path = (ui.folder() / "mine.json").string();
     const auto answer = [&](Answer kind, const std::string& chosen) {
         ui.program().apply(app::FileDialogAnswer{kind, chosen});
-        ui.frames(4);
+        ui.run_frames(4);
     };
     answer(Answer::Chosen, path);
     EXPECT_TRUE(std::filesystem::exists(path));
@@ -243,25 +244,25 @@ TEST(DesktopDialog, is_asked_instead_of_ours_while_time_stands_still) {
 
     ui.key(ImGuiKey_O, ImGuiMod_Ctrl);
     ui.key(ImGuiKey_Escape);
-    EXPECT_EQ(desktop.asked.back().dialog, app::Dialog::None) << "never mind";
+    EXPECT_EQ(desktop.requests.back().dialog, app::Dialog::None) << "Escape withdraws the request";
 
     ui.key(ImGuiKey_S, ImGuiMod_Ctrl | ImGuiMod_Shift);
-    ASSERT_EQ(desktop.asked.back().dialog, app::Dialog::Save);
+    ASSERT_EQ(desktop.requests.back().dialog, app::Dialog::Save);
     ui.program().apply(app::OpenDropped{{path}});
-    EXPECT_EQ(desktop.asked.back().dialog, app::Dialog::None) << "the run that it was about is gone";
+    EXPECT_EQ(desktop.requests.back().dialog, app::Dialog::None) << "the run that it was about is gone";
 
-    // Where there is no such dialog after all, ours comes, and from then on at once.
+    // If the desktop's dialog turns out to be unavailable, the built-in one opens, and is used directly from then on.
     ui.key(ImGuiKey_O, ImGuiMod_Ctrl);
     answer(Answer::Unavailable, "");
     EXPECT_EQ(ui.view_state().dialog, app::Dialog::Open);
     ui.key(ImGuiKey_Escape);
-    const std::size_t questions = desktop.asked.size();
+    const std::size_t request_count = desktop.requests.size();
     ui.key(ImGuiKey_O, ImGuiMod_Ctrl);
     EXPECT_EQ(ui.view_state().dialog, app::Dialog::Open);
-    EXPECT_EQ(desktop.asked.size(), questions);
+    EXPECT_EQ(desktop.requests.size(), request_count);
 }
 
-TEST(DesktopDialog, that_is_missing_is_replaced_by_ours) {
+TEST(DesktopDialog, falls_back_to_the_builtin_dialog_if_missing) {
     app_tests::Interface ui({.scenario = app_tests::quiet_scenario(),
                              .open_desktop_dialog = [](const app::FileDialogRequest&) { return false; }});
     ui.key(ImGuiKey_O, ImGuiMod_Ctrl);

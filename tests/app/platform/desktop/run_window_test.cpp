@@ -1,5 +1,5 @@
-// The program itself, in a window on a virtual display, used with a mouse and a keyboard. Its twin in this
-// process is used alike: it tells where things lie, and what must be in the recording that the program keeps.
+// Drives the real program with mouse and keyboard, in a window on a virtual display. An in-process twin gets the same
+// input. It provides the positions of controls and the inputs that the program's autosave must contain.
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <gtest/gtest.h>
@@ -13,8 +13,8 @@
 #include <optional>
 #include <thread>
 
-#include "app/files/autosave_file.h"
-#include "raft/file/scenario_json.h"
+#include "app/files/autosave.h"
+#include "raft/file/scenario/scenario.h"
 #include "tests/app/interface.h"
 #include "tests/source_folder.h"
 
@@ -22,9 +22,9 @@ namespace {
 
 using app_tests::Interface;
 constexpr sim::Time kMs = sim::kMillisecond;
-constexpr std::chrono::seconds kPatience{60}; // with a busy machine that draws without a graphics card
+constexpr std::chrono::seconds kTimeout{60}; // enough for a busy machine with software rendering
 
-// What a shell is told; it ends with this.
+// Runs a shell command, and terminates it on destruction.
 class Process {
   public:
     explicit Process(const std::string& command) : id_(::fork()) {
@@ -41,7 +41,7 @@ class Process {
     }
 
     bool ended() { return ended_ = ended_ || ::waitpid(id_, &status_, WNOHANG) == id_; }
-    bool ended_well() { return ended() && WIFEXITED(status_) && WEXITSTATUS(status_) == 0; }
+    bool succeeded() { return ended() && WIFEXITED(status_) && WEXITSTATUS(status_) == 0; }
 
   private:
     pid_t id_;
@@ -49,99 +49,98 @@ class Process {
     bool ended_ = false;
 };
 
-bool comes_true(const std::function<bool()>& condition) {
-    const auto latest = std::chrono::steady_clock::now() + kPatience;
+bool wait_until(const std::function<bool()>& condition) {
+    const auto deadline = std::chrono::steady_clock::now() + kTimeout;
     while (!condition()) {
-        if (std::chrono::steady_clock::now() > latest) return false;
+        if (std::chrono::steady_clock::now() > deadline) return false;
         std::this_thread::sleep_for(std::chrono::milliseconds(20));
     }
     return true;
 }
 
-// The server itself says which number it found free.
+// A virtual X display. The server picks a free display number and reports it.
 class Display {
   public:
     explicit Display(const std::filesystem::path& folder)
-        : told_(folder / "display"),
-          server_(fmt::format("Xvfb -screen 0 1600x1000x24 -displayfd 3 3>'{}' 2>/dev/null", told_.string())) {}
+        : number_file_(folder / "display"),
+          server_(fmt::format("Xvfb -screen 0 1600x1000x24 -displayfd 3 3>'{}' 2>/dev/null", number_file_.string())) {}
 
     // ":7", once it is ready.
     std::string name() {
-        comes_true([&] { return app_tests::text_of(told_).ends_with('\n') || server_.ended(); });
-        std::string number = app_tests::text_of(told_);
+        wait_until([&] { return app_tests::read_text_file(number_file_).ends_with('\n') || server_.ended(); });
+        std::string number = app_tests::read_text_file(number_file_);
         if (!number.empty()) number.pop_back();
         return number.empty() ? number : ":" + number;
     }
 
   private:
-    std::filesystem::path told_;
+    std::filesystem::path number_file_;
     Process server_;
 };
 
 // The program and its twin, with one mouse and keyboard for both.
-class Person {
+class Driver {
   public:
-    Person() { start(); }
+    Driver() { start(); }
 
-    // What xdotool is told.
-    void by_hand(const std::string& acts) {
-        if (testing::Test::HasFailure()) return; // one is enough to wait for
-        Process hand(environment_ + "timeout 60 xdotool " + acts + " >&2");
-        EXPECT_TRUE(comes_true([&] { return hand.ended(); }));
-        EXPECT_TRUE(hand.ended_well()) << acts;
+    void run_xdotool(const std::string& commands) {
+        if (testing::Test::HasFailure()) return; // do not wait for more timeouts after the first failure
+        Process xdotool(environment_ + "timeout 60 xdotool " + commands + " >&2");
+        EXPECT_TRUE(wait_until([&] { return xdotool.ended(); }));
+        EXPECT_TRUE(xdotool.succeeded()) << commands;
     }
 
     void click(render::Point at) {
-        at = whole(at);
+        at = rounded(at);
         twin_.click_at(at);
-        by_hand(fmt::format("mousemove {} {} click 1", at.x, at.y));
+        run_xdotool(fmt::format("mousemove {} {} click 1", at.x, at.y));
     }
 
     void drag(render::Point from, render::Point to, bool with_ctrl = false) {
-        from = whole(from);
-        to = whole(to);
+        from = rounded(from);
+        to = rounded(to);
         if (with_ctrl) ImGui::GetIO().AddKeyEvent(ImGuiMod_Ctrl, true);
         twin_.drag(from, to);
         if (with_ctrl) ImGui::GetIO().AddKeyEvent(ImGuiMod_Ctrl, false);
-        std::string acts = with_ctrl ? "keydown ctrl " : "";
-        acts += fmt::format("mousemove {} {} mousedown 1", from.x, from.y);
+        std::string commands = with_ctrl ? "keydown ctrl " : "";
+        commands += fmt::format("mousemove {} {} mousedown 1", from.x, from.y);
         for (int step = 1; step <= 8; ++step) {
-            const render::Point at = whole(from + (to - from) * (static_cast<float>(step) / 8));
-            acts += fmt::format(" mousemove {} {} sleep 0.02", at.x, at.y);
+            const render::Point at = rounded(from + (to - from) * (static_cast<float>(step) / 8));
+            commands += fmt::format(" mousemove {} {} sleep 0.02", at.x, at.y);
         }
-        by_hand(acts + " mouseup 1" + (with_ctrl ? " keyup ctrl" : ""));
+        run_xdotool(commands + " mouseup 1" + (with_ctrl ? " keyup ctrl" : ""));
     }
 
     void key(ImGuiKey key, const std::string& name, ImGuiKeyChord modifiers = 0) {
         twin_.key(key, modifiers);
-        by_hand("key " + name);
+        run_xdotool("key " + name);
     }
 
     void type(const std::string& text) {
         twin_.type(text);
-        by_hand("type " + text);
+        run_xdotool("type " + text);
     }
 
     Interface& twin() { return twin_; }
 
-    bool leaves() {
-        by_hand("key ctrl+q");
-        return !testing::Test::HasFailure() && comes_true([&] { return program_->ended(); }) && program_->ended_well();
+    bool quit() {
+        run_xdotool("key ctrl+q");
+        return !testing::Test::HasFailure() && wait_until([&] { return program_->ended(); }) && program_->succeeded();
     }
 
-    // So many inputs, and the same as the twin's.
+    // Expects the program to have saved `count` inputs, equal to the twin's.
     void expect_inputs(std::size_t count) {
         const std::vector<sim::TimedInput> expected = app_tests::inputs_of(twin_.session());
         ASSERT_EQ(expected.size(), count);
         ASSERT_FALSE(testing::Test::HasFailure());
-        std::vector<sim::TimedInput> kept;
-        EXPECT_TRUE(comes_true([&] {
-            const auto scenario = app::AutosaveFile(folder_.path() / "raftarium" / "last.json").last();
-            kept = scenario ? file::shown_inputs(*scenario) : std::vector<sim::TimedInput>();
-            return kept == expected;
+        std::vector<sim::TimedInput> saved;
+        EXPECT_TRUE(wait_until([&] {
+            const auto scenario = app::AutosaveFile(folder_.path() / "raftarium" / "last.json").load_last();
+            saved = scenario ? file::current_inputs(*scenario) : std::vector<sim::TimedInput>();
+            return saved == expected;
         })) << "expected "
             << file::write_compactly({.inputs = expected}) << ", but it kept "
-            << file::write_compactly({.inputs = kept});
+            << file::write_compactly({.inputs = saved});
     }
 
   private:
@@ -150,7 +149,7 @@ class Person {
         ASSERT_FALSE(display.empty()) << "no virtual display: is Xvfb installed?";
         const std::string folder = folder_.path().string();
         std::ofstream(folder + "/quiet.json") << file::write_scenario(app_tests::quiet_scenario());
-        // With settings of its own, the window has all panels, as that of the twin.
+        // With a settings file, the window shows all panels, like the twin's.
         std::filesystem::create_directory(folder + "/raftarium");
         std::ofstream(folder + "/raftarium/settings.json") << "{}";
         environment_ = fmt::format(
@@ -160,51 +159,51 @@ class Person {
             display, folder, folder);
         program_.emplace(
             fmt::format("{} '{}' '{}/quiet.json' --at 600 --lang en", environment_, tests::program().string(), folder));
-        by_hand("search --sync --onlyvisible --name Raftarium windowfocus --sync");
+        run_xdotool("search --sync --onlyvisible --name Raftarium windowfocus --sync");
     }
 
-    static render::Point whole(render::Point at) { return {std::round(at.x), std::round(at.y)}; }
+    static render::Point rounded(render::Point at) { return {std::round(at.x), std::round(at.y)}; }
 
-    app_tests::OwnFolder folder_;
+    app_tests::TempFolder folder_;
     Interface twin_{{.scenario = app_tests::quiet_scenario(), .at = 600 * kMs}};
     Display display_{folder_.path()};
-    std::string environment_; // before a command
+    std::string environment_; // the prefix for each command
     std::optional<Process> program_;
 };
 
 TEST(RunWindow, responds_to_mouse_and_keyboard) {
-    Person person;
-    Interface& twin = person.twin();
-    person.click(twin.on_stage(render::NodeTarget{2}));
-    person.key(ImGuiKey_K, "k");
-    person.expect_inputs(1);
+    Driver driver;
+    Interface& twin = driver.twin();
+    driver.click(twin.on_stage(render::NodeTarget{2}));
+    driver.key(ImGuiKey_K, "k");
+    driver.expect_inputs(1);
 
-    // A line through everything, and back.
-    const render::Rect stage = twin.place("world").value();
-    person.drag({stage.x + stage.width * 0.02F, stage.center().y},
+    // Cut the links along a line across the stage, then undo that.
+    const render::Rect stage = twin.rect_of("world").value();
+    driver.drag({stage.x + stage.width * 0.02F, stage.center().y},
                 {stage.right() - stage.width * 0.02F, stage.center().y}, true);
     const std::size_t cut = app_tests::inputs_of(twin.session()).size();
     ASSERT_GT(cut, 1U);
-    person.expect_inputs(cut);
-    person.key(ImGuiKey_Z, "ctrl+z", ImGuiMod_Ctrl);
-    person.expect_inputs(1);
+    driver.expect_inputs(cut);
+    driver.key(ImGuiKey_Z, "ctrl+z", ImGuiMod_Ctrl);
+    driver.expect_inputs(1);
 
-    // In the past, where node C still runs.
-    const render::Rect times = twin.place("times").value();
+    // Go back to a time at which node C is still up.
+    const render::Rect times = twin.rect_of("times").value();
     const auto x_of = [&](sim::Time at) {
-        const auto span = static_cast<float>(twin.view_state().shown_to - twin.view_state().shown_from);
-        return times.x + times.width * static_cast<float>(at - twin.view_state().shown_from) / span;
+        const auto span = static_cast<float>(twin.view_state().visible_to - twin.view_state().visible_from);
+        return times.x + times.width * static_cast<float>(at - twin.view_state().visible_from) / span;
     };
-    person.drag({x_of(600 * kMs), times.y + 4}, {x_of(400 * kMs), times.y + 4});
+    driver.drag({x_of(600 * kMs), times.y + 4}, {x_of(400 * kMs), times.y + 4});
     ASSERT_LT(twin.session().now(), 600 * kMs);
-    person.click(twin.place("number")->center());
-    person.type("7");
-    person.key(ImGuiKey_Enter, "Return");
-    person.expect_inputs(1);
+    driver.click(twin.rect_of("number")->center());
+    driver.type("7");
+    driver.key(ImGuiKey_Enter, "Return");
+    driver.expect_inputs(1);
     EXPECT_EQ(twin.world().clients.size(), 1U);
 
-    person.key(ImGuiKey_Escape, "Escape");
-    EXPECT_TRUE(person.leaves());
+    driver.key(ImGuiKey_Escape, "Escape");
+    EXPECT_TRUE(driver.quit());
 }
 
 } // namespace

@@ -1,4 +1,4 @@
-// A cluster of one's own, and another timing for the one that runs.
+// The dialog for a new cluster, and for the timing of the running one.
 #include <gtest/gtest.h>
 #include <imgui_internal.h>
 
@@ -19,7 +19,7 @@ void fill_in(Interface& ui, std::string_view field, std::string_view text) {
     ui.type(text);
 }
 
-TEST(NewCluster, is_what_was_asked_for) {
+TEST(NewCluster, uses_the_entered_values) {
     Interface ui;
     ui.click("scenario");
     ui.click("menu.new_cluster");
@@ -34,7 +34,7 @@ TEST(NewCluster, is_what_was_asked_for) {
     ui.click("at_once");
     fill_in(ui, "seed", "7");
     ui.click("accept");
-    ui.frames();
+    ui.run_frames();
     const sim::Config& config = ui.session().run().config();
     EXPECT_EQ(ui.world().node_count(), 3);
     EXPECT_EQ(config.timing.election, (sim::Range{200 * kMs, 200 * kMs}));
@@ -49,7 +49,7 @@ TEST(NewCluster, is_what_was_asked_for) {
     EXPECT_EQ(ui.program().window_title(), "Cluster of 3 – Raftarium");
 }
 
-TEST(NewCluster, begins_as_the_last_one_with_another_seed) {
+TEST(NewCluster, defaults_to_the_last_cluster_with_a_new_seed) {
     Interface ui;
     ui.key(ImGuiKey_N, ImGuiMod_Ctrl);
     ui.click("nodes_7");
@@ -61,36 +61,36 @@ TEST(NewCluster, begins_as_the_last_one_with_another_seed) {
     EXPECT_NE(ui.session().run().config().seed, seed);
 }
 
-TEST(NewCluster, shows_timeouts_as_long_as_those_of_the_paper_take) {
+TEST(NewCluster, scales_the_playback_speed_with_the_election_timeout) {
     Interface ui;
-    const double usual = ui.session().speed();
-    const auto speed_like = [&](const char* preset) {
+    const double default_speed = ui.session().speed();
+    const auto speed_with_preset = [&](const char* preset) {
         ui.key(ImGuiKey_N, ImGuiMod_Ctrl);
         ui.click(preset);
         ui.click("accept");
         return ui.session().speed();
     };
-    EXPECT_DOUBLE_EQ(speed_like("like_etcd"), usual * 1000 / 150);
-    EXPECT_DOUBLE_EQ(speed_like("like_lab"), usual * 300 / 150);
-    EXPECT_DOUBLE_EQ(speed_like("like_paper"), usual);
+    EXPECT_DOUBLE_EQ(speed_with_preset("like_etcd"), default_speed * 1000 / 150);
+    EXPECT_DOUBLE_EQ(speed_with_preset("like_lab"), default_speed * 300 / 150);
+    EXPECT_DOUBLE_EQ(speed_with_preset("like_paper"), default_speed);
 
-    // What the user chooses counts for the next ones as well.
-    const double chosen = speed_like("like_etcd") / 2;
-    ui.take(app::SetSpeed{chosen});
-    EXPECT_DOUBLE_EQ(speed_like("like_etcd"), chosen);
-    ui.take(app::OpenScenario{(app_tests::assets() / "scenarios" / "story.json").string()});
-    EXPECT_DOUBLE_EQ(ui.session().speed(), usual / 2) << "a file plays as it always did";
+    // A speed that the user selects also applies to later clusters.
+    const double selected = speed_with_preset("like_etcd") / 2;
+    ui.apply(app::SetSpeed{selected});
+    EXPECT_DOUBLE_EQ(speed_with_preset("like_etcd"), selected);
+    ui.apply(app::OpenScenario{(app_tests::assets() / "scenarios" / "story.json").string()});
+    EXPECT_DOUBLE_EQ(ui.session().speed(), default_speed / 2) << "the speed of a file is not scaled";
 }
 
-TEST(NewCluster, with_long_timeouts_shows_votes_in_slow_motion_like_any_other) {
+TEST(NewCluster, shows_votes_in_slow_motion_even_with_long_timeouts) {
     Interface ui;
     ui.key(ImGuiKey_N, ImGuiMod_Ctrl);
     ui.click("like_etcd");
     ui.click("accept");
-    std::vector<sim::Time> steps; // by which time moved in each frame
+    std::vector<sim::Time> steps; // how far time advanced in each frame
     while (!sim::leader_even_if_paused(ui.world()) && steps.size() < 3'000) {
         const sim::Time before = ui.session().now();
-        ui.frames(1);
+        ui.run_frames(1);
         steps.push_back(ui.session().now() - before);
     }
     ASSERT_TRUE(sim::leader_even_if_paused(ui.world()));
@@ -98,14 +98,14 @@ TEST(NewCluster, with_long_timeouts_shows_votes_in_slow_motion_like_any_other) {
         << "frames of 1/60 s";
 }
 
-TEST(NewCluster, enter_begins_escape_does_not) {
+TEST(NewCluster, enter_accepts_and_escape_cancels) {
     Interface ui;
     const std::uint64_t seed = ui.session().run().config().seed;
     ui.key(ImGuiKey_N, ImGuiMod_Ctrl);
     fill_in(ui, "seed", "4321");
     ui.key(ImGuiKey_Escape);
     ui.key(ImGuiKey_Escape);
-    ui.frames();
+    ui.run_frames();
     EXPECT_EQ(ui.view_state().dialog, app::Dialog::None);
     EXPECT_EQ(ui.session().run().config().seed, seed);
     ui.key(ImGuiKey_N, ImGuiMod_Ctrl);
@@ -114,17 +114,17 @@ TEST(NewCluster, enter_begins_escape_does_not) {
     EXPECT_EQ(ui.session().run().config().seed, 4321U);
 }
 
-TEST(NewCluster, by_keys_alone) {
+TEST(NewCluster, works_with_the_keyboard_alone) {
     Interface ui;
     ui.key(ImGuiKey_N, ImGuiMod_Ctrl);
-    ui.frames();
+    ui.run_frames();
     ui.key(ImGuiKey_3);
     ui.key(ImGuiKey_Enter);
     EXPECT_EQ(ui.view_state().dialog, app::Dialog::None);
     EXPECT_EQ(ui.world().node_count(), 3);
 }
 
-TEST(NewCluster, what_is_wrong_cannot_begin) {
+TEST(NewCluster, invalid_values_cannot_be_accepted) {
     Interface ui;
     ui.key(ImGuiKey_N, ImGuiMod_Ctrl);
     EXPECT_TRUE(ui.enabled("accept"));
@@ -136,7 +136,7 @@ TEST(NewCluster, what_is_wrong_cannot_begin) {
     EXPECT_TRUE(ui.enabled("accept"));
 }
 
-TEST(NewCluster, steps_and_rolls) {
+TEST(NewCluster, buttons_step_values_and_randomize_the_seed) {
     Interface ui;
     ui.key(ImGuiKey_N, ImGuiMod_Ctrl);
     ui.click("more_heartbeat");
@@ -146,27 +146,27 @@ TEST(NewCluster, steps_and_rolls) {
     ui.click("accept");
     const sim::Config& config = ui.session().run().config();
     EXPECT_EQ(config.timing.heartbeat, 60 * kMs);
-    EXPECT_EQ(config.timing.latency.least, 7 * kMs);
+    EXPECT_EQ(config.timing.latency.min, 7 * kMs);
     EXPECT_NE(config.seed, 5U);
 }
 
-TEST(NewCluster, keeps_its_buttons_in_place_whatever_is_chosen) {
+TEST(NewCluster, buttons_do_not_move_when_a_preset_is_selected) {
     for (const char* language : {"en", "zh"}) {
         Interface ui(
             {.scenario = app_tests::quiet_scenario(), .settings = {.language = language}, .size = {1280, 720}});
         ui.key(ImGuiKey_N, ImGuiMod_Ctrl);
-        ui.frames(5);
-        const float before = ui.place("accept").value().y;
+        ui.run_frames(5);
+        const float before = ui.rect_of("accept").value().y;
         for (const char* choice : {"like_paper", "like_etcd", "like_hashicorp", "like_lab", "read_by_lease"}) {
             ui.click(choice);
-            ui.frames(5);
-            EXPECT_EQ(ui.place("accept").value().y, before) << choice << ", " << language;
+            ui.run_frames(5);
+            EXPECT_EQ(ui.rect_of("accept").value().y, before) << choice << ", " << language;
             EXPECT_EQ(app_tests::window_of("###body")->ScrollMax.y, 0) << choice << ", " << language;
         }
     }
 }
 
-TEST(TimingDialog, changes_it_from_now_on_and_can_be_undone) {
+TEST(TimingDialog, changes_the_timing_from_now_on_and_can_be_undone) {
     Interface ui;
     ui.pause_at(600 * kMs);
     ui.click("faults");
@@ -177,9 +177,9 @@ TEST(TimingDialog, changes_it_from_now_on_and_can_be_undone) {
     ui.click("accept");
     EXPECT_EQ(ui.world().config.timing.latency, (sim::Range{8 * kMs, 80 * kMs}));
     EXPECT_EQ(ui.session().now(), 600 * kMs);
-    EXPECT_EQ(ui.session().run().config().timing.latency.most, 15 * kMs) << "it began otherwise";
+    EXPECT_EQ(ui.session().run().config().timing.latency.max, 15 * kMs) << "the initial timing is unchanged";
     ui.key(ImGuiKey_Z, ImGuiMod_Ctrl);
-    EXPECT_EQ(ui.world().config.timing.latency.most, 15 * kMs);
+    EXPECT_EQ(ui.world().config.timing.latency.max, 15 * kMs);
 }
 
 TEST(TimingDialog, changes_how_often_nodes_take_snapshots_and_nothing_else) {
@@ -191,7 +191,7 @@ TEST(TimingDialog, changes_how_often_nodes_take_snapshots_and_nothing_else) {
     ui.click("accept");
     ASSERT_EQ(app_tests::inputs_of(ui.session()).size(), inputs + 1);
     EXPECT_EQ(app_tests::inputs_of(ui.session()).back().input, sim::Input(sim::SetSnapshotEvery{3}));
-    EXPECT_EQ(file::format_of(ui.session().scenario()), 9);
+    EXPECT_EQ(file::required_format(ui.session().scenario()), 9);
 }
 
 TEST(TimingDialog, works_with_any_seed_that_a_file_may_have) {
@@ -205,7 +205,7 @@ TEST(TimingDialog, works_with_any_seed_that_a_file_may_have) {
     EXPECT_EQ(ui.world().config.timing.heartbeat, 60 * kMs);
 }
 
-TEST(TimingDialog, same_timing_is_no_act) {
+TEST(TimingDialog, unchanged_timing_adds_no_input) {
     Interface ui;
     ui.pause_at(600 * kMs);
     ui.key(ImGuiKey_T, ImGuiMod_Ctrl);

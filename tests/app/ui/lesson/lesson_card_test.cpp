@@ -3,11 +3,10 @@
 
 #include <fstream>
 
-#include "app/lesson/camera_motion.h"
 #include "app/lesson/lesson_focus.h"
 #include "raft/history/replay.h"
-#include "raft/lesson/pointer.h"
-#include "tests/app/ui/lesson/lesson_in_window.h"
+#include "raft/lesson/selector.h"
+#include "tests/app/ui/lesson/lesson_helpers.h"
 
 namespace {
 
@@ -17,57 +16,57 @@ using app_tests::lesson_of;
 using app_tests::walkthrough;
 using Phase = app::LessonPlayer::Phase;
 
-// Enters, until the beat rests.
-void finish(Interface& ui) {
+// Presses Enter until the step has ended.
+void finish_step(Interface& ui) {
     if (lesson_of(ui).phase() == Phase::Asking) ui.key(ImGuiKey_Enter);
     if (lesson_of(ui).phase() == Phase::Playing) ui.key(ImGuiKey_Enter);
-    ASSERT_EQ(lesson_of(ui).phase(), Phase::Resting);
+    ASSERT_EQ(lesson_of(ui).phase(), Phase::Finished);
 }
 
-std::uint64_t end_of(Interface& ui, std::size_t beat) {
+std::uint64_t digest_at_end_of(Interface& ui, std::size_t step) {
     const lesson::CompiledLesson& compiled = lesson_of(ui).lesson();
-    const lesson::CompiledBeat& place = compiled.beats[beat];
-    return sim::digest(compiled.episodes[place.episode].run().at(place.end));
+    const lesson::CompiledStep& compiled_step = compiled.steps[step];
+    return sim::digest(compiled.episodes[compiled_step.episode].run().at(compiled_step.end));
 }
 
-TEST(LessonWindow, an_unsound_lesson_opens_and_says_what_is_wrong) {
-    app_tests::OwnFolder folder;
+TEST(LessonWindow, invalid_lesson_opens_and_reports_its_error) {
+    app_tests::TempFolder folder;
     const auto path = folder.path() / "false.json";
     std::ofstream(path) << R"({ "raftarium": 1, "languages": ["en"], "title": { "en": "T" }, "chapters": [
         { "id": "c", "title": { "en": "C" }, "world": {}, "beats": [
           { "id": "b", "text": { "en": "A leads." }, "expect": [{ "leader": "A" }] } ] } ] })";
     Interface ui({.scenario = app_tests::quiet_scenario(3), .settings = {}});
     ui.program().apply(app::OpenLesson{path.string(), {}});
-    ui.frames();
+    ui.run_frames();
     ASSERT_NE(ui.program().lesson(), nullptr);
-    EXPECT_EQ(lesson_of(ui).said().id, "b");
+    EXPECT_EQ(lesson_of(ui).content().id, "b");
     ASSERT_TRUE(ui.program().view_state().notice);
     EXPECT_EQ(ui.program().view_state().notice->key, "error.unsound_one");
     EXPECT_EQ(ui.program().view_state().notice->values.at(1).second.find("beat 1 'b': expect[0]: is not true"), 0U);
 }
 
-TEST(LessonWindow, buttons_keep_their_place_at_every_beat) {
+TEST(LessonWindow, buttons_do_not_move_between_steps) {
     Interface ui({.scenario = {}, .settings = {}, .lesson = "walkthrough"});
-    const auto on = ui.place("lesson_continue");
-    const auto back = ui.place("lesson_back");
-    ASSERT_TRUE(on && back);
-    const std::size_t beats = lesson_of(ui).lesson().beats.size();
-    for (std::size_t beat = 0; beat < beats; ++beat) {
-        ui.program().apply(app::GoToBeat{beat});
-        ui.frames();
-        ASSERT_EQ(ui.place("lesson_continue"), on) << lesson_of(ui).said().id;
-        ASSERT_EQ(ui.place("lesson_back"), back) << lesson_of(ui).said().id;
+    const auto next = ui.rect_of("lesson_continue");
+    const auto back = ui.rect_of("lesson_back");
+    ASSERT_TRUE(next && back);
+    const std::size_t steps = lesson_of(ui).lesson().steps.size();
+    for (std::size_t step = 0; step < steps; ++step) {
+        ui.program().apply(app::GoToStep{step});
+        ui.run_frames();
+        ASSERT_EQ(ui.rect_of("lesson_continue"), next) << lesson_of(ui).content().id;
+        ASSERT_EQ(ui.rect_of("lesson_back"), back) << lesson_of(ui).content().id;
     }
     ui.program().apply(app::StepToNextEvent{});
-    ui.frames();
-    const auto home = ui.place("lesson_return");
-    ASSERT_TRUE(home);
-    EXPECT_EQ(home->bottom(), on->bottom());
-    EXPECT_EQ(home->right(), on->right());
-    EXPECT_EQ(home->height, on->height);
+    ui.run_frames();
+    const auto return_button = ui.rect_of("lesson_return");
+    ASSERT_TRUE(return_button);
+    EXPECT_EQ(return_button->bottom(), next->bottom());
+    EXPECT_EQ(return_button->right(), next->right());
+    EXPECT_EQ(return_button->height, next->height);
 }
 
-TEST(LessonWindow, early_beats_have_the_window_to_themselves) {
+TEST(LessonWindow, early_steps_hide_the_other_panels) {
     Interface ui(walkthrough());
     EXPECT_FALSE(ui.exists("send"));
     EXPECT_FALSE(ui.exists("times"));
@@ -87,19 +86,19 @@ TEST(LessonWindow, early_beats_have_the_window_to_themselves) {
     EXPECT_FALSE(ui.exists("send"));
 }
 
-TEST(LessonWindow, a_lesson_may_leave_one_tab_of_the_panel) {
-    app_tests::OwnFolder folder;
+TEST(LessonWindow, lesson_can_hide_one_tab) {
+    app_tests::TempFolder folder;
     const auto path = folder.path() / "own.json";
     std::ofstream(path) << R"({ "raftarium": 1, "languages": ["en"], "title": { "en": "T" }, "chapters": [
         { "id": "c", "title": { "en": "C" }, "world": {}, "hide": ["events"],
           "beats": [{ "id": "b", "text": { "en": "Look." } }] }] })";
     Interface ui(walkthrough());
     ui.program().apply(app::OpenScenario{path.string()});
-    ui.frames();
+    ui.run_frames();
     ASSERT_EQ(lesson_of(ui).lesson().lesson.title.in("en"), "T");
     EXPECT_TRUE(ui.exists("tab_node"));
     EXPECT_FALSE(ui.exists("tab_events"));
-    EXPECT_FALSE(ui.exists("small_events")) << "what is shown is the other tab";
+    EXPECT_FALSE(ui.exists("small_events")) << "another tab is shown";
 }
 
 raft::NodeSet only(raft::NodeId node) {
@@ -107,80 +106,81 @@ raft::NodeSet only(raft::NodeId node) {
     return nodes;
 }
 
-TEST(LessonWindow, the_camera_comes_near_for_its_beat_and_goes_back) {
+TEST(LessonWindow, camera_zooms_in_for_its_step_and_out_again) {
     Interface ui(walkthrough());
     go_to(ui, "own-vote");
     EXPECT_EQ(ui.program().memory().camera.to, only(2));
-    EXPECT_LT(ui.program().memory().camera.way, 1);
-    EXPECT_EQ(ui.program().seconds_until_change(), 0) << "though the world stands still";
-    ui.frames(60);
-    EXPECT_EQ(ui.program().memory().camera.way, 1);
+    EXPECT_LT(ui.program().memory().camera.progress, 1);
+    EXPECT_EQ(ui.program().seconds_until_change(), 0) << "the camera moves although the run is paused";
+    ui.run_frames(60);
+    EXPECT_EQ(ui.program().memory().camera.progress, 1);
     EXPECT_GT(ui.program().seconds_until_change(), 0);
-    const float near = ui.program().memory().stage.hits.front().reach;
+    const float zoomed_radius = ui.program().memory().stage.hits.front().radius;
     ui.key(ImGuiKey_Backspace);
-    ui.frames(60);
+    ui.run_frames(60);
     EXPECT_EQ(ui.program().memory().camera.to, raft::NodeSet{});
-    EXPECT_LT(ui.program().memory().stage.hits.front().reach, near);
+    EXPECT_LT(ui.program().memory().stage.hits.front().radius, zoomed_radius);
 }
 
-TEST(LessonWindow, that_waits_for_a_reader_sleeps_until_the_text_is_read) {
+TEST(LessonWindow, sleeps_until_the_reading_time_has_passed) {
     Interface ui(walkthrough());
-    ui.program().apply(app::SetReadingPace{200});
+    ui.program().apply(app::SetReadingSpeed{200});
     go_to(ui, "own-vote");
-    ui.frames(60); // the camera comes near
-    const std::size_t first = ui.program().lesson()->beat();
+    ui.run_frames(60); // the camera zooms in
+    const std::size_t first = ui.program().lesson()->step();
     const double wait = ui.program().seconds_until_change();
     ASSERT_GT(wait, 1);
     ASSERT_LT(wait, 60);
-    EXPECT_FALSE(ui.program().rest(wait / 2));
-    EXPECT_EQ(ui.program().lesson()->beat(), first);
-    EXPECT_TRUE(ui.program().rest(wait));
-    EXPECT_EQ(ui.program().lesson()->beat(), first + 1);
+    EXPECT_FALSE(ui.program().idle(wait / 2));
+    EXPECT_EQ(ui.program().lesson()->step(), first);
+    EXPECT_TRUE(ui.program().idle(wait));
+    EXPECT_EQ(ui.program().lesson()->step(), first + 1);
 }
 
-TEST(CameraWay, one_that_is_called_back_turns_where_it_is) {
-    render::Camera camera = app::moved({}, only(1), 0);
-    camera = app::moved(camera, only(1), app::kCameraWay / 4);
-    EXPECT_FLOAT_EQ(camera.way, 0.25F);
-    camera = app::moved(camera, {}, 0);
+TEST(CameraMotion, reverses_from_its_current_position) {
+    render::Camera camera = app::advance_camera({}, only(1), 0);
+    camera = app::advance_camera(camera, only(1), app::kCameraMoveSeconds / 4);
+    EXPECT_FLOAT_EQ(camera.progress, 0.25F);
+    camera = app::advance_camera(camera, {}, 0);
     EXPECT_EQ(camera.to, raft::NodeSet{});
-    EXPECT_FLOAT_EQ(camera.way, 0.75F);
-    EXPECT_FLOAT_EQ(app::moved(camera, {}, app::kCameraWay).way, 1);
+    EXPECT_FLOAT_EQ(camera.progress, 0.75F);
+    EXPECT_FLOAT_EQ(app::advance_camera(camera, {}, app::kCameraMoveSeconds).progress, 1);
 }
 
-TEST(CameraWay, one_that_is_called_elsewhere_arrives_first) {
-    render::Camera camera = app::moved({}, only(1), 0);
-    camera = app::moved(camera, only(1), app::kCameraWay / 2);
-    camera = app::moved(camera, only(2), app::kCameraWay / 4);
+TEST(CameraMotion, finishes_before_moving_to_a_new_target) {
+    render::Camera camera = app::advance_camera({}, only(1), 0);
+    camera = app::advance_camera(camera, only(1), app::kCameraMoveSeconds / 2);
+    camera = app::advance_camera(camera, only(2), app::kCameraMoveSeconds / 4);
     EXPECT_EQ(camera.to, only(1)) << "no jump";
-    camera = app::moved(camera, only(2), app::kCameraWay);
+    camera = app::advance_camera(camera, only(2), app::kCameraMoveSeconds);
     EXPECT_EQ(camera.from, only(1));
     EXPECT_EQ(camera.to, only(2));
-    EXPECT_LT(camera.way, 1);
-    camera = app::moved(camera, only(2), app::kCameraWay);
-    EXPECT_FLOAT_EQ(camera.way, 1);
+    EXPECT_LT(camera.progress, 1);
+    camera = app::advance_camera(camera, only(2), app::kCameraMoveSeconds);
+    EXPECT_FLOAT_EQ(camera.progress, 1);
 }
 
 TEST(LessonWindow, a_question_is_answered_by_a_button_or_on_the_stage) {
     for (const bool on_stage : {false, true}) {
         Interface ui({.scenario = {}, .settings = {}, .lesson = "walkthrough"});
         const lesson::CompiledLesson& compiled = lesson_of(ui).lesson();
-        std::size_t asks = 0;
-        while (!compiled.beats[asks].ask || compiled.beat(asks).ask->choices[0].kind != lesson::Choice::Kind::Node)
-            ++asks;
-        ui.program().apply(app::GoToBeat{asks});
-        ui.frames();
+        std::size_t question_step = 0;
+        while (!compiled.steps[question_step].question ||
+               compiled.step(question_step).question->choices[0].kind != lesson::Choice::Kind::Node)
+            ++question_step;
+        ui.program().apply(app::GoToStep{question_step});
+        ui.run_frames();
         ASSERT_EQ(lesson_of(ui).phase(), Phase::Asking);
         ASSERT_TRUE(ui.exists("choice1"));
-        EXPECT_FALSE(ui.exists("send")) << "the stage stays as high as it is";
+        EXPECT_FALSE(ui.exists("send")) << "the height of the stage does not change";
         if (on_stage) {
-            ui.click_at(ui.on_stage(render::NodeTarget{compiled.beat(asks).ask->choices[1].node}));
+            ui.click_at(ui.on_stage(render::NodeTarget{compiled.step(question_step).question->choices[1].node}));
         } else {
             ui.click("choice2");
         }
         EXPECT_NE(lesson_of(ui).phase(), Phase::Asking);
         EXPECT_FALSE(lesson_of(ui).taken_over());
-        while (!lesson_of(ui).outcome() && lesson_of(ui).beat() < asks + 5)
+        while (!lesson_of(ui).outcome() && lesson_of(ui).step() < question_step + 5)
             ui.key(ImGuiKey_Enter);
         ASSERT_TRUE(lesson_of(ui).outcome());
         EXPECT_EQ(lesson_of(ui).outcome()->chosen, std::optional<std::size_t>(1));
@@ -198,7 +198,7 @@ TEST(LessonWindow, question_is_asked_again_after_going_back) {
     EXPECT_EQ(lesson_of(ui).phase(), Phase::Asking);
 }
 
-TEST(LessonWindow, a_node_stands_for_its_entry) {
+TEST(LessonWindow, clicking_a_node_chooses_its_entry) {
     Interface ui({.scenario = {}, .settings = {}, .lesson = "log-repair"});
     go_to(ui, "extras-go");
     ASSERT_EQ(lesson_of(ui).phase(), Phase::Asking);
@@ -207,43 +207,43 @@ TEST(LessonWindow, a_node_stands_for_its_entry) {
     while (!lesson_of(ui).outcome() && lesson_of(ui).phase() != Phase::Asking)
         ui.key(ImGuiKey_Enter);
     ASSERT_TRUE(lesson_of(ui).outcome());
-    EXPECT_EQ(lesson_of(ui).outcome()->chosen, lesson_of(ui).outcome()->right) << "A’s entry stays";
+    EXPECT_EQ(lesson_of(ui).outcome()->chosen, lesson_of(ui).outcome()->correct) << "A’s entry stays";
 }
 
-TEST(LessonWindow, the_next_lesson_begins_at_its_beginning) {
-    app_tests::OwnFolder folder;
+TEST(LessonWindow, next_lesson_starts_at_its_first_step) {
+    app_tests::TempFolder folder;
     app_tests::Setup setup = walkthrough();
     setup.folder = folder.path();
     Interface ui(setup);
     ui.click("lesson");
     ui.click("topic_elections");
     ui.click("lesson_why-random-timeouts");
-    finish(ui);
+    finish_step(ui);
     ui.key(ImGuiKey_Enter);
-    ASSERT_GT(lesson_of(ui).beat(), 0U);
+    ASSERT_GT(lesson_of(ui).step(), 0U);
     ui.click("lesson");
     ui.click("walkthrough_the-end");
     go_to(ui, "sandbox");
-    finish(ui);
+    finish_step(ui);
     ui.click("lesson_next");
     EXPECT_EQ(lesson_of(ui).lesson().lesson.order, 2);
-    EXPECT_EQ(lesson_of(ui).beat(), 0U);
+    EXPECT_EQ(lesson_of(ui).step(), 0U);
 }
 
-TEST(LessonWindow, questions_can_be_switched_off) {
+TEST(LessonWindow, questions_can_be_disabled) {
     Interface ui({.scenario = {}, .settings = {}, .lesson = "walkthrough"});
     ui.click("lesson");
     ui.click("ask_first");
     EXPECT_FALSE(ui.program().settings().ask_first);
-    const std::size_t beats = lesson_of(ui).lesson().beats.size();
-    for (std::size_t beat = 0; beat < beats; ++beat) {
-        ui.program().apply(app::GoToBeat{beat});
+    const std::size_t steps = lesson_of(ui).lesson().steps.size();
+    for (std::size_t step = 0; step < steps; ++step) {
+        ui.program().apply(app::GoToStep{step});
         EXPECT_NE(lesson_of(ui).phase(), Phase::Asking);
     }
 }
 
-TEST(LessonWindow, the_place_is_remembered_between_starts) {
-    app_tests::OwnFolder folder;
+TEST(LessonWindow, current_step_is_remembered_between_starts) {
+    app_tests::TempFolder folder;
     app_tests::Setup setup = walkthrough();
     setup.folder = folder.path();
     {
@@ -252,15 +252,15 @@ TEST(LessonWindow, the_place_is_remembered_between_starts) {
     }
     {
         Interface ui(setup);
-        EXPECT_EQ(lesson_of(ui).said().id, "silence");
+        EXPECT_EQ(lesson_of(ui).content().id, "silence");
     }
     std::ofstream(folder.path() / "state" / "lessons.json") << "{ damaged";
     Interface ui(setup);
-    EXPECT_EQ(lesson_of(ui).beat(), 0U);
+    EXPECT_EQ(lesson_of(ui).step(), 0U);
 }
 
-TEST(LessonWindow, it_says_that_it_goes_on_where_it_was_left_and_begins_anew_after_its_end) {
-    app_tests::OwnFolder folder;
+TEST(LessonWindow, resumes_with_a_notice_and_restarts_once_finished) {
+    app_tests::TempFolder folder;
     app_tests::Setup setup = walkthrough();
     setup.folder = folder.path();
     {
@@ -270,40 +270,40 @@ TEST(LessonWindow, it_says_that_it_goes_on_where_it_was_left_and_begins_anew_aft
     {
         Interface ui(setup);
         ASSERT_TRUE(ui.view_state().notice);
-        EXPECT_EQ(ui.view_state().notice->key, app::kGoesOn);
+        EXPECT_EQ(ui.view_state().notice->key, app::kLessonResumedKey);
         ui.key(ImGuiKey_End);
-        EXPECT_FALSE(ui.view_state().notice) << "it spoke of another beat";
-        ASSERT_TRUE(lesson_of(ui).last_beat());
+        EXPECT_FALSE(ui.view_state().notice) << "the notice was about another step";
+        ASSERT_TRUE(lesson_of(ui).is_last_step());
     }
     Interface ui(setup);
-    EXPECT_EQ(lesson_of(ui).beat(), 0U);
+    EXPECT_EQ(lesson_of(ui).step(), 0U);
 }
 
-TEST(LessonWindow, the_menu_leads_to_chapters_and_to_other_lessons) {
+TEST(LessonWindow, menu_opens_chapters_and_other_lessons) {
     Interface ui(walkthrough());
     ui.click("lesson");
     ui.click("walkthrough_election");
-    EXPECT_EQ(lesson_of(ui).said().id, "two-timeouts");
+    EXPECT_EQ(lesson_of(ui).content().id, "two-timeouts");
     ui.click("beat3");
-    EXPECT_EQ(lesson_of(ui).place().number, 2U);
+    EXPECT_EQ(lesson_of(ui).compiled_step().number, 2U);
     ui.click("lesson");
     ui.click("topic_log");
     ui.click("lesson_log-repair");
-    EXPECT_EQ(lesson_of(ui).beat(), 0U);
+    EXPECT_EQ(lesson_of(ui).step(), 0U);
     EXPECT_EQ(lesson_of(ui).lesson().lesson.title.in("en"), "Log repair");
 }
 
-TEST(LessonWindow, at_the_end_the_cluster_is_there_to_be_explored) {
+TEST(LessonWindow, cluster_can_be_explored_after_the_last_step) {
     Interface ui(walkthrough());
-    const std::size_t last = lesson_of(ui).lesson().beats.size() - 1;
-    ui.program().apply(app::GoToBeat{last});
-    ui.frames();
-    finish(ui);
-    const std::uint64_t world = end_of(ui, last);
+    const std::size_t last = lesson_of(ui).lesson().steps.size() - 1;
+    ui.program().apply(app::GoToStep{last});
+    ui.run_frames();
+    finish_step(ui);
+    const std::uint64_t world = digest_at_end_of(ui, last);
     const sim::Time at = ui.session().now();
-    ui.key(ImGuiKey_Enter); // as its button does
+    ui.key(ImGuiKey_Enter); // same as the Explore button
     EXPECT_EQ(ui.program().lesson(), nullptr);
-    EXPECT_EQ(sim::digest(sim::replay(ui.session().run(), {ui.session().place().branch, at}).world()), world);
+    EXPECT_EQ(sim::digest(history::replay(ui.session().run(), {ui.session().position().branch, at}).world()), world);
     EXPECT_TRUE(ui.exists("send"));
     EXPECT_TRUE(ui.exists("times"));
 }
@@ -312,9 +312,9 @@ TEST(LessonWindow, only_the_users_own_run_is_recorded) {
     Interface ui(walkthrough());
     const auto file = ui.folder() / "state" / "last.json";
     go_to(ui, "silence");
-    finish(ui);
+    finish_step(ui);
     EXPECT_FALSE(std::filesystem::exists(file));
-    ui.key(ImGuiKey_LeftArrow); // looks around, and does nothing
+    ui.key(ImGuiKey_LeftArrow); // moves in time, but changes nothing
     EXPECT_FALSE(std::filesystem::exists(file));
     ui.program().apply(app::ApplyInputs{sim::Kill{0}});
     EXPECT_TRUE(std::filesystem::exists(file));
@@ -329,19 +329,19 @@ class EveryLessonInTheWindow : public testing::TestWithParam<std::string> {
     }
 };
 
-TEST_P(EveryLessonInTheWindow, is_played_by_enter_alone_and_back_by_backspace) {
+TEST_P(EveryLessonInTheWindow, plays_forward_with_enter_and_back_with_backspace) {
     Interface ui(setup());
-    const std::size_t beats = lesson_of(ui).lesson().beats.size();
-    for (std::size_t beat = 0; beat < beats; ++beat) {
-        ASSERT_EQ(lesson_of(ui).beat(), beat);
-        finish(ui);
-        ASSERT_EQ(sim::digest(ui.world()), end_of(ui, beat)) << lesson_of(ui).said().id;
-        if (beat + 1 < beats) ui.key(ImGuiKey_Enter);
+    const std::size_t steps = lesson_of(ui).lesson().steps.size();
+    for (std::size_t step = 0; step < steps; ++step) {
+        ASSERT_EQ(lesson_of(ui).step(), step);
+        finish_step(ui);
+        ASSERT_EQ(sim::digest(ui.world()), digest_at_end_of(ui, step)) << lesson_of(ui).content().id;
+        if (step + 1 < steps) ui.key(ImGuiKey_Enter);
     }
-    for (std::size_t beat = beats - 1; beat > 0; --beat) {
+    for (std::size_t step = steps - 1; step > 0; --step) {
         ui.key(ImGuiKey_Backspace);
-        ASSERT_EQ(lesson_of(ui).beat(), beat - 1);
-        ASSERT_EQ(sim::digest(ui.world()), end_of(ui, beat - 1)) << lesson_of(ui).said().id;
+        ASSERT_EQ(lesson_of(ui).step(), step - 1);
+        ASSERT_EQ(sim::digest(ui.world()), digest_at_end_of(ui, step - 1)) << lesson_of(ui).content().id;
     }
 }
 
@@ -349,44 +349,44 @@ render::Rect on_screen(const render::Rect& on_stage, const app::FrameMemory& mem
     return {on_stage.x + memory.stage_corner.x, on_stage.y + memory.stage_corner.y, on_stage.width, on_stage.height};
 }
 
-TEST_P(EveryLessonInTheWindow, has_a_card_that_never_covers_what_it_speaks_about) {
+TEST_P(EveryLessonInTheWindow, card_never_covers_highlighted_items) {
     for (const ImVec2 size : {ImVec2{1024, 640}, ImVec2{1600, 1000}, ImVec2{2560, 1440}}) {
         for (const bool both : {false, true}) {
-            app_tests::Setup wanted = setup();
-            wanted.settings.both_languages = both;
-            wanted.settings.reduced_motion = true; // the camera is there at once
-            wanted.size = size;
-            Interface ui(wanted);
-            for (std::size_t beat = 0; beat < lesson_of(ui).lesson().beats.size(); ++beat) {
-                ui.program().apply(app::GoToBeat{beat});
+            app_tests::Setup options = setup();
+            options.settings.both_languages = both;
+            options.settings.reduced_motion = true; // the camera moves instantly
+            options.size = size;
+            Interface ui(options);
+            for (std::size_t step = 0; step < lesson_of(ui).lesson().steps.size(); ++step) {
+                ui.program().apply(app::GoToStep{step});
                 if (lesson_of(ui).phase() == Phase::Playing) ui.program().apply(app::ContinueLesson{});
-                ui.frames(1);
+                ui.run_frames(1);
                 const app::FrameMemory& memory = ui.program().memory();
                 ASSERT_GT(memory.card.height, 0);
-                ASSERT_LE(memory.card.height, size.y * 0.4F) << lesson_of(ui).said().id;
-                const auto& pointed = app::focus_of(lesson_of(ui), ui.world()).pointed;
-                EXPECT_GE(memory.stage.pointed.size(), pointed.size())
-                    << lesson_of(ui).said().id << " speaks about what is not to be seen at " << size.x;
-                for (const render::Rect& halo : memory.stage.pointed) {
-                    EXPECT_FALSE(overlap(on_screen(halo, memory), memory.card)) << lesson_of(ui).said().id;
-                    EXPECT_TRUE(memory.stage.area.contains(halo.center())) << lesson_of(ui).said().id;
+                ASSERT_LE(memory.card.height, size.y * 0.4F) << lesson_of(ui).content().id;
+                const auto& highlighted = app::focus_of(lesson_of(ui), ui.world()).pointed;
+                EXPECT_GE(memory.stage.halos.size(), highlighted.size())
+                    << lesson_of(ui).content().id << " highlights something that is not visible at " << size.x;
+                for (const render::Rect& halo : memory.stage.halos) {
+                    EXPECT_FALSE(overlap(on_screen(halo, memory), memory.card)) << lesson_of(ui).content().id;
+                    EXPECT_TRUE(memory.stage.area.contains(halo.center())) << lesson_of(ui).content().id;
                 }
             }
         }
     }
 }
 
-TEST_P(EveryLessonInTheWindow, switches_its_language_at_every_beat_and_nothing_else) {
+TEST_P(EveryLessonInTheWindow, switching_language_changes_only_the_text_at_every_step) {
     Interface ui(setup());
-    const std::size_t beats = lesson_of(ui).lesson().beats.size();
-    for (std::size_t beat = 0; beat < beats; ++beat) {
-        finish(ui);
+    const std::size_t steps = lesson_of(ui).lesson().steps.size();
+    for (std::size_t step = 0; step < steps; ++step) {
+        finish_step(ui);
         const std::uint64_t world = sim::digest(ui.world());
         const auto ids = ui.ids();
         const std::string title = ui.program().window_title();
         ui.key(ImGuiKey_L);
         EXPECT_NE(ui.program().window_title(), title);
-        EXPECT_EQ(ui.ids(), ids) << lesson_of(ui).said().id;
+        EXPECT_EQ(ui.ids(), ids) << lesson_of(ui).content().id;
         EXPECT_EQ(sim::digest(ui.world()), world);
         ui.key(ImGuiKey_L);
         EXPECT_EQ(ui.program().window_title(), title);

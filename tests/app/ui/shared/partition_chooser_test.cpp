@@ -1,4 +1,4 @@
-// The groups of a partition are chosen node by node, with mouse, keyboard and finger.
+// The groups of a partition are chosen node by node, with mouse, keyboard or touch.
 #include <gtest/gtest.h>
 
 #include "tests/app/interface.h"
@@ -20,7 +20,7 @@ TEST(PartitionChooser, suggests_a_minority_and_moves_a_node_with_each_click) {
     EXPECT_EQ(last_input(ui), sim::Input(sim::Partition{{0, 0, 1, 1, 1}}));
     EXPECT_FALSE(ui.view_state().menu_open);
     ui.click("faults");
-    EXPECT_FALSE(ui.enabled("partition_groups")) << "it is there already";
+    EXPECT_FALSE(ui.enabled("partition_groups")) << "this partition already exists";
     ui.click("group_of_1");
     ui.click("group_of_4");
     ui.click("partition_groups");
@@ -46,35 +46,35 @@ TEST(PartitionChooser, begins_with_the_selected_nodes) {
     EXPECT_EQ(last_input(ui), sim::Input(sim::Partition{{0, 1, 0, 1, 1}}));
 }
 
-TEST(PartitionChooser, takes_the_keyboard) {
+TEST(PartitionChooser, works_with_the_keyboard) {
     Interface ui;
     ui.pause_at(kSettled);
     ui.click("faults");
-    for (int i = 0; i < 20 && !ui.focuses("group_of_0"); ++i)
+    for (int i = 0; i < 20 && !ui.has_focus("group_of_0"); ++i)
         ui.key(ImGuiKey_DownArrow);
-    ASSERT_TRUE(ui.focuses("group_of_0"));
+    ASSERT_TRUE(ui.has_focus("group_of_0"));
     ui.key(ImGuiKey_RightArrow);
-    ASSERT_TRUE(ui.focuses("group_of_1"));
+    ASSERT_TRUE(ui.has_focus("group_of_1"));
     ui.key(ImGuiKey_Enter);
     ui.key(ImGuiKey_DownArrow);
-    ASSERT_TRUE(ui.focuses("partition_groups"));
+    ASSERT_TRUE(ui.has_focus("partition_groups"));
     ui.key(ImGuiKey_Enter);
     EXPECT_EQ(last_input(ui), sim::Input(sim::Partition{{0, 1, 1, 1, 1}}));
 }
 
-TEST(PartitionChooser, is_large_enough_for_a_finger) {
+TEST(PartitionChooser, is_large_enough_for_touch) {
     Interface ui(
-        {.scenario = app_tests::quiet_scenario(), .size = {390, 844}, .points_with = app::PointingDevice::Finger});
+        {.scenario = app_tests::quiet_scenario(), .size = {390, 844}, .pointing_device = app::PointingDevice::Touch});
     ui.pause_at(kSettled);
     ui.click("all");
     ui.click("faults");
-    ui.frames(3);
+    ui.run_frames(3);
     for (const char* id : {"group_of_0", "group_of_4", "partition_groups"}) {
-        const auto place = ui.place(id);
-        ASSERT_TRUE(place) << id;
-        EXPECT_GE(place->width, 44) << id;
-        EXPECT_GE(place->height, 44) << id;
-        EXPECT_LE(place->right(), 390) << id;
+        const auto rect = ui.rect_of(id);
+        ASSERT_TRUE(rect) << id;
+        EXPECT_GE(rect->width, 44) << id;
+        EXPECT_GE(rect->height, 44) << id;
+        EXPECT_LE(rect->right(), 390) << id;
     }
     ui.click("group_of_1");
     ui.click("partition_groups");

@@ -1,11 +1,11 @@
-// Each key of the contract has its effect.
+// Each documented shortcut has its effect.
 #include "app/ui/shared/shortcuts.h"
 
 #include <gtest/gtest.h>
 #include <imgui_internal.h>
 
+#include "app/commands/cluster_commands.h"
 #include "app/commands/command.h"
-#include "app/commands/link_commands.h"
 #include "tests/app/interface.h"
 
 namespace {
@@ -45,7 +45,7 @@ TEST(Keys, brackets_change_the_speed_step_by_step) {
     EXPECT_EQ(notice_of(ui), "keys.why_slowest");
 }
 
-TEST(Keys, digits_select_and_letters_act_on_the_selected_node) {
+TEST(Keys, digits_select_and_letter_keys_apply_to_the_selected_node) {
     Interface ui;
     ui.pause_at(600 * kMs);
     ui.type("9"); // there is no ninth node
@@ -81,7 +81,7 @@ TEST(Keys, digits_select_and_letters_act_on_the_selected_node) {
     EXPECT_EQ(app_tests::inputs_of(ui.session()).size(), inputs);
 }
 
-TEST(Keys, one_without_effect_says_why) {
+TEST(Keys, key_without_effect_explains_why) {
     Interface ui;
     ui.pause_at(600 * kMs);
     ui.key(ImGuiKey_Z, ImGuiMod_Ctrl);
@@ -106,7 +106,7 @@ TEST(Keys, one_without_effect_says_why) {
     EXPECT_EQ(app_tests::inputs_of(ui.session()).size(), 2U);
 }
 
-TEST(Keys, every_reason_has_its_words) {
+TEST(Keys, every_reason_has_a_text) {
     Interface ui;
     for (const std::string_view reason : {"select",
                                           "select_one",
@@ -132,7 +132,7 @@ TEST(Keys, every_reason_has_its_words) {
                                           "nobody_hands_over",
                                           "no_member",
                                           "one_successor"})
-        EXPECT_TRUE(ui.program().words().contains("keys.why_" + std::string(reason))) << reason;
+        EXPECT_TRUE(ui.program().catalog().contains("keys.why_" + std::string(reason))) << reason;
 }
 
 TEST(Keys, t_fires_the_timer) {
@@ -143,7 +143,7 @@ TEST(Keys, t_fires_the_timer) {
     EXPECT_EQ(ui.world().servers[2].node.role, raft::Role::Candidate);
 }
 
-TEST(Keys, o_takes_a_snapshot_of_what_is_new) {
+TEST(Keys, o_takes_a_snapshot_if_there_are_new_entries) {
     file::Scenario scenario = app_tests::quiet_scenario();
     scenario.inputs.push_back({600 * kMs, sim::Request{1, raft::NodeId{0}, {raft::Op::Set, 1}}});
     Interface ui({.scenario = scenario});
@@ -156,7 +156,7 @@ TEST(Keys, o_takes_a_snapshot_of_what_is_new) {
     EXPECT_EQ(ui.world().servers[1].node.snapshot.last_index(), 1U);
 }
 
-TEST(Keys, a_lets_the_leader_hand_over_to_the_selected_node) {
+TEST(Keys, a_transfers_leadership_to_the_selected_node) {
     Interface ui;
     ui.pause_at(600 * kMs);
     const raft::NodeId leader = *sim::current_leader(ui.world());
@@ -167,7 +167,7 @@ TEST(Keys, a_lets_the_leader_hand_over_to_the_selected_node) {
     const raft::NodeId other = leader == 0 ? 1 : 0;
     select(other);
     ui.key(ImGuiKey_A);
-    EXPECT_EQ(ui.world().servers[leader].node.handing_over.to, other);
+    EXPECT_EQ(ui.world().servers[leader].node.transfer.transferee, other);
     ui.key(ImGuiKey_A);
     EXPECT_EQ(notice_of(ui), "keys.why_hands_over_already");
     ui.pause_at(800 * kMs);
@@ -182,16 +182,16 @@ TEST(Keys, c_types_a_number_and_enter_sends_it) {
     Interface ui;
     ui.pause_at(600 * kMs);
     ui.key(ImGuiKey_C);
-    ui.frames(3);
+    ui.run_frames(3);
     ASSERT_TRUE(ImGui::GetIO().WantTextInput);
     ui.type("12");
-    ui.key(ImGuiKey_S, ImGuiMod_Ctrl); // but not what needs Ctrl
+    ui.key(ImGuiKey_S, ImGuiMod_Ctrl); // Ctrl shortcuts still work while typing
     EXPECT_EQ(ui.view_state().dialog, app::Dialog::Save);
     ui.key(ImGuiKey_Escape);
     ui.key(ImGuiKey_C);
-    ui.frames(3);
+    ui.run_frames(3);
     ui.type("12");
-    ui.type("[d"); // letters go into the box now, which says that they are no number
+    ui.type("[d"); // these characters now go into the field, which reports an invalid number
     EXPECT_DOUBLE_EQ(ui.session().speed(), 0.05);
     EXPECT_FALSE(ui.program().settings().dark);
     ui.key(ImGuiKey_Backspace);
@@ -247,21 +247,21 @@ TEST(Keys, ctrl_works_after_language_theme_and_help) {
     EXPECT_EQ(ui.view_state().dialog, app::Dialog::Save);
 }
 
-TEST(Keys, ctrl_that_is_up_again_within_the_frame_was_held_when_the_key_went_down) {
+TEST(Keys, ctrl_counts_if_it_was_held_when_the_key_went_down) {
     Interface ui;
     ui.pause_at(600 * kMs);
     ui.type("2");
     ui.key(ImGuiKey_K);
     ASSERT_FALSE(ui.world().servers[1].up);
 
-    // As a slow frame gets a quick hand's Ctrl Z: Ctrl first, then everything else at once.
+    // A fast Ctrl Z as slow frames see it: Ctrl first, then everything else at once.
     ImGuiIO& io = ImGui::GetIO();
     io.AddKeyEvent(ImGuiMod_Ctrl, true);
-    ui.frames(1);
+    ui.run_frames(1);
     io.AddKeyEvent(ImGuiKey_Z, true);
     io.AddKeyEvent(ImGuiMod_Ctrl, false);
     io.AddKeyEvent(ImGuiKey_Z, false);
-    ui.frames(3);
+    ui.run_frames(3);
     EXPECT_TRUE(ui.world().servers[1].up) << "undone";
     EXPECT_FALSE(ui.world().servers[1].paused) << "that is what Z alone does";
 
@@ -269,7 +269,7 @@ TEST(Keys, ctrl_that_is_up_again_within_the_frame_was_held_when_the_key_went_dow
     io.AddKeyEvent(ImGuiMod_Ctrl, true);
     io.AddKeyEvent(ImGuiKey_Z, false);
     io.AddKeyEvent(ImGuiMod_Ctrl, false);
-    ui.frames(3);
+    ui.run_frames(3);
     EXPECT_TRUE(ui.world().servers[1].paused) << "Ctrl came too late";
 }
 
@@ -283,7 +283,7 @@ TEST(Keys, full_screen_and_quit_go_to_the_window) {
     EXPECT_TRUE(std::holds_alternative<app::Quit>(actions[1]));
 }
 
-TEST(Keys, a_menu_takes_escape_for_itself) {
+TEST(Keys, escape_closes_a_menu_before_clearing_the_selection) {
     Interface ui;
     ui.type("1");
     ui.click("faults");
@@ -295,22 +295,22 @@ TEST(Keys, a_menu_takes_escape_for_itself) {
     EXPECT_FALSE(ui.view_state().selected_node());
 }
 
-TEST(Keys, while_a_file_is_named_its_moment_stands_still) {
+TEST(Keys, time_is_frozen_while_a_file_dialog_is_open) {
     Interface ui;
     for (const ImGuiKey key : {ImGuiKey_S, ImGuiKey_E, ImGuiKey_O}) {
         ASSERT_TRUE(ui.session().playing());
         ui.key(key, ImGuiMod_Ctrl);
         const sim::Time at = ui.session().now();
-        ui.frames(30);
+        ui.run_frames(30);
         EXPECT_EQ(ui.session().now(), at);
         EXPECT_GT(ui.program().seconds_until_change(), 0) << "nothing moves";
         ui.key(ImGuiKey_Escape);
-        ui.frames(20);
-        EXPECT_GT(ui.session().now(), at) << "it plays on";
+        ui.run_frames(20);
+        EXPECT_GT(ui.session().now(), at) << "playback resumes";
     }
 }
 
-TEST(Keys, a_name_that_cannot_be_opened_stays_to_be_corrected) {
+TEST(Keys, path_that_cannot_be_opened_can_be_corrected) {
     Interface ui;
     ui.pause_at(300 * kMs);
     const std::string path = (ui.folder() / "there.json").string();
@@ -319,18 +319,18 @@ TEST(Keys, a_name_that_cannot_be_opened_stays_to_be_corrected) {
     ui.queue(ImGuiKey_A, ImGuiMod_Ctrl);
     ui.queue(path + "x");
     ui.queue(ImGuiKey_Enter);
-    ui.frames(3);
+    ui.run_frames(3);
     ASSERT_EQ(ui.view_state().dialog, app::Dialog::Open);
     EXPECT_EQ(notice_of(ui), "error.open");
     ui.queue(ImGuiKey_End);
     ui.queue(ImGuiKey_Backspace);
     ui.queue(ImGuiKey_Enter);
-    ui.frames(3);
+    ui.run_frames(3);
     EXPECT_EQ(ui.view_state().dialog, app::Dialog::None);
     EXPECT_EQ(ui.program().window_title().find("Quiet"), 0U);
 }
 
-TEST(Keys, every_one_of_them_can_be_pressed) {
+TEST(Keys, every_shortcut_can_be_pressed) {
     Interface ui;
     ui.pause_at(600 * kMs);
     for (const app::CommandInfo& command : app::all_commands()) {
@@ -338,12 +338,12 @@ TEST(Keys, every_one_of_them_can_be_pressed) {
             if (key.empty() || command.command == app::Command::Quit) continue;
             ui.press(key);
             ui.program().apply(app::ShowDialog{});
-            ui.frames();
+            ui.run_frames();
         }
     }
 }
 
-TEST(Keys, nothing_happens_to_the_cluster_behind_the_help) {
+TEST(Keys, shortcuts_do_not_affect_the_cluster_while_help_is_open) {
     Interface ui;
     ui.pause_at(600 * kMs);
     ui.type("1");

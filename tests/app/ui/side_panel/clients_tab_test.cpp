@@ -1,4 +1,4 @@
-// Clients in the window: the box that lets them ask, and the tab that tells of all of them.
+// Clients in the window: the request box and the Clients tab.
 #include <gtest/gtest.h>
 
 #include <string>
@@ -12,14 +12,14 @@ using app_tests::Interface;
 constexpr sim::Time kSettled = 600 * sim::kMillisecond;
 
 void type_number(Interface& ui, const std::string& text) {
-    if (!ImGui::GetIO().WantTextInput) ui.click("number"); // else all that was typed is selected
+    if (!ImGui::GetIO().WantTextInput) ui.click("number"); // otherwise the field is active and its text is selected
     ui.type(text);
-    ui.frames();
+    ui.run_frames();
 }
 
 void show_clients(Interface& ui) {
     ui.click("tab_clients");
-    ui.frames();
+    ui.run_frames();
 }
 
 TEST(RequestBox, refuses_invalid_numbers_and_keeps_the_text) {
@@ -38,15 +38,15 @@ TEST(RequestBox, refuses_invalid_numbers_and_keeps_the_text) {
     EXPECT_EQ(ui.world().clients[0].command, (raft::Command{raft::Op::Set, -7}));
 }
 
-TEST(RequestBox, takes_a_whole_request_and_lets_a_wrong_one_be_corrected) {
+TEST(RequestBox, accepts_a_full_command_and_lets_an_invalid_one_be_corrected) {
     Interface ui;
     ui.pause_at(kSettled);
     ui.key(ImGuiKey_C);
-    ui.frames();
+    ui.run_frames();
     ui.type("abc");
     ui.key(ImGuiKey_Enter);
-    ui.frames();
-    EXPECT_TRUE(ImGui::GetIO().WantTextInput) << "what is typed now is no shortcut";
+    ui.run_frames();
+    EXPECT_TRUE(ImGui::GetIO().WantTextInput) << "the field still has the keyboard";
     EXPECT_TRUE(ui.world().clients.empty());
     ui.type("add 2");
     ui.key(ImGuiKey_Enter);
@@ -54,14 +54,14 @@ TEST(RequestBox, takes_a_whole_request_and_lets_a_wrong_one_be_corrected) {
     EXPECT_EQ(ui.world().clients[0].command, (raft::Command{raft::Op::Add, 2}));
     EXPECT_EQ(ui.view_state().draft.op, raft::Op::Add);
     ui.key(ImGuiKey_C);
-    ui.frames();
+    ui.run_frames();
     ui.type("GET");
     ui.key(ImGuiKey_Enter);
     ASSERT_EQ(ui.world().clients.size(), 2U);
     EXPECT_EQ(ui.world().clients[1].command.op, raft::Op::Get);
 }
 
-TEST(RequestBox, lets_several_ask_at_once_which_one_undo_takes_back) {
+TEST(RequestBox, sends_from_several_clients_as_one_undo_step) {
     Interface ui;
     ui.pause_at(kSettled);
     ui.click("client");
@@ -71,11 +71,11 @@ TEST(RequestBox, lets_several_ask_at_once_which_one_undo_takes_back) {
     for (const sim::Client& client : ui.world().clients)
         EXPECT_EQ(client.state, sim::Client::State::Waiting);
     ui.key(ImGuiKey_Z, ImGuiMod_Ctrl);
-    ui.frames();
+    ui.run_frames();
     EXPECT_TRUE(ui.world().clients.empty());
 }
 
-TEST(RequestBox, begins_a_load_that_goes_on_and_is_ended_on_the_clients_card) {
+TEST(RequestBox, starts_a_steady_load_that_the_client_card_stops) {
     Interface ui;
     ui.pause_at(kSettled);
     ui.click("op");
@@ -85,18 +85,18 @@ TEST(RequestBox, begins_a_load_that_goes_on_and_is_ended_on_the_clients_card) {
     ui.click("send");
     EXPECT_EQ(inputs_of(ui.session()).back().input, (sim::Input{sim::Load{1, 10, {}, {raft::Op::Add, 5}}}));
     ui.pause_at(kSettled + 2 * sim::kSecond);
-    const std::uint64_t asked = ui.world().clients[0].load.asked;
-    EXPECT_GT(asked, 10U);
+    const std::uint64_t request_count = ui.world().clients[0].load.started;
+    EXPECT_GT(request_count, 10U);
     show_clients(ui);
     ui.click("client_row1");
     ui.click("end_load");
-    EXPECT_FALSE(ui.world().clients[0].load.on());
+    EXPECT_FALSE(ui.world().clients[0].load.is_active());
     ui.pause_at(kSettled + 4 * sim::kSecond);
-    EXPECT_EQ(ui.world().clients[0].load.asked, 0U);
+    EXPECT_EQ(ui.world().clients[0].load.started, 0U);
     EXPECT_EQ(ui.world().clients[0].state, sim::Client::State::Done);
 }
 
-TEST(ClientsTab, selects_repeats_and_asks_for_something_else) {
+TEST(ClientsTab, selects_a_client_repeats_its_request_and_queues_another) {
     Interface ui;
     ui.pause_at(kSettled);
     ui.click("send");
@@ -109,14 +109,14 @@ TEST(ClientsTab, selects_repeats_and_asks_for_something_else) {
     EXPECT_EQ(ui.world().clients[0].request, 2U);
     EXPECT_EQ(ui.world().clients[0].recent.past.front().state, sim::Client::State::Done);
     ui.click("another");
-    ui.frames();
+    ui.run_frames();
     EXPECT_TRUE(ImGui::GetIO().WantTextInput) << "the number can be typed";
     EXPECT_EQ(ui.view_state().draft.client, 1U);
     ui.click("send");
-    EXPECT_EQ(ui.world().clients[0].next.size(), 1U) << "it waits its turn";
+    EXPECT_EQ(ui.world().clients[0].queued.size(), 1U) << "it waits its turn";
 }
 
-TEST(ClientsTab, puts_a_client_away_until_it_asks_anew) {
+TEST(ClientsTab, hides_a_client_until_its_next_request) {
     Interface ui;
     ui.pause_at(kSettled);
     ui.click("send");
@@ -133,8 +133,8 @@ TEST(ClientsTab, puts_a_client_away_until_it_asks_anew) {
     EXPECT_TRUE(ui.exists("client_row1"));
 }
 
-// However many there are, only what is seen of them is drawn.
-TEST(ClientsTab, with_hundreds_costs_as_much_as_with_a_few_dozen) {
+// Only the visible rows are drawn, however many clients there are.
+TEST(ClientsTab, hundreds_of_clients_cost_no_more_than_a_few_dozen) {
     const auto items_with = [](raft::ClientId clients) {
         app_tests::Setup setup{.scenario = app_tests::quiet_scenario()};
         for (raft::ClientId client = 1; client <= clients; ++client)

@@ -1,9 +1,9 @@
-// Menus of messages under way, of the empty stage, of a moment on the timeline and of an event: by mouse and by key.
+// Tests the menus of messages in flight, the empty stage, a moment on the timeline and an event, by mouse and by key.
 #include <gtest/gtest.h>
 
 #include <algorithm>
 
-#include "app/commands/message_commands.h"
+#include "app/commands/cluster_commands.h"
 #include "tests/app/interface.h"
 
 namespace {
@@ -11,12 +11,12 @@ namespace {
 using app_tests::Interface;
 constexpr sim::Time kMs = sim::kMillisecond;
 
-// A moment after `from` at which messages are under way between two nodes that are up.
+// Pauses at a time after `from` at which a message from a node is in flight, and returns that message.
 sim::MessageId some_message(Interface& ui, sim::Time from = 600 * kMs) {
     for (ui.pause_at(from);; ui.pause_at(ui.session().now() + kMs)) {
-        for (const sim::InFlight* flying : ui.world().network.in_flight()) {
-            const sim::Time gone = ui.session().now() - flying->sent;
-            if (gone > 3 * kMs && gone < 5 * kMs && flying->message.from != raft::kClientSide) return flying->id;
+        for (const sim::InFlight* in_flight : ui.world().network.in_flight()) {
+            const sim::Time age = ui.session().now() - in_flight->sent;
+            if (age > 3 * kMs && age < 5 * kMs && in_flight->message.from != raft::kClientSide) return in_flight->id;
         }
     }
 }
@@ -31,7 +31,7 @@ TEST(MessageMenu, delays_and_duplicates) {
     const sim::Time due = ui.world().network.find(message)->due;
     open_menu(ui, render::MessageTarget{message});
     ui.click("delay");
-    ui.frames(10);
+    ui.run_frames(10);
     ui.click("delay20");
     EXPECT_EQ(ui.world().network.find(message)->due, due + 20 * kMs);
     const std::size_t before = ui.world().network.in_flight_count();
@@ -43,22 +43,22 @@ TEST(MessageMenu, delays_and_duplicates) {
     EXPECT_EQ(ui.world().network.find(message)->due, due);
 }
 
-TEST(MessageMenu, of_a_client_offers_no_second_copy) {
+TEST(MessageMenu, cannot_duplicate_a_client_request) {
     file::Scenario scenario = app_tests::quiet_scenario();
     scenario.inputs.push_back({600 * kMs, sim::Request{1, raft::NodeId{0}, {raft::Op::Set, 1}}});
     Interface ui({.scenario = scenario});
     ui.pause_at(604 * kMs);
-    for (const sim::InFlight* flying : ui.world().network.in_flight()) {
-        if (!std::holds_alternative<raft::ClientRequest>(flying->message.body)) continue;
-        open_menu(ui, render::MessageTarget{flying->id});
+    for (const sim::InFlight* in_flight : ui.world().network.in_flight()) {
+        if (!std::holds_alternative<raft::ClientRequest>(in_flight->message.body)) continue;
+        open_menu(ui, render::MessageTarget{in_flight->id});
         EXPECT_FALSE(ui.enabled("copy"));
         EXPECT_TRUE(ui.enabled("delay"));
         return;
     }
-    ADD_FAILURE() << "no request is under way";
+    ADD_FAILURE() << "no request is in flight";
 }
 
-TEST(LinkMenu, drops_and_delivers_all_that_is_on_it) {
+TEST(LinkMenu, drops_or_delivers_all_messages_on_the_link) {
     for (const bool deliver : {false, true}) {
         Interface ui;
         const raft::Message message = ui.world().network.find(some_message(ui))->message;
@@ -75,7 +75,7 @@ TEST(LinkMenu, drops_and_delivers_all_that_is_on_it) {
     }
 }
 
-TEST(MessageActs, deliver_nothing_to_a_stopped_node_and_nothing_that_is_lost) {
+TEST(DeliverAll, skips_messages_to_a_stopped_node) {
     Interface ui;
     const raft::NodeId to = ui.world().network.find(some_message(ui))->message.to;
     const auto ids = app::messages_of(ui.world(), to);
@@ -85,16 +85,16 @@ TEST(MessageActs, deliver_nothing_to_a_stopped_node_and_nothing_that_is_lost) {
         EXPECT_NE(ui.world().network.find(std::get<sim::Deliver>(input).message)->message.to, to);
 }
 
-TEST(StageMenu, opens_where_nothing_is_and_by_key) {
+TEST(StageMenu, opens_on_empty_space_and_by_key) {
     Interface ui;
     ui.pause_at(600 * kMs);
-    const auto world = ui.place("world");
+    const auto world = ui.rect_of("world");
     ASSERT_TRUE(world);
     ui.click_at({world->x + 4, world->y + 4}, ImGuiMouseButton_Right);
     EXPECT_TRUE(ui.exists("stage_faults"));
     EXPECT_FALSE(ui.enabled("stage_heal"));
     ui.click("select_all");
-    EXPECT_EQ(ui.view_state().several.size(), 5);
+    EXPECT_EQ(ui.view_state().multi_selection.size(), 5);
     ui.key(ImGuiKey_Escape);
     ui.program().apply(app::Select{});
     ui.key(ImGuiKey_Menu);
@@ -105,32 +105,32 @@ TEST(StageMenu, opens_where_nothing_is_and_by_key) {
     EXPECT_TRUE(ui.exists("menu.kill"));
 }
 
-TEST(StageMenu, leads_to_a_request_to_a_new_cluster_and_back_from_nearby) {
+TEST(StageMenu, focuses_request_box_zooms_out_and_opens_new_cluster_dialog) {
     Interface ui;
     ui.pause_at(600 * kMs);
     const auto choose = [&](std::string_view item) {
         ui.program().apply(app::Select{});
         ui.key(ImGuiKey_Menu);
-        ui.frames(10);
+        ui.run_frames(10);
         ui.click(item);
-        ui.frames(2);
+        ui.run_frames(2);
     };
     choose("stage_request");
     EXPECT_TRUE(ImGui::GetIO().WantTextInput);
     ui.key(ImGuiKey_Escape);
     ui.program().apply(app::Select{render::NodeTarget{2}});
     ui.key(ImGuiKey_N);
-    ASSERT_EQ(ui.view_state().near, raft::NodeId{2});
+    ASSERT_EQ(ui.view_state().zoomed_node, raft::NodeId{2});
     choose("look_at_all");
-    EXPECT_FALSE(ui.view_state().near);
+    EXPECT_FALSE(ui.view_state().zoomed_node);
     choose("stage_new_cluster");
     EXPECT_EQ(ui.view_state().dialog, app::Dialog::NewCluster);
 }
 
-TEST(MomentMenu, of_the_timeline_goes_to_the_moment) {
+TEST(MomentMenu, on_the_timeline_seeks_to_the_moment) {
     Interface ui;
     ui.pause_at(900 * kMs);
-    const auto times = ui.place("times");
+    const auto times = ui.rect_of("times");
     ASSERT_TRUE(times);
     ui.click_at({times->x + times->width * 0.3F, times->center().y}, ImGuiMouseButton_Right);
     ASSERT_TRUE(ui.view_state().menu && ui.view_state().menu->target);
@@ -140,12 +140,12 @@ TEST(MomentMenu, of_the_timeline_goes_to_the_moment) {
     EXPECT_EQ(ui.session().now(), at);
 }
 
-TEST(MomentMenu, of_an_event_selects_whom_it_happened_to) {
+TEST(MomentMenu, on_an_event_selects_its_node) {
     Interface ui;
     ui.pause_at(900 * kMs);
     ui.key(ImGuiKey_F6);
     ui.key(ImGuiKey_Escape);
-    const auto event = ui.place("event");
+    const auto event = ui.rect_of("event");
     ASSERT_TRUE(event);
     ui.click_at(event->center(), ImGuiMouseButton_Right);
     ASSERT_TRUE(ui.view_state().menu && ui.view_state().menu->target);
@@ -156,31 +156,31 @@ TEST(MomentMenu, of_an_event_selects_whom_it_happened_to) {
     EXPECT_EQ(ui.session().now(), 900 * kMs);
 }
 
-TEST(MomentMenu, plays_from_there_and_shows_more_or_less_around_it) {
+TEST(MomentMenu, zooms_the_timeline_and_plays_from_the_moment) {
     Interface ui;
     ui.pause_at(900 * kMs);
     const auto choose = [&](std::string_view item) {
-        const render::Rect times = ui.place("times").value();
+        const render::Rect times = ui.rect_of("times").value();
         ui.click_at({times.x + times.width * 0.3F, times.center().y}, ImGuiMouseButton_Right);
-        ui.frames(10);
+        ui.run_frames(10);
         const sim::Time at = std::get<render::TimeTarget>(ui.view_state().menu->target.value()).at;
         ui.click(item);
         return at;
     };
-    const sim::Time shown = ui.view_state().shown_to - ui.view_state().shown_from;
+    const sim::Time span = ui.view_state().visible_to - ui.view_state().visible_from;
     choose("zoom_in");
-    EXPECT_EQ(ui.view_state().shown_to - ui.view_state().shown_from, shown / 4 * 2);
+    EXPECT_EQ(ui.view_state().visible_to - ui.view_state().visible_from, span / 4 * 2);
     choose("whole_run");
-    EXPECT_EQ(ui.view_state().shown_from, 0);
-    EXPECT_GT(ui.view_state().shown_to, ui.session().end());
+    EXPECT_EQ(ui.view_state().visible_from, 0);
+    EXPECT_GT(ui.view_state().visible_to, ui.session().end());
     const sim::Time from = choose("play_from_here");
     EXPECT_TRUE(ui.session().playing());
     EXPECT_GE(ui.session().now(), from);
     EXPECT_LT(ui.session().now(), 900 * kMs);
 }
 
-// Each does the same to all of them, and what it did is then greyed out.
-TEST(SeveralMenu, acts_on_all_that_are_selected) {
+// Each item applies to all selected nodes and is disabled afterwards.
+TEST(MultiSelectionMenu, applies_to_all_selected_nodes) {
     Interface ui;
     ui.pause_at(900 * kMs);
     raft::NodeSet nodes;
@@ -189,29 +189,31 @@ TEST(SeveralMenu, acts_on_all_that_are_selected) {
     ui.program().apply(app::SelectNodes{nodes});
     const auto choose = [&](std::string_view item) {
         open_menu(ui, render::NodeTarget{1});
-        ui.frames(10);
+        ui.run_frames(10);
         ui.click(item);
         open_menu(ui, render::NodeTarget{1});
-        ui.frames(10);
+        ui.run_frames(10);
         EXPECT_FALSE(ui.enabled(item)) << item;
         ui.key(ImGuiKey_Escape);
     };
-    const auto both = [&](const auto& holds) { return holds(ui.world().servers[1]) && holds(ui.world().servers[3]); };
+    const auto both = [&](const auto& predicate) {
+        return predicate(ui.world().servers[1]) && predicate(ui.world().servers[3]);
+    };
     choose("pause_all");
-    EXPECT_TRUE(both([](const sim::Server& one) { return one.paused; }));
+    EXPECT_TRUE(both([](const sim::Server& server) { return server.paused; }));
     choose("resume_all");
-    EXPECT_TRUE(both([](const sim::Server& one) { return !one.paused; }));
+    EXPECT_TRUE(both([](const sim::Server& server) { return !server.paused; }));
     choose("isolate_all");
     EXPECT_TRUE(ui.world().network.link(1, 3).cut);
     EXPECT_TRUE(ui.world().network.link(3, 0).cut);
     choose("rejoin_all");
     EXPECT_FALSE(ui.world().network.link(1, 3).cut);
     choose("kill_all");
-    EXPECT_TRUE(both([](const sim::Server& one) { return !one.up; }));
+    EXPECT_TRUE(both([](const sim::Server& server) { return !server.up; }));
     choose("restart_all");
-    EXPECT_TRUE(both([](const sim::Server& one) { return one.up; }));
+    EXPECT_TRUE(both([](const sim::Server& server) { return server.up; }));
     open_menu(ui, render::NodeTarget{1});
-    ui.frames(10);
+    ui.run_frames(10);
     const raft::Term term = ui.world().servers[3].node.current_term;
     ui.click("timeout_all");
     EXPECT_GT(ui.world().servers[3].node.current_term, term);

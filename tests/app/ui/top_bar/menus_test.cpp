@@ -1,14 +1,15 @@
-// Menus: of the bar, of nodes, links and messages. Each entry changes the world as it says, or is greyed out.
+// The menus of the toolbar and the context menus of nodes, links and messages. Each item changes the world as it says,
+// or is disabled.
 #include <gtest/gtest.h>
 
-#include "app/commands/link_commands.h"
+#include "app/commands/cluster_commands.h"
 #include "tests/app/interface.h"
 
 namespace {
 
 using app_tests::Interface;
 constexpr sim::Time kMs = sim::kMillisecond;
-constexpr sim::Time kSettled = 600 * kMs; // a leader leads by then
+constexpr sim::Time kSettled = 600 * kMs; // there is a leader by then
 
 raft::NodeId leader_of(Interface& ui) {
     return sim::current_leader(ui.world()).value();
@@ -33,16 +34,16 @@ TEST(NodeMenu, kill_and_restart) {
     EXPECT_TRUE(ui.world().servers[1].up);
 }
 
-TEST(NodeMenu, stands_whole_beside_its_node) {
+TEST(NodeMenu, is_fully_visible_beside_its_node) {
     for (const ImVec2 size : {ImVec2{1280, 720}, ImVec2{1600, 1000}}) {
         Interface ui({.scenario = app_tests::quiet_scenario(), .size = size});
         ui.pause_at(kSettled);
         for (raft::NodeId node = 0; node < 5; ++node) {
             const render::Point at = ui.on_stage(render::NodeTarget{node});
             ui.click_at(at, ImGuiMouseButton_Right);
-            const render::Rect first = ui.place("menu.kill").value();
+            const render::Rect first = ui.rect_of("menu.kill").value();
             EXPECT_TRUE(first.x > at.x + 30 || first.right() < at.x - 30) << raft::name_of(node);
-            const render::Rect last = ui.place("details").value();
+            const render::Rect last = ui.rect_of("details").value();
             EXPECT_GE(first.y, 0) << raft::name_of(node);
             EXPECT_LE(last.bottom(), size.y) << raft::name_of(node);
             ui.key(ImGuiKey_Escape);
@@ -79,7 +80,7 @@ TEST(NodeMenu, isolate_and_reconnect) {
     EXPECT_FALSE(ui.world().network.link(0, 3).cut);
 }
 
-TEST(NodeMenu, what_would_change_nothing_is_greyed_out) {
+TEST(NodeMenu, items_without_effect_are_disabled) {
     Interface ui;
     ui.pause_at(kSettled);
     const render::Target node = render::NodeTarget{1};
@@ -90,7 +91,7 @@ TEST(NodeMenu, what_would_change_nothing_is_greyed_out) {
     EXPECT_TRUE(ui.enabled("menu.restart"));
 }
 
-TEST(LinkMenu, cuts_and_mends_each_direction) {
+TEST(LinkMenu, cuts_and_restores_each_direction) {
     Interface ui;
     ui.pause_at(kSettled);
     const render::Target link = render::LinkTarget{0, 1};
@@ -106,24 +107,24 @@ TEST(LinkMenu, cuts_and_mends_each_direction) {
     EXPECT_FALSE(ui.world().network.link(1, 0).cut);
 }
 
-TEST(ShareLink, double_click_cuts_and_mends) {
+TEST(LinkDoubleClick, cuts_and_restores_the_link) {
     Interface ui;
     ui.pause_at(kSettled);
     const render::Point link = ui.on_stage(render::LinkTarget{0, 1});
     ui.click_at(link, ImGuiMouseButton_Left, 2);
     EXPECT_EQ(app::link_state(ui.world(), 0, 1), app::LinkState::Cut);
-    ui.frames(40); // two double clicks are not one of four
+    ui.run_frames(40); // so that two double clicks do not count as one quadruple click
     ui.click_at(link, ImGuiMouseButton_Left, 2);
-    EXPECT_EQ(app::link_state(ui.world(), 0, 1), app::LinkState::Whole);
+    EXPECT_EQ(app::link_state(ui.world(), 0, 1), app::LinkState::Intact);
 }
 
-// One between two nodes that is about halfway.
+// Returns a message between two nodes that is about halfway to its destination.
 sim::MessageId some_message(Interface& ui) {
     while (true) {
         ui.pause_at(ui.session().now() + kMs);
-        for (const sim::InFlight* flying : ui.world().network.in_flight()) {
-            const sim::Time gone = ui.session().now() - flying->sent;
-            if (gone > 3 * kMs && gone < 5 * kMs && flying->message.from != raft::kClientSide) return flying->id;
+        for (const sim::InFlight* packet : ui.world().network.in_flight()) {
+            const sim::Time elapsed = ui.session().now() - packet->sent;
+            if (elapsed > 3 * kMs && elapsed < 5 * kMs && packet->message.from != raft::kClientSide) return packet->id;
         }
     }
 }
@@ -138,15 +139,15 @@ TEST(MessageMenu, deliver_and_drop) {
     }
 }
 
-TEST(ClientMenu, lets_a_client_that_waits_ask_again) {
+TEST(ClientMenu, retries_the_request_of_a_waiting_client) {
     Interface ui;
     ui.pause_at(kSettled);
     ui.click("send");
     const render::Target client = render::ClientTarget{1};
-    const sim::NodeId asked = ui.world().clients[0].target;
+    const sim::NodeId first_target = ui.world().clients[0].target;
     choose(ui, client, "retry");
     EXPECT_EQ(app_tests::inputs_of(ui.session()).back().input, sim::Input{sim::Retry{1}});
-    EXPECT_NE(ui.world().clients[0].target, asked) << "it tries another node";
+    EXPECT_NE(ui.world().clients[0].target, first_target) << "it tries another node";
     ui.pause_at(kSettled + 900 * kMs);
     ASSERT_EQ(ui.world().clients[0].state, sim::Client::State::Done);
     open_menu(ui, client);
@@ -166,10 +167,10 @@ TEST(FaultsMenu, partitions_and_heals) {
     EXPECT_EQ(cut, 3);
     ui.click("faults");
     ui.click("heal");
-    EXPECT_EQ(app::link_state(ui.world(), leader, static_cast<raft::NodeId>((leader + 2) % 5)), app::LinkState::Whole);
+    EXPECT_EQ(app::link_state(ui.world(), leader, static_cast<raft::NodeId>((leader + 2) % 5)), app::LinkState::Intact);
 }
 
-// Two nodes of five run: no leader can be elected.
+// Only two of five nodes are up, so no leader can be elected.
 file::Scenario without_leader() {
     file::Scenario scenario = app_tests::quiet_scenario();
     for (const raft::NodeId node : {2, 3, 4})
@@ -177,7 +178,7 @@ file::Scenario without_leader() {
     return scenario;
 }
 
-TEST(FaultsMenu, offers_nothing_about_a_leader_where_there_is_none) {
+TEST(FaultsMenu, leader_items_are_disabled_without_a_leader) {
     Interface ui({.scenario = without_leader()});
     ui.pause_at(kSettled);
     ui.click("faults");
@@ -186,7 +187,7 @@ TEST(FaultsMenu, offers_nothing_about_a_leader_where_there_is_none) {
     EXPECT_TRUE(ui.enabled("everybody_alone"));
 }
 
-TEST(FaultsMenu, means_a_leader_that_is_paused) {
+TEST(FaultsMenu, leader_items_apply_to_a_paused_leader) {
     Interface ui;
     ui.pause_at(kSettled);
     const raft::NodeId leader = leader_of(ui);
@@ -196,7 +197,7 @@ TEST(FaultsMenu, means_a_leader_that_is_paused) {
     EXPECT_TRUE(app::is_isolated(ui.world(), leader));
 }
 
-TEST(ClientMenu, asks_as_the_client_it_belongs_to) {
+TEST(ClientMenu, sends_the_request_from_its_own_client) {
     file::Scenario scenario = app_tests::quiet_scenario();
     for (const raft::ClientId client : {1, 2})
         scenario.inputs.push_back({400 * kMs, sim::Request{client, std::nullopt, {raft::Op::Set, 1}}});
@@ -236,12 +237,12 @@ TEST(FaultsMenu, sets_loss_and_latency) {
     ui.pause_at(kSettled);
     ui.click("faults");
     ui.click("loss");
-    ui.frames(30);
+    ui.run_frames(30);
     ui.click("loss25");
     EXPECT_EQ(ui.world().network.link(0, 1).loss_percent, 25);
     ui.click("faults");
     ui.click("latency");
-    ui.frames(30);
+    ui.run_frames(30);
     ui.click("latency100");
     EXPECT_EQ(ui.world().config.timing.latency, (sim::Range{100 * kMs, 200 * kMs}));
 }
@@ -267,13 +268,13 @@ TEST(RequestBox, sends_to_the_leader_and_to_a_node) {
     ui.click("to");
     ui.click("to_B");
     ui.click("send");
-    // The first one still waits, so a second client asks.
+    // The first client is still waiting, so a second one sends the request.
     ASSERT_EQ(ui.world().clients.size(), 2U);
     EXPECT_EQ(ui.world().clients[1].command, (raft::Command{raft::Op::Get, 0}));
     EXPECT_EQ(ui.world().clients[1].target, 1);
 }
 
-TEST(RequestBox, a_client_that_has_its_answer_asks_again) {
+TEST(RequestBox, reuses_a_client_that_has_its_answer) {
     Interface ui;
     ui.pause_at(kSettled);
     ui.click("send");

@@ -1,9 +1,9 @@
-// The bar at the top: each of its controls does what it says.
+// The toolbar: each of its controls does what it says.
 #include <gtest/gtest.h>
 #include <imgui.h>
 #include <imgui_internal.h>
 
-#include "render/stage/gesture_help.h"
+#include "render/stage/gesture_picture.h"
 #include "tests/app/interface.h"
 
 namespace {
@@ -11,23 +11,23 @@ namespace {
 using app_tests::Interface;
 constexpr sim::Time kMs = sim::kMillisecond;
 
-TEST(Transport, play_button_pauses_and_plays_again) {
+TEST(Toolbar, play_button_pauses_and_resumes) {
     Interface ui;
     ASSERT_TRUE(ui.session().playing());
     ui.click("play");
     EXPECT_FALSE(ui.session().playing());
-    const sim::Time stood = ui.session().now();
-    ui.frames(10);
-    EXPECT_EQ(ui.session().now(), stood);
+    const sim::Time paused_at = ui.session().now();
+    ui.run_frames(10);
+    EXPECT_EQ(ui.session().now(), paused_at);
     ui.click("play");
     EXPECT_TRUE(ui.session().playing());
-    ui.frames(10);
-    EXPECT_GT(ui.session().now(), stood);
+    ui.run_frames(10);
+    EXPECT_GT(ui.session().now(), paused_at);
 }
 
-TEST(Transport, steps_go_to_the_neighbouring_events_and_pause) {
+TEST(Toolbar, step_buttons_go_to_the_adjacent_events_and_pause) {
     Interface ui;
-    ui.program().apply(app::ToggleSmallEvents{}); // each is a row
+    ui.program().apply(app::ToggleMinorEvents{}); // every event gets a row
     ui.pause_at(500 * kMs);
     const sim::Time next = ui.session().run().next_event({0, 500 * kMs});
     ui.click("step");
@@ -39,7 +39,7 @@ TEST(Transport, steps_go_to_the_neighbouring_events_and_pause) {
     EXPECT_FALSE(ui.session().playing());
 }
 
-TEST(Transport, start_and_end_go_there) {
+TEST(Toolbar, start_and_end_buttons_go_to_the_ends_of_the_run) {
     Interface ui;
     ui.pause_at(800 * kMs);
     ui.click("to_start");
@@ -48,7 +48,7 @@ TEST(Transport, start_and_end_go_there) {
     EXPECT_EQ(ui.session().now(), 800 * kMs);
 }
 
-TEST(Transport, what_would_change_nothing_is_greyed_out) {
+TEST(Toolbar, buttons_without_effect_are_disabled) {
     Interface ui;
     ui.pause_at(0);
     EXPECT_FALSE(ui.enabled("to_start"));
@@ -60,20 +60,20 @@ TEST(Transport, what_would_change_nothing_is_greyed_out) {
     EXPECT_FALSE(ui.enabled("to_end"));
 }
 
-TEST(Transport, next_event_in_manual_mode_is_the_oldest_that_waits) {
+TEST(Toolbar, step_in_manual_mode_triggers_the_oldest_pending_event) {
     file::Scenario scenario = app_tests::quiet_scenario();
-    scenario.config.pace = sim::Pace::ByHand;
+    scenario.config.time_mode = sim::TimeMode::Manual;
     Interface ui({.scenario = scenario});
-    ui.frames(30);
-    EXPECT_EQ(ui.session().now(), 0) << "nothing passes by itself";
+    ui.run_frames(30);
+    EXPECT_EQ(ui.session().now(), 0) << "time does not advance in manual mode";
     ui.click("step");
     EXPECT_EQ(app_tests::inputs_of(ui.session()).front().input, sim::Input(sim::FireTimer{0}));
     EXPECT_EQ(ui.world().servers[0].node.role, raft::Role::Candidate);
 }
 
-TEST(Transport, speed_slider_spans_the_whole_scale) {
+TEST(Toolbar, speed_slider_spans_the_whole_scale) {
     Interface ui;
-    const auto slider = ui.place("speed");
+    const auto slider = ui.rect_of("speed");
     ASSERT_TRUE(slider);
     const float y = slider->center().y;
     ui.drag(slider->center(), {slider->x - 50, y});
@@ -84,19 +84,19 @@ TEST(Transport, speed_slider_spans_the_whole_scale) {
     EXPECT_DOUBLE_EQ(ui.session().speed(), 2);
 }
 
-TEST(Transport, language_button_changes_words_and_no_id) {
+TEST(Toolbar, language_button_changes_the_text_but_no_ids) {
     Interface ui;
     ui.pause_at(700 * kMs);
-    ui.frames(5);
+    ui.run_frames(5);
     const auto before = ui.ids();
     ui.click("language");
     ui.move_to({-1000, -1000});
     EXPECT_EQ(ui.program().settings().language, "zh");
-    EXPECT_EQ(ui.program().words().get("menu.faults"), "故障");
+    EXPECT_EQ(ui.program().catalog().get("menu.faults"), "故障");
     EXPECT_EQ(ui.ids(), before);
 }
 
-TEST(View, menu_switches_what_is_remembered) {
+TEST(View, menu_toggles_the_settings) {
     Interface ui;
     const auto choose = [&](const char* item) {
         ui.click("view");
@@ -110,54 +110,54 @@ TEST(View, menu_switches_what_is_remembered) {
     EXPECT_TRUE(choose("menu.present").presenting);
 }
 
-TEST(View, shows_pressed_keys_and_what_they_do_if_that_is_switched_on) {
+TEST(View, key_display_shows_pressed_keys_only_when_enabled) {
     Interface ui;
     ui.pause_at(600 * sim::kMillisecond);
     ui.key(ImGuiKey_H);
-    EXPECT_TRUE(ui.view_state().pressed.shown.empty()) << "it is switched off";
+    EXPECT_TRUE(ui.view_state().pressed.label.empty()) << "the key display is disabled";
     ui.program().apply(app::SwitchPressedKeys{});
     ui.key(ImGuiKey_Z, ImGuiMod_Ctrl | ImGuiMod_Shift);
-    EXPECT_EQ(ui.view_state().pressed.shown, "Ctrl Y") << "as the help shows it";
-    EXPECT_EQ(ui.view_state().pressed.words_key, "keys.redo");
+    EXPECT_EQ(ui.view_state().pressed.label, "Ctrl Y") << "as the help shows it";
+    EXPECT_EQ(ui.view_state().pressed.catalog_key, "keys.redo");
     ui.type("3");
-    EXPECT_EQ(ui.view_state().pressed.shown, "3");
+    EXPECT_EQ(ui.view_state().pressed.label, "3");
     ui.key(ImGuiKey_C);
     ui.type("7");
-    EXPECT_EQ(ui.view_state().pressed.shown, "C") << "what is typed into a field is seen there";
+    EXPECT_EQ(ui.view_state().pressed.label, "C") << "keys typed into a field are not displayed";
 }
 
-TEST(View, folds_panel_and_timeline_away_and_back) {
+TEST(View, f9_collapses_and_restores_the_side_panel_and_timeline) {
     Interface ui;
-    const auto there = [&] { return std::pair{ui.exists("tab_events"), ui.exists("times")}; };
-    EXPECT_EQ(there(), std::pair(true, true));
+    const auto panels_visible = [&] { return std::pair{ui.exists("tab_events"), ui.exists("times")}; };
+    EXPECT_EQ(panels_visible(), std::pair(true, true));
     ui.key(ImGuiKey_F9);
-    EXPECT_EQ(there(), std::pair(false, false));
+    EXPECT_EQ(panels_visible(), std::pair(false, false));
     ui.key(ImGuiKey_Tab);
-    EXPECT_EQ(there(), std::pair(true, false)) << "the panel comes when it is called";
+    EXPECT_EQ(panels_visible(), std::pair(true, false)) << "Tab opens the side panel";
     ui.key(ImGuiKey_F9);
-    EXPECT_EQ(there(), std::pair(true, true));
+    EXPECT_EQ(panels_visible(), std::pair(true, true));
 }
 
-// In both languages, in the smallest window for work: nothing of it must be scrolled to.
-TEST(Help, shows_whole) {
+// The help needs no scrolling in either language, in the smallest window that is meant for real work.
+TEST(Help, fits_without_scrolling) {
     Interface ui({.scenario = app_tests::quiet_scenario(), .size = {1280, 720}});
     for (int language = 0; language < 2; ++language) {
         ui.click("help");
         for (const char* page : {"help_keys", "help_mouse", "help_signs"}) {
             ui.click(page);
-            ui.frames(3);
+            ui.run_frames(3);
             const ImGuiWindow* window = ImGui::FindWindowByName("###help_window");
             ASSERT_NE(window, nullptr);
-            EXPECT_LT(window->ScrollMax.y, 1) << "but for a part of a pixel: " << page;
+            EXPECT_LT(window->ScrollMax.y, 1) << "apart from a fraction of a pixel: " << page;
         }
         ui.click("close");
         for (const render::GestureHelp& gesture : render::gesture_helps())
-            EXPECT_TRUE(ui.program().words().contains(gesture.words_key)) << gesture.words_key;
+            EXPECT_TRUE(ui.program().catalog().contains(gesture.text_key)) << gesture.text_key;
         ui.click("language");
     }
 }
 
-TEST(Transport, theme_and_help_buttons) {
+TEST(Toolbar, theme_and_help_buttons) {
     Interface ui;
     ui.click("theme");
     EXPECT_TRUE(ui.program().settings().dark);

@@ -1,0 +1,168 @@
+#include "app/io/file_system.h"
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstdlib>
+#include <system_error>
+
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "app/io/atomic_file.h"
+#include "raft/file/text/text_encoding.h"
+
+namespace app {
+namespace {
+
+std::filesystem::path folder_of(const std::string& xdg_folder, const std::string& home, const char* below_home) {
+    const std::filesystem::path path = xdg_folder;
+    if (path.is_absolute()) return path / "raftarium";
+    if (home.empty()) return {};
+    return std::filesystem::path(home) / below_home / "raftarium";
+}
+
+} // namespace
+
+UserFolders user_folders(const std::function<std::string(const char*)>& variable) {
+    const std::string home = variable("HOME");
+    return {.config = folder_of(variable("XDG_CONFIG_HOME"), home, ".config"),
+            .state = folder_of(variable("XDG_STATE_HOME"), home, ".local/state")};
+}
+
+std::error_code create_user_folder(const std::filesystem::path& folder) {
+    std::error_code error;
+    if (std::filesystem::is_directory(folder, error)) return {};
+    if (folder.has_parent_path() && folder.parent_path() != folder) {
+        if (const std::error_code parent_error = create_user_folder(folder.parent_path())) return parent_error;
+    }
+    // The folder may be a symbolic link whose target does not exist yet.
+    std::filesystem::path target = std::filesystem::read_symlink(folder, error);
+    if (!target.empty()) {
+        target = folder.parent_path() / target;
+        if (const std::error_code parent_error = create_user_folder(target.parent_path())) return parent_error;
+    }
+    if (::mkdir((target.empty() ? folder : target).c_str(), S_IRWXU) == 0) return {};
+    const std::error_code problem(errno, std::generic_category());
+    // Another window may have created it meanwhile.
+    return std::filesystem::is_directory(folder, error) ? std::error_code() : problem;
+}
+
+std::string environment(const char* name) {
+    const char* value = std::getenv(name);
+    return value == nullptr ? "" : value;
+}
+
+std::vector<std::filesystem::path> json_files(const std::filesystem::path& folder) {
+    std::vector<std::filesystem::path> files;
+    each_entry(folder, [&](const std::filesystem::directory_entry& entry) {
+        const bool hidden = entry.path().filename().string().starts_with('.');
+        if (entry.path().extension() == ".json" && !hidden) files.push_back(entry.path());
+        return true;
+    });
+    std::ranges::sort(files);
+    return files;
+}
+
+namespace {
+
+FileProblem read_error(int error) {
+    if (error == ENOENT || error == ENOTDIR) return {"no such file, expected one that exists"};
+    if (error == EACCES || error == EPERM) return {"permission denied, expected a file that may be read"};
+    if (error == EISDIR) return {"is a directory, expected a file"};
+    return {fmt::format("{}, expected a file that can be read", std::generic_category().message(error))};
+}
+
+FileProblem too_large(std::size_t max_size) {
+    return {fmt::format("is too large, expected at most {} MiB", max_size >> 20U)};
+}
+
+FileDescriptor open_for_reading(const std::string& path) {
+    return FileDescriptor(path == "-" ? STDIN_FILENO : ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NOCTTY));
+}
+
+// Appends the next chunk of the file to `bytes`. Returns false at the end of the file.
+std::variant<bool, FileProblem> read_more(const FileDescriptor& file, std::string& bytes) {
+    std::array<char, 1U << 16U> chunk{};
+    ssize_t count = 0;
+    do {
+        count = ::read(file.get(), chunk.data(), chunk.size());
+    } while (count < 0 && errno == EINTR);
+    if (count < 0) return read_error(errno);
+    bytes.append(chunk.data(), static_cast<std::size_t>(count));
+    return count > 0;
+}
+
+std::variant<std::string, FileProblem> read_rest(const FileDescriptor& file, std::string bytes, std::size_t max_size) {
+    struct stat status {};
+    if (file.get() < 0 || ::fstat(file.get(), &status) != 0) return read_error(errno);
+    if (S_ISDIR(status.st_mode)) return read_error(EISDIR);
+    // Reject a large file before reading it. Pipes have no size: the loop below checks what was read.
+    const bool has_size = S_ISREG(status.st_mode);
+    if (has_size && static_cast<std::size_t>(status.st_size) > max_size) return too_large(max_size);
+    if (has_size) bytes.reserve(static_cast<std::size_t>(status.st_size));
+    while (true) {
+        const auto more = read_more(file, bytes);
+        if (const auto* problem = std::get_if<FileProblem>(&more)) return *problem;
+        if (bytes.size() > max_size) return too_large(max_size);
+        if (!std::get<bool>(more)) return bytes;
+    }
+}
+
+} // namespace
+
+std::variant<std::string, FileProblem> read_whole_file(const std::string& path, std::size_t max_size) {
+    return read_rest(open_for_reading(path), {}, max_size);
+}
+
+std::variant<std::string, FileProblem> read_whole_file_or_line(const std::string& path,
+                                                               const std::function<bool(std::string_view)>& suffices) {
+    const FileDescriptor file = open_for_reading(path);
+    std::string bytes;
+    std::size_t end = std::string::npos;
+    while (file.is_open() && end == std::string::npos && bytes.size() <= kMaxFileSize) {
+        const std::size_t searched = bytes.size();
+        const auto more = read_more(file, bytes);
+        if (const auto* problem = std::get_if<FileProblem>(&more)) return *problem;
+        if (!std::get<bool>(more)) return bytes;
+        end = bytes.find('\n', searched);
+    }
+    if (end != std::string::npos && suffices(std::string_view(bytes).substr(0, end))) return bytes.substr(0, end + 1);
+    return read_rest(file, std::move(bytes), kMaxFileSize);
+}
+
+std::optional<FileProblem> write_whole_file(const std::string& path, std::string_view bytes) {
+    auto opened = AtomicFile::open(path);
+    if (const auto* message = std::get_if<std::string>(&opened)) return FileProblem{*message};
+    auto& file = std::get<AtomicFile>(opened);
+    file.write(bytes);
+    if (const auto message = file.commit()) return FileProblem{*message};
+    return std::nullopt;
+}
+
+std::optional<FileProblem> write_user_file(const std::filesystem::path& path, std::string_view bytes) {
+    if (const std::error_code error = create_user_folder(path.parent_path())) return FileProblem{error.message()};
+    return write_whole_file(path.string(), bytes);
+}
+
+namespace {
+
+std::variant<std::string, file::Problem> text_of(std::variant<std::string, FileProblem> bytes) {
+    if (const auto* problem = std::get_if<FileProblem>(&bytes)) return file::Problem{"reading", problem->message};
+    return file::decode_text(std::get<std::string>(std::move(bytes)));
+}
+
+} // namespace
+
+std::variant<std::string, file::Problem> read_text_file(const std::string& path) {
+    return text_of(read_whole_file(path));
+}
+
+std::variant<std::string, file::Problem> read_text_file_or_line(const std::string& path,
+                                                                const std::function<bool(std::string_view)>& suffices) {
+    return text_of(read_whole_file_or_line(path, suffices));
+}
+
+} // namespace app

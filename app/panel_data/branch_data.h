@@ -1,0 +1,68 @@
+// Panel data about branches: their names, and the comparison of two of them.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "app/panel_data/cached.h"
+#include "app/session/session.h"
+#include "app/text/comparison_text.h"
+#include "raft/history/run.h"
+#include "render/catalog.h"
+
+namespace app {
+
+// Names the branches of a run for lists and pictures. A branch is named after the action that distinguishes it from its
+// parent, and the time of that action.
+
+struct NamedBranch {
+    history::BranchId branch = 0;
+    std::string name;
+};
+
+// Returns the branches that differ from their parents, newest first, except the current one. If `in_lesson`, the root
+// branch belongs to the lesson and is left out.
+std::vector<NamedBranch> other_branches(const Session& session, bool in_lesson, const render::Catalog& catalog);
+
+// Returns the branch to compare with if the user names none: the current branch's parent, or else the newest branch.
+// Returns nullopt if there is no other.
+std::optional<history::BranchId> default_comparison_branch(const Session& session);
+
+// Returns the name that the user gave the branch, or else the name of its first action: "Heal at 1.000 s".
+std::string branch_name(const history::Run& run, history::BranchId id, const render::Catalog& catalog);
+// Returns the name of the branch's first action, even if the user has renamed the branch.
+std::string name_by_user_action(const history::Run& run, history::BranchId id, const render::Catalog& catalog);
+
+// Compares another branch with the current one at the same time: where the two diverge, and what differs.
+
+struct Comparison {
+    history::BranchId branch = 0; // the other branch
+    std::string current_name;
+    std::string other_name;
+    sim::World world;            // of the other branch, at the current time or as far as it has been simulated
+    bool caught_up = false;      // the other branch has been simulated up to the current time
+    std::string divergence_text; // when the branches diverge; empty if they have not diverged yet
+    std::optional<history::Divergence> divergence;
+    std::string current_event; // the first event on each branch that the other lacks
+    std::string other_event;
+    std::vector<ComparedRow> rows;
+};
+
+struct ComparisonKey {
+    history::Identity current;
+    history::Identity other;
+    sim::Time now = 0;
+    bool caught_up = false;
+    std::uint64_t version = 0; // of the session, because an input may be added at this very time
+    std::string language;
+
+    friend bool operator==(const ComparisonKey&, const ComparisonKey&) = default;
+};
+using ComparisonCache = Cached<ComparisonKey, Comparison>;
+
+// The `other` branch must have been simulated first; see Session::advance_other.
+const Comparison& compare(ComparisonCache& cache, const Session& session, history::BranchId other,
+                          const render::Catalog& catalog, std::string_view language);
+
+} // namespace app

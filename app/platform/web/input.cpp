@@ -1,0 +1,137 @@
+#include "app/platform/web/input.h"
+
+#include <algorithm>
+#include <array>
+#include <cfloat>
+#include <string_view>
+#include <utility>
+
+#include <imgui_internal.h>
+
+namespace app {
+
+ImGuiKey key_of(std::string_view code) {
+    const auto key_in_range = [&](std::string_view prefix, char first, int count, ImGuiKey key) {
+        const bool fits = code.size() == prefix.size() + 1 && code.starts_with(prefix);
+        const int number = fits ? code.back() - first : -1;
+        return number >= 0 && number < count ? static_cast<ImGuiKey>(key + number) : ImGuiKey_None;
+    };
+    if (const ImGuiKey letter_key = key_in_range("Key", 'A', 26, ImGuiKey_A)) return letter_key;
+    if (const ImGuiKey digit = key_in_range("Digit", '0', 10, ImGuiKey_0)) return digit;
+    if (const ImGuiKey digit = key_in_range("Numpad", '0', 10, ImGuiKey_Keypad0)) return digit;
+    if (const ImGuiKey function = key_in_range("F", '1', 9, ImGuiKey_F1)) return function;
+    using Named = std::pair<std::string_view, ImGuiKey>;
+    static constexpr std::array<Named, 42> kNamed{{{"AltLeft", ImGuiKey_LeftAlt},
+                                                   {"AltRight", ImGuiKey_RightAlt},
+                                                   {"ArrowDown", ImGuiKey_DownArrow},
+                                                   {"ArrowLeft", ImGuiKey_LeftArrow},
+                                                   {"ArrowRight", ImGuiKey_RightArrow},
+                                                   {"ArrowUp", ImGuiKey_UpArrow},
+                                                   {"Backquote", ImGuiKey_GraveAccent},
+                                                   {"Backslash", ImGuiKey_Backslash},
+                                                   {"Backspace", ImGuiKey_Backspace},
+                                                   {"BracketLeft", ImGuiKey_LeftBracket},
+                                                   {"BracketRight", ImGuiKey_RightBracket},
+                                                   {"Comma", ImGuiKey_Comma},
+                                                   {"ContextMenu", ImGuiKey_Menu},
+                                                   {"ControlLeft", ImGuiKey_LeftCtrl},
+                                                   {"ControlRight", ImGuiKey_RightCtrl},
+                                                   {"Delete", ImGuiKey_Delete},
+                                                   {"End", ImGuiKey_End},
+                                                   {"Enter", ImGuiKey_Enter},
+                                                   {"Equal", ImGuiKey_Equal},
+                                                   {"Escape", ImGuiKey_Escape},
+                                                   {"F10", ImGuiKey_F10},
+                                                   {"F11", ImGuiKey_F11},
+                                                   {"Home", ImGuiKey_Home},
+                                                   {"Insert", ImGuiKey_Insert},
+                                                   {"MetaLeft", ImGuiKey_LeftSuper},
+                                                   {"MetaRight", ImGuiKey_RightSuper},
+                                                   {"Minus", ImGuiKey_Minus},
+                                                   {"NumpadAdd", ImGuiKey_KeypadAdd},
+                                                   {"NumpadDecimal", ImGuiKey_KeypadDecimal},
+                                                   {"NumpadDivide", ImGuiKey_KeypadDivide},
+                                                   {"NumpadEnter", ImGuiKey_KeypadEnter},
+                                                   {"NumpadMultiply", ImGuiKey_KeypadMultiply},
+                                                   {"NumpadSubtract", ImGuiKey_KeypadSubtract},
+                                                   {"PageDown", ImGuiKey_PageDown},
+                                                   {"PageUp", ImGuiKey_PageUp},
+                                                   {"Period", ImGuiKey_Period},
+                                                   {"Semicolon", ImGuiKey_Semicolon},
+                                                   {"ShiftLeft", ImGuiKey_LeftShift},
+                                                   {"ShiftRight", ImGuiKey_RightShift},
+                                                   {"Slash", ImGuiKey_Slash},
+                                                   {"Space", ImGuiKey_Space},
+                                                   {"Tab", ImGuiKey_Tab}}};
+    const auto found = std::ranges::find(kNamed, code, &Named::first);
+    return found == kNamed.end() ? ImGuiKey_None : found->second;
+}
+
+namespace {
+
+bool has_scroll_bar(const ImGuiWindow& window) {
+    return window.ScrollMax.y > 0 && (window.Flags & ImGuiWindowFlags_NoScrollWithMouse) == 0;
+}
+
+} // namespace
+
+bool consumes_scroll(const ViewState& view_state, ImVec2 at, float down) {
+    if (view_state.line_tool != LineTool::None || view_state.drawing) return true;
+    ImGuiWindow* window = nullptr;
+    ImGui::FindHoveredWindowEx(at, false, &window, nullptr);
+    for (; window != nullptr; window = window->ParentWindow) {
+        if ((window->Flags & ImGuiWindowFlags_Popup) != 0) return true;
+        if (std::string_view(window->Name).find("###timeline") != std::string_view::npos) return true; // it zooms
+        const bool can_scroll = down == 0 || (down > 0 ? window->Scroll.y < window->ScrollMax.y : window->Scroll.y > 0);
+        if (has_scroll_bar(*window) && can_scroll) return true;
+        if ((window->Flags & ImGuiWindowFlags_ChildWindow) == 0) break;
+    }
+    return false;
+}
+
+bool scroll_by_touch(ImVec2 at, float down) {
+    ImGuiWindow* window = nullptr;
+    ImGui::FindHoveredWindowEx(at, false, &window, nullptr);
+    if (window == nullptr || !ImGui::IsWindowContentHoverable(window, 0)) return false; // covered by a dialog or menu
+    const bool in_menu = (window->Flags & ImGuiWindowFlags_Popup) != 0 && (window->Flags & ImGuiWindowFlags_Modal) == 0;
+    while (window != nullptr && !has_scroll_bar(*window))
+        window = (window->Flags & ImGuiWindowFlags_ChildWindow) != 0 ? window->ParentWindow : nullptr;
+    if (window == nullptr) return in_menu; // a swipe in a menu does not choose an entry
+    // Several moves may arrive before the next frame applies the first one.
+    const float current_y = window->ScrollTarget.y < FLT_MAX ? window->ScrollTarget.y : window->Scroll.y;
+    ImGui::SetScrollY(window, std::clamp(current_y - down, 0.0F, window->ScrollMax.y));
+    return true;
+}
+
+// Dear ImGui reports the labels of its controls only to its test engine, through the four functions at the end.
+
+namespace {
+
+std::string label; // of the focused control in the last frame, with its id: "Continue###next"
+
+} // namespace
+
+void watch_controls() {
+    ImGui::GetCurrentContext()->TestEngineHookItems = true;
+}
+
+std::string focused_control(const render::Catalog& catalog) {
+    const ImGuiContext& imgui = *ImGui::GetCurrentContext();
+    if (!imgui.NavCursorVisible || imgui.NavId == 0) label.clear();
+    const std::size_t mark = label.find("##");
+    if (mark != 0) return label.substr(0, mark);
+    // An icon-only button is named by its help text.
+    const std::string key = "help." + label.substr(std::min(label.size(), std::size_t{3}));
+    return catalog.contains(key) ? std::string(catalog.get(key)) : std::string();
+}
+
+} // namespace app
+
+void ImGuiTestEngineHook_ItemInfo(ImGuiContext* context, ImGuiID id, const char* name, ImGuiItemStatusFlags) {
+    if (id == context->NavId) app::label = name;
+}
+void ImGuiTestEngineHook_ItemAdd(ImGuiContext*, ImGuiID, const ImRect&, const ImGuiLastItemData*) {}
+void ImGuiTestEngineHook_Log(ImGuiContext*, const char*, ...) {}
+const char* ImGuiTestEngine_FindItemDebugLabel(ImGuiContext*, ImGuiID) {
+    return nullptr;
+}

@@ -1,0 +1,37 @@
+// Input in the browser: key codes, scrolling by touch, and the keyboard focus.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include <imgui.h>
+
+#include "app/session/view_state.h"
+#include "render/catalog.h"
+
+namespace app {
+
+// Translates the browser's key codes to ImGui keys. A code names the position of a key, not its character.
+
+// `code`: KeyboardEvent.code, such as "KeyA" or "ArrowLeft". ImGuiKey_None for a key that the program does not use.
+ImGuiKey key_of(std::string_view code);
+
+// Scrolling by touch or mouse wheel.
+
+// Returns whether the program handles the wheel, or a vertical swipe, at this point. If not, the embedding page
+// scrolls. `down` gives the direction; 0 means either.
+bool consumes_scroll(const ViewState& view_state, ImVec2 at, float down);
+
+// Scrolls the window at `at` by `down` pixels. Returns true if the movement has no other effect, which is always the
+// case in a menu, even if nothing scrolls.
+bool scroll_by_touch(ImVec2 at, float down);
+
+// The name of the control that has the keyboard focus, for screen readers.
+
+// Call once. Makes Dear ImGui report the labels of its controls.
+void watch_controls();
+
+// Empty if no control has the focus.
+std::string focused_control(const render::Catalog& catalog);
+
+} // namespace app

@@ -1,0 +1,94 @@
+#include "app/program/media_export.h"
+
+#include <chrono>
+#include <utility>
+
+#include "app/io/file_system.h"
+#include "app/lesson/lesson_focus.h"
+#include "app/text/text_analysis.h"
+#include "app/ui/shared/scene_view.h"
+#include "raft/history/replay.h"
+#include "render/picture.h"
+#include "render/svg.h"
+#include "render/text_layout.h"
+
+namespace app {
+namespace {
+
+constexpr render::Rect kSize{0, 0, kPictureWidth, kPictureHeight};
+constexpr float kEm = 18;
+
+std::variant<PictureBytes, std::string> encode(const PictureExport& slide, const std::string& path,
+                                               const PngPainter& paint_png, const render::Catalog& catalog) {
+    if (path.ends_with(".svg")) return PictureBytes{render::to_svg(slide.scenes, kSize, slide.background)};
+    if (!path.ends_with(".png")) return std::string(catalog.get("error.picture_kind"));
+    if (!paint_png) return std::string(catalog.get("error.no_painter"));
+    return paint_png(slide.scenes, static_cast<int>(kSize.width), static_cast<int>(kSize.height), slide.background);
+}
+
+} // namespace
+
+PictureExport export_of(Style style, const ViewState& view_state, const PictureMoment& moment,
+                        const PictureContents& contents) {
+    style.text_scale = 1;
+    style.em = style.presenting ? render::presenting_em(kEm, kSize.height) : kEm;
+    const LessonPlayer* lesson = contents.lesson;
+    const LessonFocus focus = lesson == nullptr ? LessonFocus{} : focus_of(*lesson, moment.world);
+    render::View view = view_of(style, view_state, moment.speed, focus);
+    view.paused_for = moment.still_for;
+    view.selected.reset();
+    view.hovered.reset();
+    const render::Caption caption{.name = contents.title,
+                                  .narration = text_runs(contents.narration),
+                                  .timeline = focus.timeline && contents.timeline,
+                                  .about_timeline = focus.points_at(Panel::Timeline)};
+    return {render::picture(moment.history, moment.world, caption, view, kSize), style.theme.background};
+}
+
+std::optional<std::string> write_export(const PictureExport& slide, const std::string& path,
+                                        const PngPainter& paint_png, const render::Catalog& catalog) {
+    const auto picture = encode(slide, path, paint_png, catalog);
+    if (const auto* error = std::get_if<std::string>(&picture)) return *error;
+    const auto problem = write_whole_file(path, std::get<PictureBytes>(picture).bytes);
+    return problem ? std::optional(problem->message) : std::nullopt;
+}
+
+namespace {
+
+// The maximum time for which recording may delay the window's next frame.
+constexpr std::chrono::milliseconds kTimeBudget{60};
+
+FilmMoments moments_of(history::Run& run, const RecordFilm& film, bool slow_elections) {
+    run.at(film.to);
+    return {{.from = film.from, .to = film.to, .speed = film.speed}, run, slow_elections};
+}
+
+} // namespace
+
+FilmRecording::FilmRecording(std::unique_ptr<FilmWriter> writer, const RecordFilm& film, history::Run run,
+                             bool slow_elections)
+    : writer_(std::move(writer)),
+      path_(film.path),
+      speed_(film.speed),
+      run_(std::move(run)),
+      moments_(moments_of(run_, film, slow_elections)),
+      cursor_(history::replay(run_, {0, film.from})) {}
+
+std::optional<std::string> FilmRecording::record_some(const Style& style, const ViewState& view_state,
+                                                      const PictureContents& contents) {
+    const auto begin = std::chrono::steady_clock::now();
+    const sim::InputSequence inputs = run_.inputs(0);
+    while (done_ < moments_.frame_count() && writer_->is_ready() &&
+           std::chrono::steady_clock::now() - begin < kTimeBudget) {
+        cursor_.play(inputs, moments_.at(done_));
+        const PictureMoment moment{.history = run_.history(0),
+                                   .world = cursor_.world(),
+                                   .speed = speed_,
+                                   .still_for = moments_.still_for(done_)};
+        if (auto error = writer_->add(export_of(style, view_state, moment, contents).scenes)) return error;
+        if (++done_ == moments_.frame_count()) writer_->end();
+    }
+    return std::nullopt;
+}
+
+} // namespace app

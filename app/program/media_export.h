@@ -1,0 +1,77 @@
+// Exporting the view as a picture or a film.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "app/io/media_writer.h"
+#include "app/lesson/lesson_player.h"
+#include "app/session/film.h"
+#include "app/session/view_state.h"
+#include "app/ui/shared/panel_context.h"
+#include "app/ui/shared/style.h"
+#include "raft/history/run.h"
+#include "render/scene.h"
+
+namespace app {
+
+// Exports the current view as a picture for slides and handouts: 1920 × 1080, without selection and hover effects.
+
+inline constexpr int kPictureWidth = 1920;
+inline constexpr int kPictureHeight = 1080;
+
+struct PictureExport {
+    std::vector<render::Scene> scenes;
+    render::Color background;
+};
+
+// The moment that a picture shows.
+struct PictureMoment {
+    const history::History& history;
+    const sim::World& world;
+    double speed = 0;     // of playback; short effects depend on it
+    double still_for = 0; // seconds, see render::View
+};
+struct PictureContents {
+    std::string title;
+    std::string narration;                // the text of the lesson's card; may be empty
+    const LessonPlayer* lesson = nullptr; // the lesson that controls what is visible, if any
+    bool timeline = true;
+};
+PictureExport export_of(Style style, const ViewState& view_state, const PictureMoment& moment,
+                        const PictureContents& contents);
+
+// Writes a .png or .svg file. Returns an error message on failure. If `paint_png` is empty, only SVG is possible.
+std::optional<std::string> write_export(const PictureExport& slide, const std::string& path,
+                                        const PngPainter& paint_png, const render::Catalog& catalog);
+
+// A film being recorded, a few film frames per window frame.
+
+class FilmRecording {
+  public:
+    // `run` is a private copy of the current branch, since the session may change during the recording.
+    FilmRecording(std::unique_ptr<FilmWriter> writer, const RecordFilm& film, history::Run run, bool slow_elections);
+
+    const std::string& path() const { return path_; }
+    FilmProgress progress() const { return {.frames_done = done_, .frame_count = moments_.frame_count()}; }
+    // Returns whether only finish() remains to be called.
+    bool complete() const { return done_ == moments_.frame_count() && writer_->is_ready(); }
+
+    // Records for a short time. Returns an error message on failure.
+    std::optional<std::string> record_some(const Style& style, const ViewState& view_state,
+                                           const PictureContents& contents);
+    std::optional<std::string> finish() { return writer_->finish(); }
+
+  private:
+    std::unique_ptr<FilmWriter> writer_;
+    std::string path_;
+    double speed_;
+    history::Run run_;
+    FilmMoments moments_;
+    sim::Cursor cursor_;
+    int done_ = 0;
+};
+
+} // namespace app

@@ -1,0 +1,45 @@
+// Name and value lines for the objects in the picture, and for the changes that a step made to a node.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "raft/history/operations.h"
+#include "raft/sim/world.h"
+#include "raft/why/changes.h"
+#include "render/catalog.h"
+#include "render/scene.h"
+
+namespace app {
+
+// The properties of an object in the picture, as lines with a name and a value.
+
+struct FactLine {
+    std::string name;
+    std::string value;
+    std::string meaning = {}; // explains the name; may be empty
+};
+
+// Returns the title of a target: "Node C", "Link A – C", "AppendEntries C → D".
+std::string title_of(const render::Target& target, const sim::World& world, const render::Catalog& catalog);
+
+// Returns no lines if the target no longer exists, for example a message that has arrived.
+std::vector<FactLine> facts_of(const render::Target& target, const sim::World& world, const render::Catalog& catalog);
+
+// Returns the fields of a message and its send time, but not whether it arrives. `is_complete` says that all fields are
+// known, which may not be so in an imported trace.
+std::vector<FactLine> message_facts(const sim::InFlight& message, bool is_complete, const render::Catalog& catalog);
+
+// Describes a client's request and its result. `has_ended` says that it has ended by the displayed time.
+std::vector<FactLine> operation_facts(const history::Operation& operation, bool has_ended,
+                                      const render::Catalog& catalog);
+
+// The changes that one step made to a node, field by field, with the paper's names: "currentTerm 1 → 2".
+
+// Empty if nothing changed.
+std::vector<FactLine> node_change_lines(const why::Change& change, const render::Catalog& catalog);
+
+// Removes the lines about fields that an imported trace does not report for the node. `at` is the time of the change.
+void remove_unknown(const sim::World& world, raft::NodeId node, sim::Time at, std::vector<FactLine>& lines);
+
+} // namespace app

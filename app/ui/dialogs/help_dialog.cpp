@@ -1,0 +1,441 @@
+#include "app/ui/dialogs/help_dialog.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <numbers>
+#include <utility>
+#include <vector>
+
+#include "app/commands/command.h"
+#include "app/text/languages.h"
+#include "app/ui/shared/dialog_window.h"
+#include "app/ui/shared/rich_text.h"
+#include "app/ui/shared/widgets.h"
+#include "render/stage/gesture_picture.h"
+#include "third_party/imgui/outlines.h"
+
+namespace app {
+namespace {
+
+constexpr float kGestureGap = 1.3F; // em, between columns
+constexpr float kGestureHeight = 6.4F;
+
+void touch_gestures(const Style& style) {
+    for (const std::string_view key : {"help.finger_tap", "help.finger_node", "help.finger_hold", "help.finger_stage",
+                                       "help.finger_one", "help.finger_two"}) {
+        text_wrapped(style.text(key), style.theme.text);
+        ImGui::Dummy({0, style.em * 0.2F});
+    }
+}
+
+} // namespace
+
+void gestures_page(const Style& style) {
+    if (style.touch_size > 0) return touch_gestures(style);
+    const TextStyle text_style(style, kSmall);
+    const float em = style.em;
+    const auto gestures = render::gesture_helps();
+    const ImVec2 corner = ImGui::GetCursorScreenPos();
+    const float available_width = ImGui::GetContentRegionAvail().x;
+    const std::size_t columns = dialog_columns(style, 13, 4);
+    const float width =
+        (available_width - em * kGestureGap * static_cast<float>(columns - 1)) / static_cast<float>(columns);
+    ImDrawList& draw = *ImGui::GetWindowDrawList();
+    float y = corner.y;
+    for (std::size_t row = 0; row < gestures.size(); row += columns) {
+        float caption_height = 0; // the maximum in this row
+        for (std::size_t i = row; i < std::min(gestures.size(), row + columns); ++i) {
+            const float x = std::round(corner.x + static_cast<float>(i - row) * (width + em * kGestureGap));
+            const render::Scene picture =
+                render::gesture_help_scene(gestures[i], style.theme, {0, 0, width, em * kGestureHeight}, em);
+            render::paint(picture, draw, style.fonts, {x, y});
+            const std::string_view caption = style.text(gestures[i].text_key);
+            draw_wrapped({x, y + em * (kGestureHeight + 0.4F)}, width, caption, style.theme.text);
+            caption_height = std::max(caption_height, wrapped_height(caption, width));
+        }
+        y = std::round(y + em * (kGestureHeight + 1.2F) + caption_height);
+    }
+    ImGui::Dummy({ImGui::GetContentRegionAvail().x, y - corner.y});
+}
+
+namespace {
+
+// Maps the id of a term to the lesson that shows its meaning best.
+constexpr std::array<std::pair<std::string_view, std::string_view>, 14> kLessonByTerm{
+    {{"commit", "old-term-commit"},
+     {"conflict", "log-repair"},
+     {"election", "walkthrough"},
+     {"election_timeout", "why-random-timeouts"},
+     {"heartbeat", "timing"},
+     {"linearizable", "reading-is-not-harmless"},
+     {"majority", "no-majority-no-progress"},
+     {"next_index", "log-repair"},
+     {"partition", "one-way-and-lossy-links"},
+     {"prev_log", "log-matching"},
+     {"split_vote", "why-random-timeouts"},
+     {"term", "terms-are-a-clock"},
+     {"up_to_date", "vote-refused"},
+     {"voted_for", "what-must-be-on-disk"}}};
+
+const LibraryLesson* lesson_of(const Term& term, const LessonLibrary& lessons) {
+    const auto* found = std::ranges::find(kLessonByTerm, term.id, &decltype(kLessonByTerm)::value_type::first);
+    if (found == kLessonByTerm.end()) return nullptr;
+    const auto offered = std::ranges::find(lessons.lessons(), found->second, &LibraryLesson::name);
+    return offered == lessons.lessons().end() ? nullptr : &*offered;
+}
+
+void glossary_entry(const Style& style, const Term& term, const LibraryLesson* lesson, Actions& actions) {
+    // On a touch screen the button is taller than the line, so it extends above the term and down beside the
+    // definition.
+    const float padding_y = style.touch_size > 0 ? ImGui::GetStyle().FramePadding.y : 0;
+    const float top = ImGui::GetCursorPosY();
+    ImGui::SetCursorPosY(top + padding_y);
+    {
+        const TextStyle strong(style, kSmall, render::Weight::SemiBold);
+        text_colored(term.forms.front(), style.theme.text);
+    }
+    const float below = ImGui::GetCursorPosY();
+    if (lesson != nullptr) {
+        ImGui::SameLine(0, style.em * 0.4F);
+        ImGui::SetCursorPosY(top);
+        ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {style.em * 0.3F, padding_y});
+        if (flat_button(style, style.imgui_label("panel.lesson_of", "word_" + term.id).c_str())) {
+            actions.emplace_back(ShowDialog{Dialog::None});
+            actions.emplace_back(OpenLesson{lesson->path, {}});
+        }
+        ImGui::PopStyleVar();
+        ImGui::SetCursorPosY(below);
+    }
+    text_wrapped(style.text("term." + term.id + ".means"), style.theme.muted_text);
+}
+
+} // namespace
+
+void glossary_page(const Style& style, const LessonLibrary& lessons, Actions& actions) {
+    const Glossary terms(style.catalog);
+    const std::size_t columns = dialog_columns(style, 20, 3); // read downwards
+    const std::size_t rows = (terms.all().size() + columns - 1) / columns;
+    const TextStyle text_style(style, 0.9F * kSmall);
+    ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {style.em * 0.4F, style.em * 0.1F});
+    if (ImGui::BeginTable("###words", static_cast<int>(columns), ImGuiTableFlags_SizingStretchSame)) {
+        ImGui::TableNextRow();
+        for (std::size_t i = 0; i < terms.all().size(); ++i) {
+            if (i % rows == 0) ImGui::TableNextColumn();
+            glossary_entry(style, terms.all()[i], lesson_of(terms.all()[i], lessons), actions);
+        }
+        ImGui::EndTable();
+    }
+    ImGui::PopStyleVar();
+}
+
+namespace {
+
+void help_heading(const Style& style, std::string_view key) {
+    const TextStyle text_style(style, kSmall, render::Weight::Bold);
+    text_colored(style.text(key), style.theme.muted_text);
+    ImGui::Dummy({0, style.em * 0.1F});
+}
+
+void keys_page(const Style& style) {
+    const std::vector<const CommandInfo*> commands = help_rows();
+    // Use several columns, read downwards, so that all rows fit in a small window.
+    const std::size_t columns = dialog_columns(style, 20, 3);
+    const std::size_t rows = (commands.size() + columns - 1) / columns;
+    // Applies to the whole table, because ImGui also reads the padding at the start of each row.
+    ImGui::PushStyleVar(ImGuiStyleVar_CellPadding, {style.em * 0.4F, style.em * 0.03F});
+    if (ImGui::BeginTable("###keys", 2 * static_cast<int>(columns))) {
+        for (std::size_t column = 0; column < columns; ++column) {
+            float widest = style.em * 5;
+            for (std::size_t i = column * rows; i < std::min(commands.size(), (column + 1) * rows); ++i)
+                widest = std::max(widest, key_cap_width(style, commands[i]->keys_in_help()) + style.em * 0.4F);
+            ImGui::TableSetupColumn("", ImGuiTableColumnFlags_WidthFixed, widest);
+            ImGui::TableSetupColumn("", ImGuiTableColumnFlags_WidthFixed, style.em * 16);
+        }
+        for (std::size_t row = 0; row < rows; ++row) {
+            ImGui::TableNextRow();
+            for (std::size_t i = row; i < commands.size(); i += rows) {
+                ImGui::TableNextColumn();
+                key_cap(style, commands[i]->keys_in_help());
+                ImGui::TableNextColumn();
+                const TextStyle text_style(style, kSmall);
+                text_wrapped(style.text(commands[i]->help), style.theme.text);
+            }
+        }
+        ImGui::EndTable();
+    }
+    ImGui::PopStyleVar();
+}
+
+// The symbols that the legend explains.
+enum class Symbol {
+    Follower,
+    Candidate,
+    Leader,
+    Stopped,
+    Request,
+    Reply,
+    Entry,
+    UnknownEntry,
+    UncommittedEntry,
+    Commit,
+    Cut,
+    Client,
+    Disk,
+    Clock,
+    Read,
+    Tally
+};
+
+void dashed_circle(ImDrawList& draw, ImVec2 center, float radius, ImU32 color, float width) {
+    constexpr int kDashes = 8;
+    for (int i = 0; i < kDashes; ++i) {
+        const float from = static_cast<float>(i) * 2 * std::numbers::pi_v<float> / kDashes;
+        draw.PathArcTo(center, radius, from, from + std::numbers::pi_v<float> / kDashes * 1.2F);
+        outlines::path(draw, color, width);
+    }
+}
+
+void dashed_box(ImDrawList& draw, ImVec2 min, ImVec2 max, ImU32 color, float width) {
+    constexpr int kDashes = 4;
+    const float dash = (max.x - min.x) / (2 * kDashes - 1);
+    for (int i = 0; i < kDashes; ++i) {
+        const float from = min.x + 2 * dash * static_cast<float>(i);
+        for (const float y : {min.y, max.y})
+            draw.AddLine({from, y}, {from + dash, y}, color, width);
+    }
+    const float dash_height = (max.y - min.y) / 3;
+    for (const float x : {min.x, max.x}) {
+        draw.AddLine({x, min.y}, {x, min.y + dash_height}, color, width);
+        draw.AddLine({x, max.y - dash_height}, {x, max.y}, color, width);
+    }
+}
+
+void draw_symbol(const Style& style, Symbol symbol, ImVec2 center) {
+    ImDrawList& draw = *ImGui::GetWindowDrawList();
+    const render::Theme& theme = style.theme;
+    const float r = style.em * 0.55F;
+    const float thin = std::max(1.0F, style.em * 0.1F);
+    const ImVec2 min{center.x - r * 1.5F, center.y - r * 0.8F};
+    const ImVec2 max{center.x + r * 1.5F, center.y + r * 0.8F};
+    switch (symbol) {
+        case Symbol::Follower: draw.AddCircle(center, r, to_u32(theme.follower), 32, thin); break;
+        case Symbol::Candidate: dashed_circle(draw, center, r, to_u32(theme.candidate), thin * 1.6F); break;
+        case Symbol::Leader: draw.AddCircle(center, r, to_u32(theme.leader), 32, thin * 2.4F); break;
+        case Symbol::Stopped:
+            draw.AddCircleFilled(center, r, to_u32(theme.stopped_fill), 32);
+            draw.AddCircle(center, r, to_u32(theme.stopped), 32, thin);
+            for (const float shift : {-0.5F, 0.0F, 0.5F}) {
+                draw.AddLine({center.x + (shift - 0.4F) * r, center.y + (shift + 0.4F) * r},
+                             {center.x + (shift + 0.4F) * r, center.y + (shift - 0.4F) * r}, to_u32(theme.stopped),
+                             thin);
+            }
+            break;
+        case Symbol::Request: draw.AddCircleFilled(center, r * 0.7F, to_u32(theme.leader), 32); break;
+        case Symbol::Reply: draw.AddCircle(center, r * 0.7F, to_u32(theme.follower), 32, thin * 1.6F); break;
+        case Symbol::Entry: draw.AddRectFilled(min, max, to_u32(theme.terms[0].fill), style.em * 0.25F); break;
+        case Symbol::UnknownEntry:
+            draw.AddRectFilled(min, max, to_u32(render::pale_fill(theme, theme.terms[0])), style.em * 0.25F);
+            outlines::rect(draw, min, max, to_u32(theme.terms[0].fill), style.em * 0.25F, thin);
+            break;
+        case Symbol::UncommittedEntry: dashed_box(draw, min, max, to_u32(theme.terms[0].fill), thin); break;
+        case Symbol::Commit:
+            draw.AddLine({min.x, center.y}, {max.x, center.y}, to_u32(theme.leader), thin * 2.4F);
+            draw.AddQuadFilled({center.x - r * 0.8F, center.y}, {center.x, center.y - r},
+                               {center.x + r * 0.8F, center.y}, {center.x, center.y + r}, to_u32(theme.surface));
+            draw.AddQuadFilled({center.x - r * 0.55F, center.y}, {center.x, center.y - r * 0.7F},
+                               {center.x + r * 0.55F, center.y}, {center.x, center.y + r * 0.7F}, to_u32(theme.text));
+            break;
+        case Symbol::Cut:
+            draw.AddLine({center.x - r * 0.5F, center.y - r * 0.5F}, {center.x + r * 0.5F, center.y + r * 0.5F},
+                         to_u32(theme.trouble), thin * 1.5F);
+            draw.AddLine({center.x - r * 0.5F, center.y + r * 0.5F}, {center.x + r * 0.5F, center.y - r * 0.5F},
+                         to_u32(theme.trouble), thin * 1.5F);
+            break;
+        case Symbol::Tally: {
+            const float pitch = r * 0.62F;
+            for (int i = 0; i < 5; ++i) {
+                const ImVec2 pip{center.x + pitch * static_cast<float>(i - 2), center.y};
+                const render::Color color = i < 3 ? theme.leader : theme.muted_text;
+                if (i < 3) draw.AddCircleFilled(pip, r * 0.18F, to_u32(color), 16);
+                draw.AddCircle(pip, r * 0.18F, to_u32(color), 16, thin * 0.6F);
+            }
+            const float mark = center.x + pitch * 0.5F;
+            draw.AddLine({mark, center.y - r * 0.6F}, {mark, center.y + r * 0.6F}, to_u32(theme.text), thin);
+            break;
+        }
+        case Symbol::Disk:
+            draw.AddCircleFilled(center, r, to_u32(theme.text), 32);
+            draw.AddRectFilled({center.x - r * 0.5F, center.y - r * 0.55F}, {center.x + r * 0.5F, center.y + r * 0.55F},
+                               to_u32(theme.surface), r * 0.25F);
+            for (const float offset_y : {-0.28F, 0.12F}) {
+                draw.AddLine({center.x - r * 0.5F, center.y + offset_y * r},
+                             {center.x + r * 0.5F, center.y + offset_y * r}, to_u32(theme.text), thin);
+            }
+            break;
+        case Symbol::Clock:
+            draw.AddCircleFilled(center, r, to_u32(theme.text), 32);
+            draw.AddCircle(center, r * 0.66F, to_u32(theme.surface), 32, thin);
+            draw.AddLine(center, {center.x, center.y - r * 0.48F}, to_u32(theme.surface), thin);
+            draw.AddLine(center, {center.x + r * 0.34F, center.y + r * 0.12F}, to_u32(theme.surface), thin);
+            break;
+        case Symbol::Read: {
+            draw.AddCircleFilled(center, r, to_u32(theme.text), 32);
+            const ImVec2 size = ImGui::CalcTextSize("?");
+            draw.AddText({center.x - size.x / 2, center.y - size.y / 2}, to_u32(theme.surface), "?");
+            break;
+        }
+        case Symbol::Client: draw.AddCircle(center, r, to_u32(theme.client), 32, thin * 1.6F); break;
+    }
+}
+
+void legend(const Style& style) {
+    help_heading(style, "help.legend");
+    constexpr std::array<std::pair<Symbol, std::string_view>, 16> kSymbols{
+        {{Symbol::Follower, "help.sign_follower"},
+         {Symbol::Candidate, "help.sign_candidate"},
+         {Symbol::Leader, "help.sign_leader"},
+         {Symbol::Stopped, "help.sign_stopped"},
+         {Symbol::Disk, "help.sign_disk"},
+         {Symbol::Clock, "help.sign_clock"},
+         {Symbol::Read, "help.sign_read"},
+         {Symbol::Request, "help.sign_request"},
+         {Symbol::Reply, "help.sign_reply"},
+         {Symbol::Entry, "help.sign_entry"},
+         {Symbol::UnknownEntry, "help.sign_unknown_entry"},
+         {Symbol::UncommittedEntry, "help.sign_open_entry"},
+         {Symbol::Tally, "help.sign_tally"},
+         {Symbol::Commit, "help.sign_commit"},
+         {Symbol::Cut, "help.sign_cut"},
+         {Symbol::Client, "help.sign_client"}}};
+    const TextStyle text_style(style, kSmall);
+    for (const auto& [symbol, key] : kSymbols) {
+        const ImVec2 corner = ImGui::GetCursorScreenPos();
+        const float left = ImGui::GetCursorPosX();
+        draw_symbol(style, symbol, {corner.x + style.em, corner.y + ImGui::GetTextLineHeight() / 2});
+        ImGui::SetCursorPosX(left + style.em * 2.3F);
+        text_wrapped(style.text(key), style.theme.text);
+    }
+}
+
+void suggestions(const Style& style) {
+    help_heading(style, "help.try");
+    const TextStyle text_style(style, kSmall);
+    for (const std::string_view key : {"help.try_kill", "help.try_request", "help.try_partition", "help.try_slow",
+                                       "help.try_rewind", "help.try_why", "help.try_rules"}) {
+        text_colored("•", style.theme.muted_text);
+        ImGui::SameLine(0, style.em * 0.5F);
+        text_wrapped(style.text(key), style.theme.text);
+    }
+}
+
+struct PageTab {
+    HelpPage page;
+    std::string_view text_key;
+    std::string_view id;
+};
+constexpr std::array<PageTab, 4> kPages{{{HelpPage::Keys, "help.page_keys", "help_keys"},
+                                         {HelpPage::Mouse, "help.page_mouse", "help_mouse"},
+                                         {HelpPage::Symbols, "help.page_signs", "help_signs"},
+                                         {HelpPage::Glossary, "help.page_words", "help_words"}}};
+
+std::string_view text_key_of(const Style& style, const PageTab& name) {
+    return name.page == HelpPage::Mouse && style.touch_size > 0 ? "help.page_touch" : name.text_key;
+}
+
+void page_tabs(const Style& style, HelpPage current, Actions& actions) {
+    const ImVec2 padding = ImGui::GetStyle().FramePadding;
+    const float gap = style.em * 0.4F;
+    const auto count = static_cast<float>(kPages.size());
+    float total_width = gap * (count - 1);
+    {
+        const TextStyle widest(style, kNormal, render::Weight::Bold);
+        for (const PageTab& name : kPages)
+            total_width += text_width(style.text(text_key_of(style, name)));
+    }
+    if (style.touch_size > 0) {
+        // Rows are tall on a touch screen. On a phone in landscape orientation, the tabs go beside the title to leave
+        // space for the page.
+        const TextStyle title(style, kTitle, render::Weight::Bold);
+        const ImVec2 corner = ImGui::GetCursorStartPos();
+        const float left = corner.x + text_width(style.text("help.title")) + style.em;
+        const float close = ImGui::GetWindowWidth() - style.touch_size - style.em * 2;
+        if (left + total_width + 2 * count * padding.x <= close) ImGui::SetCursorPos({left, corner.y});
+    }
+    const float spare_width = ImGui::GetContentRegionAvail().x - total_width;
+    ImGui::PushStyleVar(ImGuiStyleVar_FramePadding,
+                        {std::clamp(spare_width / (2 * count), 0.0F, padding.x), padding.y});
+    for (const PageTab& name : kPages) {
+        const bool is_current = name.page == current;
+        const TextStyle text_style(style, kNormal, is_current ? render::Weight::Bold : render::Weight::Regular);
+        if (flat_button(style, style.imgui_label(text_key_of(style, name), name.id).c_str())) {
+            actions.emplace_back(ShowHelpPage{name.page});
+        }
+        const ImVec2 min = ImGui::GetItemRectMin();
+        const ImVec2 max = ImGui::GetItemRectMax();
+        const float inset = ImGui::GetStyle().FramePadding.x;
+        if (is_current) {
+            ImGui::GetWindowDrawList()->AddRectFilled({min.x + inset, max.y - style.em * 0.2F}, {max.x - inset, max.y},
+                                                      to_u32(style.theme.text));
+        }
+        ImGui::SameLine(0, gap);
+    }
+    ImGui::PopStyleVar();
+    ImGui::NewLine();
+    ImGui::Dummy({0, style.em * 0.3F});
+}
+
+void symbols_page(const Style& style) {
+    if (!ImGui::BeginTable("###help_columns", static_cast<int>(dialog_columns(style, 30, 2)),
+                           ImGuiTableFlags_SizingStretchSame))
+        return;
+    ImGui::TableNextColumn();
+    legend(style);
+    ImGui::TableNextColumn();
+    suggestions(style);
+    ImGui::EndTable();
+}
+
+void draw_help_window(const Style& style, HelpPage page, const LessonLibrary& lessons, float width, Actions& actions) {
+    if (!begin_dialog(style, style.text("help.title"), "help_window", width, actions)) return;
+    page_tabs(style, page, actions);
+    {
+        const DialogBody body(style);
+        int& last = *ImGui::GetStateStorage()->GetIntRef(ImGui::GetID("page"));
+        if (std::exchange(last, static_cast<int>(page)) != static_cast<int>(page)) ImGui::SetScrollY(0);
+        switch (page) {
+            case HelpPage::Keys: keys_page(style); break;
+            case HelpPage::Mouse: gestures_page(style); break;
+            case HelpPage::Symbols: symbols_page(style); break;
+            case HelpPage::Glossary: glossary_page(style, lessons, actions); break;
+        }
+    }
+    ImGui::Dummy({0, 0}); // so that the dialog ends below its body
+    end_dialog();
+}
+
+} // namespace
+
+void help_dialog(const Style& base_style, std::optional<HelpPage> requested_page, const LessonLibrary& lessons,
+                 Actions& actions) {
+    const HelpPage page =
+        requested_page.value_or(base_style.touch_size > 0 ? HelpPage::Mouse : HelpPage::Keys); // a phone has no keys
+    // The text shrinks so that the whole page fits in the window. If it would become too small to read, as on a phone,
+    // the page scrolls instead.
+    const ImVec2 screen = ImGui::GetIO().DisplaySize;
+    constexpr ImVec2 kPageSize{80, 52.8F}; // em
+    constexpr float kMinScale = 0.7F;
+    const float min_em = kMinScale * base_style.em / base_style.text_scale;
+    const float fitting_em = std::min(screen.x / kPageSize.x, screen.y / kPageSize.y);
+    Style style = base_style;
+    style.em = fitting_em < min_em ? base_style.em / base_style.text_scale : std::min(base_style.em, fitting_em);
+    style.presenting = false;
+    const TextStyle text_style(style, kNormal);
+    ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {style.em * 0.55F, style.em * 0.45F});
+    const float padding_y = std::max(style.em * 0.36F, std::ceil((base_style.touch_size - ImGui::GetFontSize()) / 2));
+    ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {style.em * 0.75F, padding_y});
+    draw_help_window(style, page, lessons, kPageSize.x - 4, actions);
+    ImGui::PopStyleVar(2);
+}
+
+} // namespace app

@@ -1,0 +1,54 @@
+// Lays out and draws one frame of the whole interface.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "app/actions/action.h"
+#include "app/panel_data/panel_data.h"
+#include "app/ui/dialogs/cluster_dialog.h"
+#include "app/ui/dialogs/file_dialog.h"
+#include "app/ui/dialogs/film_dialog.h"
+#include "app/ui/dialogs/run_until_dialog.h"
+#include "app/ui/lesson/lesson_card.h"
+#include "app/ui/responsive_layout.h"
+#include "app/ui/shared/panel_context.h"
+#include "app/ui/shared/rich_text.h"
+#include "app/ui/shared/style.h"
+#include "app/ui/side_panel/side_panel.h"
+#include "app/ui/stage/stage.h"
+#include "app/ui/timeline/branch_strip.h"
+#include "app/ui/timeline/timeline_mouse.h"
+#include "render/stage/node_layout.h"
+
+namespace app {
+
+// The state that panels keep between frames, including the layout of the last frame.
+struct FrameMemory {
+    PanelDataCache panel_data;
+    SidePanelMemory side;
+    GlossaryTooltip glossary_tooltip;
+    TimelineState timeline;
+    BranchStrip branches;
+    FileDialog file_dialog;
+    FilmDialog film_dialog;
+    ClusterDialog cluster_dialog;
+    RunUntilDialog until_dialog;
+    LessonCard lesson_card;
+    render::Camera camera;
+    render::LayoutCache node_positions; // on the stage
+    render::LayoutCache compared_node_positions;
+    StageGesture gesture;                  // on the stage
+    render::Scene stage;                   // as last painted, laid out at the origin
+    render::Point stage_corner;            // the screen position of `stage`
+    std::optional<Region> focused_region;  // the region that has the keyboard focus
+    TabSet tabs = TabSet::all();           // of the side panel
+    bool panel_collapsible = false;        // see ResponsiveLayout
+    bool panel_and_request_box_fit = true; // see ResponsiveLayout
+    render::Rect card;                     // the screen rectangle of the lesson card's strip; empty without a lesson
+};
+
+// Call between ImGui::NewFrame and ImGui::Render.
+void draw_frame(const Style& style, const PanelContext& context, FrameMemory& memory, Actions& actions);
+
+} // namespace app

@@ -1,0 +1,167 @@
+#include "app/ui/shared/rich_text.h"
+
+#include <algorithm>
+#include <cfloat>
+#include <cmath>
+#include <limits>
+#include <string>
+
+#include "app/session/view_state.h"
+#include "app/text/text_analysis.h"
+#include "app/ui/shared/fact_table.h"
+#include "app/ui/shared/style.h"
+#include "app/ui/shared/widgets.h"
+#include "render/text_layout.h"
+#include "third_party/fonts/font_metrics.h"
+
+namespace app {
+namespace {
+
+constexpr float kMaxTooltipWidth = 26; // em
+
+float exact_text_width(std::string_view text) {
+    return ImGui::GetFont()->CalcTextSizeA(ImGui::GetFontSize(), FLT_MAX, 0, text.data(), text.data() + text.size()).x;
+}
+
+// Returns the byte offset of the character at distance `x` from the left end of the line.
+std::size_t byte_at(std::string_view line, float x) {
+    std::size_t at = 0;
+    for (std::size_t next = 1; next <= line.size(); ++next) {
+        const bool is_character_start =
+            next == line.size() || (static_cast<unsigned char>(line[next]) & 0xC0U) != 0x80U;
+        if (!is_character_start) continue;
+        if (exact_text_width(line.substr(0, next)) > x) return at;
+        at = next;
+    }
+    return at;
+}
+
+} // namespace
+
+void GlossaryTooltip::begin_frame(std::string_view language, const render::Catalog& catalog) {
+    if (language_ != language) glossary_ = Glossary(catalog);
+    language_ = language;
+    last_term_ = std::exchange(term_, {});
+}
+
+void GlossaryTooltip::track_line(ImVec2 corner, std::string_view line) {
+    const ImVec2 mouse = ImGui::GetIO().MousePos;
+    const float height = ImGui::GetTextLineHeight();
+    const bool outside = mouse.y < corner.y || mouse.y >= corner.y + height || mouse.x < corner.x;
+    if (outside || mouse.x >= corner.x + exact_text_width(line) || !ImGui::IsWindowHovered()) return;
+    const auto found = glossary_.at(line, byte_at(line, mouse.x - corner.x));
+    if (!found) return;
+    term_ = found->term->id;
+    const float left = exact_text_width(line.substr(0, found->first));
+    anchor_ = {corner.x + left, corner.y, exact_text_width(line.substr(found->first, found->size)), height};
+    // In a narrow panel the tooltip is beside the whole panel, so that it does not cover the rest of the sentence.
+    const float panel = ImGui::GetWindowWidth();
+    if (panel < ImGui::GetIO().DisplaySize.x / 2) anchor_ = {ImGui::GetWindowPos().x, corner.y, panel, height};
+}
+
+void GlossaryTooltip::show(const Style& style) {
+    if (term_ != last_term_) hover_seconds_ = 0;
+    if (term_.empty() || hover_seconds_ < kHoverDelay || ImGui::IsAnyMouseDown()) return;
+    set_next_window_beside(style, anchor_);
+    push_popup_style(style);
+    if (ImGui::BeginTooltip()) {
+        const Term* term = nullptr;
+        for (const Term& candidate : glossary_.all()) {
+            if (candidate.id == term_) term = &candidate;
+        }
+        {
+            const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
+            text_colored(term->forms.front(), style.theme.text);
+        }
+        {
+            const TextStyle text_style(style, kSmall);
+            text_wrapped(style.text("term." + term_ + ".means"), style.theme.text, style.em * kMaxTooltipWidth);
+        }
+        ImGui::EndTooltip();
+    }
+    pop_popup_style();
+}
+
+double GlossaryTooltip::seconds_until_change() const {
+    const bool pending = !term_.empty() && hover_seconds_ < kHoverDelay;
+    return pending ? kHoverDelay - hover_seconds_ : std::numeric_limits<double>::infinity();
+}
+
+void track_terms(ImVec2 corner, std::string_view line) {
+    auto* tracker = static_cast<GlossaryTooltip*>(ImGui::GetIO().UserData);
+    if (tracker != nullptr) tracker->track_line(corner, line);
+}
+
+std::vector<std::string_view> wrapped_lines(std::string_view text, float width) {
+    // text_width() rounds up; with many pieces the error would add up.
+    const auto exact_width = [](std::string_view piece, bool) {
+        return ImGui::GetFont()
+            ->CalcTextSizeA(ImGui::GetFontSize(), FLT_MAX, 0, piece.data(), piece.data() + piece.size())
+            .x;
+    };
+    const float em = ImGui::GetFontSize() / fonts::kLineHeight;
+    const render::Paragraph paragraph = render::layout_paragraph({{text, false}}, em, width, exact_width);
+    std::vector<std::string_view> lines;
+    lines.reserve(paragraph.pieces.size());
+    for (const render::Paragraph::Piece& piece : paragraph.pieces)
+        lines.push_back(piece.text);
+    return lines;
+}
+
+float wrapped_height(std::string_view text, float width) {
+    return static_cast<float>(wrapped_lines(text, width).size()) * ImGui::GetTextLineHeight();
+}
+
+void draw_wrapped(ImVec2 corner, float width, std::string_view text, render::Color color) {
+    for (const std::string_view line : wrapped_lines(text, width)) {
+        ImGui::GetWindowDrawList()->AddText(corner, to_u32(color), line.data(), line.data() + line.size());
+        track_terms(corner, line);
+        corner.y += ImGui::GetTextLineHeight();
+    }
+}
+
+void text_wrapped(std::string_view text, render::Color color) {
+    text_wrapped(text, color, ImGui::GetContentRegionAvail().x);
+}
+
+void text_wrapped(std::string_view text, render::Color color, float width) {
+    const auto lines = wrapped_lines(text, width);
+    // One ImGui item without spacing between its lines.
+    ImGui::BeginGroup();
+    ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {ImGui::GetStyle().ItemSpacing.x, 0});
+    for (const std::string_view line : lines) {
+        track_terms(ImGui::GetCursorScreenPos(), line);
+        text_colored(line, color);
+    }
+    ImGui::PopStyleVar();
+    ImGui::EndGroup();
+}
+
+void url_links(const Style& style, const render::Paragraph& paragraph, ImVec2 corner, int& count, Actions& actions) {
+    const ImVec2 cursor = ImGui::GetCursorScreenPos();
+    for (const render::Paragraph::Piece& piece : paragraph.pieces) {
+        const render::Weight weight = piece.strong ? render::Weight::SemiBold : render::Weight::Regular;
+        for (const std::string_view address : find_urls(piece.text)) {
+            const auto before = static_cast<std::size_t>(address.data() - piece.text.data());
+            const float left =
+                corner.x + piece.x + render::text_width(piece.text.substr(0, before), paragraph.size, weight);
+            const float width = render::text_width(address, paragraph.size, weight);
+            const float top = corner.y + static_cast<float>(piece.line) * paragraph.pitch;
+            ImGui::SetCursorScreenPos({left, top});
+            const std::string id = "###address" + std::to_string(++count);
+            if (ImGui::InvisibleButton(id.c_str(), {width, paragraph.pitch}, ImGuiButtonFlags_EnableNav)) {
+                actions.emplace_back(OpenAddress{std::string(address)});
+            }
+            const bool hovered = ImGui::IsItemHovered();
+            if (hovered) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
+            const float line = std::max(1.0F, std::round(style.em * (hovered ? 0.13F : 0.07F)));
+            const float bottom = std::round(top + paragraph.pitch * 0.84F);
+            ImGui::GetWindowDrawList()->AddRectFilled({left, bottom}, {left + width, bottom + line},
+                                                      to_u32(style.theme.accent));
+            item_tooltip(style, style.text("help.address"));
+        }
+    }
+    ImGui::SetCursorScreenPos(cursor);
+}
+
+} // namespace app

@@ -1,0 +1,73 @@
+// Wrapped text, with tooltips for glossary terms and clickable URLs.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include <imgui.h>
+
+#include "app/actions/action.h"
+#include "app/text/languages.h"
+#include "app/ui/shared/style.h"
+#include "render/geometry.h"
+#include "render/text_layout.h"
+#include "render/theme.h"
+
+namespace app {
+
+// Explains technical terms: a tooltip appears when one is hovered, in any text of the window.
+
+// ImGuiIO::UserData points to this object, so that every function that draws text can reach it.
+class GlossaryTooltip {
+  public:
+    // Call before each frame. `catalog` must be that of `language`.
+    void begin_frame(std::string_view language, const render::Catalog& catalog);
+
+    // Call for each line of text that is drawn, with its top left corner. Uses the current font.
+    void track_line(ImVec2 corner, std::string_view line);
+
+    // Advances the hover timer by `seconds` of real time.
+    void advance(double seconds) { hover_seconds_ += seconds; }
+
+    // Shows the tooltip. Call at the end of the frame.
+    void show(const Style& style);
+
+    // Returns the seconds until the tooltip appears without further input, or infinity if none is pending.
+    double seconds_until_change() const;
+
+  private:
+    std::string language_;
+    Glossary glossary_;
+    std::string term_;      // id of the hovered term; empty if there is none
+    std::string last_term_; // in the last frame
+    render::Rect anchor_;
+    double hover_seconds_ = 0;
+};
+
+// Calls GlossaryTooltip::track_line for the current ImGui context.
+void track_terms(ImVec2 corner, std::string_view line);
+
+// Draws wrapped text in the current font. Lines break by the same rules as in the lesson card.
+
+// The returned lines point into `text`, which must outlive them.
+std::vector<std::string_view> wrapped_lines(std::string_view text, float width);
+
+float wrapped_height(std::string_view text, float width);
+
+// `corner` is the top left corner on the screen. Reserves no space in ImGui's layout.
+void draw_wrapped(ImVec2 corner, float width, std::string_view text, render::Color color);
+
+// Draws at ImGui's cursor, in the available width.
+void text_wrapped(std::string_view text, render::Color color);
+// The same with another width.
+void text_wrapped(std::string_view text, render::Color color, float width);
+
+// Makes the URLs in a drawn paragraph clickable and reachable with the keyboard.
+
+// `corner` is the paragraph's top left corner on the screen. `count` is the number of links in the window so far, which
+// makes their ids unique.
+void url_links(const Style& style, const render::Paragraph& paragraph, ImVec2 corner, int& count, Actions& actions);
+
+} // namespace app

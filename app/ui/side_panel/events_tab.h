@@ -1,0 +1,120 @@
+// The Events tab: the list of events and its rows.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "app/actions/action.h"
+#include "app/panel_data/event_list_data.h"
+#include "app/ui/shared/panel_context.h"
+#include "app/ui/shared/style.h"
+
+namespace app {
+
+// Measures and draws a row of the event list. A row consists of pieces of text, one below the other.
+
+// The row's time compared with the current time.
+enum class RowTime : std::uint8_t { Past, Now, Later };
+
+class EventRowPainter {
+  public:
+    // Call first in each frame. `latest` is the latest time in the list, whose text is the widest.
+    void begin_frame(const Style& style, float width, sim::Time latest);
+
+    float height_of_heading(const Style& style, const ListedEvent& event);
+    float height_of(const Style& style, const ListedEvent& event, RowTime when, const history::ExpandedRows& expanded);
+
+    // `corner` is the top left corner on the screen.
+    void draw_heading(const Style& style, const ListedEvent& event, ImVec2 corner);
+    // `height` is the result of height_of().
+    void draw(const Style& style, const ListedEvent& event, RowTime when, const history::ExpandedRows& expanded,
+              ImVec2 corner, float height, std::optional<render::Color> fill, Actions& actions);
+
+    float width() const { return layout_.width; }
+
+  private:
+    enum class PieceKind : std::uint8_t { Heading, Title, Bold, Minor, Small, Part, Toggle };
+    struct Piece {
+        PieceKind kind = PieceKind::Title;
+        std::string text;
+        float space_above = 0; // em
+        render::Color color;
+        std::optional<Action> action = std::nullopt;      // for Toggle: the action of a click
+        bool is_open = false;                             // for Toggle: whether it is expanded
+        const char* id = "###parts";                      // for Toggle
+        std::optional<history::Tone> tone = std::nullopt; // a coloured bar begins at this piece
+    };
+    struct Layout {
+        float width = 0;
+        float em = 0;
+        float time_width = 0;
+        friend bool operator==(const Layout&, const Layout&) = default;
+    };
+
+    static std::vector<Piece> pieces_of(const Style& style, const ListedEvent& event, RowTime when,
+                                        const history::ExpandedRows& expanded);
+    static void add_toggles(const Style& style, const ListedEvent& event, const Sentence& sentence,
+                            const history::ExpandedRows& expanded, std::vector<Piece>& pieces);
+    float text_x(PieceKind kind) const;
+    float text_width(PieceKind kind) const;
+    float height_of(const Style& style, const Piece& piece);
+    void draw(const Style& style, const Piece& piece, ImVec2 corner, Actions& actions) const;
+
+    Layout layout_;
+    std::array<std::map<std::string, float, std::less<>>, 7> height_cache_; // by kind of text
+};
+
+// The list of events, grouped under headings, oldest first. The row of the current time is always visible; later events
+// that are already known are listed below it.
+
+// Keeps the heights of its rows and the scroll position between frames.
+class EventList {
+  public:
+    // Fills the rest of the current ImGui window.
+    void show(const Style& style, const PanelContext& context, Actions& actions);
+
+    // Returns how many rows to load before and after the current time. The numbers grow when the user scrolls to an
+    // end, and are reset when the time changes.
+    const RowLimits& load_range() const { return load_range_; }
+
+  private:
+    // Vertical positions, from the top of the list.
+    struct RowLayout {
+        float heading = 0;
+        float row = 0; // below the heading
+        float end = 0;
+    };
+
+    void layout_rows(const Style& style, const PanelContext& context);
+    void follow_current_row(const PanelContext& context, float available_height);
+    void update_scroll_state(const EventListData& events, float available_height);
+    void draw_row(const Style& style, const PanelContext& context, std::size_t i, Actions& actions);
+
+    EventRowPainter painter_;
+    std::vector<RowLayout> row_layouts_;
+    // The version of the list. The layout is recomputed when it or one of the next three members changes.
+    std::uint64_t version_ = 0;
+    history::ExpandedRows expanded_;
+    float width_ = 0;
+    float em_ = 0;
+    float later_label_height_ = 0; // height of the label above the events that are still to come
+
+    // The scroll position: the id of the first visible row, and the distance from the top edge to the end of that row.
+    std::uint64_t first_visible_ = 0;
+    float first_visible_end_ = 0;
+    float scroll_ = 0;
+    RowLimits load_range_;
+    // The row and the time to which the list last scrolled.
+    std::uint64_t current_row_ = 0;
+    history::Identity branch_; // the branch that is listed
+    sim::Time now_ = -1;
+    bool was_fully_visible_ = false; // the current row was visible from top to bottom
+};
+
+} // namespace app

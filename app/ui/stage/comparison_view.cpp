@@ -1,0 +1,293 @@
+#include "app/ui/stage/comparison_view.h"
+
+#include <algorithm>
+#include <cmath>
+#include <string>
+
+#include "app/text/short_text.h"
+#include "app/ui/shared/fact_table.h"
+#include "app/ui/shared/labels.h"
+#include "app/ui/shared/scene_view.h"
+#include "app/ui/shared/widgets.h"
+#include "app/ui/stage/stage.h"
+#include "render/scene.h"
+#include "render/stage_scene.h"
+
+namespace app {
+namespace {
+
+// In em.
+constexpr float kTableWidth = 19.5F;
+constexpr float kMinStageWidth = 33; // the stage needs this width for full-size text and names beside the nodes
+constexpr int kMaxTableNodes = 5;
+constexpr float kMargin = 1;
+constexpr float kClientLineHeight = 1.5F;
+
+std::string state_text(const Style& style, const sim::Client& client) {
+    const auto with_time = [&](std::string_view key, sim::Time at) {
+        return style.catalog.fill(key, {{"time", seconds_text(at)}});
+    };
+    switch (client.state) {
+        case sim::Client::State::Waiting: return with_time("compared.waits_since", client.since);
+        case sim::Client::State::Done: return with_time("compared.done_at", client.ended);
+        case sim::Client::State::Failed: return with_time("compared.failed_at", client.ended);
+        case sim::Client::State::Unknown: break;
+    }
+    return with_time("compared.unknown_at", client.ended);
+}
+
+void client_line(const Style& style, const sim::Client& client, ImVec2 corner, float width) {
+    const std::string id = std::to_string(client.id);
+    const std::string op = command_text(client.command);
+    const std::string state = state_text(style, client);
+    ImDrawList& draw = *ImGui::GetWindowDrawList();
+    const auto write = [&](float x, std::string_view label, render::Color color) {
+        draw.AddText({std::round(corner.x + x), corner.y}, to_u32(color), label.data(), label.data() + label.size());
+    };
+    const float op_x = style.em * 2.3F;
+    const float state_x = std::max(op_x + text_width(op) + style.em, style.em * 8);
+    write(0, id, style.theme.client_text);
+    write(op_x, op, style.theme.text);
+    write(state_x, ellipsize(state, width - state_x), client_state_label(style, client.state).color);
+}
+
+} // namespace
+
+float compared_logs_width(const Style& style, int nodes, ImVec2 stage) {
+    const float em = style.em;
+    const bool fits = nodes <= kMaxTableNodes && stage.x >= em * (kTableWidth + kMinStageWidth) &&
+                      stage.y >= render::min_log_table_height(nodes, em);
+    return fits ? std::round(em * kTableWidth) : 0;
+}
+
+void compared_logs(const Style& style, const ViewState& view_state, const LogTableParams& params, Actions& actions) {
+    const float em = style.em;
+    const ImVec2 corner = ImGui::GetCursorScreenPos();
+    const int nodes = params.world.node_count();
+    const auto clients = static_cast<float>(params.world.clients.size());
+    // If the clients need the space, the rows of the table are flatter.
+    const float min_height = render::min_log_table_height(nodes, em);
+    const float full_height = render::log_table_height(nodes, em);
+    const float height = params.size.y - em * kClientLineHeight * clients >= full_height ? full_height : min_height;
+    LogTableParams table = params;
+    table.size = {params.size.x - em * kMargin, std::round(height)};
+    table.numbers = false;
+    log_table(style, view_state, table, actions);
+    const TextStyle text_style(style, kSmall, render::Weight::SemiBold);
+    float y = corner.y + height + em * 0.4F;
+    for (const sim::Client& client : params.world.clients) {
+        if (y + em * kClientLineHeight > corner.y + params.size.y) break;
+        client_line(style, client, {corner.x, y}, table.size.x);
+        y += em * kClientLineHeight;
+    }
+}
+
+namespace {
+
+constexpr float kMinHeaderHeight = 2.7F; // in em
+constexpr float kRowHeight = 1.75F;      // em
+constexpr float kCloseButtonGap = 0.5F;  // em
+constexpr float kMinStageHeight = 14;    // em
+constexpr std::size_t kMaxRows = 7;      // a longer table would not be read
+
+struct Side {
+    const std::string& name;
+    const char* button_id;
+    Actions on_choose; // the actions that end the comparison and continue with this branch
+};
+
+// On a touch screen, the buttons in the header are as large as a fingertip.
+float branch_header_height(const Style& style) {
+    constexpr float kButtonPadding = 0.4F; // em, above and below together
+    return std::round(std::max(kMinHeaderHeight * style.em, ImGui::GetFrameHeight() + kButtonPadding * style.em));
+}
+
+void branch_header(const Style& style, const Side& side, ImVec2 corner, ImVec2 size, Actions& actions) {
+    const float em = style.em;
+    const std::string label = style.imgui_label("compared.go_on", side.button_id);
+    const float button_width = text_width(style.text("compared.go_on")) + 2 * ImGui::GetStyle().FramePadding.x;
+    {
+        const TextStyle text_style(style, kTitle, render::Weight::Bold);
+        const float y = corner.y + std::round((size.y - ImGui::GetTextLineHeight()) / 2);
+        ImGui::SetCursorScreenPos({corner.x + em, y});
+        text_colored(ellipsize(side.name, size.x - button_width - 3 * em), style.theme.text);
+    }
+    ImGui::SetCursorScreenPos(
+        {corner.x + size.x - em - button_width, corner.y + std::round((size.y - ImGui::GetFrameHeight()) / 2)});
+    if (ImGui::Button(label.c_str())) actions.insert(actions.end(), side.on_choose.begin(), side.on_choose.end());
+}
+
+// Draws the button that ends the comparison, in the upper right corner.
+void close_button(const Style& style, ImVec2 corner, ImVec2 size, Actions& actions) {
+    const float side = ImGui::GetFrameHeight();
+    ImGui::SetCursorScreenPos({corner.x + size.x - style.em - side, corner.y + std::round((size.y - side) / 2)});
+    if (icon_button(style, "###end_comparison", Icon::Close, {side, side})) actions.emplace_back(Compare{});
+    item_tooltip(style, style.text("compared.end"));
+}
+
+// The stage of the other branch can be inspected but not changed: actions always apply to the current branch.
+void other_stage(const Style& style, const PanelContext& context, const render::View& view, ImVec2 size,
+                 render::LayoutCache& layout_cache, Actions& actions) {
+    const Comparison& other = *context.data.comparison;
+    const ViewState& view_state = context.view_state;
+    const ImVec2 corner = ImGui::GetCursorScreenPos();
+    const render::Scene scene = render::stage_scene(other.world, view, {0, 0, size.x, size.y}, layout_cache);
+    ImDrawList& draw = *ImGui::GetWindowDrawList();
+    draw.PushClipRect(corner, {corner.x + size.x, corner.y + size.y}, true);
+    render::paint(scene, draw, style.fonts, {corner.x, corner.y});
+    draw.PopClipRect();
+
+    ImGui::InvisibleButton("###world_beside", size,
+                           ImGuiButtonFlags_MouseButtonLeft | ImGuiButtonFlags_MouseButtonRight);
+    const bool under_mouse = ImGui::IsItemHovered();
+    const ImVec2 mouse = ImGui::GetIO().MousePos;
+    const auto target = under_mouse
+                            ? render::hit_test(scene, {mouse.x - corner.x, mouse.y - corner.y}, style.touch_size)
+                            : std::nullopt;
+    update_hover(view_state, Picture::ComparisonStage, under_mouse, target, actions);
+    if (!under_mouse) return;
+    if (ImGui::IsMouseClicked(ImGuiMouseButton_Right)) {
+        actions.emplace_back(ShowNotice{{.key = "compared.act_there", .values = {}}});
+    } else if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) {
+        actions.emplace_back(Select{target, Picture::ComparisonStage});
+    }
+    const bool hovered = target && target == view_state.hovered && view_state.hovered_in == Picture::ComparisonStage;
+    if (hovered && view_state.hovered_for >= kHoverDelay) fact_tooltip(style, *target, other.world);
+}
+
+// A row of the table: the description in the middle, the two values on its sides.
+void difference_row(const Style& style, ImVec2 corner, ImVec2 size, const ComparedRow& content, float middle_width) {
+    const float em = style.em;
+    const float space = (size.x - middle_width) / 2 - 2 * em;
+    const float y = corner.y + std::round((size.y - ImGui::GetTextLineHeight()) / 2);
+    ImDrawList& draw = *ImGui::GetWindowDrawList();
+    const auto write = [&](float x, const std::string& label, render::Color color) {
+        draw.AddText({std::round(x), y}, to_u32(color), label.data(), label.data() + label.size());
+    };
+    const std::string left_text = ellipsize(content.current, space);
+    const std::string right_text = ellipsize(content.other, space);
+    const float center = corner.x + size.x / 2;
+    write(center - middle_width / 2 - em - text_width(left_text), left_text, style.theme.text);
+    write(center - text_width(content.label) / 2, content.label, style.theme.muted_text);
+    write(center + middle_width / 2 + em, right_text, style.theme.text);
+}
+
+void difference_table(const Style& style, const Comparison& comparison, const ComparisonPlan& plan, ImVec2 corner,
+                      float width) {
+    const TextStyle text_style(style, kSmall, render::Weight::SemiBold);
+    const float em = style.em;
+    ImDrawList& draw = *ImGui::GetWindowDrawList();
+    draw.AddRectFilled(corner, {corner.x + width, corner.y + plan.table_height()}, to_u32(style.theme.surface));
+    draw.AddRectFilled(corner, {corner.x + width, corner.y + plan.row_height}, to_u32(style.theme.sunken));
+    ComparedRow first{
+        .label = comparison.divergence_text, .current = comparison.current_event, .other = comparison.other_event};
+    if (!comparison.caught_up) {
+        first = {.label = std::string(style.text("compared.on_its_way")), .current = {}, .other = {}};
+    } else if (!comparison.divergence) {
+        first = {.label = std::string(style.text("compared.same_so_far")), .current = {}, .other = {}};
+    }
+    float middle_width = text_width(first.label);
+    for (std::size_t i = 0; i < plan.rows; ++i)
+        middle_width = std::max(middle_width, text_width(comparison.rows[i].label));
+    middle_width += 2 * em;
+    difference_row(style, corner, {width, plan.row_height}, first, middle_width);
+    const float line = std::max(1.0F, std::round(em / 15));
+    const float extent = std::min(width / 2 - em, 30 * em);
+    for (std::size_t i = 0; i < plan.rows; ++i) {
+        const float y = corner.y + plan.row_height * static_cast<float>(i + 1);
+        if (i > 0) {
+            draw.AddRectFilled({corner.x + width / 2 - extent, y}, {corner.x + width / 2 + extent, y + line},
+                               to_u32(style.theme.border));
+        }
+        difference_row(style, {corner.x, y}, {width, plan.row_height}, comparison.rows[i], middle_width);
+    }
+    if (plan.omitted_rows == 0) return;
+    const std::string more = style.catalog.fill("compared.more", {{"count", std::to_string(plan.omitted_rows)}});
+    difference_row(style, {corner.x, corner.y + plan.row_height * static_cast<float>(plan.rows + 1)},
+                   {width, plan.row_height}, {.label = more, .current = {}, .other = {}}, middle_width);
+}
+
+} // namespace
+
+ComparisonPlan plan_comparison(const Style& style, const Comparison& comparison, ImVec2 size) {
+    ComparisonPlan plan{.stacked = size.x < size.y,
+                        .header_height = branch_header_height(style),
+                        .row_height = std::round(style.em * kRowHeight)};
+    const float stages = plan.stacked ? 2 : 1;
+    const float space = size.y - plan.row_height - stages * (plan.header_height + style.em * kMinStageHeight);
+    const auto fitting_rows = static_cast<std::size_t>(std::max(0.0F, space / plan.row_height));
+    const std::size_t row_count = comparison.rows.size();
+    plan.rows = std::min({row_count, fitting_rows, kMaxRows});
+    // The last row that fits says how many rows are left out.
+    if (plan.rows < row_count && plan.rows == fitting_rows && plan.rows > 0) --plan.rows;
+    plan.omitted_rows = fitting_rows == 0 ? 0 : row_count - plan.rows;
+    return plan;
+}
+
+render::Scene comparison(const Style& style, const PanelContext& context, const LessonFocus& focus,
+                         const ComparisonPlan& plan, ImVec2 size, const StageMemory& memory,
+                         render::LayoutCache& other_layout_cache, Actions& actions) {
+    const Comparison& compared = *context.data.comparison;
+    const ImVec2 corner = ImGui::GetCursorScreenPos();
+    const float branch_width = plan.stacked ? size.x : std::floor(size.x / 2);
+    const float height_per_branch = plan.stacked ? (size.y - plan.table_height()) / 2 : size.y - plan.table_height();
+    const ImVec2 stage_size{branch_width, std::max(1.0F, std::floor(height_per_branch - plan.header_height))};
+    const ImVec2 other_corner = plan.stacked ? ImVec2{corner.x, corner.y + plan.header_height + stage_size.y}
+                                             // Upper left corner of the other branch.
+                                             : ImVec2{corner.x + branch_width, corner.y};
+    ImDrawList& draw = *ImGui::GetWindowDrawList();
+    for (const ImVec2 at : {corner, other_corner})
+        draw.AddRectFilled(at, {at.x + branch_width, at.y + plan.header_height}, to_u32(style.theme.surface));
+    const Actions stay{Compare{}};
+    const Actions switch_branch{Compare{}, ShowBranch{compared.branch}};
+    const float close_width = ImGui::GetFrameHeight() + kCloseButtonGap * style.em;
+    // The close button is at the right end of the first row of headers.
+    branch_header(style, {compared.current_name, "go_on_here", stay}, corner,
+                  {plan.stacked ? branch_width - close_width : branch_width, plan.header_height}, actions);
+    branch_header(style, {compared.other_name, "go_on_there", switch_branch}, other_corner,
+                  {plan.stacked ? branch_width : branch_width - close_width, plan.header_height}, actions);
+    close_button(style, corner, {size.x, plan.header_height}, actions);
+
+    // If there is enough space, the logs are in a table beside the stage, else on the stage.
+    const float logs_width = compared_logs_width(style, context.world.node_count(), stage_size);
+    LessonFocus stage_focus = focus;
+    if (logs_width > 0) stage_focus.shows.logs = stage_focus.shows.clients = stage_focus.shows.client_column = false;
+    // On a projector half the picture is too narrow for the clients. Their requests are in the table below.
+    if (style.presenting) stage_focus.shows.clients = stage_focus.shows.client_column = false;
+    const ImVec2 picture{stage_size.x - logs_width, stage_size.y};
+    const float top = corner.y + plan.header_height;
+    ImGui::SetCursorScreenPos({corner.x, top});
+    render::Scene scene = stage(style, context, stage_focus, picture, 0, memory, actions);
+    render::View view = view_of(style, context.view_state, context.session.speed(), stage_focus);
+    view.compared_with = &context.world;
+    hide_other_messages(Picture::ComparisonStage, context.view_state, view);
+    ImGui::SetCursorScreenPos({other_corner.x, other_corner.y + plan.header_height});
+    other_stage(style, context, view, picture, other_layout_cache, actions);
+    if (logs_width > 0) {
+        ImGui::SetCursorScreenPos({other_corner.x + picture.x, other_corner.y + plan.header_height});
+        compared_logs(style, context.view_state,
+                      {.world = compared.world,
+                       .view = view,
+                       .picture = Picture::ComparisonStage,
+                       .id = "###logs_beside",
+                       .size = {logs_width, stage_size.y}},
+                      actions);
+        view.compared_with = &compared.world;
+        ImGui::SetCursorScreenPos({corner.x + picture.x, top});
+        compared_logs(style, context.view_state,
+                      {.world = context.world, .view = view, .size = {logs_width, stage_size.y}}, actions);
+    }
+    difference_table(style, compared, plan, {corner.x, corner.y + size.y - plan.table_height()}, size.x);
+
+    const float line = std::max(1.0F, std::round(style.em / 15));
+    const auto border = to_u32(style.theme.border);
+    for (const ImVec2 at : {corner, other_corner})
+        draw.AddRectFilled({at.x, at.y + plan.header_height - line}, {at.x + branch_width, at.y + plan.header_height},
+                           border);
+    const ImVec2 end = plan.stacked ? ImVec2{other_corner.x + branch_width, other_corner.y + line}
+                                    : ImVec2{other_corner.x + line, corner.y + plan.header_height + stage_size.y};
+    draw.AddRectFilled(other_corner, end, border);
+    return scene;
+}
+
+} // namespace app

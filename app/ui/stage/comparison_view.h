@@ -1,0 +1,47 @@
+// The view that compares two branches of a run: two stages, their logs, and a table of differences.
+#pragma once
+
+#include <cstddef>
+
+#include "app/actions/action.h"
+#include "app/lesson/lesson_focus.h"
+#include "app/panel_data/branch_data.h"
+#include "app/ui/shared/panel_context.h"
+#include "app/ui/shared/style.h"
+#include "app/ui/side_panel/logs_tab.h"
+#include "app/ui/stage/stage.h"
+#include "render/scene.h"
+#include "render/stage/node_layout.h"
+
+namespace app {
+
+// For the comparison of two branches: a table of one branch's logs beside its stage, and the state of its clients.
+
+// The width that the table takes from a stage of this size; 0 if there is not enough space.
+float compared_logs_width(const Style& style, int nodes, ImVec2 stage);
+
+// Draws at ImGui's cursor, in the size `params.size`.
+void compared_logs(const Style& style, const ViewState& view_state, const LogTableParams& params, Actions& actions);
+
+// Compares two branches of a run: two stages at the same simulated time, side by side or stacked on a portrait screen,
+// and below them a table of the differences. Everything that is equal in both is dimmed.
+
+struct ComparisonPlan {
+    bool stacked = false;    // one above the other
+    float header_height = 0; // of the row with the name of a branch
+    float row_height = 0;
+    std::size_t rows = 0; // rows that fit, without the first one, which says where the branches diverge
+    std::size_t omitted_rows = 0;
+    float table_height() const { return row_height * static_cast<float>(1 + rows + (omitted_rows > 0 ? 1 : 0)); }
+};
+
+// `size` is that of the whole area. Most of it goes to the stages.
+ComparisonPlan plan_comparison(const Style& style, const Comparison& comparison, ImVec2 size);
+
+// Draws at ImGui's cursor in this size. Returns the scene of the current branch, like stage(); its upper left corner is
+// `plan.header_height` below the cursor.
+render::Scene comparison(const Style& style, const PanelContext& context, const LessonFocus& focus,
+                         const ComparisonPlan& plan, ImVec2 size, const StageMemory& memory,
+                         render::LayoutCache& other_layout_cache, Actions& actions);
+
+} // namespace app

@@ -1,0 +1,303 @@
+#include "raft/file/import/dslogs.h"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <cstdlib>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include <nlohmann/json.hpp>
+
+#include "raft/core/types.h"
+#include "raft/file/import/foreign_log.h"
+#include "raft/file/text/json_writer.h"
+#include "raft/file/text/splitter.h"
+
+namespace file {
+namespace {
+
+bool is_digit(char c) {
+    return c >= '0' && c <= '9';
+}
+
+constexpr std::string_view kWordSeparators = " \t";
+
+std::string_view take_word(std::string_view& text) {
+    text.remove_prefix(std::min(text.find_first_not_of(kWordSeparators), text.size()));
+    const std::string_view word = text.substr(0, text.find_first_of(kWordSeparators));
+    text.remove_prefix(word.size());
+    return word;
+}
+
+template <class Number>
+bool read_number(std::string_view digits, Number& number) {
+    const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), number);
+    return error == std::errc{} && end == digits.data() + digits.size();
+}
+
+// Go's log package prefixes each line with the date and time unless the program calls log.SetFlags(0): "2026/03/01
+// 14:05:09.123456 008258 VOTE S4 …".
+void skip_date(std::string_view& line) {
+    for (const char separator : {'/', ':'}) {
+        std::string_view rest = line;
+        const std::string_view word = take_word(rest);
+        const auto is_date_character = [&](char c) { return is_digit(c) || c == separator || c == '.'; };
+        const bool is_date = std::ranges::count(word, separator) == 2 && std::ranges::all_of(word, is_date_character);
+        if (is_date) line = rest;
+    }
+}
+
+} // namespace
+
+std::optional<DslogsLine> read_dslogs_line(std::string_view line) {
+    DslogsLine parsed;
+    skip_date(line);
+    const std::string_view time = take_word(line);
+    constexpr std::size_t kMinDigits = 6;
+    if (time.size() < kMinDigits || !std::ranges::all_of(time, is_digit) || !read_number(time, parsed.time)) return {};
+    parsed.topic = take_word(line);
+    const auto is_topic_character = [](char c) { return is_digit(c) || (c >= 'A' && c <= 'Z') || c == '_'; };
+    if (parsed.topic.size() != 4 || !std::ranges::all_of(parsed.topic, is_topic_character)) return {};
+    std::string_view server = take_word(line);
+    while (!server.empty() && (server.back() == ':' || server.back() == ',')) // "S1:"
+        server.remove_suffix(1);
+    if (!server.starts_with('S') || !read_number(server.substr(1), parsed.server)) return {};
+    line.remove_prefix(std::min(line.find_first_not_of(kWordSeparators), line.size()));
+    parsed.text = line;
+    return parsed;
+}
+
+namespace {
+
+// The text of a log line in lower case, for searching keywords and numbers.
+class LineText {
+  public:
+    explicit LineText(std::string_view text) : text_(text) {
+        std::ranges::transform(text_, text_.begin(),
+                               [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; });
+    }
+
+    bool contains(std::string_view part) const { return text_.find(part) != std::string::npos; }
+    bool contains_any(std::initializer_list<std::string_view> parts) const {
+        return std::ranges::any_of(parts, [this](std::string_view part) { return contains(part); });
+    }
+    bool starts_with(std::string_view part) const { return text_.starts_with(part); }
+
+    // Returns the number that follows `name` at the start of a word: "t1", "t:1", "t: 1", "t=1", "vf:-1".
+    std::optional<std::int64_t> number_after(std::string_view name) const {
+        for (std::size_t at = text_.find(name); at != std::string::npos; at = text_.find(name, at + 1)) {
+            const bool at_word_start = at == 0 || !is_word_character(text_[at - 1]);
+            std::size_t digits = at + name.size();
+            while (digits < text_.size() && (text_[digits] == ':' || text_[digits] == '=' || text_[digits] == ' '))
+                ++digits;
+            const std::size_t end = text_.find_first_not_of("0123456789", digits + (text_[digits] == '-' ? 1 : 0));
+            const std::string found = text_.substr(digits, end == std::string::npos ? end : end - digits);
+            if (at_word_start && !found.empty() && found != "-" && found.size() < 16) return std::stoll(found);
+        }
+        return std::nullopt;
+    }
+
+  private:
+    static bool is_word_character(char c) { return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '_'; }
+
+    std::string text_;
+};
+
+// The output of one test. A log may contain several; each starts with a "Test (…)" line and a new cluster.
+struct TestRun {
+    std::string name;
+    std::vector<DslogsLine> lines;
+    bool failed = false;
+};
+
+std::vector<TestRun> read_tests(std::string_view text) {
+    std::vector<TestRun> tests(1);
+    for_each_line(text, [&](std::string_view line, std::size_t) {
+        if (const auto parsed = read_dslogs_line(line)) {
+            tests.back().lines.push_back(*parsed);
+        } else if (line.starts_with("Test (")) {
+            if (!tests.back().lines.empty()) tests.emplace_back();
+            tests.back().name = line.substr(0, line.find(" ..."));
+        } else if (line.starts_with("--- FAIL") || line.starts_with("panic:")) {
+            tests.back().failed = true;
+        }
+    });
+    return tests;
+}
+
+class DslogsConverter {
+  public:
+    ConversionResult run(std::string_view text) {
+        const std::vector<TestRun> tests = read_tests(text);
+        const auto failed = std::ranges::find_if(
+            tests, [](const TestRun& candidate) { return candidate.failed && !candidate.lines.empty(); });
+        const TestRun& test = failed != tests.end() ? *failed : tests.back();
+        if (test.lines.empty()) {
+            return Problem{"line 1",
+                           "no line has a time, a topic and a server, expected lines such as "
+                           "\"008258 VOTE S4 Granting Vote to S1 at T1\""};
+        }
+        std::size_t nodes = 0;
+        for (const DslogsLine& line : test.lines) {
+            const auto peer = LineText(line.text).number_after("s");
+            nodes = std::max({nodes, line.server + 1,
+                              peer && *peer >= 0 && *peer < raft::kMaxNodes ? static_cast<std::size_t>(*peer + 1) : 0});
+        }
+        if (nodes > raft::kMaxNodes) {
+            return Problem{"line 1", "there is a server S" + std::to_string(nodes - 1) + ", expected S0 to S8"};
+        }
+        std::vector<std::size_t> names;
+        for (std::size_t node = 0; node < nodes; ++node)
+            names.push_back(node);
+        Json head{{"event", "cluster"}, {"nodes", names}, {"at", 0}};
+        if (!test.name.empty()) head["name"] = test.name;
+        text_ = one_line(head) + '\n';
+        const std::size_t begin = text_.size();
+        // Servers print concurrently, so lines may be slightly out of order.
+        std::vector<DslogsLine> lines = test.lines;
+        std::ranges::stable_sort(lines, {}, &DslogsLine::time);
+        nodes_ = nodes;
+        for (const DslogsLine& line : lines)
+            convert_line(line, lines.front().time);
+        if (text_.size() > begin) return std::move(text_);
+        return Problem{"line 1",
+                       "no line says what a server is or does in words that are known, expected some of those "
+                       "that docs/your-raft.md lists, such as \"Saved State T:1 VF:1\""};
+    }
+
+  private:
+    void convert_line(const DslogsLine& line, std::uint64_t begin) {
+        const LineText text(line.text);
+        Json state = Json::object();
+        extract_message(text, line);
+        extract_role(text, state);
+        extract_votes(text, line);
+        if (text.contains("saved state") || text.starts_with("t:") || text.starts_with("t=")) extract_term(text, state);
+        if (const auto vote = text.number_after("vf")) state["voted_for"] = *vote < 0 ? Json() : Json(*vote);
+        if (const auto commit = text.number_after("ci")) state["commit"] = *commit;
+        extract_log(line.text, state);
+        if (!state.empty()) events_.push_back(std::move(state));
+        for (Json& event : events_) {
+            Json written{{"at", static_cast<double>(line.time - begin) / 10}};
+            if (!event.contains("from")) written["node"] = line.server;
+            written.update(event);
+            text_ += one_line(written) + '\n';
+        }
+        events_.clear();
+    }
+
+    static void extract_term(const LineText& text, Json& state) {
+        auto term = text.number_after("t");
+        if (!term) term = text.number_after("term");
+        if (term && *term >= 0) state["term"] = *term;
+    }
+
+    static void extract_role(const LineText& text, Json& state) {
+        constexpr std::array<std::string_view, 3> kRoles{"follower", "candidate", "leader"};
+        for (const std::string_view role : kRoles) {
+            for (const std::string_view verb :
+                 {"converting to ", "converted to ", "convert to ", "becoming ", "becomes ", "became ", "become "}) {
+                if (text.contains(std::string(verb) + std::string(role))) state["role"] = role;
+            }
+        }
+        if (text.contains_any({"starting election", "starts election", "start election", "calling election"})) {
+            state["role"] = "candidate";
+        }
+        if (state.contains("role")) extract_term(text, state);
+    }
+
+    void extract_votes(const LineText& text, const DslogsLine& line) {
+        const auto peer = text.number_after("s");
+        if (!peer || *peer < 0 || static_cast<std::size_t>(*peer) >= nodes_) return;
+        if (static_cast<std::size_t>(*peer) == line.server) return;
+        if (text.contains_any(
+                {"granting vote to s", "granted vote to s", "grants vote to s", "voted for s", "votes for s"})) {
+            Json vote{{"event", "grants_vote"}, {"peer", *peer}};
+            extract_term(text, vote);
+            events_.push_back(std::move(vote));
+        } else if (text.contains("got vote")) {
+            events_.push_back({{"event", "counts_vote"}, {"peer", *peer}});
+        }
+    }
+
+    // "-> S0 Sending PLI: 0 PLT: 0 N: 0 LC: 0 - []"
+    void extract_message(const LineText& text, const DslogsLine& line) {
+        const auto to = text.number_after("-> s");
+        const auto previous = text.number_after("pli");
+        const bool known = to && *to >= 0 && static_cast<std::size_t>(*to) < nodes_ && previous && *previous >= 0;
+        if (!known || static_cast<std::size_t>(*to) == line.server) return;
+        Json message{{"event", "message_sent"},
+                     {"type", "AppendEntries"},
+                     {"from", line.server},
+                     {"to", *to},
+                     {"prev_log_index", *previous}};
+        for (const auto& [name, key] : {std::pair("plt", "prev_log_term"), std::pair("lc", "leader_commit")}) {
+            const auto value = text.number_after(name);
+            if (value && *value >= 0) message[key] = *value;
+        }
+        const Json entries = parse_entries(line.text);
+        if (entries.is_array()) message["entries"] = entries;
+        events_.push_back(std::move(message));
+    }
+
+    // Parses "Saved Log (-1, 0) [{<nil> 0} {101 1}]": the index before the first listed entry, its term, and the
+    // entries as Go prints them.
+    void extract_log(std::string_view text, Json& state) {
+        const std::size_t at = std::min(text.find("Log ("), text.find("LOG: ("));
+        if (at == std::string_view::npos) return;
+        const std::string_view covered = text.substr(text.find('(', at) + 1);
+        Json entries = parse_entries(text.substr(at));
+        if (!entries.is_array()) return;
+        constexpr std::size_t kMaxDigits = 15;
+        const std::uint64_t snapshot = std::strtoull(std::string(covered.substr(0, kMaxDigits)).c_str(), nullptr, 10);
+        const bool has_snapshot = !covered.starts_with('-') && snapshot > 0;
+        if (has_snapshot) state["snapshot"] = snapshot;
+        // A program whose log starts with a dummy entry also keeps a dummy in place of the snapshot, with the
+        // snapshot's term.
+        const bool is_dummy = !entries.empty() &&
+                              (entries[0]["term"] == 0 || (has_dummies_ && has_snapshot && entries[0]["op"].is_null()));
+        has_dummies_ = has_dummies_ || is_dummy;
+        if (is_dummy) state["first"] = 0;
+        state["log"] = std::move(entries);
+    }
+
+    // Parses "[{101 1} {102 1}]", in which each entry is a command and a term. Returns null for any other text.
+    static Json parse_entries(std::string_view text) {
+        const std::size_t open = text.find('[');
+        const std::size_t close = text.rfind(']');
+        if (open == std::string_view::npos || close == std::string_view::npos || close < open) return {};
+        std::string_view list = text.substr(open + 1, close - open - 1);
+        Json entries = Json::array();
+        while (!list.empty()) {
+            const std::size_t end = list.find('}');
+            if (!list.starts_with('{') || end == std::string_view::npos) return {};
+            const std::string_view entry = list.substr(1, end - 1);
+            const std::size_t space = entry.rfind(' ');
+            if (space == std::string_view::npos) return {};
+            const std::string_view term = entry.substr(space + 1);
+            const bool is_term =
+                !term.empty() && term.size() < 16 && term.find_first_not_of("0123456789") == std::string_view::npos;
+            if (!is_term) return {};
+            const std::string_view op = entry.substr(0, space);
+            entries.push_back({{"term", std::stoull(std::string(term))}, {"op", op == "<nil>" ? Json() : Json(op)}});
+            list.remove_prefix(end + 1);
+            list.remove_prefix(std::min(list.find_first_not_of(' '), list.size()));
+        }
+        return entries;
+    }
+
+    std::size_t nodes_ = 0;
+    bool has_dummies_ = false;
+    std::vector<Json> events_; // events of the current line
+    std::string text_;
+};
+
+} // namespace
+
+ConversionResult convert_dslogs(std::string_view text) {
+    return DslogsConverter().run(text);
+}
+
+} // namespace file

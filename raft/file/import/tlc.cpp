@@ -1,0 +1,468 @@
+#include "raft/file/import/tlc.h"
+
+#include <algorithm>
+#include <deque>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include <nlohmann/json.hpp>
+
+#include "raft/core/types.h"
+#include "raft/file/import/foreign_log.h"
+#include "raft/file/text/json_writer.h"
+#include "raft/file/text/splitter.h"
+
+namespace file {
+namespace {
+
+bool is_space(char c) {
+    return c == ' ' || c == '\n' || c == '\t' || c == '\r';
+}
+
+class TlaParser {
+  public:
+    explicit TlaParser(std::string_view text) : text_(text) {}
+
+    std::optional<TlaValue> parse() {
+        TlaValue value = expression();
+        skip_spaces();
+        if (failed_ || position_ != text_.size()) return std::nullopt;
+        return value;
+    }
+
+  private:
+    static constexpr int kMaxDepth = 50;
+
+    void skip_spaces() {
+        while (position_ < text_.size() && is_space(text_[position_]))
+            ++position_;
+    }
+    bool consume(std::string_view token) {
+        skip_spaces();
+        if (!text_.substr(position_).starts_with(token)) return false;
+        position_ += token.size();
+        return true;
+    }
+    void expect(std::string_view token) {
+        if (!consume(token)) failed_ = true;
+    }
+
+    // Parses a single value, or the pairs of a function.
+    TlaValue expression() {
+        skip_spaces();
+        const std::size_t begin = position_;
+        TlaValue value = primary();
+        if (!consume(":>")) return value;
+        TlaValue function;
+        function.keys.push_back(std::move(value));
+        function.values.push_back(primary());
+        while (!failed_ && consume("@@")) {
+            function.keys.push_back(primary());
+            expect(":>");
+            function.values.push_back(primary());
+        }
+        return with_source_text(std::move(function), begin);
+    }
+
+    TlaValue primary() {
+        skip_spaces();
+        const std::size_t begin = position_;
+        if (++depth_ > kMaxDepth) failed_ = true;
+        TlaValue value;
+        if (failed_) return value;
+        if (consume("(")) {
+            value = expression();
+            expect(")");
+        } else if (consume("<<")) {
+            value = with_source_text(list(">>"), begin);
+        } else if (consume("{")) {
+            value = with_source_text(list("}"), begin);
+        } else if (consume("[")) {
+            value = with_source_text(record(), begin);
+        } else {
+            value = atom();
+        }
+        --depth_;
+        return value;
+    }
+
+    TlaValue list(std::string_view end) {
+        TlaValue value;
+        if (consume(end)) return value;
+        do {
+            value.values.push_back(expression());
+        } while (!failed_ && consume(","));
+        expect(end);
+        return value;
+    }
+
+    TlaValue record() {
+        TlaValue value;
+        if (consume("]")) return value;
+        do {
+            value.keys.push_back(atom());
+            expect("|->");
+            value.values.push_back(expression());
+        } while (!failed_ && consume(","));
+        expect("]");
+        return value;
+    }
+
+    TlaValue atom() {
+        skip_spaces();
+        const std::size_t begin = position_;
+        if (consume("\"")) {
+            const std::size_t end = text_.find('"', position_);
+            failed_ = failed_ || end == std::string_view::npos;
+            if (failed_) return {};
+            position_ = end + 1;
+            return {.text = std::string(text_.substr(begin + 1, end - begin - 1))};
+        }
+        const auto is_atom_character = [](char c) {
+            return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' || c == '-' ||
+                   c == '.' || c == '!';
+        };
+        while (position_ < text_.size() && is_atom_character(text_[position_]))
+            ++position_;
+        if (position_ == begin) failed_ = true;
+        return {.text = std::string(text_.substr(begin, position_ - begin))};
+    }
+
+    // Sets the value's text to its source, without whitespace.
+    TlaValue with_source_text(TlaValue value, std::size_t begin) const {
+        value.text.clear();
+        for (const char c : text_.substr(begin, position_ - begin)) {
+            if (!is_space(c)) value.text += c;
+        }
+        return value;
+    }
+
+    std::string_view text_;
+    std::size_t position_ = 0;
+    int depth_ = 0;
+    bool failed_ = false;
+};
+
+} // namespace
+
+const TlaValue* TlaValue::at(std::string_view key) const {
+    for (std::size_t i = 0; i < values.size(); ++i) {
+        if (keys.empty() ? std::to_string(i + 1) == key : keys[i].text == key) return &values[i];
+    }
+    return nullptr;
+}
+
+std::optional<TlaValue> parse_tla(std::string_view text) {
+    return TlaParser(text).parse();
+}
+
+// Converts a TLC error trace to events. The Raft specification must name its variables like Ongaro's, or similarly:
+//
+//   State 2: <Timeout(n1) line 182, col 15 to line 191, col 60 of module raft>
+//   /\ currentTerm = (n1 :> 2 @@ n2 :> 1)
+//   /\ state = (n1 :> Candidate @@ n2 :> Follower)
+
+namespace {
+
+constexpr int kStepMs = 100; // ms between states; a specification has no notion of time
+
+struct TlcState {
+    std::size_t line = 0;
+    std::string action; // the action that led to this state
+    std::map<std::string, std::string, std::less<>> texts;
+    std::map<std::string, TlaValue, std::less<>> variables;
+
+    const TlaValue* variable(std::initializer_list<std::string_view> names) const {
+        for (const std::string_view name : names) {
+            if (const auto found = variables.find(name); found != variables.end()) return &found->second;
+        }
+        return nullptr;
+    }
+};
+
+// Returns the action in "State 2: <Timeout(n1) line 182 …>" or "2: <Timeout …>", or nullopt for other lines.
+std::optional<std::string> read_state_line(std::string_view line) {
+    if (line.starts_with("State ")) line.remove_prefix(6);
+    const std::size_t colon = line.find(": ");
+    const bool numbered = colon != std::string_view::npos && colon > 0 &&
+                          line.substr(0, colon).find_first_not_of("0123456789") == std::string_view::npos;
+    if (!numbered) return std::nullopt;
+    const std::string_view rest = line.substr(colon + 2);
+    if (rest.starts_with("Stuttering") || rest.starts_with("Back to state")) return std::nullopt;
+    return std::string(rest);
+}
+
+struct TlcTrace {
+    std::vector<TlcState> states;
+    std::string violation; // "Invariant ElectionSafety is violated."
+};
+
+TlcTrace read_states(std::string_view text) {
+    TlcTrace trace;
+    std::string* variable = nullptr;
+    for_each_line(text, [&](std::string_view line, std::size_t number) {
+        if (trace.violation.empty() && line.starts_with("Error: ") && line.find("violated") != std::string_view::npos) {
+            trace.violation = line.substr(7);
+        }
+        if (auto action = read_state_line(line)) {
+            trace.states.push_back({.line = number, .action = std::move(*action)});
+            variable = nullptr;
+            return;
+        }
+        if (trace.states.empty()) return;
+        const std::size_t equals = line.find(" = ");
+        if (line.starts_with("/\\ ") && equals != std::string_view::npos) {
+            variable = &trace.states.back().texts[std::string(line.substr(3, equals - 3))];
+            *variable = line.substr(equals + 3);
+        } else if (line.starts_with("/\\ ")) {
+            variable = nullptr; // a comment from some other tool
+        } else if (variable != nullptr) {
+            variable->append("\n").append(line);
+        }
+    });
+    return trace;
+}
+
+class TlcConverter {
+  public:
+    explicit TlcConverter(TlcTrace trace) : trace_(std::move(trace)) {}
+
+    ConversionResult run() {
+        if (trace_.states.empty()) return Problem{"line 1", "no state of TLC follows, expected \"State 1: <…>\""};
+        for (TlcState& state : trace_.states) {
+            for (const auto& [name, text] : state.texts) {
+                auto value = parse_tla(text);
+                // TLC may print unrelated text after an empty line.
+                if (!value) value = parse_tla(std::string_view(text).substr(0, text.find("\n\n")));
+                if (value) state.variables.emplace(name, std::move(*value));
+            }
+        }
+        const TlcState& first = trace_.states.front();
+        const std::string location = "line " + std::to_string(first.line);
+        const TlaValue* terms = first.variable({"currentTerm", "current_term", "term"});
+        if (terms == nullptr || (terms->values.empty())) {
+            return Problem{location,
+                           "has no term of each node, expected a variable such as "
+                           "\"/\\ currentTerm = (n1 :> 1 @@ n2 :> 1)\""};
+        }
+        for (std::size_t i = 0; i < terms->values.size(); ++i)
+            nodes_.push_back(terms->keys.empty() ? std::to_string(i + 1) : terms->keys[i].text);
+        if (nodes_.size() > raft::kMaxNodes) {
+            return Problem{location, "has " + std::to_string(nodes_.size()) + " nodes, expected 1 to 9"};
+        }
+        Json head{{"event", "cluster"}, {"nodes", nodes_}, {"at", 0}};
+        if (!trace_.violation.empty()) head["name"] = "TLC: " + trace_.violation;
+        write(head);
+        previous_states_.resize(nodes_.size());
+        for (const TlcState& state : trace_.states) {
+            convert_state(state);
+            now_ += kStepMs;
+        }
+        return std::move(text_);
+    }
+
+  private:
+    void write(const Json& line) { text_ += one_line(line) + '\n'; }
+
+    bool is_node(const std::string& name) const { return std::ranges::count(nodes_, name) > 0; }
+
+    // A step consumes a message, changes a node and sends further messages, in that order.
+    void convert_state(const TlcState& state) {
+        std::vector<Json> sent;
+        if (const TlaValue* messages = state.variable({"messages", "msgs", "network"})) {
+            diff_messages(*messages, state.action, sent);
+        }
+        for (std::size_t node = 0; node < nodes_.size(); ++node) {
+            const Json current = node_json(state, nodes_[node]);
+            Json line{{"at", now_}, {"node", nodes_[node]}};
+            for (const auto& [key, value] : current.items()) {
+                if (!previous_states_[node].contains(key) || previous_states_[node][key] != value) line[key] = value;
+            }
+            if (line.contains("term")) line["voted_for"] = current.value("voted_for", Json());
+            if (line.size() > 2) write(line);
+            previous_states_[node] = current;
+        }
+        for (const Json& message : sent)
+            write(message);
+    }
+
+    static Json number_json(const TlaValue& value) {
+        const bool is_number = !value.text.empty() && value.text.size() < 16 &&
+                               value.text.find_first_not_of("0123456789") == std::string::npos;
+        return is_number ? Json(std::stoull(value.text)) : Json(value.text);
+    }
+
+    static Json log_json(const TlaValue& log) {
+        Json entries = Json::array();
+        for (const TlaValue& entry : log.values) {
+            const TlaValue* term = entry.at("term");
+            Json written{{"term", number_json(term != nullptr ? *term : entry)}};
+            for (std::size_t i = 0; i < entry.keys.size(); ++i) {
+                if (entry.keys[i].text != "term" && !written.contains("op"))
+                    written["op"] = number_json(entry.values[i]);
+            }
+            entries.push_back(std::move(written));
+        }
+        return entries;
+    }
+
+    Json by_node(const TlaValue& indexes) const {
+        Json object = Json::object();
+        for (const std::string& node : nodes_) {
+            const TlaValue* index = indexes.at(node);
+            const Json number = index == nullptr ? Json() : number_json(*index);
+            if (number.is_number()) object[node] = number;
+        }
+        return object;
+    }
+
+    Json node_json(const TlcState& state, const std::string& node) const {
+        Json object = Json::object();
+        const auto with_variable = [&](std::initializer_list<std::string_view> names, auto callback) {
+            const TlaValue* all = state.variable(names);
+            const TlaValue* value = all == nullptr ? nullptr : all->at(node);
+            if (value != nullptr) callback(*value);
+        };
+        with_variable({"currentTerm", "current_term", "term"},
+                      [&](const TlaValue& value) { object["term"] = number_json(value); });
+        with_variable({"state", "role", "leadershipState"}, [&](const TlaValue& value) {
+            const bool is_leader = value.text.find("eader") != std::string::npos;
+            const bool is_candidate = value.text.find("andidate") != std::string::npos;
+            object["role"] = is_leader ? "leader" : is_candidate ? "candidate" : "follower";
+        });
+        with_variable({"votedFor", "voted_for"}, [&](const TlaValue& value) {
+            object["voted_for"] = is_node(value.text) ? Json(value.text) : Json();
+        });
+        with_variable({"log"}, [&](const TlaValue& value) { object["log"] = log_json(value); });
+        with_variable({"commitIndex", "commit_index"},
+                      [&](const TlaValue& value) { object["commit"] = number_json(value); });
+        if (object.value("role", "") == "candidate") {
+            with_variable({"votesGranted"}, [&](const TlaValue& value) {
+                Json granted = Json::array();
+                for (const TlaValue& voter : value.values)
+                    granted.push_back(voter.text);
+                object["votes"] = Json{{"granted", std::move(granted)}};
+            });
+        }
+        if (object.value("role", "") == "leader") {
+            with_variable({"matchIndex"}, [&](const TlaValue& value) { object["match"] = by_node(value); });
+            with_variable({"nextIndex"}, [&](const TlaValue& value) { object["next"] = by_node(value); });
+        }
+        return object;
+    }
+
+    // `messages` is either a bag (each message with its count) or a set.
+    void diff_messages(const TlaValue& messages, std::string_view action, std::vector<Json>& sent) {
+        std::map<std::string, std::pair<const TlaValue*, std::size_t>> current;
+        const bool is_bag = !messages.keys.empty();
+        for (std::size_t i = 0; i < messages.values.size(); ++i) {
+            const TlaValue& message = is_bag ? messages.keys[i] : messages.values[i];
+            const Json copies = is_bag ? number_json(messages.values[i]) : Json(1);
+            current[message.text] = {&message, copies.is_number() ? copies.get<std::size_t>() : 0};
+        }
+        const bool is_lost =
+            action.find("Drop") != std::string_view::npos || action.find("Lose") != std::string_view::npos;
+        const bool is_copied = action.find("Duplicate") != std::string_view::npos;
+        for (auto& [text, waiting] : in_flight_) {
+            const auto found = current.find(text);
+            const std::size_t remaining = found == current.end() ? 0 : found->second.second;
+            while (waiting.size() > remaining) {
+                Json end = std::move(waiting.front());
+                waiting.pop_front();
+                if (end.is_null()) continue;
+                end["at"] = now_;
+                end["event"] = is_lost ? "message_lost" : "message_delivered";
+                write(end);
+                arrived_.push_back(std::move(end));
+            }
+        }
+        for (const auto& [text, message] : current) {
+            std::deque<Json>& waiting = in_flight_[text];
+            while (waiting.size() < std::min<std::size_t>(message.second, kMaxCopies)) {
+                Json line = message_json(*message.first);
+                if (!line.is_null()) line["message"] = ++message_count_;
+                waiting.push_back(line);
+                if (line.is_null() || is_copied) continue;
+                sent.push_back(std::move(line));
+            }
+        }
+        arrived_.clear();
+    }
+
+    // Returns null for messages from a node to itself, and for message types that are not in Figure 2.
+    Json message_json(const TlaValue& message) const {
+        const auto field = [&](std::initializer_list<std::string_view> names) -> const TlaValue* {
+            for (const std::string_view name : names) {
+                if (const TlaValue* found = message.at(name)) return found;
+            }
+            return nullptr;
+        };
+        const TlaValue* type = field({"mtype", "type"});
+        const TlaValue* from = field({"msource", "src", "from", "source"});
+        const TlaValue* to = field({"mdest", "dst", "to", "dest"});
+        if (type == nullptr || from == nullptr || to == nullptr) return {};
+        const bool is_reply =
+            type->text.find("Resp") != std::string::npos || type->text.find("Reply") != std::string::npos;
+        const bool is_vote = type->text.find("RequestVote") != std::string::npos;
+        const bool is_append = type->text.find("AppendEntries") != std::string::npos;
+        const bool between_nodes = from->text != to->text && is_node(from->text) && is_node(to->text);
+        if (!between_nodes || (!is_vote && !is_append)) return {};
+        Json line{{"at", now_}, {"event", "message_sent"}, {"message", 0}};
+        line["type"] = std::string(is_vote ? "RequestVote" : "AppendEntries") + (is_reply ? "Reply" : "");
+        line["from"] = from->text;
+        line["to"] = to->text;
+        const auto add = [&](std::string_view key, std::initializer_list<std::string_view> names) {
+            const TlaValue* value = field(names);
+            if (value == nullptr) return;
+            const bool is_boolean = value->text == "TRUE" || value->text == "FALSE";
+            line[std::string(key)] = is_boolean ? Json(value->text == "TRUE") : number_json(*value);
+        };
+        add("term", {"mterm", "term"});
+        add("last_log_index", {"mlastLogIndex", "lastLogIndex"});
+        add("last_log_term", {"mlastLogTerm", "lastLogTerm"});
+        add("vote_granted", {"mvoteGranted", "voteGranted"});
+        add("prev_log_index", {"mprevLogIndex", "prevLogIndex"});
+        add("prev_log_term", {"mprevLogTerm", "prevLogTerm"});
+        add("leader_commit", {"mcommitIndex", "commitIndex", "leaderCommit"});
+        add("success", {"msuccess", "success"});
+        add("match_index", {"mmatchIndex", "matchIndex"});
+        const TlaValue* entries = field({"mentries", "entries"});
+        if (entries != nullptr) line["entries"] = log_json(*entries);
+        if (line.contains("success") && line["success"] == false) add_rejected_index(line);
+        const bool lacks_answer = is_reply && !line.contains(is_vote ? "vote_granted" : "success");
+        return lacks_answer ? Json() : line;
+    }
+
+    // If the rejected request has the same term as the reply, its previous entry did not match. Adds that index to the
+    // reply.
+    void add_rejected_index(Json& rejection) const {
+        for (const Json& request : arrived_) {
+            const bool is_answered = request["from"] == rejection["to"] && request["to"] == rejection["from"];
+            if (is_answered && request.contains("prev_log_index") &&
+                request.value("term", Json()) == rejection["term"]) {
+                rejection["prev_log_index"] = request["prev_log_index"];
+            }
+        }
+    }
+
+    static constexpr std::size_t kMaxCopies = 100;
+
+    TlcTrace trace_;
+    std::vector<std::string> nodes_;
+    std::vector<Json> previous_states_; // each node as of the previous state
+    std::map<std::string, std::deque<Json>> in_flight_;
+    std::vector<Json> arrived_; // messages that arrived in this step
+    std::uint64_t message_count_ = 0;
+    int now_ = 0;
+    std::string text_;
+};
+
+} // namespace
+
+ConversionResult convert_tlc(std::string_view text) {
+    return TlcConverter(read_states(text)).run();
+}
+
+} // namespace file

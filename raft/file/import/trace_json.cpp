@@ -1,0 +1,128 @@
+#include "raft/file/import/trace_json.h"
+
+#include <optional>
+
+#include "raft/file/import/trace_reader.h"
+#include "raft/file/text/json_value.h"
+#include "raft/file/text/splitter.h"
+#include "raft/file/text/typed_text.h"
+#include "raft/sim/imported_trace.h"
+
+namespace file {
+namespace {
+
+constexpr std::string_view kFirstEvent = "cluster"; // the name of a trace's first event
+
+// Returns the event's name in lower case, or an empty string if the line has none.
+std::string kind_of(const Fields& line) {
+    const Field event = line["event"];
+    const auto* kind = event.present() ? std::get_if<std::string>(&event.value()->value) : nullptr;
+    return kind == nullptr ? std::string() : normalize_name(*kind);
+}
+
+// Returns whether some event has this name, ignoring case. Searches only the text just after each "event" key.
+bool has_event(std::string_view text, std::string_view name) {
+    constexpr std::string_view kKey = "event";
+    constexpr std::size_t kSearchWindow = 80; // long enough for a name in full-width characters
+    for (std::size_t at = text.find(kKey); at != std::string_view::npos; at = text.find(kKey, at + 1)) {
+        if (normalize_name(text.substr(at, kSearchWindow)).find(name) != std::string::npos) return true;
+    }
+    return false;
+}
+
+// Returns the nodes that appear only in message events. For most files the scan ends after a few events.
+raft::NodeSet nodes_in_messages_only(std::string_view text, EventSplitter events, const TraceNames& names) {
+    raft::NodeSet silent;
+    for (int node = 0; node < names.count(); ++node)
+        silent.insert(static_cast<raft::NodeId>(node));
+    if (!has_event(text, "message_sent")) return {};
+    for (EventText event = events.next(); !event.text.empty() && !silent.empty(); event = events.next()) {
+        if (event.text.find("\"message_") != std::string_view::npos) continue;
+        const auto parsed = parse_json(event.text);
+        const auto* value = std::get_if<JsonValue>(&parsed);
+        if (value == nullptr || !std::holds_alternative<JsonValue::Object>(value->value)) return {};
+        FirstProblem problem;
+        const Fields fields(Field(value, "", problem, KeyMatching::Exact));
+        if (kind_of(fields).starts_with("message_")) continue;
+        const Field node = fields["node"];
+        if (const auto named = node.present() ? names.find(*node.value()) : std::nullopt) silent.remove(*named);
+    }
+    return silent;
+}
+
+} // namespace
+
+bool starts_trace(std::string_view event) {
+    // This cheap check rules out most other files without parsing.
+    if (starts_like_scenario(event) || event.find("event") == std::string_view::npos) return false;
+    const auto parsed = parse_json(event);
+    const auto* value = std::get_if<JsonValue>(&parsed);
+    if (value == nullptr || !std::holds_alternative<JsonValue::Object>(value->value)) return false;
+    FirstProblem problem;
+    return kind_of(Fields(Field(value, "", problem, KeyMatching::Exact))) == kFirstEvent;
+}
+
+std::variant<Scenario, Problem> read_trace(std::string_view text) {
+    Scenario scenario;
+    std::string lines;
+    std::optional<TraceReader> reader;
+    const bool reports_applied = text.find("\"applied\"") != std::string_view::npos || has_event(text, "applies");
+    EventSplitter events(text);
+    for (EventText event = events.next(); !event.text.empty(); event = events.next()) {
+        const auto parsed = parse_json(event.text, event.begin);
+        if (const auto* problem = std::get_if<Problem>(&parsed)) {
+            if (reader && events.is_truncated(event)) break;
+            return locate_in_event(*problem, event);
+        }
+        const auto& value = std::get<JsonValue>(parsed);
+        FirstProblem problem;
+        const Fields fields(Field(&value, "", problem, KeyMatching::Exact));
+        if (!reader) {
+            if (kind_of(fields) != kFirstEvent) fields["event"].reject("\"cluster\" in the first line");
+            reader.emplace(fields, reports_applied);
+            reader->set_inferred_nodes(nodes_in_messages_only(text, events, reader->names()));
+            if (fields["name"].present()) scenario.name = fields["name"].text("a text");
+        } else {
+            reader->read_line(fields);
+        }
+        if (problem.found()) return locate_in_event(*problem.get(), event);
+        lines += compact_json(value) + '\n';
+    }
+    if (!reader) return Problem{"line 1", "is missing, expected the event \"cluster\""};
+    scenario.config.options = reader->options();
+    scenario.until = reader->now();
+    scenario.config.imported = sim::SharedTrace(reader->finish(std::move(lines)));
+    return scenario;
+}
+
+void read_embedded_trace(const Field& list, sim::Config& config) {
+    if (!list.present()) return;
+    std::string lines;
+    for (const JsonValue& line : list.list("a list of events"))
+        lines += compact_json(line) + '\n';
+    if (list.problem().found()) return;
+    auto result = read_trace(lines);
+    if (const auto* problem = std::get_if<Problem>(&result)) {
+        return list.problem().add(list.path() + ", " + problem->location, problem->message);
+    }
+    const sim::Config& imported_config = std::get<Scenario>(result).config;
+    config.imported = imported_config.imported;
+    config.options.nodes = imported_config.options.nodes;
+    config.options.initial_members = imported_config.options.initial_members;
+}
+
+std::string write_embedded_trace(const sim::SharedTrace& trace) {
+    std::string text = "[";
+    for (const char c : trace->text) {
+        if (c != '\n') {
+            if (text.size() == 1) text += "\n    ";
+            text += c;
+        } else {
+            text += ",\n    ";
+        }
+    }
+    text.resize(text.rfind(','));
+    return text + "\n  ]";
+}
+
+} // namespace file

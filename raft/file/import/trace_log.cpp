@@ -1,0 +1,154 @@
+#include "raft/file/import/trace_log.h"
+
+#include <algorithm>
+#include <limits>
+#include <variant>
+#include <vector>
+
+#include "raft/core/foreign_command.h"
+#include "raft/file/text/command_text.h"
+#include "raft/file/text/json_value.h"
+#include "raft/sim/disk_check.h"
+
+namespace file {
+
+bool WorkBudget::spend(std::size_t entries, std::size_t unit_cost, const Field& field) {
+    spent_ += std::min(entries, kLimit) * unit_cost;
+    if (spent_ <= kLimit) return true;
+    field.problem().add(field.path(), "speaks of too many entries that no line lists, expected fewer");
+    return false;
+}
+
+std::int64_t read_value(const Field& field) {
+    return field.integer(std::numeric_limits<std::int64_t>::min(), std::numeric_limits<std::int64_t>::max());
+}
+
+std::size_t list_size(const Field& list, std::string_view expected) {
+    const bool is_null = list.present() && std::holds_alternative<std::nullptr_t>(list.value()->value);
+    return is_null ? 0 : list.list(expected).size();
+}
+
+raft::Command read_trace_command(const Field& field, raft::RequestNumber& rest) {
+    if (!field.present()) return raft::kUnknownEntry.command;
+    const auto* text = std::get_if<std::string>(&field.value()->value);
+    std::string op = text != nullptr ? *text : compact_json(*field.value());
+    if (op.empty() || op == "null") op = "–"; // reported, but empty
+    if (const auto command = parse_command(op)) return *command;
+    if (const auto members = parse_members(op); members && write_command(*members) == op) return *members;
+    rest = raft::foreign_command_hash(op);
+    return raft::make_foreign_command(op);
+}
+
+raft::Entry read_trace_entry(const Field& field) {
+    raft::Entry entry;
+    const bool only_term = field.present() && number_in(*field.value());
+    if (only_term) {
+        entry.term = field.unsigned_integer(1, sim::kMaxTerm);
+        entry.command = raft::kUnknownEntry.command;
+        return entry;
+    }
+    const Fields fields(field);
+    entry.term = fields["term"].unsigned_integer(1, sim::kMaxTerm);
+    entry.command = read_trace_command(fields["op"], entry.request);
+    return entry;
+}
+
+void set_entry(raft::Index index, const raft::Entry& entry, raft::Log& log) {
+    if (index <= log.last_index()) {
+        const bool has_unknown_command = entry.command == raft::kUnknownEntry.command;
+        if (log.at(index) == entry || (has_unknown_command && raft::may_be_same(log.at(index), entry))) return;
+        log.remove_from(index);
+    }
+    log.append(entry);
+}
+
+namespace {
+
+bool is_entirely_unknown(const raft::Log& log) {
+    const auto rest = log.entries().without_first(log.uniform_prefix_length());
+    constexpr std::size_t kMaxScanned = 200;
+    return rest.size() <= kMaxScanned &&
+           std::ranges::all_of(rest, [](const raft::Entry& entry) { return entry == raft::kUnknownEntry; });
+}
+
+} // namespace
+
+// A log may have been compacted for years, so a prefix of unknown entries must take no memory.
+void fill_up_to(raft::Index last, raft::Log& log, const Field& field, WorkBudget& budget) {
+    if (last <= log.last_index()) return;
+    if (is_entirely_unknown(log)) {
+        log = raft::Log(raft::kUnknownEntry, last);
+        return;
+    }
+    if (!budget.charge_create(last - log.last_index(), field)) return;
+    while (log.last_index() < last)
+        log.append(raft::kUnknownEntry);
+}
+
+void read_trace_log(const Field& field, raft::Index first, raft::Index covered, raft::Log& log, WorkBudget& budget) {
+    raft::Index last = 0;
+    if (number_in(*field.value())) {
+        last = field.unsigned_integer(0, sim::kMaxTerm);
+        fill_up_to(last, log, field, budget);
+    } else {
+        const std::size_t count = list_size(field, "a list of entries, or the index of the last one");
+        if (first > 1) fill_up_to(first - 1, log, field, budget);
+        for (std::size_t i = 0; i < count && !field.problem().found(); ++i) {
+            if (first + i > covered) set_entry(first + i, read_trace_entry(field.element(i)), log);
+        }
+        last = std::max({first + count, covered + 1, raft::Index{1}}) - 1;
+    }
+    if (!field.problem().found() && last < log.last_index()) log.remove_from(last + 1);
+}
+
+namespace {
+
+// Before the first snapshot, the list starts with a dummy whose term is 0 or missing.
+bool starts_with_real_entry(const Field& list) {
+    const auto* object = std::get_if<JsonValue::Object>(&list.element(0).value()->value);
+    if (object == nullptr) return false;
+    const auto term = std::ranges::find(*object, "term", &JsonMember::key);
+    const auto* number = term == object->end() ? nullptr : std::get_if<JsonNumber>(&term->value.value);
+    return number != nullptr && number->text != "0" && !number->text.starts_with('-');
+}
+
+} // namespace
+
+void apply_snapshot(raft::Index last, raft::Index committed, raft::Log& log, const Field& field, WorkBudget& budget) {
+    if (last <= committed && last <= log.last_index()) return;
+    const raft::Log before = log;
+    if (committed < log.last_index()) log.remove_from(committed + 1);
+    constexpr raft::Index kMaxGap = 100'000;
+    if (last > log.last_index() + kMaxGap) log = raft::Log();
+    fill_up_to(last, log, field, budget);
+    for (raft::Index index = last + 1; index <= before.last_index(); ++index)
+        log.append(before.at(index));
+}
+
+raft::Index infer_snapshot_index(const Field& list, const raft::Log& before, raft::Index covered, raft::Index commit,
+                                 WorkBudget& budget) {
+    const std::size_t count = list_size(list, "a list of entries");
+    if (count == 0 || !starts_with_real_entry(list)) return 0;
+    std::vector<raft::Entry> entries;
+    for (std::size_t i = 0; i < count && !list.problem().found(); ++i)
+        entries.push_back(read_trace_entry(list.element(i)));
+    // The program may have dropped the command of that entry.
+    if (entries[0].command == raft::make_foreign_command("–")) entries[0].command = raft::kUnknownEntry.command;
+    const auto matches_at = [&](raft::Index first) {
+        if (first + count - 1 < commit) return false;
+        for (std::size_t i = first == 0 ? 1 : 0; i < count && first + i <= before.last_index(); ++i) {
+            if (!budget.charge_visit(1, list)) return true;
+            if (!raft::may_be_same(before.at(first + i), entries[i])) return false;
+        }
+        return true;
+    };
+    for (raft::Index first = std::max<raft::Index>(covered, before.uniform_prefix_length());
+         first <= before.last_index(); ++first) {
+        if (matches_at(first)) return first;
+    }
+    // The snapshot extends beyond the previous log.
+    const bool is_only_snapshot = count == 1 && commit > before.last_index();
+    return is_only_snapshot ? commit : covered;
+}
+
+} // namespace file

@@ -1,0 +1,50 @@
+// Reads the messages of an imported trace and matches each delivery or loss with its send.
+#pragma once
+
+#include <cstddef>
+#include <deque>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "raft/file/import/trace_node.h"
+
+namespace file {
+
+class TraceMessages {
+  public:
+    // Reads a message that `node` sends. The send will be event number `event_index` of the trace, counted from 0.
+    sim::ImportedSend send(const Fields& line, raft::NodeId node, std::size_t event_index,
+                           const std::vector<TraceNode>& nodes, TraceCluster& cluster);
+
+    struct CompletedMessage {
+        sim::ImportedMessageEnd end;
+        raft::Message message;
+    };
+    // Reads a delivery or loss at time `at`, and updates the matching send in `events`. The trace may omit the send.
+    CompletedMessage complete(const Fields& line, bool lost, sim::Time at, std::vector<sim::ImportedEvent>& events,
+                              const std::vector<TraceNode>& nodes, TraceCluster& cluster);
+
+    // For each message in order, whether the trace reported all its fields.
+    std::vector<bool> take_complete_flags() { return std::move(is_complete_); }
+
+  private:
+    struct InFlight {
+        sim::MessageId number = 0;
+        std::size_t event_index = 0;
+        JsonValue line; // the line that reported the send; empty if the message has an id
+    };
+    using Queue = std::deque<InFlight>;
+
+    std::optional<InFlight> take_matching_send(const Fields& line, const TraceNames& names);
+
+    raft::Message read(const Fields& line, raft::NodeId from, const std::vector<TraceNode>& nodes,
+                       TraceCluster& cluster);
+
+    std::map<std::string, Queue> in_flight_; // keyed by id, or by type and both nodes
+    std::vector<bool> is_complete_;          // one for each message so far
+};
+
+} // namespace file

@@ -1,0 +1,522 @@
+#include "raft/file/import/trace_node.h"
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+
+#include "raft/core/foreign_command.h"
+#include "raft/file/import/trace_log.h"
+#include "raft/sim/disk_check.h"
+
+namespace file {
+namespace {
+
+using raft::NodeEventKind;
+
+class StateDiff {
+  public:
+    StateDiff(const raft::Node& before, const raft::Node& after,
+              std::vector<sim::ImportedStep::ReportedEvent>& node_events)
+        : before_(before), after_(after), node_events_(node_events) {}
+
+    void compare_roles() {
+        const bool new_term = before_.current_term != after_.current_term;
+        const bool new_role = before_.role != after_.role;
+        if (after_.role == raft::Role::Follower) {
+            if (new_term) add(NodeEventKind::AdoptsTerm);
+            if (new_role) add(NodeEventKind::StepsDown);
+        } else if (new_term || new_role) {
+            const bool is_leader = after_.role == raft::Role::Leader;
+            add(is_leader ? NodeEventKind::BecomesLeader : NodeEventKind::StartsElection);
+        }
+    }
+
+    void compare_votes() {
+        const bool same_term = before_.current_term == after_.current_term;
+        const bool same_vote = before_.voted_for == after_.voted_for && same_term;
+        if (!same_vote && same_term && after_.voted_for == raft::kNobody)
+            add(NodeEventKind::ErasesVote).peer = before_.voted_for;
+        if (!same_vote && after_.voted_for < raft::kMaxNodes && after_.voted_for != after_.id) {
+            add(NodeEventKind::GrantsVote).peer = after_.voted_for;
+        }
+        for (raft::NodeId peer = 0; peer < after_.options.nodes; ++peer) {
+            if (peer == after_.id) continue;
+            const bool granted = after_.votes_granted.contains(peer) && !before_.votes_granted.contains(peer);
+            const bool refused = after_.votes_refused.contains(peer) && !before_.votes_refused.contains(peer);
+            if (granted) add(NodeEventKind::CountsVote).peer = peer;
+            if (refused) add(NodeEventKind::CountsRefusal).peer = peer;
+        }
+    }
+
+    // An entry does not count as changed just because more is known about it now.
+    void compare_logs() {
+        const raft::Log& before = before_.log;
+        const raft::Log& after = after_.log;
+        const raft::Index common_last = std::min(before.last_index(), after.last_index());
+        raft::Index first = raft::first_difference(before, after);
+        while (first <= common_last && raft::may_be_same(before.at(first), after.at(first)))
+            ++first;
+        if (first <= before.last_index()) add(NodeEventKind::RemovesConflict).index = first;
+        // A leader creates entries only in its own term, so it had any older ones before the trace first reported its
+        // log.
+        const auto is_older = [&](raft::Term term) { return term != 0 && term < after_.current_term; };
+        const bool had_older_entries = before.last_index() == 0 && before_.role == raft::Role::Leader;
+        while (had_older_entries && first <= after.last_index() && is_older(after.term_at(first)))
+            ++first;
+        if (first > after.last_index()) return;
+        // A leader appends requests one at a time, but a large batch is reported as a single event.
+        constexpr raft::Index kMaxSingleAppends = 10;
+        const bool one_by_one = after_.role == raft::Role::Leader && after.last_index() - first < kMaxSingleAppends;
+        if (!one_by_one) return add_entries(NodeEventKind::AppendsEntries, first, after.last_index());
+        for (raft::Index index = first; index <= after.last_index(); ++index) {
+            raft::NodeEvent& append = add(NodeEventKind::AppendsRequest);
+            append.index = index;
+            append.entry = after.at(index);
+        }
+    }
+
+    void compare_members() {
+        if (before_.configuration == after_.configuration) return;
+        add(NodeEventKind::UsesMembers).entry = {after_.current_term, command_of(after_.configuration)};
+    }
+
+    void compare_progress() {
+        for (raft::NodeId peer = 0; peer < after_.options.nodes; ++peer) {
+            if (peer == after_.id || after_.match_index[peer] <= before_.match_index[peer]) continue;
+            raft::NodeEvent& advance = add(NodeEventKind::MatchAdvances);
+            advance.peer = peer;
+            advance.index = after_.match_index[peer];
+        }
+        if (after_.commit_index <= before_.commit_index) return;
+        const bool is_leader = after_.role == raft::Role::Leader;
+        add_entries(is_leader ? NodeEventKind::Commits : NodeEventKind::LearnsCommit, before_.commit_index + 1,
+                    after_.commit_index);
+    }
+
+  private:
+    raft::NodeEvent& add(NodeEventKind kind) {
+        return node_events_
+            .emplace_back(sim::ImportedStep::ReportedEvent{raft::NodeEvent(kind, after_.current_term, {}), false})
+            .event;
+    }
+
+    void add_entries(NodeEventKind kind, raft::Index first, raft::Index last) {
+        raft::NodeEvent& node_event = add(kind);
+        node_event.peer = after_.leader == after_.id ? raft::kNobody : after_.leader;
+        node_event.first = first;
+        node_event.index = last;
+    }
+
+    const raft::Node& before_;
+    const raft::Node& after_;
+    std::vector<sim::ImportedStep::ReportedEvent>& node_events_;
+};
+
+} // namespace
+
+void infer_node_events(const raft::Node& before, const raft::Node& after,
+                       std::vector<sim::ImportedStep::ReportedEvent>& node_events) {
+    StateDiff diff(before, after, node_events);
+    diff.compare_roles();
+    diff.compare_votes();
+    diff.compare_members();
+    diff.compare_logs();
+    diff.compare_progress();
+}
+
+namespace {
+
+std::optional<raft::Rule> read_rule(const Field& field) {
+    if (!field.present() || std::holds_alternative<std::nullptr_t>(field.value()->value)) return std::nullopt;
+    const std::string expected =
+        "a rule's id such as \"" + std::string(raft::info(raft::Rule::CommitOnlyCurrentTerm).id) + '"';
+    const auto rule = raft::find_rule(field.text(expected));
+    if (!rule) field.reject(expected);
+    return rule;
+}
+
+raft::FactValue read_fact(const Field& field, raft::Fact fact, const TraceNames& names) {
+    if (names_a_node(fact)) return {fact, names.node_or_nobody(field)};
+    return {fact, field.unsigned_integer(0, sim::kMaxTerm)};
+}
+
+} // namespace
+
+bool read_reason(const Fields& line, const TraceNames& names, raft::NodeEvent& node_event) {
+    node_event.refused_by = read_rule(line["refused_by"]);
+    const auto rule = read_rule(line["rule"]);
+    if (!rule) return false;
+    node_event.reason.rule = *rule;
+    node_event.reason.held = !line["held"].present() || line["held"].boolean();
+    if (!line["why"].present()) return true;
+    const Fields why(line["why"]);
+    std::size_t count = 0;
+    const auto* members = std::get_if<JsonValue::Object>(&line["why"].value()->value);
+    for (std::size_t i = 0; members != nullptr && i < members->size(); ++i) {
+        const std::string& name = (*members)[i].key;
+        const auto fact = raft::value_named<raft::Fact>(raft::kFactNames, name);
+        if (fact && count < node_event.reason.facts.size())
+            node_event.reason.facts.at(count++) = read_fact(why[name], *fact, names);
+    }
+    return true;
+}
+
+namespace {
+
+using enum raft::NodeEventKind;
+using Info = raft::NodeEventInfo;
+
+raft::Role read_role(const Field& field) {
+    constexpr std::string_view kExpected = "\"follower\", \"candidate\" or \"leader\"";
+    const std::string name = field.name(kExpected);
+    if (name == "leader") return raft::Role::Leader;
+    if (name == "candidate") return raft::Role::Candidate;
+    if (name != "follower") field.reject(kExpected);
+    return raft::Role::Follower;
+}
+
+raft::Index read_index(const Field& field) {
+    return field.unsigned_integer(0, sim::kMaxTerm);
+}
+
+} // namespace
+
+void TraceNode::reset_volatile_state() {
+    const raft::Configuration configuration = node_.configuration;
+    node_ = raft::start_from({node_.current_term, node_.voted_for, node_.log, node_.snapshot}, node_.id, node_.options);
+    node_.configuration = configuration;
+}
+
+void TraceNode::become(raft::Role role) {
+    if (role == node_.role) return;
+    node_.role = role;
+    node_.votes_granted = {};
+    node_.votes_refused = {};
+    node_.pre_votes = {};
+    node_.next_index = {};
+    node_.match_index = {};
+    if (role == raft::Role::Candidate) node_.votes_granted.insert(node_.id);
+    if (role != raft::Role::Leader) return;
+    node_.leader = node_.id;
+    const raft::Index last = node_.log.last_index();
+    std::fill_n(node_.next_index.begin(), node_.options.nodes, last + 1);
+    node_.match_index[node_.id] = last;
+}
+
+// In a new term a node is a follower, has not voted and knows no leader, unless the line says otherwise (§5.1).
+void TraceNode::read_term(const Fields& line, std::optional<NodeEventKind> kind) {
+    const Field field = line["term"];
+    if (!field.present() && !(kind && info(*kind).is(Info::NewTerm))) return;
+    const raft::Term term = field.unsigned_integer(0, sim::kMaxTerm);
+    if (term == node_.current_term) return;
+    vote_missing_ = vote_missing_ || (!line["voted_for"].present() && kind != StartsElection && kind != GrantsVote);
+    enter_term(term);
+}
+
+void TraceNode::enter_term(raft::Term term) {
+    node_.current_term = term;
+    node_.voted_for = raft::kNobody;
+    node_.leader = raft::kNobody;
+    become(raft::Role::Follower);
+}
+
+std::vector<sim::ImportedStep::ReportedEvent> TraceNode::infer_from(const raft::Message& sent) {
+    if (sent.term < node_.current_term) return {};
+    const raft::Node before = node_;
+    if (sent.term > node_.current_term) enter_term(sent.term);
+    if (std::holds_alternative<raft::RequestVote>(sent.body)) {
+        become(raft::Role::Candidate);
+        node_.voted_for = node_.id;
+    } else if (std::holds_alternative<raft::AppendEntries>(sent.body)) {
+        become(raft::Role::Leader);
+    } else if (const auto* reply = std::get_if<raft::RequestVoteReply>(&sent.body)) {
+        if (reply->vote_granted) node_.voted_for = sent.to;
+    }
+    std::vector<sim::ImportedStep::ReportedEvent> node_events;
+    infer_node_events(before, node_, node_events);
+    return node_events;
+}
+
+std::vector<sim::ImportedStep::ReportedEvent> TraceNode::apply_line(const Fields& line,
+                                                                    std::optional<NodeEventKind> kind,
+                                                                    const std::vector<TraceNode>& nodes,
+                                                                    TraceCluster& cluster) {
+    std::vector<sim::ImportedStep::ReportedEvent> node_events;
+    raft::Node before = node_;
+    read_term(line, kind);
+    if (kind) {
+        if (!info(*kind).is(Info::NewTerm)) infer_node_events(before, node_, node_events);
+        sim::ImportedStep::ReportedEvent& reported = node_events.emplace_back(
+            sim::ImportedStep::ReportedEvent{raft::NodeEvent(*kind, node_.current_term, {}), false});
+        reported.has_rule = read_reason(line, cluster.names, reported.event);
+        apply_event(line, reported.event, nodes, cluster);
+        before = node_;
+    }
+    const raft::Index old_snapshot_index = snapshot_index_;
+    if (line["snapshot"].present()) compact_up_to(read_index(line["snapshot"]), line["snapshot"], cluster);
+    read_state(line, cluster);
+    if (line.as_field().problem().found()) return {};
+    const raft::Index members_index =
+        node_.log.last_configuration_index(node_.snapshot.last_index(), node_.log.last_index());
+    if (members_index != 0 && members_index != node_.configuration_index) {
+        // The log entry already reports the change.
+        before.configuration = node_.configuration = configuration_of(node_.log.at(members_index).command);
+        node_.configuration_index = members_index;
+    }
+    const bool event_changes_log = kind == AppendsEntries || kind == AppendsRequest || kind == RemovesConflict;
+    if (event_changes_log) before.log = node_.log;
+    if (snapshot_index_ > old_snapshot_index) {
+        apply_snapshot(snapshot_index_, before.commit_index, before.log, line.as_field(), cluster.budget);
+        node_events
+            .emplace_back(
+                sim::ImportedStep::ReportedEvent{raft::NodeEvent(TakesSnapshot, node_.current_term, {}), false})
+            .event.index = snapshot_index_;
+    }
+    infer_node_events(before, node_, node_events);
+    // The unknown prefix of a long log predates the trace, so it produces no events.
+    const bool is_new = before.log.last_index() == 0;
+    const raft::Index unknown_prefix = is_new ? sim::count_unreported_prefix(node_.log) : 0;
+    std::erase_if(node_events, [&](const sim::ImportedStep::ReportedEvent& node_event) {
+        return is_new && node_event.event.first > 0 && node_event.event.first <= unknown_prefix;
+    });
+    return node_events;
+}
+
+// Applies an event to the node as our own implementation would: see replication.cpp and election.cpp.
+void TraceNode::apply_event(const Fields& line, raft::NodeEvent& node_event, const std::vector<TraceNode>& nodes,
+                            TraceCluster& cluster) {
+    const NodeEventKind kind = node_event.kind;
+    const bool needs_peer = info(kind).is(Info::HasPeer);
+    if (line["peer"].present() || needs_peer) node_event.peer = cluster.names.node_or_nobody(line["peer"]);
+    if (needs_peer && node_event.peer == raft::kNobody) line["peer"].reject(cluster.names.expected());
+    if (line["index"].present() || info(kind).is(Info::HasIndex)) node_event.index = read_index(line["index"]);
+    if (line["first"].present()) node_event.first = read_index(line["first"]);
+    if (line.as_field().problem().found()) return;
+    switch (kind) {
+        case StartsElection:
+            become(raft::Role::Candidate);
+            node_.leader = raft::kNobody;
+            node_.voted_for = node_.id;
+            node_.pre_votes = {};
+            break;
+        case BecomesLeader: become(raft::Role::Leader); break;
+        case AdoptsTerm:
+        case StepsDown: become(raft::Role::Follower); break;
+        case GrantsVote:
+            node_event.repeated = node_.voted_for == node_event.peer;
+            node_.voted_for = node_event.peer;
+            votes_reported_ = true;
+            mark_reported(sim::Detail::VotedFor, cluster);
+            break;
+        case CountsVote:
+            mark_reported(sim::Detail::Votes, cluster);
+            node_.votes_granted.insert(node_event.peer);
+            break;
+        case ErasesVote: node_event.peer = std::exchange(node_.voted_for, raft::kNobody); break;
+        case CountsRefusal: node_.votes_refused.insert(node_event.peer); break;
+        case RequestsPreVotes:
+            node_.pre_votes = {};
+            node_.pre_votes.granted.insert(node_.id);
+            break;
+        case CountsPreVote: node_.pre_votes.granted.insert(node_event.peer); break;
+        case CountsPreVoteRefusal: node_.pre_votes.refused.insert(node_event.peer); break;
+        case AcceptsHeartbeat:
+            mark_reported(sim::Detail::Leader, cluster);
+            node_.leader = node_event.peer;
+            node_.pre_votes = {};
+            break;
+        case AppendsRequest:
+        case AppendsEntries:
+        case RemovesConflict: apply_log_event(line, node_event, nodes, cluster); break;
+        case TakesSnapshot: compact_up_to(node_event.index, line["index"], cluster); break;
+        case InstallsSnapshot: install_snapshot(node_event, line["index"], nodes, cluster); break;
+        case MatchAdvances:
+            mark_reported(sim::Detail::Match, cluster);
+            node_.match_index[node_event.peer] = node_event.index;
+            node_.next_index[node_event.peer] = node_event.index + 1;
+            break;
+        case BacksUp:
+            mark_reported(sim::Detail::Next, cluster);
+            node_.next_index[node_event.peer] = node_event.index;
+            break;
+        case Commits:
+        case LearnsCommit:
+            if (node_event.first == 0) node_event.first = std::min(node_.commit_index + 1, node_event.index);
+            commit(node_event.index, line["index"], cluster);
+            break;
+        case Applies:
+            apply_up_to(node_event.index, line["index"], cluster);
+            if (node_event.index >= 1 && node_event.index <= node_.log.last_index())
+                node_event.entry = node_.log.at(node_event.index);
+            node_event.result = node_.machine.value;
+            break;
+        case AppliesWithoutEffect: node_.last_applied = std::max(node_.last_applied, node_event.index); break;
+        case UsesMembers:
+            read_members(line, cluster.names);
+            node_event.entry = {node_.current_term, command_of(node_.configuration)};
+            break;
+        default: break;
+    }
+}
+
+void TraceNode::apply_log_event(const Fields& line, raft::NodeEvent& node_event, const std::vector<TraceNode>& nodes,
+                                TraceCluster& cluster) {
+    cluster.nodes_with_log.insert(node_.id);
+    const Field index = line["index"];
+    raft::Log& log = node_.log;
+    if (node_event.index == 0) return index.reject("the index of an entry, from 1");
+    if (node_event.kind == RemovesConflict) {
+        if (node_event.index <= log.last_index()) log.remove_from(node_event.index);
+        return;
+    }
+    if (node_event.kind == AppendsRequest) {
+        raft::Entry entry{.term = node_.current_term};
+        if (line["entry_term"].present()) entry.term = line["entry_term"].unsigned_integer(0, sim::kMaxTerm);
+        entry.command = read_trace_command(line["op"], entry.request);
+        fill_up_to(node_event.index - 1, log, index, cluster.budget);
+        if (line.as_field().problem().found()) return;
+        set_entry(node_event.index, entry, log);
+        node_event.entry = entry;
+        if (node_.role == raft::Role::Leader) node_.match_index[node_.id] = log.last_index();
+        return;
+    }
+    if (node_event.first == 0) node_event.first = std::min(log.last_index() + 1, node_event.index);
+    if (line["log"].present()) return; // the line lists the entries itself
+    // Otherwise take the entries from the last message delivered to the node, or else from the peer's log.
+    const raft::Log* const peer_log = node_event.peer < nodes.size() ? &nodes[node_event.peer].node().log : nullptr;
+    const raft::LogSlice& sent = received_.entries;
+    const raft::Index sent_end = received_.from == node_event.peer ? received_.first + sent.size() : 0;
+    fill_up_to(node_event.first - 1, log, index, cluster.budget);
+    if (node_event.index >= node_event.first &&
+        !cluster.budget.charge_create(node_event.index - node_event.first + 1, index))
+        return;
+    for (raft::Index i = node_event.first; i <= node_event.index; ++i) {
+        const bool was_sent = received_.first <= i && i < sent_end;
+        const bool peer_has_entry = peer_log != nullptr && i <= peer_log->last_index();
+        set_entry(i,
+                  was_sent         ? sent.entries()[i - received_.first]
+                  : peer_has_entry ? peer_log->at(i)
+                                   : raft::kUnknownEntry,
+                  log);
+    }
+}
+
+// Reads the state fields of a line.
+void TraceNode::read_state(const Fields& line, TraceCluster& cluster) {
+    const TraceNames& names = cluster.names;
+    if (line["role"].present()) become(read_role(line["role"]));
+    if (line["voted_for"].present()) {
+        node_.voted_for = names.node_or_nobody(line["voted_for"]);
+        votes_reported_ = true;
+        mark_reported(sim::Detail::VotedFor, cluster);
+    }
+    if (line["leader"].present()) {
+        node_.leader = names.node_or_nobody(line["leader"]);
+        mark_reported(sim::Detail::Leader, cluster);
+    }
+    read_members(line, cluster.names);
+    if (line["log"].present()) read_log(line, cluster);
+    read_peer_state(line, cluster);
+    if (line["commit"].present()) commit(read_index(line["commit"]), line["commit"], cluster);
+    if (line["applied"].present()) apply_up_to(read_index(line["applied"]), line["applied"], cluster);
+    if (!line["value"].present()) return;
+    node_.machine.value = read_value(line["value"]);
+    mark_reported(sim::Detail::Value, cluster);
+}
+
+// Reads the voting members, and the learners, which only receive the log (§6).
+void TraceNode::read_members(const Fields& line, const TraceNames& names) {
+    raft::Configuration& configuration = node_.configuration;
+    if (line["members"].present()) configuration = {names.members(line["members"]), {}};
+    if (line["old_members"].present()) configuration.old_members = names.nodes(line["old_members"]);
+    if (!line["learners"].present()) return;
+    const raft::NodeSet learners = names.nodes(line["learners"]);
+    node_.target_members = learners.empty() ? learners : learners.union_with(configuration.members);
+}
+
+void TraceNode::read_log(const Fields& line, TraceCluster& cluster) {
+    cluster.nodes_with_log.insert(node_.id);
+    const Field list = line["log"];
+    raft::Index first = line["first"].present() ? read_index(line["first"]) : snapshot_index_ + 1;
+    const bool is_number = number_in(*list.value()).has_value();
+    if (first == 0 && !is_number) {
+        if (!line["snapshot"].present()) {
+            const raft::Index commit = line["commit"].present() ? read_index(line["commit"]) : 0;
+            const raft::Index found = infer_snapshot_index(list, node_.log, snapshot_index_, commit, cluster.budget);
+            if (found > snapshot_index_) compact_up_to(found, list, cluster);
+        }
+        first = snapshot_index_;
+    }
+    // A gap before the first listed entry implies a snapshot.
+    if (node_.log.last_index() > 0 && first > node_.log.last_index() + 1) compact_up_to(first - 1, list, cluster);
+    read_trace_log(list, first, snapshot_index_, node_.log, cluster.budget);
+    node_.commit_index = std::min(node_.commit_index, node_.log.last_index());
+    node_.last_applied = std::min(node_.last_applied, node_.log.last_index());
+}
+
+void TraceNode::compact_up_to(raft::Index index, const Field& field, TraceCluster& cluster) {
+    if (index <= snapshot_index_) return;
+    apply_snapshot(index, node_.commit_index, node_.log, field, cluster.budget);
+    cluster.nodes_with_log.insert(node_.id);
+    snapshot_index_ = index;
+    if (!field.problem().found()) node_.snapshot = raft::Snapshot(node_.log, index, node_.machine);
+}
+
+// Up to the snapshot's last index, the node's log becomes the leader's.
+void TraceNode::install_snapshot(const raft::NodeEvent& node_event, const Field& index,
+                                 const std::vector<TraceNode>& nodes, TraceCluster& cluster) {
+    const raft::Log* const peer_log = node_event.peer < nodes.size() ? &nodes[node_event.peer].node().log : nullptr;
+    if (node_event.index > node_.commit_index && peer_log != nullptr && node_event.index <= peer_log->last_index())
+        node_.log = *peer_log;
+    if (node_event.index < node_.log.last_index()) node_.log.remove_from(node_event.index + 1);
+    commit(node_event.index, index, cluster);
+    apply_up_to(node_event.index, index, cluster);
+    compact_up_to(node_event.index, index, cluster);
+}
+
+// Reads what a candidate or leader knows about its peers.
+void TraceNode::read_peer_state(const Fields& line, TraceCluster& cluster) {
+    if (line["votes"].present()) {
+        const Fields votes(line["votes"]);
+        if (votes["granted"].present()) node_.votes_granted = cluster.names.nodes(votes["granted"]);
+        if (votes["refused"].present()) node_.votes_refused = cluster.names.nodes(votes["refused"]);
+        mark_reported(sim::Detail::Votes, cluster);
+    }
+    if (line["pre_votes"].present()) {
+        const Fields votes(line["pre_votes"]);
+        if (votes["granted"].present()) node_.pre_votes.granted = cluster.names.nodes(votes["granted"]);
+        if (votes["refused"].present()) node_.pre_votes.refused = cluster.names.nodes(votes["refused"]);
+    }
+    for (const auto& [key, indexes] : {std::pair(std::string_view("match"), &node_.match_index),
+                                       std::pair(std::string_view("next"), &node_.next_index)}) {
+        if (!line[key].present()) continue;
+        const Fields by_node(line[key]);
+        for (std::size_t peer = 0; peer < cluster.names.all().size(); ++peer) {
+            const Field index = by_node[cluster.names.all()[peer]];
+            if (index.present()) (*indexes)[peer] = read_index(index);
+        }
+        mark_reported(key == "match" ? sim::Detail::Match : sim::Detail::Next, cluster);
+    }
+}
+
+void TraceNode::commit(raft::Index index, const Field& field, TraceCluster& cluster) {
+    fill_up_to(index, node_.log, field, cluster.budget);
+    if (field.problem().found()) return;
+    mark_reported(sim::Detail::Commit, cluster);
+    node_.commit_index = index;
+    if (!cluster.reports_applied) apply_up_to(index, field, cluster);
+}
+
+void TraceNode::apply_up_to(raft::Index index, const Field& field, TraceCluster& cluster) {
+    fill_up_to(index, node_.log, field, cluster.budget);
+    // Entries that the trace never reported cannot affect the state machine, so skip them.
+    node_.last_applied =
+        std::max<raft::Index>(node_.last_applied, std::min<raft::Index>(index, node_.log.uniform_prefix_length()));
+    if (index > node_.last_applied && !cluster.budget.charge_visit(index - node_.last_applied, field)) return;
+    if (field.problem().found()) return;
+    while (node_.last_applied < index)
+        raft::apply(node_.machine, node_.log.at(++node_.last_applied));
+    node_.last_applied = index;
+}
+
+} // namespace file

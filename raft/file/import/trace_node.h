@@ -1,0 +1,98 @@
+// The nodes of an imported trace: their state, their events and the reasons for them.
+#pragma once
+
+#include <array>
+#include <optional>
+#include <vector>
+
+#include "raft/core/events.h"
+#include "raft/file/import/trace_log.h"
+#include "raft/file/import/trace_names.h"
+#include "raft/file/text/field.h"
+#include "raft/sim/imported_trace.h"
+
+namespace file {
+
+// Infers a node's events when an imported trace reports only its successive states.
+
+// Appends the events that explain the change from `before` to `after`, in the order in which Raft performs them. The
+// events carry no reasons.
+void infer_node_events(const raft::Node& before, const raft::Node& after,
+                       std::vector<sim::ImportedStep::ReportedEvent>& node_events);
+
+// Reads the reason that an imported trace gives for a node event.
+
+// Reads "rule", "held", "why" and "refused_by". Returns false if the line names no rule.
+bool read_reason(const Fields& line, const TraceNames& names, raft::NodeEvent& node_event);
+
+// Tracks the known state of one node of an imported trace, and updates it line by line.
+
+// State shared by all nodes of the trace.
+struct TraceCluster {
+    TraceNames names;
+    bool reports_applied = false; // if false, entries are assumed to be applied as soon as they are committed
+    WorkBudget budget;
+    raft::NodeSet nodes_with_log; // the nodes for which the trace has reported something about the log
+    sim::ReportedDetails details{};
+};
+
+// The entries most recently delivered to a node. They are used if the trace reports only how many the node appended.
+struct SentEntries {
+    raft::NodeId from = raft::kNobody;
+    raft::Index first = 0;
+    raft::LogSlice entries;
+};
+
+class TraceNode {
+  public:
+    explicit TraceNode(const raft::Node& node) : node_(node) {}
+
+    const raft::Node& node() const { return node_; }
+
+    // Applies a line about this node and returns its events. If `kind` is nullopt, the line reports only state, and the
+    // events are inferred from what changed.
+    std::vector<sim::ImportedStep::ReportedEvent> apply_line(const Fields& line,
+                                                             std::optional<raft::NodeEventKind> kind,
+                                                             const std::vector<TraceNode>& nodes,
+                                                             TraceCluster& cluster);
+
+    // Infers the node's state from a message that it sends, for a node whose state the trace never reports.
+    std::vector<sim::ImportedStep::ReportedEvent> infer_from(const raft::Message& sent);
+
+    // Returns whether the trace reports the node's vote in every term.
+    bool reports_votes() const { return votes_reported_ && !vote_missing_; }
+
+    void receive(SentEntries sent) { received_ = std::move(sent); }
+    // Resets the node to its persistent state when its process stops or restarts.
+    void reset_volatile_state();
+
+  private:
+    void mark_reported(sim::Detail detail, TraceCluster& cluster) const {
+        cluster.details.at(static_cast<std::size_t>(detail)).insert(node_.id);
+    }
+    void read_term(const Fields& line, std::optional<raft::NodeEventKind> kind);
+    void enter_term(raft::Term term);
+    // Reads the log, including its first index, which determines what the snapshot covers.
+    void read_log(const Fields& line, TraceCluster& cluster);
+    void compact_up_to(raft::Index index, const Field& field, TraceCluster& cluster);
+    void install_snapshot(const raft::NodeEvent& node_event, const Field& index, const std::vector<TraceNode>& nodes,
+                          TraceCluster& cluster);
+    void become(raft::Role role);
+    void apply_event(const Fields& line, raft::NodeEvent& node_event, const std::vector<TraceNode>& nodes,
+                     TraceCluster& cluster);
+    void apply_log_event(const Fields& line, raft::NodeEvent& node_event, const std::vector<TraceNode>& nodes,
+                         TraceCluster& cluster);
+    void read_state(const Fields& line, TraceCluster& cluster);
+    void read_members(const Fields& line, const TraceNames& names);
+    void read_peer_state(const Fields& line, TraceCluster& cluster);
+    void commit(raft::Index index, const Field& field, TraceCluster& cluster);
+    void apply_up_to(raft::Index index, const Field& field, TraceCluster& cluster);
+
+    raft::Node node_;
+    SentEntries received_;
+    raft::Index snapshot_index_ = 0; // the last index in its snapshot
+    bool votes_reported_ = false;
+    bool vote_missing_ = false; // in at least one term
+};
+
+} // namespace file

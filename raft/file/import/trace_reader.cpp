@@ -1,0 +1,401 @@
+#include "raft/file/import/trace_reader.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <type_traits>
+#include <utility>
+
+#include "raft/file/scenario/input_groups.h"
+#include "raft/file/text/numbers.h"
+#include "raft/sim/input_fields.h"
+#include "raft/sim/world.h"
+
+namespace file {
+namespace {
+
+template <class Link>
+Link read_link(const Fields& line, const TraceNames& names) {
+    Link link{.from = names.node(line["from"]), .to = names.node(line["to"])};
+    if (link.from == link.to) line["to"].reject("another node than \"from\"");
+    if (line["both"].present()) link.both = line["both"].boolean();
+    return link;
+}
+
+// Each node that is not listed forms its own group. As elsewhere, groups are numbered by their first nodes.
+sim::Partition read_partition(const Field& groups, const TraceNames& names) {
+    sim::Partition partition;
+    const auto nodes = static_cast<std::size_t>(names.count());
+    for (std::size_t node = 0; node < nodes; ++node)
+        partition.group[node] = static_cast<std::uint8_t>(node);
+    const std::size_t count = groups.list("a list of groups such as [\"AB\", \"CDE\"]").size();
+    for (std::size_t i = 0; i < count && !groups.problem().found(); ++i) {
+        const raft::NodeSet group = names.nodes(groups.element(i));
+        std::optional<std::uint8_t> first;
+        for (std::size_t node = 0; node < nodes; ++node) {
+            if (!group.contains(static_cast<raft::NodeId>(node))) continue;
+            if (!first) first = static_cast<std::uint8_t>(node);
+            partition.group[node] = *first;
+        }
+    }
+    return partition;
+}
+
+template <class Kind>
+Kind read_kind(const Fields& line, const TraceNames& names) {
+    if constexpr (std::is_same_v<Kind, sim::Partition>) {
+        return read_partition(line["groups"], names);
+    } else if constexpr (requires(Kind kind) { kind.both; }) {
+        return read_link<Kind>(line, names);
+    } else if constexpr (requires(Kind kind) { kind.node; }) {
+        return {.node = names.node(line["node"])};
+    } else {
+        static_assert(std::is_empty_v<Kind>);
+        return {};
+    }
+}
+
+} // namespace
+
+std::optional<sim::Input> read_trace_input(std::string_view kind, const Fields& line, const TraceNames& names) {
+    std::optional<sim::Input> input;
+    sim::any_input_kind([&]<class Kind>(const Kind*) {
+        if constexpr (kIsImportable<Kind>) {
+            if (kind == sim::InputForm<Kind>::kName) input = read_kind<Kind>(line, names);
+        }
+        return input.has_value();
+    });
+    return input;
+}
+
+namespace {
+
+struct Election {
+    std::size_t won_at = 0;            // the index of the event in which the node became leader
+    raft::Configuration configuration; // the leader's configuration at that time
+    raft::NodeSet voters;              // as far as the trace reports
+    raft::NodeSet non_voters;          // voted for another node, or had still not voted after the leader won
+};
+
+using Elections = std::map<std::pair<raft::Term, raft::NodeId>, Election>;
+
+class VoteCounter {
+  public:
+    VoteCounter(const sim::ImportedTrace& trace, raft::NodeSet nodes_reporting_votes)
+        : trace_(trace), nodes_reporting_votes_(nodes_reporting_votes) {}
+
+    Elections elections() {
+        for_each_state([&](std::size_t event_index, const raft::Node& node) {
+            if (node.role != raft::Role::Leader) return;
+            elections_.try_emplace({node.current_term, node.id},
+                                   Election{.won_at = event_index, .configuration = node.configuration});
+        });
+        for_each_state([&](std::size_t event_index, const raft::Node& node) { observe(event_index, node); });
+        for (const sim::ImportedEvent& event : trace_.events) {
+            if (const auto* send = std::get_if<sim::ImportedSend>(&event.payload)) observe(send->message);
+            if (const auto* end = std::get_if<sim::ImportedMessageEnd>(&event.payload)) observe(end->unreported);
+        }
+        return std::move(elections_);
+    }
+
+  private:
+    void for_each_state(const auto& callback) const {
+        for (std::size_t event_index = 0; event_index < trace_.events.size(); ++event_index) {
+            const auto* step = std::get_if<sim::ImportedStep>(&trace_.events[event_index].payload);
+            if (step != nullptr) callback(event_index, trace_.states[step->state_index]);
+        }
+    }
+
+    void observe(std::size_t event_index, const raft::Node& node) {
+        const auto first = elections_.lower_bound({node.current_term, 0});
+        for (auto it = first; it != elections_.end() && it->first.first == node.current_term; ++it) {
+            const raft::NodeId leader = it->first.second;
+            Election& election = it->second;
+            if (node.voted_for == leader) election.voters.insert(node.id);
+            if (node.id == leader) {
+                for (raft::NodeId voter = 0; voter < raft::kMaxNodes; ++voter) {
+                    if (node.votes_granted.contains(voter)) election.voters.insert(voter);
+                }
+            } else if (nodes_reporting_votes_.contains(node.id) && node.voted_for != leader) {
+                const bool cannot_have_voted = node.voted_for != raft::kNobody || event_index > election.won_at;
+                if (cannot_have_voted) election.non_voters.insert(node.id);
+            }
+        }
+    }
+
+    void observe(const raft::Message& message) {
+        const auto* reply = std::get_if<raft::RequestVoteReply>(&message.body);
+        if (reply == nullptr || !reply->vote_granted) return;
+        const auto found = elections_.find({message.term, message.to});
+        if (found != elections_.end()) found->second.voters.insert(message.from);
+    }
+
+    const sim::ImportedTrace& trace_;
+    raft::NodeSet nodes_reporting_votes_;
+    Elections elections_;
+};
+
+} // namespace
+
+std::vector<sim::MinorityLeader> find_minority_leaders(const sim::ImportedTrace& trace,
+                                                       raft::NodeSet nodes_reporting_votes) {
+    std::vector<sim::MinorityLeader> found;
+    if (nodes_reporting_votes.empty()) return found;
+    const auto all = raft::NodeSet::first(static_cast<int>(trace.names.size()));
+    for (const auto& [key, election] : VoteCounter(trace, nodes_reporting_votes).elections()) {
+        const raft::NodeSet may_have_voted = all.without(election.non_voters.without(election.voters));
+        if (election.configuration.quorum(may_have_voted).is_reached()) continue;
+        found.push_back({key.first, key.second, static_cast<std::uint8_t>(election.voters.size())});
+    }
+    return found;
+}
+
+namespace {
+
+constexpr std::size_t kMaxEvents = 300'000;
+
+// The clocks of threads or machines differ, so a line may be this much earlier than the previous one.
+constexpr sim::Time kMaxClockSkew = sim::kSecond;
+
+// Events of our own runs that are ignored in an imported trace: client events, disk events, and all inputs except those
+// for processes and links.
+bool is_ignored_event(std::string_view kind) {
+    return kind == "scenario" || kind == sim::kDiskWritten ||
+           std::ranges::find(sim::kClientEventNames, kind) != sim::kClientEventNames.end() ||
+           sim::any_input_kind(
+               [&]<class Kind>(const Kind*) { return !kIsImportable<Kind> && kind == sim::InputForm<Kind>::kName; });
+}
+
+// Reads milliseconds with any number of decimals, truncated to microseconds.
+sim::Time read_timestamp(const Field& field) {
+    std::string text = number_in(*field.value()).value_or("");
+    const std::size_t point = text.find('.');
+    const bool is_plain = text.find_first_of("eE") == std::string::npos;
+    if (point != std::string::npos && is_plain) text.resize(std::min(text.size(), point + 4));
+    const auto time = parse_milliseconds(text);
+    if (const auto* parsed = std::get_if<sim::Time>(&time)) return *parsed;
+    field.reject("a number of ms");
+    return 0;
+}
+
+// Recognizes a client name such as "client 1", as our own runs write it.
+bool is_client(const Field& endpoint) {
+    const auto* name = endpoint.present() ? std::get_if<std::string>(&endpoint.value()->value) : nullptr;
+    return name != nullptr && name->starts_with("client ");
+}
+
+// Returns how many simulator events this trace event produces.
+std::size_t count_events(const sim::ImportedStep& step) {
+    return step.node_events.size();
+}
+std::size_t count_events(const auto&) {
+    return 1;
+}
+
+} // namespace
+
+TraceReader::TraceReader(const Fields& first, bool reports_applied) {
+    cluster_.reports_applied = reports_applied;
+    cluster_.names.read(first["nodes"]);
+    if (first["at"].present()) start_time_ = read_timestamp(first["at"]);
+    raft::Options options{.nodes = static_cast<std::uint8_t>(std::max(cluster_.names.count(), 1))};
+    if (first["members"].present()) options.initial_members = cluster_.names.members(first["members"]);
+    for (raft::NodeId node = 0; node < options.nodes; ++node)
+        nodes_.emplace_back(raft::start_from({}, node, options));
+    trace_.known_from.fill(sim::kNever);
+    trace_.log_known_from.fill(sim::kNever);
+}
+
+// A line without a time happens one millisecond after the previous line. Time 0 is reserved for the state before the
+// first event.
+void TraceReader::advance_time(const Field& at) {
+    if (!at.present()) {
+        now_ += sim::kMillisecond;
+        return;
+    }
+    const sim::Time timestamp = read_timestamp(at);
+    // A large value is an absolute date; otherwise the clock starts at 0.
+    if (!start_time_) start_time_ = timestamp > sim::kLatest ? timestamp : 0;
+    const sim::Time time = std::max<sim::Time>(timestamp - *start_time_, 1);
+    if (time + kMaxClockSkew < now_) {
+        at.reject("lines in order of time: the one before is at " + write_milliseconds(now_ + *start_time_));
+    }
+    if (time > sim::kLatest) at.reject("at most " + write_milliseconds(sim::kLatest) + " ms after the first line");
+    now_ = std::max(now_, time);
+}
+
+std::uint64_t TraceReader::cause_of(const Fields& line) const {
+    const Field cause = line["cause"];
+    if (!cause.present() || std::holds_alternative<std::nullptr_t>(cause.value()->value)) return 0;
+    const auto found = event_numbers_.find(cause.unsigned_integer(0));
+    return found == event_numbers_.end() ? 0 : found->second;
+}
+
+void TraceReader::add(raft::NodeId node, const Fields& line, auto payload) {
+    if (line.as_field().problem().found()) return;
+    const std::size_t events = count_events(payload);
+    trace_.events.push_back({.at = now_, .node = node, .cause = cause_of(line), .payload = std::move(payload)});
+    if (line["n"].present() && events > 0) event_numbers_.try_emplace(line["n"].unsigned_integer(0), event_count_ + 1);
+    event_count_ += events;
+}
+
+void TraceReader::read_line(const Fields& line) {
+    const Field event = line["event"];
+    const std::string kind = event.present() ? event.name("an event's name") : "state";
+    if (is_ignored_event(kind)) return;
+    advance_time(line["at"]);
+    if (kind == "message_sent") {
+        read_send(line);
+    } else if (kind == "message_delivered" || kind == "message_lost") {
+        read_delivery_or_loss(line, kind == "message_lost");
+    } else if (kind == "timer_fires") {
+        read_timer(line);
+    } else if (const auto input = read_trace_input(kind, line, cluster_.names)) {
+        add_input(*input, line);
+    } else {
+        read_node_event(kind, line);
+    }
+    if (trace_.events.size() <= kMaxEvents) return;
+    event.problem().add("", "too many events, expected at most " + std::to_string(kMaxEvents));
+}
+
+void TraceReader::read_send(const Fields& line) {
+    if (is_client(line["from"]) || is_client(line["to"])) return;
+    const raft::NodeId node = cluster_.names.node(line["from"].present() ? line["from"] : line["node"]);
+    if (!inferred_.contains(node)) {
+        return add(node, line, messages_.send(line, node, trace_.events.size(), nodes_, cluster_));
+    }
+    sim::ImportedSend send = messages_.send(line, node, trace_.events.size() + 1, nodes_, cluster_);
+    if (!line.as_field().problem().found()) add_step(node, line, nodes_[node].infer_from(send.message));
+    add(node, line, std::move(send));
+}
+
+void TraceReader::read_delivery_or_loss(const Fields& line, bool lost) {
+    if (is_client(line["from"]) || is_client(line["to"])) return;
+    auto [end, message] = messages_.complete(line, lost, now_, trace_.events, nodes_, cluster_);
+    if (line.as_field().problem().found()) return;
+    const auto* append = std::get_if<raft::AppendEntries>(&message.body);
+    if (append != nullptr && !lost) {
+        nodes_[message.to].receive({message.from, append->prev_log_index + 1, append->entries});
+    }
+    add(message.to, line, std::move(end));
+}
+
+void TraceReader::read_timer(const Fields& line) {
+    const Field timer = line["timer"];
+    const bool heartbeat = timer.present() && timer.name("\"election\" or \"heartbeat\"") == "heartbeat";
+    add(cluster_.names.node(line["node"]), line,
+        sim::ImportedTimer{heartbeat ? raft::Timer::Heartbeat : raft::Timer::Election});
+}
+
+void TraceReader::add_input(const sim::Input& input, const Fields& line) {
+    if (line.as_field().problem().found()) return;
+    const raft::NodeId node = std::visit(
+        [](const auto& alternative) -> raft::NodeId {
+            if constexpr (requires { alternative.node; }) return alternative.node;
+            return raft::kNobody;
+        },
+        input);
+    const bool stops = std::holds_alternative<sim::Kill>(input);
+    if (stops || std::holds_alternative<sim::Restart>(input)) {
+        nodes_[node].reset_volatile_state();
+        stopped_.at(node) = stops;
+    }
+    trace_.inputs.emplace_back(event_count_ + 1, input);
+    add(node, line, sim::ImportedInput{input});
+}
+
+void TraceReader::read_node_event(const std::string& kind, const Fields& line) {
+    const auto event_kind = raft::value_named<raft::NodeEventKind>(raft::kNodeEventNames, kind);
+    if (!event_kind && kind != "state") {
+        return line["event"].reject(
+            "\"state\", \"becomes_leader\", \"message_sent\" or another that docs/events.md names");
+    }
+    const raft::NodeId id = cluster_.names.node(line["node"]);
+    if (line.as_field().problem().found()) return;
+    // A stopped node that does something must have restarted.
+    if (stopped_.at(id)) add_input(sim::Restart{id}, line);
+    TraceNode& node = nodes_[id];
+    const raft::Node before = node.node();
+    std::vector<sim::ImportedStep::ReportedEvent> node_events = node.apply_line(line, event_kind, nodes_, cluster_);
+    trace_.known_from.at(id) = std::min(trace_.known_from.at(id), now_);
+    if (cluster_.nodes_with_log.contains(id) && trace_.log_known_from.at(id) == sim::kNever)
+        backfill_first_log(node.node());
+    if (node_events.empty() && node.node() == before) return;
+    add_step(id, line, std::move(node_events));
+}
+
+// A leader appends entries only in its own term. So when the trace first reports its log, it has had all older entries
+// since its election.
+void TraceReader::backfill_first_log(const raft::Node& node) {
+    trace_.log_known_from.at(node.id) = now_;
+    if (node.role != raft::Role::Leader) return;
+    raft::Log older = node.log;
+    raft::Index first_own_index = older.last_index() + 1;
+    while (first_own_index > 1 && older.term_at(first_own_index - 1) >= node.current_term)
+        --first_own_index;
+    if (first_own_index <= older.last_index()) older.remove_from(first_own_index);
+    for (auto event = trace_.events.rbegin(); event != trace_.events.rend(); ++event) {
+        const auto* step = std::get_if<sim::ImportedStep>(&event->payload);
+        if (step == nullptr || event->node != node.id) continue;
+        raft::Node& earlier = trace_.states[step->state_index];
+        if (earlier.role != raft::Role::Leader || earlier.current_term != node.current_term) return;
+        earlier.log = older;
+        trace_.log_known_from.at(node.id) = event->at;
+    }
+}
+
+void TraceReader::add_step(raft::NodeId id, const Fields& line,
+                           std::vector<sim::ImportedStep::ReportedEvent> node_events) {
+    const raft::Node& node = nodes_[id].node();
+    trace_.known_from.at(id) = std::min(trace_.known_from.at(id), now_);
+    if (trace_.states.empty() || trace_.states.back() != node) trace_.states.push_back(node);
+    add(id, line, sim::ImportedStep{.state_index = trace_.states.size() - 1, .node_events = std::move(node_events)});
+}
+
+// Returns whether all commands are ours, in which case the state machine values can be computed.
+bool TraceReader::values_are_known() const {
+    bool any = false;
+    for (const TraceNode& node : nodes_) {
+        if (node.node().log.uniform_prefix_length() > 0) return false;
+        for (const raft::Entry& entry : node.node().log.entries()) {
+            if (entry.command.op == raft::Op::Other) return false;
+            any = true;
+        }
+    }
+    return any;
+}
+
+// Events do not record input groups.
+void TraceReader::guess_input_groups() {
+    std::vector<sim::TimedInput> inputs;
+    for (const sim::ImportedEvent& event : trace_.events) {
+        if (const auto* reported = std::get_if<sim::ImportedInput>(&event.payload))
+            inputs.push_back({event.at, reported->input});
+    }
+    file::guess_input_groups(inputs);
+    auto guessed = inputs.begin();
+    for (sim::ImportedEvent& event : trace_.events) {
+        if (auto* reported = std::get_if<sim::ImportedInput>(&event.payload))
+            reported->same_action = (guessed++)->same_action;
+    }
+}
+
+std::shared_ptr<const sim::ImportedTrace> TraceReader::finish(std::string text) {
+    guess_input_groups();
+    trace_.text = std::move(text);
+    trace_.names = cluster_.names.all();
+    trace_.complete = messages_.take_complete_flags();
+    const raft::NodeSet all = raft::NodeSet::first(static_cast<int>(nodes_.size()));
+    if (cluster_.reports_applied) cluster_.details.at(static_cast<std::size_t>(sim::Detail::Applied)) = all;
+    if (values_are_known()) cluster_.details.at(static_cast<std::size_t>(sim::Detail::Value)) = all;
+    trace_.details = cluster_.details;
+    raft::NodeSet nodes_reporting_votes;
+    for (const TraceNode& node : nodes_) {
+        if (node.reports_votes()) nodes_reporting_votes.insert(node.node().id);
+    }
+    trace_.minority_leaders = find_minority_leaders(trace_, nodes_reporting_votes);
+    return std::make_shared<const sim::ImportedTrace>(std::move(trace_));
+}
+
+} // namespace file

@@ -1,0 +1,87 @@
+// Assembles an imported trace from its lines.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "raft/file/import/trace_messages.h"
+#include "raft/file/import/trace_names.h"
+#include "raft/file/import/trace_node.h"
+#include "raft/file/text/field.h"
+#include "raft/sim/imported_trace.h"
+#include "raft/sim/input.h"
+#include "raft/sim/input_group.h"
+
+namespace file {
+
+// Reads the events of an imported trace that affect processes and links.
+
+// Whether an imported trace may report inputs of this kind.
+template <class Kind>
+inline constexpr bool kIsImportable =
+    sim::kActsOn<Kind> == sim::ActsOn::Process || sim::kActsOn<Kind> == sim::ActsOn::Links;
+
+// Returns nullopt if the event is not such an input.
+std::optional<sim::Input> read_trace_input(std::string_view kind, const Fields& line, const TraceNames& names);
+
+// Counts the votes in an imported trace. This happens after the last line, because a voter's line may come after the
+// leader's.
+
+// Returns the leaders that cannot have had a majority. `nodes_reporting_votes`: the nodes whose every vote is in the
+// trace.
+std::vector<sim::MinorityLeader> find_minority_leaders(const sim::ImportedTrace& trace,
+                                                       raft::NodeSet nodes_reporting_votes);
+
+// Builds an imported trace line by line.
+
+class TraceReader {
+  public:
+    // `first` is the first line, which lists the nodes. `reports_applied`: some line reports applied entries.
+    TraceReader(const Fields& first, bool reports_applied);
+
+    // Sets the nodes that appear only in message events. Their state is inferred from the messages that they send.
+    void set_inferred_nodes(raft::NodeSet nodes) { inferred_ = nodes; }
+    const TraceNames& names() const { return cluster_.names; }
+
+    // Reads the next event. Problems are recorded through its fields; after a problem, no further line may be read.
+    void read_line(const Fields& line);
+
+    const raft::Options& options() const { return nodes_.front().node().options; }
+    sim::Time now() const { return now_; }
+
+    // Call after the last line. `text` is the text of all lines.
+    std::shared_ptr<const sim::ImportedTrace> finish(std::string text);
+
+  private:
+    void advance_time(const Field& at);
+    std::uint64_t cause_of(const Fields& line) const;
+    void read_send(const Fields& line);
+    void read_delivery_or_loss(const Fields& line, bool lost);
+    void read_timer(const Fields& line);
+    void add_input(const sim::Input& input, const Fields& line);
+    void read_node_event(const std::string& kind, const Fields& line);
+    void add(raft::NodeId node, const Fields& line, auto payload);
+    void backfill_first_log(const raft::Node& node);
+    void add_step(raft::NodeId node, const Fields& line, std::vector<sim::ImportedStep::ReportedEvent> node_events);
+    void guess_input_groups();
+    bool values_are_known() const;
+
+    TraceCluster cluster_;
+    std::vector<TraceNode> nodes_;
+    std::array<bool, raft::kMaxNodes> stopped_{};
+    raft::NodeSet inferred_;
+    TraceMessages messages_;
+    sim::ImportedTrace trace_;
+    std::optional<sim::Time> start_time_; // the start time on the trace's clock
+    sim::Time now_ = 0;
+    std::uint64_t event_count_ = 0;                        // the number of simulator events so far
+    std::map<std::uint64_t, std::uint64_t> event_numbers_; // maps the file's event numbers to the simulator's
+};
+
+} // namespace file

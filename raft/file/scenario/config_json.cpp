@@ -1,0 +1,337 @@
+#include "raft/file/scenario/config_json.h"
+
+#include <charconv>
+
+#include <nlohmann/json.hpp>
+
+#include "raft/file/text/command_text.h"
+#include "raft/file/text/json_writer.h"
+#include "raft/file/text/typed_text.h"
+#include "raft/sim/disk_check.h"
+#include "raft/sim/input.h"
+
+namespace file {
+namespace {
+
+constexpr std::int64_t kMaxEntries = 1'000'000;
+constexpr std::string_view kBackUps = "\"one\" or \"term\"";
+
+void add_timing(Json& object, const sim::Timing& timing, bool include_defaults) {
+    object.emplace("election_ms", range_json(timing.election));
+    object.emplace("heartbeat_ms", time_json(timing.heartbeat));
+    object.emplace("latency_ms", range_json(timing.latency));
+    const bool by_term = timing.back_up == raft::BackUp::ByTerm;
+    if (include_defaults || timing.disk != 0) object.emplace("disk_ms", time_json(timing.disk));
+    if (include_defaults || timing.max_entries != 0) object.emplace("max_entries", timing.max_entries);
+    if (include_defaults || by_term) object.emplace("back_up", by_term ? "term" : "one");
+}
+
+} // namespace
+
+TimingChange read_timing(const Fields& fields) {
+    TimingChange change;
+    const Field election = fields["election_ms"];
+    const Field heartbeat = fields["heartbeat_ms"];
+    const Field latency = fields["latency_ms"];
+    if (election.present()) change.election = election.range(sim::kMillisecond, sim::kMaxTiming);
+    if (heartbeat.present()) change.heartbeat = heartbeat.time(sim::kMillisecond, sim::kMaxTiming);
+    if (latency.present()) change.latency = read_latency(latency);
+    const Field disk = fields["disk_ms"];
+    if (disk.present()) change.disk = disk.time(0, sim::kMaxTiming);
+    const Field max_entries = fields["max_entries"];
+    const Field back_up = fields["back_up"];
+    if (max_entries.present()) change.max_entries = static_cast<std::uint32_t>(max_entries.integer(0, kMaxEntries));
+    if (back_up.present()) {
+        const std::string name = back_up.name(kBackUps);
+        if (name != "one" && name != "term") back_up.reject(kBackUps);
+        change.back_up = name == "term" ? raft::BackUp::ByTerm : raft::BackUp::ByOne;
+    }
+    return change;
+}
+
+void add_timing(Json& object, const sim::Timing& timing) {
+    add_timing(object, timing, false);
+}
+
+void add_complete_timing(Json& object, const sim::Timing& timing) {
+    add_timing(object, timing, true);
+}
+
+Json range_json(const sim::Range& range) {
+    return Json::array({time_json(range.min), time_json(range.max)});
+}
+
+sim::Range read_latency(const Field& field) {
+    return field.range(0, sim::kMaxTiming);
+}
+
+namespace {
+
+using sim::DiskFault;
+
+enum class DiskPart : std::uint8_t { All, Term, Vote, Entry };
+
+struct DiskMessage {
+    DiskPart part = DiskPart::All;
+    std::string description;
+    std::string expected;
+};
+
+std::string node_name(raft::NodeId node) {
+    return {raft::name_of(node)};
+}
+
+DiskMessage describe_disk_problem(const sim::Config& config, const sim::DiskProblem& problem) {
+    const std::string term = "term " + std::to_string(problem.term);
+    const std::string candidate = "is \"" + node_name(problem.other) + "\", ";
+    switch (problem.fault) {
+        case DiskFault::Count: return {DiskPart::All, "are not as many as the nodes", "one for each"};
+        case DiskFault::TermTooLarge:
+            return {problem.index == 0 ? DiskPart::Term : DiskPart::Entry, "has too high a term",
+                    "at most " + std::to_string(sim::kMaxTerm)};
+        case DiskFault::EntryTerm: return {DiskPart::Entry, "", "a term that is not below the one before"};
+        case DiskFault::OwnTerm: return {DiskPart::Term, "", "at least the term of the log's last entry"};
+        case DiskFault::VoteForNoNode:
+            return {DiskPart::Vote, candidate + "which the cluster does not have", "one of its nodes"};
+        case DiskFault::VoteInTermZero:
+            return {DiskPart::Vote, candidate + "but no node stands for election in term 0", "null or a term from 1"};
+        case DiskFault::CandidateBehind:
+            return {DiskPart::Vote, candidate + "which never reached " + term, "a node that stood for election in it"};
+        case DiskFault::CandidateElsewhere:
+            return {DiskPart::Vote, candidate + "which did not vote for itself in " + term,
+                    "a node that stood for election in it"};
+        case DiskFault::NoCandidate:
+            return {DiskPart::Vote, "no node stood for election in " + term + ", the highest",
+                    "a node of that term that voted for itself"};
+        case DiskFault::LogsDiffer:
+            return {DiskPart::Entry,
+                    "has the index and term of an entry of " + node_name(problem.other) +
+                        ", but it or one before it is another",
+                    "logs that one run could have left"};
+        case DiskFault::TwoLeaders:
+            return {DiskPart::Entry, "follows another entry than the first of its term on " + node_name(problem.other),
+                    "one leader in a term, which only appends"};
+        case DiskFault::TooFewReached:
+            return {DiskPart::Entry,
+                    "is of " + term + ", which " + std::to_string(problem.reached) + " of " +
+                        std::to_string(config.options.nodes) + " nodes reached",
+                    "a majority of " + std::to_string(raft::majority_of(config.options.nodes)) +
+                        " that elected its leader"};
+    }
+    return {};
+}
+
+// Returns the field that the problem refers to, or the closest enclosing field that the file contains.
+Field field_of(const Fields& disks, const sim::DiskProblem& problem, DiskPart part) {
+    Field disk = disks[node_name(problem.node)];
+    if (!disk.present()) return disk;
+    const Fields fields(disk);
+    if (part == DiskPart::Term) return fields["term"];
+    if (part == DiskPart::Vote) return fields["voted_for"];
+    return fields["log"].element(static_cast<std::size_t>(problem.index - 1));
+}
+
+} // namespace
+
+void report_disk_problem(const Fields& disks, const sim::Config& config, const sim::DiskProblem& problem) {
+    const DiskMessage message = describe_disk_problem(config, problem);
+    const Field field = message.part == DiskPart::All ? disks.as_field() : field_of(disks, problem, message.part);
+    if (message.description.empty()) return field.reject(message.expected);
+    field.problem().add(field.path(), message.description + ", expected " + message.expected);
+}
+
+namespace {
+
+void read_log(const Field& field, raft::Log& log) {
+    if (!field.present()) return;
+    const std::size_t count = field.list("a list of entries").size();
+    for (std::size_t i = 0; i < count; ++i) {
+        const Field element = field.element(i);
+        const std::optional<raft::Entry> entry = parse_entry(element.text(kEntryForm));
+        if (!entry) return element.reject(kEntryForm);
+        log.append(*entry);
+    }
+}
+
+// Returns whether the file specifies the vote.
+bool read_disk(const Field& field, int nodes, raft::Disk& disk) {
+    const Fields fields(field);
+    fields.allow_only({"term", "voted_for", "log"});
+    read_log(fields["log"], disk.log);
+    const Field term = fields["term"];
+    disk.current_term = term.present() ? term.unsigned_integer(0, sim::kMaxTerm) : disk.log.last_term();
+    const Field vote = fields["voted_for"];
+    if (!vote.present()) return false;
+    if (!std::holds_alternative<std::nullptr_t>(vote.value()->value)) disk.voted_for = vote.node(nodes);
+    return true;
+}
+
+} // namespace
+
+// Gives every node a disk; nodes that the file omits get an empty one.
+void read_disks(const Field& field, sim::Config& config) {
+    if (!field.present()) return;
+    const int nodes = config.options.nodes;
+    const Fields fields(field);
+    const auto* members = std::get_if<JsonValue::Object>(&field.value()->value);
+    if (members == nullptr) return;
+    config.disks.resize(static_cast<std::size_t>(nodes));
+    raft::NodeSet named;
+    raft::NodeSet known_votes;
+    for (const JsonMember& member : *members) {
+        const auto node = node_named(member.key, nodes);
+        if (!node) {
+            return field.problem().add(field.path() + '.' + printable(member.key),
+                                       "unknown key, expected " + node_names(nodes));
+        }
+        if (named.contains(*node)) {
+            return field.problem().add(field.path() + '.' + printable(member.key),
+                                       "the node stands twice, expected it once");
+        }
+        named.insert(*node);
+        if (fields[member.key].present() && read_disk(fields[member.key], nodes, config.disks[*node]))
+            known_votes.insert(*node);
+    }
+    if (field.problem().found()) return;
+    sim::complete_votes(config, known_votes);
+    if (const auto problem = sim::find_problem(config)) report_disk_problem(fields, config, *problem);
+}
+
+std::string write_disks(const std::vector<raft::Disk>& disks) {
+    std::string text;
+    for (std::size_t i = 0; i < disks.size(); ++i) {
+        const raft::Disk& disk = disks[i];
+        Json log = Json::array();
+        for (const raft::Entry& entry : disk.log.entries())
+            log.push_back(write_entry_text(entry));
+        const Json object{{"term", disk.current_term}, {"voted_for", node_json(disk.voted_for)}, {"log", log}};
+        const std::string name(1, raft::name_of(static_cast<raft::NodeId>(i)));
+        text += (text.empty() ? "\n    " : ",\n    ") + in_quotes(name) + ": " + one_line(object);
+    }
+    return '{' + text + "\n  }";
+}
+
+std::string write_entry_text(const raft::Entry& entry) {
+    return std::to_string(entry.term) + ": " + write_command(entry.command);
+}
+
+std::optional<raft::Entry> parse_entry(std::string_view text) {
+    const std::string typed = normalize_text(text);
+    const std::size_t colon = typed.find(':');
+    if (colon == std::string::npos) return std::nullopt;
+    raft::Entry entry;
+    const char* end = typed.data() + colon;
+    const auto [stop, error] = std::from_chars(typed.data(), end, entry.term);
+    const std::string_view command_text = std::string_view(typed).substr(colon + 1);
+    std::optional<raft::Command> command = parse_members(command_text);
+    if (!command) {
+        command = normalize_name(command_text) == kNoOp ? raft::Command{raft::Op::NoOp, 0}
+                                                        : parse_typed_command(command_text);
+    }
+    if (error != std::errc{} || stop != end || !command) return std::nullopt;
+    if (entry.term == 0 || entry.term > sim::kMaxTerm) return std::nullopt;
+    entry.command = *command;
+    return entry;
+}
+
+namespace {
+
+template <class Choice>
+Choice read_choice(const Field& field, std::string_view first_name, Choice first, std::string_view second_name,
+                   Choice second) {
+    const std::string expected = in_quotes(first_name) + " or " + in_quotes(second_name);
+    const std::string name = field.name(expected);
+    if (name == first_name) return first;
+    if (name != second_name) field.reject(expected);
+    return second;
+}
+
+// `is_allowed` selects the rules that are valid in this list; `example` is one of them, for the error message.
+raft::RuleSet read_rules(const Field& field, bool (*is_allowed)(raft::Rule), raft::Rule example) {
+    raft::RuleSet rules;
+    if (!field.present()) return rules;
+    const std::size_t count = field.list("a list of rules").size();
+    for (std::size_t i = 0; i < count; ++i) {
+        const Field element = field.element(i);
+        const std::string expected = "a rule's id such as " + in_quotes(raft::info(example).id);
+        const std::optional<raft::Rule> rule = raft::find_rule(element.name(expected));
+        if (rule && is_allowed(*rule)) {
+            rules.insert(*rule);
+        } else {
+            element.reject(expected);
+        }
+    }
+    return rules;
+}
+
+} // namespace
+
+sim::TimeMode read_time_mode(const Field& field) {
+    return read_choice(field, name_of(sim::TimeMode::Timed), sim::TimeMode::Timed, name_of(sim::TimeMode::Manual),
+                       sim::TimeMode::Manual);
+}
+
+std::string_view name_of(sim::TimeMode time_mode) {
+    return time_mode == sim::TimeMode::Manual ? "hand" : "timed";
+}
+
+sim::Config read_config(const Fields& fields) {
+    sim::Config config;
+    const Field nodes = fields["nodes"];
+    const Field seed = fields["seed"];
+    const Field timing = fields["timing"];
+    if (nodes.present()) config.options.nodes = static_cast<std::uint8_t>(nodes.integer(1, raft::kMaxNodes));
+    if (seed.present()) config.seed = seed.unsigned_integer(0);
+    if (timing.present()) {
+        const Fields parts(timing);
+        parts.allow_only(kTimingKeys);
+        config.timing = read_timing(parts).applied_to(config.timing);
+    }
+    if (fields["pace"].present()) config.time_mode = read_time_mode(fields["pace"]);
+    const Field replicate = fields["replicate"];
+    if (replicate.present()) {
+        config.options.replicate =
+            read_choice(replicate, "heartbeat", raft::Replicate::Heartbeat, "at_once", raft::Replicate::AtOnce);
+    }
+    const Field snapshot_every = fields["snapshot_every"];
+    if (snapshot_every.present()) {
+        config.options.snapshot_every =
+            static_cast<std::uint32_t>(snapshot_every.integer(0, sim::kMaxSnapshotInterval));
+    }
+    const Field snapshot_parts = fields["snapshot_parts"];
+    if (snapshot_parts.present()) {
+        config.options.snapshot_parts = static_cast<std::uint32_t>(snapshot_parts.integer(1, kMaxSnapshotParts));
+    }
+    config.options.disabled_rules =
+        read_rules(fields["rules_off"], raft::can_be_disabled, raft::Rule::CommitOnlyCurrentTerm);
+    config.options.extensions = read_rules(fields["additions"], raft::is_extension, raft::Rule::BeginTermWithNoOp);
+    if (config.options.extensions.contains(raft::Rule::ReadByLease) &&
+        !config.options.extensions.contains(raft::Rule::DisregardCandidates)) {
+        fields["additions"].reject("\"disregard_candidates\" as well: a lease rests on it");
+    }
+    if (const Field members = fields["members"]; members.present()) {
+        const int servers = config.options.nodes;
+        const raft::NodeSet first_members =
+            read_nodes(members, servers, "the names of the first members, such as \"ABC\", of ");
+        if (first_members != raft::NodeSet::first(servers)) config.options.initial_members = first_members;
+    }
+    read_disks(fields["disks"], config);
+    return config;
+}
+
+raft::NodeSet read_nodes(const Field& field, int nodes, std::string_view expected) {
+    const std::string names = std::string(expected) + node_names(nodes);
+    const auto parsed = parse_nodes(field.name(names), nodes);
+    if (!parsed) field.reject(names);
+    return parsed.value_or(raft::NodeSet());
+}
+
+Json rules_json(raft::RuleSet rules) {
+    Json list = Json::array();
+    for (const raft::RuleInfo& rule : raft::kAllRules) {
+        if (rules.contains(rule.rule)) list.push_back(rule.id);
+    }
+    return list;
+}
+
+} // namespace file

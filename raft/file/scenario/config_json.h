@@ -1,0 +1,99 @@
+// The configuration of a scenario as JSON: cluster options, timing and initial disks.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "raft/file/text/field.h"
+#include "raft/file/text/json_writer.h"
+#include "raft/sim/config.h"
+#include "raft/sim/disk_check.h"
+
+namespace file {
+
+// Reads and writes the timing of a scenario and of its "timing" inputs.
+
+// A partial update of the timing. Settings without a value stay unchanged.
+struct TimingChange {
+    std::optional<sim::Range> election;
+    std::optional<sim::Time> heartbeat;
+    std::optional<sim::Range> latency;
+    std::optional<sim::Time> disk;
+    std::optional<std::uint32_t> max_entries;
+    std::optional<raft::BackUp> back_up;
+
+    sim::Timing applied_to(const sim::Timing& before) const {
+        return {.election = election.value_or(before.election),
+                .heartbeat = heartbeat.value_or(before.heartbeat),
+                .latency = latency.value_or(before.latency),
+                .disk = disk.value_or(before.disk),
+                .max_entries = max_entries.value_or(before.max_entries),
+                .back_up = back_up.value_or(before.back_up)};
+    }
+};
+
+inline constexpr std::array<std::string_view, 6> kTimingKeys{"election_ms", "heartbeat_ms", "latency_ms",
+                                                             "disk_ms",     "max_entries",  "back_up"};
+
+// Reads the timing keys of an object and ignores its other keys.
+TimingChange read_timing(const Fields& fields);
+
+// Adds the timing keys. add_timing, used for a scenario's initial timing, omits optional settings that have their
+// default value.
+void add_timing(Json& object, const sim::Timing& timing);
+void add_complete_timing(Json& object, const sim::Timing& timing);
+
+// [8, 15]
+Json range_json(const sim::Range& range);
+
+// Reads a range of link latencies. Unlike timers, which need at least a millisecond, a latency may be 0.
+sim::Range read_latency(const Field& field);
+
+// Reports an inconsistency in the disks of a scenario, with a message and its location in the file.
+
+void report_disk_problem(const Fields& disks, const sim::Config& config, const sim::DiskProblem& problem);
+
+// Reads and writes the initial contents of the nodes' disks:
+// `{ "A": { "term": 4, "voted_for": null, "log": ["1: SET 5", "4: ADD 2"] }, … }`. An entry consists of its term and
+// its command. Its client is not stored, because no client is waiting for a reply at startup.
+//
+// By default a disk is empty, its term is the term of its last entry, and sim::complete_votes() fills in the votes.
+
+// Reads the disks into `config`, whose nodes and rules must already be set. Also reports any inconsistency that
+// sim::find_problem() finds.
+void read_disks(const Field& field, sim::Config& config);
+
+std::string write_disks(const std::vector<raft::Disk>& disks);
+
+// Formats an entry as its term and its command: "4: ADD 2".
+std::string write_entry_text(const raft::Entry& entry);
+
+// Parses that format. Returns nullopt for other text, or if the term is not between 1 and sim::kMaxTerm.
+std::optional<raft::Entry> parse_entry(std::string_view text);
+
+inline constexpr std::string_view kEntryForm =
+    "an entry such as \"1: SET 5\", its term from 1 to 1000000000000 and its command";
+
+// Reads the cluster configuration from the keys of a scenario, such as "nodes" and "timing". The worlds of a lesson use
+// the same keys.
+
+inline constexpr std::int64_t kMaxSnapshotParts = 100;
+
+// Reads the configuration keys of an object and ignores its other keys. Problems are recorded through the fields.
+sim::Config read_config(const Fields& fields);
+
+// Reads one or more node names: "ACD". In an error message, `expected` precedes the list of valid names.
+raft::NodeSet read_nodes(const Field& field, int nodes, std::string_view expected);
+
+// The ids of the rules: `["commit_only_current_term"]`.
+Json rules_json(raft::RuleSet rules);
+
+// Reads "timed" or "hand". The field is required.
+sim::TimeMode read_time_mode(const Field& field);
+std::string_view name_of(sim::TimeMode time_mode);
+
+} // namespace file

@@ -1,0 +1,356 @@
+#include "raft/file/scenario/input_json.h"
+
+#include <algorithm>
+#include <array>
+#include <limits>
+#include <span>
+
+#include <nlohmann/json.hpp>
+
+#include "raft/file/scenario/config_json.h"
+#include "raft/file/scenario/input_groups.h"
+#include "raft/file/scenario/scenario.h"
+#include "raft/file/text/command_text.h"
+#include "raft/file/text/typed_text.h"
+#include "raft/sim/input_fields.h"
+#include "raft/sim/input_group.h"
+#include "raft/sim/trace.h"
+
+namespace file {
+namespace {
+
+using raft::NodeId;
+
+// Assigns the nodes named by one element of "groups" to group `number`. A node that is already in a group is a problem.
+void read_group(const Field& field, int nodes, std::uint8_t number, sim::Partition& partition,
+                std::uint16_t& assigned) {
+    const std::string expected = "the names of one group's nodes, such as \"AB\"";
+    const std::string names = field.name(expected);
+    if (names.empty()) return field.reject(expected);
+    for (const char name : names) {
+        const auto node = node_named(std::string_view(&name, 1), nodes);
+        if (!node) return field.reject("only nodes, " + node_names(nodes));
+        if ((assigned >> *node & 1U) != 0) {
+            return field.problem().add(
+                field.path(), raft::name_of(*node) + std::string(" stands twice, expected each node in one group"));
+        }
+        assigned = static_cast<std::uint16_t>(assigned | 1U << *node);
+        partition.group[*node] = number;
+    }
+}
+
+// Renumbers the groups in the order of their first nodes, so that equal partitions compare equal.
+void number_groups(sim::Partition& partition, int nodes) {
+    const auto old = partition.group;
+    std::uint8_t next = 0;
+    for (int node = 0; node < nodes; ++node) {
+        const auto i = static_cast<std::size_t>(node);
+        const auto first = static_cast<std::size_t>(std::find(old.begin(), old.begin() + node, old[i]) - old.begin());
+        partition.group[i] = first < i ? partition.group[first] : next++;
+    }
+}
+
+// Reads the groups of a partition. Each node that is not listed forms its own group.
+void read_groups(const Field& field, int nodes, sim::Partition& partition) {
+    std::uint16_t assigned = 0;
+    constexpr std::string_view kExpected = "a list of groups such as [\"AB\", \"CDE\"]";
+    const std::size_t count = field.list(kExpected).size();
+    std::uint8_t number = 1;
+    for (std::size_t i = 0; i < count && !field.problem().found(); ++i)
+        read_group(field.element(i), nodes, number++, partition, assigned);
+    for (std::size_t node = 0; node < static_cast<std::size_t>(nodes); ++node) {
+        if ((assigned >> node & 1U) == 0) partition.group[node] = number++;
+    }
+    number_groups(partition, nodes);
+}
+
+struct ReadField {
+    const Fields& fields;
+    int nodes;
+
+    void operator()(std::string_view name, NodeId& node) const {
+        const std::string expected = "\"leader\" or a node, " + node_names(nodes);
+        const Field field = fields[name];
+        const std::string text = field.name(expected);
+        const auto named = node_named(text, nodes);
+        if (!named && text != "leader") return field.reject(expected);
+        node = named.value_or(sim::kTheLeader);
+    }
+    void operator()(std::string_view name, std::optional<NodeId>& node) const {
+        if (fields[name].present()) (*this)(name, node.emplace());
+    }
+    void operator()(std::string_view name, sim::NodeOrLeader<std::optional<NodeId>> to) const {
+        NodeId node = 0;
+        (*this)(name, node);
+        if (node != sim::kTheLeader) to.node = node;
+    }
+    void operator()(std::string_view name, bool& value) const {
+        if (fields[name].present()) value = fields[name].boolean();
+    }
+    void operator()(std::string_view name, int& percent) const {
+        percent = static_cast<int>(fields[name].integer(0, 100));
+    }
+    template <class Integer>
+    void operator()(std::string_view name, sim::Bounded<Integer> bounded) const {
+        bounded.number = static_cast<Integer>(fields[name].integer(bounded.min, bounded.max));
+    }
+    void operator()(std::string_view name, std::uint16_t& per_second) const {
+        per_second = static_cast<std::uint16_t>(fields[name].integer(0, sim::kMaxLoadRate));
+    }
+    void operator()(std::string_view name, sim::MessageId& message) const {
+        message = fields[name].unsigned_integer(1, sim::kMaxMessageId);
+    }
+    void operator()(std::string_view name, sim::Time& time) const { time = fields[name].time(1, sim::kMaxTiming); }
+    void operator()(std::string_view name, raft::ClientId& client) const {
+        client = static_cast<raft::ClientId>(fields[name].integer(1, sim::kMaxClientId));
+    }
+    void operator()(std::string_view name, raft::Command& command) const {
+        const auto parsed = parse_typed_command(fields[name].text(kCommandForms));
+        if (!parsed) fields[name].reject(kCommandForms);
+        command = parsed.value_or(raft::Command{});
+    }
+    void operator()(std::string_view name, raft::NodeSet& set) const {
+        set = read_nodes(fields[name], nodes, "the names of the members, such as \"ABC\", of ");
+    }
+    void operator()(std::string_view name, sim::TimeMode& time_mode) const { time_mode = read_time_mode(fields[name]); }
+    void operator()(std::string_view name, sim::Range& range) const { range = read_latency(fields[name]); }
+    void operator()(std::string_view name, std::array<std::uint8_t, raft::kMaxNodes>& group) const {
+        sim::Partition partition;
+        read_groups(fields[name], nodes, partition);
+        group = partition.group;
+    }
+};
+
+// Records a problem for the first key that is not in `keys`. The last key must be kSameAction, which format 1 does not
+// allow.
+void allow_input_keys(const Fields& fields, std::span<const std::string_view> keys, int format) {
+    fields.allow_only(keys.first(keys.size() - (format == 1 ? 1 : 0)));
+}
+
+// The keys of an input of this kind.
+template <class Kind>
+std::vector<std::string_view> keys_of() {
+    std::vector<std::string_view> keys{"at", "do"};
+    Kind input{};
+    sim::each_field(input, [&](std::string_view name, const auto&) { keys.push_back(name); });
+    keys.push_back(kSameAction);
+    return keys;
+}
+
+template <class Kind>
+sim::Input read_kind(const Fields& fields, int nodes, int format) {
+    static const std::vector<std::string_view> kKeys = keys_of<Kind>();
+    allow_input_keys(fields, kKeys, format);
+    Kind input{};
+    sim::each_field(input, ReadField{fields, nodes});
+    if constexpr (requires { input.from == input.to; }) {
+        if (std::optional(input.from) == std::optional(input.to) && fields["to"].present())
+            fields["to"].reject("another node than \"from\"");
+    }
+    return input;
+}
+
+// Accepts the timing keys either directly in the input or nested in a "timing" object.
+TimingChange read_timing_input(const Fields& fields, int format) {
+    if (const Field nested = fields["timing"]; nested.present()) {
+        allow_input_keys(fields, std::array<std::string_view, 4>{"at", "do", "timing", kSameAction}, format);
+        const Fields inner(nested);
+        inner.allow_only(kTimingKeys);
+        return read_timing(inner);
+    }
+    std::vector<std::string_view> keys{"at", "do", "timing"};
+    keys.insert(keys.end(), kTimingKeys.begin(), kTimingKeys.end());
+    keys.push_back(kSameAction);
+    allow_input_keys(fields, keys, format);
+    return read_timing(fields);
+}
+
+std::string expected_input_names() {
+    std::string list;
+    sim::any_input_kind([&]<class Kind>(const Kind*) {
+        list += (list.empty() ? "one of " : ", ") + std::string(sim::InputForm<Kind>::kName);
+        return false;
+    });
+    return list;
+}
+
+} // namespace
+
+ParsedInput read_input(const Field& field, int nodes, int format) {
+    const Fields fields(field);
+    ParsedInput parsed;
+    const Field kind = fields["do"];
+    const std::string name = kind.name(expected_input_names());
+    const bool known = sim::any_input_kind([&]<class Kind>(const Kind*) {
+        if (name != sim::InputForm<Kind>::kName) return false;
+        if constexpr (std::is_same_v<Kind, sim::SetTiming>) {
+            parsed.timing = read_timing_input(fields, format);
+            parsed.input.input = sim::SetTiming{};
+        } else {
+            parsed.input.input = read_kind<Kind>(fields, nodes, format);
+        }
+        return true;
+    });
+    if (!known) kind.reject(expected_input_names());
+    parsed.input.at = fields["at"].time(0, sim::kLatest);
+    if (fields[kSameAction].present()) parsed.input.same_action = fields[kSameAction].boolean();
+    return parsed;
+}
+
+namespace {
+
+// Writes each group as a string of node names, in the order of their first nodes.
+Json groups_json(const std::array<std::uint8_t, raft::kMaxNodes>& group, int nodes) {
+    Json groups = Json::array();
+    std::array<bool, raft::kMaxNodes> written{};
+    const auto count = static_cast<std::size_t>(nodes);
+    for (std::size_t first = 0; first < count; ++first) {
+        if (written[first]) continue;
+        std::string names;
+        for (std::size_t node = first; node < count; ++node) {
+            if (group[node] != group[first]) continue;
+            names += raft::name_of(static_cast<raft::NodeId>(node));
+            written[node] = true;
+        }
+        groups.push_back(names);
+    }
+    return groups;
+}
+
+struct AddInputField {
+    Json& object;
+    int nodes;
+
+    void operator()(std::string_view name, raft::NodeId node) const {
+        object.emplace(name, node == sim::kTheLeader ? Json("leader") : node_json(node));
+    }
+    void operator()(std::string_view name, const std::optional<raft::NodeId>& node) const {
+        if (node) (*this)(name, *node);
+    }
+    template <class MaybeNode>
+    void operator()(std::string_view name, sim::NodeOrLeader<MaybeNode> to) const {
+        (*this)(name, to.node.value_or(sim::kTheLeader));
+    }
+    template <class Integer>
+    void operator()(std::string_view name, sim::Bounded<Integer> bounded) const {
+        object.emplace(name, bounded.number);
+    }
+    void operator()(std::string_view name, raft::NodeSet set) const { object.emplace(name, names_of(set)); }
+    // Booleans default to true, so only false is written.
+    void operator()(std::string_view name, bool value) const {
+        if (!value) object.emplace(name, value);
+    }
+    void operator()(std::string_view name, const std::array<std::uint8_t, raft::kMaxNodes>& group) const {
+        object.emplace(name, groups_json(group, nodes));
+    }
+    void operator()(std::string_view name, const raft::Command& command) const {
+        object.emplace(name, write_command(command));
+    }
+    void operator()(std::string_view name, const sim::Range& range) const { object.emplace(name, range_json(range)); }
+    void operator()(std::string_view, const sim::Timing& timing) const { add_complete_timing(object, timing); }
+    void operator()(std::string_view name, const sim::Time& time) const { object.emplace(name, time_json(time)); }
+    void operator()(std::string_view name, sim::TimeMode time_mode) const { object.emplace(name, name_of(time_mode)); }
+    void operator()(std::string_view name, const std::integral auto& number) const { object.emplace(name, number); }
+};
+
+} // namespace
+
+void add_input_fields(Json& object, const sim::Input& input, int nodes) {
+    std::visit([&](const auto& kind) { sim::each_field(kind, AddInputField{object, nodes}); }, input);
+}
+
+std::string write_input(const sim::TimedInput& input, int nodes, int format) {
+    Json object{{"at", time_json(input.at)}, {"do", sim::name_of(input.input)}};
+    add_input_fields(object, input.input, nodes);
+    if (input.same_action && format > 1) object.emplace(kSameAction, true);
+    return one_line(object);
+}
+
+namespace {
+
+// Each overload returns whether the input sets the global timing rather than that of individual links.
+bool set_timing(const sim::SetTiming& input, sim::Timing& current_timing) {
+    current_timing = input.timing;
+    return true;
+}
+bool set_timing(const sim::Latency& input, sim::Timing& current_timing) {
+    if (input.from || input.to) return false;
+    current_timing.latency = input.range;
+    return true;
+}
+
+void complete_timings(std::vector<ParsedInput>& inputs, sim::Timing& timing) {
+    for (ParsedInput& parsed : inputs) {
+        if (auto* input = std::get_if<sim::SetTiming>(&parsed.input.input))
+            input->timing = parsed.timing.applied_to(timing);
+        update_timing(parsed.input.input, timing);
+    }
+}
+
+std::vector<sim::TimedInput> sort_and_complete(std::vector<ParsedInput>&& parsed, sim::Timing& current_timing) {
+    std::ranges::stable_sort(parsed, {}, [](const ParsedInput& input) { return input.input.at; });
+    complete_timings(parsed, current_timing);
+    std::vector<sim::TimedInput> inputs;
+    inputs.reserve(parsed.size());
+    for (ParsedInput& input : parsed)
+        inputs.push_back(input.input);
+    return inputs;
+}
+
+// Reads the input as if "after" were "at". The time is validated first so that an error names the key "after".
+ParsedInput read_relative_input(const Field& field, int nodes) {
+    const Fields fields(field);
+    fields["after"].time(0, sim::kLatest);
+    if (fields["at"].present()) fields["at"].reject("\"after\", a time since the beat's start");
+    if (field.problem().found()) return {};
+    JsonValue renamed = *field.value();
+    for (JsonMember& member : std::get<JsonValue::Object>(renamed.value)) {
+        if (is_same_name(member.key, "after")) member.key = "at";
+    }
+    return read_input(Field(&renamed, field.path(), field.problem()), nodes, kLessonFormat);
+}
+
+// The inputs of a group must be adjacent and have the same time.
+void check_input_group(const std::vector<ParsedInput>& parsed, const Field& newest) {
+    const sim::TimedInput& input = parsed.back().input;
+    if (!input.same_action || (parsed.size() > 1 && parsed[parsed.size() - 2].input.at == input.at)) return;
+    Fields(newest)[kSameAction].reject("an input of the same time before it");
+}
+
+template <class Read>
+std::vector<sim::TimedInput> read_list(const Field& list, sim::Timing& current_timing, int format,
+                                       const Read& read_element) {
+    if (!list.present()) return {};
+    const std::size_t count = list.list("a list of inputs").size();
+    std::vector<ParsedInput> parsed;
+    for (std::size_t i = 0; i < count && !list.problem().found(); ++i) {
+        parsed.push_back(read_element(list.element(i)));
+        check_input_group(parsed, list.element(i));
+    }
+    std::vector<sim::TimedInput> inputs = sort_and_complete(std::move(parsed), current_timing);
+    if (format == 1) guess_input_groups(inputs);
+    return inputs;
+}
+
+} // namespace
+
+bool update_timing(const sim::Input& input, sim::Timing& current_timing) {
+    return std::visit(
+        [&]<class Kind>(const Kind& alternative) {
+            if constexpr (sim::kActsOn<Kind> == sim::ActsOn::Timing) return set_timing(alternative, current_timing);
+            return false;
+        },
+        input);
+}
+
+std::vector<sim::TimedInput> read_inputs(const Field& list, int nodes, sim::Timing& current_timing, int format) {
+    return read_list(list, current_timing, format,
+                     [&](const Field& field) { return read_input(field, nodes, format); });
+}
+
+std::vector<sim::TimedInput> read_relative_inputs(const Field& list, int nodes, sim::Timing& current_timing) {
+    return read_list(list, current_timing, kLessonFormat,
+                     [nodes](const Field& field) { return read_relative_input(field, nodes); });
+}
+
+} // namespace file

@@ -1,0 +1,221 @@
+#include "raft/file/scenario/scenario.h"
+
+#include <algorithm>
+#include <array>
+#include <limits>
+#include <nlohmann/json.hpp>
+
+#include "raft/core/client.h"
+#include "raft/file/import/trace_json.h"
+#include "raft/file/scenario/config_json.h"
+#include "raft/file/scenario/history_json.h"
+#include "raft/file/scenario/input_groups.h"
+#include "raft/file/scenario/input_json.h"
+#include "raft/file/text/command_text.h"
+#include "raft/file/text/json_writer.h"
+#include "raft/file/text/numbers.h"
+#include "raft/file/text/splitter.h"
+#include "raft/file/text/typed_text.h"
+
+namespace file {
+namespace {
+
+constexpr std::array<std::string_view, 21> kKeys{
+    "raftarium",      "name",           "nodes",     "seed",      "timing",  "pace",        "replicate",
+    "snapshot_every", "snapshot_parts", "rules_off", "additions", "members", "disks",       "told",
+    "inputs",         "until",          "now",       "branches",  "shown",   "checkpoints", "bookmarks"};
+
+// Returns whether the value is not a scenario at all, as opposed to a scenario with a mistake. Reporting its first
+// error would not help.
+bool is_not_a_scenario(const JsonValue& value) {
+    FirstProblem problem;
+    const Fields fields(Field(&value, "", problem));
+    if (!fields["raftarium"].present()) fields.allow_only(kKeys);
+    return problem.found();
+}
+
+// The same check for text that is not a single JSON value. Its lines may still be JSON, as in a log.
+bool is_not_a_scenario(std::string_view text) {
+    const std::string_view first = first_event(text);
+    if (first.empty()) return false;
+    const auto parsed = parse_json(first);
+    const auto* value = std::get_if<JsonValue>(&parsed);
+    return value == nullptr ? !normalize_text(first).starts_with('{') : is_not_a_scenario(*value);
+}
+
+Problem unknown_file_problem() {
+    return {"line 1", "begins neither a scenario nor a file of events, expected " + std::string(kTraceHint)};
+}
+
+// The version is read first, so that a newer file is reported as newer rather than for its unknown keys.
+int read_format(const Field& format, FirstProblem& problem) {
+    static_assert(kNewestFormat == 9);
+    const std::string number = format.present() ? number_in(*format.value()).value_or("") : "";
+    const auto version = scaled_integer(number, 0, std::numeric_limits<std::uint32_t>::digits10);
+    const auto* digits = std::get_if<std::string>(&version);
+    const bool is_one_digit = digits != nullptr && digits->size() == 1;
+    if (is_one_digit && *digits >= "1" && *digits <= "9") return digits->front() - '0';
+    if (digits != nullptr && *digits != "0" && !digits->starts_with('-')) {
+        problem.add(format.path(),
+                    "is " + printable(number) + ", a newer format than this program knows, expected 1 to 9");
+    } else {
+        format.reject("1 to 9, the version of the format");
+    }
+    return kNewestFormat;
+}
+
+} // namespace
+
+std::variant<Scenario, Problem> read_scenario(std::string_view json_text) {
+    const auto parsed = parse_json(json_text);
+    if (const auto* problem = std::get_if<Problem>(&parsed))
+        return is_not_a_scenario(json_text) ? unknown_file_problem() : *problem;
+    const auto& value = std::get<JsonValue>(parsed);
+    return is_not_a_scenario(value) ? unknown_file_problem() : read_scenario(value, "");
+}
+
+std::variant<Scenario, Problem> read_scenario(const JsonValue& value, const std::string& path) {
+    FirstProblem problem;
+    const Fields fields(Field(&value, path, problem));
+    const int format = read_format(fields["raftarium"], problem);
+    fields.allow_only(kKeys);
+
+    Scenario scenario;
+    if (fields["name"].present()) scenario.name = fields["name"].text("a text");
+    scenario.config = read_config(fields);
+    read_embedded_trace(fields["told"], scenario.config);
+    sim::Timing current_timing = scenario.config.timing;
+    scenario.inputs = read_inputs(fields["inputs"], scenario.config.options.nodes, current_timing, format);
+    if (fields["until"].present()) scenario.until = fields["until"].time(0, sim::kLatest);
+    if (fields["now"].present()) scenario.now = fields["now"].time(0, sim::kLatest);
+    scenario.branches = read_branches(fields["branches"], scenario, format);
+    if (fields["shown"].present()) {
+        scenario.current_branch =
+            static_cast<std::size_t>(fields["shown"].integer(0, static_cast<std::int64_t>(scenario.branches.size())));
+    }
+    scenario.checkpoints = read_checkpoints(fields["checkpoints"]);
+    scenario.bookmarks = read_bookmarks(fields["bookmarks"]);
+    if (problem.found()) return *problem.get();
+    return scenario;
+}
+
+namespace {
+
+bool has_no_op(const raft::Disk& disk) {
+    return std::ranges::any_of(disk.log.entries(),
+                               [](const raft::Entry& entry) { return entry.command.op == raft::Op::NoOp; });
+}
+
+int required_input_format(const std::vector<sim::TimedInput>& inputs) {
+    int newest = 1;
+    for (const sim::TimedInput& input : inputs)
+        newest = std::max(newest, required_format(input.input));
+    return newest;
+}
+
+// Returns the oldest format that supports the disabled rules and the extensions.
+int required_rule_format(const raft::Options& options) {
+    const bool disables_member_rule = options.disabled_rules.has_any(raft::kMemberGuards);
+    const bool sends_early = options.extensions.contains(raft::Rule::SendWhileWriting);
+    if (disables_member_rule || sends_early || reads_without_entries(options)) return 7;
+    return options.extensions.empty() ? 1 : 4;
+}
+
+bool changes_members(const raft::Disk& disk) {
+    return disk.log.may_have_configuration();
+}
+
+} // namespace
+
+int required_format(const sim::Input& input) {
+    if (std::holds_alternative<sim::SetSnapshotEvery>(input)) return 9;
+    if (std::holds_alternative<sim::TransferLeadership>(input) || std::holds_alternative<sim::SetClock>(input))
+        return 7;
+    if (std::holds_alternative<sim::ChangeMembers>(input)) return 6;
+    return std::holds_alternative<sim::TakeSnapshot>(input) ? 5 : 1;
+}
+
+int required_format(const Scenario& scenario) {
+    const sim::Config& config = scenario.config;
+    int input_format = required_input_format(scenario.inputs);
+    for (const ScenarioBranch& branch : scenario.branches)
+        input_format = std::max(input_format, required_input_format(branch.inputs));
+    if (config.options.snapshot_parts != 1) return std::max(input_format, 8);
+    const int rule_format = required_rule_format(config.options);
+    if (input_format > 6 || rule_format > 6) return std::max(input_format, rule_format);
+    // An imported trace lists its members in its first line instead.
+    const bool names_members = !config.options.initial_members.empty() && !config.imported;
+    if (names_members || std::ranges::any_of(config.disks, changes_members)) return 6;
+    if (input_format > 1) return input_format;
+    if (config.options.snapshot_every != 0) return 5;
+    if (rule_format == 4 || std::ranges::any_of(config.disks, has_no_op)) return 4;
+    if (scenario.now) return 3;
+    const auto groups_match_guess = [](const ScenarioBranch& branch) {
+        return input_groups_match_guess(branch.inputs);
+    };
+    return input_groups_match_guess(scenario.inputs) && std::ranges::all_of(scenario.branches, groups_match_guess) ? 1
+                                                                                                                   : 2;
+}
+
+std::string write_scenario(const Scenario& scenario) {
+    return write_scenario(scenario, required_format(scenario));
+}
+
+std::string write_scenario(const Scenario& scenario, int format) {
+    const sim::Config& config = scenario.config;
+    const int nodes = config.options.nodes;
+    std::string text = "{\n  \"raftarium\": " + std::to_string(format);
+    const auto line = [&text](std::string_view key, std::string_view value) {
+        text.append(",\n  \"").append(key).append("\": ").append(value);
+    };
+    if (!scenario.name.empty()) line("name", in_quotes(scenario.name));
+    line("nodes", std::to_string(nodes));
+    line("seed", std::to_string(config.seed));
+    Json timing = Json::object();
+    add_timing(timing, config.timing);
+    line("timing", one_line(timing));
+    if (config.time_mode == sim::TimeMode::Manual) line("pace", in_quotes(name_of(config.time_mode)));
+    if (config.options.replicate == raft::Replicate::AtOnce) line("replicate", "\"at_once\"");
+    if (config.options.snapshot_every != 0) line("snapshot_every", std::to_string(config.options.snapshot_every));
+    if (config.options.snapshot_parts != 1) line("snapshot_parts", std::to_string(config.options.snapshot_parts));
+    if (!config.options.disabled_rules.empty()) line("rules_off", one_line(rules_json(config.options.disabled_rules)));
+    if (!config.options.extensions.empty()) line("additions", one_line(rules_json(config.options.extensions)));
+    if (!config.options.initial_members.empty() && !config.imported)
+        line("members", in_quotes(raft::names_of(config.options.initial_members)));
+    if (!config.disks.empty()) line("disks", write_disks(config.disks));
+    if (config.imported) line("told", write_embedded_trace(config.imported));
+
+    line("inputs", "[");
+    for (std::size_t i = 0; i < scenario.inputs.size(); ++i) {
+        text += (i == 0 ? "\n    " : ",\n    ") + write_input(scenario.inputs[i], nodes, format);
+    }
+    text += scenario.inputs.empty() ? "]" : "\n  ]";
+    if (!scenario.branches.empty()) {
+        line("branches", "[");
+        for (std::size_t i = 0; i < scenario.branches.size(); ++i)
+            text += (i == 0 ? "\n    " : ",\n    ") + write_branch(scenario.branches[i], nodes, format);
+        text += "\n  ]";
+    }
+    if (scenario.current_branch != 0) line("shown", std::to_string(scenario.current_branch));
+    if (!scenario.checkpoints.empty()) {
+        line("checkpoints", "[");
+        for (std::size_t i = 0; i < scenario.checkpoints.size(); ++i)
+            text += (i == 0 ? "\n    " : ",\n    ") + write_checkpoint(scenario.checkpoints[i]);
+        text += "\n  ]";
+    }
+    if (!scenario.bookmarks.empty()) {
+        line("bookmarks", "[");
+        for (std::size_t i = 0; i < scenario.bookmarks.size(); ++i)
+            text += (i == 0 ? "\n    " : ",\n    ") + write_bookmark(scenario.bookmarks[i]);
+        text += "\n  ]";
+    }
+    if (scenario.until) line("until", write_milliseconds(*scenario.until));
+    if (scenario.now) line("now", write_milliseconds(*scenario.now));
+    return text + "\n}\n";
+}
+
+std::string write_compactly(const Scenario& scenario) {
+    return Json::parse(write_scenario(scenario)).dump();
+}
+
+} // namespace file

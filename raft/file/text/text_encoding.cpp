@@ -1,0 +1,379 @@
+#include "raft/file/text/text_encoding.h"
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <cstdlib>
+#include <cstring>
+#include <optional>
+#include <string_view>
+
+#include "raft/core/utf8.h"
+#include "raft/file/text/json_value.h"
+
+namespace file {
+namespace {
+
+// Returns whether the line starts like JSON rather than like a sentence.
+bool looks_like_json(std::string_view line) {
+    const std::size_t first = line.find_first_not_of(" \t");
+    return first != std::string_view::npos && std::string_view("{}[]\",").find(line[first]) != std::string_view::npos;
+}
+
+bool is_comment(std::string_view line) {
+    const std::size_t first = line.find_first_not_of(" \t\r");
+    return first == std::string_view::npos || line[first] == '#' || line.substr(first).starts_with("//");
+}
+
+std::string_view take_line(std::string_view& text) {
+    const std::string_view line = text.substr(0, text.find('\n'));
+    text.remove_prefix(std::min(line.size() + 1, text.size()));
+    return line;
+}
+
+// Returns whether the JSON starts after the first Markdown fence. If not, the fence only closes it, or the text is not
+// JSON.
+bool has_fenced_json(std::string_view text) {
+    for (bool in_code = false; !text.empty();) {
+        const std::string_view line = take_line(text);
+        if (looks_like_json(line)) return in_code;
+        if (in_code && !is_comment(line)) return false;
+        in_code = in_code || is_fence(line);
+    }
+    return false;
+}
+
+} // namespace
+
+void strip_prose(std::string& text) {
+    if (!has_fenced_json(text)) return;
+    std::string code;
+    bool in_code = false;
+    for (std::string_view rest = text; !rest.empty();) {
+        const std::string_view line = take_line(rest);
+        if (is_fence(line)) {
+            in_code = !in_code;
+        } else if (in_code || looks_like_json(line)) {
+            code += line;
+        }
+        if (!rest.empty() || text.ends_with('\n')) code += '\n';
+    }
+    text = std::move(code);
+}
+
+// Guesses the encoding of text that is not UTF-8. Files do not declare it, so the best guess is the encoding in which
+// most bytes decode to common characters. The ranges of common characters come from the code tables of the encodings.
+
+namespace {
+
+constexpr unsigned kFirstNonAscii = 0x80;
+
+bool in_range(unsigned byte, unsigned first, unsigned last) {
+    return byte >= first && byte <= last;
+}
+
+bool is_latin(unsigned byte) {
+    return in_range(byte | 0x20U, 'a', 'z');
+}
+
+// A position in a byte string.
+struct ByteCursor {
+    std::string_view bytes;
+    std::size_t at;
+
+    // Returns 0 outside the string.
+    unsigned byte(int offset = 0) const {
+        const std::size_t index = at + static_cast<std::size_t>(offset);
+        return index < bytes.size() ? static_cast<unsigned char>(bytes[index]) : 0U;
+    }
+
+    // Returns whether an ASCII letter is nearby, as it is for an accented letter within a Latin word.
+    bool in_latin_word() const {
+        constexpr int kMaxAccented = 4; // in a row
+        const auto has_latin = [this](int step) {
+            int offset = step;
+            while (byte(offset) >= kFirstNonAscii && std::abs(offset) < kMaxAccented)
+                offset += step;
+            return is_latin(byte(offset));
+        };
+        return has_latin(-1) || has_latin(1);
+    }
+};
+
+// Dashes, typographic quotes and the no-break space have the same codes in all Windows code pages.
+bool is_punctuation(unsigned byte) {
+    return byte == 0x85 || in_range(byte, 0x91, 0x97) || byte == 0xA0 || byte == 0xAB || byte == 0xBB;
+}
+
+bool contains_byte(std::string_view characters, unsigned byte) {
+    return characters.find(static_cast<char>(byte)) != std::string_view::npos;
+}
+
+// Bytes that are letters in these encodings but are different or rare characters in Windows-1252.
+constexpr std::string_view kCentral =
+    "\x8A\x8C\x8D\x8E\x8F\x9A\x9C\x9D\x9E\x9F\xA3\xA5\xAA\xAF\xB3\xB9\xBA\xBC\xBE\xBF"
+    "\xC3\xC6\xC8\xCA\xCC\xCF\xD1\xD2\xD5\xD8\xD9\xDB\xDD"
+    "\xE3\xE6\xE8\xEA\xEC\xEF\xF1\xF2\xF5\xF8\xF9\xFB\xFD";
+constexpr std::string_view kTurkish = "\xD0\xDD\xDE\xF0\xFD\xFE";
+
+// Returns the length in bytes of the common character at the cursor, or 0 if there is none.
+using CommonCharacterLength = std::size_t (*)(const ByteCursor& cursor);
+
+std::size_t western(const ByteCursor& cursor) {
+    const unsigned byte = cursor.byte();
+    const bool is_letter = byte >= 0xC0 && !contains_byte(kTurkish, byte);
+    const bool is_alone = cursor.byte(-1) < kFirstNonAscii && cursor.byte(1) < kFirstNonAscii;
+    return is_punctuation(byte) || (is_letter && cursor.in_latin_word()) || (is_alone && !cursor.in_latin_word()) ? 1
+                                                                                                                  : 0;
+}
+
+std::size_t central_european(const ByteCursor& cursor) {
+    constexpr std::string_view kAsInWestern =
+        "\xC1\xC2\xC4\xC7\xC9\xCB\xCD\xCE\xD3\xD4\xD6\xDA\xDC\xDF"
+        "\xE1\xE2\xE4\xE7\xE9\xEB\xED\xEE\xF3\xF4\xF6\xFA\xFC";
+    const bool is_letter = contains_byte(kCentral, cursor.byte()) || contains_byte(kAsInWestern, cursor.byte());
+    return is_punctuation(cursor.byte()) || (is_letter && cursor.in_latin_word()) ? 1 : 0;
+}
+
+std::size_t turkish(const ByteCursor& cursor) {
+    const bool is_letter =
+        contains_byte(kTurkish, cursor.byte()) || contains_byte("\xC7\xD6\xDC\xE7\xF6\xFC", cursor.byte());
+    return is_punctuation(cursor.byte()) || (is_letter && cursor.in_latin_word()) ? 1 : 0;
+}
+
+// Upper-case letters count only at the start of a word.
+std::size_t cyrillic(const ByteCursor& cursor) {
+    const bool is_letter = cursor.byte() >= 0xE0 || (cursor.byte() >= 0xC0 && cursor.byte(-1) < 0xC0);
+    return is_punctuation(cursor.byte()) || (is_letter && !cursor.in_latin_word()) ? 1 : 0;
+}
+
+// Accented lower-case letters have the codes of Cyrillic capitals. The final sigma occurs only at the end of a word.
+std::size_t greek(const ByteCursor& cursor) {
+    constexpr unsigned kFinalSigma = 0xF2;
+    const unsigned byte = cursor.byte();
+    const bool is_lower = in_range(byte, 0xDC, 0xDF) || in_range(byte, 0xE1, 0xF9) || in_range(byte, 0xFC, 0xFE);
+    const bool is_upper = in_range(byte, 0xC1, 0xD9) && cursor.byte(-1) < 0xC0;
+    const bool is_letter = byte == kFinalSigma ? cursor.byte(1) < kFirstNonAscii : is_lower || is_upper;
+    return is_punctuation(byte) || (is_letter && !cursor.in_latin_word()) ? 1 : 0;
+}
+
+// The 3755 characters of level 1 of GB 2312, and punctuation.
+std::size_t simplified_chinese(const ByteCursor& cursor) {
+    const bool first = in_range(cursor.byte(), 0xB0, 0xD7) || cursor.byte() == 0xA1 || cursor.byte() == 0xA3;
+    return first && in_range(cursor.byte(1), 0xA1, 0xFE) ? 2 : 0;
+}
+
+// The 5401 characters of level 1 of Big5.
+std::size_t traditional_chinese(const ByteCursor& cursor) {
+    const bool second = in_range(cursor.byte(1), 0x40, 0x7E) || in_range(cursor.byte(1), 0xA1, 0xFE);
+    return (in_range(cursor.byte(), 0xA4, 0xC6) || cursor.byte() == 0xA1) && second ? 2 : 0;
+}
+
+// Kana, the kanji of level 1, and punctuation.
+std::size_t shift_jis(const ByteCursor& cursor) {
+    const bool second = in_range(cursor.byte(1), 0x40, 0x7E) || in_range(cursor.byte(1), 0x80, 0xFC);
+    return in_range(cursor.byte(), 0x81, 0x83) || in_range(cursor.byte(), 0x88, 0x97) ? (second ? 2 : 0) : 0;
+}
+
+// Kana, the kanji of level 1, and punctuation.
+std::size_t euc_jp(const ByteCursor& cursor) {
+    const bool first = in_range(cursor.byte(), 0xB0, 0xCF) || contains_byte("\xA1\xA4\xA5", cursor.byte());
+    return first && in_range(cursor.byte(1), 0xA1, 0xFE) ? 2 : 0;
+}
+
+// Syllables of Hangul.
+std::size_t korean(const ByteCursor& cursor) {
+    return in_range(cursor.byte(), 0xB0, 0xC8) && in_range(cursor.byte(1), 0xA1, 0xFE) ? 2 : 0;
+}
+
+template <const std::string_view& kCharacters>
+bool has_any(std::string_view bytes) {
+    return bytes.find_first_of(kCharacters) != std::string_view::npos;
+}
+
+// Looks for two adjacent kana. Without kana, text in these byte ranges is Chinese.
+bool has_kana(std::string_view bytes) {
+    const auto is_kana = [&](std::size_t at) {
+        return contains_byte("\xA1\xA4\xA5", static_cast<unsigned char>(bytes[at]));
+    };
+    for (std::size_t at = 0; at + 2 < bytes.size(); ++at) {
+        if (is_kana(at) && is_kana(at + 2)) return true;
+    }
+    return false;
+}
+
+struct Encoding {
+    std::string_view name;
+    CommonCharacterLength common_length;
+    bool (*is_possible)(std::string_view bytes) = [](std::string_view) { return true; };
+};
+
+constexpr std::array kEncodings{
+    Encoding{"Windows-1252", western},
+    Encoding{"Windows-1250", central_european, has_any<kCentral>},
+    Encoding{"Windows-1254", turkish, has_any<kTurkish>},
+    Encoding{"Windows-1251", cyrillic},
+    Encoding{"Windows-1253", greek},
+    Encoding{"GBK", simplified_chinese},
+    Encoding{"Big5", traditional_chinese},
+    Encoding{"Shift-JIS", shift_jis},
+    Encoding{"EUC-JP", euc_jp, has_kana},
+    Encoding{"EUC-KR", korean},
+};
+
+// Returns how many per thousand non-ASCII bytes belong to common characters of the encoding.
+std::size_t common_per_mille(std::string_view bytes, const Encoding& encoding) {
+    if (!encoding.is_possible(bytes)) return 0;
+    std::size_t common_bytes = 0;
+    std::size_t total_bytes = 0;
+    for (std::size_t at = 0; at < bytes.size();) {
+        // Skip valid UTF-8: the file may be UTF-8 except for a single character.
+        const raft::Character character = raft::first_character(bytes.substr(at));
+        if (character.code != raft::kReplacementCharacter) {
+            at += character.bytes;
+            continue;
+        }
+        const std::size_t length = encoding.common_length({bytes, at});
+        common_bytes += length;
+        total_bytes += std::max<std::size_t>(length, 1);
+        at += std::max<std::size_t>(length, 1);
+    }
+    return total_bytes == 0 ? 0 : common_bytes * 1000 / total_bytes;
+}
+
+} // namespace
+
+std::string likely_encodings(std::string_view bytes) {
+    // Control characters indicate a binary file such as an image or a program.
+    constexpr std::string_view kAllowedControls = "\t\n\r\f";
+    const auto is_control = [&](char c) {
+        return c >= 0 && c < ' ' && kAllowedControls.find(c) == std::string_view::npos;
+    };
+    if (std::ranges::any_of(bytes, is_control)) return {};
+    std::array<std::size_t, kEncodings.size()> shares{};
+    std::ranges::transform(kEncodings, shares.begin(),
+                           [&](const Encoding& encoding) { return common_per_mille(bytes, encoding); });
+    const std::size_t best = std::ranges::max(shares);
+    constexpr std::size_t kHalf = 500;
+    if (best < kHalf) return {};
+    std::string names;
+    auto remaining = std::ranges::count(shares, best);
+    for (std::size_t i = 0; i < shares.size(); ++i) {
+        if (shares.at(i) != best) continue;
+        names += kEncodings.at(i).name;
+        if (--remaining > 0) names += remaining == 1 ? " or " : ", ";
+    }
+    return names;
+}
+
+namespace {
+
+enum class ByteOrder : std::uint8_t { LittleEndian, BigEndian };
+
+constexpr std::string_view kUtf8Bom = "\xEF\xBB\xBF";
+constexpr std::size_t kUnitSize = 2; // bytes per UTF-16 code unit
+
+// Detects UTF-16 by its byte-order mark, or by the zero byte in its first character: JSON starts with an ASCII
+// character.
+std::optional<ByteOrder> utf16_order(std::string_view bytes) {
+    if (bytes.size() < kUnitSize) return std::nullopt;
+    const std::string_view first = bytes.substr(0, kUnitSize);
+    if (first == "\xFF\xFE" || (first[0] != '\0' && first[1] == '\0')) return ByteOrder::LittleEndian;
+    if (first == "\xFE\xFF" || (first[0] == '\0' && first[1] != '\0')) return ByteOrder::BigEndian;
+    return std::nullopt;
+}
+
+char32_t unit_at(std::string_view bytes, std::size_t at, ByteOrder order) {
+    const char32_t first = static_cast<unsigned char>(bytes[at]);
+    const char32_t second = static_cast<unsigned char>(bytes[at + 1]);
+    return order == ByteOrder::LittleEndian ? first | (second << 8U) : second | (first << 8U);
+}
+
+bool is_high_surrogate(char32_t unit) {
+    return unit >= 0xD800 && unit < 0xDC00;
+}
+bool is_low_surrogate(char32_t unit) {
+    return unit >= 0xDC00 && unit < 0xE000;
+}
+
+// Appends the decoded characters to `text`, stopping at the first invalid one. Returns whether all were valid.
+bool read_utf16(std::string_view bytes, ByteOrder order, std::string& text) {
+    constexpr char32_t kByteOrderMark = 0xFEFF;
+    text.reserve(bytes.size() / kUnitSize);
+    for (std::size_t at = 0; at + 1 < bytes.size(); at += kUnitSize) {
+        char32_t code = unit_at(bytes, at, order);
+        if (at == 0 && code == kByteOrderMark) continue;
+        if (is_high_surrogate(code) && at + kUnitSize + 1 < bytes.size()) {
+            const char32_t low = unit_at(bytes, at + kUnitSize, order);
+            if (!is_low_surrogate(low)) return false;
+            code = 0x10000 + ((code - 0xD800) << 10U) + (low - 0xDC00);
+            at += kUnitSize;
+        } else if (is_high_surrogate(code) || is_low_surrogate(code)) {
+            return false;
+        }
+        raft::append_character(text, code);
+    }
+    return bytes.size() % kUnitSize == 0;
+}
+
+// Returns the offset of the first byte that is not valid UTF-8, or the size of the text. Skips ASCII eight bytes at a
+// time.
+std::size_t first_invalid_byte(std::string_view text) {
+    constexpr std::uint64_t kNotAscii = 0x8080808080808080;
+    std::size_t at = 0;
+    while (at < text.size()) {
+        std::uint64_t chunk = 0;
+        if (at + sizeof chunk <= text.size()) {
+            std::memcpy(&chunk, text.data() + at, sizeof chunk);
+            if ((chunk & kNotAscii) == 0) {
+                at += sizeof chunk;
+                continue;
+            }
+        }
+        const raft::Character next = raft::first_character(text.substr(at));
+        if (next.code == raft::kReplacementCharacter && next.bytes == 1) return at;
+        at += next.bytes;
+    }
+    return at;
+}
+
+void normalize_line_endings(std::string& text) {
+    for (std::size_t at = text.find('\r'); at != std::string::npos; at = text.find('\r', at + 1)) {
+        if (at + 1 == text.size() || text[at + 1] != '\n') text[at] = '\n';
+    }
+}
+
+std::string line_after(std::string_view before) {
+    return "line " + std::to_string(1 + std::ranges::count(before, '\n'));
+}
+
+Problem encoding_problem(std::string_view text, std::size_t invalid_at) {
+    const std::string_view before = text.substr(0, invalid_at);
+    // A few lines are enough to guess the encoding.
+    constexpr std::size_t kSampleSize = 4096;
+    const std::string likely = likely_encodings(text.substr(before.rfind('\n') + 1, kSampleSize));
+    return {line_after(before),
+            (likely.empty() ? "is not UTF-8" : "is not UTF-8 but probably " + likely) +
+                ", expected UTF-8: save the file again with the encoding UTF-8, which editors offer under \"Save as\""};
+}
+
+} // namespace
+
+std::variant<std::string, Problem> decode_text(std::string bytes) {
+    if (const auto order = utf16_order(bytes)) {
+        std::string text;
+        if (!read_utf16(bytes, *order, text)) {
+            return Problem{line_after(text), "half a character of UTF-16, expected the whole file in UTF-16 or UTF-8"};
+        }
+        bytes = std::move(text);
+    } else if (bytes.starts_with(kUtf8Bom)) {
+        bytes.erase(0, kUtf8Bom.size());
+    }
+    const std::size_t invalid_at = first_invalid_byte(bytes);
+    normalize_line_endings(bytes);
+    if (invalid_at < bytes.size()) return encoding_problem(bytes, invalid_at);
+    strip_prose(bytes);
+    return bytes;
+}
+
+} // namespace file

@@ -1,0 +1,112 @@
+// How a lesson selects parts of a world: groups of nodes, message patterns and pointers.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "raft/core/message.h"
+#include "raft/core/node.h"
+#include "raft/sim/target.h"
+#include "raft/sim/world.h"
+
+namespace lesson {
+
+// The nodes that a lesson refers to, by name or by their current state.
+
+struct Group {
+    enum class Kind : std::uint8_t {
+        Named,
+        Leader,   // the leader with the highest term that is up, if there is one
+        Running,  // all nodes that are up
+        All,      // all nodes of the cluster
+        Majority, // any majority of the cluster; only for conditions
+    };
+    Kind kind = Kind::Named;
+    raft::NodeSet named;
+
+    friend bool operator==(const Group&, const Group&) = default;
+};
+
+// The nodes of the group in this world; for Majority, all nodes.
+raft::NodeSet members(const Group& group, const sim::World& world);
+
+// A pattern for messages. Fields without a value match everything.
+
+enum class MessageType : std::uint8_t { // in the order of raft::Body
+    RequestVote,
+    RequestVoteReply,
+    AppendEntries,
+    AppendEntriesReply,
+    ClientRequest,
+    ClientReply,
+    RequestPreVote,
+    RequestPreVoteReply,
+    InstallSnapshot,
+    InstallSnapshotReply,
+    TimeoutNow,
+};
+
+struct MessagePattern {
+    std::optional<MessageType> type;
+    std::optional<Group> from; // the sending node; does not match messages from clients
+    std::optional<Group> to;
+    std::optional<raft::ClientId> client;
+    std::optional<bool> entries; // AppendEntries only: has at least one entry
+    std::optional<bool> granted; // replies only: vote granted, or entries accepted
+
+    friend bool operator==(const MessagePattern&, const MessagePattern&) = default;
+};
+
+bool matches(const MessagePattern& pattern, const raft::Message& message, const sim::World& world);
+
+// The targets that a step points at. A Pointer is the lesson's description ("the message from B to A"); resolve() finds
+// the matching targets in a world, so that the UI can highlight them.
+
+struct PointNodes {
+    sim::NodePart part = sim::NodePart::Node;
+    Group group;
+    friend bool operator==(const PointNodes&, const PointNodes&) = default;
+};
+struct PointEntry {
+    Group group;
+    raft::Index index = 0;
+    friend bool operator==(const PointEntry&, const PointEntry&) = default;
+};
+struct PointMessages { // all matching messages that are in flight
+    MessagePattern message;
+    friend bool operator==(const PointMessages&, const PointMessages&) = default;
+};
+struct PointLink {
+    raft::NodeId from = 0;
+    raft::NodeId to = 0;
+    friend bool operator==(const PointLink&, const PointLink&) = default;
+};
+struct PointClient {
+    raft::ClientId client = 0;
+    friend bool operator==(const PointClient&, const PointClient&) = default;
+};
+struct PointPart { // a part of the user interface
+    std::string name;
+    friend bool operator==(const PointPart&, const PointPart&) = default;
+};
+
+using Pointer = std::variant<PointNodes, PointEntry, PointMessages, PointLink, PointClient, PointPart>;
+
+struct PointedAt {
+    std::vector<sim::Spot> targets; // sorted by node or message
+    std::vector<std::string> parts; // names of parts of the user interface
+    bool empty() const { return targets.empty() && parts.empty(); }
+
+    friend bool operator==(const PointedAt&, const PointedAt&) = default;
+};
+
+// Finds everything that the pointers refer to in this world; the result may be empty. Messages come and go while a step
+// plays, so the UI calls this every frame.
+PointedAt resolve(std::span<const Pointer> pointers, const sim::World& world);
+
+} // namespace lesson

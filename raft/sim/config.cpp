@@ -1,0 +1,36 @@
+#include "raft/sim/config.h"
+
+namespace sim {
+
+std::vector<TimingWarning> timing_warnings(const Timing& timing, int nodes) {
+    std::vector<TimingWarning> warnings;
+    if (nodes < 2) return warnings;
+    const auto warn = [&](TimingWarningKind kind, Time duration, Time timeout) {
+        warnings.push_back({.kind = kind, .duration = duration, .timeout = timeout});
+    };
+
+    // A candidate sends its requests once its own vote is on disk, and a voter replies once its vote is on disk.
+    const Time fastest_vote = 2 * (timing.latency.min + timing.disk);
+    const Time slowest_vote = 2 * (timing.latency.max + timing.disk);
+    if (fastest_vote > timing.election.max) {
+        warn(TimingWarningKind::NobodyIsElected, fastest_vote, timing.election.max);
+    } else if (slowest_vote > timing.election.min) {
+        warn(TimingWarningKind::VotesMayBeLate, slowest_vote, timing.election.min);
+    }
+
+    // The first of two heartbeats may come early and the second one late.
+    const Time drift = timing.latency.max - timing.latency.min;
+    if (timing.heartbeat + drift > timing.election.min) {
+        warn(TimingWarningKind::HeartbeatsLate, timing.heartbeat + drift, timing.election.min);
+    } else if (2 * timing.heartbeat + drift > timing.election.min) {
+        warn(TimingWarningKind::OneLossIsEnough, 2 * timing.heartbeat + drift, timing.election.min);
+    }
+
+    const Time spread = timing.election.max - timing.election.min;
+    if (spread < timing.latency.max + timing.disk) {
+        warn(TimingWarningKind::TimeoutsTooClose, timing.latency.max + timing.disk, spread);
+    }
+    return warnings;
+}
+
+} // namespace sim

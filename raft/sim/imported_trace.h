@@ -1,0 +1,152 @@
+// An imported trace: the events that another program reported, prepared so that a world can follow them without running
+// Raft.
+#pragma once
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include "raft/core/events.h"
+#include "raft/core/foreign_command.h"
+#include "raft/core/message.h"
+#include "raft/core/node.h"
+#include "raft/sim/config.h"
+#include "raft/sim/input.h"
+#include "raft/sim/trace.h"
+#include "raft/sim/world.h"
+
+namespace sim {
+
+// A step of a node.
+struct ImportedStep {
+    struct ReportedEvent {
+        raft::NodeEvent event;
+        bool has_rule = false; // the trace gives the deciding rule and the facts that explain it
+    };
+    std::size_t state_index = 0;            // the node's state after the step, as an index into ImportedTrace::states
+    std::vector<ReportedEvent> node_events; // in order
+};
+
+// A message was sent. Messages are numbered in this order, together with those whose sending was not reported.
+struct ImportedSend {
+    raft::Message message;
+    Time due = kNever; // when it was delivered or lost; kNever: not reported
+    bool lost = false; // lost in flight, before it reached its receiver
+    bool cut = false;  // its link was cut
+};
+
+// A message was delivered or lost. If its sending was not reported, the message itself is stored here.
+struct ImportedMessageEnd {
+    MessageId message = 0;
+    bool lost = false;
+    LostBy lost_by = LostBy::Nothing; // the reason for a loss, if reported
+    raft::Message unreported;         // `from` is kNobody if the sending was reported
+};
+
+struct ImportedTimer {
+    raft::Timer timer = raft::Timer::Election;
+};
+
+// A change to a process or to links: Kill, Restart, Pause, Resume, or an input that cuts or restores links.
+struct ImportedInput {
+    Input input;
+    bool same_action = false; // see TimedInput
+};
+
+struct ImportedEvent {
+    Time at = 0;                 // positive, and never earlier than the previous event
+    NodeId node = raft::kNobody; // the affected node
+    std::uint64_t cause = 0;     // the number of the event that caused it; 0 if not reported
+    std::variant<ImportedStep, ImportedSend, ImportedMessageEnd, ImportedTimer, ImportedInput> payload;
+};
+
+// Parts of a node's state that a trace may omit. They are then not shown.
+enum class Detail : std::uint8_t {
+    Value,    // of the state machine
+    Votes,    // who voted for a candidate
+    VotedFor, // a node's own vote
+    Leader,   // the leader that it knows of
+    Commit,   // its commit index
+    Applied,  // if omitted, committed entries count as applied
+    Match,    // a leader's matchIndex
+    Next      // a leader's nextIndex
+};
+inline constexpr std::size_t kDetailCount = static_cast<std::size_t>(Detail::Next) + 1;
+
+// The nodes that report each Detail.
+using ReportedDetails = std::array<raft::NodeSet, kDetailCount>;
+
+// A leader that cannot have had a majority, given all reported votes of its term.
+struct MinorityLeader {
+    raft::Term term = 0;
+    NodeId leader = raft::kNobody;
+    std::uint8_t votes = 0;
+};
+
+struct ImportedTrace {
+    std::vector<ImportedEvent> events;
+    std::vector<raft::Node> states;
+    // The changes to processes and links, with their event numbers.
+    std::vector<std::pair<std::uint64_t, Input>> inputs;
+    std::vector<std::string> names; // the nodes' names in the trace, in order
+    // When each node's role and term were first reported; kNever: never.
+    std::array<Time, raft::kMaxNodes> known_from{};
+    std::array<Time, raft::kMaxNodes> log_known_from{}; // the same for its log
+    std::vector<MinorityLeader> minority_leaders;       // sorted by term
+    ReportedDetails details{};
+    std::vector<bool> complete; // whether all fields of a message are reported, indexed by id - 1
+    std::string text;           // the trace's source text: one JSON object per line
+
+    // Returns the input with this event number, which must exist.
+    const Input& input_at(std::uint64_t number) const {
+        return std::ranges::lower_bound(inputs, number, {}, &std::pair<std::uint64_t, Input>::first)->second;
+    }
+    // Returns nullptr if the leader may have had a majority.
+    const MinorityLeader* find_minority_leader(const raft::Node& leader) const {
+        const auto found = std::ranges::find_if(minority_leaders, [&](const MinorityLeader& minority) {
+            return minority.term == leader.current_term && minority.leader == leader.id;
+        });
+        return found == minority_leaders.end() ? nullptr : &*found;
+    }
+    raft::NodeSet nodes_reporting(Detail detail) const { return details.at(static_cast<std::size_t>(detail)); }
+};
+
+// Returns whether the detail is known for any node. In a simulated run, everything is known.
+inline bool is_known(const World& world, Detail detail) {
+    return !world.config.imported || !world.config.imported->nodes_reporting(detail).empty();
+}
+
+// Returns whether the detail is known for this node.
+inline bool is_known(const World& world, Detail detail, NodeId node) {
+    return !world.config.imported || world.config.imported->nodes_reporting(detail).contains(node);
+}
+
+// Returns whether the node's role and term are known yet.
+inline bool is_state_known(const World& world, NodeId node) {
+    return !world.config.imported || world.config.imported->known_from.at(node) <= world.now;
+}
+
+// Returns how many entries at the start of the log the trace does not report.
+inline raft::Index count_unreported_prefix(const raft::Log& log) {
+    raft::Index count = std::min<raft::Index>(log.uniform_prefix_length(), log.last_index());
+    while (count < log.last_index() && log.at(count + 1) == raft::kUnknownEntry)
+        ++count;
+    return count;
+}
+
+// Returns whether the trace has reported the node's log yet. Until then, the log cannot be assumed to be empty.
+inline bool is_log_known(const World& world, NodeId node) {
+    return !world.config.imported || world.config.imported->log_known_from.at(node) <= world.now;
+}
+
+// Returns whether all fields of the message are known.
+inline bool is_complete(const World& world, MessageId message) {
+    return !world.config.imported || world.config.imported->complete[message - 1];
+}
+
+} // namespace sim

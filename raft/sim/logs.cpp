@@ -1,0 +1,68 @@
+#include "raft/sim/logs.h"
+
+#include <algorithm>
+#include <cassert>
+
+#include "raft/core/foreign_command.h"
+
+namespace sim {
+
+// Two logs that hold the same entry are identical up to it (Log Matching, §5.3), so any log with the last committed
+// entry contains all of them. If a rule is disabled, there may be no such log.
+Commitments::Commitments(const World& world) : world_(world) {
+    if (world.committed.index == 0) return;
+    for (const Server& server : world.servers) {
+        if (holds(log_of(server), world.committed)) committed_ = &log_of(server);
+    }
+}
+
+Commitment Commitments::of(raft::NodeId node, raft::Index index) const {
+    const Server& server = world_.servers[node];
+    const raft::Log& log = log_of(server);
+    assert(1 <= index && index <= log.last_index());
+    if (server.up && index <= server.node.commit_index) return Commitment::Known;
+    const bool in_committed_range = committed_ != nullptr && index <= world_.committed.index;
+    const auto agrees = [&](const raft::Log& other) {
+        return other.term_at(index) == log.term_at(index) &&
+               (world_.config.options.disabled_rules.empty() || raft::may_be_same(other.at(index), log.at(index)));
+    };
+    // An imported trace may not report the terms of some logs.
+    const auto confirms = [&](const Server& other) {
+        const bool has_committed = index <= other.node.commit_index || holds(log_of(other), world_.committed);
+        return has_committed && index <= log_of(other).last_index() && agrees(log_of(other));
+    };
+    const bool committed =
+        in_committed_range &&
+        (agrees(*committed_) || (world_.config.imported && std::ranges::any_of(world_.servers, confirms)));
+    return committed ? Commitment::NotKnownHere : Commitment::NotCommitted;
+}
+
+// If every log agrees with the longest one, all logs agree.
+raft::Index first_conflict(const World& world) {
+    const auto length = [](const Server& server) { return log_of(server).last_index(); };
+    const raft::Log& longest = log_of(*std::ranges::max_element(world.servers, {}, length));
+    raft::Index first = 0;
+    for (const Server& server : world.servers) {
+        const raft::Log& log = log_of(server);
+        raft::Index index = raft::first_difference(log, longest);
+        while (index <= log.last_index() && raft::may_be_same(log.at(index), longest.at(index)))
+            ++index;
+        if (index <= log.last_index() && (first == 0 || index < first)) first = index;
+    }
+    return first;
+}
+
+AuthoritativeLog::AuthoritativeLog(const World& world) : world_(world), commitments_(world) {
+    if (const auto leader = leader_even_if_paused(world)) leader_log_ = &log_of(world.servers[*leader]);
+}
+
+bool AuthoritativeLog::differs(raft::NodeId node, raft::Index index) const {
+    const raft::Log& log = log_of(world_.servers[node]);
+    if (index < 1 || index > log.last_index()) return false;
+    const bool is_committed = commitments_.log() != nullptr && index <= world_.committed.index;
+    const raft::Log* authoritative = is_committed ? commitments_.log() : leader_log_;
+    return authoritative != nullptr && index <= authoritative->last_index() &&
+           !raft::may_be_same(log.at(index), authoritative->at(index));
+}
+
+} // namespace sim

@@ -1,0 +1,396 @@
+#include "raft/sim/simulator.h"
+
+#include <algorithm>
+#include <cassert>
+#include <utility>
+#include <variant>
+
+#include "raft/sim/cuts.h"
+#include "raft/sim/lease.h"
+#include "raft/sim/world.h"
+#include "raft/step_check/step_check.h"
+
+namespace sim {
+
+NodeTimer earliest_timer(const World& world) {
+    NodeTimer earliest;
+    for (const Server& server : world.servers) {
+        if (server.timer_due < earliest.due && !server.paused) earliest = {server.timer_due, server.node.id};
+    }
+    return earliest;
+}
+
+namespace {
+
+// Returns the part of a node's state that is not on its disk, not counting messages.
+UnsavedState unsaved_state_of(const Server& server) {
+    const raft::Node& node = server.node;
+    const raft::Disk& disk = server.disk;
+    UnsavedState unsaved;
+    if (node.current_term != disk.current_term) unsaved.term = node.current_term;
+    if (unsaved.term != 0 || node.voted_for != disk.voted_for) unsaved.voted_for = node.voted_for;
+    const raft::Index min_last_index = std::min(node.log.last_index(), disk.log.last_index());
+    raft::Index same = min_last_index;
+    while (same > 0 && node.log.term_at(same) != disk.log.term_at(same))
+        --same; // two logs of the same node differ only after their common prefix
+    if (same < node.log.last_index()) {
+        unsaved.first = same + 1;
+        unsaved.last = node.log.last_index();
+    }
+    if (same < disk.log.last_index()) {
+        unsaved.restored_first = same + 1;
+        unsaved.restored_last = disk.log.last_index();
+    }
+    return unsaved;
+}
+
+// Records how the node responded to a vote request.
+void record_vote_request(const raft::Event& event, const raft::Effects& effects, Recent& recent) {
+    const auto* received = std::get_if<raft::Received>(&event);
+    if (received == nullptr || !std::holds_alternative<raft::RequestVote>(received->message.body)) return;
+    RecentRequest& request = recent.requests[received->message.from];
+    if (received->message.term < request.term) return; // an older request that was overtaken
+    request = {.term = received->message.term};
+    for (const raft::Message& message : effects.messages) {
+        const auto* reply = std::get_if<raft::RequestVoteReply>(&message.body);
+        if (reply == nullptr) continue;
+        request.answered = true;
+        request.refused_by = reply->refused_by;
+    }
+}
+
+bool is_timeout_now(const raft::Event& event) {
+    const auto* received = std::get_if<raft::Received>(&event);
+    return received != nullptr && std::holds_alternative<raft::TimeoutNow>(received->message.body);
+}
+
+// Returns the votes with which the node won after this event. If it starts and wins an election in one step, it has
+// only its own.
+RecentElection election_won_by(const raft::Event& event, NodeId node, RecentElection votes) {
+    const auto* received = std::get_if<raft::Received>(&event);
+    const auto* reply = received == nullptr ? nullptr : std::get_if<raft::RequestVoteReply>(&received->message.body);
+    if (reply == nullptr) {
+        if (std::holds_alternative<raft::TimerFired>(event)) votes = {};
+        votes.decided_by = node;
+        votes.granted.insert(node);
+        return votes;
+    }
+    votes.decided_by = received->message.from;
+    (reply->vote_granted ? votes.granted : votes.refused).insert(votes.decided_by);
+    return votes;
+}
+
+} // namespace
+
+void Simulator::boot(NodeId node) {
+    Server& server = world_.servers[node];
+    server.node = raft::start_from(server.disk, node, options_of(world_, node));
+    server.up = true;
+    server.up_since = server.role_since = world_.now;
+    server.recent = {};
+}
+
+void Simulator::start(NodeId node) {
+    step(node, raft::Started{}, cause_);
+}
+
+// The process loses its memory. From now on the node shows the state on its disk.
+UnsavedState Simulator::stop(NodeId node) {
+    Server& server = world_.servers[node];
+    UnsavedState unsaved = unsaved_state_of(server);
+    server.up = false;
+    server.paused = false;
+    server.backlog.clear();
+    unsaved.messages = drop_writes(node); // the held messages are dropped too
+    server.timer = raft::Timer::Election;
+    server.timer_due = kNever;
+    server.frozen_timer = {};
+    server.up_since = server.role_since = world_.now;
+    server.node = raft::start_from(server.disk, node, options_of(world_, node));
+    server.recent = {};
+    return unsaved;
+}
+
+void Simulator::set_loss_cause(NodeId node) {
+    world_.servers[node].timer_cause = cause_;
+}
+
+// Runs everything that the process missed, in the order in which it was due.
+void Simulator::catch_up(NodeId node) {
+    Server& server = world_.servers[node];
+    const std::vector<Server::BacklogEntry> missed = std::exchange(server.backlog, {});
+    auto next = missed.begin();
+    while (true) {
+        const Time message = next == missed.end() ? kNever : next->arrived;
+        const Time write = unhandled_write_time(node);
+        const Time first = std::min({message, write, server.timer_due});
+        if (first > world_.now) return;
+        if (first == write) {
+            handle_finished_write(node);
+        } else if (first == message) {
+            const Server::BacklogEntry& late = *next++;
+            step(node, make_received(node, late.in_flight.message), late.cause);
+        } else {
+            fire_timer(node);
+        }
+    }
+}
+
+raft::Received Simulator::make_received(NodeId node, const raft::Message& message) const {
+    const bool uses_leases = world_.servers[node].node.options.extensions.contains(raft::Rule::ReadByLease);
+    return {.message = message,
+            .election_timeout_elapsed = is_timeout_over(world_, node),
+            .lease = uses_leases && has_lease(world_, node)};
+}
+
+void Simulator::fire_timer(NodeId node) {
+    fire_timer(node, false, world_.servers[node].timer_cause);
+}
+
+void Simulator::fire_timer_manually(NodeId node) {
+    fire_timer(node, true, cause_);
+}
+
+void Simulator::take_snapshot(NodeId node) {
+    step(node, raft::SnapshotRequested{}, cause_);
+}
+
+void Simulator::change_members(NodeId leader, const raft::MembershipChangeRequested& request) {
+    step(leader, request, cause_);
+}
+
+void Simulator::transfer_leadership(NodeId leader, NodeId to) {
+    step(leader, raft::TransferRequested{to, heartbeats_in_timeout(world_.config.timing)}, cause_);
+}
+
+// Timers and leases keep their progress and continue at the new speed.
+void Simulator::set_clock(NodeId node, int percent) {
+    Server& server = world_.servers[node];
+    const int before = std::exchange(server.clock_percent, percent);
+    const auto at_new_speed = [&](Time time) { return time * before / percent; };
+    const auto rescale = [&](Time moment) {
+        return moment == kNever ? kNever : world_.now + at_new_speed(moment - world_.now);
+    };
+    server.timer_armed = rescale(server.timer_armed);
+    server.timer_due = rescale(server.timer_due);
+    server.frozen_timer.elapsed = at_new_speed(server.frozen_timer.elapsed);
+    if (server.frozen_timer.has_started()) server.frozen_timer.remaining = at_new_speed(server.frozen_timer.remaining);
+    server.lease.heard_at = rescale(server.lease.heard_at);
+    server.lease.since = rescale(server.lease.since);
+    server.lease.renewal_sent_at = rescale(server.lease.renewal_sent_at);
+}
+
+void Simulator::fire_timer(NodeId node, bool manual, std::uint64_t cause) {
+    const std::uint64_t fired = emit(node, TimerFiredEvent{world_.servers[node].timer, manual}, cause);
+    step(node, raft::TimerFired{}, fired);
+}
+
+void Simulator::step(NodeId id, const raft::Event& event, std::uint64_t cause) {
+    Server& server = world_.servers[id];
+    cause_ = cause;
+    const raft::Role role = server.node.role;
+    const RecentElection votes{server.node.votes_granted, server.node.votes_refused};
+    const raft::Index committed = server.node.commit_index;
+    const std::int64_t value = server.node.machine.value;
+    const raft::Round round = server.node.reads.round;
+    step_check::checked_step(server.node, event, effects_);
+    if (server.node.options.extensions.contains(raft::Rule::ReadByLease)) [[unlikely]] {
+        update_lease(world_, event, id, round);
+    }
+
+    record_vote_request(event, effects_, server.recent);
+    if (effects_.persist && server.node.options.slow_disk) [[unlikely]] {
+        queue_write(server);
+    } else if (effects_.persist) {
+        server.disk.current_term = server.node.current_term;
+        server.disk.voted_for = server.node.voted_for;
+        server.disk.log = server.node.log;
+        server.disk.snapshot = server.node.snapshot;
+    }
+    const raft::Index commit_index = server.node.commit_index;
+    if (commit_index > committed) server.recent.commit = {world_.now, committed + 1, commit_index, value};
+    if (commit_index > world_.committed.index) {
+        world_.committed = {commit_index, server.node.log.term_at(commit_index)};
+    }
+    if (effects_.arm_timer) arm(server, effects_.timer);
+    if (server.node.role != role) {
+        server.role_since = world_.now;
+        if (server.node.role == raft::Role::Leader) server.recent.election = election_won_by(event, id, votes);
+        if (is_timeout_now(event)) server.recent.transfer_term = server.node.current_term;
+    }
+    const bool waits_for_disk = !world_.writes.empty() && has_writes(world_, id);
+    if (observed_) {
+        const bool sends_entries_early = waits_for_disk && sends_while_writing(id);
+        for (const raft::NodeEvent& node_event : effects_.events) {
+            const bool sent_early =
+                sends_entries_early && raft::info(node_event.kind).is(raft::NodeEventInfo::SendsEntries);
+            emit(id, NodeActed{node_event, waits_for_disk && !sent_early}, cause);
+        }
+    } else {
+        world_.events += effects_.event_count;
+    }
+    if (waits_for_disk) [[unlikely]] {
+        return hold_messages(id);
+    }
+    for (raft::Message& message : effects_.messages)
+        send(std::move(message));
+}
+
+void Simulator::arm(Server& server, raft::Timer timer) {
+    server.timer = timer;
+    server.timer_armed = world_.now;
+    server.timer_cause = cause_;
+    server.frozen_timer = {};
+    const bool never_fires = world_.config.time_mode == TimeMode::Manual || !has_timer(server);
+    server.timer_due = never_fires ? kNever : world_.now + timer_duration(server);
+    update_next_timer({server.timer_due, server.node.id});
+}
+
+Time Simulator::timer_duration(Server& server) {
+    const Timing& timing = world_.config.timing;
+    if (server.timer == raft::Timer::Heartbeat) return from_node_time(server, timing.heartbeat);
+    const Draw drawn =
+        draw(DrawPurpose::ElectionTimeout, DrawSubject::node(server.node.id), server.timeout_draws.next(world_.now, 0));
+    return from_node_time(server, drawn.between(timing.election.min, timing.election.max));
+}
+
+// Most timers are armed for later than the next one, so a full scan is rare.
+void Simulator::update_next_timer(NodeTimer armed) {
+    if (armed.node == next_timer_.node) {
+        next_timer_ = earliest_timer(world_);
+    } else if (armed.due < next_timer_.due || (armed.due == next_timer_.due && armed.node < next_timer_.node)) {
+        next_timer_ = armed;
+    }
+}
+
+// This is the hottest function of a run, so everything that it calls is inlined.
+[[gnu::flatten]] void Simulator::send(raft::Message&& message) {
+    Route route = route_of(message);
+    if (route.duplicate_percent > 0 && draw(DrawPurpose::Duplicate, route).chance(route.duplicate_percent))
+        [[unlikely]] {
+        transmit(raft::Message(message), route);
+        route.duplicate = true;
+    }
+    transmit(std::move(message), route);
+}
+
+void Simulator::send_copy(raft::Message&& message) {
+    Route route = route_of(message);
+    route.duplicate = true;
+    route.loss_percent = 0;
+    transmit(std::move(message), route);
+}
+
+Simulator::Route Simulator::route_of(const raft::Message& message) {
+    if (message.from == raft::kClientSide || message.to == raft::kClientSide) [[unlikely]] {
+        return client_route_of(message);
+    }
+    const Network& network = world_.network;
+    const Link& link = network.link(message.from, message.to);
+    return {.subject = DrawSubject::link(message.from, message.to),
+            .earlier_count = world_.servers[message.from].send_draws.next(world_.now, message.to),
+            .cut = link.cut,
+            .loss_percent = link.loss_percent,
+            .duplicate_percent = network.duplicate_percent,
+            .latency = network.latency(message.from, message.to)};
+}
+
+// Clients and nodes talk over connections, which can lose messages but never duplicate them.
+Simulator::Route Simulator::client_route_of(const raft::Message& message) {
+    const std::uint8_t loss = world_.network.client_loss_percent;
+    if (const auto* request = std::get_if<raft::ClientRequest>(&message.body)) {
+        Client& client = client_for(request->client);
+        return {.subject = DrawSubject::request_of(client.id, message.to),
+                .earlier_count = client.request_draws.next(world_.now, message.to),
+                .loss_percent = loss};
+    }
+    Client& client = client_for(std::get<raft::ClientReply>(message.body).client);
+    return {.subject = DrawSubject::reply_to(client.id, message.from),
+            .earlier_count = client.reply_draws.next(world_.now, message.from),
+            .loss_percent = loss};
+}
+
+Draw Simulator::draw(DrawPurpose purpose, DrawSubject subject, std::uint32_t count) {
+    if (draw_seed_.at() != world_.now) draw_seed_ = DrawSeed(world_.config.seed, world_.now);
+    return Draw(draw_seed_, purpose, subject, count);
+}
+
+// A fixed latency needs no random draw.
+Time Simulator::latency_of(const Route& route) {
+    const Range& range = route.latency != nullptr ? *route.latency : world_.config.timing.latency;
+    return range.min == range.max ? range.min : draw(DrawPurpose::Latency, route).between(range.min, range.max);
+}
+
+void Simulator::transmit(raft::Message&& message, const Route& route) {
+    const bool lost =
+        route.cut || (route.loss_percent > 0 && draw(DrawPurpose::Loss, route).chance(route.loss_percent));
+    Time due = kNever;
+    if (world_.config.time_mode == TimeMode::Timed) {
+        const Time latency = latency_of(route);
+        due = world_.now + (lost ? latency / 2 : latency);
+    } else if (lost) {
+        due = world_.now;
+    }
+    const NodeId sender = message.from;
+    InFlight& in_flight = world_.network.send(std::move(message), world_.now, due, lost, route.duplicate);
+    in_flight.cut = route.cut;
+    if (sender < world_.servers.size()) in_flight.sender_role = world_.servers[sender].node.role;
+    if (route.cut) in_flight.groups = groups_of(world_);
+    in_flight.cause = emit_message(MessageEvent::Kind::Sent, sender, in_flight, cause_);
+}
+
+void Simulator::arrive(InFlight& in_flight) {
+    if (in_flight.lost) return lose(in_flight, in_flight.cut ? LostBy::Cut : LostBy::Chance, in_flight.cause);
+    const NodeId to = in_flight.message.to;
+    if (to == raft::kClientSide) {
+        cause_ = emit_message(MessageEvent::Kind::Delivered, to, in_flight, in_flight.cause);
+        return handle_reply(in_flight.message, std::get<raft::ClientReply>(in_flight.message.body));
+    }
+    Server& server = world_.servers[to];
+    if (!server.up) return lose(in_flight, LostBy::Stopped, server.timer_cause);
+    const std::uint64_t delivered = emit_message(MessageEvent::Kind::Delivered, to, in_flight, in_flight.cause);
+    if (server.paused) {
+        server.backlog.push_back({world_.now, delivered, std::move(in_flight)});
+    } else {
+        step(to, make_received(to, in_flight.message), delivered);
+    }
+}
+
+void Simulator::drop(const InFlight& in_flight) {
+    lose_now(in_flight, LostBy::User);
+}
+
+// Loses a message while it is in flight, because of the newest input.
+void Simulator::lose_now(const InFlight& in_flight, LostBy by) {
+    if (world_.losses.at != world_.now) world_.losses = {.at = world_.now, .messages = {}};
+    world_.losses.messages.push_back(in_flight);
+    lose(in_flight, by, cause_);
+}
+
+void Simulator::lose(const InFlight& in_flight, LostBy by, std::uint64_t cause) {
+    emit_message(MessageEvent::Kind::Lost, in_flight.message.to, in_flight, cause, by);
+}
+
+void Simulator::lose_on_cut_links() {
+    std::vector<MessageId> cut_off;
+    for (const InFlight* in_flight : world_.network.in_flight()) {
+        const raft::Message& message = in_flight->message;
+        if (message.from == raft::kClientSide || message.to == raft::kClientSide) continue;
+        if (!in_flight->lost && world_.network.link(message.from, message.to).cut) cut_off.push_back(in_flight->id);
+    }
+    for (const MessageId id : cut_off)
+        lose_now(*world_.network.take(id), LostBy::Cut);
+}
+
+void Simulator::emit_input(NodeId node, const InputApplied& applied) {
+    cause_ = emit(node, applied, 0);
+}
+
+// These are by far the most frequent events, so they are built only if there is a listener.
+std::uint64_t Simulator::emit_message(MessageEvent::Kind kind, NodeId node, const InFlight& in_flight,
+                                      std::uint64_t cause, LostBy lost_by) {
+    if (!observed_) return ++world_.events;
+    return emit(node == raft::kClientSide ? raft::kNobody : node, MessageEvent{kind, in_flight, lost_by}, cause);
+}
+
+} // namespace sim

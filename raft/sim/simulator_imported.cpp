@@ -1,0 +1,114 @@
+#include <algorithm>
+#include <bit>
+#include <utility>
+
+#include "raft/sim/cuts.h"
+#include "raft/sim/imported_trace.h"
+#include "raft/sim/simulator.h"
+
+namespace sim {
+namespace {
+
+// Returns the first event after the current time; all earlier ones have been applied.
+auto first_pending_event(const World& world) {
+    const auto& events = world.config.imported->events;
+    return std::ranges::upper_bound(events, world.now, {}, &ImportedEvent::at);
+}
+
+// Returns a candidate's votes, and which of them was counted last.
+RecentElection votes_of(const raft::Node& before, const raft::Node& after) {
+    const unsigned new_votes = after.votes_granted.bits() & ~unsigned{before.votes_granted.bits()};
+    const auto decided_by = new_votes == 0 ? after.id : static_cast<NodeId>(std::countr_zero(new_votes));
+    return {after.votes_granted, after.votes_refused, decided_by};
+}
+
+} // namespace
+
+bool operator==(const SharedTrace& a, const SharedTrace& b) {
+    return a.trace_ == b.trace_ || (a && b && a->text == b->text);
+}
+
+Time next_imported_time(const World& world) {
+    const auto next = first_pending_event(world);
+    return next == world.config.imported->events.end() ? kNever : next->at;
+}
+
+void Simulator::replay_imported(Time until) {
+    const auto end = world_.config.imported->events.end();
+    for (auto next = first_pending_event(world_); next != end && next->at <= until; ++next) {
+        world_.now = next->at;
+        cause_ = next->cause;
+        std::visit([&](const auto& payload) { apply_imported(next->node, payload); }, next->payload);
+    }
+    world_.now = until;
+}
+
+// All persistent state is assumed to be on disk. If a crash loses some of it, the node's later reports show that.
+void Simulator::apply_imported(NodeId id, const ImportedStep& step) {
+    Server& server = world_.servers[id];
+    const raft::Node& after = world_.config.imported->states[step.state_index];
+    const raft::Node before = std::exchange(server.node, after);
+    server.disk = {after.current_term, after.voted_for, after.log};
+    if (after.commit_index > before.commit_index) {
+        server.recent.commit = {world_.now, before.commit_index + 1, after.commit_index, before.machine.value};
+    }
+    if (after.commit_index > world_.committed.index) {
+        world_.committed = {after.commit_index, after.log.term_at(after.commit_index)};
+    }
+    if (after.role == raft::Role::Candidate) server.recent.election = votes_of(before, after);
+    if (after.role != before.role) {
+        server.role_since = world_.now;
+        // A leader's votes are shown only if the trace reports a majority of them.
+        const bool majority_reported = after.configuration.quorum(server.recent.election.granted).is_reached();
+        if (after.role == raft::Role::Leader && !majority_reported) server.recent.election = {};
+    }
+    for (const ImportedStep::ReportedEvent& reported : step.node_events)
+        emit(id, NodeActed{reported.event, false, reported.has_rule}, cause_);
+}
+
+void Simulator::apply_imported(NodeId node, const ImportedSend& sending) {
+    Network& network = world_.network;
+    InFlight& in_flight = network.send(raft::Message(sending.message), world_.now, sending.due, sending.lost, false);
+    in_flight.cut = sending.cut;
+    in_flight.sender_role = world_.servers[node].node.role;
+    if (sending.cut) in_flight.groups = groups_of(world_);
+    in_flight.cause = emit_message(MessageEvent::Kind::Sent, node, in_flight, cause_);
+    // The trace does not say where the message is or how long it travels.
+    if (sending.due == kNever) network.take(in_flight.id);
+}
+
+void Simulator::apply_imported(NodeId node, const ImportedMessageEnd& end) {
+    Network& network = world_.network;
+    const bool send_reported = end.unreported.from == raft::kNobody;
+    const MessageId id = send_reported
+                             ? end.message
+                             : network.send(raft::Message(end.unreported), world_.now, kNever, end.lost, false).id;
+    const InFlight in_flight = *network.take(id);
+    if (end.lost) return lose(in_flight, end.lost_by, send_reported ? in_flight.cause : cause_);
+    emit_message(MessageEvent::Kind::Delivered, node, in_flight, send_reported ? in_flight.cause : cause_);
+}
+
+void Simulator::apply_imported(NodeId node, const ImportedTimer& fired) {
+    emit(node, TimerFiredEvent{fired.timer}, cause_);
+}
+
+// The input has no automatic consequences: a process takes no first step, and messages on cut links are not lost.
+void Simulator::apply_imported(NodeId node, const ImportedInput& imported) {
+    const Input& input = imported.input;
+    if (const auto cuts = cuts_after(cuts_of(world_), world_.node_count(), input)) {
+        for (NodeId from = 0; from < world_.node_count(); ++from) {
+            for (NodeId to = 0; to < world_.node_count(); ++to)
+                world_.network.link(from, to).cut = (*cuts)[from][to];
+        }
+    } else if (std::holds_alternative<Kill>(input)) {
+        stop(node);
+    } else if (std::holds_alternative<Restart>(input)) {
+        boot(node);
+    } else {
+        world_.servers[node].paused = std::holds_alternative<Pause>(input);
+    }
+    emit_input(node, {.input = input, .same_action = imported.same_action});
+    if (std::holds_alternative<Kill>(input)) set_loss_cause(node);
+}
+
+} // namespace sim

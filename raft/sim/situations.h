@@ -1,0 +1,26 @@
+// Creates well-known teaching situations in a running cluster, by computing inputs that all apply at the current time.
+// The inputs are verified on a copy of the world.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "raft/sim/world.h"
+
+namespace sim {
+
+enum class Situation : std::uint8_t {
+    SplitVote,          // several nodes start an election in the same term, and none gets a majority (§5.2)
+    KillAfterFirstCopy, // the leader crashes when exactly one other node has its newest entry (§5.3)
+    DropInFlight,       // every message in flight is lost
+    TwoChanges,         // two leaders each change the membership, unaware of each other's change (§6)
+    // A leader in the minority is asked to remove two nodes, which would make its side a majority (thesis 4.1).
+    TwoAtOnce,
+};
+
+// Returns the inputs in order, or nullopt if the situation cannot be created now. A leader that prevents a split vote
+// is killed. If the leader has no unreplicated entry, a client sends it a request.
+std::optional<std::vector<Input>> inputs_for(Situation situation, const World& world);
+
+} // namespace sim

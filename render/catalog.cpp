@@ -1,0 +1,56 @@
+#include "render/catalog.h"
+
+namespace render {
+namespace {
+
+// True if the text starts with a three-byte UTF-8 character from U+4000 to U+9FFF. In the catalogs, all such characters
+// are Chinese.
+bool starts_with_chinese(std::string_view text) {
+    return !text.empty() && text.front() >= '\xE4' && text.front() <= '\xE9';
+}
+
+bool ends_with_chinese(std::string_view text) {
+    return text.size() >= 3 && starts_with_chinese(text.substr(text.size() - 3));
+}
+
+// Appends `suffix` and drops a space that would end up between two Chinese characters. Chinese texts have spaces around
+// placeholders, which are only right for a Latin value such as a node's name.
+void append(std::string& text, std::string_view suffix) {
+    const bool space_after_chinese =
+        text.ends_with(' ') && ends_with_chinese(std::string_view(text).substr(0, text.size() - 1));
+    if (space_after_chinese && starts_with_chinese(suffix)) text.pop_back();
+    if (ends_with_chinese(text) && suffix.starts_with(' ') && starts_with_chinese(suffix.substr(1)))
+        suffix.remove_prefix(1);
+    text += suffix;
+}
+
+} // namespace
+
+std::string_view Catalog::get(std::string_view key) const {
+    const auto found = texts_.find(key);
+    return found == texts_.end() ? key : std::string_view(found->second);
+}
+
+std::string Catalog::fill(std::string_view key,
+                          std::initializer_list<std::pair<std::string_view, std::string_view>> values) const {
+    std::string_view rest = get(key);
+    std::string out;
+    out.reserve(rest.size() + 16);
+    while (!rest.empty()) {
+        const std::size_t open = rest.find('{');
+        const std::size_t close = open == std::string_view::npos ? open : rest.find('}', open);
+        if (close == std::string_view::npos) break;
+        append(out, rest.substr(0, open));
+        const std::string_view name = rest.substr(open + 1, close - open - 1);
+        std::string_view value = rest.substr(open, close - open + 1); // unknown names stay visible
+        for (const auto& [placeholder, text] : values) {
+            if (placeholder == name) value = text;
+        }
+        append(out, value);
+        rest.remove_prefix(close + 1);
+    }
+    append(out, rest);
+    return out;
+}
+
+} // namespace render

@@ -1,0 +1,50 @@
+// Helpers that add common shapes to a scene.
+#pragma once
+
+#include <string>
+
+#include "render/scene.h"
+
+namespace render {
+
+// The style of a text. `size`: font size in pixels.
+struct TextFormat {
+    float size = 0;
+    Weight weight = Weight::Regular;
+    Align align = Align::Left;
+    Color color;
+};
+
+// Writes text in the crisp font size nearest to the given one.
+void write(Scene& scene, Point at, std::string text, const TextFormat& format);
+
+// Draws a cross: two diagonal strokes through `center`, which extend `half_size` pixels to each side.
+void cross(Scene& scene, Point center, float half_size, Stroke stroke);
+
+void star(Scene& scene, Point center, float radius, Color color);
+
+// Draws the head of an arrow from `from` to `tip`.
+void arrow_head(Scene& scene, Point from, Point tip, float length, Color color);
+
+float distance(Point a, Point b);
+
+// The point at a fraction `t` of the way from a to b.
+inline Point between(Point a, Point b, float t) {
+    return a + (b - a) * t;
+}
+
+// The unit vector from a to b; to the right if they are equal.
+Point direction(Point a, Point b);
+
+struct CardStyle {
+    float offset = 0; // offset between adjacent cards
+    float rounding = 0;
+    float line_width = 0;
+};
+// Draws the snapshot icon: a stack of three cards that fills the box. `background` fills the cards below the top one.
+// Returns the rectangle of the top card.
+Rect draw_card_stack(Scene& scene, Rect box, const CardStyle& cards, Color color, Color background);
+// Draws a small snapshot icon, with the cards in proportion to the box.
+void draw_card_stack(Scene& scene, Rect box, Color color, Color background);
+
+} // namespace render

@@ -1,0 +1,39 @@
+// Formats numbers, commands and times compactly. The result is the same in every language.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "raft/core/configuration.h"
+#include "raft/core/types.h"
+#include "raft/sim/config.h"
+#include "raft/sim/time.h"
+
+namespace render {
+
+// Up to six digits in full, otherwise like "9.22e18".
+std::string short_number(std::int64_t number);
+
+// A shorter form with at most six characters: "1234", "-1e18".
+std::string brief_number(std::int64_t number);
+
+// "SET 5", "ADD -2", "GET".
+std::string short_command(const raft::Command& command);
+std::string brief_command(const raft::Command& command);
+
+// "1–6": the entries that a snapshot covers.
+std::string covered_text(raft::Index last);
+
+// Seconds with `decimals` (0 to 6) decimal places.
+std::string seconds(sim::Time time, int decimals);
+
+// "126 ms", "0.5 ms"; a range is "8–15 ms", or a single number if its ends are equal.
+std::string milliseconds(sim::Time time);
+std::string milliseconds(const sim::Range& range);
+
+// "A", "B" and so on.
+inline std::string node_name(raft::NodeId node) {
+    return {raft::name_of(node)};
+}
+
+} // namespace render

@@ -1,0 +1,218 @@
+#include "render/stage/message_positions.h"
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <deque>
+#include <optional>
+#include <span>
+#include <utility>
+#include <vector>
+
+#include "raft/core/message.h"
+#include "render/draw.h"
+#include "render/stage/message_paths.h"
+
+namespace render {
+
+namespace {
+
+float progress_of(const sim::InFlight& message, sim::Time now) {
+    const sim::Progress progress = sim::progress_at(message, now);
+    const sim::Time duration = progress.elapsed + progress.remaining;
+    if (duration <= 0) return message.due == sim::kNever ? 0 : 1;
+    return static_cast<float>(static_cast<double>(progress.elapsed) / static_cast<double>(duration));
+}
+
+constexpr float kEndGap = 1.1F; // in em; minimum distance of a waiting message from its sender and receiver
+
+// A message that waits in manual mode.
+struct WaitingMessage {
+    std::pair<std::size_t, std::size_t> endpoints;
+    float length = 0; // of the path in pixels
+    float at = 0;     // distance from the sender in pixels
+};
+
+std::size_t endpoint_of(raft::NodeId node) {
+    return std::min<std::size_t>(node, raft::kMaxNodes); // all clients count as one endpoint
+}
+
+// Spreads out the messages on one path, as far as its length allows.
+void space_out(std::span<WaitingMessage*> on_path, float em) {
+    constexpr float kPitch = 1.35F;
+    constexpr float kMaxPathFraction = 0.62F; // messages that have not left use at most this fraction of the path
+    std::ranges::stable_sort(on_path, {}, [](const WaitingMessage* message) { return message->at; });
+    const float length = on_path.front()->length;
+    const auto gaps = static_cast<float>(std::max<std::size_t>(on_path.size(), 2) - 1);
+    const float preferred_pitch = std::max(kMaxPathFraction * length - kEndGap * em, 0.0F) / gaps;
+    const float max_pitch = std::max(length - 2 * kEndGap * em, 0.0F) / gaps; // with many messages, use the whole path
+    const float pitch = std::min(kPitch * em, std::max(preferred_pitch, std::min(max_pitch, 1.05F * em)));
+    float min_distance = kEndGap * em;
+    for (WaitingMessage* message : on_path) {
+        message->at = std::max(message->at, min_distance);
+        min_distance = message->at + pitch;
+    }
+    float max_distance = std::max(length - kEndGap * em, 0.0F);
+    for (auto message = on_path.rbegin(); message != on_path.rend(); ++message) {
+        (*message)->at = std::min((*message)->at, max_distance);
+        max_distance = (*message)->at - pitch;
+    }
+}
+
+void space_out(std::vector<WaitingMessage>& waiting, float em) {
+    std::vector<WaitingMessage*> sorted;
+    sorted.reserve(waiting.size());
+    for (WaitingMessage& message : waiting)
+        sorted.push_back(&message);
+    std::ranges::stable_sort(sorted, {}, [](const WaitingMessage* message) { return message->endpoints; });
+    for (auto first = sorted.begin(); first != sorted.end();) {
+        const auto end = std::find_if(first, sorted.end(), [&](const WaitingMessage* message) {
+            return message->endpoints != (*first)->endpoints;
+        });
+        space_out(std::span(first, end), em);
+        first = end;
+    }
+}
+
+// Returns the fraction of the path at which a message is lost. It depends on the partition at the time of sending, so
+// cutting or restoring links later does not move the message.
+float loss_fraction(const sim::InFlight& message, const PathContext& context) {
+    const auto cuts = std::ranges::find(context.cuts, message.groups, &PartitionCuts::groups);
+    constexpr float kHalf = 0.5F;
+    if (is_client_message(message.message) || cuts == context.cuts.end()) return kHalf;
+    return cuts->positions.fraction(message.message.from, message.message.to);
+}
+
+// A message that was lost in flight stays visible, as a cross, until it would have arrived. In manual mode, where that
+// time is unknown, it stays until the next input, which advances the clock.
+bool is_loss_visible(const sim::RecentLosses& losses, const sim::InFlight& message, sim::Time now) {
+    return now <= (message.due == sim::kNever ? losses.at : message.due);
+}
+
+// Computes each path between a client and a node at most once.
+class ClientPathCache {
+  public:
+    ClientPathCache(const PathContext& context, const StageLayout& layout, const std::vector<ClientPosition>& clients)
+        : context_(context), layout_(layout), clients_(clients) {}
+
+    // Null if the message is between two nodes.
+    const ClientPath* get(const raft::Message& message) {
+        if (!is_client_message(message)) return nullptr;
+        return &get(raft::client_of(message), message.from == raft::kClientSide ? message.to : message.from);
+    }
+
+  private:
+    const ClientPath& get(raft::ClientId client, raft::NodeId node) {
+        for (const auto& [key, path] : paths_) {
+            if (key == std::pair(client, node)) return path;
+        }
+        paths_.emplace_back(std::pair(client, node),
+                            client_path_to(client_point(clients_, layout_, client), node,
+                                           {context_.area, context_.caption}, layout_, clients_));
+        return paths_.back().second;
+    }
+
+    const PathContext& context_;
+    const StageLayout& layout_;
+    const std::vector<ClientPosition>& clients_;
+    std::deque<std::pair<std::pair<raft::ClientId, raft::NodeId>, ClientPath>> paths_;
+};
+
+// Computes each path between two nodes at most once.
+class LinkPathCache {
+  public:
+    explicit LinkPathCache(const StageLayout& layout) : layout_(layout) {}
+
+    const LinkPath& get(raft::NodeId from, raft::NodeId to) {
+        std::optional<LinkPath>& path = paths_[from][to];
+        if (!path) path = link_path(from, to, layout_);
+        return *path;
+    }
+
+  private:
+    const StageLayout& layout_;
+    std::array<std::array<std::optional<LinkPath>, raft::kMaxNodes>, raft::kMaxNodes> paths_;
+};
+
+// Positions the message at a fraction of `client_path`, or of `path` if it travels between two nodes.
+void set_position(MessagePosition& position, float fraction, const ClientPath* client_path, const LinkPath& path) {
+    if (client_path == nullptr) {
+        position.at = path.at(fraction);
+        position.heading = path.heading(fraction);
+        position.since_bend = distance(path.from, position.at);
+        return;
+    }
+    const bool from_client = position.message->message.from == raft::kClientSide;
+    const ClientPath::Sample sample = client_path->sample(from_client ? fraction : 1 - fraction);
+    position.at = sample.at;
+    position.heading = from_client ? sample.heading : sample.heading * -1;
+    position.since_bend = from_client ? sample.since_bend : sample.until_bend;
+}
+
+} // namespace
+
+std::vector<MessagePosition> place_messages(const sim::World& world, const StageLayout& layout,
+                                            const std::vector<ClientPosition>& clients, const PathContext& context) {
+    const sim::MessagesInFlight& in_flight = world.network.in_flight();
+    ClientPathCache client_paths(context, layout, clients);
+    LinkPathCache link_paths(layout);
+    const auto link_of = [&](const raft::Message& content) {
+        return is_client_message(content) ? LinkPath{} : link_paths.get(content.from, content.to);
+    };
+    const auto length_of = [&](const raft::Message& content) {
+        if (const ClientPath* client_path = client_paths.get(content)) return client_path->length();
+        const LinkPath& path = link_paths.get(content.from, content.to);
+        return distance(path.from, path.to);
+    };
+    std::vector<WaitingMessage> waiting;
+    for (const sim::InFlight* message : in_flight) {
+        const raft::Message& content = message->message;
+        if (message->due != sim::kNever || message->lost) continue;
+        const float length = length_of(content);
+        waiting.push_back({.endpoints = {endpoint_of(content.from), endpoint_of(content.to)},
+                           .length = std::max(length, 1.0F),
+                           .at = progress_of(*message, world.now) * length});
+    }
+    space_out(waiting, layout.em);
+
+    auto next = waiting.begin();
+    std::vector<MessagePosition> placed;
+    placed.reserve(in_flight.size());
+    for (const sim::InFlight* message : in_flight) {
+        const raft::Message& content = message->message;
+        const ClientPath* client_path = client_paths.get(content);
+        LinkPath path = link_of(content);
+        MessagePosition position{.message = message,
+                                 .at = {},
+                                 .heading = {},
+                                 .progress = progress_of(*message, world.now),
+                                 .is_waiting = message->due == sim::kNever};
+        float fraction = position.progress;
+        if (position.is_waiting && !message->lost) {
+            fraction = next->at / next->length;
+            ++next;
+        } else if (message->lost) {
+            const float end = loss_fraction(*message, context);
+            const auto shortened_path =
+                client_path == nullptr ? path_to_cross(path, end, content.from, content.to, layout) : std::nullopt;
+            if (shortened_path) path = *shortened_path;
+            if (!shortened_path) fraction *= end;
+        }
+        set_position(position, fraction, client_path, path);
+        placed.push_back(position);
+    }
+    for (const sim::InFlight& message : world.losses.messages) {
+        if (!is_loss_visible(world.losses, message, world.now)) continue;
+        MessagePosition position{
+            .message = &message, .progress = progress_of(message, world.losses.at), .just_lost = true};
+        const raft::Message& content = message.message;
+        const float min_distance =
+            kEndGap * layout.em; // a message that had not left yet must not be drawn on its sender
+        const float fraction = std::max(position.progress, min_distance / std::max(length_of(content), min_distance));
+        set_position(position, fraction, client_paths.get(content), link_of(content));
+        placed.push_back(position);
+    }
+    return placed;
+}
+
+} // namespace render

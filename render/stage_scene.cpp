@@ -1,0 +1,111 @@
+#include "render/stage_scene.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "render/draw.h"
+#include "render/stage/annotations.h"
+#include "render/stage/camera.h"
+#include "render/stage/canvas.h"
+#include "render/stage/client_picture.h"
+#include "render/stage/links_picture.h"
+#include "render/stage/log_layout.h"
+#include "render/stage/log_rows.h"
+#include "render/stage/log_strip.h"
+#include "render/stage/message_picture.h"
+#include "render/stage/message_positions.h"
+#include "render/stage/node_layout.h"
+#include "render/stage/node_picture.h"
+#include "render/stage/partition_picture.h"
+
+namespace render {
+
+namespace {
+
+// The positions of the cuts on links: first for the current partition, then for each partition in which a visible
+// message was lost.
+std::vector<PartitionCuts> cut_positions(const StageCanvas& canvas, const Groups& current_groups,
+                                         const std::vector<Curve>& partition_lines) {
+    std::vector<PartitionCuts> cuts{{current_groups, CutPositions(canvas.layout, current_groups, partition_lines)}};
+    for (const sim::InFlight* message : canvas.world.network.in_flight()) {
+        const Groups& message_groups = message->groups;
+        const bool lost_at_partition = message->lost && message_groups.count > 1;
+        if (!lost_at_partition || std::ranges::find(cuts, message_groups, &PartitionCuts::groups) != cuts.end())
+            continue;
+        cuts.push_back({message_groups,
+                        CutPositions(canvas.layout, message_groups, compute_partition_lines(canvas, message_groups))});
+    }
+    return cuts;
+}
+
+// The part of the stage above or beside the rows of logs.
+Rect node_area(const StageLayout& layout, Rect area) {
+    const Rect& logs = layout.log_rows;
+    if (logs.height <= 0) return area;
+    const bool beside = logs.x > area.center().x;
+    return beside ? Rect{area.x, area.y, logs.x - area.x, area.height}
+                  : Rect{area.x, area.y, area.width, logs.y - area.y};
+}
+
+// Zooms in on nodes. The rows of logs are drawn later and are not zoomed, so that all entries remain visible.
+void zoom(const StageCanvas& canvas) {
+    Scene& scene = canvas.scene;
+    const Rect area = scene.area;
+    const Rect part = node_area(canvas.layout, area);
+    const Viewport frame = viewport_of(canvas.view.camera, canvas.layout, part);
+    if (frame.zoom <= 1) return;
+    scene.area = part;
+    apply_zoom(scene, frame);
+    scene.area = area;
+    if (part == area) return;
+    std::erase_if(scene.hits, [&](const HitArea& hit) {
+        return !part.contains(hit.rect ? hit.rect->center() : between(hit.a, hit.b, 0.5F));
+    });
+    const Rect rest = part.width < area.width ? Rect{part.right(), area.y, area.right() - part.right(), area.height}
+                                              : Rect{area.x, part.bottom(), area.width, area.bottom() - part.bottom()};
+    scene.shapes.emplace_back(Box{.rect = rest, .rounding = 0, .fill = canvas.theme.background, .stroke = {}});
+}
+
+} // namespace
+
+Scene stage_scene(const sim::World& world, const View& view, Rect area) {
+    LayoutCache empty_cache;
+    return stage_scene(world, view, area, empty_cache);
+}
+
+Scene stage_scene(const sim::World& world, const View& view, Rect area, LayoutCache& layout_cache) {
+    Scene scene{.area = area, .shapes = {}, .hits = {}, .halos = {}};
+    scene.shapes.reserve(256);
+    scene.hits.reserve(64);
+    const StageLayout& layout = layout_cache.get(world.node_count(), area, view);
+    FreeSpace space(area);
+    const StageThemes themes = stage_themes(view, world);
+    const StageCanvas canvas{world, view, themes.normal, *view.catalog, layout, scene, space, themes};
+    for (const NodeLayout& node_layout : layout.nodes) {
+        space.occupy(label_bounds(layout, node_layout));
+        space.occupy_disc(node_layout.center, layout.outer_radius());
+    }
+
+    if (layout.log_rows.height > 0) space.occupy(layout.log_rows);
+    const std::vector<ClientPosition> clients = place_clients(world, layout, view);
+    const Groups groups = groups_of(world);
+    const std::vector<Curve> partition_lines = compute_partition_lines(canvas, groups);
+    std::vector<PartitionCuts> cuts = cut_positions(canvas, groups, partition_lines);
+    if (view.visible.links) draw_links(canvas, cuts.front().positions);
+    const bool logs_in_rows = layout.log_rows.height > 0;
+    const LogLayout logs = logs_in_rows ? LogLayout{} : layout_logs(canvas);
+    for (int i = 0; i < world.node_count(); ++i) {
+        const auto node = static_cast<raft::NodeId>(i);
+        draw_node(canvas, node);
+        if (view.visible.logs && !logs_in_rows) draw_log(canvas, node, logs);
+    }
+    if (view.visible.clients) draw_clients(canvas, clients);
+    const Rect caption = view.visible.links ? draw_partition(canvas, groups, partition_lines) : Rect{};
+    draw_messages(canvas, place_messages(world, layout, clients, {area, std::move(cuts), caption}));
+    zoom(canvas);
+    if (view.visible.logs && logs_in_rows) draw_log_rows(canvas);
+    draw_number_badges(scene, view);
+    return scene;
+}
+
+} // namespace render

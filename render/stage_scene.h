@@ -1,0 +1,17 @@
+// Draws the stage: nodes, links, messages, clients, logs and faults of a world. A pure function: the same world, view
+// and area give the same scene.
+#pragma once
+
+#include "raft/sim/world.h"
+#include "render/scene.h"
+#include "render/stage/node_layout.h"
+#include "render/view.h"
+
+namespace render {
+
+Scene stage_scene(const sim::World& world, const View& view, Rect area);
+
+// The same for repeated calls, such as once per frame: `layout_cache` keeps the layout as long as it does not change.
+Scene stage_scene(const sim::World& world, const View& view, Rect area, LayoutCache& layout_cache);
+
+} // namespace render

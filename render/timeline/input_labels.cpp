@@ -1,0 +1,166 @@
+#include "render/timeline/input_labels.h"
+
+#include <algorithm>
+#include <string>
+#include <string_view>
+
+#include "raft/sim/input_group.h"
+#include "render/format.h"
+#include "render/stage/partition_picture.h"
+
+namespace render {
+
+namespace {
+
+class InputLabeler {
+  public:
+    InputLabeler(int nodes, const Catalog& catalog) : nodes_(nodes), catalog_(catalog) {}
+
+    std::string operator()(const sim::Kill& i) const { return with_node("timeline.kill", i.node); }
+    std::string operator()(const sim::Restart& i) const { return with_node("timeline.restart", i.node); }
+    std::string operator()(const sim::Pause& i) const { return with_node("timeline.pause", i.node); }
+    std::string operator()(const sim::Resume& i) const { return with_node("timeline.resume", i.node); }
+    std::string operator()(const sim::FireTimer& i) const { return with_node("timeline.timeout", i.node); }
+    std::string operator()(const sim::Isolate& i) const { return with_node("timeline.isolate", i.node); }
+    std::string operator()(const sim::Cut& i) const {
+        return with_link(i.both ? "timeline.cut" : "timeline.cut_one_way", i.from, i.to);
+    }
+    std::string operator()(const sim::RestoreLink& i) const {
+        return with_link(i.both ? "timeline.mend" : "timeline.mend_one_way", i.from, i.to);
+    }
+    std::string operator()(const sim::Partition& i) const {
+        Groups groups;
+        groups.count = 0;
+        for (int node = 0; node < nodes_; ++node) {
+            const auto at = static_cast<std::size_t>(node);
+            const auto* const same = std::find(i.group.begin(), i.group.begin() + node, i.group[at]);
+            const auto first = static_cast<std::size_t>(same - i.group.begin());
+            groups.by_node[at] = first < at ? groups.by_node[first] : groups.count++;
+        }
+        return catalog_.fill("timeline.partition", {{"groups", group_names(groups, nodes_)}});
+    }
+    std::string operator()(const sim::Heal&) const { return std::string(catalog_.get("timeline.heal")); }
+    std::string operator()(const sim::Loss& i) const {
+        const bool none = i.percent == 0;
+        if (!i.from && !i.to) return percent(none ? "timeline.no_loss" : "timeline.loss", i.percent);
+        return catalog_.fill(none ? "timeline.no_loss_link" : "timeline.loss_link",
+                             {{"link", link_text(i)}, {"percent", std::to_string(i.percent)}});
+    }
+    std::string operator()(const sim::Duplicate& i) const {
+        return percent(i.percent == 0 ? "timeline.no_duplicate" : "timeline.duplicate", i.percent);
+    }
+    std::string operator()(const sim::Latency& i) const {
+        if (i.from || i.to) {
+            return catalog_.fill("timeline.latency_link", {{"link", link_text(i)}, {"range", milliseconds(i.range)}});
+        }
+        return catalog_.fill("timeline.latency", {{"range", milliseconds(i.range)}});
+    }
+    std::string operator()(const sim::Deliver&) const { return std::string(catalog_.get("timeline.deliver")); }
+    std::string operator()(const sim::Delay& i) const {
+        return catalog_.fill("timeline.delay", {{"time", milliseconds(i.by)}});
+    }
+    std::string operator()(const sim::Copy&) const { return std::string(catalog_.get("timeline.copy")); }
+    std::string operator()(const sim::Drop&) const { return std::string(catalog_.get("timeline.drop")); }
+    std::string operator()(const sim::Request& i) const {
+        return catalog_.fill("timeline.request", {{"op", short_command(i.command)}});
+    }
+    std::string operator()(const sim::Load& i) const {
+        return catalog_.fill(i.per_second == 0 ? "timeline.end_load" : "timeline.load",
+                             {{"client", std::to_string(i.client)}, {"rate", std::to_string(i.per_second)}});
+    }
+    std::string operator()(const sim::Retry&) const { return std::string(catalog_.get("timeline.retry")); }
+    std::string operator()(const sim::SetTiming& i) const {
+        return catalog_.fill("timeline.timing", {{"election", milliseconds(i.timing.election)},
+                                                 {"heartbeat", milliseconds(i.timing.heartbeat)},
+                                                 {"latency", milliseconds(i.timing.latency)}});
+    }
+
+    std::string operator()(const sim::TakeSnapshot& i) const { return with_node("timeline.snapshot", i.node); }
+    std::string operator()(const sim::SetSnapshotEvery& i) const {
+        return catalog_.fill(i.count == 0 ? "timeline.snapshots_by_hand" : "timeline.snapshot_every",
+                             {{"count", std::to_string(i.count)}});
+    }
+    std::string operator()(const sim::SetClock& i) const {
+        return catalog_.fill("timeline.clock", {{"node", name(i.node)}, {"percent", std::to_string(i.percent)}});
+    }
+    std::string operator()(const sim::ChangeMembers& i) const {
+        return catalog_.fill("timeline.members", {{"members", names_of(i.members)}});
+    }
+    std::string operator()(const sim::TransferLeadership& i) const { return with_node("timeline.hand_over", i.to); }
+    std::string operator()(const sim::EndWrite& i) const { return with_node("timeline.written", i.node); }
+    std::string operator()(const sim::SetTimeMode& i) const {
+        return std::string(catalog_.get(i.time_mode == sim::TimeMode::Manual ? "timeline.by_hand" : "timeline.timed"));
+    }
+
+  private:
+    std::string with_node(std::string_view key, raft::NodeId node) const {
+        return catalog_.fill(key, {{"node", name(node)}});
+    }
+    std::string with_link(std::string_view key, raft::NodeId from, raft::NodeId to) const {
+        return catalog_.fill(key, {{"from", name(from)}, {"to", name(to)}});
+    }
+    // "A→B", or "A→" for all of A's outgoing links.
+    std::string link_text(const auto& input) const {
+        return (input.from ? name(*input.from) : std::string()) + "→" + (input.to ? name(*input.to) : std::string());
+    }
+    // An unresolved reference to the current leader is shown as "the leader".
+    std::string name(raft::NodeId node) const {
+        return node == sim::kTheLeader ? std::string(catalog_.get("app.the_leader")) : node_name(node);
+    }
+    std::string percent(std::string_view key, int percent) const {
+        return catalog_.fill(key, {{"percent", std::to_string(percent)}});
+    }
+
+    int nodes_;
+    const Catalog& catalog_;
+};
+
+} // namespace
+
+std::string input_label(const sim::Input& input, int nodes, const Catalog& catalog) {
+    return std::visit(InputLabeler(nodes, catalog), input);
+}
+
+std::string input_group_label(std::span<const sim::Input> inputs, int nodes, const sim::Groups& after,
+                              const Catalog& catalog) {
+    using Kind = sim::InputGroup::Kind;
+    const sim::InputGroup input_group = sim::input_group_of(inputs, nodes, after);
+    std::string names;
+    for (raft::NodeId node = 0; node < raft::kMaxNodes; ++node) {
+        if (input_group.nodes.contains(node)) names += (names.empty() ? "" : " ") + node_name(node);
+    }
+    const auto with_nodes = [&](std::string_view key) { return catalog.fill(key, {{"node", names}}); };
+    const auto with_count = [&](std::string_view key) {
+        return catalog.fill(key, {{"count", std::to_string(inputs.size())}});
+    };
+    switch (input_group.kind) {
+        case Kind::Single: return input_label(inputs.front(), nodes, catalog);
+        case Kind::Split: return catalog.fill("timeline.partition", {{"groups", group_names(after, nodes)}});
+        case Kind::CutLinks: return with_count("timeline.cuts");
+        case Kind::Rejoin:
+            return with_nodes(input_group.nodes.size() == 1 ? "timeline.rejoin" : "timeline.rejoin_several");
+        case Kind::RestoreLinks: return with_count("timeline.mends");
+        case Kind::Kill: return with_nodes("timeline.kill_several");
+        case Kind::Restart: return with_nodes("timeline.restart_several");
+        case Kind::Resume: return with_nodes("timeline.resume_several");
+        case Kind::RestartAndResume: return with_nodes("timeline.run_again");
+        case Kind::Pause: return with_nodes("timeline.pause_several");
+        case Kind::FireTimers: return with_nodes("timeline.timeout_several");
+        case Kind::TakeSnapshots: return with_nodes("timeline.snapshot");
+        case Kind::Deliver: return with_count("timeline.deliver_several");
+        case Kind::Drop: return with_count("timeline.drop_several");
+        case Kind::Delay: return with_count("timeline.delay_several");
+        case Kind::Copy: return with_count("timeline.copy_several");
+        case Kind::StartLoads: return with_count("timeline.begin_loads");
+        case Kind::StopLoads: return with_count("timeline.end_loads");
+        case Kind::SplitVote:
+            if (input_group.killed == raft::kNobody) return with_nodes("timeline.timeout_several");
+            return catalog.fill("timeline.split_vote",
+                                {{"killed", std::string(1, raft::name_of(input_group.killed))}, {"node", names}});
+        case Kind::KillAfterFirstCopy: return with_nodes("timeline.kill_after_copy");
+        case Kind::TwoChanges: return with_nodes("timeline.two_changes");
+    }
+    return {};
+}
+
+} // namespace render

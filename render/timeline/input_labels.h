@@ -1,0 +1,20 @@
+// Short labels for the user's inputs, for the timeline and other places with little space.
+#pragma once
+
+#include <span>
+#include <string>
+
+#include "raft/sim/input.h"
+#include "raft/sim/network.h"
+#include "render/catalog.h"
+
+namespace render {
+
+// A short label for an input: "cut A B | C D E", "C stops", "SET 5".
+std::string input_label(const sim::Input& input, int nodes, const Catalog& catalog);
+
+// A short label for an input group. `after`: which nodes can reach each other after these inputs.
+std::string input_group_label(std::span<const sim::Input> inputs, int nodes, const sim::Groups& after,
+                              const Catalog& catalog);
+
+} // namespace render

@@ -1,0 +1,30 @@
+#include "render/view.h"
+
+#include <algorithm>
+
+#include "raft/sim/client.h"
+
+namespace render {
+
+bool can_be_hidden(const sim::Client& client) {
+    return client.state != sim::Client::State::Waiting && client.queued.empty() && !client.load.is_active();
+}
+
+bool is_hidden(std::span<const HiddenClient> hidden_clients, const sim::Client& client) {
+    return can_be_hidden(client) &&
+           std::ranges::find(hidden_clients, HiddenClient{client.id, client.request}) != hidden_clients.end();
+}
+
+float effect_progress(const View& view, sim::Time now, sim::Time since, double duration) {
+    // The state at time 0 is not a change.
+    if (view.reduced_motion || since <= 0 || now < since || view.speed <= 0) return 1;
+    const double simulated = static_cast<double>(now - since) / static_cast<double>(sim::kSecond);
+    return eased(static_cast<float>(std::min((simulated / view.speed + view.paused_for) / duration, 1.0)));
+}
+
+float eased(float progress) {
+    const float remaining = 1 - progress;
+    return 1 - remaining * remaining * remaining;
+}
+
+} // namespace render

@@ -1,0 +1,46 @@
+// Matching deliveries with sends in an imported trace, and inferring node state from messages.
+#include <gmock/gmock.h>
+
+#include "tests/file/import/trace_helpers.h"
+
+namespace file {
+namespace {
+
+using testing::ElementsAre;
+
+TEST(TraceMessages, without_ids_are_matched_by_their_fields) {
+    const Scenario scenario = load_trace(three_node_trace(
+        R"({ "at": 1, "event": "message_sent", "type": "AppendEntries", "from": "A", "to": "B", "term": 1, "entries": 1 }
+{ "at": 5, "event": "message_sent", "type": "AppendEntries", "from": "A", "to": "B", "term": 1, "entries": 2 }
+{ "at": 8, "event": "message_delivered", "type": "AppendEntries", "from": "A", "to": "B", "term": 1, "entries": [1, 1] }
+{ "at": 12, "event": "message_delivered", "type": "AppendEntries", "from": "A", "to": "B" })"));
+    history::Run run(scenario.config);
+    const sim::World& in_transit = run.at(6 * sim::kMillisecond);
+    EXPECT_EQ(in_transit.network.find(1)->due, 12 * sim::kMillisecond)
+        << "the oldest send that agrees with every given field";
+    EXPECT_EQ(in_transit.network.find(2)->due, 8 * sim::kMillisecond);
+}
+
+TEST(TraceMessages, imply_the_state_of_a_node_that_reports_nothing) {
+    const Scenario scenario = load_trace(three_node_trace(
+        R"({ "at": 1, "event": "message_sent", "type": "RequestVote", "from": "A", "to": "B", "term": 25 }
+{ "at": 2, "event": "message_sent", "type": "RequestVoteReply", "from": "B", "to": "A", "term": 25, "vote_granted": true }
+{ "at": 3, "event": "message_sent", "type": "AppendEntries", "from": "A", "to": "B", "term": 25 })"));
+    EXPECT_THAT(events_in(scenario),
+                ElementsAre("A starts_election", "A message_sent", "B adopts_term", "B grants_vote", "B message_sent",
+                            "A becomes_leader", "A message_sent"));
+    const sim::World world = at_end(scenario);
+    EXPECT_EQ(world.servers[0].node.role, raft::Role::Leader);
+    EXPECT_EQ(world.servers[1].node.current_term, 25U);
+    EXPECT_FALSE(sim::is_state_known(world, 2)) << "the trace never mentions C";
+}
+
+TEST(TraceMessages, do_not_change_a_node_that_reports_its_own_state) {
+    const Scenario scenario = load_trace(three_node_trace(
+        R"({ "at": 1, "event": "message_sent", "type": "AppendEntries", "from": "A", "to": "B", "term": 25 }
+{ "at": 3, "node": "A", "term": 24 })"));
+    EXPECT_THAT(events_in(scenario), ElementsAre("A message_sent", "A adopts_term"));
+}
+
+} // namespace
+} // namespace file

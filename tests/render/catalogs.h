@@ -1,0 +1,13 @@
+// The catalogs that the program ships, for tests that lay out real text.
+#pragma once
+
+#include <string>
+
+#include "render/catalog.h"
+
+namespace render_tests {
+
+// "en" or "zh".
+const render::Catalog& catalog_for(const std::string& language);
+
+} // namespace render_tests

@@ -1,0 +1,190 @@
+// Tests the short effects that show a recent commit or election, and that they end in time.
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "render/stage_scene.h"
+#include "tests/picture/scene_checks.h"
+#include "tests/render/worlds.h"
+
+namespace render {
+namespace {
+
+using render_tests::ms;
+
+constexpr Rect kArea{0, 0, 1130, 690};
+constexpr raft::NodeId kC = 2;
+
+template <class Kind>
+std::vector<Kind> shapes_of(const Scene& scene) {
+    std::vector<Kind> found;
+    for (const Shape& shape : scene.shapes) {
+        if (const auto* match = std::get_if<Kind>(&shape)) found.push_back(*match);
+    }
+    return found;
+}
+
+bool has_text(const Scene& scene, const std::string& expected) {
+    return std::ranges::any_of(shapes_of<Text>(scene), [&](const Text& text) { return text.text == expected; });
+}
+
+Rect box_of_entry(const Scene& scene, raft::NodeId node, raft::Index index) {
+    const auto entry = std::ranges::find(scene.hits, Target(EntryTarget{node, index}), &HitArea::target);
+    return entry->rect.value();
+}
+
+// Returns the fraction of an entry's width that the full colour has not filled yet.
+float unfilled_fraction(const Scene& scene, raft::NodeId node) {
+    const Rect box = box_of_entry(scene, node, 1);
+    for (const Polygon& shape : shapes_of<Polygon>(scene)) {
+        if (shape.fill != just_committed_fill(term_colors(light_theme(), 1))) continue;
+        const auto [low, high] = std::ranges::minmax(shape.points, {}, &Point::x);
+        if (box.contains({(low.x + high.x) / 2, box.center().y})) return (high.x - low.x) / box.width;
+    }
+    return 0;
+}
+
+float border_of_entry(const Scene& scene, raft::NodeId node) {
+    const Rect rect = box_of_entry(scene, node, 1);
+    const std::vector<Box> boxes = shapes_of<Box>(scene);
+    const auto box = std::ranges::find(boxes, rect, &Box::rect);
+    EXPECT_EQ(box->stroke.dash, 0) << "only uncommitted entries are dashed";
+    EXPECT_EQ(box->fill, term_colors(light_theme(), 1).fill);
+    return box->stroke.width;
+}
+
+struct Playback {
+    history::Run run = render_tests::led_by_c({{ms(150), sim::Request{1, kC, {raft::Op::Set, 5}}}});
+    View view = render_tests::view();
+
+    Playback() { view.speed = 0.05; }
+
+    Scene at(sim::Time time) { return stage_scene(run.at(time), view, kArea); }
+
+    sim::Time first(auto condition) {
+        sim::Time time = ms(100);
+        while (!condition(run.at(time).servers[kC]))
+            time += 1;
+        return time;
+    }
+    sim::Time commit() {
+        return first([](const sim::Server& server) { return server.recent.commit.at > 0; });
+    }
+    sim::Time election() {
+        return first([](const sim::Server& server) { return server.node.role == raft::Role::Leader; });
+    }
+};
+
+TEST(CommitEffect, fill_sweeps_through_the_entry_in_a_quarter_of_a_second) {
+    Playback playback;
+    const sim::Time commit = playback.commit();
+    EXPECT_EQ(unfilled_fraction(playback.at(commit - 1), kC), 0);
+    float before = 2;
+    for (const double seconds : {0.0, 0.03, 0.08, 0.15}) {
+        const auto later = static_cast<sim::Time>(seconds * playback.view.speed * static_cast<double>(sim::kSecond));
+        const Scene scene = playback.at(commit + later);
+        const float unfilled = unfilled_fraction(scene, kC);
+        EXPECT_GT(unfilled, 0) << seconds;
+        EXPECT_LT(unfilled, before) << seconds;
+        EXPECT_GT(border_of_entry(scene, kC), border_of_entry(playback.at(commit + ms(13)), kC));
+        picture_tests::expect_readable(scene, *playback.view.theme);
+        before = unfilled;
+    }
+    EXPECT_EQ(unfilled_fraction(playback.at(commit + ms(13)), kC), 0);
+}
+
+// The new value appears at the instant of the commit, so a run that is paused there does not show a stale value.
+TEST(CommitEffect, new_value_appears_beside_the_old_one) {
+    Playback playback;
+    playback.view.visible.terms = false;
+    const sim::Time commit = playback.commit();
+    const auto zeros = [&](const Scene& scene) {
+        return std::ranges::count(shapes_of<Text>(scene), std::string("0"), &Text::text);
+    };
+    const auto before = zeros(playback.at(commit - 1));
+    EXPECT_FALSE(has_text(playback.at(commit - 1), "5"));
+    EXPECT_TRUE(has_text(playback.at(commit), "5"));
+    EXPECT_EQ(zeros(playback.at(commit)), before) << "the old value is still shown";
+    EXPECT_EQ(zeros(playback.at(commit + ms(13))), before - 1);
+}
+
+TEST(CommitEffect, is_deterministic_and_spans_more_simulated_time_at_higher_speed) {
+    Playback playback;
+    const sim::Time commit = playback.commit();
+    EXPECT_EQ(playback.at(commit + ms(4)), playback.at(commit + ms(4)));
+    playback.view.speed = 1;
+    EXPECT_GT(unfilled_fraction(playback.at(commit + ms(13)), kC), 0);
+}
+
+TEST(CommitEffect, is_skipped_with_reduced_motion) {
+    Playback playback;
+    playback.view.reduced_motion = true;
+    const sim::Time commit = playback.commit();
+    const Scene scene = playback.at(commit);
+    EXPECT_EQ(unfilled_fraction(scene, kC), 0);
+    EXPECT_EQ(border_of_entry(scene, kC), border_of_entry(playback.at(commit + ms(13)), kC));
+    EXPECT_EQ(std::ranges::count(shapes_of<Text>(scene), std::string("0"), &Text::text), 4)
+        << "the values of the other four nodes";
+}
+
+// Below the leader's entry there is a filled dot for each known replica, until shortly after the commit.
+TEST(Tally, fills_up_to_a_majority_and_then_disappears) {
+    Playback playback;
+    const auto full_pips = [](const Scene& scene) {
+        const Rect entry = box_of_entry(scene, kC, 1);
+        const Rect below{entry.x - 60, entry.bottom(), entry.width + 120, 2 * entry.height};
+        return std::ranges::count_if(shapes_of<Circle>(scene), [&](const Circle& circle) {
+            return circle.fill == light_theme().leader && circle.stroke.width > 0 && below.contains(circle.center);
+        });
+    };
+    const sim::Time stored = playback.first([](const sim::Server& server) { return server.node.log.last_index() > 0; });
+    const sim::Time commit = playback.commit();
+    EXPECT_EQ(full_pips(playback.at(stored)), 1) << "the leader's own replica";
+    EXPECT_EQ(full_pips(playback.at(commit - 1)), 2);
+    EXPECT_EQ(full_pips(playback.at(commit)), 3);
+    EXPECT_EQ(full_pips(playback.at(commit + ms(13))), 0);
+    playback.view.reduced_motion = true;
+    EXPECT_EQ(full_pips(playback.at(commit - 1)), 2) << "the tally is also shown with reduced motion";
+    EXPECT_EQ(full_pips(playback.at(commit)), 0);
+}
+
+// The star of a leader is a filled polygon in the leader's colour. A filled pip in that colour is a vote that elected
+// it.
+std::ptrdiff_t stars(const Scene& scene) {
+    return std::ranges::count(shapes_of<Polygon>(scene), light_theme().leader, &Polygon::fill);
+}
+
+TEST(ElectionEffect, deciding_votes_are_shown_before_the_star) {
+    Playback playback;
+    const sim::Time election = playback.election();
+    const auto pips = [](const Scene& scene) {
+        return std::ranges::count(shapes_of<Circle>(scene), light_theme().leader, &Circle::fill);
+    };
+    const auto rings = [](const Scene& scene) {
+        return std::ranges::count_if(shapes_of<Circle>(scene), [](const Circle& circle) {
+            return circle.fill == kNone && circle.stroke.color == light_theme().leader && circle.radius < 12;
+        });
+    };
+    // The new leader's first messages have the same colour, but both scenes contain the same number of them.
+    const Scene at_election = playback.at(election);
+    const Scene settled = playback.at(election + 1);
+    playback.view.reduced_motion = true;
+    const Scene without_motion = playback.at(election);
+    EXPECT_EQ(pips(at_election) - pips(without_motion), 3) << "a majority of five";
+    EXPECT_EQ(rings(at_election) - rings(without_motion), 3)
+        << "two that did not answer yet, and a ring around the vote that decided";
+    EXPECT_EQ(stars(without_motion) - stars(at_election), 1);
+    picture_tests::expect_readable(at_election, *playback.view.theme);
+    EXPECT_NE(settled, without_motion);
+
+    playback.view.reduced_motion = false;
+    const Scene later = playback.at(election + ms(13));
+    playback.view.reduced_motion = true;
+    EXPECT_EQ(stars(later), stars(playback.at(election + ms(13))));
+}
+
+} // namespace
+} // namespace render
