@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "raft/sim/imported_trace.h"
+#include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
 #include "render/draw.h"
 #include "render/format.h"
@@ -233,7 +233,7 @@ void draw_commit_line(const Table& table) {
 // The leader whose match_index the table shows, or nullopt if there is no leader or an imported trace does not report
 // match_index.
 std::optional<raft::NodeId> leader_with_progress(const sim::World& world) {
-    return sim::is_known(world, sim::Detail::Match) ? sim::leader_even_if_paused(world) : std::nullopt;
+    return sim::Capabilities(world).knows(sim::Detail::Match) ? sim::leader_even_if_paused(world) : std::nullopt;
 }
 
 // Draws match_index and next_index of a follower.
@@ -248,7 +248,7 @@ void draw_progress(const Table& table, const raft::Node& leader, raft::NodeId no
     if (match >= table.first() && match <= table.last()) {
         draw_log_marker(canvas.scene, canvas.theme, LogMarker::Match, {middle(match), y}, canvas.em());
     }
-    if (!sim::is_known(canvas.world, sim::Detail::Next)) return;
+    if (!sim::Capabilities(canvas.world).knows(sim::Detail::Next)) return;
     const raft::Index next = leader.next_index[node];
     const bool past_last_entry = next == table.newest + 1 && table.last() == table.newest;
     if (next < table.first() || (next > table.last() && !past_last_entry)) return;
@@ -265,13 +265,13 @@ struct NumberColumn {
 
 std::string commit_of(const Table& table, raft::NodeId node) {
     const sim::Server& server = table.server(node);
-    const bool is_known = sim::is_known(table.canvas.world, sim::Detail::Commit, node);
+    const bool is_known = sim::Capabilities(table.canvas.world).knows(sim::Detail::Commit, node);
     return server.up && is_known ? std::to_string(server.node.commit_index) : "–";
 }
 
 std::string term_of(const Table& table, raft::NodeId node) {
     const sim::Server& server = table.server(node);
-    if (!sim::is_state_known(table.canvas.world, node)) return "–";
+    if (!sim::Capabilities(table.canvas.world).knows_state(node)) return "–";
     return std::to_string(server.up ? server.node.current_term : server.disk.current_term);
 }
 
@@ -287,7 +287,7 @@ std::string match_of(const Table& table, raft::NodeId node) {
 
 std::string next_of(const Table& table, raft::NodeId node) {
     if (!is_follower(table, node)) return {};
-    if (!sim::is_known(table.canvas.world, sim::Detail::Next)) return "–";
+    if (!sim::Capabilities(table.canvas.world).knows(sim::Detail::Next)) return "–";
     return std::to_string(table.server(*table.leader).node.next_index[node]);
 }
 

@@ -16,6 +16,7 @@
 #include "raft/check/trial.h"
 #include "raft/file/text/command_text.h"
 #include "raft/file/text/numbers.h"
+#include "raft/sim/capabilities.h"
 #include "raft/why/clients_verdict.h"
 
 namespace app {
@@ -63,7 +64,8 @@ std::string verdict(const std::string& name, const CheckedRun& played, const std
                            name, file::write_milliseconds(*played.differs_at));
     }
     return fmt::format("{}: all {} properties held{}, {} events\n", name, check::kPropertyIds.size(),
-                       played.world.config.imported ? " as far as the file tells" : "", played.world.events);
+                       sim::Capabilities(played.world).knows_all_events() ? "" : " as far as the file tells",
+                       played.world.events);
 }
 
 int check_files(const CheckOptions& options) {

@@ -8,6 +8,7 @@
 #include "app/cli/why_report.h"
 #include "app/files/open_document.h"
 #include "app/text/short_text.h"
+#include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
 
 namespace app {
@@ -81,7 +82,7 @@ int explain_run(const ExplainOptions& options) {
         claim = old_leader_claim(session.world()).value_or(*claim);
     }
     if (claim && !why::is_applicable(*claim, session.world())) {
-        if (session.world().config.imported) {
+        if (!sim::Capabilities(session.world()).knows_all_events()) {
             return report_bad_usage("--why-not", "asks for more than the file tells at " + seconds_text(options.at) +
                                                      ", expected a question about terms, votes or logs that it tells");
         }

@@ -14,7 +14,7 @@
 #include "raft/file/export/shiviz.h"
 #include "raft/file/export/state_json.h"
 #include "raft/file/text/numbers.h"
-#include "raft/sim/imported_trace.h"
+#include "raft/sim/capabilities.h"
 
 namespace app {
 namespace {
@@ -77,13 +77,13 @@ std::string state_of(const CheckedRun& played) {
 
 std::string summary_of(const CheckedRun& played, const file::Scenario& scenario) {
     const std::string name = file::printable(scenario.name, 200);
-    const bool is_imported = static_cast<bool>(scenario.config.imported);
-    const std::string seed = is_imported ? "" : fmt::format(", seed {}", scenario.config.seed);
+    const sim::Capabilities capabilities(played.world);
+    const std::string seed = capabilities.knows_timing() ? fmt::format(", seed {}", scenario.config.seed) : "";
     std::string text = fmt::format("{}{}{} ms{}, {} events\n", name, name.empty() ? "" : ": ",
                                    file::write_milliseconds(played.world.now), seed, played.world.events);
     for (const sim::Server& server : played.world.servers) {
         const raft::Node& node = server.node;
-        if (!sim::is_state_known(played.world, node.id)) {
+        if (!capabilities.knows_state(node.id)) {
             text += fmt::format("{}  nothing is told of it\n", raft::name_of(node.id));
             continue;
         }
@@ -91,8 +91,8 @@ std::string summary_of(const CheckedRun& played, const file::Scenario& scenario)
             text += fmt::format("{}  stopped    term {}\n", raft::name_of(node.id), server.disk.current_term);
             continue;
         }
-        const bool has_value = sim::is_known(played.world, sim::Detail::Value, node.id);
-        const bool has_commit = sim::is_known(played.world, sim::Detail::Commit, node.id);
+        const bool has_value = capabilities.knows(sim::Detail::Value, node.id);
+        const bool has_commit = capabilities.knows(sim::Detail::Commit, node.id);
         text += fmt::format("{}  {:<9}  term {}{}{}{}\n", raft::name_of(node.id), file::name_of(node.role),
                             node.current_term, has_commit ? fmt::format("  commit {}", node.commit_index) : "",
                             has_value ? fmt::format("  value {}", node.machine.value) : "",
@@ -103,7 +103,8 @@ std::string summary_of(const CheckedRun& played, const file::Scenario& scenario)
                             file::write_milliseconds(*played.differs_at));
     }
     if (played.violations.empty()) {
-        if (is_imported) return text + "as far as the file tells, no property of Raft was broken\n";
+        if (!capabilities.knows_all_events())
+            return text + "as far as the file tells, no property of Raft was broken\n";
         return text + fmt::format("all {} properties held throughout\n", check::kPropertyIds.size());
     }
     return text + "broken: " + describe(played.violations.front()) + '\n';

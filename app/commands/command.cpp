@@ -7,6 +7,7 @@
 #include "app/panel_data/branch_data.h"
 #include "app/session/branch_tree.h"
 #include "app/text/short_text.h"
+#include "raft/sim/capabilities.h"
 #include "raft/sim/leader_actions.h"
 #include "render/format.h"
 
@@ -349,7 +350,7 @@ std::vector<const CommandInfo*> help_rows() {
 }
 
 std::optional<Notice> read_only_reason(const sim::World& world) {
-    return world.config.imported ? unavailable("keys.why_told").why_not : std::nullopt;
+    return sim::Capabilities(world).accepts_inputs() ? std::nullopt : unavailable("keys.why_told").why_not;
 }
 
 Outcome outcome_of(Command command, const CommandState& state) {

@@ -6,7 +6,7 @@
 #include "app/text/event_list_text.h"
 #include "app/text/short_text.h"
 #include "raft/history/replay.h"
-#include "raft/sim/imported_trace.h"
+#include "raft/sim/capabilities.h"
 
 namespace app {
 namespace {
@@ -75,7 +75,7 @@ std::uint64_t describe_message(TimelineCard& card, const Session& session, const
     const sim::World world_then = history::replay(session.run(), {hovered.branch, item.at}).world();
     if (const sim::InFlight* message = world_then.network.find(id)) {
         card.title = title_of(item.target, world_then, catalog);
-        card.lines = message_facts(*message, sim::is_complete(world_then, id), catalog);
+        card.lines = message_facts(*message, sim::Capabilities(world_then).knows_all_fields(id), catalog);
     } else {
         add_line("facts.sent", seconds_text(item.at));
     }

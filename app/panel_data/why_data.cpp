@@ -8,6 +8,7 @@
 #include "app/text/event_list_text.h"
 #include "app/text/event_text.h"
 #include "app/text/target_facts.h"
+#include "raft/sim/capabilities.h"
 #include "raft/why/miscounts.h"
 
 namespace app {
@@ -105,7 +106,7 @@ const WhyData& why_data(WhyCache& cache, const Session& session, const EventList
         has_question ? std::nullopt : newest_event(session, list, view_state.selected_node(), catalog);
     // An imported trace cannot be simulated further.
     std::optional<WhatIfTrials::Question> trial_question;
-    if (has_question && !session.playing() && !world.config.imported) {
+    if (has_question && !session.playing() && sim::Capabilities(world).can_simulate()) {
         trial_question = {session.identity(), session.now(), session.version(), *view_state.question,
                           std::string(language)};
     }

@@ -7,6 +7,7 @@
 #include "raft/core/reflection.h"
 #include "raft/history/replay.h"
 #include "raft/lesson/condition_json.h"
+#include "raft/sim/capabilities.h"
 
 namespace app {
 namespace {
@@ -70,7 +71,7 @@ std::optional<sim::Time> EventSearch::RuleWatch::match_time(const sim::World& wo
 std::optional<sim::Time> EventSearch::SafetyWatch::match_time(const sim::World& world, sim::Time from) const {
     for (const check::Violation& violation : monitor.violations()) {
         const bool in_figure3 = static_cast<std::size_t>(violation.property) < check::kFigure3PropertyCount;
-        if ((in_figure3 || world.config.imported) && violation.at > from) return violation.at;
+        if ((in_figure3 || !sim::Capabilities(world).trusts_nodes()) && violation.at > from) return violation.at;
     }
     return std::nullopt;
 }

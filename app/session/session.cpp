@@ -7,6 +7,7 @@
 #include "raft/file/scenario/fingerprint.h"
 #include "raft/file/text/numbers.h"
 #include "raft/history/replay.h"
+#include "raft/sim/capabilities.h"
 #include "raft/sim/input_group.h"
 
 namespace app {
@@ -77,7 +78,7 @@ bool Session::has_input_after(sim::Time t) const {
 // Returns the time up to which playback may run. In manual mode and in imported traces, that is end().
 sim::Time Session::playback_limit() const {
     const bool manual = run_.inputs(branch_).time_mode_after(run_.config().time_mode) == sim::TimeMode::Manual;
-    return manual || run_.config().imported ? end() : sim::kLatest;
+    return manual || !sim::Capabilities(run_.config()).can_simulate() ? end() : sim::kLatest;
 }
 
 bool Session::waits_for_user() const {
@@ -202,7 +203,7 @@ Session::Result Session::handle(CancelSeek) {
 }
 
 Session::Result Session::handle(const ApplyInputs& action) {
-    if (run_.config().imported) return Notice{.key = "keys.why_told", .values = {}};
+    if (!sim::Capabilities(run_.config()).accepts_inputs()) return Notice{.key = "keys.why_told", .values = {}};
     const auto impossible = [&](const sim::Input& input) { return !sim::valid(world_, input); };
     if (std::ranges::any_of(action.inputs, impossible)) {
         return Notice{.is_error = true, .key = "error.impossible_input", .values = {}};

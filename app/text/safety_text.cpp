@@ -6,7 +6,7 @@
 
 #include "app/text/rule_reason_text.h"
 #include "app/text/short_text.h"
-#include "raft/sim/imported_trace.h"
+#include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
 
 namespace app {
@@ -127,7 +127,8 @@ std::string names_of_rules(raft::RuleSet rules, const Catalog& catalog) {
 
 // For an imported trace, describes only what its events show, since it is unknown which rules its nodes follow.
 std::string imported_trace_text(Property property, const sim::World& world, const Win* win, const Catalog& catalog) {
-    const bool applied = property != Property::StateMachineSafety || sim::is_known(world, sim::Detail::Applied);
+    const bool applied =
+        property != Property::StateMachineSafety || sim::Capabilities(world).knows(sim::Detail::Applied);
     // The trace may begin after a leader was elected.
     const bool elected = win != nullptr || !sim::leader_even_if_paused(world);
     const bool known = elected && applied && why::can_be_judged(property, world);
@@ -142,7 +143,7 @@ std::string key_of(Property property, std::string_view part) {
 } // namespace
 
 std::string why_it_holds(Property property, const sim::World& world, const Win* win, const Catalog& catalog) {
-    if (world.config.imported) return imported_trace_text(property, world, win, catalog);
+    if (!sim::Capabilities(world).trusts_nodes()) return imported_trace_text(property, world, win, catalog);
     const raft::RuleSet guards = why::guards_of(property, world);
     const raft::RuleSet disabled(guards.bits() & world.config.options.disabled_rules.bits());
     const Observation observation = observe(property, world, win, catalog);

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "app/text/target_facts.h"
-#include "raft/sim/imported_trace.h"
+#include "raft/sim/capabilities.h"
 #include "raft/sim/leader_actions.h"
 #include "raft/sim/logs.h"
 #include "render/format.h"
@@ -45,8 +45,8 @@ std::string spoken_text(const render::Target& target, const sim::World& world, c
     const auto* node = std::get_if<render::NodeTarget>(&target);
     if (node == nullptr) return text;
     const sim::Server& server = world.servers[node->node];
-    if (!world.config.imported) text += spoken_timer(server, world.now, catalog);
-    if (sim::is_log_known(world, node->node)) text += log_text(server, catalog);
+    if (sim::Capabilities(world).knows_timing()) text += spoken_timer(server, world.now, catalog);
+    if (sim::Capabilities(world).knows_log(node->node)) text += log_text(server, catalog);
     return text;
 }
 

@@ -9,6 +9,7 @@
 #include "app/text/short_text.h"
 #include "raft/core/message.h"
 #include "raft/core/reflection.h"
+#include "raft/sim/capabilities.h"
 #include "raft/sim/imported_trace.h"
 #include "raft/sim/logs.h"
 #include "render/format.h"
@@ -150,10 +151,11 @@ Lines node_lines(raft::NodeId id, const sim::World& world, const Catalog& catalo
     const sim::Server& server = world.servers[id];
     Lines lines;
     const std::string name(1, raft::name_of(id));
-    if (world.config.imported && world.config.imported->names[id] != name) {
-        add(lines, catalog.get("facts.told_name"), world.config.imported->names[id]);
+    if (const std::string_view original = sim::Capabilities(world).original_name(id);
+        !original.empty() && original != name) {
+        add(lines, catalog.get("facts.told_name"), std::string(original));
     }
-    const bool is_known = sim::is_state_known(world, id);
+    const bool is_known = sim::Capabilities(world).knows_state(id);
     if (!server.up) {
         add(lines, catalog.get("facts.state"), std::string(catalog.get("facts.stopped")));
         if (!is_known) return lines;
@@ -170,17 +172,17 @@ Lines node_lines(raft::NodeId id, const sim::World& world, const Catalog& catalo
     if (server.paused) add(lines, catalog.get("facts.state"), std::string(catalog.get("facts.paused")));
     if (server.clock_percent != 100) add(lines, catalog.get("node.clock"), std::to_string(server.clock_percent) + " %");
     if (is_known) add(lines, catalog.get("facts.term"), std::to_string(server.node.current_term));
-    if (sim::is_known(world, sim::Detail::Value, id)) {
+    if (sim::Capabilities(world).knows(sim::Detail::Value, id)) {
         add(lines, catalog.get("facts.value"), std::to_string(server.node.machine.value));
     }
-    if (!sim::is_log_known(world, id)) return lines;
+    if (!sim::Capabilities(world).knows_log(id)) return lines;
     const raft::Snapshot& snapshot = server.node.snapshot;
     if (snapshot) {
         add(lines, catalog.get("facts.snapshot"),
             render::covered_text(snapshot.last_index()) + ' ' + render::snapshot_text(world, snapshot));
     }
     add(lines, catalog.get("facts.log_length"), std::to_string(sim::count_entries(server.node.log, snapshot)));
-    if (!sim::is_known(world, sim::Detail::Commit, id)) return lines;
+    if (!sim::Capabilities(world).knows(sim::Detail::Commit, id)) return lines;
     add(lines, catalog.get("facts.commit_index"), std::to_string(server.node.commit_index));
     return lines;
 }
@@ -194,7 +196,7 @@ Lines link_lines(const render::LinkTarget& link, const sim::World& world, const 
             value += " · " + catalog.fill("facts.loses", {{"percent", std::to_string(direction.loss_percent)}});
         const sim::Range* link_latency = world.network.latency(from, to);
         const sim::Range& latency = link_latency != nullptr ? *link_latency : world.config.timing.latency;
-        if (!world.config.imported) value += " · " + render::milliseconds(latency);
+        if (sim::Capabilities(world).knows_timing()) value += " · " + render::milliseconds(latency);
         add(lines, node_name(from, catalog) + " → " + node_name(to, catalog), value);
     }
     return lines;
@@ -213,7 +215,7 @@ std::string arrival_text(const sim::InFlight& in_flight, const sim::World& world
 Lines message_lines(sim::MessageId id, const sim::World& world, const Catalog& catalog) {
     const sim::InFlight* found = world.network.find(id);
     if (found == nullptr) return {};
-    Lines lines = message_facts(*found, sim::is_complete(world, id), catalog);
+    Lines lines = message_facts(*found, sim::Capabilities(world).knows_all_fields(id), catalog);
     if (found->due != sim::kNever) {
         add(lines, catalog.get(found->lost ? "facts.lost_at" : "facts.due"), arrival_text(*found, world, catalog));
     }
@@ -274,7 +276,7 @@ Lines snapshot_lines(const sim::World& world, const raft::Snapshot& snapshot, co
     if (snapshot.last_term() != 0) {
         add(lines, catalog.get("facts.last_included_term"), std::to_string(snapshot.last_term()));
     }
-    if (sim::is_known(world, sim::Detail::Value)) {
+    if (sim::Capabilities(world).knows(sim::Detail::Value)) {
         add(lines, catalog.get("facts.value"), std::to_string(snapshot.machine().value));
     }
     return lines;
@@ -290,13 +292,13 @@ Lines entry_lines(const render::EntryTarget& target, const sim::World& world, co
     add(lines, catalog.get("facts.command"), command_text(entry.command));
     add(lines, catalog.get("facts.index"), std::to_string(target.index));
     if (entry.term != 0) add(lines, catalog.get("facts.term"), std::to_string(entry.term));
-    if (!world.config.imported) {
+    if (sim::Capabilities(world).knows_clients()) {
         add(lines, catalog.get("facts.client"),
             entry.client == 0 ? std::string(catalog.get("facts.no_client")) : std::to_string(entry.client));
     }
     const sim::Commitment commitment = sim::Commitments(world).of(target.node, target.index);
     add(lines, catalog.get("facts.committed"), committed_text(commitment, target.node, catalog));
-    if (!sim::is_known(world, sim::Detail::Applied)) return lines;
+    if (!sim::Capabilities(world).knows(sim::Detail::Applied)) return lines;
     add(lines, catalog.get("facts.applied"), yes_or_no(server.up && target.index <= server.node.last_applied, catalog));
     return lines;
 }
@@ -430,8 +432,7 @@ std::vector<FactLine> node_change_lines(const why::Change& change, const Catalog
 }
 
 void remove_unknown(const sim::World& world, raft::NodeId node, sim::Time at, std::vector<FactLine>& lines) {
-    const bool is_first =
-        world.config.imported && node < raft::kMaxNodes && world.config.imported->known_from.at(node) >= at;
+    const bool is_first = node < raft::kMaxNodes && !sim::Capabilities(world).knew_state_before(node, at);
     if (is_first) return lines.clear(); // The earlier state is unknown.
     using sim::Detail;
     constexpr std::array kDetails{std::pair(std::string_view("votedFor"), Detail::VotedFor),
@@ -441,7 +442,7 @@ void remove_unknown(const sim::World& world, raft::NodeId node, sim::Time at, st
                                   std::pair(std::string_view("nextIndex"), Detail::Next)};
     std::erase_if(lines, [&](const FactLine& line) {
         return std::ranges::any_of(kDetails, [&](const auto& field) {
-            return line.name.starts_with(field.first) && !sim::is_known(world, field.second, node);
+            return line.name.starts_with(field.first) && !sim::Capabilities(world).knows(field.second, node);
         });
     });
 }

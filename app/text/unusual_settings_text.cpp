@@ -6,6 +6,7 @@
 
 #include "app/text/short_text.h"
 #include "raft/core/rules.h"
+#include "raft/sim/capabilities.h"
 #include "raft/why/deciding_members.h"
 #include "render/format.h"
 
@@ -180,7 +181,7 @@ std::vector<sim::TimingWarning> timing_warnings(const sim::World& world, const s
 
 std::vector<std::string> unusual_settings(const sim::World& world, const Catalog& catalog) {
     std::vector<std::string> texts;
-    if (world.config.imported) return {std::string(catalog.get("conditions.told"))};
+    if (!sim::Capabilities(world).accepts_inputs()) return {std::string(catalog.get("conditions.told"))};
     add_rules(world, catalog, texts);
     add_extensions(world, {}, catalog, texts);
     if (const std::uint32_t every = world.config.options.snapshot_every; every > 0) {

@@ -10,6 +10,7 @@
 #include "app/text/unusual_settings_text.h"
 #include "raft/core/foreign_command.h"
 #include "raft/core/message.h"
+#include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
 #include "raft/why/deciding_members.h"
 #include "raft/why/failures.h"
@@ -217,7 +218,7 @@ std::string_view question_form(const why::Claim& claim, const sim::World& world)
     const auto* committed = std::get_if<why::Committed>(&claim);
     if (committed == nullptr) return "why_not";
     const raft::Term term = sim::log_of(world.servers[committed->node]).term_at(committed->index);
-    const bool unnoticed = world.config.options.disabled_rules.empty() && !world.config.imported &&
+    const bool unnoticed = world.config.options.disabled_rules.empty() && sim::Capabilities(world).trusts_nodes() &&
                            why::is_committed_unnoticed(world, {committed->index, term});
     return unnoticed ? "why_not_known" : "why_not";
 }
@@ -313,7 +314,7 @@ Answer answer_to(const why::Claim& claim, const sim::World& world, const std::op
         std::ranges::find(conditions, Need::ComesByItself, &why::Condition::need) != conditions.end();
     if (outlook && !outlook->reached && !already_warns) add_timing_warnings(world, catalog, answer.details);
     const auto is_met = [](const why::Condition& condition) { return condition.status == Status::Met; };
-    if (world.config.imported && std::ranges::all_of(conditions, is_met)) {
+    if (!sim::Capabilities(world).knows_all_events() && std::ranges::all_of(conditions, is_met)) {
         answer.details += (answer.details.empty() ? "" : " · ") + std::string(catalog.get("ask.told_all_met"));
     }
     for (const why::Condition& condition : conditions) {

@@ -24,6 +24,7 @@
 #include "app/ui/timeline/timeline.h"
 #include "app/ui/top_bar/status_bars.h"
 #include "app/ui/top_bar/toolbar.h"
+#include "raft/sim/capabilities.h"
 #include "raft/sim/cuts.h"
 
 namespace app {
@@ -312,7 +313,8 @@ void Window::draw_stage(const render::Rect& rect) {
     }
     const float top_margin = draw_unusual_settings(rect.width);
     std::optional<RequestBoxPlan> request;
-    if (focus_.request_box && !context_.world.config.imported) request = plan_request_box(style_, context_, rect.width);
+    if (focus_.request_box && sim::Capabilities(context_.world).accepts_inputs())
+        request = plan_request_box(style_, context_, rect.width);
     const float available_height = std::max(1.0F, rect.height - (request ? request->height : 0));
     ImGui::SetCursorPos({0, 0});
     memory_.stage = stage(style_, context_, focus_, {rect.width, available_height}, top_margin,
@@ -333,7 +335,8 @@ float Window::draw_unusual_settings(float width) {
     auto labels = unusual_settings(context_.world, style_.catalog);
     if (manual_mode_) std::erase(labels, style_.text("conditions.by_hand")); // the manual mode bar shows this
     // A client's request to the minority may be redirected to a leader on the other side.
-    const bool partitioned = !context_.world.config.imported && sim::groups_of(context_.world).count > 1;
+    const bool partitioned =
+        sim::Capabilities(context_.world).knows_clients() && sim::groups_of(context_.world).count > 1;
     if (partitioned) labels.emplace_back(style_.text("conditions.clients_reach"));
     const bool hidden = !notice_covers_bar(style_) && plan_notice(style_, context_, width);
     const UnusualSettingsPlan plan = plan_unusual_settings(style_, std::move(labels), width);

@@ -5,6 +5,7 @@
 
 #include "raft/core/foreign_command.h"
 #include "raft/core/message.h"
+#include "raft/sim/capabilities.h"
 #include "raft/sim/imported_trace.h"
 
 namespace check {
@@ -103,7 +104,7 @@ void Monitor::observe(const sim::World& world, const sim::TraceEvent& event) {
     const std::size_t before = violations_.size();
     // The steps of an imported trace have no causes that distinguish them.
     const bool changed = check_node({world, event.at, event.number}, event.node);
-    if (changed && world.config.imported) unattributed_.clear();
+    if (changed && !sim::Capabilities(world).knows_all_events()) unattributed_.clear();
     for (std::size_t i = before; i < violations_.size(); ++i)
         unattributed_.push_back(i);
     assign_event(event);
@@ -230,7 +231,7 @@ void Monitor::check_vote(const Context& context, const Node& node, NodeState& pr
     const NodeId other = voted ? previous.voted_for : previous.erased_vote;
     previous.erased_vote = raft::kNobody;
     if (other == raft::kNobody || other == node.voted_for) return;
-    const bool erased = context.world.config.imported && node.voted_for == raft::kNobody;
+    const bool erased = !sim::Capabilities(context.world).trusts_nodes() && node.voted_for == raft::kNobody;
     if (erased) previous.erased_vote = other;
     report(context, {.property = Property::OneVotePerTerm,
                      .node = node.id,
@@ -362,7 +363,7 @@ void Monitor::check_applied(const Context& context, const Node& node, const Node
 // applied.
 void Monitor::check_snapshot(const Context& context, const Node& node, NodeState& previous) {
     const raft::Snapshot before = std::exchange(previous.snapshot, node.snapshot);
-    if (context.world.config.imported || !node.options.disabled_rules.empty()) return;
+    if (!sim::Capabilities(context.world).knows_snapshot_contents() || !node.options.disabled_rules.empty()) return;
     const Index last = node.snapshot.last_index();
     raft::StateMachine machine = before ? before.machine() : raft::StateMachine();
     for (Index index = before.last_index() + 1; index <= last; ++index)
@@ -373,7 +374,7 @@ void Monitor::check_snapshot(const Context& context, const Node& node, NodeState
 }
 
 void Monitor::report(const Context& context, Violation violation) {
-    if (context.world.config.imported && needs_unrecorded_facts(violation.property)) return;
+    if (!sim::Capabilities(context.world).knows_all_events() && needs_unrecorded_facts(violation.property)) return;
     std::uint8_t& count = counts_[static_cast<std::size_t>(violation.property)];
     if (count >= kMaxViolationsPerProperty) return;
     ++count;
@@ -404,7 +405,7 @@ void Monitor::check_election(const Context& context, const Node& node, NodeState
                              .term = node.current_term});
         }
     }
-    const bool log_known = sim::is_log_known(context.world, node.id);
+    const bool log_known = sim::Capabilities(context.world).knows_log(node.id);
     leaders_.insert(position, {node.current_term, node.id, node.log, log_known});
     check_votes(context, node);
     if (log_known) compare_with_committed(context, node, previous);

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "raft/core/events.h"
+#include "raft/sim/capabilities.h"
 #include "raft/sim/input_group.h"
 
 namespace history {
@@ -315,7 +316,8 @@ void Highlights::update_cluster(const sim::World& world, const Page& page, const
         }
         cluster_.set_node(record.node, record.state, record.term);
         cluster_.set_configuration(world.servers[record.node].node);
-        if (!world.config.imported) track_membership_change(world.servers[record.node].node, is_leader(record.state));
+        if (sim::Capabilities(world).knows_configurations())
+            track_membership_change(world.servers[record.node].node, is_leader(record.state));
     }
     if (record.kind != Record::Kind::Input) return;
     const bool is_load = std::holds_alternative<sim::Load>(page.input_of(record));
@@ -337,7 +339,8 @@ void Highlights::track_membership_change(const raft::Node& node, bool leading) {
 // Such a candidate rarely wins and the leader often stays in place, so its election does not begin a period.
 bool Highlights::campaigns_against_live_leader(const sim::World& world, const Record& record) const {
     const Leadership leadership = cluster_.leadership();
-    if (world.config.imported || leadership.leader == raft::kNobody || leadership.paused || !leadership.has_quorum)
+    if (!sim::Capabilities(world).knows_configurations() || leadership.leader == raft::kNobody || leadership.paused ||
+        !leadership.has_quorum)
         return false;
     if (!world.servers[leadership.leader].node.configuration.contains(record.node)) return true;
     return world.config.options.extensions.contains(raft::Rule::DisregardCandidates) &&

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cassert>
 
+#include "raft/sim/capabilities.h"
+
 namespace history {
 namespace {
 
@@ -154,10 +156,10 @@ const check::Violation* History::first_violation(check::Property property, sim::
 
 std::vector<const check::Violation*> History::first_violations() const {
     std::vector<const check::Violation*> first;
-    const bool is_imported = static_cast<bool>(newest_world().config.imported);
+    const bool trusts_nodes = sim::Capabilities(newest_world()).trusts_nodes();
     for (const check::Violation& violation : violations()) {
         const bool in_figure3 = static_cast<std::size_t>(violation.property) < check::kFigure3PropertyCount;
-        if ((in_figure3 || is_imported) && first_violation(violation.property, sim::kNever) == &violation)
+        if ((in_figure3 || !trusts_nodes) && first_violation(violation.property, sim::kNever) == &violation)
             first.push_back(&violation);
     }
     return first;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cassert>
 
+#include "raft/sim/capabilities.h"
 #include "raft/sim/cuts.h"
 #include "raft/sim/network.h"
 #include "raft/sim/world.h"
@@ -154,7 +155,8 @@ void Page::write_node_event(const sim::World& world, const raft::NodeEvent& even
     record.rule = event.reason.rule;
     if (event.reason.held) record.flags |= Record::kHeld;
     // An imported trace does not say to whom a leader sends.
-    if (!world.config.imported) record.flags |= send_flags(world.servers[record.node].node, event.kind);
+    if (sim::Capabilities(world).knows_configurations())
+        record.flags |= send_flags(world.servers[record.node].node, event.kind);
     if (event.repeated) record.state |= Record::kRepeated;
     std::uint64_t* const words = words_.prepare(kMaxRecordWords);
     std::uint64_t* word = words;

@@ -87,7 +87,7 @@ JudgedRules RuleReader::read(raft::NodeId node, std::uint64_t cause, const Event
         (rule.kind == raft::RuleKind::Guard ? judged.failed : judged.held).insert(rule.rule);
     }
     returned_.insert_all(judged.all());
-    if (!is_simulated_) return judged;
+    if (!knows_all_rules_) return judged;
     if (answers_transferee(node, event)) judged.held.insert(Rule::AnswerTransferee);
     const RuleSet passed = passed_before(event.kind, deciding_rule).without(returned_);
     judged.held.insert_all(passed);

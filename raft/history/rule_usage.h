@@ -10,6 +10,7 @@
 #include "raft/core/events.h"
 #include "raft/core/rules.h"
 #include "raft/history/record.h"
+#include "raft/sim/capabilities.h"
 #include "raft/sim/config.h"
 #include "raft/sim/time.h"
 #include "raft/sim/trace.h"
@@ -38,7 +39,7 @@ class RuleReader {
     RuleReader() = default;
     // In an imported trace, only the rule that an event names is known to have been applied.
     explicit RuleReader(const sim::Config& config)
-        : is_simulated_(!config.imported),
+        : knows_all_rules_(sim::Capabilities(config).knows_all_rules()),
           disregards_candidates_(config.options.extensions.contains(raft::Rule::DisregardCandidates)) {}
 
     // `cause`: the number of the event that started the node's step.
@@ -67,7 +68,7 @@ class RuleReader {
     JudgedRules read(raft::NodeId node, std::uint64_t cause, const EventFields& event);
     bool answers_transferee(raft::NodeId node, const EventFields& event);
 
-    bool is_simulated_ = true;
+    bool knows_all_rules_ = true;
     bool disregards_candidates_ = false;
 
     // The last node that started an election because of a leadership transfer, and its term.

@@ -2,6 +2,7 @@
 #include <cassert>
 #include <utility>
 
+#include "raft/sim/capabilities.h"
 #include "raft/sim/cuts.h"
 #include "raft/sim/input.h"
 #include "raft/sim/leader_actions.h"
@@ -80,7 +81,7 @@ struct IsValid {
 // Returns the input with kTheLeader replaced by the actual leader. Returns nullopt if there is no leader, if a link
 // would go from the leader to itself, or if the run is an imported trace, which cannot be changed.
 std::optional<Input> resolve_leader(const World& world, Input input) {
-    if (world.config.imported) return std::nullopt;
+    if (!Capabilities(world).accepts_inputs()) return std::nullopt;
     const std::optional<NodeId> leader = leader_even_if_paused(world);
     bool possible = true;
     for_each_named_node(input, [&](auto& node) {

@@ -23,6 +23,7 @@ class SharedTrace {
     explicit SharedTrace(std::shared_ptr<const ImportedTrace> trace) : trace_(std::move(trace)) {}
 
     explicit operator bool() const { return trace_ != nullptr; }
+    const ImportedTrace* get() const { return trace_.get(); }
     const ImportedTrace* operator->() const { return trace_.get(); }
     const ImportedTrace& operator*() const { return *trace_; }
 

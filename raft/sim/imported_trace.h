@@ -15,6 +15,7 @@
 #include "raft/core/foreign_command.h"
 #include "raft/core/message.h"
 #include "raft/core/node.h"
+#include "raft/sim/capabilities.h"
 #include "raft/sim/config.h"
 #include "raft/sim/input.h"
 #include "raft/sim/trace.h"
@@ -65,19 +66,6 @@ struct ImportedEvent {
     std::variant<ImportedStep, ImportedSend, ImportedMessageEnd, ImportedTimer, ImportedInput> payload;
 };
 
-// Parts of a node's state that a trace may omit. They are then not shown.
-enum class Detail : std::uint8_t {
-    Value,    // of the state machine
-    Votes,    // who voted for a candidate
-    VotedFor, // a node's own vote
-    Leader,   // the leader that it knows of
-    Commit,   // its commit index
-    Applied,  // if omitted, committed entries count as applied
-    Match,    // a leader's matchIndex
-    Next      // a leader's nextIndex
-};
-inline constexpr std::size_t kDetailCount = static_cast<std::size_t>(Detail::Next) + 1;
-
 // The nodes that report each Detail.
 using ReportedDetails = std::array<raft::NodeSet, kDetailCount>;
 
@@ -116,37 +104,12 @@ struct ImportedTrace {
     raft::NodeSet nodes_reporting(Detail detail) const { return details.at(static_cast<std::size_t>(detail)); }
 };
 
-// Returns whether the detail is known for any node. In a simulated run, everything is known.
-inline bool is_known(const World& world, Detail detail) {
-    return !world.config.imported || !world.config.imported->nodes_reporting(detail).empty();
-}
-
-// Returns whether the detail is known for this node.
-inline bool is_known(const World& world, Detail detail, NodeId node) {
-    return !world.config.imported || world.config.imported->nodes_reporting(detail).contains(node);
-}
-
-// Returns whether the node's role and term are known yet.
-inline bool is_state_known(const World& world, NodeId node) {
-    return !world.config.imported || world.config.imported->known_from.at(node) <= world.now;
-}
-
 // Returns how many entries at the start of the log the trace does not report.
 inline raft::Index count_unreported_prefix(const raft::Log& log) {
     raft::Index count = std::min<raft::Index>(log.uniform_prefix_length(), log.last_index());
     while (count < log.last_index() && log.at(count + 1) == raft::kUnknownEntry)
         ++count;
     return count;
-}
-
-// Returns whether the trace has reported the node's log yet. Until then, the log cannot be assumed to be empty.
-inline bool is_log_known(const World& world, NodeId node) {
-    return !world.config.imported || world.config.imported->log_known_from.at(node) <= world.now;
-}
-
-// Returns whether all fields of the message are known.
-inline bool is_complete(const World& world, MessageId message) {
-    return !world.config.imported || world.config.imported->complete[message - 1];
 }
 
 } // namespace sim

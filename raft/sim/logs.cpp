@@ -4,6 +4,7 @@
 #include <cassert>
 
 #include "raft/core/foreign_command.h"
+#include "raft/sim/capabilities.h"
 
 namespace sim {
 
@@ -32,8 +33,8 @@ Commitment Commitments::of(raft::NodeId node, raft::Index index) const {
         return has_committed && index <= log_of(other).last_index() && agrees(log_of(other));
     };
     const bool committed =
-        in_committed_range &&
-        (agrees(*committed_) || (world_.config.imported && std::ranges::any_of(world_.servers, confirms)));
+        in_committed_range && (agrees(*committed_) || (!Capabilities(world_).knows_all_entries() &&
+                                                       std::ranges::any_of(world_.servers, confirms)));
     return committed ? Commitment::NotKnownHere : Commitment::NotCommitted;
 }
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "raft/core/client.h"
+#include "raft/sim/capabilities.h"
 #include "raft/sim/choices.h"
 #include "raft/sim/network.h"
 #include "raft/sim/world.h"
@@ -328,7 +329,7 @@ MaybeInputs drop_in_flight(const World& world) {
 } // namespace
 
 MaybeInputs inputs_for(Situation situation, const World& world) {
-    if (world.config.imported) return std::nullopt;
+    if (!Capabilities(world).accepts_inputs()) return std::nullopt;
     switch (situation) {
         case Situation::SplitVote: return split_vote(world);
         case Situation::KillAfterFirstCopy: return kill_after_first_copy(world);

@@ -4,6 +4,7 @@
 #include <cassert>
 
 #include "raft/core/membership.h"
+#include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
 #include "raft/sim/simulator.h"
 
@@ -84,12 +85,12 @@ raft::Configuration configuration_of(const World& world) {
     if (const auto leader = current_leader(world)) {
         const raft::Node& node = world.servers[*leader].node;
         const bool is_replaced = world.committed.term > node.current_term; // it may have missed a change
-        if (!is_replaced || world.config.imported) return node.configuration;
+        if (!is_replaced || !Capabilities(world).knows_configurations()) return node.configuration;
     }
     const auto newest = std::ranges::max_element(world.servers, {}, [](const Server& server) {
         return std::tuple(server.up, server.node.log.last_term(), server.node.log.last_index());
     });
-    if (world.config.imported) return newest->node.configuration;
+    if (!Capabilities(world).knows_configurations()) return newest->node.configuration;
     // A committed change counts even if all nodes that have it are stopped.
     const raft::Log* committed = Commitments(world).log();
     const raft::Index index = committed == nullptr ? 0 : committed->last_configuration_index(0, world.committed.index);

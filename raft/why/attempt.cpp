@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "raft/history/replay.h"
+#include "raft/sim/capabilities.h"
 #include "raft/why/refusal.h"
 #include "raft/why/sending_event.h"
 
@@ -35,7 +36,7 @@ bool is_request_of_candidate(const Record& record) {
 // Would the request have brought the candidate a vote in time, had it not been lost? `until`: when it had to be there.
 bool would_bring_vote(const history::Run& run, history::BranchId branch, const Attempt& attempt,
                       const history::RecordedEvent& sending, sim::Time until) {
-    if (run.config().imported) return false; // it cannot be played on
+    if (!sim::Capabilities(run.config()).can_simulate()) return false; // it cannot be played on
     const sim::Time due = sending.page.due_of(sending.record);
     if (due + run.history(branch).outline().timing_at(due).latency.min > until) return false;
     const sim::World world = history::replay(run, {branch, due}).world();
@@ -74,7 +75,8 @@ sim::Time time_of_win(const Past& past, const Attempt& attempt, std::uint64_t be
 
 bool would_win(const history::Run& run, history::BranchId branch, const Attempt& attempt, sim::Time at,
                raft::NodeSet votes) {
-    if (run.config().imported) return true; // its configuration is not known at all times
+    if (!sim::Capabilities(run.config()).knows_configurations())
+        return true; // its configuration is not known at all times
     const raft::Node candidate = history::replay(run, {branch, at}).world().servers[attempt.candidate].node;
     return candidate.configuration.quorum(votes).is_reached();
 }

@@ -1,6 +1,7 @@
 // Whether a node stands for election, and if not, when it will (§5.2).
 #pragma once
 
+#include "raft/sim/capabilities.h"
 #include "raft/why/conditions.h"
 
 namespace why {
@@ -11,7 +12,7 @@ inline bool is_candidate(const sim::Server& server) {
 
 // True if time passes by itself, so that a copy of the world can be played on.
 inline bool is_timed(const sim::World& world) {
-    return world.config.time_mode == sim::TimeMode::Timed && !world.config.imported;
+    return world.config.time_mode == sim::TimeMode::Timed && sim::Capabilities(world).can_simulate();
 }
 
 // Need::Stands; or Need::ToldToStand, if a leader hands over to the node before its timer runs out.

@@ -8,6 +8,7 @@
 #include <tuple>
 #include <vector>
 
+#include "raft/sim/capabilities.h"
 #include "raft/why/causing_inputs.h"
 #include "raft/why/outages.h"
 #include "raft/why/reasons.h"
@@ -271,7 +272,9 @@ std::vector<Cause> needed_causes(const history::Run& run, const EventAt& event, 
 // it.
 void add_settings(const history::Run& run, const EventAt& event, const Search& search, std::vector<Cause>& causes) {
     const history::History& history = run.history(event.position.branch);
-    if (run.config().imported || causes.empty() || is_user_input(history.event(event.number).record)) return;
+    if (!sim::Capabilities(run.config()).can_simulate() || causes.empty() ||
+        is_user_input(history.event(event.number).record))
+        return;
     const Past past(history, event.position.at, std::max(search.earliest, event.position.at - kSettingsWindow));
     std::vector<std::uint64_t> unneeded;
     for (const std::uint64_t setting : settings_before(past, event.number, kMaxSettings)) {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "raft/history/replay.h"
+#include "raft/sim/capabilities.h"
 #include "raft/sim/input_group.h"
 #include "raft/why/variation.h"
 
@@ -225,7 +226,8 @@ bool is_repair(const sim::Input& input) {
 }
 
 std::vector<std::uint64_t> find_causing_inputs(const history::Run& run, const Past& past, const InputSearch& search) {
-    if (run.config().imported) return {}; // An imported trace cannot be replayed with other inputs.
+    if (!sim::Capabilities(run.config()).can_simulate())
+        return {}; // An imported trace cannot be replayed with other inputs.
     const sim::InputSequence sequence = run.inputs(search.position.branch).until(search.position.at);
     std::vector<sim::TimedInput> needed = sequence.to_vector(); // These inputs are enough for the event to happen.
     std::vector<std::uint64_t> found;
@@ -244,7 +246,7 @@ std::vector<std::uint64_t> find_causing_inputs(const history::Run& run, const Pa
 
 std::vector<std::uint64_t> find_causing_settings(const history::Run& run, const Past& past, const InputSearch& search,
                                                  const std::vector<std::uint64_t>& known_causes) {
-    if (run.config().imported || search.since == 0) return {};
+    if (!sim::Capabilities(run.config()).can_simulate() || search.since == 0) return {};
     const sim::InputSequence sequence = run.inputs(search.position.branch).until(search.position.at);
     std::vector<sim::TimedInput> inputs = sequence.to_vector();
     for (const GroupRange& group : candidate_groups(sequence, search, search.since, sim::kNever)) { // the newest first
@@ -271,7 +273,7 @@ std::vector<std::uint64_t> find_causing_settings(const history::Run& run, const 
 
 std::vector<std::uint64_t> find_lasting_faults(const history::Run& run, const Past& past, const InputSearch& search,
                                                sim::Time moment, const std::vector<std::uint64_t>& known_causes) {
-    if (run.config().imported || moment == 0) return {};
+    if (!sim::Capabilities(run.config()).can_simulate() || moment == 0) return {};
     const sim::InputSequence sequence = run.inputs(search.position.branch).until(search.position.at);
     const std::vector<sim::TimedInput> inputs = sequence.to_vector();
     const sim::Time before = moment - 1; // what happens at `moment` may set a timer

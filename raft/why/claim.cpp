@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
 #include "raft/why/coming_votes.h"
 #include "raft/why/failures.h"
@@ -185,7 +186,8 @@ Claim make_claim(std::size_t kind_index, const ClaimParts& parts) {
 }
 
 bool is_applicable(const Claim& claim, const sim::World& world) {
-    return std::visit(IsApplicable{world}, claim) && (!world.config.imported || is_told_enough(claim, world));
+    return std::visit(IsApplicable{world}, claim) &&
+           (sim::Capabilities(world).knows_all_events() || is_told_enough(claim, world));
 }
 
 bool is_true(const Claim& claim, const sim::World& world) {

@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
 #include "raft/why/coming_entries.h"
 #include "raft/why/failures.h"
@@ -251,7 +252,7 @@ void add_links(const sim::World& world, Condition& condition) {
 } // namespace
 
 std::vector<Condition> conditions_of(const Claim& claim, const sim::World& world) {
-    if (world.config.imported) return told_conditions(claim, world);
+    if (!sim::Capabilities(world).can_simulate()) return told_conditions(claim, world);
     if (const auto paused = needs_only_to_resume(claim, world)) return {runs(world, *paused)};
     Needs needs = std::visit(ConditionsOf{world}, claim);
     std::erase_if(needs, [&](const Condition& one) { return needs_no_majority(one, world); });

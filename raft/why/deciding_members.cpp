@@ -4,6 +4,7 @@
 #include <tuple>
 
 #include "raft/core/membership.h"
+#include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
 #include "raft/why/hindrance.h"
 #include "raft/why/log_comparison.h"
@@ -59,7 +60,7 @@ std::array<raft::NodeSet, raft::kMaxNodes> possible_voters(const sim::World& wor
 }
 
 raft::Configuration deciding_members(const sim::World& world) {
-    if (world.config.imported) return sim::configuration_of(world);
+    if (!sim::Capabilities(world).knows_configurations()) return sim::configuration_of(world);
     if (const auto leader = present_leader(world)) {
         const raft::Configuration& its = world.servers[*leader].node.configuration;
         raft::NodeSet linked{*leader};

@@ -4,7 +4,7 @@
 #include <array>
 
 #include "raft/history/replay.h"
-#include "raft/sim/imported_trace.h"
+#include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
 
 namespace why {
@@ -64,7 +64,7 @@ Win win_of(const history::Run& run, history::BranchId branch, const history::Rol
         if (const auto* acted = std::get_if<sim::NodeActed>(&event.payload)) {
             const bool wins = acted->event.kind == raft::NodeEventKind::BecomesLeader;
             has_won = has_won || (wins && event.node == won.node && acted->event.term == won.term);
-        } else if (!has_won && !world.config.imported) {
+        } else if (!has_won && sim::Capabilities(world).knows_all_events()) {
             before = world;
         }
     };
@@ -129,10 +129,10 @@ bool can_be_judged(check::Property property, const sim::World& world) {
     using sim::Detail;
     if (property == check::Property::ElectionSafety) return true;
     const bool logs_known = std::ranges::all_of(
-        world.servers, [&](const sim::Server& server) { return sim::is_log_known(world, server.node.id); });
+        world.servers, [&](const sim::Server& server) { return sim::Capabilities(world).knows_log(server.node.id); });
     if (!logs_known || property == check::Property::LeaderAppendOnly || property == check::Property::LogMatching)
         return logs_known;
-    return sim::is_known(world, Detail::Commit) || sim::is_known(world, Detail::Applied);
+    return sim::Capabilities(world).knows(Detail::Commit) || sim::Capabilities(world).knows(Detail::Applied);
 }
 
 // Each property needs the rules of those before it: two leaders of one term, for example, put different entries at the

@@ -4,6 +4,7 @@
 
 #include "raft/core/configuration.h"
 #include "raft/history/replay.h"
+#include "raft/sim/capabilities.h"
 #include "raft/why/sending_event.h"
 
 namespace why {
@@ -13,7 +14,8 @@ using raft::NodeEventKind;
 
 std::uint64_t invitation_behind(const history::Run& run, history::BranchId branch, const Past& past,
                                 const history::RecordedEvent& event) {
-    if (run.config().imported) return 0; // the servers' states are not known at all times
+    if (!sim::Capabilities(run.config()).knows_configurations())
+        return 0; // the servers' states are not known at all times
     const std::optional<history::RecordedEvent> delivery = past.find(event.cause());
     if (!delivery || !is_between_nodes(delivery->record)) return 0;
     const bool from_leader =

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "raft/history/replay.h"
+#include "raft/sim/capabilities.h"
 #include "raft/why/causing_inputs.h"
 #include "raft/why/variation.h"
 
@@ -51,7 +52,7 @@ raft::Index first_newer_entry(const history::Run& run, history::BranchId branch,
                               const history::RecordedEvent& refusal) {
     const raft::Judgement by = refusal.page.node_event_of(refusal.record).reason;
     raft::Index first = value_of(by, Fact::LastIndex).value_or(0);
-    if (run.config().imported) return first; // the log is not known at all times
+    if (!sim::Capabilities(run.config()).knows_all_entries()) return first; // the log is not known at all times
     const std::pair candidate(value_of(by, Fact::CandidateTerm).value_or(0),
                               value_of(by, Fact::CandidateIndex).value_or(0));
     const sim::Cursor then = history::replay(run, {branch, refusal.record.at});

@@ -4,6 +4,7 @@
 
 #include "raft/core/membership.h"
 #include "raft/core/message.h"
+#include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
 #include "raft/why/coming.h"
 #include "raft/why/deciding_members.h"
@@ -28,7 +29,8 @@ bool is_member_unknown_to(const sim::World& world, NodeId node, NodeId lacking) 
 
 std::optional<Condition> never_stands(const sim::World& world, NodeId node) {
     const sim::Server& server = world.servers[node];
-    if (world.config.imported || server.node.role != raft::Role::Follower || can_campaign(server.node))
+    if (!sim::Capabilities(world).knows_configurations() || server.node.role != raft::Role::Follower ||
+        can_campaign(server.node))
         return std::nullopt;
     return Condition{.need = Need::IsMember,
                      .which = is_member_unknown_to(world, node, node) ? Case::Unaware : Case::Usual,
@@ -53,7 +55,7 @@ bool gets_the_rest(const sim::World& world, NodeId leader, NodeId node) {
 } // namespace
 
 bool is_sent_nothing(const sim::World& world, std::optional<NodeId> leader, NodeId node) {
-    if (world.config.imported || leader == node) return false;
+    if (!sim::Capabilities(world).knows_configurations() || leader == node) return false;
     if (leader && gets_the_rest(world, *leader, node)) return false;
     if (leader) return !replicates_to(world.servers[*leader].node, node);
     const auto paused = present_leader(world); // it may resume
@@ -83,7 +85,8 @@ std::optional<Condition> is_not_asked(const sim::World& world, NodeId candidate,
 
 std::optional<Condition> left_unaware(const sim::World& world, NodeId node) {
     const raft::Log* committed = sim::Commitments(world).log();
-    if (world.config.imported || committed == nullptr || !world.config.options.disabled_rules.empty())
+    if (!sim::Capabilities(world).knows_configurations() || committed == nullptr ||
+        !world.config.options.disabled_rules.empty())
         return std::nullopt;
     const raft::Index removed = committed->last_configuration_index(0, world.committed.index);
     if (removed == 0 || configuration_of(committed->at(removed).command).contains(node)) return std::nullopt;

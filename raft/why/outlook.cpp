@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "raft/history/replay.h"
+#include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
 #include "raft/why/log_comparison.h"
 #include "raft/why/needs_of_elections.h"
@@ -233,7 +234,8 @@ Condition hindered_by(const Course& course, const Claim& claim, bool led) {
 std::optional<Outlook> outlook_of(const history::Run& run, history::BranchTime position, const Claim& claim,
                                   std::uint64_t most) {
     const sim::World world = history::replay(run, position).world();
-    if (world.config.time_mode == sim::TimeMode::Manual || world.config.imported) return std::nullopt;
+    if (world.config.time_mode == sim::TimeMode::Manual || !sim::Capabilities(world).can_simulate())
+        return std::nullopt;
     const std::optional<Goal> goal = Goal::of(claim, world);
     if (!goal) return std::nullopt;
     const Variation nothing_more{.keep = run.inputs(position.branch).count_until(position.at)};

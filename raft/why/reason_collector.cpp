@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "raft/history/replay.h"
+#include "raft/sim/capabilities.h"
 #include "raft/why/outages.h"
 #include "raft/why/sending_event.h"
 #include "raft/why/silence.h"
@@ -97,7 +98,7 @@ void ReasonCollector::add_snapshot(raft::NodeId node) {
 // Returns the members of the node's configuration just before this event.
 raft::NodeSet ReasonCollector::members_before() const {
     // An imported trace does not always report the configuration.
-    if (run_.config().imported) return raft::NodeSet::first(raft::kMaxNodes);
+    if (!sim::Capabilities(run_.config()).knows_configurations()) return raft::NodeSet::first(raft::kMaxNodes);
     const sim::Cursor before = history::replay_before(run_, {branch_, record_.at});
     const raft::Configuration& configuration = before.world().servers[record_.node].node.configuration;
     return configuration.members.union_with(configuration.old_members);

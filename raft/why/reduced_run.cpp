@@ -6,6 +6,7 @@
 #include <utility>
 #include <variant>
 
+#include "raft/sim/capabilities.h"
 #include "raft/sim/input_group.h"
 #include "raft/why/variation.h"
 
@@ -97,7 +98,8 @@ std::uint64_t find_same(const history::History& history, const history::Recorded
 
 std::optional<ReducedRun> run_without(const history::Run& run, const EventAt& event,
                                       const std::vector<std::uint64_t>& input_events) {
-    if (run.config().imported) return std::nullopt; // An imported trace cannot be replayed with other inputs.
+    if (!sim::Capabilities(run.config()).can_simulate())
+        return std::nullopt; // An imported trace cannot be replayed with other inputs.
     const history::History& history = run.history(event.position.branch);
     const sim::InputSequence inputs = run.inputs(event.position.branch).until(event.position.at);
     std::vector<bool> omitted(inputs.size());

@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "raft/core/foreign_command.h"
-#include "raft/sim/imported_trace.h"
+#include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
 #include "raft/why/log_comparison.h"
 #include "raft/why/needs_of_elections.h"
@@ -24,7 +24,7 @@ std::optional<Condition> taken_by(const sim::World& world, NodeId node, Index in
 struct IsToldEnough {
     const sim::World& world;
 
-    bool is_state(NodeId node) const { return sim::is_state_known(world, node); }
+    bool is_state(NodeId node) const { return sim::Capabilities(world).knows_state(node); }
     bool is_entry(NodeId node, Index index) const {
         const auto tells_committed = [&](const sim::Server& one) {
             return index <= std::min(one.node.commit_index, one.node.log.last_index()) &&
@@ -34,7 +34,7 @@ struct IsToldEnough {
         const bool is_open = index <= world.committed.index && std::ranges::none_of(world.servers, tells_committed) &&
                              sim::Commitments(world).of(node, index) == sim::Commitment::NotCommitted &&
                              !taken_by(world, node, index);
-        return sim::is_log_known(world, node) && sim::is_known(world, sim::Detail::Commit) &&
+        return sim::Capabilities(world).knows_log(node) && sim::Capabilities(world).knows(sim::Detail::Commit) &&
                sim::log_of(world.servers[node]).term_at(index) != 0 && !is_open;
     }
 
@@ -47,11 +47,11 @@ struct IsToldEnough {
     bool operator()(const VotesFor& claim) const {
         const raft::Role role = world.servers[claim.candidate].node.role;
         return is_state(claim.node) && is_state(claim.candidate) && role != raft::Role::Follower &&
-               sim::is_known(world, sim::Detail::VotedFor);
+               sim::Capabilities(world).knows(sim::Detail::VotedFor);
     }
     bool operator()(const HasLeadersLog& claim) const {
         const auto leader = sim::leader_even_if_paused(world);
-        const auto is_log = [this](NodeId node) { return is_state(node) && sim::is_log_known(world, node); };
+        const auto is_log = [this](NodeId node) { return is_state(node) && sim::Capabilities(world).knows_log(node); };
         return leader && is_log(claim.node) && is_log(*leader);
     }
     bool operator()(const auto&) const { return false; }
@@ -60,7 +60,7 @@ struct IsToldEnough {
 bool knows_ends(const sim::World& world, NodeId a, NodeId b) {
     const auto is_known = [&](NodeId node) {
         const raft::Log& log = world.servers[node].node.log;
-        return sim::is_log_known(world, node) && (log.last_index() == 0 || log.last_term() != 0);
+        return sim::Capabilities(world).knows_log(node) && (log.last_index() == 0 || log.last_term() != 0);
     };
     return is_known(a) && is_known(b);
 }
@@ -82,7 +82,7 @@ struct ConditionsOfTold {
     Hindrance refusal(const raft::Node& candidate, const sim::Server& voter) const {
         const raft::Node& node = voter.node;
         if (!voter.up) return Hindrance::Stopped;
-        if (!sim::is_state_known(world, node.id)) return Hindrance::NotTold;
+        if (!sim::Capabilities(world).knows_state(node.id)) return Hindrance::NotTold;
         if (node.current_term > candidate.current_term) return Hindrance::LaterTerm;
         if (node.current_term == candidate.current_term && node.voted_for != raft::kNobody) return Hindrance::OtherVote;
         const bool newer = knows_ends(world, node.id, candidate.id) && more_up_to_date(node.log, candidate.log);
@@ -171,7 +171,8 @@ struct ConditionsOfTold {
         for (const sim::Server& one : world.servers) {
             const NodeId node = one.node.id;
             const bool has_no_term = sim::holds(sim::log_of(one), {index, 0});
-            const bool is_told = sim::is_state_known(world, node) && sim::is_log_known(world, node) && !has_no_term;
+            const bool is_told =
+                sim::Capabilities(world).knows_state(node) && sim::Capabilities(world).knows_log(node) && !has_no_term;
             if (sim::holds(sim::log_of(one), {index, term})) {
                 held.have.insert(node);
             } else if (const Hindrance by = leader ? hindrance_between(world, *leader, node) : Hindrance::None;

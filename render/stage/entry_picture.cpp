@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <string>
 
-#include "raft/sim/imported_trace.h"
+#include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
 #include "render/draw.h"
 #include "render/format.h"
@@ -128,7 +128,7 @@ void draw_entry_focus(const StageCanvas& canvas, const EntryTarget& entry, Rect 
 }
 
 std::string snapshot_text(const sim::World& world, const raft::Snapshot& snapshot) {
-    if (!sim::is_known(world, sim::Detail::Value)) return "…";
+    if (!sim::Capabilities(world).knows(sim::Detail::Value)) return "…";
     return "= " + short_number(snapshot.machine().value);
 }
 

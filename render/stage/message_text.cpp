@@ -4,6 +4,7 @@
 #include <utility>
 #include <variant>
 
+#include "raft/sim/capabilities.h"
 #include "render/format.h"
 
 namespace render {
@@ -74,7 +75,7 @@ class MessageTextBuilder {
     MessageTexts operator()(const raft::InstallSnapshot& request) const {
         const std::string covered = covered_text(request.snapshot.last_index());
         std::string text = catalog_.fill("message.snapshot", {{"entries", covered}});
-        if (request.parts == 1 && !world_.config.imported) {
+        if (request.parts == 1 && sim::Capabilities(world_).knows_snapshot_contents()) {
             text = joined(text,
                           catalog_.fill("message.value", {{"value", short_number(request.snapshot.machine().value)}}));
         }

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "raft/sim/imported_trace.h"
+#include "raft/sim/capabilities.h"
 #include "render/draw.h"
 #include "render/format.h"
 #include "render/stage/annotations.h"
@@ -68,7 +68,8 @@ struct Columns {
 };
 
 bool has_value(const StageCanvas& canvas, const sim::Server& server) {
-    return canvas.view.visible.values && server.up && sim::is_known(canvas.world, sim::Detail::Value, server.node.id);
+    return canvas.view.visible.values && server.up &&
+           sim::Capabilities(canvas.world).knows(sim::Detail::Value, server.node.id);
 }
 
 raft::Term term_of(const sim::Server& server) {
@@ -327,7 +328,7 @@ void draw_term_and_value(const StageCanvas& canvas, raft::NodeId node) {
     const sim::Server& server = canvas.world.servers[node];
     const Point center = canvas.layout_of(node).center;
     const float radius = canvas.layout.body_radius();
-    const bool with_term = canvas.view.visible.terms && sim::is_state_known(canvas.world, node);
+    const bool with_term = canvas.view.visible.terms && sim::Capabilities(canvas.world).knows_state(node);
     if (with_term && rows_fit(canvas)) return draw_rows(canvas, node);
     const std::optional<Columns> columns = with_term ? fitting_columns(canvas, server) : std::nullopt;
     if (!columns) {

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "raft/core/membership.h"
-#include "raft/sim/imported_trace.h"
+#include "raft/sim/capabilities.h"
 #include "raft/sim/leader_actions.h"
 #include "raft/sim/world.h"
 #include "render/draw.h"
@@ -63,7 +63,7 @@ std::string timer_text(const StageCanvas& canvas, raft::NodeId node) {
     if (server.paused) {
         return catalog.fill("stage.paused_backlog", {{"count", std::to_string(server.backlog.size())}});
     }
-    if (canvas.world.config.imported) return {}; // an imported trace has no timers
+    if (!sim::Capabilities(canvas.world).knows_timing()) return {}; // an imported trace has no timers
     if (!sim::has_timer(server)) return {};
     const bool heartbeat = server.timer == raft::Timer::Heartbeat;
     if (server.timer_due == sim::kNever) {
@@ -212,7 +212,7 @@ bool is_learner(const sim::World& world, raft::NodeId node) {
 
 // Returns whether the server is removed by a configuration entry that is not committed yet and may still be lost.
 bool is_being_removed(const sim::World& world, raft::NodeId node) {
-    if (world.config.imported) return false;
+    if (!sim::Capabilities(world).knows_configurations()) return false;
     const raft::Configuration current = sim::configuration_of(world);
     return std::ranges::any_of(world.servers, [&](const sim::Server& server) {
         const raft::Node& state = server.node;
@@ -300,7 +300,7 @@ void draw_inside(const StageCanvas& canvas, raft::NodeId node, DisplayedRole rol
     const bool is_pre_candidate = raft::is_pre_candidate(canvas.world.servers[node].node);
     if (is_pre_candidate && role != DisplayedRole::Stopped) {
         draw_pre_vote_pips(canvas, node);
-    } else if (role == DisplayedRole::Candidate && sim::is_known(canvas.world, sim::Detail::Votes)) {
+    } else if (role == DisplayedRole::Candidate && sim::Capabilities(canvas.world).knows(sim::Detail::Votes)) {
         draw_vote_pips(canvas, node);
     }
     if (role == DisplayedRole::Leader && !draw_deciding_votes(canvas, node))
@@ -314,7 +314,7 @@ void draw_name(const StageCanvas& canvas, raft::NodeId node, DisplayedRole role)
     const float size = crisp_size(canvas.em(kLargeText));
     const std::string name = node_name(node);
     const float gap = canvas.em(0.4F);
-    const bool knows_role = canvas.view.visible.roles && sim::is_state_known(canvas.world, node);
+    const bool knows_role = canvas.view.visible.roles && sim::Capabilities(canvas.world).knows_state(node);
     const bool role_fits = canvas.layout.detail != Detail::OnlyInitial; // otherwise only the circle shows the role
     const bool shows_role = role_fits && (knows_role || role == DisplayedRole::Stopped);
     const std::string role_text =

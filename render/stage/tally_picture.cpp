@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "raft/core/replication.h"
-#include "raft/sim/imported_trace.h"
+#include "raft/sim/capabilities.h"
 #include "render/draw.h"
 #include "render/stage/annotations.h"
 #include "render/stage/canvas.h"
@@ -27,7 +27,8 @@ constexpr float kMarkExtent = 0.62F; // in em; how far the majority mark extends
 
 bool is_counted(const StageCanvas& canvas, const sim::Server& server, raft::Index index) {
     const bool is_leader = server.up && server.node.role == raft::Role::Leader && canvas.view.visible.roles;
-    if (!is_leader || index == 0 || canvas.world.node_count() < 2 || !sim::is_known(canvas.world, sim::Detail::Match)) {
+    if (!is_leader || index == 0 || canvas.world.node_count() < 2 ||
+        !sim::Capabilities(canvas.world).knows(sim::Detail::Match)) {
         return false;
     }
     if (index > server.node.commit_index) return true;
@@ -143,7 +144,7 @@ std::string newest_replica_count_text(const StageCanvas& canvas, raft::NodeId no
 void draw_joint_votes(const StageCanvas& canvas, raft::NodeId node) {
     const sim::Server& server = canvas.world.servers[node];
     const bool is_counting_votes = displayed_role_of(server) == DisplayedRole::Candidate && canvas.view.visible.roles &&
-                                   sim::is_known(canvas.world, sim::Detail::Votes, node);
+                                   sim::Capabilities(canvas.world).knows(sim::Detail::Votes, node);
     if (!is_counting_votes || !server.node.configuration.is_joint() || tally_replaces_index(canvas.layout)) return;
     draw_two_tallies(canvas, node, server.node.votes_granted, canvas.layout_of(node).label);
 }

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""check_includes.py ROOT: checks that each #include follows the order of the folders.
+"""check_includes.py ROOT: checks that each #include follows the order of the folders, and each namespace its folder.
 
 A folder may include only folders below it. Below app/, the code may not use a clock, threads, files, random numbers or hash
 tables, so that a run gives the same bytes everywhere. The CMake targets follow the same order, but they do not notice an
@@ -11,26 +11,28 @@ import re
 import sys
 
 # Each folder, and the folders that it may include besides itself.
+ENGINE = ["raft/core", "raft/step_check", "raft/sim"]
+FILE = ["raft/file/text", "raft/file/scenario", "raft/file/import", "raft/file/export"]
 MAY_INCLUDE = {
-    "raft/core": [],
-    "raft/sim": ["raft/core"],
-    "raft/check": ["raft/core", "raft/sim"],
+    **{folder: ENGINE[:position] for position, folder in enumerate(ENGINE)},
+    **{folder: ["raft/core", "raft/sim", *FILE[:position]] for position, folder in enumerate(FILE)},
+    "raft/check": ENGINE,
     "raft/history": ["raft/core", "raft/sim", "raft/check"],
     "raft/why": ["raft/core", "raft/sim", "raft/check", "raft/history"],
-    "raft/file": ["raft/core", "raft/sim"],
     "raft/lesson": ["raft/core", "raft/sim", "raft/check", "raft/history", "raft/why", "raft/file"],
     "render": ["raft/core", "raft/sim", "raft/history", "third_party/fonts"],
     "render/paint": ["raft/core", "raft/sim", "raft/history", "render", "third_party/fonts", "third_party/imgui"],
 }
 # The folders of app/ from the lowest to the highest. Each may include those before it, raft/ and render/.
-MODEL = ["app/actions", "app/io", "app/history", "app/text", "app/session", "app/panel_data", "app/lesson",
+MODEL = ["app/actions", "app/io", "app/text", "app/session", "app/panel_data", "app/lesson",
          "app/commands", "app/files"]
 PANELS = ["app/ui/shared", "app/ui/top_bar", "app/ui/side_panel", "app/ui/stage", "app/ui/timeline", "app/ui/dialogs",
           "app/ui/lesson", "app/ui"]
 for order in (MODEL + PANELS + ["app/program", "app/platform"], MODEL + ["app/cli"]):
     for position, folder_of_app in enumerate(order):
         MAY_INCLUDE[folder_of_app] = ["raft", "render", "third_party/fonts", "third_party/imgui", *order[:position]]
-MAY_INCLUDE["app/platform"].append("app/cli")
+# A scenario may embed a trace, and a trace is opened as a scenario.
+UPWARD_INCLUDES = {("raft/file/scenario/scenario.cpp", "raft/file/import/trace_json.h")}
 
 # Standard headers that only app/ may include.
 ONLY_IN_APP = {"chrono", "thread", "random", "fstream", "iostream", "filesystem", "unordered_map", "unordered_set",
@@ -53,6 +55,15 @@ LIBRARIES = {
 INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]')
 # The releases of Dear ImGui 1.92 order the arguments of these functions differently.
 DIFFERS_BY_RELEASE = re.compile(r"(?:\.|->)(AddRect|AddPolyline|PathStroke)\(")
+NAMESPACE = re.compile(r"^namespace (\w+)")
+ASKS_IF_IMPORTED = re.compile(r"(?:\.|->)imported\b")
+MAY_ASK_IF_IMPORTED = ["raft/sim", "raft/check", "raft/file"]
+
+
+def namespace_of(path):
+    """The namespace of a file: raft for raft/core, the folder's name elsewhere in raft/, else render or app."""
+    top, folder = path.split("/")[:2]
+    return folder if top == "raft" and folder != "core" else top
 
 
 def is_in(path, folders):
@@ -76,7 +87,7 @@ def problem_of_include(path, bracket, header):
         return f"only {', '.join(users)} may include this library"
     if header == "raft/history/replay.h" and is_in(path, ["render", "app/ui"]):
         return "drawing a frame may not replay the run"
-    if bracket == "<" or users:
+    if bracket == "<" or users or (path, header) in UPWARD_INCLUDES:
         return None
     if "/" not in header:
         return "write the path from the root of the repository"
@@ -100,6 +111,10 @@ def main(root):
                 problem = include and problem_of_include(path, *include.groups())
                 if DIFFERS_BY_RELEASE.search(line):
                     problem = "call the function of third_party/imgui/outlines.h, which fits every release of Dear ImGui"
+                if (namespace := NAMESPACE.match(line)) and "=" not in line and namespace[1] != namespace_of(path):
+                    problem = f"the namespace of this folder is {namespace_of(path)}"
+                if ASKS_IF_IMPORTED.search(line) and not is_in(path, MAY_ASK_IF_IMPORTED):
+                    problem = "ask sim::Capabilities what the run knows and allows"
                 if problem:
                     problems += 1
                     print(f"{path}:{number}: {line.strip()}: {problem}")

@@ -5,7 +5,7 @@
 
 #include "app/text/short_text.h"
 #include "app/ui/shared/rich_text.h"
-#include "raft/sim/imported_trace.h"
+#include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
 #include "render/log_table.h"
 #include "render/stage/node_picture.h"
@@ -68,10 +68,10 @@ void log_legend(const Style& style, const sim::World& world, bool progress) {
     if (sim::first_conflict(world) > 0)
         legend_line(style, LogMarker::Conflict, std::string(style.text("logs.key_conflict")));
     const auto leader = sim::leader_even_if_paused(world);
-    if (!progress || !leader || world.node_count() == 1 || !sim::is_known(world, sim::Detail::Match)) return;
+    if (!progress || !leader || world.node_count() == 1 || !sim::Capabilities(world).knows(sim::Detail::Match)) return;
     const std::string name = node_name(*leader, style.catalog);
     legend_line(style, LogMarker::Match, style.catalog.fill("logs.key_match", {{"leader", name}}));
-    if (!sim::is_known(world, sim::Detail::Next)) return;
+    if (!sim::Capabilities(world).knows(sim::Detail::Next)) return;
     legend_line(style, LogMarker::Next, style.catalog.fill("logs.key_next", {{"leader", name}}));
 }
 

@@ -15,7 +15,7 @@
 #include "app/ui/shared/scene_view.h"
 #include "app/ui/shared/widgets.h"
 #include "app/ui/side_panel/node_tab.h"
-#include "raft/sim/imported_trace.h"
+#include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
 #include "render/log_table.h"
 #include "render/scene.h"
@@ -155,7 +155,8 @@ void logs_tab(const Style& style, const PanelContext& context, Actions& actions)
     const render::LogTable table =
         log_table(style, context.view_state, {.world = context.world, .view = view, .size = size}, actions);
     if (table.newest == 0) {
-        const std::string_view empty_key = context.world.config.imported ? "logs.none_told" : "logs.none";
+        const std::string_view empty_key =
+            sim::Capabilities(context.world).knows_all_entries() ? "logs.none" : "logs.none_told";
         return text_wrapped(style.text(empty_key), style.theme.muted_text);
     }
     logs_scrollbar(style, table, actions);
@@ -163,7 +164,7 @@ void logs_tab(const Style& style, const PanelContext& context, Actions& actions)
     conflict_button(style, conflict, table, actions);
     log_legend(style, context.world, true);
     const auto leader = sim::leader_even_if_paused(context.world);
-    const bool is_known = leader && sim::is_known(context.world, sim::Detail::Match, *leader);
+    const bool is_known = leader && sim::Capabilities(context.world).knows(sim::Detail::Match, *leader);
     if (is_known && !table.shows_progress && context.world.node_count() > 1) {
         ImGui::Dummy({0, style.em * 0.4F});
         {

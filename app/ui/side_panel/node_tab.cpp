@@ -13,7 +13,7 @@
 #include "app/ui/shared/widgets.h"
 #include "raft/core/client.h"
 #include "raft/core/replication.h"
-#include "raft/sim/imported_trace.h"
+#include "raft/sim/capabilities.h"
 #include "raft/sim/lease.h"
 #include "raft/sim/logs.h"
 #include "raft/sim/world.h"
@@ -42,15 +42,15 @@ void node_row(const Style& style, const sim::World& world, raft::NodeId node, Ac
         ImGui::SetCursorPosY(ImGui::GetCursorPosY() + padding_y);
         text_colored(text, color);
     };
-    const bool is_known = sim::is_state_known(world, node);
+    const bool is_known = sim::Capabilities(world).knows_state(node);
     cell(is_known || !server.up ? role_label(style, world, node) : "–", role_text_color(style.theme, server));
     const raft::Term term = server.up ? server.node.current_term : server.disk.current_term;
     cell(is_known ? std::to_string(term) : "–", style.theme.text);
     const raft::Log& log = server.up ? server.node.log : server.disk.log;
-    const std::string length = sim::is_log_known(world, node) ? std::to_string(log.last_index()) : "–";
-    const bool has_commit = server.up && sim::is_known(world, sim::Detail::Commit, node);
+    const std::string length = sim::Capabilities(world).knows_log(node) ? std::to_string(log.last_index()) : "–";
+    const bool has_commit = server.up && sim::Capabilities(world).knows(sim::Detail::Commit, node);
     cell((has_commit ? std::to_string(server.node.commit_index) : "–") + " / " + length, style.theme.text);
-    const bool has_value = server.up && sim::is_known(world, sim::Detail::Value, node);
+    const bool has_value = server.up && sim::Capabilities(world).knows(sim::Detail::Value, node);
     cell(has_value ? std::to_string(server.node.machine.value) : "–", style.theme.text);
 }
 
@@ -138,9 +138,9 @@ std::vector<FactLine> disk_lines(const Style& style, const raft::Disk& disk) {
 // Removes the values that an imported trace does not report.
 void remove_unknown(const sim::World& world, raft::NodeId node, std::vector<FactLine>& lines) {
     std::erase_if(lines, [&](const FactLine& line) {
-        if (line.name == "currentTerm") return !sim::is_state_known(world, node);
-        if (line.name == "votedFor") return !sim::is_known(world, sim::Detail::VotedFor, node);
-        return line.name == "log[]" && !sim::is_log_known(world, node);
+        if (line.name == "currentTerm") return !sim::Capabilities(world).knows_state(node);
+        if (line.name == "votedFor") return !sim::Capabilities(world).knows(sim::Detail::VotedFor, node);
+        return line.name == "log[]" && !sim::Capabilities(world).knows_log(node);
     });
 }
 
@@ -176,7 +176,7 @@ void volatile_state(const Style& style, const sim::World& world, const sim::Serv
     const raft::Node& node = server.node;
     std::vector<FactLine> lines;
     const auto add = [&](sim::Detail detail, std::string_view name, const std::string& value) {
-        if (sim::is_known(world, detail, node.id)) lines.push_back({std::string(name), value});
+        if (sim::Capabilities(world).knows(detail, node.id)) lines.push_back({std::string(name), value});
     };
     add(sim::Detail::Commit, "commitIndex", std::to_string(node.commit_index));
     add(sim::Detail::Applied, "lastApplied", std::to_string(node.last_applied));
@@ -245,7 +245,7 @@ void votes(const Style& style, const sim::World& world, const raft::Node& node) 
     fact_table(style, lines);
     std::vector<why::Condition> conditions;
     const why::Claim claim = why::Leads{node.id};
-    if (!world.config.imported) {
+    if (sim::Capabilities(world).knows_all_events()) {
         conditions.push_back(why::votes_so_far(world, node)); // this runs in every frame, so it must not simulate ahead
     } else if (why::is_applicable(claim, world)) {
         conditions = why::conditions_of(claim, world);
@@ -294,7 +294,7 @@ struct EntryState {
 EntryState state_of(const Style& style, const sim::World& world, raft::NodeId node, const sim::Commitments& commitments,
                     raft::Index index) {
     const sim::Server& server = world.servers[node];
-    const bool knows_applied = sim::is_known(world, sim::Detail::Applied);
+    const bool knows_applied = sim::Capabilities(world).knows(sim::Detail::Applied);
     if (knows_applied && server.up && index <= server.node.last_applied)
         return {"node.applied", style.theme.leader_text};
     switch (commitments.of(server.node.id, index)) {
@@ -365,7 +365,8 @@ void log_table(const Style& style, const sim::World& world, const sim::Server& s
         const TextStyle text_style(style, kSmall);
         const bool is_member = sim::configuration_of(world).contains(server.node.id);
         const std::string_view empty = is_member ? "node.log_empty" : "node.log_empty_outside";
-        text_wrapped(style.text(world.config.imported ? "node.log_not_told" : empty), style.theme.muted_text);
+        text_wrapped(style.text(sim::Capabilities(world).knows_all_entries() ? empty : "node.log_not_told"),
+                     style.theme.muted_text);
         return;
     }
     const LogColumns columns = columns_of_log(style, world, log);
@@ -405,7 +406,7 @@ void followers_table(const Style& style, const sim::World& world, const raft::No
         if (peer == leader.id || !replicates_to(leader, peer)) continue;
         ImGui::TableNextRow();
         cell(node_name(peer, style.catalog), style.theme.text);
-        const bool knows_next = sim::is_known(world, sim::Detail::Next, leader.id);
+        const bool knows_next = sim::Capabilities(world).knows(sim::Detail::Next, leader.id);
         cell(knows_next ? std::to_string(leader.next_index[peer]) : "–", style.theme.text);
         cell(std::to_string(leader.match_index[peer]), style.theme.text);
     }
@@ -416,9 +417,9 @@ void node_tab_content(const Style& style, const sim::World& world, raft::NodeId 
     const sim::Server& server = world.servers[id];
     const auto role_details = [&] {
         const bool is_candidate = server.up && server.node.role == raft::Role::Candidate;
-        if (is_candidate && sim::is_known(world, sim::Detail::Votes, id)) votes(style, world, server.node);
+        if (is_candidate && sim::Capabilities(world).knows(sim::Detail::Votes, id)) votes(style, world, server.node);
         const bool is_leader = server.up && server.node.role == raft::Role::Leader;
-        if (is_leader && sim::is_known(world, sim::Detail::Match, id)) {
+        if (is_leader && sim::Capabilities(world).knows(sim::Detail::Match, id)) {
             heading(style, "node.followers");
             followers_table(style, world, server.node);
             nodes_with_committed(style, server.node);

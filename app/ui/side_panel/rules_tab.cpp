@@ -14,6 +14,7 @@
 #include "app/ui/shared/rich_text.h"
 #include "app/ui/shared/scene_view.h"
 #include "app/ui/shared/widgets.h"
+#include "raft/sim/capabilities.h"
 #include "render/format.h"
 #include "render/role_diagram.h"
 #include "render/scene.h"
@@ -121,7 +122,8 @@ std::string never_text(const Style& style, const PanelContext& context) {
     if (const auto node = context.view_state.selected_node()) {
         return style.catalog.fill("rules.never_at_node", {{"node", node_name(*node, style.catalog)}});
     }
-    return std::string(style.text(context.world.config.imported ? "rules.not_told" : "rules.never"));
+    return std::string(
+        style.text(sim::Capabilities(context.world).knows_all_rules() ? "rules.never" : "rules.not_told"));
 }
 
 void latest_use(const Style& style, const RulesData::Newest& newest, float available_width) {
@@ -146,7 +148,7 @@ void lesson_button(const Style& style, const PanelContext& context, raft::Rule r
 
 // A button that replays the run from the start with the rule disabled, or enabled again.
 void replay_button(const Style& style, const sim::Config& config, raft::Rule rule, Actions& actions) {
-    if (config.imported || !raft::can_be_disabled(rule)) return;
+    if (!sim::Capabilities(config).can_simulate() || !raft::can_be_disabled(rule)) return;
     const bool disabled = config.options.disabled_rules.contains(rule);
     const std::string label = style.imgui_label(disabled ? "rules.play_with" : "rules.play_without", "play_again");
     if (ImGui::Button(label.c_str())) actions.emplace_back(ReplayWithRuleToggled{rule});
@@ -376,7 +378,7 @@ void RulesTab::show(const Style& style, const PanelContext& context, Actions& ac
     role_diagram_widget(style, context, actions);
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {style.em * 0.4F, style.em * 0.12F});
     counts_legend(style, context);
-    if (context.world.config.imported) {
+    if (!sim::Capabilities(context.world).knows_all_rules()) {
         const TextStyle text_style(style, kSmall);
         text_wrapped(style.text("rules.told"), style.theme.muted_text);
     }

@@ -12,6 +12,7 @@
 #include "app/ui/shared/safety_summary.h"
 #include "app/ui/shared/scene_view.h"
 #include "app/ui/shared/widgets.h"
+#include "raft/sim/capabilities.h"
 #include "render/quorum_picture.h"
 
 namespace app {
@@ -25,15 +26,15 @@ std::string id_of(Property property, std::string_view prefix) {
     return "###" + std::string(prefix) + "_" + std::string(check::id_of(property));
 }
 
-Verdict verdict_of(const why::ClientsVerdict& clients, bool imported) {
-    if (imported || clients.too_many) return Verdict::Unknown;
+Verdict verdict_of(const why::ClientsVerdict& clients, bool knows_clients) {
+    if (!knows_clients || clients.too_many) return Verdict::Unknown;
     return clients.first_inconsistent ? Verdict::Violated : Verdict::Holds;
 }
 
 // Shows whether the clients' history is linearizable. The five properties are about the nodes; together they provide
 // this guarantee.
-void linearizability_section(const Style& style, const why::ClientsVerdict& clients, bool imported) {
-    const Verdict verdict = verdict_of(clients, imported);
+void linearizability_section(const Style& style, const why::ClientsVerdict& clients, bool knows_clients) {
+    const Verdict verdict = verdict_of(clients, knows_clients);
     {
         const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
         const ImVec2 corner = ImGui::GetCursorScreenPos();
@@ -45,8 +46,9 @@ void linearizability_section(const Style& style, const why::ClientsVerdict& clie
     }
     const TextStyle text_style(style, kSmall);
     text_wrapped(style.text("safety.linearizable.means"), style.theme.muted_text);
-    text_wrapped(imported ? std::string(style.text("safety.linearizable.not_told")) : text_of(clients, style.catalog),
-                 style.theme.text);
+    text_wrapped(
+        knows_clients ? text_of(clients, style.catalog) : std::string(style.text("safety.linearizable.not_told")),
+        style.theme.text);
     ImGui::Unindent(style.em * kIndent);
     ImGui::Dummy({0, style.em * 0.45F});
 }
@@ -205,11 +207,11 @@ void property_section(const Style& style, const PanelContext& context, const Saf
 void safety_tab(const Style& style, const PanelContext& context, Actions& actions) {
     const SafetyData& data = *context.data.safety;
     const SafetyView safety{context.session.history(), context.world, context.session.now()};
-    const bool imported = static_cast<bool>(context.world.config.imported);
+    const bool knows_clients = sim::Capabilities(context.world).knows_clients();
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {style.em * 0.4F, style.em * 0.2F});
     // Violations come first, because the tab may be taller than the window.
-    const bool clients_first = verdict_of(data.clients, imported) == Verdict::Violated;
-    if (clients_first) linearizability_section(style, data.clients, imported);
+    const bool clients_first = verdict_of(data.clients, knows_clients) == Verdict::Violated;
+    if (clients_first) linearizability_section(style, data.clients, knows_clients);
     for (const bool violated : {true, false}) {
         for (std::size_t i = 0; i < check::kFigure3PropertyCount; ++i) {
             const auto property = static_cast<Property>(i);
@@ -218,7 +220,7 @@ void safety_tab(const Style& style, const PanelContext& context, Actions& action
         }
         if (violated) other_violations(style, context, actions);
     }
-    if (!clients_first) linearizability_section(style, data.clients, imported);
+    if (!clients_first) linearizability_section(style, data.clients, knows_clients);
     ImGui::PopStyleVar();
 }
 

@@ -13,6 +13,7 @@
 #include "app/ui/shared/menu_items.h"
 #include "app/ui/shared/widgets.h"
 #include "app/ui/top_bar/menus.h"
+#include "raft/sim/capabilities.h"
 
 namespace app {
 
@@ -202,7 +203,8 @@ ToolbarPlan preferred_plan(const Style& style, const Session& session, bool use_
         plan.time = std::max(text_width("t = 00.000 s"), text_width(time_label(session))) + em * 0.5F;
     }
     const sim::Config& config = session.run().config();
-    if (!config.imported) plan.seed = text_width(fmt::format("{} {}", style.text("app.seed"), config.seed)) + em;
+    if (sim::Capabilities(config).knows_timing())
+        plan.seed = text_width(fmt::format("{} {}", style.text("app.seed"), config.seed)) + em;
     plan.menus = use_combined_menu ? combined_menu_width(style) : menus_width(style);
     return plan;
 }

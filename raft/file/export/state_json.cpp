@@ -6,7 +6,7 @@
 #include "raft/file/export/message_json.h"
 #include "raft/file/text/command_text.h"
 #include "raft/file/text/json_writer.h"
-#include "raft/sim/imported_trace.h"
+#include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
 
 namespace file {
@@ -120,10 +120,10 @@ Json server_json(const sim::World& world, const sim::Server& server) {
     object.emplace("voted_for", node_json(up ? node.voted_for : server.disk.voted_for));
     object.emplace("commit", up ? node.commit_index : 0);
     object.emplace("applied", up ? node.last_applied : 0);
-    const bool has_value = up && sim::is_known(world, sim::Detail::Value);
+    const bool has_value = up && sim::Capabilities(world).knows(sim::Detail::Value);
     object.emplace("value", has_value ? Json(node.machine.value) : Json());
     const raft::Snapshot& snapshot = sim::snapshot_of(server);
-    const bool is_compacted = snapshot && !world.config.imported;
+    const bool is_compacted = snapshot && sim::Capabilities(world).knows_snapshot_contents();
     if (is_compacted) add_snapshot(object["snapshot"], snapshot);
     object.emplace("log", log_json(sim::log_of(server), is_compacted ? snapshot.last_index() : 0));
     if (up) add_running(object, server);

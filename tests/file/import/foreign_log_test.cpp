@@ -4,6 +4,7 @@
 #include <gmock/gmock.h>
 
 #include "raft/file/text/command_text.h"
+#include "raft/sim/capabilities.h"
 #include "tests/file/import/trace_helpers.h"
 
 namespace file {
@@ -110,7 +111,7 @@ TEST(EtcdStateTrace, becomes_states_and_messages) {
                                                  "A message_delivered", "A appends_entries", "A message_sent"));
     const sim::World world = at_end(scenario);
     EXPECT_EQ(world.servers[0].node.log.term_at(1), 2U) << "the leader appended it in its own term";
-    EXPECT_FALSE(sim::is_state_known(world, 2));
+    EXPECT_FALSE(sim::Capabilities(world).knows_state(2));
     EXPECT_EQ(scenario.until, 9 * sim::kMillisecond);
 }
 

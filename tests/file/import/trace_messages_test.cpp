@@ -1,6 +1,7 @@
 // Matching deliveries with sends in an imported trace, and inferring node state from messages.
 #include <gmock/gmock.h>
 
+#include "raft/sim/capabilities.h"
 #include "tests/file/import/trace_helpers.h"
 
 namespace file {
@@ -32,7 +33,7 @@ TEST(TraceMessages, imply_the_state_of_a_node_that_reports_nothing) {
     const sim::World world = at_end(scenario);
     EXPECT_EQ(world.servers[0].node.role, raft::Role::Leader);
     EXPECT_EQ(world.servers[1].node.current_term, 25U);
-    EXPECT_FALSE(sim::is_state_known(world, 2)) << "the trace never mentions C";
+    EXPECT_FALSE(sim::Capabilities(world).knows_state(2)) << "the trace never mentions C";
 }
 
 TEST(TraceMessages, do_not_change_a_node_that_reports_its_own_state) {

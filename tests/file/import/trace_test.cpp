@@ -4,6 +4,7 @@
 #include <gmock/gmock.h>
 
 #include "raft/file/text/command_text.h"
+#include "raft/sim/capabilities.h"
 
 namespace file {
 namespace {
@@ -182,7 +183,7 @@ TEST(ImportedTrace, values_are_known_only_for_our_own_commands) {
         const Scenario scenario = load_trace(
             three_node_trace(R"({ "node": "A", "log": [{ "term": 1, "op": ")" + op + R"(" }], "commit": 1 })"));
         const sim::World world = at_end(scenario);
-        const bool known = sim::is_known(world, sim::Detail::Value);
+        const bool known = sim::Capabilities(world).knows(sim::Detail::Value);
         EXPECT_EQ(world.servers[0].node.machine.value, known ? 7 : 0);
         return known;
     };

@@ -1,0 +1,35 @@
+#include "raft/sim/capabilities.h"
+
+#include "raft/sim/imported_trace.h"
+
+namespace sim {
+
+bool Capabilities::knows(Detail detail) const {
+    return is_simulated() || !trace_->nodes_reporting(detail).empty();
+}
+
+bool Capabilities::knows(Detail detail, NodeId node) const {
+    return is_simulated() || trace_->nodes_reporting(detail).contains(node);
+}
+
+bool Capabilities::knows_state(NodeId node) const {
+    return is_simulated() || trace_->known_from.at(node) <= now_;
+}
+
+bool Capabilities::knew_state_before(NodeId node, Time time) const {
+    return is_simulated() || trace_->known_from.at(node) < time;
+}
+
+bool Capabilities::knows_log(NodeId node) const {
+    return is_simulated() || trace_->log_known_from.at(node) <= now_;
+}
+
+bool Capabilities::knows_all_fields(MessageId message) const {
+    return is_simulated() || trace_->complete[message - 1];
+}
+
+std::string_view Capabilities::original_name(NodeId node) const {
+    return is_simulated() ? std::string_view() : trace_->names[node];
+}
+
+} // namespace sim

@@ -1,0 +1,77 @@
+// What a run knows and what it allows. A simulated run knows and allows everything. An imported trace cannot be
+// changed, and knows only what it reports. Code above raft/check asks here, and not whether a run was imported.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
+
+#include "raft/sim/world.h"
+
+namespace sim {
+
+// Parts of a node's state that a trace may omit. They are then not shown.
+enum class Detail : std::uint8_t {
+    Value,    // of the state machine
+    Votes,    // who voted for a candidate
+    VotedFor, // a node's own vote
+    Leader,   // the leader that it knows of
+    Commit,   // its commit index
+    Applied,  // if omitted, committed entries count as applied
+    Match,    // a leader's matchIndex
+    Next      // a leader's nextIndex
+};
+inline constexpr std::size_t kDetailCount = static_cast<std::size_t>(Detail::Next) + 1;
+
+// A view of a world or its configuration, which must outlive it.
+class Capabilities {
+  public:
+    // The capabilities at the world's current time.
+    explicit Capabilities(const World& world) : trace_(world.config.imported.get()), now_(world.now) {}
+    // The capabilities at the end of a run.
+    explicit Capabilities(const Config& config) : trace_(config.imported.get()), now_(kLatest) {}
+
+    // Whether the user can act on the cluster.
+    bool accepts_inputs() const { return is_simulated(); }
+    // Whether the run can be played past its end, or again with other inputs or rules.
+    bool can_simulate() const { return is_simulated(); }
+
+    // Whether the nodes run this program's engine. If not, a violation of any property is a bug for the user to see.
+    bool trusts_nodes() const { return is_simulated(); }
+    // Whether the run has every event and its cause, so that a missing event did not happen.
+    bool knows_all_events() const { return is_simulated(); }
+    // Whether every rule that a node judged is known, and not only those that its events name.
+    bool knows_all_rules() const { return is_simulated(); }
+    // Whether timers, latencies and the seed are known.
+    bool knows_timing() const { return is_simulated(); }
+    // Whether clients, their requests and their answers are known.
+    bool knows_clients() const { return is_simulated(); }
+    // Whether every node's configuration is known at all times.
+    bool knows_configurations() const { return is_simulated(); }
+    // Whether every entry of every log is known at all times.
+    bool knows_all_entries() const { return is_simulated(); }
+    // Whether the state machine in a snapshot is known.
+    bool knows_snapshot_contents() const { return is_simulated(); }
+
+    // Whether the detail is known for at least one node.
+    bool knows(Detail detail) const;
+    bool knows(Detail detail, NodeId node) const;
+    // Whether the node's role and term are known yet.
+    bool knows_state(NodeId node) const;
+    // Whether the node's role and term were already known before this time.
+    bool knew_state_before(NodeId node, Time time) const;
+    // Whether the node's log is known yet. Until then, it cannot be assumed to be empty.
+    bool knows_log(NodeId node) const;
+    // Whether all fields of the message are known.
+    bool knows_all_fields(MessageId message) const;
+    // The name that the program which wrote the trace uses for the node. Empty in a simulated run.
+    std::string_view original_name(NodeId node) const;
+
+  private:
+    bool is_simulated() const { return trace_ == nullptr; }
+
+    const ImportedTrace* trace_;
+    Time now_;
+};
+
+} // namespace sim
