@@ -11,6 +11,7 @@
 
 #include "app/io/atomic_file.h"
 #include "app/io/file_system.h"
+#include "raft/file/scenario/format.h"
 #include "raft/file/scenario/input_json.h"
 #include "raft/file/text/json_value.h"
 #include "raft/file/text/numbers.h"

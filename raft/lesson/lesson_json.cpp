@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "raft/file/scenario/config_json.h"
+#include "raft/file/scenario/format.h"
 #include "raft/file/scenario/input_json.h"
 #include "raft/file/scenario/scenario.h"
 #include "raft/file/text/field.h"

@@ -29,6 +29,8 @@ struct Bounded {
 template <class Integer>
 Bounded(Integer&, std::int64_t, std::int64_t) -> Bounded<Integer>;
 
+// Each kind of input has a specialization with its name in files (kName), the oldest version of the scenario format
+// that has it (kFormat), and its fields (each_field).
 template <class>
 struct InputForm;
 
@@ -58,60 +60,74 @@ struct MessageFields {
 template <>
 struct InputForm<Kill> : NodeFields {
     static constexpr std::string_view kName = "kill";
+    static constexpr int kFormat = 1;
 };
 template <>
 struct InputForm<Restart> : NodeFields {
     static constexpr std::string_view kName = "restart";
+    static constexpr int kFormat = 1;
 };
 template <>
 struct InputForm<Pause> : NodeFields {
     static constexpr std::string_view kName = "pause";
+    static constexpr int kFormat = 1;
 };
 template <>
 struct InputForm<Resume> : NodeFields {
     static constexpr std::string_view kName = "resume";
+    static constexpr int kFormat = 1;
 };
 template <>
 struct InputForm<FireTimer> : NodeFields {
     static constexpr std::string_view kName = "timeout";
+    static constexpr int kFormat = 1;
 };
 template <>
 struct InputForm<EndWrite> : NodeFields {
     static constexpr std::string_view kName = "written";
+    static constexpr int kFormat = 1;
 };
 template <>
 struct InputForm<TakeSnapshot> : NodeFields {
     static constexpr std::string_view kName = "snapshot";
+    static constexpr int kFormat = 5;
 };
 template <>
 struct InputForm<Isolate> : NodeFields {
     static constexpr std::string_view kName = "isolate";
+    static constexpr int kFormat = 1;
 };
 template <>
 struct InputForm<Cut> : LinkFields {
     static constexpr std::string_view kName = "cut";
+    static constexpr int kFormat = 1;
 };
 template <>
 struct InputForm<RestoreLink> : LinkFields {
     static constexpr std::string_view kName = "mend";
+    static constexpr int kFormat = 1;
 };
 template <>
 struct InputForm<Deliver> : MessageFields {
     static constexpr std::string_view kName = "deliver";
+    static constexpr int kFormat = 1;
 };
 template <>
 struct InputForm<Drop> : MessageFields {
     static constexpr std::string_view kName = "drop";
+    static constexpr int kFormat = 1;
 };
 
 template <>
 struct InputForm<Copy> : MessageFields {
     static constexpr std::string_view kName = "copy";
+    static constexpr int kFormat = 1;
 };
 
 template <>
 struct InputForm<Delay> {
     static constexpr std::string_view kName = "delay";
+    static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [message, by] = input;
         visit("message", message);
@@ -122,6 +138,7 @@ struct InputForm<Delay> {
 template <>
 struct InputForm<Partition> {
     static constexpr std::string_view kName = "partition";
+    static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [group] = input;
         visit("groups", group);
@@ -131,12 +148,14 @@ struct InputForm<Partition> {
 template <>
 struct InputForm<Heal> {
     static constexpr std::string_view kName = "heal";
+    static constexpr int kFormat = 1;
     static constexpr void each_field(auto&, auto&&) { static_assert(std::is_empty_v<Heal>); }
 };
 
 template <>
 struct InputForm<Request> {
     static constexpr std::string_view kName = "request";
+    static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [client, to, command] = input;
         visit("client", client);
@@ -148,6 +167,7 @@ struct InputForm<Request> {
 template <>
 struct InputForm<Load> {
     static constexpr std::string_view kName = "load";
+    static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [client, per_second, to, command] = input;
         visit("client", client);
@@ -161,6 +181,7 @@ struct InputForm<Load> {
 template <>
 struct InputForm<Retry> {
     static constexpr std::string_view kName = "retry";
+    static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [client] = input;
         visit("client", client);
@@ -170,6 +191,7 @@ struct InputForm<Retry> {
 template <>
 struct InputForm<Loss> {
     static constexpr std::string_view kName = "loss";
+    static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [percent, from, to] = input;
         visit("percent", percent);
@@ -181,6 +203,7 @@ struct InputForm<Loss> {
 template <>
 struct InputForm<Latency> {
     static constexpr std::string_view kName = "latency";
+    static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [range, from, to] = input;
         visit("ms", range);
@@ -192,6 +215,7 @@ struct InputForm<Latency> {
 template <>
 struct InputForm<Duplicate> {
     static constexpr std::string_view kName = "duplicate";
+    static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [percent] = input;
         visit("percent", percent);
@@ -201,6 +225,7 @@ struct InputForm<Duplicate> {
 template <>
 struct InputForm<ChangeMembers> {
     static constexpr std::string_view kName = "members";
+    static constexpr int kFormat = 6;
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [members, one_at_a_time] = input;
         visit("members", members);
@@ -211,6 +236,7 @@ struct InputForm<ChangeMembers> {
 template <>
 struct InputForm<TransferLeadership> {
     static constexpr std::string_view kName = "hand_over";
+    static constexpr int kFormat = 7;
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [to] = input;
         visit("to", to);
@@ -220,6 +246,7 @@ struct InputForm<TransferLeadership> {
 template <>
 struct InputForm<SetClock> {
     static constexpr std::string_view kName = "clock";
+    static constexpr int kFormat = 7;
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [node, percent] = input;
         visit("node", node);
@@ -230,6 +257,7 @@ struct InputForm<SetClock> {
 template <>
 struct InputForm<SetSnapshotEvery> {
     static constexpr std::string_view kName = "snapshot_every";
+    static constexpr int kFormat = 9;
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [count] = input;
         visit("count", Bounded{count, 0, kMaxSnapshotInterval});
@@ -239,6 +267,7 @@ struct InputForm<SetSnapshotEvery> {
 template <>
 struct InputForm<SetTimeMode> {
     static constexpr std::string_view kName = "pace";
+    static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [time_mode] = input;
         visit("pace", time_mode);
@@ -249,6 +278,7 @@ struct InputForm<SetTimeMode> {
 template <>
 struct InputForm<SetTiming> {
     static constexpr std::string_view kName = "timing";
+    static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [timing] = input;
         visit("timing", timing);

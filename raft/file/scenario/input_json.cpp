@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "raft/file/scenario/config_json.h"
+#include "raft/file/scenario/format.h"
 #include "raft/file/scenario/input_groups.h"
 #include "raft/file/scenario/scenario.h"
 #include "raft/file/text/command_text.h"

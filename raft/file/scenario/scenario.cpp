@@ -1,15 +1,13 @@
 #include "raft/file/scenario/scenario.h"
 
 #include <algorithm>
-#include <array>
 #include <limits>
 #include <nlohmann/json.hpp>
 
-#include "raft/core/client.h"
 #include "raft/file/import/trace_json.h"
 #include "raft/file/scenario/config_json.h"
+#include "raft/file/scenario/format.h"
 #include "raft/file/scenario/history_json.h"
-#include "raft/file/scenario/input_groups.h"
 #include "raft/file/scenario/input_json.h"
 #include "raft/file/text/command_text.h"
 #include "raft/file/text/json_writer.h"
@@ -20,17 +18,12 @@
 namespace file {
 namespace {
 
-constexpr std::array<std::string_view, 21> kKeys{
-    "raftarium",      "name",           "nodes",     "seed",      "timing",  "pace",        "replicate",
-    "snapshot_every", "snapshot_parts", "rules_off", "additions", "members", "disks",       "told",
-    "inputs",         "until",          "now",       "branches",  "shown",   "checkpoints", "bookmarks"};
-
 // Returns whether the value is not a scenario at all, as opposed to a scenario with a mistake. Reporting its first
 // error would not help.
 bool is_not_a_scenario(const JsonValue& value) {
     FirstProblem problem;
     const Fields fields(Field(&value, "", problem));
-    if (!fields["raftarium"].present()) fields.allow_only(kKeys);
+    if (!fields["raftarium"].present()) fields.allow_only(scenario_keys());
     return problem.found();
 }
 
@@ -78,7 +71,7 @@ std::variant<Scenario, Problem> read_scenario(const JsonValue& value, const std:
     FirstProblem problem;
     const Fields fields(Field(&value, path, problem));
     const int format = read_format(fields["raftarium"], problem);
-    fields.allow_only(kKeys);
+    fields.allow_only(scenario_keys());
 
     Scenario scenario;
     if (fields["name"].present()) scenario.name = fields["name"].text("a text");
@@ -97,64 +90,6 @@ std::variant<Scenario, Problem> read_scenario(const JsonValue& value, const std:
     scenario.bookmarks = read_bookmarks(fields["bookmarks"]);
     if (problem.found()) return *problem.get();
     return scenario;
-}
-
-namespace {
-
-bool has_no_op(const raft::Disk& disk) {
-    return std::ranges::any_of(disk.log.entries(),
-                               [](const raft::Entry& entry) { return entry.command.op == raft::Op::NoOp; });
-}
-
-int required_input_format(const std::vector<sim::TimedInput>& inputs) {
-    int newest = 1;
-    for (const sim::TimedInput& input : inputs)
-        newest = std::max(newest, required_format(input.input));
-    return newest;
-}
-
-// Returns the oldest format that supports the disabled rules and the extensions.
-int required_rule_format(const raft::Options& options) {
-    const bool disables_member_rule = options.disabled_rules.has_any(raft::kMemberGuards);
-    const bool sends_early = options.extensions.contains(raft::Rule::SendWhileWriting);
-    if (disables_member_rule || sends_early || reads_without_entries(options)) return 7;
-    return options.extensions.empty() ? 1 : 4;
-}
-
-bool changes_members(const raft::Disk& disk) {
-    return disk.log.may_have_configuration();
-}
-
-} // namespace
-
-int required_format(const sim::Input& input) {
-    if (std::holds_alternative<sim::SetSnapshotEvery>(input)) return 9;
-    if (std::holds_alternative<sim::TransferLeadership>(input) || std::holds_alternative<sim::SetClock>(input))
-        return 7;
-    if (std::holds_alternative<sim::ChangeMembers>(input)) return 6;
-    return std::holds_alternative<sim::TakeSnapshot>(input) ? 5 : 1;
-}
-
-int required_format(const Scenario& scenario) {
-    const sim::Config& config = scenario.config;
-    int input_format = required_input_format(scenario.inputs);
-    for (const ScenarioBranch& branch : scenario.branches)
-        input_format = std::max(input_format, required_input_format(branch.inputs));
-    if (config.options.snapshot_parts != 1) return std::max(input_format, 8);
-    const int rule_format = required_rule_format(config.options);
-    if (input_format > 6 || rule_format > 6) return std::max(input_format, rule_format);
-    // An imported trace lists its members in its first line instead.
-    const bool names_members = !config.options.initial_members.empty() && !config.imported;
-    if (names_members || std::ranges::any_of(config.disks, changes_members)) return 6;
-    if (input_format > 1) return input_format;
-    if (config.options.snapshot_every != 0) return 5;
-    if (rule_format == 4 || std::ranges::any_of(config.disks, has_no_op)) return 4;
-    if (scenario.now) return 3;
-    const auto groups_match_guess = [](const ScenarioBranch& branch) {
-        return input_groups_match_guess(branch.inputs);
-    };
-    return input_groups_match_guess(scenario.inputs) && std::ranges::all_of(scenario.branches, groups_match_guess) ? 1
-                                                                                                                   : 2;
 }
 
 std::string write_scenario(const Scenario& scenario) {

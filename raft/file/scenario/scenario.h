@@ -55,15 +55,6 @@ struct Scenario {
 // Returns all inputs of the current branch, including those inherited from its ancestors.
 std::vector<sim::TimedInput> current_inputs(const Scenario& scenario);
 
-// The format version is the number under "raftarium"; docs/scenario-files.md lists what each version added. This
-// program reads every version. It writes the oldest one that can represent the scenario, so that older programs can
-// open the file.
-inline constexpr int kNewestFormat = 9;
-inline constexpr int kLessonFormat = 1;
-int required_format(const Scenario& scenario);
-// Returns the oldest format that can represent this input.
-int required_format(const sim::Input& input);
-
 // Reads a scenario, or returns its first problem.
 std::variant<Scenario, Problem> read_scenario(std::string_view json_text);
 

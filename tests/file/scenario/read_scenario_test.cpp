@@ -1,6 +1,7 @@
 // The keys of a scenario and their defaults.
 #include <limits>
 
+#include "raft/file/scenario/format.h"
 #include "tests/file/scenario_helpers.h"
 
 namespace file {

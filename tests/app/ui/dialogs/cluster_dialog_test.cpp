@@ -6,6 +6,7 @@
 #include <limits>
 #include <vector>
 
+#include "raft/file/scenario/format.h"
 #include "tests/app/interface.h"
 
 namespace {

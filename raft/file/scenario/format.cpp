@@ -1,0 +1,128 @@
+#include "raft/file/scenario/format.h"
+
+#include <algorithm>
+#include <array>
+
+#include "raft/file/scenario/input_groups.h"
+#include "raft/sim/input_fields.h"
+
+namespace file {
+namespace {
+
+// Returns `version` if its feature is used, else the first version.
+int if_used(bool used, int version) {
+    return used ? version : 1;
+}
+
+template <class Range, class FormatOf>
+int newest_format(const Range& items, FormatOf format_of) {
+    int newest = 1;
+    for (const auto& item : items)
+        newest = std::max(newest, format_of(item));
+    return newest;
+}
+
+// The oldest version in which the rule can be disabled or, if it is an extension, enabled.
+int format_of_rule(raft::Rule rule) {
+    using enum raft::Rule;
+    switch (rule) {
+        case BeginTermWithNoOp:
+        case DisregardCandidates:
+        case CheckQuorum:
+        case PreVote: return 4;
+        case SendWhileWriting:
+        case ReadIndex:
+        case ReadByLease:
+        case ChangeOneAtATime:
+        case CommitBeforeChange:
+        case CatchUpBeforeVoting: return 7;
+        default: return raft::is_in_figure_2(rule) ? 1 : kNewestFormat;
+    }
+}
+
+int format_of_rules(raft::RuleSet rules) {
+    return newest_format(raft::kAllRules, [&](const raft::RuleInfo& info) {
+        return if_used(rules.contains(info.rule), format_of_rule(info.rule));
+    });
+}
+
+int format_of_disk(const raft::Disk& disk) {
+    const auto is_no_op = [](const raft::Entry& entry) { return entry.command.op == raft::Op::NoOp; };
+    return std::max(if_used(std::ranges::any_of(disk.log.entries(), is_no_op), 4),
+                    if_used(disk.log.may_have_configuration(), 6));
+}
+
+// Version 1 has no "same_action", so its reader guesses which inputs form a group.
+int format_of_inputs(const std::vector<sim::TimedInput>& inputs) {
+    return std::max(if_used(!input_groups_match_guess(inputs), 2),
+                    newest_format(inputs, [](const sim::TimedInput& timed) { return required_format(timed.input); }));
+}
+
+int format_of_branch(const ScenarioBranch& branch) {
+    return format_of_inputs(branch.inputs);
+}
+
+// An imported trace lists its members in its own first line.
+bool has_members_key(const sim::Config& config) {
+    return !config.options.initial_members.empty() && !config.imported;
+}
+
+int first_format(const Scenario&) {
+    return 1;
+}
+
+struct ScenarioKey {
+    // The oldest version that can represent the key's value in this scenario.
+    using Format = int (*)(const Scenario&);
+
+    constexpr ScenarioKey(std::string_view key_name, Format key_format) : name(key_name), format(key_format) {}
+
+    std::string_view name;
+    Format format;
+};
+
+constexpr auto kScenarioKeys = std::to_array<ScenarioKey>({
+    {"raftarium", first_format},
+    {"name", first_format},
+    {"nodes", first_format},
+    {"seed", first_format},
+    {"timing", first_format},
+    {"pace", first_format},
+    {"replicate", first_format},
+    {"snapshot_every", [](const Scenario& s) { return if_used(s.config.options.snapshot_every != 0, 5); }},
+    {"snapshot_parts", [](const Scenario& s) { return if_used(s.config.options.snapshot_parts != 1, 8); }},
+    {"rules_off", [](const Scenario& s) { return format_of_rules(s.config.options.disabled_rules); }},
+    {"additions", [](const Scenario& s) { return format_of_rules(s.config.options.extensions); }},
+    {"members", [](const Scenario& s) { return if_used(has_members_key(s.config), 6); }},
+    {"disks", [](const Scenario& s) { return newest_format(s.config.disks, format_of_disk); }},
+    {"told", first_format},
+    {"inputs", [](const Scenario& s) { return format_of_inputs(s.inputs); }},
+    {"until", first_format},
+    {"now", [](const Scenario& s) { return if_used(s.now.has_value(), 3); }},
+    {"branches", [](const Scenario& s) { return newest_format(s.branches, format_of_branch); }},
+    {"shown", first_format},
+    {"checkpoints", first_format},
+    {"bookmarks", first_format},
+});
+
+constexpr auto kScenarioKeyNames = [] {
+    std::array<std::string_view, kScenarioKeys.size()> names;
+    std::ranges::transform(kScenarioKeys, names.begin(), &ScenarioKey::name);
+    return names;
+}();
+
+} // namespace
+
+std::span<const std::string_view> scenario_keys() {
+    return kScenarioKeyNames;
+}
+
+int required_format(const Scenario& scenario) {
+    return newest_format(kScenarioKeys, [&](const ScenarioKey& key) { return key.format(scenario); });
+}
+
+int required_format(const sim::Input& input) {
+    return std::visit([]<class Kind>(const Kind&) { return sim::InputForm<Kind>::kFormat; }, input);
+}
+
+} // namespace file

@@ -1,0 +1,26 @@
+// The keys of a scenario file and the versions of its format.
+//
+// The version is the number under "raftarium"; docs/scenario-files.md lists what each version added. This program reads
+// every version. It writes the oldest one that can represent the scenario, so that older programs can open the file.
+#pragma once
+
+#include <span>
+#include <string_view>
+
+#include "raft/file/scenario/scenario.h"
+
+namespace file {
+
+// Increases only when something that exists changes its meaning. A new key, input or rule counts as this version,
+// because an older program refuses it by name anyway.
+inline constexpr int kNewestFormat = 9;
+inline constexpr int kLessonFormat = 1;
+
+// The keys at the top level of a scenario.
+std::span<const std::string_view> scenario_keys();
+
+// Returns the oldest version that can represent the scenario or the input.
+int required_format(const Scenario& scenario);
+int required_format(const sim::Input& input);
+
+} // namespace file
