@@ -1,5 +1,4 @@
-#include "app/cli/check.h"
-
+// `raftarium check`: plays the given scenarios, or random fault schedules, and checks the properties of Raft.
 #include <fmt/format.h>
 
 #include <map>
@@ -8,8 +7,8 @@
 #include <utility>
 
 #include "app/cli/checked_run.h"
-#include "app/cli/command_line.h"
 #include "app/cli/report.h"
+#include "app/cli/subcommand.h"
 #include "app/files/open_document.h"
 #include "app/io/atomic_file.h"
 #include "raft/check/schedules.h"
@@ -22,7 +21,14 @@
 namespace app {
 namespace {
 
-constexpr std::uint64_t kDefaultSchedules = 1000;
+struct CheckOptions {
+    std::vector<std::string> files;
+    // The others apply to random schedules.
+    std::uint64_t schedules = 1000;
+    std::uint64_t seed = 1;
+    std::vector<std::string> disabled_rules; // ids
+    std::optional<std::string> out; // file for the smallest schedule that breaks a property; default: standard output
+};
 
 // How long to play after the last input if the scenario has no end.
 constexpr sim::Time kTimeAfterLastInput = 5 * sim::kSecond;
@@ -120,12 +126,21 @@ int report_violation(std::uint64_t seed, const check::Schedule& schedule, const 
     return code == kExitCheckFailed && !is_standard_output(*out) ? print(report, kExitCheckFailed) : code;
 }
 
+raft::Rule as_disabled_rule(const Argument& argument) {
+    const auto rule = raft::find_rule(argument.text);
+    if (!rule || !raft::can_be_disabled(*rule)) argument.reject("a rule's id such as commit_only_current_term");
+    return *rule;
+}
+
 int check_schedules(const CheckOptions& options) {
-    const std::uint64_t count = options.schedules.value_or(kDefaultSchedules);
+    const std::uint64_t count = options.schedules;
+    raft::RuleSet disabled_rules;
+    for (const std::string& id : options.disabled_rules)
+        disabled_rules.insert(as_disabled_rule({"--off", id}));
     std::uint64_t events = 0;
     for (std::uint64_t i = 0; i < count; ++i) {
         const std::uint64_t seed = options.seed + i;
-        const check::Schedule schedule = check::random_schedule(seed, options.disabled_rules);
+        const check::Schedule schedule = check::random_schedule(seed, disabled_rules);
         const check::Trial trial = check::play(schedule);
         events += trial.end.events;
         if (const auto finding = check::find_failure(schedule, trial))
@@ -142,8 +157,28 @@ int check_schedules(const CheckOptions& options) {
 
 } // namespace
 
-int check_properties(const CheckOptions& options) {
-    return options.files.empty() ? check_schedules(options) : check_files(options);
+void add_check(Subcommand& program) {
+    Subcommand& command = program.add_subcommand("check", "Check the safety properties of Raft");
+    auto& options = command.make_options<CheckOptions>();
+    command.parser().add_option("FILE", options.files, "Scenarios to check; without one, random fault schedules");
+    command.option("--schedules", "N", "How many random schedules (default: 1000)", options.schedules, as_unsigned);
+    command.option("--seed", "S", "The first one's seed (default: 1)", options.seed, as_unsigned);
+    command.parser()
+        .add_option("--off", options.disabled_rules, "Switch this rule off, to see what breaks without it")
+        ->type_name("RULE")
+        ->expected(1)
+        ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
+    command.option("--out", "OUT",
+                   "Write the first schedule that breaks something as a scenario, as small as it can be made; "
+                   "- is standard output (default: it is printed)",
+                   options.out);
+    command.set_handler([&](const MediaBackend&) {
+        if (options.files.empty()) return check_schedules(options);
+        for (const char* option : {"--seed", "--schedules", "--off", "--out"}) {
+            if (command.has(option)) throw OptionError{option, "cannot be combined with FILE, expected one of the two"};
+        }
+        return check_files(options);
+    });
 }
 
 } // namespace app

@@ -1,10 +1,8 @@
-#include "app/cli/explain.h"
-
+// `raftarium explain`: why something happened in a run, or why something did not happen.
 #include <algorithm>
 
-#include "app/cli/command_line.h"
-#include "app/cli/language.h"
 #include "app/cli/report.h"
+#include "app/cli/subcommand.h"
 #include "app/cli/why_report.h"
 #include "app/files/open_document.h"
 #include "app/text/short_text.h"
@@ -13,6 +11,44 @@
 
 namespace app {
 namespace {
+
+struct ExplainOptions {
+    std::string file;
+    sim::Time at = 0;
+    std::optional<std::size_t> why_not; // index in why::kClaimNames; nullopt: explain the newest event
+    std::optional<raft::NodeId> node;
+    std::optional<raft::NodeId> candidate;
+    std::optional<raft::Index> entry;
+    std::optional<raft::ClientId> client;
+    std::optional<sim::MessageId> message;
+    std::string language = "en"; // language code
+};
+
+std::string claim_names() {
+    std::string names;
+    for (const std::string_view name : why::kClaimNames)
+        names.append(names.empty() ? "" : ", ").append(name);
+    return names;
+}
+
+std::size_t as_claim_index(const Argument& argument) {
+    const auto* found = std::ranges::find(why::kClaimNames, argument.text);
+    if (found == why::kClaimNames.end()) argument.reject("one of " + claim_names());
+    return static_cast<std::size_t>(found - why::kClaimNames.begin());
+}
+
+raft::NodeId as_node(const Argument& argument) {
+    const std::string_view name = argument.text;
+    if (name.size() != 1 || name[0] < 'A' || name[0] >= 'A' + raft::kMaxNodes) {
+        argument.reject("the letter of a node, from A on");
+    }
+    return static_cast<raft::NodeId>(name[0] - 'A');
+}
+
+// A number that is too large becomes the id of a client that cannot exist.
+raft::ClientId as_client(const Argument& argument) {
+    return static_cast<raft::ClientId>(std::min<std::uint64_t>(as_unsigned(argument), sim::kMaxClientId + 1));
+}
 
 // The subject of a claim. Defaults: the leader, its newest entry, a candidate, and a waiting client.
 struct ClaimSubject {
@@ -47,8 +83,6 @@ std::optional<why::Claim> old_leader_claim(const sim::World& world) {
     }
     return std::nullopt;
 }
-
-} // namespace
 
 int explain_run(const ExplainOptions& options) {
     const auto loaded_languages = languages_with(options.language);
@@ -121,6 +155,26 @@ int explain_run(const ExplainOptions& options) {
     std::optional<render::Target> selected;
     if (options.node) selected = render::NodeTarget{*options.node};
     return print(text_of(why_report(session, claim, selected, language), language.catalog), kExitSuccess);
+}
+
+} // namespace
+
+void add_explain(Subcommand& program) {
+    Subcommand& command = program.add_subcommand("explain", "Explain why something happened in a run, or why not");
+    auto& options = command.make_options<ExplainOptions>();
+    command.parser()
+        .add_option("FILE", options.file, "A scenario, or the events of a run; - is standard input")
+        ->required();
+    command.option("--at", "MS", "The moment, in simulated ms", options.at, as_time)->required();
+    command.option("--why-not", "WHAT", "Why is this not so: " + claim_names() + " (default: explain the newest event)",
+                   options.why_not, as_claim_index);
+    command.option("--node", "NODE", "About this node (default: the leader)", options.node, as_node);
+    command.option("--entry", "N", "About this entry of its log (default: the newest)", options.entry, as_unsigned);
+    command.option("--candidate", "NODE", "voted: for this one", options.candidate, as_node);
+    command.option("--client", "N", "answered: this one", options.client, as_client);
+    command.option("--message", "N", "arrived: this one, by its number", options.message, as_unsigned);
+    command.option("--lang", "LANG", "en, zh … (default: en)", options.language);
+    command.set_handler([&](const MediaBackend&) { return explain_run(options); });
 }
 
 } // namespace app

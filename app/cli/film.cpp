@@ -1,5 +1,4 @@
-#include "app/cli/film.h"
-
+// `raftarium film`: records a part of a run, or steps of a lesson.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -8,10 +7,9 @@
 #include <utility>
 #include <vector>
 
-#include "app/cli/command_line.h"
-#include "app/cli/language.h"
 #include "app/cli/picture_subject.h"
 #include "app/cli/report.h"
+#include "app/cli/subcommand.h"
 #include "app/io/atomic_file.h"
 #include "app/session/film.h"
 #include "app/text/text_analysis.h"
@@ -19,6 +17,63 @@
 
 namespace app {
 namespace {
+
+struct FilmOptions {
+    std::string file;
+    sim::Time from = 0;
+    sim::Time to = 0;
+    // For a lesson, instead of the times: the first and the last step.
+    std::optional<std::pair<std::uint64_t, std::uint64_t>> steps;
+    std::optional<double> speed; // simulated seconds per second; default: the lesson's, or the window's initial speed
+    bool slow_elections = false;
+    std::string out;
+    PictureStyle style{.size = {1920, 1080}};
+};
+
+// "1/20", "0.05" or "2", optionally with the × that the window shows: "1/20×".
+double as_speed(const Argument& argument) {
+    std::string_view number = argument.text;
+    if (number.ends_with("×")) number.remove_suffix(std::string_view("×").size());
+    const std::size_t slash = number.find('/');
+    double numerator = 0;
+    double denominator = 1;
+    const bool parsed = parse_number(number.substr(0, slash), numerator) &&
+                        (slash == std::string_view::npos || parse_number(number.substr(slash + 1), denominator));
+    const double speed = parsed && denominator > 0 ? numerator / denominator : 0;
+    const bool in_range = speed >= kSlowest && speed <= kFastest; // false for "nan"
+    if (!in_range) argument.reject("a speed from 1/1000 to 4, such as 1/20");
+    return speed;
+}
+
+// The first and the last step: "4", "4-9".
+std::pair<std::uint64_t, std::uint64_t> as_step_range(const Argument& argument) {
+    const std::string_view value = argument.text;
+    const std::size_t dash = value.find('-');
+    std::uint64_t first = 0;
+    std::uint64_t last = 0;
+    const bool parsed = parse_number(value.substr(0, dash), first) &&
+                        parse_number(dash == std::string_view::npos ? value : value.substr(dash + 1), last);
+    if (!parsed || first < 1 || last < first) argument.reject("beats such as 4 or 4-9");
+    return {first, last};
+}
+
+std::string as_film_name(const Argument& argument) {
+    if (!film_kind(argument.text)) argument.reject("a name that ends in .mp4, .webm or .gif");
+    return std::string(argument.text);
+}
+
+void validate(const Subcommand& command, const FilmOptions& options) {
+    if (command.has("--to") == command.has("--beats") || (command.has("--from") && !command.has("--to"))) {
+        throw OptionError{"command line", "film needs --to or --beats, expected exactly one of them"};
+    }
+    if (!options.steps && options.to <= options.from) {
+        throw OptionError{"--to", "is not after --from, expected a later moment"};
+    }
+    const auto [width, height] = options.style.size;
+    if (width % 2 != 0 || height % 2 != 0) {
+        Argument{"--size", fmt::format("{}x{}", width, height)}.reject("even numbers, which films need");
+    }
+}
 
 constexpr int kWordsPerMinute = 180; // the reading speed for the text of a step
 
@@ -81,8 +136,6 @@ std::variant<std::deque<Part>, file::Problem> parts_of(const FilmOptions& option
     return parts;
 }
 
-} // namespace
-
 int film(const FilmOptions& options, const FilmWriterFactory& start) {
     const auto languages = languages_with(options.style.language);
     if (const int* code = std::get_if<int>(&languages)) return *code;
@@ -110,8 +163,8 @@ int film(const FilmOptions& options, const FilmWriterFactory& start) {
 
     const render::Theme& theme = options.style.dark ? render::dark_theme() : render::light_theme();
     auto started = start({.path = options.out,
-                          .width = options.style.width,
-                          .height = options.style.height,
+                          .width = options.style.size.width,
+                          .height = options.style.size.height,
                           .background = theme.background});
     if (const auto* error = std::get_if<std::string>(&started)) return report_bad_input(options.out, "film", *error);
     FilmWriter& writer = *std::get<std::unique_ptr<FilmWriter>>(started);
@@ -120,6 +173,27 @@ int film(const FilmOptions& options, const FilmWriterFactory& start) {
     }
     if (const auto error = writer.finish()) return report_bad_input(options.out, "film", *error);
     return kExitSuccess;
+}
+
+} // namespace
+
+void add_film(Subcommand& program) {
+    Subcommand& command = program.add_subcommand("film", "Record a film of a run or lesson; needs ffmpeg");
+    auto& options = command.make_options<FilmOptions>();
+    command.parser().add_option("FILE", options.file, "A scenario, or a lesson; - is standard input")->required();
+    command.option("--from", "MS", "Where it begins, in simulated ms (default: 0)", options.from, as_time);
+    command.option("--to", "MS", "Where it ends, in simulated ms", options.to, as_time);
+    command.option("--beats", "N-M", "Beats of a lesson, counted from 1: 4 or 4-9", options.steps, as_step_range);
+    command.option("--speed", "SPEED", "1/20, 0.5, 2 … (default: 1/20; in a lesson, that of each beat)", options.speed,
+                   as_speed);
+    command.parser().add_flag("--slow-elections", options.slow_elections,
+                              "Slow motion while nodes vote, as in the window");
+    command.option("--out", "OUT", "X.mp4, X.webm or X.gif", options.out, as_film_name)->required();
+    add_style_options(command, options.style);
+    command.set_handler([&](const MediaBackend& media) {
+        validate(command, options);
+        return film(options, media.start_film);
+    });
 }
 
 } // namespace app

@@ -1,12 +1,10 @@
-#include "app/cli/lesson.h"
-
+// `raftarium lesson`: checks, creates and prints lessons.
 #include <fmt/format.h>
 
 #include <filesystem>
 
-#include "app/cli/command_line.h"
-#include "app/cli/missing_glyphs.h"
 #include "app/cli/report.h"
+#include "app/cli/subcommand.h"
 #include "app/io/assets.h"
 #include "app/io/atomic_file.h"
 #include "app/io/file_system.h"
@@ -18,6 +16,12 @@
 
 namespace app {
 namespace {
+
+struct LessonPrintOptions {
+    std::string lesson;                  // a file, or the name of a lesson that comes with the program
+    std::optional<std::string> language; // default: the lesson's first language
+    bool html = false;                   // as a page with pictures
+};
 
 std::string verdict(const std::string& name, const lesson::CompiledLesson& compiled) {
     std::string languages;
@@ -45,14 +49,8 @@ std::variant<lesson::Lesson, int> load_complete_lesson(const std::string& path) 
     return std::move(found.lesson);
 }
 
-} // namespace
-
-int report_lesson_errors(const std::string& path, const lesson::CompiledLesson& lesson) {
-    for (const lesson::Defect& error : lesson.defects)
-        report_bad_input(path, error.location, error.message);
-    return lesson.defects.empty() ? kExitSuccess : kExitCheckFailed;
-}
-
+// Writes a line for each valid lesson to standard output, and one for each problem to standard error. Returns
+// kExitBadInput if a file is not a lesson, kExitCheckFailed if a lesson has errors.
 int check_lessons(const std::vector<std::string>& files) {
     // Read all files first, so that a bad one is reported before any lesson is played.
     std::vector<lesson::Lesson> lessons;
@@ -73,6 +71,7 @@ int check_lessons(const std::vector<std::string>& files) {
     return print(text, code);
 }
 
+// Writes a small lesson as a starting point. The file must not exist yet.
 int new_lesson(const std::string& path) {
     const auto assets = find_assets(environment("RAFTARIUM_ASSETS"), program_file());
     if (!assets) {
@@ -90,6 +89,7 @@ int new_lesson(const std::string& path) {
     return write_output(path, std::get<std::string>(text), kExitSuccess);
 }
 
+// Prints all steps as text, even if the lesson has errors.
 int print_lesson(const LessonPrintOptions& options) {
     auto read = load_complete_lesson(options.lesson);
     if (const int* code = std::get_if<int>(&read)) return *code;
@@ -105,6 +105,34 @@ int print_lesson(const LessonPrintOptions& options) {
             lesson::print(compiled, language, ui_language ? print_labels(*ui_language) : lesson::PrintLabels()), code);
     }
     return report_bad_usage("--lang", "\"" + language + "\" is not a language of this lesson, expected one of those");
+}
+
+} // namespace
+
+void add_lesson(Subcommand& program) {
+    Subcommand& command = program.add_subcommand("lesson", "Check, print or create lessons");
+    command.parser().require_subcommand(1);
+
+    Subcommand& check = command.add_subcommand("check", "Report the mistakes of lessons");
+    auto& files = check.make_options<std::vector<std::string>>();
+    check.parser()
+        .add_option("FILE", files, "Lessons: files, or names of those that come with the program")
+        ->required();
+    check.set_handler([&](const MediaBackend&) { return check_lessons(files); });
+
+    Subcommand& create = command.add_subcommand("new", "Create a small lesson to start from");
+    auto& path = create.make_options<std::string>();
+    create.parser().add_option("FILE", path, "A file that is not there yet; - is standard output")->required();
+    create.set_handler([&](const MediaBackend&) { return new_lesson(path); });
+
+    Subcommand& print = command.add_subcommand("print", "Print its beats as text");
+    auto& options = print.make_options<LessonPrintOptions>();
+    print.parser()
+        .add_option("LESSON", options.lesson, "A file, or the name of one that comes with the program")
+        ->required();
+    print.parser().add_flag("--html", options.html, "As a web page with a picture for each beat");
+    print.parser().add_option("--lang", options.language, "en, zh … (default: the lesson's first)")->type_name("LANG");
+    print.set_handler([&](const MediaBackend&) { return print_lesson(options); });
 }
 
 } // namespace app

@@ -22,9 +22,10 @@ namespace {
 // 16 pixels in a picture of 1600 × 1000. In a larger picture the text grows in proportion; in a smaller one it shrinks
 // less, to stay readable.
 float font_size(const PictureStyle& style, bool presenting) {
-    const float scale = std::min(static_cast<float>(style.width) / 1600.0F, static_cast<float>(style.height) / 1000.0F);
+    const float scale =
+        std::min(static_cast<float>(style.size.width) / 1600.0F, static_cast<float>(style.size.height) / 1000.0F);
     const float em = 16.0F * (scale < 1 ? std::sqrt(scale) : scale);
-    return presenting ? render::presenting_em(em, static_cast<float>(style.height)) : em;
+    return presenting ? render::presenting_em(em, static_cast<float>(style.size.height)) : em;
 }
 
 std::string menu_title(const render::Catalog& catalog, const std::string& name) {
@@ -35,7 +36,26 @@ std::string menu_title(const render::Catalog& catalog, const std::string& name) 
     return id.empty() ? name : scenario_title(catalog, id, name);
 }
 
+PictureSize as_picture_size(const Argument& argument) {
+    const std::string_view text = argument.text;
+    const std::size_t x = text.find('x');
+    PictureSize size;
+    const bool parsed = x != std::string_view::npos && parse_number(text.substr(0, x), size.width) &&
+                        parse_number(text.substr(x + 1), size.height);
+    const bool in_range = size.width >= 320 && size.width <= 8192 && size.height >= 240 && size.height <= 8192;
+    if (!parsed || !in_range) argument.reject("WIDTHxHEIGHT in pixels from 320x240 to 8192x8192");
+    return size;
+}
+
 } // namespace
+
+void add_style_options(Subcommand& command, PictureStyle& style) {
+    const std::string size = std::to_string(style.size.width) + 'x' + std::to_string(style.size.height);
+    command.option("--size", "WxH", "In pixels (default: " + size + ")", style.size, as_picture_size);
+    command.option("--theme", "THEME", "light or dark (default: light)", style.dark, as_dark_theme);
+    command.option("--lang", "LANG", "en, zh … (default: en)", style.language);
+    command.parser().add_flag("--present", style.presenting, "Presentation size: large text and nodes");
+}
 
 std::variant<PictureSubject, file::Problem> scenario_subject(const std::string& file, sim::Time at,
                                                              const render::Catalog& catalog) {
@@ -93,7 +113,7 @@ std::vector<render::Scene> picture_of(const PictureSubject& subject, const sim::
                                   .timeline = subject.focus.timeline,
                                   .about_timeline = subject.focus.points_at(Panel::Timeline)};
     return render::picture(subject.run.history(0), world, caption, view_with_focus(view, subject.focus),
-                           {0, 0, static_cast<float>(style.width), static_cast<float>(style.height)});
+                           {0, 0, static_cast<float>(style.size.width), static_cast<float>(style.size.height)});
 }
 
 } // namespace app

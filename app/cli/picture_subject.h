@@ -1,4 +1,4 @@
-// The content of a picture or film that the command line produces.
+// What `shot` and `film` share: the style and the content of a picture.
 #pragma once
 
 #include <cstdint>
@@ -8,7 +8,7 @@
 #include <variant>
 #include <vector>
 
-#include "app/cli/options.h"
+#include "app/cli/subcommand.h"
 #include "app/lesson/lesson_focus.h"
 #include "app/session/playback_speed.h"
 #include "raft/file/text/problem.h"
@@ -17,6 +17,21 @@
 #include "render/picture.h"
 
 namespace app {
+
+struct PictureSize {
+    int width = 1600; // in pixels
+    int height = 1000;
+};
+
+struct PictureStyle {
+    PictureSize size;
+    bool dark = false;
+    std::string language = "en"; // language code
+    bool presenting = false;
+};
+
+// Declares --size, --theme, --lang and --present. The help gives the present size of `style` as the default.
+void add_style_options(Subcommand& command, PictureStyle& style);
 
 // One moment of a run, with its title and the visible parts.
 struct PictureSubject {

@@ -1,11 +1,17 @@
 // Output of the commands: results go to standard output, each error as one line to standard error.
 #pragma once
 
+#include <span>
 #include <string>
 #include <string_view>
+#include <variant>
 
+#include "app/io/exit_code.h"
+#include "app/text/languages.h"
 #include "raft/file/text/problem.h"
 #include "raft/history/run.h"
+#include "raft/lesson/compile.h"
+#include "render/scene.h"
 
 namespace app {
 
@@ -24,6 +30,18 @@ inline constexpr std::uint64_t kMaxCommandEvents = 10 * history::Run::kMaxEvents
 
 // Reports that the run would exceed that limit before the time given by this option.
 int report_event_limit(std::string_view option);
+
+// Writes each error in the lesson as a line to standard error. Returns the exit code.
+int report_lesson_errors(const std::string& path, const lesson::CompiledLesson& lesson);
+
+// Adds an error for each text of the lesson with characters that the program's fonts lack.
+void add_missing_glyph_errors(lesson::CompiledLesson& lesson);
+
+// Writes a line to standard error for each text of a picture with such characters.
+void report_missing_glyphs(const std::string& file, std::span<const render::Scene> scenes);
+
+// Returns all languages if `code` is one of them. Otherwise reports an error and returns the exit code.
+std::variant<Languages, int> languages_with(const std::string& code);
 
 // Writes a text to a file or, as "-", to standard output. Returns `code`, or another exit code if that fails.
 int write_output(const std::string& path, std::string_view text, int code);

@@ -1,13 +1,12 @@
-#include "app/cli/run.h"
-
+// `raftarium run`: plays a scenario without a window and writes the results.
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <array>
 
 #include "app/cli/checked_run.h"
-#include "app/cli/command_line.h"
 #include "app/cli/report.h"
+#include "app/cli/subcommand.h"
 #include "app/files/open_document.h"
 #include "app/io/atomic_file.h"
 #include "raft/file/export/events_json.h"
@@ -18,6 +17,15 @@
 
 namespace app {
 namespace {
+
+struct RunOptions {
+    std::string file;
+    std::optional<sim::Time> until;
+    std::optional<std::uint64_t> seed;
+    std::optional<std::string> state;
+    std::optional<std::string> events;
+    std::optional<std::string> shiviz;
+};
 
 struct Output {
     std::string path;
@@ -158,8 +166,6 @@ int play(const RunOptions& options, const file::Scenario& scenario, sim::Time un
     return writes_to_stdout ? code : print(summary_of(played, scenario), code);
 }
 
-} // namespace
-
 int run(const RunOptions& options) {
     auto loaded = load_scenario(options.file);
     if (const auto* problem = std::get_if<file::Problem>(&loaded)) return report_bad_input(options.file, *problem);
@@ -172,6 +178,24 @@ int run(const RunOptions& options) {
     if (!until) return report_bad_input(options.file, "until", "is missing, expected it in the file or as --until MS");
     if (const auto code = reject_same_files(options)) return *code;
     return play(options, scenario, *until);
+}
+
+} // namespace
+
+void add_run(Subcommand& program) {
+    Subcommand& command = program.add_subcommand("run", "Play a scenario without a window and save the results");
+    auto& options = command.make_options<RunOptions>();
+    command.parser()
+        .add_option("FILE", options.file, "A scenario, or the events of a run; - is standard input")
+        ->required();
+    command.option("--until", "MS", "When the run ends, in simulated ms (default: the scenario's)", options.until,
+                   as_time);
+    command.option("--seed", "N", "Another seed than the scenario's", options.seed, as_unsigned);
+    command.option("--state", "OUT", "Write the state at the end as JSON; - is standard output", options.state);
+    command.option("--events", "OUT", "Write every event as a line of JSON; - is standard output", options.events);
+    command.option("--shiviz", "OUT", "Write a log with vector clocks for ShiViz; - is standard output",
+                   options.shiviz);
+    command.set_handler([&](const MediaBackend&) { return run(options); });
 }
 
 } // namespace app

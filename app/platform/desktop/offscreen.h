@@ -6,7 +6,7 @@
 #include <string>
 #include <variant>
 
-#include "app/cli/command_line.h"
+#include "app/io/media_writer.h"
 #include "app/platform/desktop/egl_context.h"
 #include "app/platform/desktop/window.h"
 #include "render/scene.h"

@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 
+#include "app/io/exit_code.h"
 #include "app/io/file_system.h"
 #include "app/platform/desktop/file_portal.h"
 #include "app/platform/desktop/film.h"

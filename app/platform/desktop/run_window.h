@@ -1,7 +1,7 @@
 // Runs the program in a desktop window until the window closes.
 #pragma once
 
-#include "app/cli/command_line.h"
+#include "app/actions/startup_request.h"
 
 namespace app {
 

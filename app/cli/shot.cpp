@@ -1,12 +1,7 @@
-#include "app/cli/picture.h"
-
-#include <algorithm>
-
-#include "app/cli/language.h"
-#include "app/cli/lesson.h"
-#include "app/cli/missing_glyphs.h"
+// `raftarium shot`: writes a picture of one moment of a scenario or lesson, without a window.
 #include "app/cli/picture_subject.h"
 #include "app/cli/report.h"
+#include "app/cli/subcommand.h"
 #include "app/io/atomic_file.h"
 #include "render/svg.h"
 #include "render/theme.h"
@@ -15,22 +10,29 @@
 namespace app {
 namespace {
 
-bool wants_png(std::string_view out) {
-    std::string extension(out.substr(out.size() < 4 ? 0 : out.size() - 4));
-    std::ranges::transform(extension, extension.begin(),
-                           [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; });
-    return extension == ".png";
+struct ShotOptions {
+    std::string file;
+    sim::Time at = 0;
+    std::optional<std::uint64_t> step; // for a lesson, instead of `at`: the step, counted from 1 across all chapters
+    std::string out;
+    PictureStyle style;
+};
+
+std::string as_picture_name(const Argument& argument) {
+    const std::string_view name = argument.text;
+    if (name != "-" && !has_extension(name, ".png") && !has_extension(name, ".svg")) {
+        argument.reject("a name that ends in .png or .svg");
+    }
+    return std::string(name);
 }
 
 std::variant<PictureBytes, std::string> encode(const ShotOptions& options, std::span<const render::Scene> scenes,
                                                render::Color background, const PngPainter& paint_png) {
-    const auto& [width, height, dark, language, presenting] = options.style;
-    if (wants_png(options.out)) return paint_png(scenes, width, height, background);
+    const auto [width, height] = options.style.size;
+    if (has_extension(options.out, ".png")) return paint_png(scenes, width, height, background);
     const render::Rect size{0, 0, static_cast<float>(width), static_cast<float>(height)};
     return PictureBytes{render::to_svg(scenes, size, background)};
 }
-
-} // namespace
 
 int shot(const ShotOptions& options, const PngPainter& paint_png) {
     const auto languages = languages_with(options.style.language);
@@ -74,6 +76,26 @@ int shot(const ShotOptions& options, const PngPainter& paint_png) {
     if (const auto error = output.commit()) return report_bad_input(options.out, "writing", *error);
     // The picture is written even if the lesson has errors, because it helps to find them.
     return report_lesson_errors(options.file, lesson);
+}
+
+} // namespace
+
+void add_shot(Subcommand& program) {
+    Subcommand& command =
+        program.add_subcommand("shot", "Paint one moment of a scenario or lesson; .svg needs no display");
+    auto& options = command.make_options<ShotOptions>();
+    command.parser().add_option("FILE", options.file, "A scenario, or a lesson; - is standard input")->required();
+    command.option("--at", "MS", "The moment of a scenario, in simulated ms", options.at, as_time);
+    command.option("--beat", "N", "The end of this beat of a lesson, counted from 1", options.step, as_unsigned);
+    command.option("--out", "OUT", "X.png or X.svg; - is standard output and takes SVG", options.out, as_picture_name)
+        ->required();
+    add_style_options(command, options.style);
+    command.set_handler([&](const MediaBackend& media) {
+        if (command.has("--at") == command.has("--beat")) {
+            throw OptionError{"command line", "shot needs --at or --beat, expected exactly one of them"};
+        }
+        return shot(options, media.paint_png);
+    });
 }
 
 } // namespace app

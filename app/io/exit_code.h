@@ -1,0 +1,10 @@
+// The exit codes of the program.
+#pragma once
+
+namespace app {
+
+inline constexpr int kExitSuccess = 0;
+inline constexpr int kExitCheckFailed = 1; // a property of Raft was violated, or a check failed
+inline constexpr int kExitBadInput = 2;    // bad usage, bad input, or an output that cannot be written
+
+} // namespace app
