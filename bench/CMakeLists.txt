@@ -16,11 +16,11 @@ if(sources)
   endif()
 
   add_executable(raftarium_bench ${sources})
-  target_link_libraries(raftarium_bench PRIVATE app_ui ${peers} benchmark::benchmark benchmark::benchmark_main)
+  target_link_libraries(raftarium_bench PRIVATE app_ui ${peers} benchmark::benchmark)
   target_compile_definitions(raftarium_bench PRIVATE RAFTARIUM_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 
   # The engine alone, so that nothing of the window need be built.
   list(FILTER sources EXCLUDE REGEX "/(picture_bench|frame_bench|hour_bench|demo_window)\\.cpp$")
   add_executable(engine_bench EXCLUDE_FROM_ALL ${sources})
-  target_link_libraries(engine_bench PRIVATE raft_check raft_file ${peers} benchmark::benchmark benchmark::benchmark_main)
+  target_link_libraries(engine_bench PRIVATE raft_check raft_file ${peers} benchmark::benchmark)
 endif()

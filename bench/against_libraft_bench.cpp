@@ -9,6 +9,7 @@
 
 #include "bench/cluster.h"
 #include "bench/libraft/libraft_cluster.h"
+#include "bench/verify.h"
 
 namespace {
 
@@ -16,6 +17,8 @@ using sim::kSecond;
 
 constexpr int kCommits = 20'000;
 constexpr long kIdleSeconds = 2'000;
+// Heartbeats to four followers every 50 ms, and their replies, make 160.
+constexpr long kMinIdleMessagesPerSecond = 150;
 
 // Records the rate of `work` for each turn, given that one turn performs `times` operations.
 class Throughput {
@@ -54,10 +57,12 @@ void compare_commits(benchmark::State& state, Ours& ours) {
     Throughput our_rate;
     Throughput their_rate;
     for (auto _ : state) {
+        ours.begin_turn();
         our_rate.measure(kCommits, [&] { ours.commit(kCommits); });
         their_rate.measure(kCommits, [&] { theirs.commit(kCommits); });
     }
-    if (!ours.ok()) state.SkipWithError("not every entry committed");
+    bench::verify(state, ours.ok(), "not every entry was committed");
+    bench::verify(state, theirs.applied() >= state.iterations() * kCommits, "libraft did not apply every entry");
     report(state, our_rate, their_rate);
 }
 
@@ -67,9 +72,13 @@ void compare_idle(benchmark::State& state, Ours& ours) {
     Throughput our_rate;
     Throughput their_rate;
     for (auto _ : state) {
+        ours.begin_turn();
         our_rate.measure(kIdleSeconds, [&] { ours.idle(kIdleSeconds * kSecond); });
         their_rate.measure(kIdleSeconds, [&] { theirs.idle(kIdleSeconds * 1000); });
     }
+    bench::verify(state, ours.ok(), "not every heartbeat was sent");
+    bench::verify(state, theirs.delivered() >= state.iterations() * kIdleSeconds * kMinIdleMessagesPerSecond,
+                  "libraft did not send every heartbeat");
     report(state, our_rate, their_rate);
 }
 
@@ -79,7 +88,7 @@ void commits_against_libraft(benchmark::State& state, bench::Observer observer) 
 }
 
 void commits_recorded(benchmark::State& state) {
-    bench::RecordedCluster ours(raft::Replicate::AtOnce, (state.max_iterations + 1) * kCommits);
+    bench::RecordedCluster ours(raft::Replicate::AtOnce, kCommits + 1);
     compare_commits(state, ours);
 }
 

@@ -2,6 +2,7 @@
 // of observers.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <vector>
 
@@ -29,6 +30,12 @@ inline sim::World world_with_leader(raft::Replicate replicate) {
     return world;
 }
 
+// Each heartbeat reaches four followers, and it and each reply are sent and delivered. The last round may be
+// unfinished.
+inline std::uint64_t min_idle_events(sim::Time time) {
+    return static_cast<std::uint64_t>(std::max<sim::Time>(time / sim::Timing().heartbeat - 1, 0)) * 4 * 4;
+}
+
 class Cluster {
   public:
     Cluster(raft::Replicate replicate, Observer observer)
@@ -43,13 +50,19 @@ class Cluster {
             while (world_.clients[0].state == sim::Client::State::Waiting)
                 sim::advance(world_, world_.now + 10 * sim::kMillisecond, listener());
         }
-        all_committed_ = all_committed_ && committed() - before == static_cast<raft::Index>(count);
+        work_done_ = work_done_ && committed() - before == static_cast<raft::Index>(count);
     }
 
     // Nothing but heartbeats.
-    void idle(sim::Time time) { sim::advance(world_, world_.now + time, listener()); }
+    void idle(sim::Time time) {
+        const std::uint64_t before = world_.events;
+        sim::advance(world_, world_.now + time, listener());
+        work_done_ = work_done_ && world_.events - before >= min_idle_events(time);
+    }
 
-    bool ok() const { return all_committed_ && checkers_.monitor.violations().empty(); }
+    void begin_turn() {}
+    // Whether every request was committed, every heartbeat was sent, and no property was violated.
+    bool ok() const { return work_done_ && checkers_.monitor.violations().empty(); }
     const sim::World& world() const { return world_; }
 
   private:
@@ -83,15 +96,21 @@ class Cluster {
     Checkers checkers_;
     Counter counter_;
     Observer observer_;
-    bool all_committed_ = true;
+    bool work_done_ = true;
 };
 
 // The same cluster with its history recorded. The inputs are scripted in advance, as when a recording is replayed.
 class RecordedCluster {
   public:
     // A request takes four times the latency to be answered, and then the next one is sent.
-    RecordedCluster(raft::Replicate replicate, std::int64_t requests)
-        : run_(config_of(replicate), plan(requests)), now_(sim::kSecond) {
+    RecordedCluster(raft::Replicate replicate, std::int64_t requests_per_turn)
+        : config_(config_of(replicate)), inputs_(plan(requests_per_turn)), run_(config_) {}
+
+    // Starts a new run, because a run that has recorded Run::kMaxEvents events does nothing more.
+    void begin_turn() {
+        run_ = history::Run(config_, inputs_);
+        now_ = sim::kSecond;
+        committed_ = 0;
         run_.at(now_);
     }
 
@@ -99,12 +118,16 @@ class RecordedCluster {
         now_ += count * kRoundTrip;
         const sim::World& world = run_.at(now_);
         committed_ += static_cast<raft::Index>(count);
-        all_committed_ = all_committed_ && world.servers[0].node.commit_index == committed_;
+        work_done_ = work_done_ && world.servers[0].node.commit_index == committed_;
     }
 
-    void idle(sim::Time time) { run_.at(now_ += time); }
+    void idle(sim::Time time) {
+        const std::uint64_t before = run_.history(0).event_count();
+        run_.at(now_ += time);
+        work_done_ = work_done_ && run_.history(0).event_count() - before >= min_idle_events(time);
+    }
 
-    bool ok() const { return all_committed_; }
+    bool ok() const { return work_done_; }
 
   private:
     static constexpr sim::Time kRoundTrip = 40 * sim::kMillisecond;
@@ -116,10 +139,12 @@ class RecordedCluster {
         return inputs;
     }
 
+    sim::Config config_;
+    std::vector<sim::TimedInput> inputs_;
     history::Run run_;
-    sim::Time now_;
+    sim::Time now_ = 0;
     raft::Index committed_ = 0;
-    bool all_committed_ = true;
+    bool work_done_ = true;
 };
 
 } // namespace bench

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "bench/cluster.h"
+#include "bench/verify.h"
 #include "raft/step_check/step_check.h"
 
 namespace {
@@ -18,7 +19,7 @@ void committed_entries(benchmark::State& state, raft::Replicate replicate, Obser
     bench::Cluster cluster(replicate, observer);
     for (auto _ : state)
         cluster.commit(1);
-    if (!cluster.ok()) state.SkipWithError("not every entry committed");
+    bench::verify(state, cluster.ok(), "not every entry was committed");
     state.SetItemsProcessed(state.iterations());
 }
 
@@ -35,6 +36,7 @@ void idle_cluster(benchmark::State& state, Observer observer) {
     constexpr std::int64_t kSeconds = 10;
     for (auto _ : state)
         cluster.idle(kSeconds * kSecond);
+    bench::verify(state, cluster.ok(), "not every heartbeat was sent");
     const auto simulated = static_cast<double>(state.iterations() * kSeconds);
     state.counters["simulated_s/s"] = benchmark::Counter(simulated, benchmark::Counter::kIsRate);
 }
@@ -72,6 +74,7 @@ struct Steps {
 void node_invariants(benchmark::State& state, bool checked) {
     const Steps all(1000);
     raft::Effects out;
+    bool passed = !all.steps.empty();
     for (auto _ : state) {
         for (const Steps::Step& step : all.steps) {
             raft::Node node = step.before;
@@ -79,26 +82,27 @@ void node_invariants(benchmark::State& state, bool checked) {
             raft::step(node, event, out);
             if (!checked) continue;
             const raft::Node before = step.before;
-            if (!step_check::check_node(before, event, node).empty()) return state.SkipWithError("a law is broken");
-            if (!step_check::check_effects(before, event, node, out).empty())
-                return state.SkipWithError("a law is broken");
+            passed = passed && step_check::check_node(before, event, node).empty() &&
+                     step_check::check_effects(before, event, node, out).empty();
         }
     }
+    bench::verify(state, passed, "there is no step, or a step check failed");
     const auto turns = static_cast<double>(state.iterations());
     const auto inverted = benchmark::Counter::kIsRate | benchmark::Counter::kInvert;
     state.counters["per_step"] = benchmark::Counter(turns * static_cast<double>(all.steps.size()), inverted);
     state.counters["per_event"] = benchmark::Counter(turns * all.events, inverted);
 }
 
-BENCHMARK_CAPTURE(node_invariants, not_looked_at, false);
-BENCHMARK_CAPTURE(node_invariants, looked_at, true);
+BENCHMARK_CAPTURE(node_invariants, unchecked, false);
+BENCHMARK_CAPTURE(node_invariants, checked, true);
 
 void measure_copies(benchmark::State& state, const sim::World& world) {
     for (auto _ : state) {
         sim::World copy = world;
         benchmark::DoNotOptimize(copy);
     }
-    state.counters["under_way"] = static_cast<double>(world.network.in_flight_count());
+    bench::verify(state, world.servers[0].node.log.last_index() >= 1000, "the log lacks entries");
+    state.counters["in_flight"] = static_cast<double>(world.network.in_flight_count());
     state.counters["entries"] = static_cast<double>(world.servers[0].node.log.last_index());
 }
 

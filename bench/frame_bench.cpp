@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "bench/hour.h"
+#include "bench/verify.h"
 
 namespace {
 
@@ -45,9 +46,9 @@ double microseconds_of(Work work) {
 
 void frame_beside_demo(benchmark::State& state) {
     auto languages = bench::Hour::languages();
-    if (!languages) return state.SkipWithError("no words");
+    if (!bench::verify(state, languages.has_value(), "the catalogs cannot be loaded")) return;
     bench::Hour ours(std::move(*languages), bench::an_hour());
-    if (!ours.go_to(kHour)) return state.SkipWithError("the hour is not over");
+    if (!bench::verify(state, ours.go_to(kHour), "the hour was not played to its end")) return;
     ours.play(true);
 
     bench::Screen theirs({1600, 1000});
@@ -64,6 +65,7 @@ void frame_beside_demo(benchmark::State& state) {
         demos.push_back(microseconds_of(demo_frame));
         ratios.push_back(frames.back() / demos.back());
     }
+    bench::verify(state, ours.has_drawn_since(kHour, true), "the frames did not show the run");
     state.counters["ours_us"] = median(frames);
     state.counters["demo_us"] = median(demos);
     state.counters["ratio"] = median(ratios);

@@ -1,8 +1,10 @@
 // Checks for performance cliffs: the cost per item at three sizes a factor of ten apart. If the cost is linear,
 // items_per_second stays about the same from line to line, except when the data outgrows the CPU caches.
 #include <benchmark/benchmark.h>
+#include <utility>
 
 #include "bench/cluster.h"
+#include "bench/verify.h"
 #include "raft/core/log.h"
 #include "raft/file/scenario/scenario.h"
 #include "raft/history/run.h"
@@ -27,12 +29,14 @@ raft::Log log_of(std::int64_t entries) {
 void conflict_in_a_log(benchmark::State& state) {
     const raft::Log log = log_of(state.range(0));
     raft::Term term = 1;
+    bool found = true;
     for (auto _ : state) {
         raft::Log other = log;
         other.remove_from(log.last_index() - 10);
         other.append(entry_of(++term, 0));
-        benchmark::DoNotOptimize(raft::first_difference(log, other));
+        found = found && raft::first_difference(log, other) == log.last_index() - 10;
     }
+    bench::verify(state, found, "the conflict was not found");
     state.SetItemsProcessed(state.iterations());
 }
 
@@ -53,6 +57,7 @@ void cut_with_messages_in_flight(benchmark::State& state) {
         sim::World copy = world;
         state.ResumeTiming();
         sim::apply(copy, sim::Isolate{0});
+        bench::verify(state, copy.network.in_flight_count() == 0, "messages survived the cut");
     }
     state.SetItemsProcessed(state.iterations() * state.range(0));
 }
@@ -66,6 +71,7 @@ void manual_deliveries(benchmark::State& state) {
         state.ResumeTiming();
         for (sim::MessageId id = 1; id < last; ++id)
             sim::apply(copy, sim::Deliver{id});
+        bench::verify(state, copy.events - world.events >= last - 1, "not every message was delivered");
     }
     state.SetItemsProcessed(state.iterations() * state.range(0));
 }
@@ -87,6 +93,7 @@ void messages_out_of_order(benchmark::State& state) {
         network.take_next();
         send();
     }
+    bench::verify(state, now > 0 && std::cmp_equal(network.in_flight_count(), state.range(0)), "messages were lost");
     state.SetItemsProcessed(state.iterations());
 }
 
@@ -100,12 +107,19 @@ void events_among_many_clients(benchmark::State& state) {
         sim::apply(world, sim::Request{static_cast<raft::ClientId>(client), {}, {raft::Op::Add, 1}});
         if (client % 100 == 0) sim::advance(world, world.now + kMillisecond);
     }
+    const sim::World start = world;
     std::int64_t events = 0;
     for (auto _ : state) {
+        if (world.retries.next_due() == sim::kNever) { // all clients have given up
+            state.PauseTiming();
+            world = start;
+            state.ResumeTiming();
+        }
         const std::uint64_t before = world.events;
         sim::advance(world, sim::next_due(world));
         events += static_cast<std::int64_t>(world.events - before);
     }
+    bench::verify(state, events >= state.iterations(), "time passed without events");
     state.SetItemsProcessed(events);
 }
 
@@ -116,11 +130,14 @@ void a_minute_of_load(benchmark::State& state) {
     config.timing.latency = {0, kMillisecond};
     const auto rate = static_cast<std::uint16_t>(state.range(0));
     const std::vector<sim::TimedInput> inputs{{kSecond, sim::Load{1, rate, {}, {raft::Op::Add, 1}}}};
+    std::int64_t committed = 0; // fewer than requested if the cluster is slower than the load
     for (auto _ : state) {
         history::Run run(config, inputs);
-        benchmark::DoNotOptimize(&run.at(61 * kSecond));
+        const sim::World& end = run.at(61 * kSecond);
+        bench::verify(state, end.now == 61 * kSecond && end.committed.index > 0, "the minute was not played");
+        committed += static_cast<std::int64_t>(end.committed.index);
     }
-    state.SetItemsProcessed(state.iterations() * 60 * state.range(0));
+    state.SetItemsProcessed(committed);
 }
 
 // Returns a chain of branches, each forking from the previous one. Every undo followed by a new action adds such a
@@ -137,8 +154,10 @@ file::Scenario with_branch_chain(std::int64_t count) {
 
 void read_branch_chain(benchmark::State& state) {
     const std::string text = file::write_scenario(with_branch_chain(state.range(0)));
-    for (auto _ : state)
-        benchmark::DoNotOptimize(file::current_inputs(std::get<file::Scenario>(file::read_scenario(text))).size());
+    for (auto _ : state) {
+        const std::size_t inputs = file::current_inputs(std::get<file::Scenario>(file::read_scenario(text))).size();
+        bench::verify(state, std::cmp_equal(inputs, state.range(0)), "inputs are missing");
+    }
     state.SetItemsProcessed(state.iterations() * state.range(0));
 }
 
@@ -149,7 +168,8 @@ void simulate_branch_chain(benchmark::State& state) {
         history::Run run(scenario.config);
         for (const file::ScenarioBranch& branch : scenario.branches)
             run.fork({*branch.parent, branch.at}, branch.inputs);
-        benchmark::DoNotOptimize(&run.at({scenario.current_branch, scenario.branches.back().at}));
+        const sim::Time end = scenario.branches.back().at;
+        bench::verify(state, run.at({scenario.current_branch, end}).now == end, "the last branch was not reached");
     }
     state.SetItemsProcessed(state.iterations() * state.range(0));
 }
@@ -167,6 +187,7 @@ void query_branch_chain(benchmark::State& state) {
         run.at({scenario.current_branch, at});
         benchmark::DoNotOptimize(run.history(scenario.current_branch).first_event_at(at - 50 * kMillisecond));
     }
+    bench::verify(state, run.known_until(scenario.current_branch) >= at, "the last branch was not reached");
     state.SetItemsProcessed(state.iterations());
 }
 
@@ -175,6 +196,7 @@ void entries_of_a_long_run(benchmark::State& state) {
     cluster.commit(state.range(0));
     for (auto _ : state)
         cluster.commit(1);
+    bench::verify(state, cluster.ok(), "not every entry was committed");
     state.SetItemsProcessed(state.iterations());
 }
 

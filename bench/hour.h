@@ -73,6 +73,12 @@ class Hour {
         return program_.session().now() == at;
     }
 
+    // Whether the last frame drew something, and time has passed since `start` if and only if the run is playing.
+    bool has_drawn_since(sim::Time start, bool playing) {
+        enter();
+        return ImGui::GetDrawData()->TotalVtxCount > 0 && (program_.session().now() > start) == playing;
+    }
+
     void play(bool playing) {
         if (program_.session().playing() != playing) program_.apply(app::PlayOrPause{});
     }

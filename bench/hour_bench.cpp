@@ -11,6 +11,7 @@
 
 #include "bench/hour.h"
 #include "bench/memory.h"
+#include "bench/verify.h"
 
 namespace {
 
@@ -27,12 +28,13 @@ double percentile(std::vector<double>& times, double fraction) {
 void frames(benchmark::State& state, bool playing, const std::function<void(bench::Hour&)>& begin,
             const std::function<void(app::Program&, int)>& before_frame) {
     auto languages = bench::Hour::languages();
-    if (!languages) return state.SkipWithError("no words");
+    if (!bench::verify(state, languages.has_value(), "the catalogs cannot be loaded")) return;
     const double before = bench::allocated_megabytes();
     bench::Hour hour(std::move(*languages), bench::an_hour(true));
-    if (!hour.go_to(kHour)) return state.SkipWithError("the hour is not over");
+    if (!bench::verify(state, hour.go_to(kHour), "the hour was not played to its end")) return;
     begin(hour);
     hour.play(playing);
+    const Time start_time = hour.program().session().now();
     std::vector<double> durations;
     for (auto _ : state) {
         before_frame(hour.program(), static_cast<int>(durations.size()));
@@ -40,6 +42,7 @@ void frames(benchmark::State& state, bool playing, const std::function<void(benc
         hour.frame();
         durations.push_back(static_cast<double>(std::clock() - start) * 1e3 / CLOCKS_PER_SEC);
     }
+    bench::verify(state, hour.has_drawn_since(start_time, playing), "the frames did not show the run");
     state.counters["p50_ms"] = percentile(durations, 0.5);
     state.counters["p99_ms"] = percentile(durations, 0.99);
     state.counters["max_ms"] = durations.back();
@@ -120,9 +123,10 @@ void hour_opened(benchmark::State& state) {
     const std::string text = file::write_scenario(bench::an_hour(true));
     for (auto _ : state) {
         auto languages = bench::Hour::languages();
-        if (!languages) return state.SkipWithError("no words");
+        if (!bench::verify(state, languages.has_value(), "the catalogs cannot be loaded")) return;
         bench::Hour hour(std::move(*languages), std::get<file::Scenario>(file::read_scenario(text)));
         hour.frame();
+        bench::verify(state, !hour.program().session().run().inputs(0).empty(), "the run was not opened");
     }
 }
 

@@ -1,6 +1,7 @@
 // Measures the CPU cost of laying out and painting the stage and the timeline for a world.
 #include <benchmark/benchmark.h>
 #include <imgui.h>
+#include <utility>
 
 #include <filesystem>
 #include <variant>
@@ -8,6 +9,7 @@
 #include "app/text/languages.h"
 #include "app/ui/shared/style.h"
 #include "bench/screen.h"
+#include "bench/verify.h"
 #include "raft/history/run.h"
 #include "render/paint/paint.h"
 #include "render/stage/node_layout.h"
@@ -76,7 +78,7 @@ void paint(bench::Screen& screen, const Film::Frame& frame) {
 void layout_of_a_frame(benchmark::State& state, bool painted) {
     const auto loaded = app::Languages::load(std::filesystem::path(RAFTARIUM_SOURCE_DIR) / "assets");
     const auto* languages = std::get_if<app::Languages>(&loaded);
-    if (languages == nullptr) return state.SkipWithError("no words");
+    if (!bench::verify(state, languages != nullptr, "the catalogs cannot be loaded")) return;
     const render::Catalog* catalog = &languages->get("en").catalog;
 
     Film film(static_cast<int>(state.range(0)), *catalog);
@@ -87,6 +89,7 @@ void layout_of_a_frame(benchmark::State& state, bool painted) {
         if (painted) paint(screen, frame);
         shapes += frame.shapes();
     }
+    bench::verify(state, std::cmp_greater(shapes, state.iterations()), "the frames are empty");
     state.counters["shapes"] = benchmark::Counter(static_cast<double>(shapes), benchmark::Counter::kAvgIterations);
 }
 
@@ -95,8 +98,10 @@ BENCHMARK_CAPTURE(layout_of_a_frame, and_paint, true)->Arg(1)->Arg(5)->Arg(9)->U
 
 // The search for the node positions.
 void node_layout(benchmark::State& state) {
-    for (auto _ : state)
-        benchmark::DoNotOptimize(render::layout_nodes(static_cast<int>(state.range(0)), kStage, 16));
+    for (auto _ : state) {
+        const render::StageLayout layout = render::layout_nodes(static_cast<int>(state.range(0)), kStage, 16);
+        bench::verify(state, layout.body_radius > 0, "the nodes have no size");
+    }
 }
 
 BENCHMARK(node_layout)->Arg(1)->Arg(5)->Arg(9)->Unit(benchmark::kMicrosecond);

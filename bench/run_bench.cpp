@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "bench/memory.h"
+#include "bench/verify.h"
 #include "raft/history/run.h"
 #include "raft/sim/random.h"
 
@@ -39,6 +40,10 @@ history::Run an_hour() {
     return run;
 }
 
+void verify_hour(benchmark::State& state, const history::Run& run) {
+    bench::verify(state, run.known_until(0) >= kHour, "the hour was not played to its end");
+}
+
 double percentile(const std::vector<double>& sorted, double fraction) {
     return sorted[static_cast<std::size_t>(fraction * static_cast<double>(sorted.size() - 1))];
 }
@@ -56,6 +61,7 @@ void run_at_random_times(benchmark::State& state) {
         benchmark::DoNotOptimize(&run.at(t));
         durations.push_back(std::chrono::duration<double, std::milli>(Clock::now() - start).count());
     }
+    verify_hour(state, run);
     std::ranges::sort(durations);
     state.counters["p50_ms"] = percentile(durations, 0.5);
     state.counters["p99_ms"] = percentile(durations, 0.99);
@@ -69,7 +75,7 @@ BENCHMARK(run_at_random_times)->Unit(benchmark::kMillisecond)->Iterations(2000);
 void run_of_an_hour(benchmark::State& state) {
     for (auto _ : state) {
         history::Run run = an_hour();
-        benchmark::DoNotOptimize(run.history(0).event_count());
+        verify_hour(state, run);
     }
 }
 
@@ -84,6 +90,7 @@ void run_frame_by_frame(benchmark::State& state) {
         benchmark::DoNotOptimize(&run.at(t));
         if (t > kHour - kSecond) t = kHour / 2;
     }
+    verify_hour(state, run);
 }
 
 BENCHMARK(run_frame_by_frame);
@@ -96,6 +103,8 @@ void run_previous_event(benchmark::State& state) {
         t = run.history(0).event_before(t);
         benchmark::DoNotOptimize(&run.at(t));
     }
+    verify_hour(state, run);
+    bench::verify(state, t > 0, "there was no earlier event left");
 }
 
 BENCHMARK(run_previous_event)->Unit(benchmark::kMillisecond);

@@ -83,6 +83,7 @@ struct LibraftCluster::Impl {
     std::vector<Completion> completions;
     unsigned random = 1;
     bool answered = false;
+    long long delivered = 0;
 
     static Server& server_of(raft_io* io) { return *static_cast<Server*>(io->impl); }
     Server& server(raft_id id) { return servers[id - 1]; }
@@ -210,6 +211,7 @@ struct LibraftCluster::Impl {
         now = next;
         if (message_first) {
             InFlight arrived = messages[first++];
+            ++delivered;
             if (first == messages.size() || first > 1000) {
                 messages.erase(messages.begin(), messages.begin() + static_cast<std::ptrdiff_t>(first));
                 first = 0;
@@ -264,6 +266,15 @@ void LibraftCluster::idle(long milliseconds) {
     while (impl_->play_next(until)) {
     }
     impl_->now = until;
+}
+
+long long LibraftCluster::applied() const {
+    const Impl::Server* leader = impl_->leader();
+    return leader == nullptr ? 0 : leader->value;
+}
+
+long long LibraftCluster::delivered() const {
+    return impl_->delivered;
 }
 
 } // namespace bench

@@ -23,6 +23,10 @@ class LibraftCluster {
     // Advances the simulated time.
     void idle(long milliseconds);
 
+    // How many commands the leader has applied, and how many messages have been delivered.
+    long long applied() const;
+    long long delivered() const;
+
   private:
     struct Impl;
     std::unique_ptr<Impl> impl_;
