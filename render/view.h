@@ -7,17 +7,10 @@
 
 #include "raft/core/node.h"
 #include "raft/core/types.h"
-#include "raft/sim/time.h"
+#include "raft/sim/world.h"
 #include "render/catalog.h"
 #include "render/scene.h"
 #include "render/theme.h"
-
-namespace sim {
-
-// Clients that the user has hidden. A hidden client reappears when it sends a new request.
-
-struct Client;
-} // namespace sim
 
 namespace render {
 
@@ -33,17 +26,6 @@ struct HiddenClient {
 bool can_be_hidden(const sim::Client& client);
 
 bool is_hidden(std::span<const HiddenClient> hidden_clients, const sim::Client& client);
-
-} // namespace render
-
-namespace sim {
-
-// The settings that determine how a world is drawn.
-
-struct World;
-} // namespace sim
-
-namespace render {
 
 // Which parts of the stage are visible. A lesson begins with only a few of them.
 struct VisibleParts {
