@@ -18,6 +18,20 @@ using raft::may_be_same;
 using raft::Node;
 using raft::Role;
 
+Entry entry_or_none(const Log& log, Index index) {
+    return index <= log.last_index() ? log.at(index) : Entry{};
+}
+
+// The number of leading entries that equal the committed ones. The first `known` are known to be equal.
+Index committed_prefix_length(const Log& log, const CommittedLog& committed, Index known) {
+    const Index common_length = std::min(log.last_index(), committed.size());
+    known = std::max<Index>(
+        known, std::min<Index>(common_length, log.uniform_prefix_length())); // the trace did not report these
+    while (known < common_length && may_be_same(log.at(known + 1), committed.at(known + 1)))
+        ++known;
+    return known;
+}
+
 // The index of the first entry that was removed or replaced; 0: none. The logs are equal before `from`.
 Index first_overwritten(const Log& before, const Log& after, Index from) {
     for (Index index = from; index <= before.last_index(); ++index) {
@@ -41,6 +55,39 @@ bool needs_unrecorded_facts(Property property) {
         case Property::NodeInOrder: return true;
         default: return false;
     }
+}
+
+Entry entry_when_elected(const ElectedLeader& leader, Index index) {
+    return leader.log_known || index <= leader.log.last_index() ? entry_or_none(leader.log, index)
+                                                                : raft::kUnknownEntry;
+}
+
+// Returns whether this event of the node caused the violation.
+bool explains(NodeId node, const raft::NodeEvent& node_event, const Violation& violation) {
+    using enum raft::NodeEventKind;
+    const auto is = [&](auto... kinds) { return ((node_event.kind == kinds) || ...); };
+    // A leader of a higher term may also lack an entry that is committed after its election: then the commit is the
+    // event.
+    const bool is_other_node = node == violation.other && node != violation.node;
+    if (violation.property == Property::LeaderCompleteness && is_other_node)
+        return is(Commits, LearnsCommit, InstallsSnapshot);
+    if (node != violation.node) return false;
+    switch (violation.property) {
+        case Property::ElectionSafety:
+        case Property::ElectedByMajority:
+        case Property::LeaderCompleteness: return is(BecomesLeader);
+        case Property::LeaderAppendOnly: return is(RemovesConflict, AppendsEntries, AppendsRequest);
+        case Property::LogMatching: return is(AppendsEntries, AppendsRequest, InstallsSnapshot);
+        case Property::StateMachineSafety:
+            return (is(Applies, AppliesWithoutEffect) && node_event.index == violation.index) || is(InstallsSnapshot);
+        case Property::OneVotePerTerm: return violation.erased ? is(ErasesVote) : is(GrantsVote, StartsElection);
+        case Property::TermsOnlyGrow: return is(AdoptsTerm, StartsElection);
+        case Property::StoredByMajority:
+            return is(Commits, LearnsCommit) || (is(RemovesConflict) && node_event.index <= violation.index);
+        case Property::StoredBeforeSent:
+        case Property::NodeInOrder: return false;
+    }
+    return false;
 }
 
 } // namespace
@@ -383,16 +430,7 @@ void Monitor::report(const Context& context, Violation violation) {
     violations_.push_back(violation);
 }
 
-// The checks of elected leaders: their votes, and the logs with which they were elected.
-
-namespace {
-
-Entry entry_when_elected(const ElectedLeader& leader, Index index) {
-    return leader.log_known || index <= leader.log.last_index() ? entry_or_none(leader.log, index)
-                                                                : raft::kUnknownEntry;
-}
-
-} // namespace
+// --- Elected leaders: their votes, and the logs with which they were elected ---
 
 void Monitor::check_election(const Context& context, const Node& node, NodeState& previous) {
     const auto position = std::ranges::upper_bound(leaders_, node.current_term, {}, &ElectedLeader::term);
@@ -467,33 +505,6 @@ void Monitor::check_later_leaders(const Context& context, const Node& node, Inde
                          .expected = entry,
                          .found = found});
     }
-}
-
-bool explains(NodeId node, const raft::NodeEvent& node_event, const Violation& violation) {
-    using enum raft::NodeEventKind;
-    const auto is = [&](auto... kinds) { return ((node_event.kind == kinds) || ...); };
-    // A leader of a higher term may also lack an entry that is committed after its election: then the commit is the
-    // event.
-    const bool is_other_node = node == violation.other && node != violation.node;
-    if (violation.property == Property::LeaderCompleteness && is_other_node)
-        return is(Commits, LearnsCommit, InstallsSnapshot);
-    if (node != violation.node) return false;
-    switch (violation.property) {
-        case Property::ElectionSafety:
-        case Property::ElectedByMajority:
-        case Property::LeaderCompleteness: return is(BecomesLeader);
-        case Property::LeaderAppendOnly: return is(RemovesConflict, AppendsEntries, AppendsRequest);
-        case Property::LogMatching: return is(AppendsEntries, AppendsRequest, InstallsSnapshot);
-        case Property::StateMachineSafety:
-            return (is(Applies, AppliesWithoutEffect) && node_event.index == violation.index) || is(InstallsSnapshot);
-        case Property::OneVotePerTerm: return violation.erased ? is(ErasesVote) : is(GrantsVote, StartsElection);
-        case Property::TermsOnlyGrow: return is(AdoptsTerm, StartsElection);
-        case Property::StoredByMajority:
-            return is(Commits, LearnsCommit) || (is(RemovesConflict) && node_event.index <= violation.index);
-        case Property::StoredBeforeSent:
-        case Property::NodeInOrder: return false;
-    }
-    return false;
 }
 
 } // namespace check

@@ -1,4 +1,5 @@
-// The safety monitor, and its records of votes, leaders and committed entries.
+// The safety monitor, which checks a run after each event: the five properties of the paper's Figure 3, and those that
+// they depend on. It keeps records of votes, leaders and committed entries.
 #pragma once
 
 #include <algorithm>
@@ -19,7 +20,6 @@
 namespace check {
 
 // All entries ever committed, with the term and the node of their first commit. Copies share the entries.
-
 class CommittedLog {
   public:
     // The first commit of an entry.
@@ -63,22 +63,7 @@ class CommittedLog {
     std::vector<FirstCommit> first_commits_; // sorted by `from`
 };
 
-inline raft::Entry entry_or_none(const raft::Log& log, raft::Index index) {
-    return index <= log.last_index() ? log.at(index) : raft::Entry{};
-}
-
-// The number of leading entries that equal the committed ones. The first `known` are known to be equal.
-inline raft::Index committed_prefix_length(const raft::Log& log, const CommittedLog& committed, raft::Index known) {
-    const raft::Index common_length = std::min(log.last_index(), committed.size());
-    known = std::max<raft::Index>(
-        known, std::min<raft::Index>(common_length, log.uniform_prefix_length())); // the trace did not report these
-    while (known < common_length && raft::may_be_same(log.at(known + 1), committed.at(known + 1)))
-        ++known;
-    return known;
-}
-
-// The votes and the elected leaders of all terms in which a leader can still be elected.
-
+// The votes of all terms in which a leader can still be elected.
 class Votes {
   public:
     void cast(raft::Term term, raft::NodeId voter, raft::NodeId candidate) {
@@ -128,8 +113,6 @@ struct ElectedLeader {
     raft::Log log;         // when it was elected
     bool log_known = true; // may be false in an imported trace
 };
-
-// Checks a run after each event: the five properties of the paper's Figure 3, and those that they depend on.
 
 // Checks one run from the time at which the monitor is created; the state at that time is assumed to be correct. It
 // only checks what an event can have changed, so a heartbeat costs almost nothing. Crashes and restarts are part of a
@@ -216,10 +199,5 @@ class Monitor {
 
     std::array<std::uint8_t, kPropertyIds.size()> counts_{}; // number of violations of each property
 };
-
-// Finds the event of a node's step that violated a property.
-
-// Returns whether this event of the node caused the violation.
-bool explains(NodeId node, const raft::NodeEvent& node_event, const Violation& violation);
 
 } // namespace check

@@ -12,6 +12,8 @@
 namespace check {
 namespace {
 
+// --- Playing and checking ---
+
 // Limits with a margin: in 30,000 schedules the worst run had 13 elections, and 18 messages besides heartbeats.
 constexpr int kMaxElectionsInCalm = 26;
 constexpr std::uint64_t kMessagesPerRequest = 36;
@@ -126,6 +128,8 @@ std::optional<Finding> find_failure(const Schedule& schedule, const Trial& trial
     if (!nodes_agree(trial.end)) return at_end(kLivenessFindings[3]);
     return std::nullopt;
 }
+
+// --- Shrinking ---
 
 namespace {
 

@@ -1,4 +1,5 @@
-// Plays a fault schedule, checks the result, and shrinks a schedule that fails.
+// Plays a fault schedule and checks the result: is it safe, do clients get answers, does the cluster become stable?
+// Shrinks a schedule that fails.
 #pragma once
 
 #include <array>
@@ -13,8 +14,6 @@
 #include "raft/sim/world.h"
 
 namespace check {
-
-// Plays a schedule and checks the result: is it safe, do clients get answers, does the cluster become stable?
 
 // The finding that the answers to clients do not fit a single register.
 inline constexpr std::string_view kNotLinearizable = "not_linearizable";
@@ -53,14 +52,13 @@ Trial play(const Schedule& schedule, sim::Listener listener = {});
 // requirements, because nothing happens there by itself.
 std::optional<Finding> find_failure(const Schedule& schedule, const Trial& trial);
 
-// Reduces a failing schedule to a small one with the same failure, so that it is easier to understand.
-
 struct ShrinkResult {
     Schedule schedule;
     Finding finding; // the same failure, at its time in this schedule
     int trials = 0;  // number of schedules that were played for this
 };
 
+// Reduces a failing schedule to a small one with the same failure, so that it is easier to understand.
 // Removes inputs as long as the same failure remains (delta debugging, Zeller and Hildebrandt, 2002), then nodes, then
 // unusual settings and inputs, until nothing more can be removed or `max_trials` schedules were played. Returns nullopt
 // if the schedule does not fail. The result is the same on every platform.

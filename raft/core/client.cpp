@@ -10,6 +10,8 @@
 namespace raft {
 namespace {
 
+// --- Requests that go through the log ---
+
 void reply_to_client(const Node& node, const ClientReply& reply, Effects& out) {
     out.send(node.id, kClientSide, node.current_term, reply);
 }
@@ -45,6 +47,14 @@ Index append(Node& node, const Entry& entry, Effects& out) {
     return node.log.last_index();
 }
 
+// If `replicate` is AtOnce, sends AppendEntries to all followers now and postpones the next heartbeat.
+void replicate_if_eager(Node& node, Effects& out) {
+    if (node.options.replicate != Replicate::AtOnce) return;
+    // CheckQuorum measures time in heartbeats, so they must not be postponed.
+    if (!node.options.extensions.contains(Rule::CheckQuorum)) out.arm(Timer::Heartbeat);
+    send_append_entries_to_all(node, out);
+}
+
 void append_request(Node& node, const ClientRequest& request, Effects& out) {
     const Index index = append(node, {node.current_term, request.command, request.client, request.request}, out);
     if (request.client != 0) add_pending(node, {index, request.client, request.request});
@@ -61,13 +71,6 @@ void append_internal(Node& node, const Command& command, Effects& out) {
 void replicate_new_entry(Node& node, Effects& out) {
     if (!node.options.slow_disk) count_own_log(node, node.log.last_index(), out);
     replicate_if_eager(node, out);
-}
-
-void replicate_if_eager(Node& node, Effects& out) {
-    if (node.options.replicate != Replicate::AtOnce) return;
-    // CheckQuorum measures time in heartbeats, so they must not be postponed.
-    if (!node.options.extensions.contains(Rule::CheckQuorum)) out.arm(Timer::Heartbeat);
-    send_append_entries_to_all(node, out);
 }
 
 void handle(Node& node, const Message&, const ClientRequest& request, Effects& out) {
@@ -191,6 +194,8 @@ void answer_installed(Node& node, Effects& out) {
                         out);
     }
 }
+
+// --- Reads without a log entry ---
 
 namespace {
 

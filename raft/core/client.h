@@ -5,7 +5,7 @@
 
 namespace raft {
 
-// Client interaction (§8): appending requests to the leader's log and replying to them.
+// --- Requests that go through the log ---
 
 void handle(Node& node, const Message& message, const ClientRequest& request, Effects& out);
 
@@ -20,9 +20,6 @@ void append_internal(Node& node, const Command& command, Effects& out);
 // next heartbeat.
 void replicate_new_entry(Node& node, Effects& out);
 
-// If `replicate` is AtOnce, sends AppendEntries to all followers now and postpones the next heartbeat.
-void replicate_if_eager(Node& node, Effects& out);
-
 // Called after an entry was applied. Replies to its client if the request is pending on this node.
 void answer_applied(Node& node, const Entry& entry, std::int64_t result, Effects& out);
 
@@ -33,10 +30,11 @@ void answer_removed(Node& node, Index first, Effects& out);
 // Called after a snapshot replaced the entire log. Resolves all pending requests.
 void answer_installed(Node& node, Effects& out);
 
-// Reads without a log entry (§8, thesis 6.4). A leader may answer a GET from its state once it knows that it is still
-// the leader and has applied all committed entries. Enabled by ReadIndex or ReadByLease in Options::extensions.
+// --- Reads without a log entry (§8, thesis 6.4) ---
 
-// Handles a GET without a log entry, now or later. Returns false if the request must go through the log.
+// Handles a GET without a log entry, now or later. Returns false if the request must go through the log. A leader may
+// answer a GET from its state once it knows that it is still the leader and has applied all committed entries. Enabled
+// by ReadIndex or ReadByLease in Options::extensions.
 bool try_handle_read(Node& node, const Received& event, const ClientRequest& request, Effects& out);
 
 // Records the round that a follower's reply in the leader's term confirms.

@@ -10,6 +10,8 @@
 namespace raft {
 namespace {
 
+// --- Terms and votes ---
+
 void become_leader(Node& node, Effects& out) {
     node.role = Role::Leader;
     node.leader = node.id;
@@ -44,6 +46,25 @@ void become_leader_if_elected(Node& node, Effects& out) {
     become_leader(node, out);
 }
 
+// RequestVote step 1: the candidate's term must not be behind.
+bool is_in_current_term(const Node& node, const Message& message, Effects& out) {
+    return out.judge(Rule::VoteOnlyInCurrentTerm, message.term >= node.current_term,
+                     {{Fact::MessageTerm, message.term}, {Fact::CurrentTerm, node.current_term}});
+}
+
+// RequestVote step 2: the candidate's log must not be behind. The log that ends in the later term is more up to date;
+// in the same term, the longer one (§5.4.1).
+bool is_up_to_date(const Node& node, const RequestVote& request, Effects& out) {
+    const Log& log = node.log;
+    return out.judge(
+        Rule::VoteOnlyIfUpToDate,
+        std::tuple(request.last_log_term, request.last_log_index) >= std::tuple(log.last_term(), log.last_index()),
+        {{Fact::CandidateTerm, request.last_log_term},
+         {Fact::CandidateIndex, request.last_log_index},
+         {Fact::LastTerm, log.last_term()},
+         {Fact::LastIndex, log.last_index()}});
+}
+
 // Returns the rule that forbids the vote, or nullopt if the vote is granted.
 std::optional<Rule> reason_to_refuse(const Node& node, const Message& message, const RequestVote& request,
                                      Effects& out) {
@@ -59,23 +80,6 @@ std::optional<Rule> reason_to_refuse(const Node& node, const Message& message, c
 }
 
 } // namespace
-
-bool is_in_current_term(const Node& node, const Message& message, Effects& out) {
-    return out.judge(Rule::VoteOnlyInCurrentTerm, message.term >= node.current_term,
-                     {{Fact::MessageTerm, message.term}, {Fact::CurrentTerm, node.current_term}});
-}
-
-// §5.4.1: the log that ends in the later term is more up to date; in the same term, the longer one.
-bool is_up_to_date(const Node& node, const RequestVote& request, Effects& out) {
-    const Log& log = node.log;
-    return out.judge(
-        Rule::VoteOnlyIfUpToDate,
-        std::tuple(request.last_log_term, request.last_log_index) >= std::tuple(log.last_term(), log.last_index()),
-        {{Fact::CandidateTerm, request.last_log_term},
-         {Fact::CandidateIndex, request.last_log_index},
-         {Fact::LastTerm, log.last_term()},
-         {Fact::LastIndex, log.last_index()}});
-}
 
 void start_election(Node& node, Effects& out, bool leadership_transfer) {
     node.role = Role::Candidate;
@@ -174,6 +178,8 @@ void become_follower(Node& node, NodeId leader, Effects& out) {
     node.outgoing_snapshots.clear();
     refuse_reads(node, out);
 }
+
+// --- Extensions ---
 
 namespace {
 

@@ -1,21 +1,17 @@
-// Leader election, with the Pre-Vote and CheckQuorum extensions.
+// Leader election (§5.2, §5.4.1): the parts of a step that concern terms and votes. Also the extensions that keep
+// leadership stable: a server that cannot win does not disrupt a working leader, and a leader that cannot commit steps
+// down.
 #pragma once
 
 #include "raft/core/node.h"
 
 namespace raft {
 
-// Leader election (§5.2, §5.4.1): the parts of a step that concern terms and votes.
-
 // Starts an election, after an election timeout or on TimeoutNow from the leader.
 void start_election(Node& node, Effects& out, bool leadership_transfer = false);
 
 // Counts a candidate's vote for itself, once that vote is on disk.
 void count_own_vote(Node& node, Effects& out);
-
-// The voter's checks (RequestVote steps 1 and 2): neither the candidate's term nor its log may be behind.
-bool is_in_current_term(const Node& node, const Message& message, Effects& out);
-bool is_up_to_date(const Node& node, const RequestVote& request, Effects& out);
 
 void handle(Node& node, const Message& message, const RequestVote& request, Effects& out);
 void handle(Node& node, const Message& message, const RequestVoteReply& reply, Effects& out);
@@ -26,8 +22,7 @@ bool adopt_higher_term(Node& node, const Message& message, Effects& out);
 // Becomes a follower in the current term.
 void become_follower(Node& node, NodeId leader, Effects& out);
 
-// Extensions that keep leadership stable: a server that cannot win does not disrupt a working leader, and a leader that
-// cannot commit steps down. Each applies only if it is in Options::extensions.
+// --- Extensions, each of which applies only if it is in Options::extensions ---
 
 // Pre-Vote (thesis 9.6): after an election timeout, the node first asks whether the others would vote for it. It starts
 // an election in a new term only once a majority would. Asking changes no term or vote.

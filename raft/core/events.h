@@ -1,4 +1,4 @@
-// Node events: their kinds, and the judgements that explain them.
+// The events that a node emits during a step: what it did, and the judgements of rules that explain why.
 #pragma once
 
 #include <algorithm>
@@ -16,7 +16,7 @@
 
 namespace raft {
 
-// The kinds of events that a node emits, and a table of their properties.
+// --- Event kinds and their properties ---
 
 enum class NodeEventKind : std::uint8_t {
     StartsElection,
@@ -166,7 +166,7 @@ constexpr std::string_view name_of(NodeEventKind kind) {
 
 inline constexpr auto kNodeEventNames = names_in_order<NodeEventKind>([](NodeEventKind kind) { return name_of(kind); });
 
-// The events that a node emits during a step: the rules it judged and what it did as a result.
+// --- Facts, judgements and events ---
 
 // A value that a rule examined. The names are stable: files and translations use them.
 enum class Fact : std::uint8_t {

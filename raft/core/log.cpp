@@ -3,6 +3,13 @@
 #include <algorithm>
 
 namespace raft {
+namespace {
+
+bool same_entries(const EntryRange& a, const EntryRange& b) {
+    return std::equal(a.begin(), a.end(), b.begin());
+}
+
+} // namespace
 
 LogChunk::LogChunk(const LogChunkRef& previous) : previous_(previous) {
     LogChunk* const parent = previous_.get();
@@ -43,14 +50,6 @@ const LogChunk* LogChunk::last_common(const LogChunk* a, const LogChunk* b) {
     }
     return a;
 }
-
-namespace {
-
-bool same_entries(const EntryRange& a, const EntryRange& b) {
-    return std::equal(a.begin(), a.end(), b.begin());
-}
-
-} // namespace
 
 bool operator==(const LogSlice& a, const LogSlice& b) {
     if (a.size_ != b.size_) return false;

@@ -13,15 +13,12 @@
 
 namespace raft {
 
-// The storage of logs: chunks of entries, each linked to the previous chunk. Logs with a common prefix share its
-// chunks, and an entry never changes while a log contains it. A log therefore needs only one pointer, and two logs that
-// diverge share all chunks before the one in which they differ.
-//
-// Reference counts are not atomic: copies that share a chunk must stay on one thread.
+// --- Chunks ---
 
 class LogChunk;
 
-// A reference-counted pointer to a chunk. May be null.
+// A reference-counted pointer to a chunk. May be null. The count is not atomic: copies that share a chunk must stay on
+// one thread.
 class LogChunkRef {
   public:
     LogChunkRef() = default;
@@ -48,6 +45,10 @@ class LogChunkRef {
     LogChunk* chunk_ = nullptr;
 };
 
+// Logs are stored in chunks of entries, each linked to the previous chunk. Logs with a common prefix share its chunks,
+// and an entry never changes while a log contains it. A log therefore needs only one pointer, and two logs that diverge
+// share all chunks before the one in which they differ.
+//
 // Chunk n holds the entries from n · kEntries + 1 on. All chunks of a log but the last are full. Only Log writes to a
 // chunk, and only after the entries that are in use.
 //
@@ -118,8 +119,9 @@ inline const LogChunk* LogChunk::ancestor(std::size_t number) const {
     return chunk;
 }
 
-// A non-owning range of consecutive log entries.
+// --- Ranges, slices and logs ---
 
+// A non-owning range of consecutive log entries.
 class EntryRange {
   public:
     class Iterator {
@@ -192,12 +194,6 @@ class EntryRange {
     std::size_t size_ = 0;
 };
 
-// The replicated log. It has value semantics and is cheap to copy: copies share their entries in chunks (see LogChunk),
-// and logs that diverge share their common prefix. Saving a node's state, writing it to disk or sending its newest
-// entries therefore costs O(1) for a log of any length, and a conflict costs the copy of one chunk.
-//
-// Logs that share memory must stay on one thread.
-
 // Consecutive log entries, as carried by a message. The slice keeps them alive.
 class LogSlice {
   public:
@@ -219,6 +215,11 @@ class LogSlice {
     std::size_t size_ = 0;
 };
 
+// The replicated log. It has value semantics and is cheap to copy: copies share their entries in chunks (see LogChunk),
+// and logs that diverge share their common prefix. Saving a node's state, writing it to disk or sending its newest
+// entries therefore costs O(1) for a log of any length, and a conflict costs the copy of one chunk.
+//
+// Logs that share memory must stay on one thread.
 class Log {
   public:
     Log() = default;

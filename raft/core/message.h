@@ -1,4 +1,5 @@
-// The messages between nodes and clients, and the names of their fields.
+// The messages of Figure 2, of clients (§8), of snapshots (Figure 13) and of the extensions. The names of messages and
+// their fields follow the paper, in files and everywhere else.
 #pragma once
 
 #include <array>
@@ -16,7 +17,7 @@
 
 namespace raft {
 
-// The messages of Figure 2, of clients (§8), of Pre-Vote and of snapshots (Figure 13). Field names follow the paper.
+// --- Messages ---
 
 struct RequestVote {
     Index last_log_index = 0;
@@ -142,7 +143,7 @@ struct Message {
     friend bool operator==(const Message&, const Message&) = default;
 };
 
-// Uniform access to the entries and acknowledgments in AppendEntries, InstallSnapshot and their replies.
+// --- Entries and acknowledgments, for AppendEntries and InstallSnapshot alike ---
 
 // The entries that a leader sends, and the entry that precedes them. A snapshot, or its last part, counts as all the
 // entries it covers. Valid as long as the message exists.
@@ -178,7 +179,7 @@ inline std::optional<Index> acknowledged_by(const Body& body) {
     return reply != nullptr && reply->match_index != 0 ? std::optional(reply->match_index) : std::nullopt;
 }
 
-// The names of messages and their fields, in files and everywhere else. They follow the paper.
+// --- Names of messages and their fields ---
 
 // In the order of Body.
 inline constexpr std::array<std::string_view, std::variant_size_v<Body>> kBodyNames{

@@ -13,7 +13,7 @@ namespace raft {
 
 // Names of enum values, for files and translations. Each enum has a function that switches over its values, so the
 // compiler reports a missing name and reordering the values cannot mix up the names.
-
+//
 // Returns all names in the order of the values, which must count up from 0. `NameOf` must return string_view{} after
 // the last value.
 template <class Enum, class NameOf>
@@ -38,16 +38,13 @@ constexpr std::optional<Enum> value_named(const std::array<std::string_view, N>&
     return static_cast<Enum>(found - names.begin());
 }
 
-// Access to fields by name. The field names of a struct are listed once, in an `each_field` function that unpacks it
-// with a structured binding, so a forgotten field does not compile. Reading, writing, comparing and counting are built
-// on it.
-
-// Matches `Struct` and `const Struct`.
+// Matches `Struct` and `const Struct`, for `each_field` functions. Such a function lists the field names of a struct
+// once and unpacks it with a structured binding, so a forgotten field does not compile. Reading, writing, comparing and
+// counting are built on it.
 template <class T, class Struct>
 concept Is = std::same_as<std::remove_const_t<T>, Struct>;
 
 // Lets a std::variant be visited by a list of lambdas, one for each alternative.
-
 template <class... Cases>
 struct Overloaded : Cases... {
     using Cases::operator()...;

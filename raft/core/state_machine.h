@@ -11,9 +11,6 @@
 
 namespace raft {
 
-// The replicated state machine: one integer, plus the client sessions that ensure that each request is applied at most
-// once (§8).
-
 // The newest request of a client that was applied, and its answer.
 struct ClientSession {
     ClientId client = 0;
@@ -23,6 +20,8 @@ struct ClientSession {
     friend bool operator==(const ClientSession&, const ClientSession&) = default;
 };
 
+// The replicated state machine: one integer, plus the client sessions that ensure that each request is applied at most
+// once (§8).
 struct StateMachine {
     std::int64_t value = 0;
     std::vector<ClientSession> sessions; // sorted by client
@@ -43,9 +42,7 @@ Applied apply(StateMachine& machine, const Entry& entry);
 // The session of a client, or nullptr before its first applied request.
 const ClientSession* find_session(const StateMachine& machine, ClientId client);
 
-// A snapshot of the state machine, which replaces a prefix of the log (§7).
-
-// Immutable, so copies share their data.
+// A snapshot of the state machine, which replaces a prefix of the log (§7). Immutable, so copies share their data.
 class Snapshot {
   public:
     Snapshot() = default; // covers nothing

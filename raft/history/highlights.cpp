@@ -10,7 +10,10 @@
 namespace history {
 namespace {
 
+using raft::NodeEventKind;
 using enum raft::NodeEventKind;
+
+// --- The importance of events ---
 
 // Sorted from least to most important. Sending a snapshot is minor because it repeats with each heartbeat until it is
 // answered. Counting a refusal is minor because the voter's own event already shows it.
@@ -131,9 +134,9 @@ int weight_of(const Page& page, const Record& record) {
     return is_minor(page, record) ? weight : weight + 2 * kInputWeight;
 }
 
-namespace {
+// --- Highlights ---
 
-using raft::NodeEventKind;
+namespace {
 
 constexpr std::uint8_t bit_of(EventKind kind) {
     return static_cast<std::uint8_t>(1U << static_cast<unsigned>(kind));
@@ -284,8 +287,8 @@ void Highlights::add(const sim::World& world, const Page& page, const Record& re
     highlight.similar_step = without_majority ? SimilarStep::ElectionWithoutMajority : similar_step_of(kind);
 }
 
-// A leader that learns of one more copy of an entry usually commits it soon, so this is not worth a row. It is if no
-// majority can be reached, or if a majority has the entry and that is not enough (§5.4.2).
+// A leader that learns of one more copy of an entry usually commits it soon, so this gets no row. It does get one
+// if no majority can be reached, or if a majority has the entry and that is not enough (§5.4.2).
 bool Highlights::is_routine(const Record& record) const {
     return record.is(NodeEventKind::KeepsUncommitted) && record.rule == raft::Rule::CommitOnlyOnMajority &&
            cluster_.reaches_majority(record.node);

@@ -13,7 +13,7 @@
 
 namespace history {
 
-// Ranks events that happen at the same time, and classifies them for display.
+// --- The importance of events ---
 
 // The category of an event, which selects the colour next to it.
 enum class Tone : std::uint8_t { Follower, Candidate, Leader, Client, Trouble, Quiet };
@@ -32,8 +32,7 @@ bool is_minor(const Page& page, const Record& record);
 // a minor event weighs less than any other.
 int weight_of(const Page& page, const Record& record);
 
-// The moments of a branch that are worth a row in the event list, each reduced to a few numbers, so that all of a long
-// run can be searched quickly.
+// --- Highlights ---
 
 enum class EventKind : std::uint8_t {
     Election,   // a node becomes a candidate
@@ -92,6 +91,8 @@ struct Highlight {
 // This many heartbeat rounds between two highlights form a row; fewer are not listed.
 inline constexpr std::size_t kMinRoundsPerRow = 5;
 
+// The moments of a branch that are worth a row in the event list, each reduced to a few numbers, so that all of a long
+// run can be searched quickly.
 class Highlights {
   public:
     // `start`: the world before the first record.

@@ -58,7 +58,7 @@ bool may_change_members(const sim::TraceEvent& event) {
 } // namespace
 
 Outline::Outline(const sim::World& start)
-    : snapshots_(start.servers.size()), members_(sim::configuration_of(start)), pace_(start.config.time_mode) {
+    : snapshots_(start.servers.size()), members_(sim::configuration_of(start)), time_mode_(start.config.time_mode) {
     for (const sim::Server& server : start.servers)
         lanes_.emplace_back().push_back(span_of(server, members_, start.now));
     timings_.push_back({start.now, start.config.timing});
@@ -119,8 +119,8 @@ void Outline::add_input(const sim::World& world, const sim::TraceEvent& event, c
                       .input = applied.input,
                       .groups = groups_,
                       .same_action = applied.same_action,
-                      .in_manual_mode = pace_ == sim::TimeMode::Manual});
-    pace_ = world.config.time_mode;
+                      .in_manual_mode = time_mode_ == sim::TimeMode::Manual});
+    time_mode_ = world.config.time_mode;
 }
 
 void Outline::update_groups(const sim::Groups& groups, sim::Time at) {

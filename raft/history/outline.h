@@ -133,7 +133,7 @@ class Outline {
     SharedList<Win> wins_; // the first win of each term, sorted by term
     raft::Configuration members_;
     sim::Groups groups_;
-    sim::TimeMode pace_;
+    sim::TimeMode time_mode_;
     sim::Time traffic_ends_ = 0;
     std::uint64_t sent_ = 0;
 };

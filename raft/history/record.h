@@ -1,4 +1,5 @@
-// Packed records of events, and the pages that store them.
+// The compact form in which a history stores events, so that millions of them can be kept and searched: packed records,
+// and the pages that hold them.
 #pragma once
 
 #include <algorithm>
@@ -21,10 +22,8 @@
 
 namespace history {
 
-// Contiguous storage for the 64-bit words of a page's records.
-
-// Like a vector, but it reserves space once per record and does not zero it. With millions of records, those would be
-// the main costs of writing.
+// Contiguous storage for the 64-bit words of a page's records. Unlike a vector, it checks its capacity only once per
+// record and does not zero new space. With millions of records, those would be the main costs of writing.
 class RecordWords {
   public:
     std::size_t size() const { return size_; }
@@ -61,8 +60,6 @@ class RecordWords {
     std::size_t size_ = 0;
     std::size_t capacity_ = 0;
 };
-
-// The compact form in which a history stores events, so that millions of them can be kept and searched.
 
 // One packed event. Any further data that its kind needs is stored in the words of its page.
 struct Record {
@@ -156,19 +153,16 @@ class Page {
 
     // Accessors for the data stored outside a record. `record` must belong to this page and be of the matching kind.
     sim::MessageId message_of(const Record& record) const { return words_[record.word_offset]; }
-    sim::Time due_of(const Record& record) const {
-        return static_cast<sim::Time>(words_[record.word_offset + 1]);
-    } // Sent
-    sim::LostBy lost_by(const Record& record) const {
-        return static_cast<sim::LostBy>(words_[record.word_offset + 1]);
-    } // Lost
+    // For a Sent message.
+    sim::Time due_of(const Record& record) const { return static_cast<sim::Time>(words_[record.word_offset + 1]); }
+    // For a Lost message.
+    sim::LostBy lost_by(const Record& record) const { return static_cast<sim::LostBy>(words_[record.word_offset + 1]); }
     const sim::Input& input_of(const Record& record) const { return inputs_[record.word_offset].input; }
     const sim::UnsavedState& unsaved_state_of(const Record& record) const {
         return inputs_[record.word_offset].unsaved;
     }
-    const sim::Timing& timing_before(const Record& record) const {
-        return inputs_[record.word_offset].timing_before;
-    } // SetTiming
+    // For a SetTiming input.
+    const sim::Timing& timing_before(const Record& record) const { return inputs_[record.word_offset].timing_before; }
     // For an input: nullopt if it refers to no message.
     const std::optional<MessageRef>& referenced_message(const Record& record) const {
         return inputs_[record.word_offset].message;

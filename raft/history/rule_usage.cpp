@@ -46,6 +46,14 @@ RuleSet passed_before(NodeEventKind kind, Rule rule) {
     }
 }
 
+void add_to(RuleUse& total, const RuleUse& use) {
+    total.held += use.held;
+    total.failed += use.failed;
+    total.ignored += use.ignored;
+    total.last_held = std::max(total.last_held, use.last_held);
+    total.last_failed = std::max(total.last_failed, use.last_failed);
+}
+
 } // namespace
 
 JudgedRules RuleReader::read(const Page& page, const Record& record) {
@@ -94,18 +102,6 @@ JudgedRules RuleReader::read(raft::NodeId node, std::uint64_t cause, const Event
     returned_.insert_all(passed);
     return judged;
 }
-
-namespace {
-
-void add_to(RuleUse& total, const RuleUse& use) {
-    total.held += use.held;
-    total.failed += use.failed;
-    total.ignored += use.ignored;
-    total.last_held = std::max(total.last_held, use.last_held);
-    total.last_failed = std::max(total.last_failed, use.last_failed);
-}
-
-} // namespace
 
 void RuleUses::add(raft::NodeId node, sim::Time at, const JudgedRules& judged) {
     const std::size_t first = static_cast<std::size_t>(node) * raft::kAllRules.size();

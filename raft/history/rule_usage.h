@@ -1,4 +1,4 @@
-// Which rules each node event judged, and how often each rule was used.
+// Which rules a node judged in each event, and how often each rule was used.
 #pragma once
 
 #include <algorithm>
@@ -17,9 +17,8 @@
 
 namespace history {
 
-// Finds which rules a node judged in one event: the deciding rule, and the guards that it passed first. The event names
+// The rules that a node judged in one event: the deciding rule, and the guards that it passed first. The event names
 // only the deciding rule; the others follow from the order in which Figure 2 applies them.
-
 struct JudgedRules {
     raft::RuleSet held;    // the condition was true
     raft::RuleSet failed;  // the condition was false
@@ -81,8 +80,6 @@ class RuleReader {
     raft::RuleSet returned_;
 };
 
-// Counts for each node how often each rule of Raft was applied in a branch, and when last.
-
 // The use of one rule.
 struct RuleUse {
     std::uint32_t held = 0;   // how often the condition was true (counted only if that produced an event)
@@ -97,7 +94,7 @@ struct RuleUse {
     friend bool operator==(const RuleUse&, const RuleUse&) = default;
 };
 
-// The use of all rules at all nodes, up to some time.
+// Counts for each node how often each rule was applied in a branch up to some time, and when last.
 class RuleUses {
   public:
     explicit RuleUses(int nodes = 0) : uses_(static_cast<std::size_t>(nodes) * raft::kAllRules.size()) {}

@@ -16,6 +16,26 @@ std::span<const sim::TimedInput> own_inputs_among_first(std::size_t count, const
                                     : own_inputs.first(0);
 }
 
+// True if the events are the same apart from their numbers. The contents of entries and messages need no comparison:
+// they follow from the clients' requests.
+bool is_same(const RecordedEvent& ours, const RecordedEvent& theirs) {
+    const Record& a = ours.record;
+    const Record& b = theirs.record;
+    const bool same = a.at == b.at && a.term == b.term && a.first == b.first && a.last == b.last &&
+                      a.client == b.client && a.kind == b.kind && a.subkind == b.subkind && a.node == b.node &&
+                      a.peer == b.peer && a.rule == b.rule && a.flags == b.flags && a.body == b.body &&
+                      a.state == b.state;
+    if (!same) return false;
+    if (a.is(sim::MessageEvent::Kind::Sent)) return ours.page.due_of(a) == theirs.page.due_of(b);
+    if (a.is(sim::MessageEvent::Kind::Lost)) return ours.page.lost_by(a) == theirs.page.lost_by(b);
+    if (a.kind == Record::Kind::Input) return ours.page.input_of(a) == theirs.page.input_of(b);
+    if (a.kind != Record::Kind::Client) return true;
+    const sim::ClientEvent our_event = ours.page.client_of(a);
+    const sim::ClientEvent their_event = theirs.page.client_of(b);
+    return our_event.request == their_event.request && our_event.command == their_event.command &&
+           our_event.result == their_event.result;
+}
+
 } // namespace
 
 Run::Run(const sim::Config& config, std::vector<sim::TimedInput> inputs) : config_(config) {
@@ -236,30 +256,6 @@ const sim::World& Run::at(BranchTime position) {
     view_->cursor.play(inputs(position.branch), position.at);
     return view_->cursor.world();
 }
-
-namespace {
-
-// True if the events are the same apart from their numbers. The contents of entries and messages need no comparison:
-// they follow from the clients' requests.
-bool is_same(const RecordedEvent& ours, const RecordedEvent& theirs) {
-    const Record& a = ours.record;
-    const Record& b = theirs.record;
-    const bool same = a.at == b.at && a.term == b.term && a.first == b.first && a.last == b.last &&
-                      a.client == b.client && a.kind == b.kind && a.subkind == b.subkind && a.node == b.node &&
-                      a.peer == b.peer && a.rule == b.rule && a.flags == b.flags && a.body == b.body &&
-                      a.state == b.state;
-    if (!same) return false;
-    if (a.is(sim::MessageEvent::Kind::Sent)) return ours.page.due_of(a) == theirs.page.due_of(b);
-    if (a.is(sim::MessageEvent::Kind::Lost)) return ours.page.lost_by(a) == theirs.page.lost_by(b);
-    if (a.kind == Record::Kind::Input) return ours.page.input_of(a) == theirs.page.input_of(b);
-    if (a.kind != Record::Kind::Client) return true;
-    const sim::ClientEvent our_event = ours.page.client_of(a);
-    const sim::ClientEvent their_event = theirs.page.client_of(b);
-    return our_event.request == their_event.request && our_event.command == their_event.command &&
-           our_event.result == their_event.result;
-}
-
-} // namespace
 
 std::optional<Divergence> find_divergence(const Run& run, BranchId first, BranchId second, sim::Time until) {
     const sim::Time common = run.common_until(first, second);

@@ -14,9 +14,6 @@
 
 namespace history {
 
-// A run: a tree of branches that share the same start. Each branch is a list of inputs. Undo, redo, acting in the past,
-// a lesson's "what if" and comparison all refer to a position in this tree.
-
 // Branches are numbered in the order in which they were created; branch 0 is the one that the run was created with.
 using BranchId = std::size_t;
 
@@ -27,6 +24,8 @@ struct BranchTime {
     friend bool operator==(const BranchTime&, const BranchTime&) = default;
 };
 
+// A run: a tree of branches that share the same start. Each branch is a list of inputs. Undo, redo, acting in the past,
+// a lesson's "what if" and comparison all refer to a position in this tree.
 class Run {
   public:
     struct Branch {
@@ -134,9 +133,6 @@ class Run {
     std::uint64_t max_events_ = kMaxEvents;
 };
 
-// Finds where two branches of a run differ first. Random choices have no state, so everything before that is identical,
-// and all later differences follow from different inputs.
-
 // The first event that only one of the branches has. An input without effect is not an event.
 struct Divergence {
     sim::Time at = 0;
@@ -147,6 +143,8 @@ struct Divergence {
     friend bool operator==(const Divergence&, const Divergence&) = default;
 };
 
+// Finds where two branches of a run differ first. Random choices have no state, so everything before that is identical,
+// and all later differences follow from different inputs.
 // Compares up to and including `until`, as far as both branches are known. nullopt: there is no difference.
 std::optional<Divergence> find_divergence(const Run& run, BranchId first, BranchId second, sim::Time until);
 

@@ -24,7 +24,6 @@ namespace sim {
 // queued.
 //
 // Copies that share a list must stay on one thread.
-
 class RequestQueue {
   public:
     bool empty() const { return first_ == end_; }
@@ -72,7 +71,6 @@ class RequestQueue {
 // A request that a client repeats at a fixed rate. The rate follows the clock, not the replies: if the cluster is
 // slower, requests queue up, as a client has only one outstanding request (§8). Queued requests are only counted, so
 // they need constant memory.
-
 struct SteadyLoad {
     std::uint16_t per_second = 0; // 0: no load
     std::optional<NodeId> to;
@@ -107,8 +105,6 @@ struct SteadyLoad {
     friend bool operator==(const SteadyLoad&, const SteadyLoad&) = default;
 };
 
-// A client of the cluster: it sends a request, waits, follows redirects, retries, and records the outcome (§8).
-
 // The minimum time that a client waits for a reply before it retries. On a slow network it waits a few round trips.
 inline constexpr Time kAnswerTimeout = 500 * kMillisecond;
 
@@ -118,6 +114,7 @@ inline constexpr Time kNoLeaderBackoff = 100 * kMillisecond;
 // A client gives up after this many unanswered attempts.
 inline constexpr int kMaxAttempts = 20;
 
+// A client of the cluster: it sends a request, waits, follows redirects, retries, and records the outcome (§8).
 struct Client {
     enum class State : std::uint8_t {
         Waiting,
@@ -179,7 +176,6 @@ constexpr Client::State state_after(ClientEvent::Kind end) {
 
 // Tracks which client retries next, and when. This is a cache derived from the clients that avoids a search at every
 // event, so it is not part of a world's value.
-
 class RetryQueue {
   public:
     // Returns kNever if no client is waiting.

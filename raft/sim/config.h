@@ -1,4 +1,5 @@
-// The configuration of a world: its options, its timing and the warnings about it, and its imported trace, if any.
+// The configuration from which a world is created: its options, its timing, and its imported trace, if any. Also the
+// warnings about a timing.
 #pragma once
 
 #include <cstdint>
@@ -11,12 +12,10 @@
 
 namespace sim {
 
-// A handle to an imported trace: a run recorded by another Raft implementation. A world that has one follows the trace
-// (told_run.h) instead of running the engine.
-
 struct ImportedTrace;
 
-// Copies share the same trace.
+// A handle to an imported trace: a run recorded by another Raft implementation (imported_trace.h). A world that has one
+// follows the trace instead of running the engine. Copies share the same trace.
 class SharedTrace {
   public:
     SharedTrace() = default; // no trace: the run is simulated
@@ -33,8 +32,6 @@ class SharedTrace {
   private:
     std::shared_ptr<const ImportedTrace> trace_;
 };
-
-// The configuration from which a world is created.
 
 // A range of times, both ends included.
 struct Range {
@@ -103,9 +100,8 @@ inline raft::Options effective_options(const Config& config) {
     return options;
 }
 
-// Warnings about a timing, derived from its numbers alone. Raft needs broadcast time ≪ election timeout (§5.6).
-
-// These assume a network without loss and without per-link latencies.
+// Raft needs broadcast time ≪ election timeout (§5.6). These warnings derive from the numbers of a timing alone, so
+// they assume a network without loss and without per-link latencies.
 enum class TimingWarningKind : std::uint8_t {
     NobodyIsElected,  // even the fastest reply to RequestVote takes longer than any candidate waits
     VotesMayBeLate,   // the slowest reply takes longer than some candidates wait

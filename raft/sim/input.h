@@ -1,4 +1,4 @@
-// Inputs, and the sequences of them that make up a branch.
+// Inputs: everything that a user, a scenario or a lesson can do to a world. A run is its configuration and its inputs.
 #pragma once
 
 #include <algorithm>
@@ -17,8 +17,6 @@
 #include "raft/sim/time.h"
 
 namespace sim {
-
-// Everything that a user, a scenario or a lesson can do to a world. A run is its configuration and its inputs.
 
 using raft::NodeId;
 using MessageId = std::uint64_t; // messages are numbered from 1 in the order of sending
@@ -196,10 +194,8 @@ inline constexpr std::uint32_t kMaxSnapshotInterval = 1'000'000; // applied entr
 // The highest message id that a scenario may name. No run sends that many messages.
 inline constexpr MessageId kMaxMessageId = 1'000'000'000'000;
 
-// Access to the nodes that an input names, for example to replace "the leader" by a node.
-
 // Calls `visit` with each node that the input affects, including both ends of a link. For Loss and Latency the ends are
-// optional.
+// optional. Used, for example, to replace kTheLeader by a node.
 template <class AnyInput, class Visit>
 void for_each_named_node(AnyInput& input, Visit visit) {
     std::visit(
@@ -217,7 +213,6 @@ void for_each_named_node(AnyInput& input, Visit visit) {
 
 // The inputs of one branch from time 0 on: those inherited from its ancestors, followed by its own. This is a view, so
 // the underlying inputs must not change.
-
 class InputSequence {
   public:
     InputSequence() = default;

@@ -12,9 +12,10 @@
 
 namespace sim {
 
+// --- Groups of inputs ---
+
 // Classifies the inputs of one user action, so that they can be described together: "A rejoins" rather than "four links
 // restored". TimedInput::same_action records which inputs belong to one action.
-
 struct InputGroup {
     enum class Kind : std::uint8_t {
         Single,
@@ -67,7 +68,7 @@ bool is_named_group(std::span<const Input> inputs);
 // Single if the group has no name.
 InputGroup input_group_of(std::span<const Input> inputs, int nodes, const Groups& groups_after);
 
-// What an input means for the cluster: one row for each kind of input. A kind without a row does not compile.
+// --- What an input means for the cluster ---
 
 enum class InputMeaning : std::uint8_t {
     Fault,         // it harms the cluster
@@ -103,6 +104,7 @@ struct InputTraits {
     InputGroup::Kind group_kind; // the kind of a group of such inputs; Single if the group has no name
 };
 
+// One row for each kind of input. A kind without a row does not compile.
 struct TraitsOf {
     using Kind = InputGroup::Kind;
     using Traits = InputTraits;

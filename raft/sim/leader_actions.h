@@ -9,8 +9,6 @@
 
 namespace sim {
 
-// Checks whether the leader can transfer leadership to a node now (Ongaro's thesis, 3.10).
-
 // The reason why leadership cannot be transferred to a node.
 enum class TransferObstacle : std::uint8_t {
     NoLeader,
@@ -20,10 +18,8 @@ enum class TransferObstacle : std::uint8_t {
     InProgress, // a transfer to this node is already in progress
 };
 
-// Returns nullopt if the transfer is possible.
+// Returns nullopt if the leader can transfer leadership to this node now (Ongaro's thesis, 3.10).
 std::optional<TransferObstacle> find_transfer_obstacle(const World& world, NodeId transferee);
-
-// Predicts what a leader does when its timer fires.
 
 // Returns false if the leader would send nothing if its timer fired now: it has no followers, the heartbeat rule is
 // disabled, or it would step down because no majority has responded (thesis 6.2).

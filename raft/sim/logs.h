@@ -7,9 +7,7 @@
 
 namespace sim {
 
-// Access to a server's log and snapshot, whether it is up or stopped.
-
-// For a stopped node, returns the log on its disk.
+// Returns the server's log, or the log on its disk if it is stopped.
 inline const raft::Log& log_of(const Server& server) {
     return server.up ? server.node.log : server.disk.log;
 }
@@ -29,9 +27,8 @@ inline bool holds(const raft::Log& log, const EntryId& entry) {
     return entry.index <= log.last_index() && log.term_at(entry.index) == entry.term;
 }
 
-// Which entries the cluster has committed, whether or not a node knows it yet. A node learns of a commit late and
+// Whether the cluster has committed an entry, and whether a node knows it yet. A node learns of a commit late and
 // forgets it when it stops, but the entry stays committed.
-
 enum class Commitment : std::uint8_t {
     NotCommitted,
     NotKnownHere, // committed, but this node has not learned that since it last started
@@ -53,8 +50,6 @@ class Commitments {
     const World& world_;
     const raft::Log* committed_ = nullptr;
 };
-
-// Finds where the logs of a cluster conflict, and which entries will survive.
 
 // Returns the lowest index at which two nodes hold different entries, or 0. For a stopped node, its disk is used.
 raft::Index first_conflict(const World& world);

@@ -10,6 +10,12 @@ namespace {
 
 constexpr std::uint8_t kNone = raft::kMaxNodes; // larger than any group number
 
+// Enough for the traffic of a few nodes, so that compaction is rare.
+constexpr std::size_t kMinCapacity = 32;
+
+// After a burst of traffic, a capacity above this is released.
+constexpr std::size_t kMaxIdleCapacity = 1024;
+
 // Adds `node` and all nodes connected to it in either direction to `group`.
 void flood_fill(const Cuts& cuts, std::size_t nodes, std::size_t node, std::uint8_t group, Groups& groups) {
     groups.by_node[node] = group;
@@ -17,6 +23,12 @@ void flood_fill(const Cuts& cuts, std::size_t nodes, std::size_t node, std::uint
         const bool connected = !cuts[node][other] || !cuts[other][node];
         if (groups.by_node[other] == kNone && connected) flood_fill(cuts, nodes, other, group, groups);
     }
+}
+
+// Returns the position at which the link's latency is stored or would be inserted.
+auto latency_lower_bound(auto& latencies, NodeId from, NodeId to) {
+    return std::ranges::lower_bound(latencies, std::pair(from, to), {},
+                                    [](const auto& entry) { return std::pair(entry.from, entry.to); });
 }
 
 } // namespace
@@ -48,16 +60,6 @@ Partition partition_members(raft::NodeSet members, raft::NodeId first, int count
         partition.group[node] = separated.contains(node) ? 0 : 1;
     return partition;
 }
-
-namespace {
-
-// Enough for the traffic of a few nodes, so that compaction is rare.
-constexpr std::size_t kMinCapacity = 32;
-
-// After a burst of traffic, a capacity above this is released.
-constexpr std::size_t kMaxIdleCapacity = 1024;
-
-} // namespace
 
 Progress progress_at(const InFlight& in_flight, Time now) {
     if (in_flight.due == kNever) return in_flight.progress;
@@ -97,16 +99,6 @@ bool operator==(const MessagesInFlight& a, const MessagesInFlight& b) {
     return a.size() == b.size() &&
            std::equal(a.begin(), a.end(), b.begin(), [](const InFlight* x, const InFlight* y) { return *x == *y; });
 }
-
-namespace {
-
-// Returns the position at which the link's latency is stored or would be inserted.
-auto latency_lower_bound(auto& latencies, NodeId from, NodeId to) {
-    return std::ranges::lower_bound(latencies, std::pair(from, to), {},
-                                    [](const auto& entry) { return std::pair(entry.from, entry.to); });
-}
-
-} // namespace
 
 const Range* Network::find_latency(NodeId from, NodeId to) const {
     const auto it = latency_lower_bound(latencies_, from, to);

@@ -20,7 +20,7 @@
 
 namespace sim {
 
-// Which nodes can still communicate with each other.
+// --- Cuts and partitions ---
 
 using Cuts = std::array<std::bitset<raft::kMaxNodes>, raft::kMaxNodes>; // by sender, then receiver
 
@@ -40,7 +40,7 @@ raft::NodeSet members_from(raft::NodeSet members, raft::NodeId first, int count)
 // Returns a partition that separates those members from all other nodes.
 Partition partition_members(raft::NodeSet members, raft::NodeId first, int count, int nodes);
 
-// A message in flight, and the container of all such messages.
+// --- Messages in flight ---
 
 // How far a message has travelled, measured in time, for drawing it. A delayed message continues from where it stopped.
 struct Progress {
@@ -183,7 +183,6 @@ class MessagesInFlight {
 };
 
 // A summary of a message that has the same form for every body type. Used for records and for drawing past messages.
-
 struct MessageSummary {
     raft::Index first = 0; // the first entry that it refers to
     raft::Index last = 0;  // the last entry; 0 if there are none
@@ -224,7 +223,7 @@ inline MessageSummary summarize(const raft::Body& body) {
     return std::visit(SummarizeMessage{}, body);
 }
 
-// The network: directed links between nodes, and the messages in flight.
+// --- The network ---
 
 // One direction of a link.
 struct Link {
@@ -234,6 +233,7 @@ struct Link {
     friend bool operator==(const Link&, const Link&) = default;
 };
 
+// The directed links between nodes, and the messages in flight.
 class Network {
   public:
     Link& link(NodeId from, NodeId to) { return links_[from][to]; }

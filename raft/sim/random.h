@@ -11,9 +11,7 @@
 
 namespace sim {
 
-// Stateless randomness: every draw is a hash of the seed, its purpose, its subject, the time, and the number of earlier
-// draws with the same purpose, subject and time. Two branches that differ by one input therefore agree in every draw
-// that the input did not affect, and a run is identical on every machine and compiler.
+// --- Stateless draws ---
 
 enum class DrawPurpose : std::uint8_t { ElectionTimeout, Latency, Loss, Duplicate, ClientTarget };
 
@@ -63,6 +61,9 @@ class DrawSeed {
     std::uint64_t bits_;
 };
 
+// Stateless randomness: every draw is a hash of the seed, its purpose, its subject, the time, and the number of earlier
+// draws with the same purpose, subject and time. Two branches that differ by one input therefore agree in every draw
+// that the input did not affect, and a run is identical on every machine and compiler.
 class Draw {
   public:
     // `count` is the number of earlier draws with the same purpose, subject and time.
@@ -125,11 +126,12 @@ class DrawCounts {
     std::array<std::uint16_t, Subjects> counts_{};
 };
 
+// --- The generator ---
+
 // A random number generator that is identical on every machine and compiler, for random schedules and inputs. A world
 // does not use it, as its draws are stateless (see Draw).
-
-// SplitMix64 (Steele, Lea and Flood, "Fast Splittable Pseudorandom Number Generators", 2014): one word of state, good
-// for simulation, and fast.
+//
+// The algorithm is SplitMix64 (see mix_bits): one word of state, good for simulation, and fast.
 class Random {
   public:
     explicit Random(std::uint64_t seed = 1) : state_(seed) {}

@@ -312,7 +312,7 @@ MaybeInputs two_at_once(const World& world) {
     return dry_run.take_inputs();
 }
 
-// --- everything under way -------------------------------------------------------------------------------------------
+// --- all messages in flight -----------------------------------------------------------------------------------------
 
 MaybeInputs drop_in_flight(const World& world) {
     std::vector<MessageId> messages;

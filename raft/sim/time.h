@@ -7,7 +7,6 @@
 namespace sim {
 
 // Virtual time: integer microseconds since the start of the run. Files use milliseconds.
-
 using Time = std::int64_t;
 
 inline constexpr Time kMillisecond = 1'000;
@@ -22,7 +21,6 @@ inline constexpr Time kLatest = 1'000'000 * kSecond;
 // The remaining time of a timer, message or write that manual mode has frozen. One that started earlier keeps its
 // elapsed and remaining time, and continues from there. One that starts in manual mode gets its full duration when time
 // resumes.
-
 struct Frozen {
     Time elapsed = 0;
     Time remaining = kNever; // kNever: not frozen, or not started yet

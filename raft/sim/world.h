@@ -23,9 +23,10 @@
 
 namespace sim {
 
+// --- State ---
+
 // A write to a slow disk. A node's disk performs one write at a time; whatever the node persists in the meantime is
 // batched into the next write. The node's outgoing messages wait for that write.
-
 struct DiskWrite {
     // A message that is sent when the write finishes.
     struct HeldMessage {
@@ -45,9 +46,6 @@ struct DiskWrite {
 
     friend bool operator==(const DiskWrite&, const DiskWrite&) = default;
 };
-
-// The world: a cluster, its network and its clients at one moment of virtual time. It is a regular value type that can
-// be copied and compared.
 
 // The process of one node, and its disk.
 struct Server {
@@ -100,6 +98,8 @@ struct Scratch {
     friend bool operator==(const Scratch&, const Scratch&) { return true; }
 };
 
+// The world: a cluster, its network and its clients at one moment of virtual time. It is a regular value type that can
+// be copied and compared.
 struct World {
     Config config; // holds the current timing and time mode
     Time now = 0;
@@ -117,6 +117,8 @@ struct World {
 
     friend bool operator==(const World&, const World&) = default;
 };
+
+// --- Running and querying a world ---
 
 // Returns a world at time 0, in which every node has just started as a follower from the contents of its disk. See
 // disk_check.h for the constraints on disks.
@@ -155,11 +157,18 @@ std::optional<NodeId> leader_even_if_paused(const World& world);
 
 const Client* find_client(const World& world, raft::ClientId id);
 
+// Returns clients that would send a request immediately: first idle ones without a load, then new ones. Returns fewer
+// than `count` if the client ids run out.
+std::vector<raft::ClientId> free_clients(const World& world, std::size_t count);
+
+// Returns the first such client, or 0 if there is none.
+raft::ClientId free_client(const World& world);
+
 // Returns a hash of the whole world, for pinned tests. Display-only data (recent.h) derives from the rest of the run
 // and is excluded.
 std::uint64_t digest(const World& world);
 
-// Queries about the pending writes of a slow disk.
+// --- Slow disks ---
 
 // Returns the write that the node's disk is performing, or nullptr.
 inline const DiskWrite* write_in_progress(const World& world, NodeId node) {
@@ -185,7 +194,7 @@ inline std::size_t count_held_messages(const World& world, NodeId node) {
     return held;
 }
 
-// Measures time on a node's own clock.
+// --- A node's own clock ---
 
 // Converts a duration from simulated time to the node's clock.
 inline Time to_node_time(const Server& server, Time elapsed) {
@@ -205,12 +214,5 @@ inline bool is_timeout_over(const World& world, NodeId node) {
     const Time elapsed = manual ? server.frozen_timer.elapsed : world.now - server.timer_armed;
     return to_node_time(server, elapsed) >= world.config.timing.election.min;
 }
-
-// Returns clients that would send a request immediately: first idle ones without a load, then new ones. Returns fewer
-// than `count` if the client ids run out.
-std::vector<raft::ClientId> free_clients(const World& world, std::size_t count);
-
-// Returns the first such client, or 0 if there is none.
-raft::ClientId free_client(const World& world);
 
 } // namespace sim

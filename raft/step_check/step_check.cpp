@@ -10,6 +10,8 @@
 namespace step_check {
 namespace {
 
+// --- The node's state ---
+
 bool pending_requests_match_log(const raft::Node& node) {
     raft::Index previous_index = node.last_applied;
     for (const raft::PendingRequest& pending : node.pending_requests) {
@@ -120,17 +122,7 @@ std::string_view check_node(const raft::Node& before, const raft::Event& event, 
     return first_failure(kStateChecks, step);
 }
 
-#ifndef NDEBUG
-void checked_step(raft::Node& node, const raft::Event& event, raft::Effects& out) {
-    const raft::Node before = node;
-    raft::step(node, event, out);
-    std::string_view error = check_node(before, event, node);
-    if (error.empty()) error = check_effects(before, event, node, out);
-    if (error.empty()) return;
-    throw std::logic_error(std::string("node ") + raft::name_of(node.id) + " in term " +
-                           std::to_string(node.current_term) + ": " + std::string(error));
-}
-#endif
+// --- The effects of a step ---
 
 namespace {
 
@@ -337,5 +329,17 @@ std::string_view check_effects(const raft::Node& before, const raft::Event& even
     if (const auto error = check_messages(step, out); !error.empty()) return error;
     return check_timer(step, out);
 }
+
+#ifndef NDEBUG
+void checked_step(raft::Node& node, const raft::Event& event, raft::Effects& out) {
+    const raft::Node before = node;
+    raft::step(node, event, out);
+    std::string_view error = check_node(before, event, node);
+    if (error.empty()) error = check_effects(before, event, node, out);
+    if (error.empty()) return;
+    throw std::logic_error(std::string("node ") + raft::name_of(node.id) + " in term " +
+                           std::to_string(node.current_term) + ": " + std::string(error));
+}
+#endif
 
 } // namespace step_check

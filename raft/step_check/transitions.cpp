@@ -1,4 +1,3 @@
-// Checks how one step changes a node's term, vote, role, log, commit index and leadership transfer.
 #include "raft/step_check/transitions.h"
 
 #include <algorithm>
@@ -9,7 +8,8 @@
 namespace step_check {
 namespace {
 
-// Checks of terms, votes and roles.
+// --- Terms, votes and roles ---
+
 constexpr std::array kElectionChecks{
     StepCheck{"current_term decreased",
               {},
@@ -141,6 +141,8 @@ std::string_view check_election(const ObservedStep& step) {
     return first_failure(kElectionChecks, step);
 }
 
+// --- The log ---
+
 namespace {
 
 // The log before and after a step, with the first index at which they differ.
@@ -239,6 +241,8 @@ std::string_view check_log(const ObservedStep& step) {
     }
     return has_consistency_rules ? log.check_terms() : "";
 }
+
+// --- Commitment ---
 
 namespace {
 
@@ -378,6 +382,8 @@ constexpr std::array kCommitmentChecks{
 std::string_view check_commitment(const ObservedStep& step) {
     return first_failure(kCommitmentChecks, step);
 }
+
+// --- Leadership transfer ---
 
 namespace {
 

@@ -15,7 +15,6 @@
 namespace step_check {
 
 // One step of a node as the checks see it: the event, and the state before and after.
-
 struct ObservedStep {
     const raft::Node& before;
     const raft::Node& after;
@@ -139,8 +138,7 @@ inline constexpr raft::RuleSet kConsistencyRules = [] {
     return set;
 }();
 
-// The form of the checks that check_node applies to one step of a node.
-
+// One of the checks that check_node applies to a step.
 struct StepCheck {
     std::string_view error;       // the message if the check fails
     raft::RuleSet required_rules; // the check is skipped if one of these is disabled

@@ -50,7 +50,7 @@ TEST(InputGroup, cuts_are_a_split_if_no_other_link_connects_the_sides) {
     expect_group({Cut{0, 1}, Cut{0, 3}}, Kind::CutLinks);
     expect_group({Cut{0, 1, false}, Cut{0, 2, false}, Cut{0, 3, false}, Cut{0, 4, false}}, Kind::CutLinks);
     expect_group({Cut{0, 1}, Cut{0, 2}, Cut{0, 3}, Cut{0, 4}, Cut{1, 2}},
-                 Kind::CutLinks) /* B and C talk by way of D */;
+                 Kind::CutLinks) /* B and C are connected through D */;
 }
 
 TEST(InputGroup, loads_that_start_or_stop_together_form_a_group) {
