@@ -1,4 +1,5 @@
-// The user's actions and the values that they carry.
+// Everything a user can ask for. Panels read constant state and return actions. Each action is a value that exactly one
+// part of the program handles; nothing else changes the state.
 #pragma once
 
 #include <any>
@@ -34,7 +35,6 @@ namespace app {
 
 // A message to the user, stored as a catalog key and its values so that it can be displayed in whichever language is
 // current.
-
 struct Notice {
     bool is_error = false;
     std::string key;
@@ -46,8 +46,6 @@ struct Notice {
 };
 
 std::string text_of(const Notice& notice, const render::Catalog& catalog);
-
-// The targets that the user can seek to, other than the next row of the event list.
 
 struct MessageTo { // a message arrives at the node
     raft::NodeId node = 0;
@@ -65,10 +63,10 @@ struct BrokenProperty { // one of the five properties of Figure 3 is violated
     friend bool operator==(const BrokenProperty&, const BrokenProperty&) = default;
 };
 
+// The targets that the user can seek to, other than the next row of the event list.
 using SearchTarget = std::variant<history::EventKind, MessageTo, RuleApplied, BrokenProperty, lesson::Condition>;
 
 // The tabs of the panel on the right, in their order.
-
 enum class Tab : std::uint8_t { Events, Why, Node, Logs, Clients, Rules, Safety };
 inline constexpr int kTabCount = 7;
 // In the order of Tab. These names must stay stable: files, links, control ids and catalog keys ("panel.NAME") use
@@ -111,10 +109,8 @@ class TabSet {
     unsigned bits_ = 0;
 };
 
-// Everything a user can ask for. Panels read constant state and return actions. Each action is a value that exactly one
-// part of the program handles; nothing else changes the state.
+// --- Actions on the run and its current time, handled by Session ---
 
-// Actions on the run and its current time, handled by Session.
 struct PlayOrPause {};
 struct StepToNextEvent {};
 struct StepToPreviousEvent {};
@@ -146,7 +142,7 @@ struct Slower {};
 struct ApplyInputs {
     std::vector<sim::Input> inputs; // in order
 
-    ApplyInputs(const sim::Input& input) : inputs{input} {} // NOLINT(google-explicit-constructor): mostly it is one
+    ApplyInputs(const sim::Input& input) : inputs{input} {} // NOLINT(google-explicit-constructor): usually one input
     explicit ApplyInputs(std::vector<sim::Input> group) : inputs(std::move(group)) {}
 };
 // Returns to the branch that the last input in the past replaced; in a lesson, to the user's own branch.
@@ -179,7 +175,8 @@ using SessionAction =
                  GoToStart, GoToEnd, SetSpeed, Faster, Slower, ApplyInputs, RestoreBranch, ShowBranch, ShowVariation,
                  RenameBranch, DeleteBranch, SetBookmark, CancelSeek, Undo, Redo>;
 
-// Actions on the view, handled by ViewState.
+// --- Actions on the view, handled by ViewState ---
+
 enum class HelpPage { Keys, Mouse, Symbols, Glossary };
 enum class Dialog { None, Open, Save, Export, ExportStage, Film, Help, NewCluster, Timing, RunUntil };
 
@@ -231,7 +228,7 @@ struct ShowTimeRange { // Sets the visible time range of the timeline.
     sim::Time from = 0;
     sim::Time to = 0;
 };
-struct FilterLane { // emphasises the node's messages on the timeline, or stops doing so
+struct FilterLane { // emphasizes the node's messages on the timeline, or stops doing so
     raft::NodeId node = 0;
 };
 struct ShowHeartbeats { // on the timeline, with their replies
@@ -291,8 +288,9 @@ using ViewAction =
                  ClosePanel, DismissHint, ShowNotice, ZoomToNode, Compare, SelectNext, HideClients, ShowAllClients,
                  SetLineTool, RequestForm>;
 
-// Lesson actions, handled by the LessonPlayer of Document. They do nothing if no lesson is open.
-//
+// --- Lesson actions, handled by the LessonPlayer of Document ---
+// After a lesson has ended, LessonBack reopens it and ContinueLesson opens the next one; the others do nothing.
+
 // ContinueLesson skips to the end of the playing step, goes to the next step, or returns from the user's own branch. At
 // the end of the lesson, it leaves the lesson.
 struct ContinueLesson {};
@@ -310,7 +308,8 @@ struct LeaveLesson {}; // its cluster stays open
 using LessonAction =
     std::variant<ContinueLesson, LessonBack, GoToStep, ChooseAnswer, TakeOver, ReturnToLesson, LeaveLesson>;
 
-// Persistent settings, handled by SettingsFile.
+// --- Persistent settings, handled by SettingsFile ---
+
 struct SwitchLanguage {};
 struct SwitchTheme {};
 struct TextLarger {};
@@ -350,7 +349,8 @@ using SettingsAction = std::variant<SwitchLanguage, SwitchTheme, TextLarger, Tex
                                     SwitchPointerHalo, SwitchPressedKeys, RememberTab, KeepTab, WindowGeometry,
                                     SwitchBothLanguages, SwitchAskFirst, SetReadingSpeed>;
 
-// File actions, handled by Program.
+// --- File actions, handled by Program ---
+
 struct OpenScenario { // or a lesson
     std::string path;
 };
@@ -405,7 +405,8 @@ using FileAction = std::variant<OpenScenario, OpenLesson, OpenDropped, Save, Sav
                                 PasteRun, ExportPicture, RecordFilm, StopFilm, FileDialogAnswer, ContinueLastRun,
                                 ContinueEarlierRun, DismissLastRun, CreateCluster, ReplayWithRuleToggled>;
 
-// Actions handled by the window.
+// --- Actions handled by the window ---
+
 struct ToggleFullScreen {};
 struct Quit {};
 struct OpenAddress { // Opens a URL with the desktop's default handler.
@@ -427,7 +428,7 @@ class Action {
                              CreateSituation>;
 
     template <class T, class = std::enable_if_t<!std::is_same_v<std::remove_cvref_t<T>, Action>>>
-    Action(T&& action) // NOLINT(google-explicit-constructor): each of them is one
+    Action(T&& action) // NOLINT(google-explicit-constructor): every action converts
         : value_(std::forward<T>(action)) {
         static_assert(is_one_of<std::remove_cvref_t<T>>(static_cast<const Any*>(nullptr)), "expected an action");
     }

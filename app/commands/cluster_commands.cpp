@@ -13,6 +13,15 @@ raft::NodeId as_node(int number) {
     return static_cast<raft::NodeId>(number);
 }
 
+template <class Predicate>
+std::vector<sim::MessageId> messages_if(const sim::World& world, Predicate matches) {
+    std::vector<sim::MessageId> ids;
+    for (const sim::InFlight* in_flight : world.network.in_flight()) {
+        if (matches(in_flight->message)) ids.push_back(in_flight->id);
+    }
+    return ids;
+}
+
 } // namespace
 
 bool is_isolated(const sim::World& world, raft::NodeId node) {
@@ -197,19 +206,6 @@ Inputs isolate_or_rejoin(const sim::World& world, raft::NodeSet nodes) {
 Inputs separate_or_reunite(const sim::World& world, raft::NodeSet nodes) {
     return first_that_changes(separate(world, nodes), reunite(world, nodes));
 }
-
-namespace {
-
-template <class Predicate>
-std::vector<sim::MessageId> messages_if(const sim::World& world, Predicate matches) {
-    std::vector<sim::MessageId> ids;
-    for (const sim::InFlight* in_flight : world.network.in_flight()) {
-        if (matches(in_flight->message)) ids.push_back(in_flight->id);
-    }
-    return ids;
-}
-
-} // namespace
 
 std::vector<sim::MessageId> messages_between(const sim::World& world, raft::NodeId a, raft::NodeId b) {
     return messages_if(world, [&](const raft::Message& message) {

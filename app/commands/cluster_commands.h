@@ -14,7 +14,7 @@
 
 namespace app {
 
-// Cutting and restoring links, and the partitions that menus offer.
+// --- Links and partitions ---
 
 // Returns whether every link of the node is cut in both directions. Always false in a single-node cluster.
 bool is_isolated(const sim::World& world, raft::NodeId node);
@@ -40,7 +40,8 @@ struct PartitionPreset {
 };
 std::vector<PartitionPreset> partition_presets(const sim::World& world);
 
-// Input groups that act on one or more nodes. They are empty if nothing would change.
+// --- Nodes ---
+// Functions that return inputs return none if nothing would change.
 
 using Inputs = std::vector<sim::Input>;
 
@@ -83,7 +84,8 @@ Inputs transfer_leadership_to(const sim::World& world, raft::NodeSet nodes);
 Inputs isolate_or_rejoin(const sim::World& world, raft::NodeSet nodes);
 Inputs separate_or_reunite(const sim::World& world, raft::NodeSet nodes);
 
-// Input groups that act on several messages in flight. They are empty if nothing would change.
+// --- Messages in flight ---
+// Functions that return inputs return none if nothing would change.
 
 std::vector<sim::MessageId> messages_between(const sim::World& world, raft::NodeId a, raft::NodeId b);
 std::vector<sim::MessageId> messages_of(const sim::World& world, raft::NodeId node); // from it and to it
@@ -94,8 +96,9 @@ bool can_arrive(const sim::World& world, const sim::InFlight& message);
 std::vector<sim::Input> deliver_all(const sim::World& world, const std::vector<sim::MessageId>& messages);
 std::vector<sim::Input> drop_all(const std::vector<sim::MessageId>& messages);
 
-// The commands for one client: its card and its menu show the same ones.
+// --- Clients ---
 
+// A command that both the client's card and its menu offer.
 struct ClientCommand {
     std::string label; // includes the ImGui id
     Actions actions;   // empty: not available now

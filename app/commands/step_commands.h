@@ -13,8 +13,7 @@
 
 namespace app {
 
-// Manual mode: time stands still, and the user decides which event happens next.
-
+// The state of manual mode, in which time is frozen and the user decides which event happens next.
 struct ManualMode {
     std::vector<sim::Choice> next;
     std::size_t selected = 0; // the first one, unless the user selected another that is still there
@@ -36,8 +35,7 @@ Actions drop(const ManualMode& manual, const ViewState& view_state);
 // Returns the item on the stage that the choice refers to.
 render::Target target_of(const sim::Choice& choice);
 
-// Playing and stepping. In manual mode, the same keys and buttons trigger the next event.
-
+// In manual mode, the keys and buttons that play and step trigger the next event instead.
 Outcome play_or_pause(const CommandState& state);
 
 // These step from row to row of the event list.

@@ -78,6 +78,19 @@ std::optional<file::Scenario> read_complete(std::string_view text) {
     return std::nullopt;
 }
 
+std::filesystem::path path_of(const std::filesystem::path& autosave, int age) {
+    if (age == 0) return autosave;
+    std::filesystem::path path = autosave;
+    return path.replace_extension("." + std::to_string(age) + autosave.extension().string());
+}
+
+std::string local_time(std::time_t when) {
+    std::tm parts{};
+    std::array<char, 32> text{};
+    if (::localtime_r(&when, &parts) == nullptr) return {};
+    return {text.data(), std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M", &parts)};
+}
+
 } // namespace
 
 std::string until_text(sim::Time until) {
@@ -87,9 +100,14 @@ std::string until_text(sim::Time until) {
     return text;
 }
 
+namespace {
+
+// Returns the text that overwrites the closing brackets: the input, which starts an input group, and new brackets.
 std::string appended_text(const sim::TimedInput& input, int nodes, std::string_view closing) {
     return std::string(kInputSeparator).append(file::write_input(input, nodes, 1)).append(closing);
 }
+
+} // namespace
 
 AutosaveText autosave_text(const file::Scenario& scenario) {
     const int nodes = scenario.config.options.nodes;
@@ -226,23 +244,6 @@ bool AutosaveFile::write_at(std::size_t offset, std::string_view bytes) {
     return true;
 }
 
-namespace {
-
-std::filesystem::path path_of(const std::filesystem::path& autosave, int age) {
-    if (age == 0) return autosave;
-    std::filesystem::path path = autosave;
-    return path.replace_extension("." + std::to_string(age) + autosave.extension().string());
-}
-
-std::string local_time(std::time_t when) {
-    std::tm parts{};
-    std::array<char, 32> text{};
-    if (::localtime_r(&when, &parts) == nullptr) return {};
-    return {text.data(), std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M", &parts)};
-}
-
-} // namespace
-
 std::vector<EarlierRun> earlier_runs(const std::filesystem::path& autosave, bool include_autosave) {
     std::vector<EarlierRun> runs;
     for (int age = include_autosave ? 0 : 1; age <= kMaxEarlierRuns && !autosave.empty(); ++age) {
@@ -253,6 +254,10 @@ std::vector<EarlierRun> earlier_runs(const std::filesystem::path& autosave, bool
     return runs;
 }
 
+namespace {
+
+// Makes the autosave file the newest earlier run. If there are too many, the oldest is deleted. If a file cannot be
+// moved, the autosave file stays where it is.
 void set_aside(const std::filesystem::path& autosave) {
     // Find the first free number, then move the newer files up by one.
     int free = 1;
@@ -264,6 +269,8 @@ void set_aside(const std::filesystem::path& autosave) {
         if (error) return;
     }
 }
+
+} // namespace
 
 Autosave::Autosave(std::filesystem::path file, bool offer_last_run) : writer_(std::move(file)) {
     if (offer_last_run) offered_ = writer_.load_last();

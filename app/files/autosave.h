@@ -25,16 +25,15 @@ namespace app {
 //     …
 //     "inputs": [
 //       { "at": 600, "do": "kill", "node": "A" }
-//     , { "at": 700, "do": "heal" }           new inputs are appended here: the list is the last thing in the file
+//     , { "at": 700, "do": "heal" }           new inputs are appended here: the list comes last in the file
 //     ]
 //   }
 //
-// If the run has branches and the last one is shown, the inputs of that branch come last instead.
+// If the run has branches and the last one is current, the inputs of that branch come last instead.
 //
 // A new input overwrites the closing brackets and is followed by new ones. The separator before the input is at least
 // as long as the brackets that it overwrites, so wherever such a write is interrupted, no old text follows the new
 // text.
-
 struct AutosaveText {
     std::string text;
     std::size_t until_offset = 0; // offset of the value of "until"
@@ -46,16 +45,12 @@ AutosaveText autosave_text(const file::Scenario& scenario);
 // Returns the text to write at `until_offset`, which always has the same length.
 std::string until_text(sim::Time until);
 
-// Returns the text that overwrites the closing brackets: the input, which starts an input group, and new brackets.
-std::string appended_text(const sim::TimedInput& input, int nodes, std::string_view closing);
-
 // Reads an autosave file. After an interrupted write it returns the run without the incomplete input, whose saving was
 // never confirmed.
 std::optional<file::Scenario> read_autosave(std::string_view text);
 
 // Writes a run to disk, complete after every input, so that a killed program loses nothing. To append an input costs
 // only the writing of that input, however long the run is; any other change writes a new file.
-
 class AutosaveFile {
   public:
     // An empty path saves nothing.
@@ -95,11 +90,10 @@ class AutosaveFile {
     std::uint64_t bytes_written_ = 0;
 };
 
-// The runs that were autosaved before the current one. Each was set aside when another run replaced it.
-
-// Kept beside "last.json" as "last.1.json" (the newest) to "last.9.json".
+// Earlier runs are kept beside "last.json" as "last.1.json" (the newest) to "last.9.json".
 inline constexpr int kMaxEarlierRuns = 9;
 
+// A run that was autosaved before the current one, and was set aside when another run replaced it.
 struct EarlierRun {
     std::string path;
     std::string modified; // time of the last change, in local time: "2026-11-25 14:02"
@@ -109,14 +103,8 @@ struct EarlierRun {
 // other than the current one and should be listed too.
 std::vector<EarlierRun> earlier_runs(const std::filesystem::path& autosave, bool include_autosave);
 
-// Makes the autosave file the newest earlier run. If there are too many, the oldest is deleted. If a file cannot be
-// moved, the autosave file stays where it is.
-void set_aside(const std::filesystem::path& autosave);
-
 // Saves the run in the window after every change, so that the next start can offer it. Knows what the file holds, and
-// so whether a change only appends an input. A run never overwrites another run: the older one is set aside first
-// (autosave.h).
-
+// so whether a change only appends an input. A run never overwrites another run: the older one is set aside first.
 class Autosave {
   public:
     // An empty path saves nothing. If `offer_last_run` is set, reads the run of the last session in order to offer it.

@@ -21,14 +21,16 @@ std::variant<file::Scenario, file::Problem> read_log(std::string_view text, cons
     return fallback;
 }
 
-} // namespace
-
+// Reads as much as is needed to open a file: all of it, or only the first line of an event file if that line holds the
+// run. "-" is standard input. If the file cannot be read, the problem's `location` is "reading".
 std::variant<std::string, file::Problem> read_for_opening(const std::string& path) {
     const auto is_enough = [](std::string_view line) {
         return file::is_event(line) && !file::starts_trace(line) && !file::detect_log_format(line);
     };
     return read_text_file_or_line(path, is_enough);
 }
+
+} // namespace
 
 std::variant<file::Scenario, file::Problem> parse_scenario(std::string_view text) {
     const std::string_view first = file::first_event(text);

@@ -113,6 +113,27 @@ nlohmann::ordered_json json_of(const Settings& settings, Value Settings::*member
     return settings.*member;
 }
 
+// Calls `callback(name, member)` for each setting, with its name in the file.
+template <class Callback>
+void for_each_setting(Callback callback) {
+    callback("language", &Settings::language);
+    callback("theme", &Settings::dark);
+    callback("text_percent", &Settings::text_percent);
+    callback("presenting", &Settings::presenting);
+    callback("reduced_motion", &Settings::reduced_motion);
+    callback("slow_elections", &Settings::slow_elections);
+    callback("pointer_halo", &Settings::pointer_halo);
+    callback("pressed_keys", &Settings::pressed_keys);
+    callback("folded", &Settings::panels_hidden);
+    callback("timeline", &Settings::timeline);
+    callback("tabs", &Settings::tabs);
+    callback("tab", &Settings::tab);
+    callback("window", &Settings::window);
+    callback("both_languages", &Settings::both_languages);
+    callback("ask_first", &Settings::ask_first);
+    callback("words_per_minute", &Settings::words_per_minute);
+}
+
 } // namespace
 
 void apply_first_run_layout(Settings& settings) {

@@ -1,4 +1,4 @@
-// The user's settings and their file.
+// The user's settings, and how settings.json stores them.
 #pragma once
 
 #include <filesystem>
@@ -12,8 +12,6 @@
 #include "app/text/languages.h"
 
 namespace app {
-
-// The user's settings, and how settings.json stores them.
 
 struct Settings {
     std::string language = "en"; // language code
@@ -43,27 +41,6 @@ struct Settings {
 // A new user sees the stage, the requests, Events and Why. The other panels appear when the user opens them, and stay.
 void apply_first_run_layout(Settings& settings);
 
-// Calls `callback(name, member)` for each setting, with its name in the file.
-template <class Callback>
-void for_each_setting(Callback callback) {
-    callback("language", &Settings::language);
-    callback("theme", &Settings::dark);
-    callback("text_percent", &Settings::text_percent);
-    callback("presenting", &Settings::presenting);
-    callback("reduced_motion", &Settings::reduced_motion);
-    callback("slow_elections", &Settings::slow_elections);
-    callback("pointer_halo", &Settings::pointer_halo);
-    callback("pressed_keys", &Settings::pressed_keys);
-    callback("folded", &Settings::panels_hidden);
-    callback("timeline", &Settings::timeline);
-    callback("tabs", &Settings::tabs);
-    callback("tab", &Settings::tab);
-    callback("window", &Settings::window);
-    callback("both_languages", &Settings::both_languages);
-    callback("ask_first", &Settings::ask_first);
-    callback("words_per_minute", &Settings::words_per_minute);
-}
-
 void apply(Settings& settings, const SettingsAction& action, const Languages& languages);
 
 // Values that are missing or invalid in the text are taken from `defaults`, because a damaged settings file must not
@@ -73,7 +50,6 @@ std::string write_settings(const Settings& settings);
 
 // The current settings and those stored in settings.json. They differ if the command line or a link overrides a
 // setting, which lasts for one session only.
-
 class SettingsFile {
   public:
     // `saved` holds the settings in the file. With an empty path, nothing is persisted.

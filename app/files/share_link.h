@@ -1,4 +1,12 @@
-// Parsing, writing and opening share links.
+// Share links. The run is packed into the link itself, after the '#', so no server is needed.
+//
+//   …#run=eJyr…&at=1450&lang=zh&tab=why&why=committed.C.3   a run with all its branches, and a question about it
+//   …#lesson=walkthrough&beat=42&lang=en       a lesson that comes with the program
+//   …#lesson=walkthrough&beat=stop-leader      a step by its id
+//   …#scenario=story&at=600                    a scenario that comes with the program
+//
+// People shorten links, retype them and paste them into sentences and emails, so parsing is lenient: a link opens with
+// the parts that are understood.
 #pragma once
 
 #include <cstdint>
@@ -18,16 +26,6 @@
 #include "raft/why/claim.h"
 
 namespace app {
-
-// Share links. The run is packed into the link itself, after the '#', so no server is needed.
-//
-//   …#run=eJyr…&at=1450&lang=zh&tab=why&why=committed.C.3   a run with all its futures, and a question about it
-//   …#lesson=walkthrough&beat=42&lang=en       a lesson that comes with the program
-//   …#lesson=walkthrough&beat=stop-leader      a step by its name
-//   …#scenario=story&at=600                    a scenario that comes with the program
-//
-// People shorten links, retype them and paste them into sentences and emails, so parsing is lenient: a link opens with
-// the parts that are understood.
 
 struct ShareLink {
     std::string run;    // the unpacked text of a scenario file
@@ -57,15 +55,14 @@ std::string file_of(const ShareLink& link, const std::filesystem::path& assets);
 // The parameters of a link without the run, which the caller packs and adds.
 std::string link_parameters(const ShareLink& link);
 
-// Opens a share link: reads the run, lesson or scenario that it names. Options that cannot be honored, such as an
-// unknown language, are skipped and listed in ShareLink::ignored.
-
 struct OpenedShareLink {
     ShareLink link;
     std::string path; // the bundled file; empty if the link contains the run
     OpenedFile opened;
 };
 
+// Opens a share link: reads the run, lesson or scenario that it names. Options that cannot be honored, such as an
+// unknown language, are skipped and listed in ShareLink::ignored.
 std::variant<OpenedShareLink, file::Problem> open_link(std::string_view text, const std::filesystem::path& assets,
                                                        const Languages& languages);
 

@@ -7,7 +7,9 @@
 #include <nlohmann/json.hpp>
 
 namespace app {
+namespace {
 
+// Returns nullopt if the file does not exist.
 std::optional<FileStamp> stamp_of(const std::string& path) {
     struct stat status {};
     if (::stat(path.c_str(), &status) != 0) return std::nullopt;
@@ -17,6 +19,11 @@ std::optional<FileStamp> stamp_of(const std::string& path) {
                      .seconds = status.st_mtim.tv_sec,
                      .nanoseconds = status.st_mtim.tv_nsec};
 }
+
+constexpr const char* kFiles = "files";
+constexpr std::size_t kMaxListBytes = std::size_t{1} << 20U;
+
+} // namespace
 
 SavedFile::SavedFile(const std::string& path, std::uint64_t version) {
     if (path.empty() || path == "-") return;
@@ -29,13 +36,6 @@ bool SavedFile::is_changed_externally() const {
     const auto now = stamp_of(path_);
     return now && now != stamp_;
 }
-
-namespace {
-
-constexpr const char* kFiles = "files";
-constexpr std::size_t kMaxListBytes = std::size_t{1} << 20U;
-
-} // namespace
 
 RecentFiles::RecentFiles(std::filesystem::path file) : file_(std::move(file)) {
     read();

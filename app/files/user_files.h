@@ -14,8 +14,6 @@
 
 namespace app {
 
-// The user's file for the current run: the one that it was opened from or saved to.
-
 // Identifies a version of a file, to detect that another program has changed or replaced it.
 struct FileStamp {
     std::uint64_t device = 0;
@@ -27,9 +25,7 @@ struct FileStamp {
     friend bool operator==(const FileStamp&, const FileStamp&) = default;
 };
 
-// Returns nullopt if the file does not exist.
-std::optional<FileStamp> stamp_of(const std::string& path);
-
+// The user's file for the current run: the one that it was opened from or saved to.
 class SavedFile {
   public:
     SavedFile() = default; // no file
@@ -51,9 +47,6 @@ class SavedFile {
     std::optional<FileStamp> stamp_;
 };
 
-// The files that the user most recently opened or saved, persisted across launches. Missing files stay in the list but
-// are hidden, since they may be on an unmounted disk.
-
 inline constexpr std::size_t kMaxRecentFiles = 10;
 
 struct RecentFile {
@@ -61,6 +54,8 @@ struct RecentFile {
     std::string name; // for the menu: with its folder if another recent file has the same name
 };
 
+// The files that the user most recently opened or saved, persisted across launches. Missing files stay in the list but
+// are hidden, since they may be on an unmounted disk.
 class RecentFiles {
   public:
     // With an empty path, nothing is persisted.
@@ -85,7 +80,6 @@ class RecentFiles {
 };
 
 // A request to the desktop to show its own file dialog. The answer arrives later as a FileDialogAnswer.
-
 struct FileDialogRequest {
     Dialog dialog = Dialog::None; // Open, Save or Export; None cancels the last request
     std::string title;

@@ -90,6 +90,15 @@ std::string create_temporary(const std::string& target, const Create& try_create
     return {};
 }
 
+// Writes the folder to disk, so that the new name survives a power failure. A failure is not reported: the file itself
+// is written.
+void sync_folder(const std::string& path) {
+    const int directory = ::open(directory_of(path).c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (directory < 0) return;
+    static_cast<void>(::fsync(directory));
+    ::close(directory);
+}
+
 } // namespace
 
 bool is_standard_output(const std::string& path) {
@@ -188,19 +197,6 @@ std::optional<std::string> AtomicFile::sync() {
     if (!error_ && !direct_ && ::fsync(fd_) != 0) error_ = write_error_message(errno);
     return error_;
 }
-
-namespace {
-
-// Writes the folder to disk, so that the new name survives a power failure. A failure is not reported: the file itself
-// is written.
-void sync_folder(const std::string& path) {
-    const int directory = ::open(directory_of(path).c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    if (directory < 0) return;
-    static_cast<void>(::fsync(directory));
-    ::close(directory);
-}
-
-} // namespace
 
 // Copies the new contents over the old file in place. Reserves the space first, so that a full disk leaves the old file
 // unchanged.

@@ -13,7 +13,6 @@
 namespace app {
 
 // Owns a file descriptor of the operating system and closes it.
-
 class FileDescriptor {
   public:
     FileDescriptor() = default;
@@ -47,7 +46,6 @@ class FileDescriptor {
 //
 // If the old file cannot be replaced (its folder is read-only, or it is a mount point), it is overwritten in place, but
 // only after all bytes are safely on disk elsewhere.
-
 class AtomicFile {
   public:
     // Opens a file for writing to `path`. On failure, returns a message fragment that says what is wrong and what was

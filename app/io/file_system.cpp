@@ -24,50 +24,6 @@ std::filesystem::path folder_of(const std::string& xdg_folder, const std::string
     return std::filesystem::path(home) / below_home / "raftarium";
 }
 
-} // namespace
-
-UserFolders user_folders(const std::function<std::string(const char*)>& variable) {
-    const std::string home = variable("HOME");
-    return {.config = folder_of(variable("XDG_CONFIG_HOME"), home, ".config"),
-            .state = folder_of(variable("XDG_STATE_HOME"), home, ".local/state")};
-}
-
-std::error_code create_user_folder(const std::filesystem::path& folder) {
-    std::error_code error;
-    if (std::filesystem::is_directory(folder, error)) return {};
-    if (folder.has_parent_path() && folder.parent_path() != folder) {
-        if (const std::error_code parent_error = create_user_folder(folder.parent_path())) return parent_error;
-    }
-    // The folder may be a symbolic link whose target does not exist yet.
-    std::filesystem::path target = std::filesystem::read_symlink(folder, error);
-    if (!target.empty()) {
-        target = folder.parent_path() / target;
-        if (const std::error_code parent_error = create_user_folder(target.parent_path())) return parent_error;
-    }
-    if (::mkdir((target.empty() ? folder : target).c_str(), S_IRWXU) == 0) return {};
-    const std::error_code problem(errno, std::generic_category());
-    // Another window may have created it meanwhile.
-    return std::filesystem::is_directory(folder, error) ? std::error_code() : problem;
-}
-
-std::string environment(const char* name) {
-    const char* value = std::getenv(name);
-    return value == nullptr ? "" : value;
-}
-
-std::vector<std::filesystem::path> json_files(const std::filesystem::path& folder) {
-    std::vector<std::filesystem::path> files;
-    each_entry(folder, [&](const std::filesystem::directory_entry& entry) {
-        const bool hidden = entry.path().filename().string().starts_with('.');
-        if (entry.path().extension() == ".json" && !hidden) files.push_back(entry.path());
-        return true;
-    });
-    std::ranges::sort(files);
-    return files;
-}
-
-namespace {
-
 FileProblem read_error(int error) {
     if (error == ENOENT || error == ENOTDIR) return {"no such file, expected one that exists"};
     if (error == EACCES || error == EPERM) return {"permission denied, expected a file that may be read"};
@@ -111,12 +67,12 @@ std::variant<std::string, FileProblem> read_rest(const FileDescriptor& file, std
     }
 }
 
-} // namespace
-
-std::variant<std::string, FileProblem> read_whole_file(const std::string& path, std::size_t max_size) {
-    return read_rest(open_for_reading(path), {}, max_size);
+std::variant<std::string, file::Problem> text_of(std::variant<std::string, FileProblem> bytes) {
+    if (const auto* problem = std::get_if<FileProblem>(&bytes)) return file::Problem{"reading", problem->message};
+    return file::decode_text(std::get<std::string>(std::move(bytes)));
 }
 
+// Reads the first line, and the rest of the file only if `suffices` returns false for that line.
 std::variant<std::string, FileProblem> read_whole_file_or_line(const std::string& path,
                                                                const std::function<bool(std::string_view)>& suffices) {
     const FileDescriptor file = open_for_reading(path);
@@ -133,6 +89,52 @@ std::variant<std::string, FileProblem> read_whole_file_or_line(const std::string
     return read_rest(file, std::move(bytes), kMaxFileSize);
 }
 
+} // namespace
+
+UserFolders user_folders(const std::function<std::string(const char*)>& variable) {
+    const std::string home = variable("HOME");
+    return {.config = folder_of(variable("XDG_CONFIG_HOME"), home, ".config"),
+            .state = folder_of(variable("XDG_STATE_HOME"), home, ".local/state")};
+}
+
+std::error_code create_user_folder(const std::filesystem::path& folder) {
+    std::error_code error;
+    if (std::filesystem::is_directory(folder, error)) return {};
+    if (folder.has_parent_path() && folder.parent_path() != folder) {
+        if (const std::error_code parent_error = create_user_folder(folder.parent_path())) return parent_error;
+    }
+    // The folder may be a symbolic link whose target does not exist yet.
+    std::filesystem::path target = std::filesystem::read_symlink(folder, error);
+    if (!target.empty()) {
+        target = folder.parent_path() / target;
+        if (const std::error_code parent_error = create_user_folder(target.parent_path())) return parent_error;
+    }
+    if (::mkdir((target.empty() ? folder : target).c_str(), S_IRWXU) == 0) return {};
+    const std::error_code problem(errno, std::generic_category());
+    // Another window may have created it meanwhile.
+    return std::filesystem::is_directory(folder, error) ? std::error_code() : problem;
+}
+
+std::string environment(const char* name) {
+    const char* value = std::getenv(name);
+    return value == nullptr ? "" : value;
+}
+
+std::vector<std::filesystem::path> json_files(const std::filesystem::path& folder) {
+    std::vector<std::filesystem::path> files;
+    each_entry(folder, [&](const std::filesystem::directory_entry& entry) {
+        const bool hidden = entry.path().filename().string().starts_with('.');
+        if (entry.path().extension() == ".json" && !hidden) files.push_back(entry.path());
+        return true;
+    });
+    std::ranges::sort(files);
+    return files;
+}
+
+std::variant<std::string, FileProblem> read_whole_file(const std::string& path, std::size_t max_size) {
+    return read_rest(open_for_reading(path), {}, max_size);
+}
+
 std::optional<FileProblem> write_whole_file(const std::string& path, std::string_view bytes) {
     auto opened = AtomicFile::open(path);
     if (const auto* message = std::get_if<std::string>(&opened)) return FileProblem{*message};
@@ -146,15 +148,6 @@ std::optional<FileProblem> write_user_file(const std::filesystem::path& path, st
     if (const std::error_code error = create_user_folder(path.parent_path())) return FileProblem{error.message()};
     return write_whole_file(path.string(), bytes);
 }
-
-namespace {
-
-std::variant<std::string, file::Problem> text_of(std::variant<std::string, FileProblem> bytes) {
-    if (const auto* problem = std::get_if<FileProblem>(&bytes)) return file::Problem{"reading", problem->message};
-    return file::decode_text(std::get<std::string>(std::move(bytes)));
-}
-
-} // namespace
 
 std::variant<std::string, file::Problem> read_text_file(const std::string& path) {
     return text_of(read_whole_file(path));

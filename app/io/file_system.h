@@ -16,7 +16,6 @@
 namespace app {
 
 // The folders for the user's settings and autosaved runs, following the XDG Base Directory Specification.
-
 struct UserFolders {
     std::filesystem::path config; // …/raftarium under $XDG_CONFIG_HOME or ~/.config
     std::filesystem::path state;  // …/raftarium under $XDG_STATE_HOME or ~/.local/state
@@ -43,9 +42,8 @@ std::error_code create_user_folder(const std::filesystem::path& folder);
 // The value of an environment variable of this process, "" if it is not set.
 std::string environment(const char* name);
 
-// Lists the files of a folder. Nothing here throws: if a folder cannot be read, or only in part, the list ends there.
-
-// Calls `callback` with each entry, in unspecified order, until it returns false.
+// Calls `callback` with each entry, in unspecified order, until it returns false. Never throws: if the folder
+// cannot be read, or only in part, the list ends there.
 template <class Callback>
 void each_entry(const std::filesystem::path& folder, const Callback& callback) {
     std::error_code error;
@@ -58,12 +56,10 @@ void each_entry(const std::filesystem::path& folder, const Callback& callback) {
 // The files that end in .json and are not hidden, sorted by path.
 std::vector<std::filesystem::path> json_files(const std::filesystem::path& folder);
 
-// Reads and writes whole files. A problem is a message fragment of the form "what is wrong, what was expected"; the
-// caller adds the file name.
-
 // Far more than any scenario needs. A larger file is a mistake, and is refused before it fills the memory.
 inline constexpr std::size_t kMaxFileSize = std::size_t{64} << 20U;
 
+// A message fragment of the form "what is wrong, what was expected". The caller adds the file name.
 struct FileProblem {
     std::string message;
 };
@@ -71,20 +67,14 @@ struct FileProblem {
 // Reads all bytes of a file; "-" is standard input.
 std::variant<std::string, FileProblem> read_whole_file(const std::string& path, std::size_t max_size = kMaxFileSize);
 
-// Reads the first line, and the rest of the file only if `suffices` returns false for that line.
-std::variant<std::string, FileProblem> read_whole_file_or_line(const std::string& path,
-                                                               const std::function<bool(std::string_view)>& suffices);
-
 // Replaces the file completely, or leaves it as it was. "-" is standard output.
 std::optional<FileProblem> write_whole_file(const std::string& path, std::string_view bytes);
 
 // Like write_whole_file(), for the program's own files: creates the folder if it is missing.
 std::optional<FileProblem> write_user_file(const std::filesystem::path& path, std::string_view bytes);
 
-// Reads users' text files and converts them from whichever encoding they were saved in.
-
-// Returns the whole text as UTF-8; "-" is standard input. If the file cannot be read, the problem's `where` is
-// "reading".
+// Returns the whole text as UTF-8, whichever encoding it was saved in; "-" is standard input. If the file cannot be
+// read, the problem's `location` is "reading".
 std::variant<std::string, file::Problem> read_text_file(const std::string& path);
 
 // Reads the first line, and the rest of the file only if `suffices` returns false for that line.

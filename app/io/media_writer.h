@@ -14,16 +14,13 @@
 
 namespace app {
 
-// The function that renders scenes without a window and encodes them as PNG. The platform layer provides it. It returns
-// the bytes of the file, or a message fragment that says what is missing (such as OpenGL 3.3) and what was expected.
-
 struct PictureBytes {
     std::string bytes;
 };
+// The function that renders scenes without a window and encodes them as PNG. The platform layer provides it. It returns
+// the bytes of the file, or a message fragment that says what is missing (such as OpenGL 3.3) and what was expected.
 using PngPainter = std::function<std::variant<PictureBytes, std::string>(
     std::span<const render::Scene> scenes, int width, int height, render::Color background)>;
-
-// Writes the frames of a film to a file. The platform layer implements this, because it renders the frames.
 
 inline constexpr int kFilmFrameRate = 30; // frames per second
 // A GIF is written only once all its frames are known, and until then needs about 30 MB of memory per second.
@@ -41,6 +38,7 @@ struct FilmFormat {
     render::Color background;
 };
 
+// Writes the frames of a film to a file. The platform layer implements this, because it renders the frames.
 // Functions that can fail return a message fragment that says what is missing and what was expected.
 class FilmWriter {
   public:

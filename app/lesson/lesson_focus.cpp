@@ -33,30 +33,35 @@ lesson::PartNames lesson_parts() {
     return {.to_hide = kHideableNames, .to_point_at = kPanels};
 }
 
+namespace {
+
 std::optional<Panel> panel_named(std::string_view name) {
     const auto found = std::ranges::find(kPanels, name);
     if (found == kPanels.end()) return std::nullopt;
     return static_cast<Panel>(found - kPanels.begin());
 }
 
+} // namespace
+
 std::string_view name_of(Panel panel) {
     return kPanels[static_cast<std::size_t>(panel)];
 }
 
-render::VisibleParts shows_without(const lesson::HiddenParts& hidden) {
+namespace {
+
+// All layers of the stage except the hidden ones.
+render::VisibleParts layers_without(const lesson::HiddenParts& hidden) {
     render::VisibleParts shows;
     for (const auto& [name, layer] : kLayers)
         shows.*layer = !hidden.contains(name);
     return shows;
 }
 
-namespace {
-
 // A chapter that never shows clients reserves no space for them. Other chapters reserve it from the start, so that the
 // nodes do not move when the clients appear.
 bool shows_clients(const lesson::CompiledLesson& lesson, std::size_t chapter) {
     return std::ranges::any_of(lesson.steps, [chapter](const lesson::CompiledStep& step) {
-        return step.chapter == chapter && shows_without(step.hidden).clients;
+        return step.chapter == chapter && layers_without(step.hidden).clients;
     });
 }
 
@@ -64,7 +69,7 @@ LessonFocus visible_parts(const lesson::CompiledLesson& lesson, const lesson::Co
     const auto is_visible = [&](Panel panel) { return !compiled.hidden.contains(name_of(panel)); };
     LessonFocus focus;
     focus.request_box = false;
-    focus.shows = shows_without(compiled.hidden);
+    focus.shows = layers_without(compiled.hidden);
     focus.shows.client_column = shows_clients(lesson, compiled.chapter);
     focus.timeline = is_visible(Panel::Timeline);
     focus.tabs = {};
@@ -82,8 +87,8 @@ LessonFocus visible_parts(const lesson::CompiledLesson& lesson, const lesson::Co
     return focus;
 }
 
-void add_choices(LessonFocus& focus, const lesson::Question& ask) {
-    for (const lesson::Choice& choice : ask.choices) {
+void add_choices(LessonFocus& focus, const lesson::Question& question) {
+    for (const lesson::Choice& choice : question.choices) {
         if (choice.kind == lesson::Choice::Kind::Node)
             focus.pointed.emplace_back(render::Target(render::NodeTarget{choice.node}));
         if (choice.kind == lesson::Choice::Kind::Entry) {
@@ -149,7 +154,7 @@ render::View view_with_focus(render::View view, const LessonFocus& focus) {
     return view;
 }
 
-std::optional<std::size_t> choice_at(const lesson::Question& ask, const render::Target& target) {
+std::optional<std::size_t> choice_at(const lesson::Question& question, const render::Target& target) {
     const auto matches = [&](const lesson::Choice& choice) {
         // A click on a node also chooses its entry, unless two of its entries are choices.
         const bool on_stage = choice.kind == lesson::Choice::Kind::Node || choice.kind == lesson::Choice::Kind::Entry;
@@ -157,8 +162,8 @@ std::optional<std::size_t> choice_at(const lesson::Question& ask, const render::
         return (on_stage && target == render::Target(render::NodeTarget{choice.node})) ||
                (is_entry && target == render::Target(render::EntryTarget{choice.node, choice.index}));
     };
-    if (std::ranges::count_if(ask.choices, matches) != 1) return std::nullopt;
-    return static_cast<std::size_t>(std::ranges::find_if(ask.choices, matches) - ask.choices.begin());
+    if (std::ranges::count_if(question.choices, matches) != 1) return std::nullopt;
+    return static_cast<std::size_t>(std::ranges::find_if(question.choices, matches) - question.choices.begin());
 }
 
 render::Camera advance_camera(render::Camera camera, raft::NodeSet target, double seconds) {

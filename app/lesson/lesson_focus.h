@@ -14,25 +14,19 @@
 
 namespace app {
 
-// The names by which a lesson hides or points at parts of the window: the layers of the stage, and the panels.
-
 enum class Panel { Timeline, Inspector, Events, TopBar, Request, LogTable };
 
+// The names by which a lesson hides or points at parts of the window: the layers of the stage, and the panels.
 lesson::PartNames lesson_parts();
 
-std::optional<Panel> panel_named(std::string_view name);
 std::string_view name_of(Panel panel);
 
-// All layers of the stage except the hidden ones.
-render::VisibleParts shows_without(const lesson::HiddenParts& hidden);
-
 // Which parts of the stage and of the window a lesson shows, and what it points at.
-
 struct LessonFocus {
     render::VisibleParts shows;
     std::vector<sim::Spot> pointed;
     bool dim_rest = false;
-    render::Camera camera; // the target that the camera moves to (lesson_focus.h)
+    render::Camera camera; // the target that the camera moves to
 
     // The parts of the window around the stage.
     bool timeline = true;
@@ -55,9 +49,7 @@ LessonFocus focus_of(const LessonPlayer& lesson, const sim::World& world);
 render::View view_with_focus(render::View view, const LessonFocus& focus);
 
 // Returns the choice that this item on the stage represents, if any.
-std::optional<std::size_t> choice_at(const lesson::Question& ask, const render::Target& target);
-
-// Moves the camera between two parts of the stage.
+std::optional<std::size_t> choice_at(const lesson::Question& question, const render::Target& target);
 
 // The duration of one camera move.
 inline constexpr double kCameraMoveSeconds = 0.7;

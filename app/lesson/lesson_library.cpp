@@ -43,8 +43,44 @@ std::ptrdiff_t topic_order(const lesson::Lesson& lesson) {
     return lesson.topic.empty() ? -1 : std::ranges::find(lesson::kTopics, lesson.topic) - lesson::kTopics.begin();
 }
 
-} // namespace
+struct ShippedLesson {
+    std::filesystem::path path;
+    lesson::Lesson lesson;
+};
 
+constexpr std::size_t kMaxSteps = 100'000; // a higher count means that the file is damaged
+
+LessonPosition parse_position(const nlohmann::json& json) {
+    LessonPosition position;
+    if (!json.is_object()) return position;
+    if (const auto step = json.find("beat"); step != json.end() && step->is_string()) position.step = *step;
+    const auto seen = json.find("seen");
+    if (seen == json.end() || !seen->is_object()) return position;
+    for (const auto& [chapter, count] : seen->items()) {
+        if (count.is_number_unsigned()) position.seen[chapter] = std::min(count.get<std::size_t>(), kMaxSteps);
+    }
+    return position;
+}
+
+constexpr std::size_t kMaxProgressFileBytes = std::size_t{1} << 20U;
+
+std::filesystem::path file_of_lesson(const std::filesystem::path& assets, std::string_view name) {
+    return assets / "lessons" / (std::string(name) + ".json");
+}
+
+LibraryLesson summarize(const std::filesystem::path& path, const lesson::Lesson& lesson) {
+    LibraryLesson summary{.path = path.string(),
+                          .name = path.stem().string(),
+                          .title = lesson.title,
+                          .about = lesson.about,
+                          .topic = lesson.topic,
+                          .chapters = {}};
+    for (const lesson::Chapter& chapter : lesson.chapters)
+        summary.chapters.push_back({chapter.id, chapter.title, chapter.steps.size()});
+    return summary;
+}
+
+// The lessons that come with the program and can be read, in the order of the menu: the walkthrough first.
 std::vector<ShippedLesson> shipped_lessons(const std::filesystem::path& assets) {
     std::vector<ShippedLesson> lessons;
     for (const std::filesystem::path& file : json_files(assets / "lessons")) {
@@ -57,6 +93,8 @@ std::vector<ShippedLesson> shipped_lessons(const std::filesystem::path& assets) 
     });
     return lessons;
 }
+
+} // namespace
 
 std::string lesson_path(const std::string& path_or_name) {
     std::error_code error;
@@ -85,24 +123,6 @@ std::variant<LoadedLesson, file::Problem> load_lesson(const std::string& path_or
     if (const auto* problem = std::get_if<file::Problem>(&text)) return *problem;
     return read_lesson(std::get<std::string>(text), path);
 }
-
-namespace {
-
-constexpr std::size_t kMaxSteps = 100'000; // a higher count means that the file is damaged
-
-LessonPosition parse_position(const nlohmann::json& json) {
-    LessonPosition position;
-    if (!json.is_object()) return position;
-    if (const auto step = json.find("beat"); step != json.end() && step->is_string()) position.step = *step;
-    const auto seen = json.find("seen");
-    if (seen == json.end() || !seen->is_object()) return position;
-    for (const auto& [chapter, count] : seen->items()) {
-        if (count.is_number_unsigned()) position.seen[chapter] = std::min(count.get<std::size_t>(), kMaxSteps);
-    }
-    return position;
-}
-
-} // namespace
 
 const LessonPosition* LessonProgress::find(std::string_view lesson) const {
     const auto position = positions_.find(lesson);
@@ -148,28 +168,6 @@ std::string LessonProgress::write() const {
     return nlohmann::ordered_json{{"lessons", lessons}}.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) +
            "\n";
 }
-
-namespace {
-
-constexpr std::size_t kMaxProgressFileBytes = std::size_t{1} << 20U;
-
-std::filesystem::path file_of_lesson(const std::filesystem::path& assets, std::string_view name) {
-    return assets / "lessons" / (std::string(name) + ".json");
-}
-
-LibraryLesson summarize(const std::filesystem::path& path, const lesson::Lesson& lesson) {
-    LibraryLesson summary{.path = path.string(),
-                          .name = path.stem().string(),
-                          .title = lesson.title,
-                          .about = lesson.about,
-                          .topic = lesson.topic,
-                          .chapters = {}};
-    for (const lesson::Chapter& chapter : lesson.chapters)
-        summary.chapters.push_back({chapter.id, chapter.title, chapter.steps.size()});
-    return summary;
-}
-
-} // namespace
 
 LessonLibrary::LessonLibrary(const std::filesystem::path& assets, std::filesystem::path progress_file)
     : assets_(assets), file_(std::move(progress_file)) {

@@ -18,7 +18,7 @@
 
 namespace app {
 
-// Reads lessons and their translations from files.
+// --- Loading ---
 
 // Returns the path of the bundled lesson with this name ("walkthrough"), or the argument itself if there is none.
 std::string lesson_path(const std::string& path_or_name);
@@ -30,21 +30,14 @@ struct LoadedLesson {
     std::vector<file::Problem> skipped;
 };
 
-// The lessons that come with the program and can be read, in the order of the menu: the walkthrough first.
-struct ShippedLesson {
-    std::filesystem::path path;
-    lesson::Lesson lesson;
-};
-std::vector<ShippedLesson> shipped_lessons(const std::filesystem::path& assets);
-
 // Parses the text of the lesson file at `path`, and reads the translations next to it. "-" has no translations.
 std::variant<LoadedLesson, file::Problem> read_lesson(std::string_view text, const std::string& path);
 
 // Reads a lesson from a path, from "-" (standard input), or by the name of a bundled lesson. If the file cannot be
-// read, the problem's `where` is "reading".
+// read, the problem's `location` is "reading".
 std::variant<LoadedLesson, file::Problem> load_lesson(const std::string& path_or_name);
 
-// The user's progress in each lesson, persisted across launches.
+// --- Progress ---
 
 struct LessonPosition {
     std::string step; // id of the step where the lesson resumes
@@ -54,6 +47,7 @@ struct LessonPosition {
     friend bool operator==(const LessonPosition&, const LessonPosition&) = default;
 };
 
+// The user's progress in each lesson, persisted across launches.
 class LessonProgress {
   public:
     // nullptr if the lesson was never opened.
@@ -75,7 +69,7 @@ class LessonProgress {
     std::map<std::string, LessonPosition, std::less<>> positions_;
 };
 
-// The lessons that come with the program, in the order of the menu, and the user's progress in each.
+// --- The library ---
 
 struct LibraryLesson {
     struct Chapter {
@@ -94,6 +88,7 @@ struct LibraryLesson {
 // The lesson that the program opens first.
 inline constexpr std::string_view kFirstLesson = "walkthrough";
 
+// The lessons that come with the program, in the order of the menu, and the user's progress in each.
 class LessonLibrary {
   public:
     // With an empty `progress_file`, progress is not persisted.

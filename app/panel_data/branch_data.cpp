@@ -9,7 +9,6 @@
 #include "raft/history/replay.h"
 
 namespace app {
-
 namespace {
 
 bool contains(const sim::InputSequence& inputs, const sim::TimedInput& input) {
@@ -17,6 +16,16 @@ bool contains(const sim::InputSequence& inputs, const sim::TimedInput& input) {
         if (inputs[i] == input) return true;
     }
     return false;
+}
+
+std::vector<history::BranchId> other_branch_ids(const Session& session, bool in_lesson) {
+    std::vector<history::BranchId> branches;
+    const history::Run& run = session.run();
+    for (history::BranchId id = run.branch_count(); id-- > 0;) {
+        if (id == session.position().branch || !run.has(id)) continue;
+        if (is_distinct(run, id, in_lesson)) branches.push_back(id);
+    }
+    return branches;
 }
 
 } // namespace
@@ -52,20 +61,6 @@ std::string branch_name(const history::Run& run, history::BranchId id, const ren
     const std::string& user_name = run.branch(id).name;
     return user_name.empty() ? name_by_user_action(run, id, catalog) : user_name;
 }
-
-namespace {
-
-std::vector<history::BranchId> other_branch_ids(const Session& session, bool in_lesson) {
-    std::vector<history::BranchId> branches;
-    const history::Run& run = session.run();
-    for (history::BranchId id = run.branch_count(); id-- > 0;) {
-        if (id == session.position().branch || !run.has(id)) continue;
-        if (is_distinct(run, id, in_lesson)) branches.push_back(id);
-    }
-    return branches;
-}
-
-} // namespace
 
 std::vector<NamedBranch> other_branches(const Session& session, bool in_lesson, const render::Catalog& catalog) {
     std::vector<NamedBranch> branches;

@@ -13,9 +13,8 @@
 
 namespace app {
 
-// Names the branches of a run for lists and pictures. A branch is named after the action that distinguishes it from its
-// parent, and the time of that action.
-
+// A branch with its name for lists and pictures. By default, a branch is named after the action that distinguishes it
+// from its parent, and the time of that action.
 struct NamedBranch {
     history::BranchId branch = 0;
     std::string name;
@@ -34,8 +33,7 @@ std::string branch_name(const history::Run& run, history::BranchId id, const ren
 // Returns the name of the branch's first action, even if the user has renamed the branch.
 std::string name_by_user_action(const history::Run& run, history::BranchId id, const render::Catalog& catalog);
 
-// Compares another branch with the current one at the same time: where the two diverge, and what differs.
-
+// Another branch compared with the current one at the same time: where the two diverge, and what differs.
 struct Comparison {
     history::BranchId branch = 0; // the other branch
     std::string current_name;

@@ -20,7 +20,6 @@
 namespace app {
 
 // The data for the role diagram: each node's latest transition, and the reason for the latest of all.
-
 struct RolesData {
     std::array<std::optional<history::RoleChange>, raft::kMaxNodes> moves;
     // The node whose transition is explained, and the explanation. nullopt if no node has changed its role yet.
@@ -32,9 +31,6 @@ struct RolesData {
 RolesData roles_data(const history::History& history, sim::Time now, std::optional<raft::NodeId> node,
                      const render::Catalog& catalog);
 
-// The data for the summary of Figure 2: how often each rule was applied up to the current time, the latest decision of
-// the expanded rule, and its occurrences on the timeline.
-
 struct RulesView {
     sim::Time now = 0;
     std::optional<raft::NodeId> node;   // nullopt: all nodes
@@ -43,6 +39,8 @@ struct RulesView {
     sim::Time to = 0;
 };
 
+// The data for the summary of Figure 2: how often each rule was applied up to the current time, the latest decision of
+// the expanded rule, and its occurrences on the timeline.
 struct RulesData {
     std::optional<raft::NodeId> node;
     history::RuleUses uses;
@@ -62,7 +60,6 @@ struct RulesData {
 RulesData rules_data(const history::History& history, const RulesView& view, const render::Catalog& catalog);
 
 // The data for the Safety tab: the latest election that was won, and the evidence for each violated property.
-
 struct SafetyData {
     // The win of the highest term up to the current time; nullopt if there is none.
     std::optional<why::Win> win;

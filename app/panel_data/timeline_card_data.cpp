@@ -39,14 +39,15 @@ void CausePath::add(const history::RecordedEvent& event, std::uint64_t effect) {
     if (index == points.size()) points.push_back(point);
 }
 
+namespace {
+
+// Returns the points of the chain, newest first, back to `earliest`.
 std::vector<render::CausePoint> cause_points(const history::Run& run, const why::EventAt& event, sim::Time earliest) {
     CausePath path;
     why::each_cause(run, event, earliest,
                     [&](const history::RecordedEvent& cause, std::uint64_t effect) { path.add(cause, effect); });
     return std::move(path.points);
 }
-
-namespace {
 
 using Kind = render::TimelineItem::Kind;
 using render::Catalog;
@@ -144,8 +145,8 @@ std::string remark_on(const render::TimelineItem& item, const Catalog& catalog) 
                         {{"time", seconds_text(item.ended)}});
 }
 
-TimelineCard card_of(const Session& session, const TimelineCardKey& question, const Catalog& catalog) {
-    const HoveredItem& hovered = question.hovered;
+TimelineCard card_of(const Session& session, const TimelineCardKey& key, const Catalog& catalog) {
+    const HoveredItem& hovered = key.hovered;
     const render::TimelineItem& item = hovered.item;
     TimelineCard card;
     std::uint64_t number = item.number;
@@ -153,8 +154,8 @@ TimelineCard card_of(const Session& session, const TimelineCardKey& question, co
     switch (item.kind) {
         case Kind::Message: number = describe_message(card, session, hovered, catalog); break;
         case Kind::Request:
-            number = describe_request(card, session, hovered, question.ended, catalog);
-            if (question.ended) last.at = item.ended;
+            number = describe_request(card, session, hovered, key.ended, catalog);
+            if (key.ended) last.at = item.ended;
             break;
         case Kind::Bookmark: {
             const auto& bookmarks = session.bookmarks();
@@ -168,7 +169,7 @@ TimelineCard card_of(const Session& session, const TimelineCardKey& question, co
         case Kind::Mark: describe_moment(card, session, hovered, catalog); break;
     }
     card.remark = remark_on(item, catalog);
-    card.causes = cause_points(session.run(), {last, number}, question.earliest);
+    card.causes = cause_points(session.run(), {last, number}, key.earliest);
     return card;
 }
 
@@ -178,9 +179,9 @@ const TimelineCard* timeline_card(TimelineCardCache& cache, const Session& sessi
                                   const std::optional<HoveredItem>& hovered, sim::Time earliest, const Catalog& catalog,
                                   std::string_view language) {
     if (!hovered || !session.run().has(hovered->branch)) return nullptr;
-    const TimelineCardKey question{*hovered, session.run().identity(hovered->branch),
-                                   hovered->item.ended <= session.now(), earliest, std::string(language)};
-    return &cache.get(question, [&] { return card_of(session, question, catalog); });
+    const TimelineCardKey key{*hovered, session.run().identity(hovered->branch), hovered->item.ended <= session.now(),
+                              earliest, std::string(language)};
+    return &cache.get(key, [&] { return card_of(session, key, catalog); });
 }
 
 } // namespace app

@@ -20,7 +20,6 @@ namespace app {
 
 // The chain of causes of an event on the timeline, back through messages and nodes to the timers and inputs that
 // started it.
-
 // Collects the events that why::each_cause visits.
 class CausePath {
   public:
@@ -32,11 +31,6 @@ class CausePath {
     std::map<std::uint64_t, std::size_t> point_at_; // keyed by event number
 };
 
-// Returns the points of the chain, newest first, back to `earliest`.
-std::vector<render::CausePoint> cause_points(const history::Run& run, const why::EventAt& event, sim::Time earliest);
-
-// The recorded details of an item on the timeline, for its card and for the line that leads back to its cause.
-
 struct HoveredItem {
     history::BranchId branch = 0; // the branch whose timeline it is on
     render::TimelineItem item;
@@ -44,6 +38,7 @@ struct HoveredItem {
     friend bool operator==(const HoveredItem&, const HoveredItem&) = default;
 };
 
+// The recorded details of an item on the timeline, for its card and for the line that leads back to its cause.
 struct TimelineCard {
     std::string title; // may be empty if the sentences are enough
     std::vector<FactLine> lines;

@@ -26,6 +26,14 @@ std::variant<PictureBytes, std::string> encode(const PictureExport& slide, const
     return paint_png(slide.scenes, static_cast<int>(kSize.width), static_cast<int>(kSize.height), slide.background);
 }
 
+// The maximum time for which recording may delay the window's next frame.
+constexpr std::chrono::milliseconds kTimeBudget{60};
+
+FilmMoments moments_of(history::Run& run, const RecordFilm& film, bool slow_elections) {
+    run.at(film.to);
+    return {{.from = film.from, .to = film.to, .speed = film.speed}, run, slow_elections};
+}
+
 } // namespace
 
 PictureExport export_of(Style style, const ViewState& view_state, const PictureMoment& moment,
@@ -52,18 +60,6 @@ std::optional<std::string> write_export(const PictureExport& slide, const std::s
     const auto problem = write_whole_file(path, std::get<PictureBytes>(picture).bytes);
     return problem ? std::optional(problem->message) : std::nullopt;
 }
-
-namespace {
-
-// The maximum time for which recording may delay the window's next frame.
-constexpr std::chrono::milliseconds kTimeBudget{60};
-
-FilmMoments moments_of(history::Run& run, const RecordFilm& film, bool slow_elections) {
-    run.at(film.to);
-    return {{.from = film.from, .to = film.to, .speed = film.speed}, run, slow_elections};
-}
-
-} // namespace
 
 FilmRecording::FilmRecording(std::unique_ptr<FilmWriter> writer, const RecordFilm& film, history::Run run,
                              bool slow_elections)

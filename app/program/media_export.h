@@ -17,8 +17,6 @@
 
 namespace app {
 
-// Exports the current view as a picture for slides and handouts: 1920 × 1080, without selection and hover effects.
-
 inline constexpr int kPictureWidth = 1920;
 inline constexpr int kPictureHeight = 1080;
 
@@ -40,6 +38,7 @@ struct PictureContents {
     const LessonPlayer* lesson = nullptr; // the lesson that controls what is visible, if any
     bool timeline = true;
 };
+// Exports the current view as a picture for slides and handouts: 1920 × 1080, without selection and hover effects.
 PictureExport export_of(Style style, const ViewState& view_state, const PictureMoment& moment,
                         const PictureContents& contents);
 
@@ -48,7 +47,6 @@ std::optional<std::string> write_export(const PictureExport& slide, const std::s
                                         const PngPainter& paint_png, const render::Catalog& catalog);
 
 // A film being recorded, a few film frames per window frame.
-
 class FilmRecording {
   public:
     // `run` is a private copy of the current branch, since the session may change during the recording.

@@ -246,7 +246,7 @@ void Program::frame(double seconds) {
         .seconds_to_answer = lesson() == nullptr ? std::numeric_limits<double>::infinity()
                                                  : lesson()->seconds_to_answer(lesson_options()),
         .lesson_name = lesson() == nullptr ? std::string_view() : document_.origin().name,
-        .lesson_settings_items = settings(),
+        .settings = settings(),
         .suggested_path = path,
         .saved_file = view_state_.dialog == Dialog::Save ? document_.replaceable_file() : std::string(),
         .recent_files = recent_files_.existing(),
@@ -390,12 +390,12 @@ void Program::handle(const ViewAction& action) {
 void Program::handle(const LessonAction& action) {
     if (lesson() == nullptr) return handle_after_lesson(action);
     const std::string file = document_.origin().file;
-    // The next step is about other things, so clear the selection, unless the user is taking over.
+    // The next step has another subject, so clear the selection, unless the user is taking over.
     if (!std::holds_alternative<TakeOver>(action)) app::apply(view_state_, Select{});
     if (view_state_.notice && view_state_.notice->key == kLessonResumedKey)
         view_state_.notice.reset(); // it referred to the previous step
     const bool was_asking = lesson()->asks();
-    const bool had_user_changes = lesson()->taken_over() && document_.session().undo_history().empty() == false;
+    const bool had_user_changes = lesson()->taken_over() && !document_.session().undo_history().empty();
     view_state_.zoomed_node.reset();
     document_.apply(action, lesson_options());
     follow_run(view_state_, document_.session());

@@ -26,7 +26,6 @@
 namespace app {
 
 // Derives a lesson's languages and reading time from the settings.
-
 struct LessonReadingSettings {
     const Settings& settings;
     const Languages& languages;
@@ -36,13 +35,12 @@ struct LessonReadingSettings {
     LessonOptions options(const LessonPlayer& lesson) const;
 };
 
-// The program without its window: owns all parts, draws each frame, and passes each action to the part that handles it.
-
 // The catalog key of the notice that a lesson resumes where the user left it.
 inline constexpr std::string_view kLessonResumedKey = "lesson.goes_on";
 
 enum class PointingDevice { Mouse, Touch };
 
+// The program without its window: owns all parts, draws each frame, and passes each action to the part that handles it.
 class Program {
   public:
     explicit Program(Startup startup);

@@ -1,4 +1,5 @@
-// The form for a new cluster, and its presets.
+// The form for a new cluster: its texts, their validation, the configuration that they produce, and presets.
+// Independent of the GUI.
 #pragma once
 
 #include <array>
@@ -13,9 +14,6 @@
 #include "raft/sim/time.h"
 
 namespace app {
-
-// The form for a new cluster: its texts, their validation, and the configuration that they produce. Independent of the
-// GUI.
 
 // The numeric fields of the form.
 enum class ClusterField : std::uint8_t {
@@ -77,8 +75,7 @@ void step_field(ClusterForm& draft, ClusterField field, int direction);
 void roll_seed(ClusterForm& draft);
 
 // Presets that configure a cluster like the paper or like real systems. docs/raft.md names the source of each value.
-
-// The fields that a preset sets. The rest of the form is left unchanged.
+// A preset sets only these fields and leaves the rest of the form unchanged.
 struct ClusterPreset {
     std::string_view id; // its catalog keys are setup.like_ID for the name and setup.like_ID.source for the source
     sim::Range election;

@@ -19,9 +19,6 @@
 
 namespace app {
 
-// Searches for an event that has not been simulated yet. The search simulates ahead on a copy, so that the run can then
-// advance exactly to the event and no further.
-
 // The search target "the next complete row of the event list".
 struct NextRow {
     history::Highlights highlights;
@@ -31,6 +28,8 @@ struct NextRow {
     std::optional<sim::Time> partial_end = std::nullopt;
 };
 
+// Searches for an event that has not been simulated yet. The search simulates ahead on a copy, so that the run can then
+// advance exactly to the event and no further.
 class EventSearch {
   public:
     // Searches after `from`, up to and including `latest`.
@@ -112,7 +111,6 @@ class EventSearch {
 };
 
 // The form for "run until …": the condition as the user chose it.
-
 struct RunUntilForm {
     enum class Choice { HasLeader, NobodyLeads, Committed, Value, Broken, Custom };
 

@@ -16,7 +16,6 @@
 namespace app {
 
 // The film dialog's fields as the user typed them, before validation.
-
 struct FilmForm {
     std::string from; // seconds of the run
     std::string to;
@@ -31,7 +30,6 @@ std::variant<RecordFilm, Notice> read_film_form(const FilmForm& form);
 double duration_of(const RecordFilm& film);
 
 // The part of a run that a film shows, and its speed.
-
 // Frames are equal steps of simulated time apart, so that the film is smooth however long a frame takes to render. At
 // the end, the last frame is held for a while.
 struct FilmTimes {
@@ -52,7 +50,6 @@ struct FilmTimes {
 };
 
 // The simulated time that each frame of a film shows.
-
 class FilmMoments {
   public:
     // The run must be known up to the end of the film. `slow_elections` plays elections in slow motion, as in the

@@ -19,6 +19,9 @@ std::string format_number(double value) {
     return fmt::format("{:.1f}", value);
 }
 
+constexpr double kMaxSlowedSpeed = 0.1;
+constexpr double kVotingSpeed = 0.01;
+
 } // namespace
 
 double clamp_speed(double speed) {
@@ -60,11 +63,8 @@ std::string speed_name(double speed) {
 
 namespace {
 
-constexpr double kMaxSlowedSpeed = 0.1;
-constexpr double kVotingSpeed = 0.01;
-
-} // namespace
-
+// Returns whether a vote request or reply is in flight for a candidate that can win. Candidates that cannot reach a
+// majority do not count, because they would slow down the run repeatedly.
 bool is_voting(const sim::World& world) {
     const auto is_useful_vote = [&](const sim::InFlight* in_flight) {
         const raft::Message& message = in_flight->message;
@@ -79,6 +79,8 @@ bool is_voting(const sim::World& world) {
     const sim::MessagesInFlight& messages = world.network.in_flight();
     return std::any_of(messages.begin(), messages.end(), is_useful_vote);
 }
+
+} // namespace
 
 bool slows_elections(double speed) {
     return speed > kVotingSpeed && speed <= kMaxSlowedSpeed;

@@ -1,4 +1,4 @@
-// Playback speeds, and slow motion during elections.
+// Playback speeds, in simulated seconds per second, and slow motion during elections.
 #pragma once
 
 #include <array>
@@ -7,8 +7,6 @@
 #include "raft/sim/world.h"
 
 namespace app {
-
-// How fast simulated time runs, in simulated seconds per second.
 
 inline constexpr double kSlowest = 0.001;
 inline constexpr double kFastest = 4;
@@ -31,13 +29,8 @@ double snapped_speed_at(double position);
 // "1/20×", "2×", "1/3.4×".
 std::string speed_name(double speed);
 
-// Plays elections in slow motion: at the speeds at which a user watches a cluster, the votes would take half a second.
-
-// Returns whether a vote request or reply is in flight for a candidate that can win. Candidates that cannot reach a
-// majority do not count, because they would slow down the run repeatedly.
-bool is_voting(const sim::World& world);
-
-// Returns whether elections are slowed at this speed. A user who plays faster wants to skip ahead.
+// Returns whether elections play in slow motion at this speed. At the speeds at which a user watches a cluster, the
+// votes would take only half a second; a user who plays faster wants to skip ahead.
 bool slows_elections(double speed);
 
 // Returns the effective speed if the user chose `speed`. `speed_factor` is the part of that speed which only

@@ -13,7 +13,7 @@ namespace {
 constexpr sim::Time kMinVisibleSpan = 2 * sim::kMillisecond;
 constexpr sim::Time kMaxVisibleSpan = 24 * 3600 * sim::kSecond;
 
-// The playhead's position during playback, as a fraction of the width: mostly past, with some space for the future.
+// The playhead's position during playback, as a fraction of the width: mostly past, with some space for later events.
 constexpr double kPlayheadPosition = 0.92;
 
 constexpr double kNoticeSeconds = 8;

@@ -100,7 +100,7 @@ void Window::lay_out_above() {
                                     theme.accent, Edge::None,
                                     [this](const auto& plan) { manual_mode_bar(style_, plan); }));
     }
-    if (context_.lesson_settings_items.pressed_keys) {
+    if (context_.settings.pressed_keys) {
         above_.push_back(make_strip("###pressed", plan_key_display(style_), theme.surface, Edge::Bottom,
                                     [this](const auto& plan) { key_display(style_, plan, context_.view_state); }));
     }
@@ -126,8 +126,7 @@ std::optional<TimelinePlan> Window::timeline_plan(float available_height) const 
     const int nodes = context_.world.node_count();
     if (!comparison_ && !focus_.timeline) return std::nullopt;
     constexpr float kPhoneSize = 42; // em; on a phone, two stages need all the space
-    if (comparison_ && (context_.lesson_settings_items.panels_hidden || size_.x < kPhoneSize * style_.em))
-        return std::nullopt;
+    if (comparison_ && (context_.settings.panels_hidden || size_.x < kPhoneSize * style_.em)) return std::nullopt;
     TimelinePlan plan =
         comparison_ ? plan_timelines(style_, nodes, available_height) : plan_timeline(style_, nodes, size_.y);
     if (plan.height <= 0) return std::nullopt;
@@ -220,7 +219,7 @@ void Window::lay_out() {
     }
     ResponsiveLayout layout = responsive_layout(focus_, style_, context_, size_, height_of(below_));
     // In a lesson, the lesson decides whether the timeline is visible.
-    timeline_closed_ = layout.focus.timeline && context_.lesson == nullptr && !context_.lesson_settings_items.timeline;
+    timeline_closed_ = layout.focus.timeline && context_.lesson == nullptr && !context_.settings.timeline;
     if (timeline_closed_) {
         focus_.timeline = false;
         layout = responsive_layout(std::move(focus_), style_, context_, size_, height_of(below_));
@@ -446,7 +445,7 @@ void Window::draw() {
 
     draw_notice(stage_width);
     memory_.glossary_tooltip.show(style_);
-    if (context_.lesson_settings_items.pointer_halo) pointer_halo(style_);
+    if (context_.settings.pointer_halo) pointer_halo(style_);
 }
 
 } // namespace

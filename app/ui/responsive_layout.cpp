@@ -66,7 +66,7 @@ ResponsiveLayout responsive_layout(LessonFocus focus, const Style& style, const 
     const bool timeline_highlighted = visible.points_at(Panel::Timeline);
 
     const bool small = window.x < kMinWidth * em || window.y < kMinHeight * em;
-    const bool collapsed = context.lesson_settings_items.panels_hidden; // by the user's setting
+    const bool collapsed = context.settings.panels_hidden; // by the user's setting
     if (!style.presenting && style.text_scale <= 1 && !small && !collapsed) return result;
     result.panel_collapsible =
         visible.side_panel() && (collapsed || style.presenting || window.x < kMinWidthForSidePanel * em);

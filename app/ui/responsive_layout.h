@@ -13,16 +13,15 @@
 
 namespace app {
 
-// The window consists of strips: full-width bars above and below the stage.
-
-// The regions of the window in the order in which they get the keyboard focus: the next thing to do comes first, then
-// the stage.
+// The regions of the window in the order in which they get the keyboard focus: the user's next action comes first,
+// then the stage.
 enum class Region { LessonCard, Stage, SidePanel, Branches, Timeline, TopBar };
 inline constexpr int kRegionCount = 6;
 
 // The side on which a thin line separates a region from its neighbor.
 enum class Edge { None, Top, Bottom, Left };
 
+// A full-width bar above or below the stage. The window consists of such strips.
 struct Strip {
     const char* id = "";
     float height = 0;
@@ -48,9 +47,6 @@ float height_of(const std::vector<Strip>& strips);
 void draw_highlight(const Style& style);
 void draw_edge(const Style& style, Edge edge);
 
-// Decides which panels a small window shows. The stage, the playback controls and the lesson card are always visible.
-// The other panels are hidden one by one, except those that a lesson highlights or that the user has opened.
-
 struct ResponsiveLayout {
     LessonFocus focus;                     // the visible panels
     TabSet tabs;                           // the tabs of the side panel when it is open
@@ -58,6 +54,8 @@ struct ResponsiveLayout {
     bool panel_and_request_box_fit = true; // side by side
 };
 
+// Decides which panels a small window shows. The stage, the playback controls and the lesson card are always visible.
+// The other panels are hidden one by one, except those that a lesson highlights or that the user has opened.
 // `card_height` is the height of the lesson card, or 0 without a lesson.
 ResponsiveLayout responsive_layout(LessonFocus focus, const Style& style, const PanelContext& context, ImVec2 window,
                                    float card_height);

@@ -89,7 +89,7 @@ void FilmDialog::show(const Style& style, const PanelContext& context, Actions& 
         draw_film_progress(style, *context.film, actions);
         return end_dialog();
     }
-    bool slow = context.lesson_settings_items.slow_elections;
+    bool slow = context.settings.slow_elections;
     {
         const DialogBody body(style);
         draw_fields(style);

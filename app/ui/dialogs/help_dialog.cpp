@@ -29,8 +29,8 @@ void touch_gestures(const Style& style) {
     }
 }
 
-} // namespace
-
+// The page that illustrates each mouse gesture.
+// Draws at ImGui's cursor, in the available width.
 void gestures_page(const Style& style) {
     if (style.touch_size > 0) return touch_gestures(style);
     const TextStyle text_style(style, kSmall);
@@ -58,8 +58,6 @@ void gestures_page(const Style& style) {
     }
     ImGui::Dummy({ImGui::GetContentRegionAvail().x, y - corner.y});
 }
-
-namespace {
 
 // Maps the id of a term to the lesson that shows its meaning best.
 constexpr std::array<std::pair<std::string_view, std::string_view>, 14> kLessonByTerm{
@@ -110,8 +108,7 @@ void glossary_entry(const Style& style, const Term& term, const LibraryLesson* l
     text_wrapped(style.text("term." + term.id + ".means"), style.theme.muted_text);
 }
 
-} // namespace
-
+// The page that lists each term with its definition and the lesson that shows it best.
 void glossary_page(const Style& style, const LessonLibrary& lessons, Actions& actions) {
     const Glossary terms(style.catalog);
     const std::size_t columns = dialog_columns(style, 20, 3); // read downwards
@@ -128,8 +125,6 @@ void glossary_page(const Style& style, const LessonLibrary& lessons, Actions& ac
     }
     ImGui::PopStyleVar();
 }
-
-namespace {
 
 void help_heading(const Style& style, std::string_view key) {
     const TextStyle text_style(style, kSmall, render::Weight::Bold);
@@ -339,8 +334,8 @@ constexpr std::array<PageTab, 4> kPages{{{HelpPage::Keys, "help.page_keys", "hel
                                          {HelpPage::Symbols, "help.page_signs", "help_signs"},
                                          {HelpPage::Glossary, "help.page_words", "help_words"}}};
 
-std::string_view text_key_of(const Style& style, const PageTab& name) {
-    return name.page == HelpPage::Mouse && style.touch_size > 0 ? "help.page_touch" : name.text_key;
+std::string_view text_key_of(const Style& style, const PageTab& tab) {
+    return tab.page == HelpPage::Mouse && style.touch_size > 0 ? "help.page_touch" : tab.text_key;
 }
 
 void page_tabs(const Style& style, HelpPage current, Actions& actions) {
@@ -350,8 +345,8 @@ void page_tabs(const Style& style, HelpPage current, Actions& actions) {
     float total_width = gap * (count - 1);
     {
         const TextStyle widest(style, kNormal, render::Weight::Bold);
-        for (const PageTab& name : kPages)
-            total_width += text_width(style.text(text_key_of(style, name)));
+        for (const PageTab& tab : kPages)
+            total_width += text_width(style.text(text_key_of(style, tab)));
     }
     if (style.touch_size > 0) {
         // Rows are tall on a touch screen. On a phone in landscape orientation, the tabs go beside the title to leave
@@ -365,11 +360,11 @@ void page_tabs(const Style& style, HelpPage current, Actions& actions) {
     const float spare_width = ImGui::GetContentRegionAvail().x - total_width;
     ImGui::PushStyleVar(ImGuiStyleVar_FramePadding,
                         {std::clamp(spare_width / (2 * count), 0.0F, padding.x), padding.y});
-    for (const PageTab& name : kPages) {
-        const bool is_current = name.page == current;
+    for (const PageTab& tab : kPages) {
+        const bool is_current = tab.page == current;
         const TextStyle text_style(style, kNormal, is_current ? render::Weight::Bold : render::Weight::Regular);
-        if (flat_button(style, style.imgui_label(text_key_of(style, name), name.id).c_str())) {
-            actions.emplace_back(ShowHelpPage{name.page});
+        if (flat_button(style, style.imgui_label(text_key_of(style, tab), tab.id).c_str())) {
+            actions.emplace_back(ShowHelpPage{tab.page});
         }
         const ImVec2 min = ImGui::GetItemRectMin();
         const ImVec2 max = ImGui::GetItemRectMax();

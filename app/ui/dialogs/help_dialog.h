@@ -1,4 +1,4 @@
-// The Help dialog and its pages.
+// The Help dialog: keys, mouse gestures, a legend of the symbols, suggestions to try, and a glossary.
 #pragma once
 
 #include <optional>
@@ -8,17 +8,6 @@
 #include "app/ui/shared/style.h"
 
 namespace app {
-
-// The Help page that illustrates each mouse gesture.
-
-// Draws at ImGui's cursor, in the available width.
-void gestures_page(const Style& style);
-
-// The glossary page of the Help dialog: each term with its definition and the lesson that shows it best.
-
-void glossary_page(const Style& style, const LessonLibrary& lessons, Actions& actions);
-
-// The Help dialog: keys, mouse gestures, a legend of the symbols, things to try, and a glossary.
 
 void help_dialog(const Style& style, std::optional<HelpPage> requested_page, const LessonLibrary& lessons,
                  Actions& actions);

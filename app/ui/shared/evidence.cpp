@@ -52,6 +52,22 @@ void draw_mark(const Style& style, ImVec2 center, why::Status status) {
     }
 }
 
+// Draws a labeled bracket below as many discs as a majority needs.
+void majority_bracket(const Style& style, ImVec2 left, float width, std::string_view text) {
+    ImDrawList& draw = *ImGui::GetWindowDrawList();
+    const float line_width = std::max(1.5F, style.em * 0.1F);
+    const float rise = style.em * 0.25F;
+    for (const ImVec2 corner :
+         {left, ImVec2{left.x, left.y + rise}, ImVec2{left.x + width, left.y + rise}, ImVec2{left.x + width, left.y}}) {
+        draw.PathLineTo(corner);
+    }
+    outlines::path(draw, to_u32(style.theme.muted_text), line_width);
+    const TextStyle text_style(style, kSmall);
+    const float x = left.x + std::max(0.0F, (width - text_width(text)) / 2);
+    draw.AddText({std::round(x), std::round(left.y + rise + style.em * 0.1F)}, to_u32(style.theme.muted_text),
+                 text.data(), text.data() + text.size());
+}
+
 } // namespace
 
 RowState evidence_row(const Style& style, const EvidenceRow& row, const char* id) {
@@ -107,26 +123,6 @@ RowState evidence_row(const Style& style, const EvidenceRow& row, const char* id
     if (row.status) draw_mark(style, {corner.x + width - em * 0.5F, disc.y}, *row.status);
     return result;
 }
-
-namespace {
-
-// Draws a labeled bracket below as many discs as a majority needs.
-void majority_bracket(const Style& style, ImVec2 left, float width, std::string_view text) {
-    ImDrawList& draw = *ImGui::GetWindowDrawList();
-    const float line_width = std::max(1.5F, style.em * 0.1F);
-    const float rise = style.em * 0.25F;
-    for (const ImVec2 corner :
-         {left, ImVec2{left.x, left.y + rise}, ImVec2{left.x + width, left.y + rise}, ImVec2{left.x + width, left.y}}) {
-        draw.PathLineTo(corner);
-    }
-    outlines::path(draw, to_u32(style.theme.muted_text), line_width);
-    const TextStyle text_style(style, kSmall);
-    const float x = left.x + std::max(0.0F, (width - text_width(text)) / 2);
-    draw.AddText({std::round(x), std::round(left.y + rise + style.em * 0.1F)}, to_u32(style.theme.muted_text),
-                 text.data(), text.data() + text.size());
-}
-
-} // namespace
 
 void majority_tally(const Style& style, const MajorityTally& tally) {
     std::vector<raft::NodeId> order; // matching nodes come first

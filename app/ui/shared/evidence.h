@@ -11,7 +11,6 @@
 namespace app {
 
 // A row of a numbered list. The same number marks the row's subject in the pictures.
-
 struct EvidenceRow {
     int number = 1;
     std::string_view title;
@@ -29,8 +28,6 @@ struct RowState {
 // Uses the available width. `id` must begin with "###".
 RowState evidence_row(const Style& style, const EvidenceRow& row, const char* id);
 
-// Draws a disc for each member, filled if it meets a condition, and a bracket that spans a majority.
-
 struct MajorityTally {
     raft::NodeSet matching;
     int needed = 0;
@@ -38,6 +35,7 @@ struct MajorityTally {
     std::string_view label; // the label of the bracket
 };
 
+// Draws a disc for each member, filled if it meets a condition, and a bracket that spans a majority.
 void majority_tally(const Style& style, const MajorityTally& tally);
 
 } // namespace app

@@ -61,8 +61,10 @@ void draw_column(const Style& style, ImVec2 corner, ImVec2 size, std::string_vie
                  to_u32(theme.surface), name.data(), name.data() + name.size());
 }
 
-} // namespace
-
+// Lets the user choose the two groups of a network partition: the nodes are in two rows, and a click moves a node to
+// the other row.
+// Call inside a menu, which keeps the choice while it is open. Initially the selected nodes form one group, or the
+// existing groups are shown.
 void partition_chooser(const Style& style, const PanelContext& context, Actions& actions) {
     const sim::World& world = context.world;
     const int nodes = world.node_count();
@@ -109,8 +111,6 @@ void partition_chooser(const Style& style, const PanelContext& context, Actions&
         ImGui::CloseCurrentPopup();
     }
 }
-
-namespace {
 
 constexpr std::array kLosses{0, 5, 10, 25, 50};
 constexpr std::array kDuplicates{0, 10, 50};

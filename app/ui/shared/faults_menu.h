@@ -1,4 +1,4 @@
-// The Faults menu and its partition chooser.
+// The Faults menu: faults that affect the whole cluster.
 #pragma once
 
 #include "app/actions/action.h"
@@ -6,15 +6,6 @@
 #include "app/ui/shared/style.h"
 
 namespace app {
-
-// Lets the user choose the two groups of a network partition: the nodes are in two rows, and a click moves a node to
-// the other row.
-
-// Call inside a menu, which keeps the choice while it is open. Initially the selected nodes form one group, or the
-// existing groups are shown.
-void partition_chooser(const Style& style, const PanelContext& context, Actions& actions);
-
-// The Faults menu: faults that affect the whole cluster.
 
 // Adds the items to the open menu.
 void faults_menu_items(const Style& style, const PanelContext& context, Actions& actions);

@@ -10,24 +10,20 @@
 namespace app {
 
 // The text and the color for a node's current state, as on the stage.
-
 render::Color role_text_color(const render::Theme& theme, const sim::Server& server);
 std::string role_label(const Style& style, const sim::World& world, raft::NodeId node);
 
-// Short texts for a client's request and its state.
-
-// The icon and text of a state, and their color.
+// The icon and text of a client's state, and their color.
 struct ClientStateLabel {
     std::string text;
     render::Color color;
 };
 ClientStateLabel client_state_label(const Style& style, sim::Client::State state);
 
-// Example: "SET 5 → C".
+// The client's request, such as "SET 5 → C".
 std::string request_text(const Style& style, const sim::Client& client);
 
 // The legend below a table of logs.
-
 // Explains only the marks that the table currently shows. `progress` is true if the table also shows the leader's
 // nextIndex and matchIndex.
 void log_legend(const Style& style, const sim::World& world, bool progress);

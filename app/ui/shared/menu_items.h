@@ -1,4 +1,5 @@
-// The building blocks of menus: items for commands and inputs, submenus and headings.
+// The building blocks of menus: items for commands and inputs, submenus and headings. An unavailable item is disabled,
+// and its tooltip says why.
 #pragma once
 
 #include <string>
@@ -10,8 +11,6 @@
 #include "app/ui/shared/style.h"
 
 namespace app {
-
-// Menu items for commands and inputs. An unavailable item is disabled, and its tooltip says why.
 
 CommandState command_state(const PanelContext& context);
 
@@ -35,7 +34,6 @@ void explain_disabled(const Style& style, const std::optional<Notice>& reason, A
 
 // A submenu. It opens beside its parent menu, or expands inline if there is no space beside it or on a touch screen,
 // where the hand would cover it.
-
 class Submenu {
   public:
     // `max_item_width` is the width of the longest item in pixels. The other constructor assumes an ordinary menu.

@@ -39,7 +39,7 @@ struct PanelContext {
     const LessonLibrary& lessons;
     double seconds_to_answer;     // until an unanswered question is skipped; infinity if it never is
     std::string_view lesson_name; // the open lesson's name in the library; may be empty
-    const Settings& lesson_settings_items;
+    const Settings& settings;
     std::string_view suggested_path; // for the open file dialog
     std::string saved_file;          // saving may overwrite this file without confirmation
     std::span<const RecentFile> recent_files;

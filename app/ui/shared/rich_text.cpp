@@ -87,10 +87,15 @@ double GlossaryTooltip::seconds_until_change() const {
     return pending ? kHoverDelay - hover_seconds_ : std::numeric_limits<double>::infinity();
 }
 
+namespace {
+
+// Calls GlossaryTooltip::track_line for the current ImGui context.
 void track_terms(ImVec2 corner, std::string_view line) {
     auto* tracker = static_cast<GlossaryTooltip*>(ImGui::GetIO().UserData);
     if (tracker != nullptr) tracker->track_line(corner, line);
 }
+
+} // namespace
 
 std::vector<std::string_view> wrapped_lines(std::string_view text, float width) {
     // text_width() rounds up; with many pieces the error would add up.

@@ -18,7 +18,6 @@
 namespace app {
 
 // Explains technical terms: a tooltip appears when one is hovered, in any text of the window.
-
 // ImGuiIO::UserData points to this object, so that every function that draws text can reach it.
 class GlossaryTooltip {
   public:
@@ -46,12 +45,8 @@ class GlossaryTooltip {
     double hover_seconds_ = 0;
 };
 
-// Calls GlossaryTooltip::track_line for the current ImGui context.
-void track_terms(ImVec2 corner, std::string_view line);
-
-// Draws wrapped text in the current font. Lines break by the same rules as in the lesson card.
-
-// The returned lines point into `text`, which must outlive them.
+// Wraps the text in the current font, by the same rules as in the lesson card. The returned lines point into `text`,
+// which must outlive them.
 std::vector<std::string_view> wrapped_lines(std::string_view text, float width);
 
 float wrapped_height(std::string_view text, float width);
@@ -65,7 +60,6 @@ void text_wrapped(std::string_view text, render::Color color);
 void text_wrapped(std::string_view text, render::Color color, float width);
 
 // Makes the URLs in a drawn paragraph clickable and reachable with the keyboard.
-
 // `corner` is the paragraph's top left corner on the screen. `count` is the number of links in the window so far, which
 // makes their ids unique.
 void url_links(const Style& style, const render::Paragraph& paragraph, ImVec2 corner, int& count, Actions& actions);

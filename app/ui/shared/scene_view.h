@@ -14,11 +14,9 @@
 namespace app {
 
 // The settings for rendering the run, on the stage and in the panels.
-
 render::View view_of(const Style& style, const ViewState& view_state, double speed, const LessonFocus& focus = {});
 
 // The hovered item is highlighted in all views that show it.
-
 // Every view except the stage calls this in each frame. `target` is the item under the mouse. If the view scrolls under
 // a stationary mouse, the new item is not hovered until the mouse moves.
 void update_hover(const ViewState& view_state, Picture picture, bool under_mouse,
@@ -28,15 +26,14 @@ void update_hover(const ViewState& view_state, Picture picture, bool under_mouse
 // number may denote different messages.
 void hide_other_messages(Picture picture, const ViewState& view_state, render::View& view);
 
-// Keyboard navigation in a scene: every item that reacts to the mouse can also be focused and activated with the
-// keyboard.
-
 struct KeyboardTargets {
     std::optional<render::Target> focused; // the item with the keyboard focus
     std::optional<render::Rect> rect;      // its rectangle on the screen
     std::optional<render::Target> pressed; // activated with Enter or Space
 };
 
+// Keyboard navigation in a scene: every item that reacts to the mouse can also be focused and activated with the
+// keyboard.
 // Call in the ImGui window that shows the scene, while keyboard navigation is on. `corner` is the scene's top left
 // corner on the screen. Tab stops at every node, client, message and link, and at the newest entry of each log; the
 // arrow keys also reach the other entries. `last` is the item that was focused in the last frame; if it no longer

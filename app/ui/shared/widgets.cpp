@@ -115,6 +115,13 @@ void pop_button_colors() {
     ImGui::PopStyleColor(4);
 }
 
+// After pressing a control, the user wants to see the result, which a tooltip could cover.
+bool pressed_since_hovered() {
+    const ImGuiContext& imgui = *ImGui::GetCurrentContext();
+    const bool enabled = (imgui.LastItemData.ItemFlags & ImGuiItemFlags_Disabled) == 0;
+    return enabled && imgui.IO.MouseClickedTime[0] >= imgui.Time - static_cast<double>(imgui.HoverItemDelayTimer);
+}
+
 } // namespace
 
 bool primary_button(const Style& style, const char* label, bool enabled) {
@@ -261,17 +268,6 @@ void setup_columns(std::initializer_list<float> weights) {
     for (const float weight : weights)
         ImGui::TableSetupColumn("", ImGuiTableColumnFlags_WidthStretch, weight);
 }
-
-namespace {
-
-// After pressing a control, the user wants to see the result, which a tooltip could cover.
-bool pressed_since_hovered() {
-    const ImGuiContext& imgui = *ImGui::GetCurrentContext();
-    const bool enabled = (imgui.LastItemData.ItemFlags & ImGuiItemFlags_Disabled) == 0;
-    return enabled && imgui.IO.MouseClickedTime[0] >= imgui.Time - static_cast<double>(imgui.HoverItemDelayTimer);
-}
-
-} // namespace
 
 void item_tooltip(const Style& style, std::string_view text) {
     constexpr ImGuiHoveredFlags kFlags =

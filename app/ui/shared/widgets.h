@@ -1,4 +1,4 @@
-// Basic widgets in the program's own style: buttons, popups, tooltips and key caps.
+// Basic widgets in the program's own style: buttons, popups, tooltips and key caps. Every label must contain "###id".
 #pragma once
 
 #include <initializer_list>
@@ -7,8 +7,6 @@
 #include "app/ui/shared/style.h"
 
 namespace app {
-
-// Widgets in the program's own style. Every label must contain "###id".
 
 // A dark button for the most important action.
 bool primary_button(const Style& style, const char* label, bool enabled = true);
@@ -80,9 +78,8 @@ bool enter_pressed();
 // Gives the keyboard focus to the next item, even if another item is active.
 void focus_next_item();
 
-// Draws a key of the keyboard.
-
 float key_cap_width(const Style& style, std::string_view label);
+// Draws a key of the keyboard.
 void key_cap(const Style& style, std::string_view label);
 
 } // namespace app

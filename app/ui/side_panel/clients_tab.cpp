@@ -15,8 +15,10 @@ namespace app {
 namespace {
 
 using State = sim::Client::State;
+using Clients = std::vector<const sim::Client*>;
 
 constexpr std::size_t kMaxListed = 4;
+constexpr float kAllColumnsWidth = 23; // em; below this width the last column is left out
 
 std::string answer_text(State state, std::int64_t result) {
     return state == State::Done ? " → " + std::to_string(result) : std::string();
@@ -94,8 +96,7 @@ void command_buttons(const Style& style, const PanelContext& context, const sim:
     }
 }
 
-} // namespace
-
+// The details of a client: its current request, the queued and the past requests, and buttons for its commands.
 void client_card(const Style& style, const PanelContext& context, const sim::Client& client, Actions& actions) {
     {
         const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
@@ -108,13 +109,6 @@ void client_card(const Style& style, const PanelContext& context, const sim::Cli
     ImGui::Dummy({0, style.em * 0.1F});
     command_buttons(style, context, client, actions);
 }
-
-namespace {
-
-using ClientState = sim::Client::State;
-using Clients = std::vector<const sim::Client*>;
-
-constexpr float kAllColumnsWidth = 23; // em; below this width the last column is left out
 
 Clients visible_clients(const PanelContext& context) {
     Clients clients;
@@ -173,9 +167,9 @@ void client_row(const Style& style, const sim::Client& client, bool wide, bool i
     cell(state.text, state.color);
     const std::size_t queued = client.queued.size();
     const std::string queued_text = queued == 0 ? "" : "+" + std::to_string(queued); // the number of queued requests
-    cell(client.state == ClientState::Done ? std::to_string(client.result) : queued_text, style.theme.text);
+    cell(client.state == State::Done ? std::to_string(client.result) : queued_text, style.theme.text);
     if (!wide) return;
-    cell(seconds_text(client.state == ClientState::Waiting ? client.since : client.ended), style.theme.muted_text);
+    cell(seconds_text(client.state == State::Waiting ? client.since : client.ended), style.theme.muted_text);
 }
 
 // The clipper draws only the visible rows, however many clients there are.

@@ -1,4 +1,4 @@
-// The Clients tab and the card of the selected client.
+// The Clients tab: a table of all clients with their requests and results, and the card of the selected client.
 #pragma once
 
 #include "app/actions/action.h"
@@ -6,12 +6,6 @@
 #include "app/ui/shared/style.h"
 
 namespace app {
-
-// The details of a client: its current request, the queued and the past requests, and buttons for its commands.
-
-void client_card(const Style& style, const PanelContext& context, const sim::Client& client, Actions& actions);
-
-// The Clients tab: a table of all clients with their requests and results.
 
 void clients_tab(const Style& style, const PanelContext& context, Actions& actions);
 

@@ -45,6 +45,10 @@ float toggle_height(const Style& style) {
     return std::max(std::round(ImGui::GetTextLineHeight() * 1.2F), style.touch_size);
 }
 
+TextStyle piece_style(const Style& style, bool small, bool strong) {
+    return {style, small ? kSmall : kNormal, strong ? render::Weight::SemiBold : render::Weight::Regular};
+}
+
 } // namespace
 
 void EventRowPainter::begin_frame(const Style& style, float width, sim::Time latest) {
@@ -69,14 +73,6 @@ float EventRowPainter::text_width(PieceKind kind) const {
     return layout_.width - text_x(kind) - layout_.em * 0.6F -
            (beside_time ? layout_.time_width + layout_.em * 0.6F : 0);
 }
-
-namespace {
-
-TextStyle piece_style(const Style& style, bool small, bool strong) {
-    return {style, small ? kSmall : kNormal, strong ? render::Weight::SemiBold : render::Weight::Regular};
-}
-
-} // namespace
 
 float EventRowPainter::height_of(const Style& style, const Piece& piece) {
     const bool small = piece.kind >= PieceKind::Minor;
@@ -202,7 +198,7 @@ void EventRowPainter::draw(const Style& style, const ListedEvent& event, RowTime
     ImDrawList& draw_list = *ImGui::GetWindowDrawList();
     if (fill) draw_list.AddRectFilled(corner, {corner.x + layout_.width, corner.y + height}, to_u32(*fill), em * 0.45F);
 
-    // A coloured bar beside the texts of each event.
+    // A colored bar beside the texts of each event.
     float y = corner.y + padding;
     std::optional<history::Tone> tone;
     float bar_from = y;

@@ -17,11 +17,10 @@
 
 namespace app {
 
-// Measures and draws a row of the event list. A row consists of pieces of text, one below the other.
-
 // The row's time compared with the current time.
 enum class RowTime : std::uint8_t { Past, Now, Later };
 
+// Measures and draws a row of the event list. A row consists of pieces of text, one below the other.
 class EventRowPainter {
   public:
     // Call first in each frame. `latest` is the latest time in the list, whose text is the widest.
@@ -48,7 +47,7 @@ class EventRowPainter {
         std::optional<Action> action = std::nullopt;      // for Toggle: the action of a click
         bool is_open = false;                             // for Toggle: whether it is expanded
         const char* id = "###parts";                      // for Toggle
-        std::optional<history::Tone> tone = std::nullopt; // a coloured bar begins at this piece
+        std::optional<history::Tone> tone = std::nullopt; // a colored bar begins at this piece
     };
     struct Layout {
         float width = 0;
@@ -72,7 +71,6 @@ class EventRowPainter {
 
 // The list of events, grouped under headings, oldest first. The row of the current time is always visible; later events
 // that are already known are listed below it.
-
 // Keeps the heights of its rows and the scroll position between frames.
 class EventList {
   public:

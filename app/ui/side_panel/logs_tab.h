@@ -1,4 +1,4 @@
-// The Logs tab and its table of all logs.
+// The Logs tab: the table of all logs, with a legend. Other panels use the table too.
 #pragma once
 
 #include "app/actions/action.h"
@@ -7,8 +7,6 @@
 #include "render/log_table.h"
 
 namespace app {
-
-// A widget that shows the table of all logs. It reacts to the mouse and the keyboard like the stage.
 
 struct LogTableParams {
     const sim::World& world;
@@ -19,6 +17,7 @@ struct LogTableParams {
     bool numbers = true;
 };
 
+// A widget that shows the table of all logs. It reacts to the mouse and the keyboard like the stage.
 // Draws at ImGui's cursor. The result says which columns are visible.
 render::LogTable log_table(const Style& style, const ViewState& view_state, const LogTableParams& params,
                            Actions& actions);
@@ -26,8 +25,6 @@ render::LogTable log_table(const Style& style, const ViewState& view_state, cons
 // Returns the action that scrolls the table to start at column `first`, or at an earlier one if too few columns would
 // follow to fill it.
 ShowLogsFrom logs_from(const render::LogTable& table, raft::Index first);
-
-// The Logs tab: the table of all logs, with a legend.
 
 void logs_tab(const Style& style, const PanelContext& context, Actions& actions);
 

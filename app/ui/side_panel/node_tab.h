@@ -9,16 +9,14 @@
 namespace app {
 
 // A table of all nodes, shown while no node is selected.
-
 void cluster_table(const Style& style, const ViewState& view_state, const sim::World& world, Actions& actions);
-
-// The Node tab: a node's state on disk, its state in memory, and its timer.
 
 enum class DetailOrder {
     Figure2,   // persistent state, volatile state, state of candidates and leaders: the order of Figure 2, "State"
     RoleFirst, // the state of candidates and leaders first, so that it is visible without scrolling
 };
 
+// Draws a node's state on disk, its state in memory, and its timer.
 void node_tab_content(const Style& style, const sim::World& world, raft::NodeId node,
                       DetailOrder order = DetailOrder::Figure2);
 

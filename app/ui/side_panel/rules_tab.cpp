@@ -60,8 +60,9 @@ void show_token_tooltip(const Style& style, const PanelContext& context, const r
     fact_tooltip(style, *view_state.hovered, context.world);
 }
 
-} // namespace
-
+// A widget that shows the diagram of the roles. Its tokens react to the mouse and the keyboard like the nodes on the
+// stage. A text below it explains the latest role change.
+// Draws at ImGui's cursor, in the available width.
 void role_diagram_widget(const Style& style, const PanelContext& context, Actions& actions) {
     const RolesData& roles = *context.data.roles;
     const ImVec2 corner = ImGui::GetCursorScreenPos();
@@ -91,8 +92,6 @@ void role_diagram_widget(const Style& style, const PanelContext& context, Action
     }
     ImGui::Dummy({0, style.em * 0.2F});
 }
-
-namespace {
 
 // The lesson chapters in which each rule is disabled.
 constexpr std::array<RuleLesson, 5> kLessons{{{raft::Rule::VoteOncePerTerm, "what-must-be-on-disk", 0},
@@ -161,6 +160,11 @@ RuleLesson lesson_without(raft::Rule rule) {
     return found == kLessons.end() ? RuleLesson{.rule = rule} : *found;
 }
 
+namespace {
+
+// The details of a rule of Figure 2, expanded below its row: what it says, when and why it was last applied, and what
+// would go wrong without it.
+// Draws at ImGui's cursor.
 void rule_card(const Style& style, const PanelContext& context, raft::Rule rule, const history::RuleUse& use,
                const std::optional<RulesData::Newest>& newest, Actions& actions) {
     const float em = style.em;
@@ -206,8 +210,6 @@ void rule_card(const Style& style, const PanelContext& context, raft::Rule rule,
     ImGui::Dummy({0, em * 0.3F});
     ImGui::Unindent(em * 0.7F);
 }
-
-namespace {
 
 // In em.
 constexpr float kRulePaddingY = 0.22F; // above and below a rule
@@ -341,7 +343,7 @@ RowExtent rule_row(const Style& style, const PanelContext& context, raft::Rule r
     draw_wrapped({corner.x + em * kTextX, corner.y + padding_y}, available_width, name,
                  disabled ? theme.trouble_text : theme.text);
     const float middle = corner.y + padding_y + ImGui::GetTextLineHeight() / 2;
-    // The latest result has a stronger colour.
+    // The latest result has a stronger color.
     const auto count_color = [&](sim::Time last) {
         return highlighted && last == use.last() ? theme.text : theme.muted_text;
     };

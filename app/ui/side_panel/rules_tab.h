@@ -1,4 +1,5 @@
-// The Rules tab, with its role diagram and the cards of the rules.
+// The Rules tab: Figure 2 of the paper for this run. The role diagram is at the top. Below it are all rules in their
+// boxes, each with the number of times it was applied. A rule is highlighted when it is applied.
 #pragma once
 
 #include <optional>
@@ -10,19 +11,6 @@
 
 namespace app {
 
-// A widget that shows the diagram of the roles. Its tokens react to the mouse and the keyboard like the nodes on the
-// stage. A text below it explains the latest role change.
-
-// Draws at ImGui's cursor, in the available width.
-void role_diagram_widget(const Style& style, const PanelContext& context, Actions& actions);
-
-// The details of a rule of Figure 2, expanded below its row: what it says, when and why it was last applied, and what
-// would go wrong without it.
-
-// Draws at ImGui's cursor.
-void rule_card(const Style& style, const PanelContext& context, raft::Rule rule, const history::RuleUse& use,
-               const std::optional<RulesData::Newest>& newest, Actions& actions);
-
 // The lesson and chapter that show what happens without a rule. The lesson name is empty if there is none.
 struct RuleLesson {
     raft::Rule rule{};
@@ -30,9 +18,6 @@ struct RuleLesson {
     std::size_t chapter = 0;
 };
 RuleLesson lesson_without(raft::Rule rule);
-
-// The Rules tab: Figure 2 of the paper for this run. The role diagram is at the top. Below it are all rules in their
-// boxes, each with the number of times it was applied. A rule is highlighted when it is applied.
 
 // Remembers what the last frame showed, to scroll to the rules of each step and to a rule that is opened.
 class RulesTab {

@@ -60,7 +60,7 @@ SidePanelPlan plan_side_panel(const Style& style, TabSet tabs, const PanelContex
     if (view_state.panel_collapsed && view_state.panel_revealed)
         plan.close_button_width = std::max(std::round(em * 2), style.touch_size);
     // A lesson chooses its tabs itself.
-    const TabSet preferred_tabs = context.lesson == nullptr ? context.lesson_settings_items.tabs : TabSet::all();
+    const TabSet preferred_tabs = context.lesson == nullptr ? context.settings.tabs : TabSet::all();
     plan.tabs = plan_tab_bar(style, tabs, preferred_tabs, plan.current_tab,
                              plan.width - plan.margin * 2 - plan.close_button_width);
     plan.safety = plan_safety_summary(style, plan.width - plan.margin * 2);

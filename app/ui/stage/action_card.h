@@ -11,21 +11,19 @@
 
 namespace app {
 
-// Positions a card or tooltip on the stage: beside its anchor, where it covers no node and as little text as possible.
-
 struct StageOnScreen {
     const render::Scene& scene;
     ImVec2 corner; // of the stage on the screen
     ImVec2 size;
 };
 
-// Positions the next window, which has the name `window` and is sized to its contents. `anchor` is in scene
+// Positions a card or tooltip on the stage: beside its anchor, where it covers no node and as little text as possible.
+// It is the next ImGui window, has the name `window` and is sized to its contents. `anchor` is in scene
 // coordinates. An open window stays where it is, unless it grows beyond the stage.
 void position_next_window(const Style& style, const StageOnScreen& stage, const render::Rect& anchor,
                           const char* window);
 
 // The card that opens on a click on a node, an entry or a message. It offers the most common actions.
-
 // `anchor` is the target's rectangle in scene coordinates. The card closes when the mouse leaves both it and the
 // target; on a touch screen, with the next tap elsewhere.
 void action_card(const Style& style, const PanelContext& context, const render::Target& target,

@@ -11,7 +11,6 @@
 namespace app {
 
 // A bar above the stage with a hint about what to look for. Only built-in scenarios have one.
-
 struct ScenarioHintPlan {
     float height = 0;
     std::string text;
@@ -22,7 +21,6 @@ ScenarioHintPlan plan_scenario_hint(const Style& style, std::string_view text, f
 void scenario_hint(const Style& style, const ScenarioHintPlan& plan, Actions& actions);
 
 // A line above the nodes with the settings that differ from the defaults, such as message loss.
-
 struct UnusualSettingsPlan {
     float height = 0;
     float top_margin = 0;             // to keep free above the nodes: the height minus the stage's own margin
@@ -32,7 +30,7 @@ struct UnusualSettingsPlan {
 
 UnusualSettingsPlan plan_unusual_settings(const Style& style, std::vector<std::string> settings, float width);
 
-// Draws at ImGui's cursor, centred in `width`.
+// Draws at ImGui's cursor, centered in `width`.
 void unusual_settings_line(const Style& style, const UnusualSettingsPlan& plan, float width);
 
 } // namespace app

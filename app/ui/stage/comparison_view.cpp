@@ -51,8 +51,7 @@ void client_line(const Style& style, const sim::Client& client, ImVec2 corner, f
     write(state_x, ellipsize(state, width - state_x), client_state_label(style, client.state).color);
 }
 
-} // namespace
-
+// The width that the table of logs takes from a stage of this size; 0 if there is not enough space.
 float compared_logs_width(const Style& style, int nodes, ImVec2 stage) {
     const float em = style.em;
     const bool fits = nodes <= kMaxTableNodes && stage.x >= em * (kTableWidth + kMinStageWidth) &&
@@ -60,6 +59,8 @@ float compared_logs_width(const Style& style, int nodes, ImVec2 stage) {
     return fits ? std::round(em * kTableWidth) : 0;
 }
 
+// Draws a table of one branch's logs beside its stage, and the state of its clients, at ImGui's cursor and in the size
+// `params.size`.
 void compared_logs(const Style& style, const ViewState& view_state, const LogTableParams& params, Actions& actions) {
     const float em = style.em;
     const ImVec2 corner = ImGui::GetCursorScreenPos();
@@ -81,8 +82,6 @@ void compared_logs(const Style& style, const ViewState& view_state, const LogTab
         y += em * kClientLineHeight;
     }
 }
-
-namespace {
 
 constexpr float kMinHeaderHeight = 2.7F; // in em
 constexpr float kRowHeight = 1.75F;      // em
@@ -232,8 +231,8 @@ render::Scene comparison(const Style& style, const PanelContext& context, const 
     const float branch_width = plan.stacked ? size.x : std::floor(size.x / 2);
     const float height_per_branch = plan.stacked ? (size.y - plan.table_height()) / 2 : size.y - plan.table_height();
     const ImVec2 stage_size{branch_width, std::max(1.0F, std::floor(height_per_branch - plan.header_height))};
+    // The upper left corner of the other branch.
     const ImVec2 other_corner = plan.stacked ? ImVec2{corner.x, corner.y + plan.header_height + stage_size.y}
-                                             // Upper left corner of the other branch.
                                              : ImVec2{corner.x + branch_width, corner.y};
     ImDrawList& draw = *ImGui::GetWindowDrawList();
     for (const ImVec2 at : {corner, other_corner})

@@ -1,4 +1,5 @@
-// The view that compares two branches of a run: two stages, their logs, and a table of differences.
+// Compares two branches of a run: two stages at the same simulated time, side by side or stacked on a portrait screen,
+// and below them a table of the differences. Everything that is equal in both is dimmed.
 #pragma once
 
 #include <cstddef>
@@ -14,17 +15,6 @@
 #include "render/stage/node_layout.h"
 
 namespace app {
-
-// For the comparison of two branches: a table of one branch's logs beside its stage, and the state of its clients.
-
-// The width that the table takes from a stage of this size; 0 if there is not enough space.
-float compared_logs_width(const Style& style, int nodes, ImVec2 stage);
-
-// Draws at ImGui's cursor, in the size `params.size`.
-void compared_logs(const Style& style, const ViewState& view_state, const LogTableParams& params, Actions& actions);
-
-// Compares two branches of a run: two stages at the same simulated time, side by side or stacked on a portrait screen,
-// and below them a table of the differences. Everything that is equal in both is dimmed.
 
 struct ComparisonPlan {
     bool stacked = false;    // one above the other

@@ -78,8 +78,7 @@ std::string rate_text(const Style& style, int per_second, std::string_view key) 
     return style.catalog.fill(key, {{"rate", std::to_string(per_second)}});
 }
 
-} // namespace
-
+// The drop-down lists for the client, the receiver and the rate. Each entry has a remark about its current state.
 void choose_client(const Style& style, const sim::World& world, RequestForm& draft, float width) {
     if (!begin_combo(style, "###client", client_preview(style, world, draft).c_str(), width)) return;
     const raft::ClientId free_id = sim::free_client(world);
@@ -141,8 +140,6 @@ void choose_rate(const Style& style, RequestForm& draft, float width) {
     }
     end_combo();
 }
-
-namespace {
 
 // Widths in em: the preferred one, and the smallest one that is still usable.
 struct Width {

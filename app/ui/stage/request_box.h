@@ -1,4 +1,4 @@
-// The box for sending client requests, and its drop-down lists.
+// The box for sending a client's request: which client, which operation, to which node, and how often.
 #pragma once
 
 #include <string>
@@ -10,15 +10,6 @@
 #include "render/geometry.h"
 
 namespace app {
-
-// The lists of the request box: the client, the receiver, and the rate. Each entry has a remark about its current
-// state.
-
-void choose_client(const Style& style, const sim::World& world, RequestForm& draft, float width);
-void choose_target(const Style& style, const sim::World& world, RequestForm& draft, float width);
-void choose_rate(const Style& style, RequestForm& draft, float width);
-
-// The box for sending a client's request: which client, which operation, to which node, and how often.
 
 struct RequestBoxPlan {
     float height = 0;   // including the margins above and below

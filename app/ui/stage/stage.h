@@ -15,7 +15,6 @@ namespace app {
 
 // Drag gestures on the stage. With Ctrl, a line cuts links; with Ctrl and Shift, it restores them. With Shift, a lasso
 // selects nodes. The stage's menu starts the same gestures without a key.
-
 class StageGesture {
   public:
     // Slash: the line through links. Lasso: the line around nodes.
@@ -41,8 +40,6 @@ class StageGesture {
     bool restores_ = false;
     std::vector<render::Point> path_;
 };
-
-// The stage: the picture of the cluster, which reacts to the mouse and the keyboard.
 
 // State that is kept between frames.
 struct StageMemory {

@@ -16,10 +16,13 @@
 namespace app {
 namespace {
 
-constexpr float kMaxWidth = 30; // em
+constexpr float kMaxCardWidth = 30;   // em
+constexpr float kMinHintWidth = 18;   // em; a narrower space is left empty
+constexpr float kNameHeight = 1.5F;   // em; height of the name above each of two timelines
+constexpr float kClosedMargin = 0.2F; // em, above and below the buttons of the collapsed timeline
 
 void draw_sentence(const Style& style, const Sentence& sentence) {
-    const float width = style.em * kMaxWidth;
+    const float width = style.em * kMaxCardWidth;
     {
         const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
         text_wrapped(sentence.title, style.theme.text, width);
@@ -44,9 +47,9 @@ void card_content(const Style& style, const TimelineCard& card) {
     if (!card.remark.empty()) text_colored(card.remark, style.theme.muted_text);
 }
 
-} // namespace
-
-void timeline_card(const Style& style, const TimelineCard& card, const render::Rect& item_rect) {
+// The tooltip card for the timeline item that is hovered or has the keyboard focus.
+// `item_rect` is the item's rectangle on the screen.
+void draw_card(const Style& style, const TimelineCard& card, const render::Rect& item_rect) {
     set_next_window_beside(style, item_rect);
     push_popup_style(style);
     if (ImGui::BeginTooltip()) {
@@ -55,11 +58,6 @@ void timeline_card(const Style& style, const TimelineCard& card, const render::R
     }
     pop_popup_style();
 }
-
-namespace {
-
-constexpr float kMinHintWidth = 18; // em; a narrower space is left empty
-constexpr float kNameHeight = 1.5F; // em; height of the name above each of two timelines
 
 // A hint in the empty part of the timeline, after the playhead.
 void draw_empty_hint(const Style& style, const PanelContext& context, const render::Rect& lanes, ImVec2 corner) {
@@ -217,7 +215,7 @@ void draw_timeline(const Style& style, const PanelContext& context, const Timeli
         view_state.hovered && view_state.hovered_in == Picture::Timeline && view_state.hovered_for >= kHoverDelay;
     if (card == nullptr || !mouse_rests || view_state.menu_open || ImGui::IsAnyMouseDown()) return;
     const ImVec2 mouse = ImGui::GetIO().MousePos;
-    timeline_card(style, *card, focused_rect.value_or(render::Rect{mouse.x, mouse.y, 1, 1}));
+    draw_card(style, *card, focused_rect.value_or(render::Rect{mouse.x, mouse.y, 1, 1}));
 }
 
 // Dims the part of the timeline that both branches have in common, and draws a dashed line where they diverge.
@@ -318,18 +316,12 @@ void timelines(const Style& style, const PanelContext& context, const TimelinePl
              corner.y + height_each);
 }
 
-namespace {
-
-constexpr float kMargin = 0.2F; // em, above and below the buttons
-
-}
-
 ClosedTimelinePlan plan_closed_timeline(const Style& style) {
-    return {std::round(ImGui::GetFrameHeight() + 2 * kMargin * style.em)};
+    return {std::round(ImGui::GetFrameHeight() + 2 * kClosedMargin * style.em)};
 }
 
 void closed_timeline(const Style& style, const PanelContext& context, Actions& actions) {
-    ImGui::SetCursorPos({style.em * 0.6F, std::round(kMargin * style.em)});
+    ImGui::SetCursorPos({style.em * 0.6F, std::round(kClosedMargin * style.em)});
     const std::string label = "▲  " + style.imgui_label("menu.timeline", "open_timeline");
     if (flat_button(style, label.c_str())) actions.emplace_back(ToggleTimeline{});
     item_tooltip(style, style.text("help.timeline"));

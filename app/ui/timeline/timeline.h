@@ -1,4 +1,4 @@
-// The timeline panel, open and collapsed, and its tooltip card.
+// The timeline panel, open or collapsed: events and messages over time, and the playhead.
 #pragma once
 
 #include "app/actions/action.h"
@@ -11,13 +11,6 @@
 #include "render/geometry.h"
 
 namespace app {
-
-// The tooltip card for the timeline item that is hovered or has the keyboard focus.
-
-// `item_rect` is the item's rectangle on the screen.
-void timeline_card(const Style& style, const TimelineCard& card, const render::Rect& item_rect);
-
-// The timeline: events and messages over time, and the playhead.
 
 // The preferred height for the lanes, limited by the window's height.
 struct TimelinePlan {
@@ -41,7 +34,6 @@ void timelines(const Style& style, const PanelContext& context, const TimelinePl
                Actions& actions);
 
 // The thin strip that replaces the timeline while it is collapsed. The branches remain accessible from it.
-
 struct ClosedTimelinePlan {
     float height = 0;
 };

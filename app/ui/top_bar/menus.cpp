@@ -88,8 +88,8 @@ void lesson_settings_items(const Style& style, const Settings& settings, Actions
     submenu_of_rows(style, style.imgui_label("lesson.pace", "pace"), speed_rows, actions);
 }
 
-} // namespace
-
+// The Lesson menu: the lessons and chapters with the progress in each, and the lesson settings.
+// Adds the items to the open menu.
 void lesson_menu_items(const Style& style, const PanelContext& context, Actions& actions) {
     if (context.lesson != nullptr && context.lesson->user_branch() && !context.lesson->taken_over()) {
         if (ImGui::MenuItem(style.imgui_label("app.own_future", "own_future").c_str())) {
@@ -113,10 +113,8 @@ void lesson_menu_items(const Style& style, const PanelContext& context, Actions&
     for (const std::string_view topic : lesson::kTopics)
         topic_submenu(style, context, topic, actions);
     menu_separator();
-    lesson_settings_items(style, context.lesson_settings_items, actions);
+    lesson_settings_items(style, context.settings, actions);
 }
-
-namespace {
 
 constexpr std::size_t kMaxTopLevelScenarios = 6; // the others are in a submenu
 constexpr float kPi = std::numbers::pi_v<float>;
@@ -183,7 +181,7 @@ void scenario_items(const Style& style, const PanelContext& context, Actions& ac
 }
 
 void view_items(const Style& style, const PanelContext& context, Actions& actions) {
-    const Settings& settings = context.lesson_settings_items;
+    const Settings& settings = context.settings;
     const auto item = [&](Command command, bool checked = false) {
         command_item(style, context, command, actions, {.checked = checked});
     };

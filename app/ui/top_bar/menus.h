@@ -1,4 +1,4 @@
-// The menus of the toolbar.
+// The menus at the right end of the toolbar. In a narrow window, one menu contains them all.
 #pragma once
 
 #include "app/actions/action.h"
@@ -6,13 +6,6 @@
 #include "app/ui/shared/style.h"
 
 namespace app {
-
-// The Lesson menu: the lessons and chapters with the progress in each, and the lesson settings.
-
-// Adds the items to the open menu.
-void lesson_menu_items(const Style& style, const PanelContext& context, Actions& actions);
-
-// The menus at the right end of the toolbar. In a narrow window, one menu contains them all.
 
 float menus_width(const Style& style);
 void menus(const Style& style, const PanelContext& context, Actions& actions);

@@ -10,6 +10,24 @@ namespace app {
 namespace {
 
 constexpr float kMargin = 1.3F; // em
+constexpr float kGap = 1.6F;
+
+// Returns what the keys currently do, most important first.
+std::vector<std::string> key_hints(const Style& style, const ManualMode& manual, const sim::World& world) {
+    std::vector<std::string> hints;
+    if (manual.replays) {
+        hints.emplace_back(style.text("hand.plays"));
+        if (!manual.next.empty()) hints.emplace_back(style.text("hand.others"));
+    } else if (const sim::Choice* selected = manual.chosen()) {
+        hints.push_back(style.catalog.fill("hand.does", {{"what", next_event_text(*selected, world, style.catalog)}}));
+        if (manual.next.size() > 1) hints.emplace_back(style.text("hand.others"));
+        if (std::holds_alternative<sim::Deliver>(selected->input)) hints.emplace_back(style.text("hand.drops"));
+    } else {
+        hints.emplace_back(style.text("keys.why_nothing_next"));
+    }
+    hints.emplace_back(style.text("hand.ends"));
+    return hints;
+}
 
 } // namespace
 
@@ -43,53 +61,22 @@ void pointer_halo(const Style& style) {
     draw.AddCircle(position, radius, to_u32(style.theme.accent), 48, style.em * (down ? 0.22F : 0.12F));
 }
 
-namespace {
-
-constexpr float kHintMargin = 1.3F; // em
-
-} // namespace
-
 KeyboardHintPlan plan_keyboard_hint(const Style& style, float width) {
     const TextStyle text_style(style, kSmall, render::Weight::SemiBold);
     return {.height = std::round(ImGui::GetTextLineHeight() + style.em * 0.6F),
-            .text = ellipsize(style.text("app.keyboard"), width - 2 * kHintMargin * style.em)};
+            .text = ellipsize(style.text("app.keyboard"), width - 2 * kMargin * style.em)};
 }
 
 void keyboard_hint(const Style& style, const KeyboardHintPlan& plan) {
     const TextStyle text_style(style, kSmall, render::Weight::SemiBold);
-    ImGui::SetCursorPos(
-        {std::round(style.em * kHintMargin), std::round((plan.height - ImGui::GetTextLineHeight()) / 2)});
+    ImGui::SetCursorPos({std::round(style.em * kMargin), std::round((plan.height - ImGui::GetTextLineHeight()) / 2)});
     text_colored(plan.text, style.theme.surface);
 }
-
-namespace {
-
-constexpr float kManualBarMargin = 1.3F; // em
-constexpr float kGap = 1.6F;
-
-// Returns what the keys currently do, most important first.
-std::vector<std::string> key_hints(const Style& style, const ManualMode& manual, const sim::World& world) {
-    std::vector<std::string> hints;
-    if (manual.replays) {
-        hints.emplace_back(style.text("hand.plays"));
-        if (!manual.next.empty()) hints.emplace_back(style.text("hand.others"));
-    } else if (const sim::Choice* selected = manual.chosen()) {
-        hints.push_back(style.catalog.fill("hand.does", {{"what", next_event_text(*selected, world, style.catalog)}}));
-        if (manual.next.size() > 1) hints.emplace_back(style.text("hand.others"));
-        if (std::holds_alternative<sim::Deliver>(selected->input)) hints.emplace_back(style.text("hand.drops"));
-    } else {
-        hints.emplace_back(style.text("keys.why_nothing_next"));
-    }
-    hints.emplace_back(style.text("hand.ends"));
-    return hints;
-}
-
-} // namespace
 
 ManualModeBarPlan plan_manual_mode_bar(const Style& style, const ManualMode& manual, const sim::World& world,
                                        float width) {
     ManualModeBarPlan plan{.height = 0, .title = std::string(style.text("hand.waits")), .hints = {}};
-    float available_width = width - 2 * kManualBarMargin * style.em;
+    float available_width = width - 2 * kMargin * style.em;
     {
         const TextStyle text_style(style, kNormal, render::Weight::Bold);
         plan.height = std::round(ImGui::GetTextLineHeight() + style.em * 0.7F);
@@ -109,7 +96,7 @@ void manual_mode_bar(const Style& style, const ManualModeBarPlan& plan) {
     {
         const TextStyle text_style(style, kNormal, render::Weight::Bold);
         ImGui::SetCursorPos(
-            {std::round(style.em * kManualBarMargin), std::round((plan.height - ImGui::GetTextLineHeight()) / 2)});
+            {std::round(style.em * kMargin), std::round((plan.height - ImGui::GetTextLineHeight()) / 2)});
         text_colored(plan.title, style.theme.surface);
         ImGui::SameLine(0, kGap * style.em);
     }

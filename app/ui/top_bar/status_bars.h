@@ -1,4 +1,4 @@
-// The bars below the toolbar: the key display, the keyboard navigation hint and the manual mode bar.
+// The bars below the toolbar (key display, keyboard navigation hint, manual mode) and the halo around the pointer.
 #pragma once
 
 #include <string>
@@ -9,8 +9,7 @@
 
 namespace app {
 
-// Presentation aids: a bar that shows the last key pressed and what it does, and a halo around the mouse pointer.
-
+// A presentation aid: the bar that shows the last key pressed and what it does.
 struct KeyDisplayPlan {
     float height = 0;
 };
@@ -19,11 +18,10 @@ KeyDisplayPlan plan_key_display(const Style& style);
 // Fills the current window.
 void key_display(const Style& style, const KeyDisplayPlan& plan, const ViewState& view_state);
 
-// Draws on top of all windows.
+// A presentation aid: draws a halo around the mouse pointer, on top of all windows.
 void pointer_halo(const Style& style);
 
 // The bar that is shown during keyboard navigation. It lists the keys that move the focus and that end the navigation.
-
 struct KeyboardHintPlan {
     float height = 0;
     std::string text; // shortened to fit
@@ -34,7 +32,6 @@ KeyboardHintPlan plan_keyboard_hint(const Style& style, float width);
 void keyboard_hint(const Style& style, const KeyboardHintPlan& plan);
 
 // The manual mode bar. It says that time waits for the user, what happens next, and which keys to press.
-
 struct ManualModeBarPlan {
     float height = 0;
     std::string title; // "Time waits for you"

@@ -16,7 +16,9 @@
 #include "raft/sim/capabilities.h"
 
 namespace app {
+namespace {
 
+// A slider for the playback speed, on a logarithmic scale.
 void speed_slider(const Style& style, double speed, float width, Actions& actions) {
     const float height = ImGui::GetFrameHeight();
     const ImVec2 corner = ImGui::GetCursorScreenPos();
@@ -48,8 +50,6 @@ void speed_slider(const Style& style, double speed, float width, Actions& action
                    std::max(1.5F, style.em * 0.13F));
     if (!active) item_tooltip(style, style.text("help.speed"));
 }
-
-namespace {
 
 constexpr float kSliderWidth = 9; // em
 
@@ -94,22 +94,22 @@ void step_items(const Style& style, const PanelContext& context, Actions& action
     }
     menu_separator();
     command_item(style, context, Command::RunUntil, actions, {.id = "run_until"});
-    command_item(style, context, Command::SlowElections, actions,
-                 {.checked = context.lesson_settings_items.slow_elections});
+    command_item(style, context, Command::SlowElections, actions, {.checked = context.settings.slow_elections});
 }
-
-} // namespace
 
 float step_menu_width(const Style& style) {
     return menu_button_width(style, "");
 }
 
+// The menu beside the step buttons: go to the next or the previous event of a kind, and Run Until.
 void step_menu(const Style& style, const PanelContext& context, Actions& actions) {
     if (!begin_menu_button(style, "###steps", "###steps_menu")) return item_tooltip(style, style.text("help.steps"));
     step_items(style, context, actions);
     ImGui::EndPopup();
     pop_popup_style();
 }
+
+} // namespace
 
 void playback_items(const Style& style, const PanelContext& context, Actions& actions) {
     {

@@ -1,4 +1,4 @@
-// The toolbar and its playback controls.
+// The toolbar: title, playback buttons, speed, time and menus.
 #pragma once
 
 #include "app/actions/action.h"
@@ -7,19 +7,8 @@
 
 namespace app {
 
-// A slider for the playback speed, on a logarithmic scale.
-
-void speed_slider(const Style& style, double speed, float width, Actions& actions);
-
-// The menu beside the step buttons: go to the next or the previous event of a kind, and Run Until.
-
-float step_menu_width(const Style& style);
-void step_menu(const Style& style, const PanelContext& context, Actions& actions);
-
-// The same items below the speed, start, end and undo controls, for windows whose toolbar is too narrow for those.
+// Menu items for the speed, start, end, undo and stepping, for windows whose toolbar is too narrow for those controls.
 void playback_items(const Style& style, const PanelContext& context, Actions& actions);
-
-// The toolbar: title, playback buttons, speed, time and menus.
 
 // The widths of the toolbar's parts, from left to right. If not all of them fit, the least important ones get 0. The
 // playback buttons and the menus are always present.

@@ -39,9 +39,9 @@ void in_every_window(const Check& check) {
     }
 }
 
-class BeatScene : public testing::TestWithParam<std::string> {};
+class StepScene : public testing::TestWithParam<std::string> {};
 
-TEST_P(BeatScene, matches_the_world_and_is_readable) {
+TEST_P(StepScene, matches_the_world_and_is_readable) {
     const lesson::CompiledLesson lesson = app_tests::shipped_lesson(GetParam());
     for (std::size_t step = 0; step < lesson.steps.size(); ++step) {
         const lesson::CompiledStep& compiled = lesson.steps[step];
@@ -63,7 +63,7 @@ TEST_P(BeatScene, matches_the_world_and_is_readable) {
 
 // At the end of a step all animations are complete: a new leader has its star, votes are counted, and values have
 // changed.
-TEST_P(BeatScene, ends_with_all_animations_complete) {
+TEST_P(StepScene, ends_with_all_animations_complete) {
     const lesson::CompiledLesson lesson = app_tests::shipped_lesson(GetParam());
     for (std::size_t step = 0; step < lesson.steps.size(); ++step) {
         const lesson::CompiledStep& compiled = lesson.steps[step];
@@ -78,7 +78,7 @@ TEST_P(BeatScene, ends_with_all_animations_complete) {
     }
 }
 
-INSTANTIATE_TEST_SUITE_P(Lessons, BeatScene, testing::ValuesIn(app_tests::shipped_names("lessons")),
+INSTANTIATE_TEST_SUITE_P(Lessons, StepScene, testing::ValuesIn(app_tests::shipped_names("lessons")),
                          [](const auto& test) { return app_tests::test_name(test.param); });
 
 class ScenarioScene : public testing::TestWithParam<std::string> {};
