@@ -17,6 +17,9 @@
 #include "render/text_layout.h"
 
 namespace render {
+
+// --- Columns ---
+
 namespace {
 
 constexpr float kMinWidth = 3.4F; // em; wide enough for ordinary commands, so that their columns are equally wide
@@ -78,6 +81,8 @@ std::vector<LogColumn> log_columns(const sim::World& world, const LogColumnsOpti
         first = std::max<raft::Index>(1, options.required_index - 1);
     return columns_from(world, options, first, newest);
 }
+
+// --- The table ---
 
 namespace {
 

@@ -9,8 +9,6 @@
 
 namespace render {
 
-// Chooses the log indexes that the log table shows, and the positions of their columns.
-
 struct LogColumn {
     raft::Index index = 0;
     float x = 0; // left edge
@@ -27,16 +25,13 @@ struct LogColumnsOptions {
     raft::Index required_index = 0; // an index that must be visible if `from` is 0; 0: none
 };
 
-// Each column is as wide as its widest entry, so a long command only widens its own column. Returns at least one column
-// if any log has an entry. Only visible entries are measured.
+// Chooses the indexes to show and the positions of their columns. Each column is as wide as its widest entry, so a long
+// command only widens its own column. Returns at least one column if any log has an entry. Only visible entries are
+// measured.
 std::vector<LogColumn> log_columns(const sim::World& world, const LogColumnsOptions& options);
 
 // The highest index in any log.
 raft::Index newest_index(const sim::World& world);
-
-// Draws all logs of a cluster as a table, with a row for each node and a column for each index. It shows which entries
-// a node has, its commit index (a stepped line), which entries conflict with the authoritative log, and what the leader
-// knows about the followers.
 
 struct LogTableOptions {
     Rect area; // with the height from log_table_height; if it is shorter, the line below the entries is omitted
@@ -57,6 +52,9 @@ struct LogTable {
 float log_table_height(int nodes, float em);
 float min_log_table_height(int nodes, float em);
 
+// Draws all logs of a cluster as a table, with a row for each node and a column for each index. It shows which entries
+// a node has, its commit index (a stepped line), which entries conflict with the authoritative log, and what the leader
+// knows about the followers.
 LogTable log_table(const sim::World& world, const View& view, const LogTableOptions& options);
 
 // The markers between and below the entries.

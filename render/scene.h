@@ -12,9 +12,6 @@
 
 namespace render {
 
-// A picture as plain data: shapes in painting order, and areas that react to the mouse. The layouts create scenes;
-// svg.h and paint/ output them.
-
 struct Color {
     std::uint8_t r = 0;
     std::uint8_t g = 0;
@@ -135,6 +132,8 @@ struct HitArea {
     friend bool operator==(const HitArea&, const HitArea&) = default;
 };
 
+// A picture as plain data: shapes in painting order, and areas that react to the mouse. The layouts create scenes;
+// svg.h and paint/ output them.
 struct Scene {
     Rect area;
     std::vector<Shape> shapes;
@@ -143,8 +142,6 @@ struct Scene {
 
     friend bool operator==(const Scene&, const Scene&) = default;
 };
-
-// Hit testing: finds the target under the mouse pointer or a touch.
 
 // The distance of a point from the centre of an area, or nullopt if the point is outside. `touch_size` is the width of
 // a fingertip in pixels, 0 for a mouse. Smaller areas are enlarged to that size.

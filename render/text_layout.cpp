@@ -10,10 +10,7 @@
 
 namespace render {
 
-bool is_chinese(char32_t code) {
-    return (code >= 0x2E80 && code <= 0x9FFF) || (code >= 0xF900 && code <= 0xFAFF) ||
-           (code >= 0xFF00 && code <= 0xFFEF) || (code >= 0x20000 && code <= 0x3FFFF);
-}
+// --- Measurement and sizes ---
 
 namespace {
 
@@ -27,6 +24,11 @@ fonts::Face face_of(Weight weight) {
 }
 
 } // namespace
+
+bool is_chinese(char32_t code) {
+    return (code >= 0x2E80 && code <= 0x9FFF) || (code >= 0xF900 && code <= 0xFAFF) ||
+           (code >= 0xFF00 && code <= 0xFFEF) || (code >= 0x20000 && code <= 0x3FFFF);
+}
 
 float text_width(std::string_view utf8, float size, Weight weight) {
     return fonts::width(face_of(weight), utf8) * size;
@@ -50,6 +52,8 @@ float presenting_em(float em, float height) {
         if (crisp_size(candidate) >= min_size) return crisp_size(candidate);
     }
 }
+
+// --- Line breaking ---
 
 namespace {
 

@@ -10,15 +10,13 @@
 
 namespace render {
 
-// The characters of a UTF-8 text, and which of them are Chinese.
-
 using raft::Character;
 using raft::first_character;
 
 // True for Chinese characters and full-width punctuation.
 bool is_chinese(char32_t code);
 
-// Measures text without a window.
+// --- Measurement ---
 
 // Height of capitals and digits, in em.
 inline constexpr float kCapHeight = 0.727F;
@@ -32,9 +30,10 @@ float crisp_size(float size);
 // The rectangle of a line of text, from ascenders to descenders.
 Rect text_box(const Text& text);
 
-// The four text sizes as multiples of the em (the ordinary font size), and the em for presenting. All text on screen
-// and in pictures has one of these sizes, except numbers that fill a circle.
+// --- Sizes ---
 
+// The four text sizes as multiples of the em (the ordinary font size). All text on screen and in pictures has one of
+// these sizes, except numbers that fill a circle.
 inline constexpr float kSmallText = 0.875F; // index and term, the time left on a timer, the numbers of an axis
 inline constexpr float kNormalText = 1;
 inline constexpr float kLargeText = 1.25F; // names and titles
@@ -48,8 +47,7 @@ inline constexpr float kMinSmallText = 0.018F;
 // The em for presenting in a picture of this height. `em`: the ordinary font size, which is the minimum.
 float presenting_em(float em, float height);
 
-// Breaks a text with some bold words into lines. English is broken between words, Chinese between characters except
-// where punctuation forbids it. Avoids a last line with only one word, one number or very few characters.
+// --- Line breaking ---
 
 // A text in one font weight. The characters must outlive the paragraph.
 struct TextRun {
@@ -71,6 +69,9 @@ struct Paragraph {
     float height() const { return static_cast<float>(lines) * pitch; }
 };
 
+// Breaks a text with some bold words into lines. English is broken between words, Chinese between characters except
+// where punctuation forbids it. Avoids a last line with only one word, one number or very few characters.
+//
 // Uses the crisp font size nearest to `size`. Adjacent runs from the same text are laid out like a single one.
 Paragraph layout_paragraph(const std::vector<TextRun>& runs, float size, float width);
 

@@ -10,8 +10,6 @@
 
 namespace render {
 
-// Computes colours from other colours.
-
 // The colour with its alpha multiplied by `opacity` (0 to 1).
 inline Color faded(Color color, float opacity) {
     const float a = static_cast<float>(color.a) * std::clamp(opacity, 0.0F, 1.0F);
@@ -45,10 +43,6 @@ inline double contrast(Color a, Color b) {
     return luminance_a > luminance_b ? luminance_a / luminance_b : luminance_b / luminance_a;
 }
 
-// The colours of a theme. Roles, faults and clients also differ in shape, so nothing depends on colour alone. Icons
-// have a contrast of at least 3:1 to their surroundings, and text at least 4.5:1. Selected items have an outline in the
-// text colour.
-
 // The colours of a term.
 struct TermColors {
     Color fill;    // of its entries
@@ -56,6 +50,9 @@ struct TermColors {
     Color text;    // of other text about the term
 };
 
+// The colours of a theme. Roles, faults and clients also differ in shape, so nothing depends on colour alone. Icons
+// have a contrast of at least 3:1 to their surroundings, and text at least 4.5:1. Selected items have an outline in the
+// text colour.
 struct Theme {
     bool dark = false;
 

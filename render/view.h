@@ -77,14 +77,12 @@ struct View {
     Camera camera;
 };
 
-// Short animations for recent events. They advance with simulated time. While playback is paused they finish in real
-// time (View::paused_for), so that a paused picture is never left in mid-animation.
-
-// The duration of short effects, in real seconds at any playback speed.
+// The durations of effects, in real seconds at any playback speed. An effect is a short animation for a recent event.
+// It advances with simulated time. While playback is paused it finishes in real time (View::paused_for), so that a
+// paused picture is never left in mid-animation.
 inline constexpr double kRoleChangeDuration = 0.4;
 inline constexpr double kCommitDuration = 0.25;
-inline constexpr double kVoteLingerDuration =
-    0.25; // how long a new leader's votes stay visible before its star appears
+inline constexpr double kVoteLingerDuration = 0.25; // a new leader's votes stay this long before its star appears
 inline constexpr double kLongestEffect = kRoleChangeDuration;
 
 // The progress (0 to 1) of an effect that began at `since`; 1 if it is over or motion is reduced.

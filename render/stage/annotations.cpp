@@ -17,6 +17,8 @@ constexpr float kOutlineOpacity = 0.85F;
 constexpr float kArrowLength = 1.5F;    // length in em
 constexpr float kArrowGap = 0.2F;       // em
 constexpr float kHalfHeadWidth = 0.42F; // half the width of the arrow head in em
+constexpr float kBadgeRadius = 0.68F;   // em
+constexpr float kBadgeSpacing = 1.5F;   // in em, between several badges on the same item
 
 // Returns the opacity of the soft glow. The values look equally strong in both themes.
 float glow_opacity(const StageCanvas& canvas) {
@@ -39,6 +41,18 @@ Rect arrow_box(const StageCanvas& canvas, Point from, Point tip) {
     const Point low{std::min(from.x, tip.x), std::min(from.y, tip.y)};
     const Point high{std::max(from.x, tip.x), std::max(from.y, tip.y)};
     return grown({low.x, low.y, high.x - low.x, high.y - low.y}, canvas.em(kHalfHeadWidth));
+}
+
+// Returns the position of a badge: at the lower right of a rectangle, on the outline of a disc, or in the middle of a
+// link. `earlier_badges` is the number of badges that the same item already has.
+Point badge_position(const HitArea& area, int earlier_badges, float em) {
+    const float step = kBadgeSpacing * em;
+    if (area.rect) return {area.rect->right() + step * static_cast<float>(earlier_badges), area.rect->bottom()};
+    const Point middle{(area.a.x + area.b.x) / 2, (area.a.y + area.b.y) / 2};
+    if (!(area.a == area.b)) return {middle.x + step * static_cast<float>(earlier_badges), middle.y};
+    constexpr float kFirstAngle = 0.5F; // radians from the top, clockwise
+    const float angle = kFirstAngle - static_cast<float>(earlier_badges) * step / area.radius;
+    return {middle.x + std::sin(angle) * area.radius, middle.y - std::cos(angle) * area.radius};
 }
 
 } // namespace
@@ -117,25 +131,6 @@ void point_at_entry(const StageCanvas& canvas, Rect rect, Rect label) {
     draw_arrow(canvas, from, tip);
     canvas.space.occupy(box);
 }
-
-namespace {
-
-constexpr float kBadgeRadius = 0.68F; // em
-constexpr float kBadgeSpacing = 1.5F; // in em, between several badges on the same item
-
-// Returns the position of a badge: at the lower right of a rectangle, on the outline of a disc, or in the middle of a
-// link. `earlier_badges` is the number of badges that the same item already has.
-Point badge_position(const HitArea& area, int earlier_badges, float em) {
-    const float step = kBadgeSpacing * em;
-    if (area.rect) return {area.rect->right() + step * static_cast<float>(earlier_badges), area.rect->bottom()};
-    const Point middle{(area.a.x + area.b.x) / 2, (area.a.y + area.b.y) / 2};
-    if (!(area.a == area.b)) return {middle.x + step * static_cast<float>(earlier_badges), middle.y};
-    constexpr float kFirstAngle = 0.5F; // radians from the top, clockwise
-    const float angle = kFirstAngle - static_cast<float>(earlier_badges) * step / area.radius;
-    return {middle.x + std::sin(angle) * area.radius, middle.y - std::cos(angle) * area.radius};
-}
-
-} // namespace
 
 void draw_number_badges(Scene& scene, const View& view) {
     const float em = view.font_size;

@@ -9,9 +9,7 @@
 
 namespace render {
 
-// Draws soft halos around highlighted items, and arrows that point to small ones. Records the halos in the scene.
-
-// Draws a halo around a disc. `thickness` is in em.
+// Draws a soft halo around a highlighted disc. `thickness` is in em. All halos are recorded in Scene::halos.
 void draw_halo(const StageCanvas& canvas, Point center, float radius, float thickness);
 
 // Draws a halo around a line of text, a log or an entry.
@@ -29,9 +27,8 @@ void point_at_message(const StageCanvas& canvas, Point center, float radius,
 // Draws an arrow to an entry from below if it fits. The arrow may cover `label`, the label of the entry's own node.
 void point_at_entry(const StageCanvas& canvas, Rect rect, Rect label);
 
-// Draws numbered badges on the items to which the sentences next to the picture refer.
-
-// Must be called when the scene is complete, because it finds the items of View::numbered by their hit areas.
+// Draws numbered badges on the items to which the sentences next to the picture refer (View::numbered). Must be called
+// when the scene is complete, because it finds them by their hit areas.
 void draw_number_badges(Scene& scene, const View& view);
 
 } // namespace render

@@ -18,7 +18,6 @@
 namespace render {
 
 // Keeps track of occupied parts of the stage, so that text can be placed where it covers nothing.
-
 class FreeSpace {
   public:
     explicit FreeSpace(Rect area) : area_(area) { occupied_.reserve(96); }
@@ -61,7 +60,6 @@ class FreeSpace {
 };
 
 // The data that every part of the stage needs to draw itself.
-
 struct StageCanvas {
     const sim::World& world;
     const View& view;
@@ -93,8 +91,6 @@ struct StageCanvas {
     bool is_highlighted(const Target& target) const { return render::is_highlighted(view, target); }
     bool is_highlighted(raft::NodeId node, NodePart part) const { return render::is_highlighted(view, node, part); }
 };
-
-// Writes text on the stage that may cover links.
 
 // Like write(), but if a link crosses the text, it gets a background that hides the link.
 void write_over_links(const StageCanvas& canvas, Point at, std::string text, const TextFormat& style);

@@ -1,4 +1,8 @@
 // Draws the elements of a log: entries and snapshots.
+//
+// The colour of an entry shows its term. The outline is dashed if it is not committed; the fill is pale if it is
+// committed but its node does not know it yet, and full if the node knows. When the node learns it, the full colour
+// fills the box from left to right.
 #pragma once
 
 #include <string>
@@ -9,10 +13,6 @@
 #include "render/stage/canvas.h"
 
 namespace render {
-
-// Draws a log entry. The colour shows its term. The outline is dashed if it is not committed; the fill is pale if it is
-// committed but its node does not know it yet, and full if the node knows. When the node learns it, the full colour
-// fills the box from left to right.
 
 // The state of an entry on its node.
 struct EntryState {
@@ -34,11 +34,10 @@ void draw_compact_entry(const StageCanvas& canvas, const raft::Entry& entry, Ent
 // Draws an outline around a selected or hovered entry, `margin` pixels outside its box.
 void draw_entry_focus(const StageCanvas& canvas, const EntryTarget& entry, Rect box, float margin);
 
-// Draws a snapshot at the beginning of a log: a pile of entries that have become one value.
-
 // Returns the snapshot's value as "= 12", or "…" if an imported trace does not report it.
 std::string snapshot_text(const sim::World& world, const raft::Snapshot& snapshot);
 
+// Draws a snapshot at the beginning of a log: a pile of entries that have become one value.
 void draw_snapshot(const StageCanvas& canvas, const raft::Snapshot& snapshot, Rect box);
 
 // Draws a snapshot in a table of logs, across all columns that it covers. `row` is the box of the node's first visible

@@ -12,6 +12,8 @@
 
 namespace render {
 
+// --- Previews on the stage ---
+
 namespace {
 
 float cross_product(Point a, Point b) {
@@ -116,6 +118,8 @@ void draw_lasso(Scene& scene, const GestureStyle& style, std::span<const Point> 
                                          .stroke = {color, 0.16F * style.em}});
     }
 }
+
+// --- Illustrations in the help ---
 
 namespace {
 
@@ -370,7 +374,6 @@ void draw_drop_file_help(Scene& scene, const Theme& theme, Rect area, float em) 
     draw_pointer(scene, theme, to + Point{0.2F, 0} * em, em);
 }
 
-// The input icons are stacked vertically: first the keys to hold, then the mouse.
 void draw_key_cap(Scene& scene, const Theme& theme, Point corner, const char* name, float em) {
     const Rect cap{corner.x, corner.y, em * 2.9F, em * 1.35F};
     scene.shapes.emplace_back(
@@ -436,6 +439,7 @@ Scene gesture_help_scene(const GestureHelp& gesture, const Theme& theme, Rect ar
     Scene scene{.area = area, .shapes = {}, .hits = {}, .halos = {}};
     scene.shapes.emplace_back(
         Box{.rect = area, .rounding = em * 0.4F, .fill = theme.background, .stroke = {theme.border, em * 0.07F}});
+    // The input icons are stacked vertically: first the keys to hold, then the mouse.
     Point at{area.x + em * kMargin, area.y + em * kMargin};
     for (const auto& [held, name] : {std::pair{gesture.ctrl, "Ctrl"}, std::pair{gesture.shift, "Shift"}}) {
         if (!held) continue;

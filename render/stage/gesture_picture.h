@@ -1,4 +1,7 @@
 // Draws mouse gestures: their preview on the stage, and their illustrations in the help.
+//
+// A slash through links cuts or restores them, and a lasso selects nodes. While the user drags, the picture previews
+// the change, based on the hit areas of the scene.
 #pragma once
 
 #include <span>
@@ -10,9 +13,6 @@
 #include "render/theme.h"
 
 namespace render {
-
-// Draws the user's mouse gestures on the stage: a slash through links, which cuts or restores them, and a lasso, which
-// selects nodes. While the user drags, the picture previews the change, based on the hit areas of the scene.
 
 std::vector<LinkTarget> links_crossed(const Scene& scene, Point from, Point to);
 
@@ -33,9 +33,7 @@ void draw_slash(Scene& scene, const GestureStyle& style, Point from, Point to, s
                 bool restores);
 void draw_lasso(Scene& scene, const GestureStyle& style, std::span<const Point> line, raft::NodeSet nodes);
 
-// Draws the mouse gestures for the help: the keys to hold, the mouse button, and the effect on a small stage or
-// timeline.
-
+// A gesture in the help: the keys to hold, the mouse button, and the effect on a small stage or timeline.
 struct GestureHelp {
     std::string_view text_key; // key of the text that describes the effect
     void (*draw)(Scene& scene, const Theme& theme, Rect area, float em);

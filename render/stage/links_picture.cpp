@@ -13,6 +13,20 @@ namespace {
 
 constexpr float kHalf = 0.5F;
 
+// The ends of a link at the nodes' rings. If the rings overlap, they are nearer to the centres.
+struct LinkEnds {
+    Point from;
+    Point to;
+};
+
+LinkEnds link_ends(const StageLayout& layout, raft::NodeId from, raft::NodeId to) {
+    const Point a = layout.nodes[from].center;
+    const Point b = layout.nodes[to].center;
+    const Point along = direction(a, b);
+    const float inset = std::min(layout.outer_radius(), 0.45F * distance(a, b));
+    return {a + along * inset, b - along * inset};
+}
+
 // Returns the fraction of the segment a–b at which the segment c–d crosses it, or nullopt if they do not cross.
 std::optional<float> crossing(Point a, Point b, Point c, Point d) {
     const Point u = b - a;
@@ -35,29 +49,6 @@ std::optional<float> partition_crossing(const LinkEnds& link, const std::vector<
     }
     return std::nullopt;
 }
-
-} // namespace
-
-CutPositions::CutPositions() {
-    for (auto& row : fractions_)
-        row.fill(kHalf);
-}
-
-CutPositions::CutPositions(const StageLayout& layout, const Groups& groups,
-                           const std::vector<std::vector<Point>>& partition_lines)
-    : CutPositions() {
-    for (raft::NodeId a = 0; a < layout.nodes.size(); ++a) {
-        for (auto b = static_cast<raft::NodeId>(a + 1); b < layout.nodes.size(); ++b) {
-            if (groups.by_node[a] == groups.by_node[b]) continue;
-            const std::optional<float> fraction = partition_crossing(link_ends(layout, a, b), partition_lines);
-            if (!fraction) continue;
-            fractions_[a][b] = std::clamp(*fraction, 0.12F, 0.88F);
-            fractions_[b][a] = 1 - fractions_[a][b];
-        }
-    }
-}
-
-namespace {
 
 // The stroke is thin, because its colour must contrast with the background and there are many links.
 Stroke working_stroke(const StageCanvas& canvas) {
@@ -127,12 +118,23 @@ const Theme& theme_of(const StageCanvas& canvas, const LinkTarget& link) {
 
 } // namespace
 
-LinkEnds link_ends(const StageLayout& layout, raft::NodeId from, raft::NodeId to) {
-    const Point a = layout.nodes[from].center;
-    const Point b = layout.nodes[to].center;
-    const Point along = direction(a, b);
-    const float inset = std::min(layout.outer_radius(), 0.45F * distance(a, b));
-    return {a + along * inset, b - along * inset};
+CutPositions::CutPositions() {
+    for (auto& row : fractions_)
+        row.fill(kHalf);
+}
+
+CutPositions::CutPositions(const StageLayout& layout, const Groups& groups,
+                           const std::vector<std::vector<Point>>& partition_lines)
+    : CutPositions() {
+    for (raft::NodeId a = 0; a < layout.nodes.size(); ++a) {
+        for (auto b = static_cast<raft::NodeId>(a + 1); b < layout.nodes.size(); ++b) {
+            if (groups.by_node[a] == groups.by_node[b]) continue;
+            const std::optional<float> fraction = partition_crossing(link_ends(layout, a, b), partition_lines);
+            if (!fraction) continue;
+            fractions_[a][b] = std::clamp(*fraction, 0.12F, 0.88F);
+            fractions_[b][a] = 1 - fractions_[a][b];
+        }
+    }
 }
 
 void draw_links(const StageCanvas& canvas, const CutPositions& cuts) {

@@ -12,7 +12,6 @@ namespace render {
 
 // The positions at which messages on cut links are lost: at the partition line if there is one, otherwise halfway. A
 // cut link is marked with a cross at that position.
-
 class CutPositions {
   public:
     CutPositions();
@@ -27,14 +26,6 @@ class CutPositions {
 };
 
 // Draws the links between nodes: working, cut in one direction, or cut in both.
-
-// The ends of a link at the nodes' rings. If the rings overlap, they are nearer to the centres.
-struct LinkEnds {
-    Point from;
-    Point to;
-};
-LinkEnds link_ends(const StageLayout& layout, raft::NodeId from, raft::NodeId to);
-
 void draw_links(const StageCanvas& canvas, const CutPositions& cuts);
 
 } // namespace render

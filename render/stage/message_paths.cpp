@@ -12,6 +12,8 @@
 
 namespace render {
 
+// --- Between two nodes ---
+
 namespace {
 
 constexpr float kLinkMessageRadius = 0.62F; // in em
@@ -111,6 +113,8 @@ std::optional<LinkPath> path_to_cross(const LinkPath& full_path, float fraction,
     if (is_covered) return std::nullopt;
     return avoid_nodes({full_path.from, cross, {}}, from, to, layout);
 }
+
+// --- Between a client and a node ---
 
 namespace {
 

@@ -11,7 +11,6 @@
 namespace render {
 
 // The path of a message between two nodes: along their link, with a bend around other nodes.
-
 struct LinkPath {
     Point from;
     Point to;
@@ -30,9 +29,8 @@ LinkPath link_path(raft::NodeId from, raft::NodeId to, const StageLayout& layout
 std::optional<LinkPath> path_to_cross(const LinkPath& full_path, float fraction, raft::NodeId from, raft::NodeId to,
                                       const StageLayout& layout);
 
-// The paths of messages between clients and nodes. There is no link to follow, so each path avoids nodes and text.
-
-// A polyline from the client's circle to the node's ring.
+// The path of a message between a client and a node: a polyline from the client's circle to the node's ring. There is
+// no link to follow, so it avoids nodes and text.
 class ClientPath {
   public:
     explicit ClientPath(std::vector<Point> points);

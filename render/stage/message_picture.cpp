@@ -12,6 +12,7 @@
 #include "render/draw.h"
 #include "render/stage/annotations.h"
 #include "render/stage/canvas.h"
+#include "render/stage/message_text.h"
 #include "render/stage/role_style.h"
 #include "render/text_layout.h"
 #include "render/theme.h"
@@ -19,6 +20,18 @@
 namespace render {
 
 namespace {
+
+// --- Labels ---
+
+// A visible message and the text for it.
+struct LabeledMessage {
+    const MessagePosition* position = nullptr;
+    float radius = 0; // of its dot in pixels
+    Color color;
+    MessageTexts texts;
+    bool focused = false;  // highlighted, selected or under the mouse
+    bool is_minor = false; // has no label unless `focused`
+};
 
 enum class Form { Full, Brief };
 
@@ -232,8 +245,9 @@ class Labels {
     std::vector<Label> placed_;
 };
 
-} // namespace
-
+// Draws the text next to messages, and arrows to highlighted ones. A label must be nearer to its own message than to
+// any other and must not cover anything; otherwise it is left out. All messages of a kind use the same form, full or
+// brief, and repeated text of several similar messages is written once.
 void draw_message_labels(const StageCanvas& canvas, const std::vector<LabeledMessage>& messages) {
     Labels labels(canvas, messages);
     labels.place_labels(true);
@@ -242,7 +256,7 @@ void draw_message_labels(const StageCanvas& canvas, const std::vector<LabeledMes
     labels.draw();
 }
 
-namespace {
+// --- Messages ---
 
 constexpr float kAimRadius = 1.5F; // in em; makes the hit area about as large as a fingertip
 

@@ -8,10 +8,8 @@
 
 namespace render {
 
-// Decides when a client's request is shown with its number. The number identifies a request that is sent several times
-// (§8). It is shown if the client sent the request again without having been refused, so that several nodes may append
-// it.
-
+// True if a client's request is shown with its number, which identifies a request that is sent several times (§8): the
+// client sent the request again without having been refused, so that several nodes may append it.
 inline bool shows_number(const sim::Client& client) {
     return client.unrefused_attempts > 1;
 }
@@ -22,8 +20,6 @@ inline std::string number_suffix(const sim::World& world, raft::ClientId id, raf
     if (client == nullptr || (client->request == request && !shows_number(*client))) return {};
     return " #" + std::to_string(request);
 }
-
-// The short text for a message.
 
 // The importance of a message. Labels of more important messages are placed first.
 enum class MessagePriority { Routine, Vote, Entry, Client };

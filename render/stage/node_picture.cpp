@@ -24,14 +24,16 @@ namespace render {
 
 namespace {
 
+// --- The timer ---
+
 // The time left on the timer; 0: it is due. In manual mode it does not change.
 sim::Time time_left(const StageCanvas& canvas, const sim::Server& server) {
     if (server.frozen_timer.has_started()) return server.frozen_timer.remaining;
     return std::max<sim::Time>(server.timer_due - canvas.world.now, 0);
 }
 
-} // namespace
-
+// Draws the ring that shows the time left on the node's timer. A full ring is the largest election timeout, for a
+// leader the heartbeat interval.
 void draw_timer_ring(const StageCanvas& canvas, raft::NodeId node) {
     const sim::Server& server = canvas.world.servers[node];
     const Point center = canvas.layout_of(node).center;
@@ -55,6 +57,7 @@ void draw_timer_ring(const StageCanvas& canvas, raft::NodeId node) {
                                          .stroke = {faded(color, server.paused ? 0.4F : 1), width}});
 }
 
+// The time left on the timer as text, or the reason why it does not run.
 std::string timer_text(const StageCanvas& canvas, raft::NodeId node) {
     const sim::Server& server = canvas.world.servers[node];
     const Catalog& catalog = canvas.catalog;
@@ -75,7 +78,7 @@ std::string timer_text(const StageCanvas& canvas, raft::NodeId node) {
     return catalog.fill(heartbeat ? heartbeat_key : "stage.election_in", {{"ms", std::to_string(ms)}});
 }
 
-namespace {
+// --- Icons on the ring ---
 
 // Adds half an ellipse, from its right end to its left end. `side` is 1 for the lower half and -1 for the upper half.
 void add_half_ellipse(std::vector<Point>& points, Point middle, float radius_x, float radius_y, float side) {
@@ -86,8 +89,7 @@ void add_half_ellipse(std::vector<Point>& points, Point middle, float radius_x, 
     }
 }
 
-} // namespace
-
+// Draws a drum at the lower left while the node's disk is writing.
 void draw_disk_icon(const StageCanvas& canvas, raft::NodeId node) {
     if (sim::write_in_progress(canvas.world, node) == nullptr) return;
     const float ring = canvas.layout.ring_radius;
@@ -114,8 +116,6 @@ void draw_disk_icon(const StageCanvas& canvas, raft::NodeId node) {
     }
 }
 
-namespace {
-
 // Draws a disc on the ring, in the given direction from the node's center, and returns the center of the disc.
 Point draw_icon_disc(const StageCanvas& canvas, raft::NodeId node, Point direction) {
     const float ring = canvas.layout.ring_radius;
@@ -125,8 +125,7 @@ Point draw_icon_disc(const StageCanvas& canvas, raft::NodeId node, Point directi
     return at;
 }
 
-} // namespace
-
+// Draws a clock at the upper left if the node's clock does not run at normal speed.
 void draw_clock_icon(const StageCanvas& canvas, raft::NodeId node) {
     const sim::Server& server = canvas.world.servers[node];
     if (!server.up || server.clock_percent == 100) return;
@@ -138,6 +137,7 @@ void draw_clock_icon(const StageCanvas& canvas, raft::NodeId node) {
         Polyline{{at - Point{0, 0.48F * radius}, at, at + Point{0.34F * radius, 0.12F * radius}}, stroke});
 }
 
+// Draws a question mark at the lower right while a leader confirms its leadership before it answers a read.
 void draw_read_icon(const StageCanvas& canvas, raft::NodeId node) {
     const sim::Server& server = canvas.world.servers[node];
     if (!server.up || server.node.reads.waiting.empty()) return;
@@ -151,7 +151,20 @@ void draw_read_icon(const StageCanvas& canvas, raft::NodeId node) {
                                           .color = canvas.theme.surface});
 }
 
-namespace {
+// Draws two bars at the lower right.
+void draw_pause_icon(const StageCanvas& canvas, Point center) {
+    const float ring = canvas.layout.ring_radius;
+    const Point at = center + Point{0.71F * ring, 0.71F * ring};
+    const float radius = 0.26F * ring;
+    canvas.scene.shapes.emplace_back(Circle{at, radius, canvas.theme.text, {canvas.theme.background, 0.05F * ring}});
+    for (const float side : {-1.0F, 1.0F}) {
+        const Rect bar{at.x + side * 0.36F * radius - 0.16F * radius, at.y - 0.48F * radius, 0.32F * radius,
+                       0.96F * radius};
+        canvas.scene.shapes.emplace_back(Box{.rect = bar, .rounding = 0, .fill = canvas.theme.surface, .stroke = {}});
+    }
+}
+
+// --- The circle and the label ---
 
 constexpr float kNodeHalo = 0.5F; // em; narrow enough not to touch the label
 
@@ -246,18 +259,6 @@ void draw_body(const StageCanvas& canvas, raft::NodeId node, DisplayedRole role)
                                             .hatched = role == DisplayedRole::Stopped});
     canvas.scene.shapes.emplace_back(
         Circle{center, radius, kNone, border_of(canvas, role, is_member(canvas.world, node), 3 * (1 - progress))});
-}
-
-void draw_pause_icon(const StageCanvas& canvas, Point center) {
-    const float ring = canvas.layout.ring_radius;
-    const Point at = center + Point{0.71F * ring, 0.71F * ring};
-    const float radius = 0.26F * ring;
-    canvas.scene.shapes.emplace_back(Circle{at, radius, canvas.theme.text, {canvas.theme.background, 0.05F * ring}});
-    for (const float side : {-1.0F, 1.0F}) {
-        const Rect bar{at.x + side * 0.36F * radius - 0.16F * radius, at.y - 0.48F * radius, 0.32F * radius,
-                       0.96F * radius};
-        canvas.scene.shapes.emplace_back(Box{.rect = bar, .rounding = 0, .fill = canvas.theme.surface, .stroke = {}});
-    }
 }
 
 // If roles are hidden, all running nodes look the same.

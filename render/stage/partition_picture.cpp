@@ -36,6 +36,8 @@ std::string group_names(const Groups& groups, int nodes) {
     return names;
 }
 
+// --- Curves along which a function is zero ---
+
 namespace {
 
 // The part of a curve within one grid cell, which enters and leaves through edges of the cell. Edges are numbered: each
@@ -115,7 +117,7 @@ std::optional<std::size_t> follow(std::vector<Segment>& segments, std::size_t ed
 
 } // namespace
 
-std::vector<std::vector<Point>> zero_curves(const std::function<float(Point)>& value, Rect area, float cell) {
+std::vector<Curve> zero_curves(const std::function<float(Point)>& value, Rect area, float cell) {
     const Grid grid(value, area, cell);
     std::vector<Segment> segments = grid.segments();
     std::vector<std::vector<Point>> curves;
@@ -135,16 +137,7 @@ std::vector<std::vector<Point>> zero_curves(const std::function<float(Point)>& v
     return curves;
 }
 
-std::vector<Point> smooth_curve(std::vector<Point> curve, int rounds) {
-    std::vector<Point> previous;
-    for (int round = 0; round < rounds; ++round) {
-        previous = curve;
-        for (std::size_t i = 1; i + 1 < curve.size(); ++i) {
-            curve[i] = previous[i] * 0.5F + (previous[i - 1] + previous[i + 1]) * 0.25F;
-        }
-    }
-    return curve;
-}
+// --- Partition lines and their caption ---
 
 namespace {
 
@@ -218,6 +211,18 @@ float clearance_of(const StageCanvas& canvas, const Groups& groups, const std::v
         min_distance =
             std::min({min_distance, clearance_at(curve[i]), clearance_at(between(curve[i - 1], curve[i], 0.5F))});
     return min_distance;
+}
+
+// Smooths a curve; more `rounds` remove larger bends. The ends stay where they are.
+std::vector<Point> smooth_curve(std::vector<Point> curve, int rounds) {
+    std::vector<Point> previous;
+    for (int round = 0; round < rounds; ++round) {
+        previous = curve;
+        for (std::size_t i = 1; i + 1 < curve.size(); ++i) {
+            curve[i] = previous[i] * 0.5F + (previous[i - 1] + previous[i + 1]) * 0.25F;
+        }
+    }
+    return curve;
 }
 
 // Smooths the curve as much as possible while it keeps enough distance from all nodes. If nodes are close, a little

@@ -16,6 +16,8 @@
 
 namespace render {
 
+// --- Tallies ---
+
 namespace {
 
 constexpr float kPitch = 1.25F;      // em between two dots
@@ -188,6 +190,8 @@ void draw_tally(const StageCanvas& canvas, raft::NodeId node, raft::Index index,
         write_over_links(canvas, {left - gap - width, baseline}, text, style);
     }
 }
+
+// --- Votes ---
 
 namespace {
 

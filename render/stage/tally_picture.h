@@ -1,4 +1,4 @@
-// Draws progress towards a majority: the replicas of a leader's entry, and the votes of a candidate.
+// Draws progress towards a majority: the tally of the replicas of a leader's entry, and the votes of a candidate.
 #pragma once
 
 #include <string>
@@ -6,10 +6,6 @@
 #include "render/stage/canvas.h"
 
 namespace render {
-
-// Draws, below a leader's entry, how many nodes the leader knows to store it: a dot for each node, and a mark where a
-// majority is reached. A majority alone does not commit an entry of an earlier term (§5.4.2): its dots are filled
-// beyond the mark, but the entry stays dashed.
 
 // In em: from the baseline of index and term down to the middle of the dots.
 inline constexpr float kTallyBelow = 1.2F;
@@ -27,12 +23,15 @@ std::string newest_replica_count_text(const StageCanvas& canvas, raft::NodeId no
 // are small.
 void draw_joint_votes(const StageCanvas& canvas, raft::NodeId node);
 
+// Draws, below a leader's entry, how many nodes the leader knows to store it: a dot for each node, and a mark where a
+// majority is reached. A majority alone does not commit an entry of an earlier term (§5.4.2): its dots are filled
+// beyond the mark, but the entry stays dashed.
+//
 // The entry must have a tally. `box` is the entry's box. `first` means that no earlier visible entry has a tally.
 void draw_tally(const StageCanvas& canvas, raft::NodeId node, raft::Index index, Rect box, bool first);
 
 // Draws the votes of a candidate: a pip for each node, filled (granted), empty (no reply yet) or crossed (refused), and
 // a mark where a majority is reached. A bar connects the granted votes; it crosses the mark when the candidate wins.
-
 void draw_vote_pips(const StageCanvas& canvas, raft::NodeId node);
 
 // The same for a node that collects pre-votes. Its pips are grey, because nothing is decided yet.

@@ -1,9 +1,12 @@
 #include "render/timeline/arrows.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
+#include <cstddef>
 #include <cstdint>
 #include <limits>
+#include <optional>
 #include <type_traits>
 #include <variant>
 #include <vector>
@@ -16,6 +19,11 @@
 namespace render {
 
 namespace {
+
+// --- Categories and rounds ---
+
+enum class MessageCategory : std::uint8_t { Vote, Client, Entries, Heartbeat };
+constexpr std::size_t kMessageCategories = 4;
 
 template <class Alternative, class... Bodies>
 constexpr std::size_t index_of(std::type_identity<std::variant<Bodies...>>) {
@@ -50,8 +58,6 @@ float min_heartbeat_width(std::size_t nodes) {
     return 1 + 0.3F * static_cast<float>(std::max<std::size_t>(nodes, 2) - 1);
 }
 
-} // namespace
-
 MessageCategory category_of(const MessageArrow& arrow) {
     if (is<raft::RequestVote>(arrow) || is<raft::RequestVoteReply>(arrow)) return MessageCategory::Vote;
     if (is<raft::RequestPreVote>(arrow) || is<raft::RequestPreVoteReply>(arrow)) return MessageCategory::Vote;
@@ -62,14 +68,41 @@ MessageCategory category_of(const MessageArrow& arrow) {
                                                                      : MessageCategory::Heartbeat;
 }
 
-bool is_reply(const MessageArrow& arrow) {
-    return is<raft::RequestVoteReply>(arrow) || is<raft::RequestPreVoteReply>(arrow) ||
-           is<raft::AppendEntriesReply>(arrow) || is<raft::InstallSnapshotReply>(arrow) || is<raft::ClientReply>(arrow);
-}
-
+// True for replies that only confirm their request. Refusals of AppendEntries do not count: they show that two logs
+// differ.
 bool is_routine_reply(const MessageArrow& arrow) {
     return is_reply(arrow) && !is_refusal(arrow);
 }
+
+// Decides which messages are drawn as arrows. All messages that a node sends at the same time form a round. If rounds
+// are so close that their arrows could not be distinguished, each becomes a tick on the sender's lane, which also
+// represents the replies.
+class Rounds {
+  public:
+    explicit Rounds(const TimelineCanvas& canvas) : canvas_(canvas) {}
+
+    // True if the message is drawn as an arrow. A reply is drawn like its request. Must be called for every message in
+    // the order of sending. The result depends only on earlier messages, so that the common past of two branches looks
+    // the same.
+    bool fits(const MessageArrow& arrow);
+
+  private:
+    static constexpr std::size_t kEnds = raft::kMaxNodes + 1; // all clients count as one end
+    static std::size_t end_of(raft::NodeId node) { return std::min<std::size_t>(node, raft::kMaxNodes); }
+
+    // The newest round of one category that a node sent, or that clients sent to it.
+    struct Round {
+        std::optional<sim::Time> sent;
+        bool fits = true;
+    };
+    bool round_fits(const MessageArrow& arrow);
+    std::optional<bool>& last_request(const MessageArrow& arrow, raft::NodeId from, raft::NodeId to);
+
+    const TimelineCanvas& canvas_;
+    std::array<std::array<Round, kEnds>, kMessageCategories> rounds_{};
+    // For each pair of ends: whether the last request between them was an arrow.
+    std::array<std::array<std::array<std::optional<bool>, kEnds>, kEnds>, kMessageCategories> last_requests_{};
+};
 
 // Replies to heartbeats and to entries cannot be distinguished, so both requests count as one category.
 std::optional<bool>& Rounds::last_request(const MessageArrow& arrow, raft::NodeId from, raft::NodeId to) {
@@ -104,7 +137,7 @@ bool Rounds::round_fits(const MessageArrow& arrow) {
     return round.fits;
 }
 
-namespace {
+// --- Ticks ---
 
 constexpr float kHeartbeatOpacity = 0.45F;  // opacity of heartbeat ticks
 constexpr float kBandOpacity = 0.25F;       // opacity of the band into which they merge
@@ -131,7 +164,21 @@ void draw_bar(const TimelineCanvas& canvas, float left, float right, float top, 
         Box{.rect = {left, top, right - left, bottom - top}, .rounding = 0, .fill = color, .stroke = {}});
 }
 
-} // namespace
+// Draws rounds of messages whose arrows do not fit as ticks on the sender's lane. With even less space they become a
+// band. Both have the same height and intensity, so that zooming changes one smoothly into the other.
+class MessageTicks {
+  public:
+    explicit MessageTicks(const TimelineCanvas& canvas);
+
+    void draw(const MessageArrow& arrow);
+
+  private:
+    const TimelineCanvas& canvas_;
+    // The x coordinate of the last tick for each category and lane, to omit ticks that would cover it. Dimmed ticks are
+    // tracked separately.
+    using Positions = std::array<std::array<float, raft::kMaxNodes>, kMessageCategories>;
+    std::array<Positions, 2> last_{};
+};
 
 MessageTicks::MessageTicks(const TimelineCanvas& canvas) : canvas_(canvas) {
     for (Positions& positions : last_) {
@@ -157,7 +204,7 @@ void MessageTicks::draw(const MessageArrow& arrow) {
              faded(color_of(canvas_, category), is_dimmed ? kDimmedTickOpacity : 1));
 }
 
-namespace {
+// --- Density bands ---
 
 struct SentCounts {
     std::uint64_t heartbeats = 0;
@@ -239,8 +286,7 @@ std::size_t buckets_per_band(const TimelineCanvas& canvas) {
     return count;
 }
 
-} // namespace
-
+// Draws bands for the number of sent and lost messages, from the outline.
 void draw_density(const TimelineCanvas& canvas) {
     const history::SharedList<history::Traffic>& traffic = canvas.timeline.outline->traffic();
     const std::size_t step = buckets_per_band(canvas);
@@ -275,7 +321,7 @@ void draw_density(const TimelineCanvas& canvas) {
         bands[node].flush(canvas, static_cast<raft::NodeId>(node));
 }
 
-namespace {
+// --- Arrows and losses ---
 
 // Distances between the centres of two crosses, as multiples of their size. Losses closer than the first are never
 // drawn separately. Between the two values it depends on their times; see draw_losses.
@@ -367,6 +413,11 @@ void draw_arrow(const TimelineCanvas& canvas, const MessageArrow& arrow, const A
 }
 
 } // namespace
+
+bool is_reply(const MessageArrow& arrow) {
+    return is<raft::RequestVoteReply>(arrow) || is<raft::RequestPreVoteReply>(arrow) ||
+           is<raft::AppendEntriesReply>(arrow) || is<raft::InstallSnapshotReply>(arrow) || is<raft::ClientReply>(arrow);
+}
 
 std::vector<Loss> draw_arrows(const TimelineCanvas& canvas) {
     std::vector<Loss> losses;

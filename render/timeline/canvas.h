@@ -18,14 +18,12 @@
 namespace render {
 
 // A safety violation on the timeline: a line through all lanes, with a label.
-
 struct Alarm {
     sim::Time at = 0;
     std::string label;
 };
 
 // The user's choice of messages on the timeline: which are shown, and which of them are dimmed.
-
 struct MessageFilter {
     raft::NodeSet nodes; // emphasise messages to and from these nodes and dim the others; empty: no message is dimmed
     bool heartbeats = true; // show heartbeats and their replies
@@ -40,8 +38,7 @@ struct MessageFilter {
     bool has(raft::NodeId node) const { return node < raft::kMaxNodes && nodes.contains(node); }
 };
 
-// The interactive areas of the timeline, and the items that they represent.
-
+// An item on the timeline that reacts to the mouse.
 struct TimelineItem {
     // In painting order: later kinds are on top of earlier ones.
     enum class Kind : std::uint8_t { PartitionLine, Message, Request, Commit, Mark, Bookmark };
@@ -65,7 +62,6 @@ struct TimelineItemArea {
 std::optional<TimelineItem> item_at(std::span<const TimelineItemArea> areas, Point at, float touch_size = 0);
 
 // The data that every part of the timeline needs to draw itself, and the coordinates of times and lanes.
-
 struct TimelineCanvas {
     const Timeline& timeline;
     const View& view;
@@ -86,9 +82,8 @@ struct TimelineCanvas {
 
     float em(float count = 1) const { return count * size; }
     float label_row_height() const { return em(1.15F); } // height of a row of text
-    float labels_height() const {
-        return static_cast<float>(label_rows) * label_row_height();
-    } // height of all these rows
+    // The height of all rows of labels.
+    float labels_height() const { return static_cast<float>(label_rows) * label_row_height(); }
     float pitch() const {
         return (lanes.height - labels_height()) /
                static_cast<float>(std::max<std::size_t>(timeline.outline->node_count(), 1));

@@ -26,6 +26,24 @@ void draw_clipped_line(const TimelineCanvas& canvas, Point a, Point b, const Str
     canvas.scene.shapes.emplace_back(Line{from, to, stroke});
 }
 
+void draw_occurrence(const TimelineCanvas& canvas, const Occurrence& occurrence) {
+    const float half = std::clamp(0.2F * canvas.pitch(), 2.5F, canvas.em(0.34F));
+    const float left = canvas.clamped_x(occurrence.from);
+    const float right = canvas.clamped_x(occurrence.to);
+    const float y = canvas.y_of(occurrence.node);
+    const Rect rect{left - half, y - half, right - left + 2 * half, 2 * half};
+    // Dim events after the current time.
+    const Color color = occurrence.from > canvas.now ? faded(canvas.theme.accent, 0.45F) : canvas.theme.accent;
+    const float ring = std::max(1.0F, half * 0.35F);
+    // Draw a background first, because the lanes below have many colours.
+    canvas.scene.shapes.emplace_back(
+        Box{.rect = grown(rect, ring), .rounding = half + ring, .fill = canvas.theme.surface, .stroke = {}});
+    canvas.scene.shapes.emplace_back(Box{.rect = grown(rect, -ring / 2),
+                                         .rounding = half - ring / 2,
+                                         .fill = occurrence.condition_held ? color : canvas.theme.surface,
+                                         .stroke = {color, ring}});
+}
+
 } // namespace
 
 void draw_causes(const TimelineCanvas& canvas, std::span<const CausePoint> causes) {
@@ -48,28 +66,6 @@ void draw_causes(const TimelineCanvas& canvas, std::span<const CausePoint> cause
             Circle{point, canvas.em(0.3F), canvas.theme.surface, {canvas.theme.accent, canvas.em(0.16F)}});
     }
 }
-
-namespace {
-
-void draw_occurrence(const TimelineCanvas& canvas, const Occurrence& occurrence) {
-    const float half = std::clamp(0.2F * canvas.pitch(), 2.5F, canvas.em(0.34F));
-    const float left = canvas.clamped_x(occurrence.from);
-    const float right = canvas.clamped_x(occurrence.to);
-    const float y = canvas.y_of(occurrence.node);
-    const Rect rect{left - half, y - half, right - left + 2 * half, 2 * half};
-    // Dim events after the current time.
-    const Color color = occurrence.from > canvas.now ? faded(canvas.theme.accent, 0.45F) : canvas.theme.accent;
-    const float ring = std::max(1.0F, half * 0.35F);
-    // Draw a background first, because the lanes below have many colours.
-    canvas.scene.shapes.emplace_back(
-        Box{.rect = grown(rect, ring), .rounding = half + ring, .fill = canvas.theme.surface, .stroke = {}});
-    canvas.scene.shapes.emplace_back(Box{.rect = grown(rect, -ring / 2),
-                                         .rounding = half - ring / 2,
-                                         .fill = occurrence.condition_held ? color : canvas.theme.surface,
-                                         .stroke = {color, ring}});
-}
-
-} // namespace
 
 void draw_occurrences(const TimelineCanvas& canvas, std::span<const Occurrence> occurrences) {
     const sim::Time merge_distance = canvas.time_of(canvas.em(0.5F));

@@ -9,8 +9,6 @@
 
 namespace render {
 
-// Draws the causes of an event: lines back through messages and nodes to timers and the user's inputs.
-
 struct TimelineCanvas;
 
 struct CausePoint {
@@ -22,14 +20,12 @@ struct CausePoint {
     friend bool operator==(const CausePoint&, const CausePoint&) = default;
 };
 
-// Connects each point to the one that it caused, and draws a dot at each point that has no cause itself. The points
-// must be sorted, the newest first.
+// Draws the causes of an event: lines back through messages and nodes to timers and the user's inputs. Connects each
+// point to the one that it caused, and draws a dot at each point that has no cause itself. The points must be sorted,
+// the newest first.
 void draw_causes(const TimelineCanvas& canvas, std::span<const CausePoint> causes);
 
-// Highlights the events at which a selected rule of the paper was applied.
-
-struct TimelineCanvas;
-
+// An event at which the selected rule of the paper was applied.
 struct Occurrence {
     sim::Time from = 0;
     sim::Time to = 0; // the same as `from`, or later if several events are merged
@@ -39,8 +35,8 @@ struct Occurrence {
     friend bool operator==(const Occurrence&, const Occurrence&) = default;
 };
 
-// Draws them on the lanes, filled if the condition was true and hollow if not. They must be sorted by time; those that
-// would touch are drawn as one.
+// Draws occurrences on the lanes, filled if the condition was true and hollow if not. They must be sorted by time;
+// those that would touch are drawn as one.
 void draw_occurrences(const TimelineCanvas& canvas, std::span<const Occurrence> occurrences);
 
 } // namespace render

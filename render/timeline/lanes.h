@@ -5,8 +5,6 @@
 
 namespace render {
 
-// Draws the time axis, with ticks at round times.
-
 struct Ticks {
     sim::Time step = sim::kSecond; // 1, 2 or 5 times a power of ten
     int decimals = 0;              // number of decimals, in seconds, that a step needs
@@ -16,15 +14,14 @@ struct Ticks {
 // represent.
 Ticks round_ticks(sim::Time span, float width, float min_gap);
 
+// Draws the time axis, with ticks at round times.
 void draw_axis(const TimelineCanvas& canvas);
 
 // Draws a lane for each node with its roles: thin for a follower, thicker for a candidate, thick for a leader; hatched
 // while stopped, dashed while paused.
-
 void draw_lanes(const TimelineCanvas& canvas);
 
 // Draws partitions as lines between the lanes of nodes that cannot reach each other.
-
 void draw_partition_lines(const TimelineCanvas& canvas);
 
 } // namespace render

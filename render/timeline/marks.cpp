@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <optional>
@@ -18,6 +19,8 @@ namespace render {
 
 namespace {
 
+// --- Placement of labels ---
+
 constexpr float kLabelGap = 0.35F;      // em from a mark's line to its label, and from a label to another line
 constexpr float kMaxLabelDistance = 12; // em from a mark to the start of its label
 
@@ -26,7 +29,31 @@ float end_of(const TimelineCanvas& canvas, const Rect& label) {
     return label.right() + canvas.em(kLabelGap);
 }
 
-} // namespace
+// Places the labels of marks: in one of the rows at the top, directly to the right of the mark or, if that spot is
+// taken, further right with a connector. Labels keep their distance from each other and from each other's lines.
+class LabelPlacer {
+  public:
+    explicit LabelPlacer(const TimelineCanvas& canvas) : canvas_(canvas) {}
+
+    // Places the label of a mark at `x` and returns its index for rect(), or nullopt if there is no space nearby. Call
+    // rect() only after the last add(), because labels may still move up a row to make space for others.
+    std::optional<std::size_t> add(float x, float width);
+    const Rect& rect(std::size_t index) const { return labels_[index].box; }
+
+  private:
+    struct Label {
+        float stem = 0; // x coordinate of the line from the lanes to the label
+        int row = 0;    // 0: the lowest row, next to the lanes
+        Rect box;
+        bool is_adjacent = true; // directly to the right of its mark
+    };
+    Rect box_at(float x, float width, int row) const;
+    const Label* find_conflict(const Label& label, const Label* ignored) const;
+    bool make_space(const Label& label);
+
+    const TimelineCanvas& canvas_;
+    std::vector<Label> labels_;
+};
 
 Rect LabelPlacer::box_at(float x, float width, int row) const {
     const float above = static_cast<float>(canvas_.label_rows - 1 - row) * canvas_.label_row_height();
@@ -92,6 +119,7 @@ std::optional<std::size_t> LabelPlacer::add(float x, float width) {
     return store(label);
 }
 
+// Draws the line from a mark to a label that is not directly beside it.
 void draw_label_connector(const TimelineCanvas& canvas, float x, const Rect& label, Color color) {
     const float stem_x = label.x - canvas.em(kLabelGap);
     if (stem_x - x < 1) return; // the label is directly beside the mark
@@ -100,15 +128,7 @@ void draw_label_connector(const TimelineCanvas& canvas, float x, const Rect& lab
         Polyline{{{x, bottom}, {stem_x, bottom}, {stem_x, label.y}}, {color, canvas.em(0.1F)}});
 }
 
-float top_of_line(const TimelineCanvas& canvas, float x, const std::vector<Rect>& labels) {
-    float top = canvas.lanes.y;
-    for (const Rect& other : labels) {
-        if (x > other.x - canvas.em(0.12F) && x < end_of(canvas, other)) top = std::max(top, other.bottom());
-    }
-    return top;
-}
-
-namespace {
+// --- Marks ---
 
 // Alarms are more important than all other marks.
 constexpr int kAlarmRank = 6;
@@ -383,6 +403,14 @@ void draw_mark(const TimelineCanvas& canvas, const MarkStyle& style, const std::
 
 } // namespace
 
+float top_of_line(const TimelineCanvas& canvas, float x, const std::vector<Rect>& labels) {
+    float top = canvas.lanes.y;
+    for (const Rect& other : labels) {
+        if (x > other.x - canvas.em(0.12F) && x < end_of(canvas, other)) top = std::max(top, other.bottom());
+    }
+    return top;
+}
+
 std::vector<Rect> draw_marks(const TimelineCanvas& canvas) {
     std::vector<MarkStyle> styles = mark_styles(canvas);
     write_labels(canvas, styles);
@@ -398,7 +426,7 @@ std::vector<Rect> draw_marks(const TimelineCanvas& canvas) {
     return labels;
 }
 
-// Implements draw_commits, see marks.h.
+// --- Commits ---
 
 namespace {
 
@@ -489,7 +517,7 @@ void draw_commits(const TimelineCanvas& canvas) {
         commits.flush(static_cast<raft::NodeId>(node));
 }
 
-// Implements draw_snapshots, see marks.h.
+// --- Snapshots ---
 
 void draw_snapshots(const TimelineCanvas& canvas) {
     const float height = std::min(0.8F * canvas.pitch(), canvas.em(0.9F));

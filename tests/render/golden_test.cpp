@@ -29,7 +29,7 @@ TEST(Golden, start) {
 
 TEST(Golden, election_with_one_stopped_and_one_paused) {
     const View view = render_tests::view();
-    history::Run run = render_tests::led_by_c({{ms(60), sim::Kill{3}}, {ms(70), sim::Pause{4}}});
+    history::Run run = render_tests::with_leader_c({{ms(60), sim::Kill{3}}, {ms(70), sim::Pause{4}}});
     expect_golden("election", stage_scene(run.at(ms(108)), view, kStage), view);
 }
 

@@ -104,7 +104,7 @@ TEST(RoleDiagram, check_quorum_step_down_is_not_labeled_as_higher_term) {
 
 // At the instant of a transition the token is already in its new state, with a trail from the old one.
 TEST(RoleDiagram, animation_follows_simulated_time_and_is_off_with_reduced_motion) {
-    history::Run run = render_tests::led_by_c();
+    history::Run run = render_tests::with_leader_c();
     run.at(render_tests::ms(400));
     View view = render_tests::view();
     const sim::Time won = run.at(render_tests::ms(400)).servers[2].role_since;

@@ -57,7 +57,7 @@ TEST(Stage, same_moment_same_scene) {
 }
 
 TEST(Stage, roles_differ_in_colour_and_shape) {
-    history::Run run = render_tests::led_by_c();
+    history::Run run = render_tests::with_leader_c();
     const Theme& theme = light_theme();
 
     const Scene election = draw(run, ms(102));
@@ -82,7 +82,7 @@ TEST(Stage, roles_differ_in_colour_and_shape) {
 
 TEST(Stage, stopped_node_is_grey_and_hatched_and_shows_its_disk) {
     history::Run run =
-        render_tests::led_by_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}, {ms(400), sim::Kill{2}}});
+        render_tests::with_leader_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}, {ms(400), sim::Kill{2}}});
     const Scene scene = draw(run, ms(410));
     const Circle* border = border_of(scene, 2);
     ASSERT_NE(border, nullptr);
@@ -100,13 +100,13 @@ TEST(Stage, stopped_node_is_grey_and_hatched_and_shows_its_disk) {
 }
 
 TEST(Stage, paused_node_is_labeled) {
-    history::Run run = render_tests::led_by_c({{ms(200), sim::Pause{0}}});
+    history::Run run = render_tests::with_leader_c({{ms(200), sim::Pause{0}}});
     EXPECT_TRUE(has_text(draw(run, ms(201)), "paused"));
     EXPECT_FALSE(has_text(draw(run, ms(199)), "paused"));
 }
 
 TEST(Stage, new_role_appears_at_the_instant_of_the_change) {
-    history::Run run = render_tests::led_by_c();
+    history::Run run = render_tests::with_leader_c();
     sim::Time change = ms(101);
     while (run.at(change).servers[2].node.role != raft::Role::Leader)
         ++change;
@@ -115,7 +115,7 @@ TEST(Stage, new_role_appears_at_the_instant_of_the_change) {
 }
 
 TEST(Stage, role_change_pulses_unless_motion_is_reduced) {
-    history::Run run = render_tests::led_by_c();
+    history::Run run = render_tests::with_leader_c();
     View view = render_tests::view();
     view.speed = 0.05;
     const std::size_t moving = draw(run, ms(101), view).shapes.size();
@@ -135,7 +135,7 @@ TEST(Motion, effect_lasts_the_same_real_time_at_every_speed) {
 }
 
 TEST(Stage, ring_is_measured_against_the_largest_timeout) {
-    history::Run run = render_tests::led_by_c();
+    history::Run run = render_tests::with_leader_c();
     const sim::World& world = run.at(ms(50));
     const Scene scene = stage_scene(world, render_tests::view(), kArea);
     std::size_t node = 0;
@@ -160,7 +160,7 @@ TEST(Stage, in_manual_mode_shows_no_milliseconds) {
 }
 
 TEST(Stage, nodes_links_messages_clients_and_entries_have_hit_areas) {
-    history::Run run = render_tests::led_by_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}});
+    history::Run run = render_tests::with_leader_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}});
     const sim::World& world = run.at(ms(205));
     const Scene scene = stage_scene(world, render_tests::view(), kArea);
     const StageLayout layout = layout_nodes(5, kArea, 16);
@@ -181,7 +181,7 @@ TEST(Stage, nodes_links_messages_clients_and_entries_have_hit_areas) {
 }
 
 TEST(Stage, selection_is_visible) {
-    history::Run run = render_tests::led_by_c();
+    history::Run run = render_tests::with_leader_c();
     View view = render_tests::view();
     const std::size_t plain = draw(run, ms(200), view).shapes.size();
     view.selected = NodeTarget{1};
@@ -195,13 +195,14 @@ TEST(Stage, partition_is_drawn_and_named_until_it_heals) {
 }
 
 TEST(Stage, link_open_in_one_direction_is_not_a_partition) {
-    history::Run run = render_tests::led_by_c({{ms(200), sim::Isolate{0}}, {ms(201), sim::RestoreLink{0, 3, false}}});
+    history::Run run =
+        render_tests::with_leader_c({{ms(200), sim::Isolate{0}}, {ms(201), sim::RestoreLink{0, 3, false}}});
     EXPECT_TRUE(has_text(draw(run, ms(200)), "partition A | B C D E"));
     EXPECT_FALSE(has_text(draw(run, ms(202)), "partition A | B C D E"));
 }
 
 TEST(Stage, uncommitted_entries_are_dashed) {
-    history::Run run = render_tests::led_by_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}});
+    history::Run run = render_tests::with_leader_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}});
     const auto dashed_entries = [&](sim::Time at) {
         const Scene scene = draw(run, at);
         return std::count_if(scene.shapes.begin(), scene.shapes.end(), [](const Shape& shape) {
@@ -221,7 +222,7 @@ TEST(Stage, long_log_shows_its_newest_entries_and_how_many_came_before) {
     for (int i = 0; i < 20; ++i) {
         inputs.push_back({ms(150 + i), sim::Request{static_cast<raft::ClientId>(i + 1), 2, {raft::Op::Set, i}}});
     }
-    history::Run run = render_tests::led_by_c(inputs);
+    history::Run run = render_tests::with_leader_c(inputs);
     const Scene scene = draw(run, ms(600));
     raft::Index first = 99;
     raft::Index last = 0;
@@ -241,7 +242,7 @@ TEST(Stage, many_clients_are_counted) {
     for (int i = 0; i < 30; ++i) {
         inputs.push_back({ms(150), sim::Request{static_cast<raft::ClientId>(i + 1), 2, {raft::Op::Get, 0}}});
     }
-    history::Run run = render_tests::led_by_c(inputs);
+    history::Run run = render_tests::with_leader_c(inputs);
     const Scene scene = draw(run, ms(160));
     const auto visible_clients = std::count_if(scene.hits.begin(), scene.hits.end(), [](const HitArea& area) {
         return std::holds_alternative<ClientTarget>(area.target);

@@ -47,9 +47,10 @@ bool has_text(const Scene& scene, std::string_view text) {
 // No label is omitted because another one is in its way, and no line touches a label.
 TEST(TimelineLayout, marks_close_together_all_get_labels) {
     for (sim::Time spacing = ms(1); spacing < ms(60); spacing += ms(3)) {
-        history::Run run = render_tests::led_by_c({{ms(300), sim::Loss{30, {}, {}}},
-                                                   {ms(300) + spacing, sim::Request{1, 2, {raft::Op::Set, 5}}},
-                                                   {ms(300) + 2 * spacing, sim::Request{2, 2, {raft::Op::Set, 3}}}});
+        history::Run run =
+            render_tests::with_leader_c({{ms(300), sim::Loss{30, {}, {}}},
+                                         {ms(300) + spacing, sim::Request{1, 2, {raft::Op::Set, 5}}},
+                                         {ms(300) + 2 * spacing, sim::Request{2, 2, {raft::Op::Set, 3}}}});
         const Scene scene = draw(run, 0, ms(2000), ms(2000));
         std::vector<Rect> label_rects;
         for (const char* name : {"loss 30%", "SET 5", "SET 3"}) {
@@ -92,7 +93,7 @@ TEST(TimelineLayout, timers_that_expire_together_begin_one_term) {
 // During playback the playhead is near the right edge, where a long label does not fit beside its mark.
 TEST(TimelineLayout, input_at_the_right_edge_is_labeled) {
     for (sim::Time at = ms(900); at < ms(1000); at += ms(7)) {
-        history::Run run = render_tests::led_by_c({{at, sim::Partition{{0, 0, 1, 1, 1}}}});
+        history::Run run = render_tests::with_leader_c({{at, sim::Partition{{0, 0, 1, 1, 1}}}});
         EXPECT_TRUE(has_text(draw(run, 0, ms(1000), ms(1000)), "partition A B | C D E")) << at;
     }
 }
@@ -111,7 +112,7 @@ TEST(TimelineLayout, time_at_inverts_the_time_axis) {
 
 // C stops just after the visible range begins, so its previous role is too brief to be seen.
 TEST(TimelineLayout, band_ignores_a_role_that_ends_at_the_start_of_the_range) {
-    history::Run run = render_tests::led_by_c({{ms(1000), sim::Kill{2}}});
+    history::Run run = render_tests::with_leader_c({{ms(1000), sim::Kill{2}}});
     const Scene scene = draw(run, ms(1000) - 1, ms(2000), ms(2000));
     const Rect lanes = lanes_area(kArea, 16);
     const auto is_band_of_leader = [&](const Shape& shape) {
@@ -142,7 +143,7 @@ TEST(TimelineLayout, marks_have_labels) {
 }
 
 TEST(TimelineLayout, simultaneous_inputs_share_a_label_with_a_count) {
-    history::Run run = render_tests::led_by_c(
+    history::Run run = render_tests::with_leader_c(
         {{ms(600), sim::Kill{2}}, {ms(600), sim::Kill{0}, true}, {ms(600), sim::Heal{}}, {ms(600), sim::Pause{1}}});
     const Scene scene = draw(run, 0, ms(1000), ms(1000));
     EXPECT_TRUE(has_text(scene, "A C stop (+1)")) << "healing an intact network does not count";
@@ -153,7 +154,7 @@ TEST(TimelineLayout, simultaneous_inputs_share_a_label_with_a_count) {
 TEST(TimelineLayout, timing_change_is_not_colored_as_a_fault) {
     sim::Timing timing;
     timing.heartbeat = ms(70);
-    history::Run run = render_tests::led_by_c({{ms(600), sim::SetTiming{timing}}});
+    history::Run run = render_tests::with_leader_c({{ms(600), sim::SetTiming{timing}}});
     const Scene scene = draw(run, 0, ms(1000), ms(1000));
     const auto found = std::ranges::find_if(scene.shapes, [&](const Shape& shape) {
         const auto* text = std::get_if<Text>(&shape);
@@ -193,8 +194,9 @@ TEST(TimelineLayout, common_past_looks_the_same_in_every_branch) {
         busy.push_back({ms(1000 + 10 * i), sim::Request{static_cast<raft::ClientId>(i + 1), 2, {raft::Op::Get, 0}}});
         if (i % 20 == 0) busy.push_back({ms(1001 + 10 * i), sim::FireTimer{static_cast<raft::NodeId>(i / 20)}});
     }
-    history::Run quiet_run = render_tests::led_by_c({busy[0], busy[2]}); // both need request rows, for the same layout
-    history::Run busy_run = render_tests::led_by_c(busy);
+    history::Run quiet_run =
+        render_tests::with_leader_c({busy[0], busy[2]}); // both need request rows, for the same layout
+    history::Run busy_run = render_tests::with_leader_c(busy);
     const auto past = [](const Scene& scene, sim::Time from, sim::Time to) {
         const Rect lanes = lanes_area(kArea, 16);
         const float end = lanes.x + lanes.width * static_cast<float>(ms(990) - from) / static_cast<float>(to - from);
@@ -220,7 +222,7 @@ TEST(TimelineLayout, common_past_looks_the_same_in_every_branch) {
 }
 
 TEST(TimelineLayout, loss_at_a_stopped_node_is_visible_on_its_lane) {
-    history::Run run = render_tests::led_by_c({{ms(240), sim::Kill{0}}});
+    history::Run run = render_tests::with_leader_c({{ms(240), sim::Kill{0}}});
     const Scene scene = draw(run, ms(200), ms(700), ms(700));
     const auto row = std::ranges::find(scene.hits, Target(NodeTarget{0}), &HitArea::target);
     ASSERT_NE(row, scene.hits.end());
@@ -263,7 +265,7 @@ std::vector<Box> rounds_of(const Scene& scene) {
 }
 
 TEST(TimelineLayout, replies_are_arrows_if_their_requests_are) {
-    history::Run run = render_tests::led_by_c();
+    history::Run run = render_tests::with_leader_c();
     for (const sim::Time to : {ms(600), ms(1500), ms(2100), ms(4000), ms(9000), ms(20'000), ms(60'000)}) {
         const std::vector<Line> arrows = arrows_of(draw(run, ms(200), to, to));
         const auto replies = std::ranges::count_if(arrows, [](const Line& line) { return line.stroke.dash > 0; });
@@ -274,7 +276,7 @@ TEST(TimelineLayout, replies_are_arrows_if_their_requests_are) {
 }
 
 TEST(TimelineLayout, round_whose_arrows_do_not_fit_is_a_tick) {
-    history::Run run = render_tests::led_by_c();
+    history::Run run = render_tests::with_leader_c();
     EXPECT_EQ(rounds_of(draw(run, ms(200), ms(1200), ms(1200))).size(), 0U);
     const auto ticks = static_cast<double>(rounds_of(draw(run, ms(200), ms(6200), ms(6200))).size());
     EXPECT_NEAR(ticks, 6000.0 / 50, 1);
@@ -287,8 +289,8 @@ TEST(TimelineLayout, entries_differ_from_heartbeats_at_every_zoom) {
     std::vector<sim::TimedInput> requests;
     for (sim::Time at = ms(400); at < ms(60'000); at += ms(500))
         requests.push_back({at, sim::Request{1, 2, {raft::Op::Add, 1}}});
-    history::Run quiet = render_tests::led_by_c();
-    history::Run busy = render_tests::led_by_c(requests);
+    history::Run quiet = render_tests::with_leader_c();
+    history::Run busy = render_tests::with_leader_c(requests);
     const auto styles = [](const Scene& scene) {
         std::set<std::tuple<float, int>> found; // an arrow's width, or a band's opacity
         for (const Line& line : arrows_of(scene)) {
@@ -314,7 +316,7 @@ TEST(TimelineLayout, each_input_has_a_mark_or_is_counted_by_one) {
         inputs.push_back({at, sim::Kill{node}});
         inputs.push_back({at + ms(900), sim::Restart{node}});
     }
-    history::Run run = render_tests::led_by_c(inputs);
+    history::Run run = render_tests::with_leader_c(inputs);
     const Scene scene = draw(run, 0, ms(300'000), ms(300'000));
     std::size_t counted = 0;
     for (const Shape& shape : scene.shapes) {
@@ -330,7 +332,7 @@ TEST(TimelineLayout, fault_labels_have_priority_over_other_marks) {
     std::vector<sim::TimedInput> inputs{{ms(30'000), sim::Kill{0}}};
     for (sim::Time at = ms(1000); at < ms(60'000); at += ms(100))
         inputs.push_back({at, sim::Request{1, 2, {raft::Op::Add, 1}}});
-    history::Run run = render_tests::led_by_c(inputs);
+    history::Run run = render_tests::with_leader_c(inputs);
     const Scene scene = draw(run, 0, ms(60'000), ms(60'000));
     EXPECT_TRUE(std::ranges::any_of(scene.shapes, [](const Shape& shape) {
         const auto* text = std::get_if<Text>(&shape);
@@ -346,7 +348,7 @@ TEST(TimelineLayout, loss_crosses_are_stable_while_scrolling) {
     for (sim::Time at = ms(700); at < ms(20'000); at += ms(170))
         inputs.push_back({at, sim::Request{1, 2, {raft::Op::Add, 1}}});
     inputs.push_back({ms(3000), partition});
-    history::Run run = render_tests::led_by_c(inputs);
+    history::Run run = render_tests::with_leader_c(inputs);
     const Rect lanes = lanes_area(kArea, 16);
     const auto crosses_at = [&](sim::Time from) {
         const Scene scene = timeline_scene(render_tests::timeline_of(run, from, from + ms(6000)), render_tests::view(),
@@ -374,7 +376,7 @@ TEST(TimelineLayout, shape_count_is_bounded_for_an_hour_long_run) {
         inputs.push_back({at, sim::Kill{node}});
         inputs.push_back({at + ms(2000), sim::Restart{node}});
     }
-    history::Run run = render_tests::led_by_c(inputs);
+    history::Run run = render_tests::with_leader_c(inputs);
     for (const sim::Time to : {ms(60'000), ms(600'000), ms(3'600'000)})
         EXPECT_LT(draw(run, 0, to, to).shapes.size(), 9000U) << to;
 }

@@ -35,7 +35,7 @@ void expect_same(const Messages& a, const Messages& b, sim::Time from, sim::Time
 }
 
 TEST(Timeline, role_spans_are_contiguous_and_cover_the_range) {
-    history::Run run = render_tests::led_by_c({{ms(400), sim::Kill{2}}, {ms(900), sim::Restart{2}}});
+    history::Run run = render_tests::with_leader_c({{ms(400), sim::Kill{2}}, {ms(900), sim::Restart{2}}});
     const Timeline timeline = render_tests::timeline_of(run, 0, ms(1200));
     ASSERT_EQ(timeline.outline->node_count(), 5U);
     for (raft::NodeId node = 0; node < 5; ++node) {
@@ -78,9 +78,9 @@ TEST(Timeline, has_an_arrow_for_each_message_with_its_end) {
 }
 
 TEST(Timeline, arrow_of_a_lost_message_ends_where_it_was_lost) {
-    history::Run run = render_tests::led_by_c({{ms(240), sim::Kill{0}},
-                                               {ms(375), sim::Cut{2, 3}}, // while a heartbeat is in flight
-                                               {ms(500), sim::Loss{100, 2, 4}}});
+    history::Run run = render_tests::with_leader_c({{ms(240), sim::Kill{0}},
+                                                    {ms(375), sim::Cut{2, 3}}, // while a heartbeat is in flight
+                                                    {ms(500), sim::Loss{100, 2, 4}}});
     const Timeline timeline = render_tests::timeline_of(run, 0, ms(700));
     int at_stopped = 0;
     int on_cut = 0;
@@ -111,7 +111,7 @@ TEST(Timeline, arrow_of_a_lost_message_ends_where_it_was_lost) {
 TEST(Timeline, messages_end_at_the_partition_line_until_it_is_healed) {
     sim::Partition groups;
     groups.group = {0, 0, 1, 1, 1};
-    history::Run run = render_tests::led_by_c({{ms(300), groups}, {ms(700), sim::Heal{}}});
+    history::Run run = render_tests::with_leader_c({{ms(300), groups}, {ms(700), sim::Heal{}}});
     for (const sim::Time from : {ms(0), ms(450)}) {
         const Timeline timeline = render_tests::timeline_of(run, from, ms(900));
         ASSERT_EQ(timeline.outline->partition_lines().size(), 1U);
@@ -132,7 +132,7 @@ TEST(Timeline, messages_end_at_the_partition_line_until_it_is_healed) {
 
 // An isolated node in the middle has a line on both sides. A single cut link is not a partition.
 TEST(Timeline, has_partition_lines_between_separated_lanes) {
-    history::Run run = render_tests::led_by_c({{ms(300), sim::Isolate{1}}, {ms(500), sim::Cut{2, 3}}});
+    history::Run run = render_tests::with_leader_c({{ms(300), sim::Isolate{1}}, {ms(500), sim::Cut{2, 3}}});
     const Timeline timeline = render_tests::timeline_of(run, 0, ms(900));
     const history::SharedList<history::PartitionLine>& partition_lines = timeline.outline->partition_lines();
     ASSERT_EQ(partition_lines.size(), 2U);
@@ -169,7 +169,7 @@ TEST(Timeline, messages_of_a_range_match_those_of_the_whole_run) {
         inputs.push_back({at, partition});
         inputs.push_back({at + ms(23), sim::Heal{}});
     }
-    history::Run run = render_tests::led_by_c(std::move(inputs));
+    history::Run run = render_tests::with_leader_c(std::move(inputs));
     run.at(ms(12'000));
     const history::History& history = run.history(0);
     const Messages all_messages = messages_between(history, 0, ms(12'000));
@@ -192,7 +192,7 @@ TEST(Timeline, messages_of_a_range_match_those_of_the_whole_run) {
 }
 
 TEST(Timeline, long_range_has_no_individual_messages) {
-    history::Run run = render_tests::led_by_c();
+    history::Run run = render_tests::with_leader_c();
     const Timeline timeline = render_tests::timeline_of(run, 0, 300 * sim::kSecond);
     EXPECT_FALSE(timeline.detailed);
     EXPECT_TRUE(timeline.messages.arrows.empty());
@@ -200,7 +200,7 @@ TEST(Timeline, long_range_has_no_individual_messages) {
 }
 
 TEST(Timeline, each_branch_has_its_own_roles) {
-    history::Run run = render_tests::led_by_c();
+    history::Run run = render_tests::with_leader_c();
     run.at(ms(500));
     const history::BranchId other = run.record({0, ms(300)}, sim::Kill{2});
     run.at({other, ms(500)});
@@ -209,7 +209,7 @@ TEST(Timeline, each_branch_has_its_own_roles) {
 }
 
 TEST(Timeline, range_that_starts_mid_run_includes_messages_in_flight) {
-    history::Run run = render_tests::led_by_c();
+    history::Run run = render_tests::with_leader_c();
     const Timeline timeline = render_tests::timeline_of(run, ms(103), ms(104));
     ASSERT_EQ(timeline.messages.arrows.size(), 4U);
     EXPECT_TRUE(timeline.messages.arrows.front().in_flight);
@@ -217,10 +217,10 @@ TEST(Timeline, range_that_starts_mid_run_includes_messages_in_flight) {
 }
 
 TEST(Timeline, inputs_aimed_at_the_leader_name_the_actual_node) {
-    history::Run run = render_tests::led_by_c({{ms(300), sim::Isolate{sim::kTheLeader}},
-                                               {ms(310), sim::Heal{}},
-                                               {ms(320), sim::Cut{sim::kTheLeader, 0}},
-                                               {ms(330), sim::Kill{sim::kTheLeader}}});
+    history::Run run = render_tests::with_leader_c({{ms(300), sim::Isolate{sim::kTheLeader}},
+                                                    {ms(310), sim::Heal{}},
+                                                    {ms(320), sim::Cut{sim::kTheLeader, 0}},
+                                                    {ms(330), sim::Kill{sim::kTheLeader}}});
     const Timeline timeline = render_tests::timeline_of(run, 0, ms(400));
     std::vector<sim::Input> inputs;
     for (const history::Mark& mark : timeline.outline->marks()) {

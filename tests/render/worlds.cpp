@@ -14,7 +14,7 @@ sim::Config config(int nodes, sim::TimeMode time_mode) {
     return config;
 }
 
-history::Run led_by_c(std::vector<sim::TimedInput> inputs) {
+history::Run with_leader_c(std::vector<sim::TimedInput> inputs) {
     inputs.insert(inputs.begin(), {ms(100), sim::FireTimer{2}});
     return history::Run(config(5), std::move(inputs));
 }
@@ -22,7 +22,7 @@ history::Run led_by_c(std::vector<sim::TimedInput> inputs) {
 history::Run partitioned() {
     sim::Partition groups;
     groups.group = {0, 0, 1, 1, 1, 1, 1, 1, 1};
-    return led_by_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}, {ms(300), groups}});
+    return with_leader_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}, {ms(300), groups}});
 }
 
 history::Run with_logs(const std::vector<std::vector<raft::Term>>& logs) {

@@ -16,7 +16,7 @@ constexpr sim::Time ms(sim::Time count) {
 sim::Config config(int nodes, sim::TimeMode time_mode = sim::TimeMode::Timed);
 
 // Five nodes. An input fires C's election timer at 100 ms, so C becomes the leader.
-history::Run led_by_c(std::vector<sim::TimedInput> inputs = {});
+history::Run with_leader_c(std::vector<sim::TimedInput> inputs = {});
 
 // C leads; A B are cut off from C D E at 300 ms, after SET 5 is committed.
 history::Run partitioned();

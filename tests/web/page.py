@@ -82,7 +82,7 @@ class Page:
 
     def state(self):
         """The run that a link to what is seen would carry, and where it stands."""
-        self.ask("window.shared = null; services.share = (words, run) => { window.shared = [words, run]; }; tell('hand_over')")
+        self.ask("window.shared = null; services.share = (words, run) => { window.shared = [words, run]; }; send_event('share_run')")
         self.until(lambda: self.ask("return window.shared"), "the page hands over a link")
         return self.ask("return window.shared")
 

@@ -53,7 +53,7 @@ def the_run_in_a_link_is_the_run_that_was_seen(page):
     words, run = page.state()
     assert '"kill"' in run and "at=300" in words, (words, run)
     packed = page.ask("""return through(new TextEncoder().encode(arguments[0]), new CompressionStream('deflate'))
-        .then((bytes) => letters_of(new Uint8Array(bytes)))""", run)
+        .then((bytes) => to_base64url(new Uint8Array(bytes)))""", run)
     page.open(page.browser.current_url.split("#")[0] + "?again#run=" + packed + "&" + words)
     assert page.state() == [words, run]
 
@@ -185,7 +185,7 @@ def a_listener_hears_what_is_selected_and_where_one_types(page):
 def a_shared_link_is_there_to_copy_for_a_course_page_and_as_a_picture(page):
     page.press("2", "k")
     page.tells("B")
-    page.ask("tell('hand_over')")
+    page.ask("send_event('share_run')")
     page.until(lambda: page.ask("return document.getElementById('share').open"), "the page offers the link")
     link, frame = page.ask("return [...document.querySelectorAll('#share input')].map((field) => field.value)")
     assert "#run=" in link and "at=300" in link, link
@@ -244,7 +244,7 @@ def a_reader_without_webgl_reads_the_lesson_with_pictures(page):
 
 @test(link="#scenario=story&at=300")
 def a_page_where_nothing_moves_draws_nothing(page):
-    assert page.frames_of_a_second("tell('key', 'KeyD', 1, 0)") > 0, "it draws what is new"
+    assert page.frames_of_a_second("send_event('key', 'KeyD', 1, 0)") > 0, "it draws what is new"
     page.rests()
 
 
@@ -271,7 +271,7 @@ def stored_files_play_in_the_page_as_they_did(page):
                 continue
             page.ask("raftarium.FS.writeFile('/stored', arguments[0])", (table.parent / name).read_text(encoding="utf-8"))
             for at, world in (moment.split(":") for moment in moments):
-                told = page.ask("call('future', '/stored', ...arguments); return document.getElementById('live').textContent",
+                told = page.ask("call('branch_fingerprint', '/stored', ...arguments); return document.getElementById('live').textContent",
                                 int(future), at)
                 assert told == world, (name, future, at, told)
 

@@ -4,15 +4,19 @@
 #include <csignal>
 #include <cstdint>
 #include <cstring>
+#include <optional>
+#include <span>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 #include <fcntl.h>
 #include <spawn.h>
+#include <sys/types.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "app/io/atomic_file.h"
 #include "app/platform/desktop/offscreen.h"
 #include "app/platform/pixels.h"
 
@@ -102,7 +106,34 @@ int spawn(const Arguments& args, int input, int errors, int file, pid_t& process
     return error;
 }
 
-} // namespace
+// Encodes pictures as a film by piping them to ffmpeg.
+class FilmEncoder {
+  public:
+    // Starts ffmpeg. On failure, returns an error message fragment that says what is missing and what was expected.
+    static std::variant<std::unique_ptr<FilmEncoder>, std::string> start(const FilmFormat& format);
+    FilmEncoder(const FilmEncoder&) = delete;
+    FilmEncoder& operator=(const FilmEncoder&) = delete;
+    ~FilmEncoder(); // deletes the file unless finish() was called
+
+    // Adds a picture: four bytes per pixel, red first; the fourth is ignored. Rows are from bottom to top, as in
+    // OpenGL. Returns an error message on failure.
+    std::optional<std::string> add(std::span<const std::uint8_t> pixels);
+    // Signals that no more pictures follow.
+    void end();
+    // True if ffmpeg has written the film, or has failed.
+    bool has_ended() const;
+    // Waits for ffmpeg to exit and moves the file to its final name.
+    std::optional<std::string> finish();
+
+  private:
+    explicit FilmEncoder(AtomicFile file) : file_(std::move(file)) {}
+    std::string wait();
+
+    AtomicFile file_;
+    pid_t ffmpeg_ = -1;
+    int input_pipe_ = -1; // ffmpeg's standard input
+    int error_pipe_ = -1; // ffmpeg's error messages
+};
 
 std::variant<std::unique_ptr<FilmEncoder>, std::string> FilmEncoder::start(const FilmFormat& format) {
     const auto kind = film_kind(format.path);
@@ -174,8 +205,6 @@ FilmEncoder::~FilmEncoder() {
     end();
     if (error_pipe_ >= 0) ::close(error_pipe_);
 }
-
-namespace {
 
 class EncodedFilm : public FilmWriter {
   public:

@@ -14,35 +14,6 @@
 
 #include "app/ui/shared/style.h"
 
-namespace app {
-namespace {
-
-constexpr int kTitleBarHeight = 32; // height of the title bar, by which the user moves a window
-constexpr int kMinVisibleWidth = 120;
-
-} // namespace
-
-long overlap(const WindowGeometry& window, const ScreenArea& screen) {
-    const long width = std::min<long>(window.x + window.width, screen.x + screen.width) - std::max(window.x, screen.x);
-    const long height =
-        std::min<long>(window.y + window.height, screen.y + screen.height) - std::max(window.y, screen.y);
-    return width > 0 && height > 0 ? width * height : 0;
-}
-
-std::optional<WindowGeometry> restored_placement(WindowGeometry saved, std::span<const ScreenArea> screens) {
-    if (saved.width <= 0 || saved.height <= 0 || screens.empty()) return std::nullopt;
-    WindowGeometry title_bar = saved;
-    title_bar.height = kTitleBarHeight;
-    const auto visible_title_bar = [&](const ScreenArea& screen) { return overlap(title_bar, screen); };
-    const ScreenArea& screen = *std::ranges::max_element(screens, {}, visible_title_bar);
-    if (visible_title_bar(screen) < static_cast<long>(kMinVisibleWidth) * kTitleBarHeight / 2) return std::nullopt;
-    saved.width = std::min(saved.width, screen.width);
-    saved.height = std::min(saved.height, screen.height);
-    return saved;
-}
-
-} // namespace app
-
 // GLFW declares this function only together with all X11 headers. It is missing if GLFW was built for Wayland alone.
 // NOLINTNEXTLINE(readability-identifier-naming): GLFW's own name
 extern "C" [[gnu::weak]] unsigned long glfwGetX11Window(GLFWwindow* window);
@@ -50,6 +21,8 @@ extern "C" [[gnu::weak]] unsigned long glfwGetX11Window(GLFWwindow* window);
 namespace app {
 namespace {
 
+constexpr int kTitleBarHeight = 32; // height of the title bar, by which the user moves a window
+constexpr int kMinVisibleWidth = 120;
 constexpr int kMinWidth = 640;
 constexpr int kMinHeight = 400;
 constexpr int kDefaultRefreshRate = 60;
@@ -106,6 +79,25 @@ Window& owner(GLFWwindow* window) {
 }
 
 } // namespace
+
+long overlap(const WindowGeometry& window, const ScreenArea& screen) {
+    const long width = std::min<long>(window.x + window.width, screen.x + screen.width) - std::max(window.x, screen.x);
+    const long height =
+        std::min<long>(window.y + window.height, screen.y + screen.height) - std::max(window.y, screen.y);
+    return width > 0 && height > 0 ? width * height : 0;
+}
+
+std::optional<WindowGeometry> restored_placement(WindowGeometry saved, std::span<const ScreenArea> screens) {
+    if (saved.width <= 0 || saved.height <= 0 || screens.empty()) return std::nullopt;
+    WindowGeometry title_bar = saved;
+    title_bar.height = kTitleBarHeight;
+    const auto visible_title_bar = [&](const ScreenArea& screen) { return overlap(title_bar, screen); };
+    const ScreenArea& screen = *std::ranges::max_element(screens, {}, visible_title_bar);
+    if (visible_title_bar(screen) < static_cast<long>(kMinVisibleWidth) * kTitleBarHeight / 2) return std::nullopt;
+    saved.width = std::min(saved.width, screen.width);
+    saved.height = std::min(saved.height, screen.height);
+    return saved;
+}
 
 std::variant<std::unique_ptr<Window>, std::string> Window::open(const WindowOptions& options) {
     if (glfwInit() != GLFW_TRUE) return "no display, expected a graphical session (DISPLAY or WAYLAND_DISPLAY)";

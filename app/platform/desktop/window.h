@@ -14,9 +14,9 @@
 #include "render/paint/png.h"
 #include "render/scene.h"
 
-namespace app {
+struct GLFWwindow;
 
-// Decides where the window opens: at its last position, if that is still on a screen.
+namespace app {
 
 // The usable area of a screen, in the desktop's units.
 struct ScreenArea {
@@ -33,14 +33,6 @@ long overlap(const WindowGeometry& window, const ScreenArea& screen);
 // example because a screen was removed.
 std::optional<WindowGeometry> restored_placement(WindowGeometry saved, std::span<const ScreenArea> screens);
 
-} // namespace app
-
-// A desktop window with an OpenGL 3.3 context and Dear ImGui's backends for GLFW and OpenGL. Knows nothing of Raft.
-
-struct GLFWwindow;
-
-namespace app {
-
 struct WindowOptions {
     int width = 1280;
     int height = 800;
@@ -50,6 +42,7 @@ struct WindowOptions {
     WindowGeometry placement = {};
 };
 
+// A desktop window with an OpenGL 3.3 context and Dear ImGui's backends for GLFW and OpenGL. Knows nothing of Raft.
 class Window {
   public:
     // On failure, returns an error message fragment that says what is missing: "no display, …".

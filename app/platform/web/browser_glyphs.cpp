@@ -10,19 +10,19 @@
 // The macros contain JavaScript.
 // clang-format off
 // The width of a character in pixels. `size`: font size in pixels.
-EM_JS(double, raftarium_letter_width, (int letter, double size), {
+EM_JS(double, raftarium_glyph_width, (int code, double size), {
     const pen = Module.pen =
         Module.pen || document.createElement("canvas").getContext("2d", {willReadFrequently : true});
     pen.font = size + "px sans-serif";
-    return pen.measureText(String.fromCodePoint(letter)).width;
+    return pen.measureText(String.fromCodePoint(code)).width;
 });
 // Draws a character into `pixels`, one byte per pixel. `up`: distance of the baseline from the upper edge.
-EM_JS(void, raftarium_draw_letter, (int letter, double size, unsigned char* pixels, int width, int height, double up), {
+EM_JS(void, raftarium_draw_glyph, (int code, double size, unsigned char* pixels, int width, int height, double up), {
     const pen = Module.pen;
     pen.canvas.width = width;
     pen.canvas.height = height;
     pen.font = size + "px sans-serif";
-    pen.fillText(String.fromCodePoint(letter), 1, up);
+    pen.fillText(String.fromCodePoint(code), 1, up);
     const drawn = pen.getImageData(0, 0, width, height).data;
     for (let i = 0; i < width * height; ++i)
         HEAPU8[pixels + i] = drawn[4 * i + 3];
@@ -45,7 +45,7 @@ bool load_glyph(ImFontAtlas* atlas, ImFontConfig* src, ImFontBaked* baked, void*
     // ImGui's font size is the height of a line, the browser's is the em.
     const float em = baked->Size / (kAscent + kDescent - 0.3F);
     const double size = static_cast<double>(em * density);
-    const double text_width = raftarium_letter_width(code, size);
+    const double text_width = raftarium_glyph_width(code, size);
     if (advance != nullptr) {
         *advance = static_cast<float>(text_width) / density;
         return true;
@@ -59,7 +59,7 @@ bool load_glyph(ImFontAtlas* atlas, ImFontConfig* src, ImFontBaked* baked, void*
     ImTextureRect* rect = ImFontAtlasPackGetRect(atlas, rect_id);
     atlas->Builder->TempBuffer.resize(width * height);
     unsigned char* const pixels = atlas->Builder->TempBuffer.Data;
-    raftarium_draw_letter(code, size, pixels, width, height, static_cast<double>(kAscent * em * density));
+    raftarium_draw_glyph(code, size, pixels, width, height, static_cast<double>(kAscent * em * density));
     glyph->X0 = -1 / density;
     glyph->X1 = glyph->X0 + static_cast<float>(width) / density;
     glyph->Y0 = std::round(baked->Ascent) - kAscent * em;

@@ -146,7 +146,7 @@ EMSCRIPTEN_KEEPALIVE void raftarium_open_copied(Page* page, const char* text) {
 }
 
 // Called when the page has fetched the Chinese fonts. The arguments are paths in the program's file system.
-EMSCRIPTEN_KEEPALIVE void raftarium_letters(Page* page, const char* regular, const char* bold) {
+EMSCRIPTEN_KEEPALIVE void raftarium_chinese_fonts(Page* page, const char* regular, const char* bold) {
     static std::array<std::string, 2> font_data; // the fonts point into them
     const std::array paths{regular, bold};
     for (std::size_t i = 0; i < font_data.size(); ++i) {
@@ -163,7 +163,7 @@ EMSCRIPTEN_KEEPALIVE void raftarium_focus(Page* page, bool focused) {
     page->wake();
 }
 
-EMSCRIPTEN_KEEPALIVE void raftarium_draw_anew(Page* page) {
+EMSCRIPTEN_KEEPALIVE void raftarium_context_restored(Page* page) {
     page->on_context_restored();
 }
 
@@ -185,7 +185,7 @@ EMSCRIPTEN_KEEPALIVE void raftarium_not_read(Page* page, const char* name) {
     show_error(page, {.is_error = true, .key = "error.browser_cannot_read", .values = {{"name", name}}});
 }
 
-EMSCRIPTEN_KEEPALIVE void raftarium_hand_over(Page* page) {
+EMSCRIPTEN_KEEPALIVE void raftarium_share_run(Page* page) {
     page->program().apply(app::ShareRun{});
 }
 

@@ -29,24 +29,24 @@ function listen_to_fingers() {
     if (fingers.size !== 2) return;
     const next = both();
     const step = 40 * devicePixelRatio;
-    tell("pointer", ...next.middle, 1);
+    send_event("pointer", ...next.middle, 1);
     const wider = (next.distance - distance) / step, aside = (next.middle[0] - middle[0]) / step, along = (next.middle[1] - middle[1]) / step;
-    if (Math.abs(wider) > Math.max(Math.abs(aside), Math.abs(along))) tell("wheel", 0, wider, 1);
-    else tell("wheel", Math.abs(aside) > Math.abs(along) ? aside : 0, Math.abs(along) >= Math.abs(aside) ? along : 0, 0);
+    if (Math.abs(wider) > Math.max(Math.abs(aside), Math.abs(along))) send_event("wheel", 0, wider, 1);
+    else send_event("wheel", Math.abs(aside) > Math.abs(along) ? aside : 0, Math.abs(along) >= Math.abs(aside) ? along : 0, 0);
     ({ distance, middle } = next);
   };
-  const press = (button, at) => { tell("pointer", ...at, 1); tell("button", button, 1); };
+  const press = (button, at) => { send_event("pointer", ...at, 1); send_event("button", button, 1); };
   const forget = () => {
     clearTimeout(resting);
-    if (pressed) tell("button", 0, 0);
+    if (pressed) send_event("button", 0, 0);
     pressed = false;
     scrolls = false;
     began = null;
   };
-  const finger = (act) => (event) => {
+  const finger = (handler) => (event) => {
     if (event.pointerType !== "touch") return;
     event.preventDefault();
-    act(event);
+    handler(event);
   };
   canvas.addEventListener("pointerdown", finger((event) => {
     fingers.set(event.pointerId, place(event));
@@ -60,7 +60,7 @@ function listen_to_fingers() {
       if (began !== touch || pressed || scrolls) return;
       in_menu = call("menu_open", page);
       press(1, touch);
-      tell("button", 1, 0);
+      send_event("button", 1, 0);
       began = null;
       rested = true;
     };
@@ -81,7 +81,7 @@ function listen_to_fingers() {
       if (scrolls) return wake();
       if (!pressed) press(0, began);
       pressed = true;
-      tell("pointer", ...now, 1);
+      send_event("pointer", ...now, 1);
     } else if (fingers.size === 2) {
       turning ||= requestAnimationFrame(turn);
     }
@@ -104,7 +104,7 @@ function listen_to_fingers() {
     draw(); // a phone shows its keyboard only during an event of the user
     // Remove the hover effect after a tap, and from a menu that a long touch has opened. Else that touch explains what is under it.
     const explains = () => rested && (in_menu || !call("menu_open", page));
-    if (fingers.size === 0) setTimeout(() => fingers.size || explains() || tell("pointer", ...away, 1), 80);
+    if (fingers.size === 0) setTimeout(() => fingers.size || explains() || send_event("pointer", ...away, 1), 80);
   });
   canvas.addEventListener("pointerup", up);
   canvas.addEventListener("pointercancel", up);

@@ -9,6 +9,15 @@
 #include <imgui_internal.h>
 
 namespace app {
+namespace {
+
+std::string focused_label; // of the focused control in the last frame, with its id: "Continue###next"
+
+bool has_scroll_bar(const ImGuiWindow& window) {
+    return window.ScrollMax.y > 0 && (window.Flags & ImGuiWindowFlags_NoScrollWithMouse) == 0;
+}
+
+} // namespace
 
 ImGuiKey key_of(std::string_view code) {
     const auto key_in_range = [&](std::string_view prefix, char first, int count, ImGuiKey key) {
@@ -67,14 +76,6 @@ ImGuiKey key_of(std::string_view code) {
     return found == kNamed.end() ? ImGuiKey_None : found->second;
 }
 
-namespace {
-
-bool has_scroll_bar(const ImGuiWindow& window) {
-    return window.ScrollMax.y > 0 && (window.Flags & ImGuiWindowFlags_NoScrollWithMouse) == 0;
-}
-
-} // namespace
-
 bool consumes_scroll(const ViewState& view_state, ImVec2 at, float down) {
     if (view_state.line_tool != LineTool::None || view_state.drawing) return true;
     ImGuiWindow* window = nullptr;
@@ -103,32 +104,25 @@ bool scroll_by_touch(ImVec2 at, float down) {
     return true;
 }
 
-// Dear ImGui reports the labels of its controls only to its test engine, through the four functions at the end.
-
-namespace {
-
-std::string label; // of the focused control in the last frame, with its id: "Continue###next"
-
-} // namespace
-
 void watch_controls() {
     ImGui::GetCurrentContext()->TestEngineHookItems = true;
 }
 
 std::string focused_control(const render::Catalog& catalog) {
     const ImGuiContext& imgui = *ImGui::GetCurrentContext();
-    if (!imgui.NavCursorVisible || imgui.NavId == 0) label.clear();
-    const std::size_t mark = label.find("##");
-    if (mark != 0) return label.substr(0, mark);
+    if (!imgui.NavCursorVisible || imgui.NavId == 0) focused_label.clear();
+    const std::size_t mark = focused_label.find("##");
+    if (mark != 0) return focused_label.substr(0, mark);
     // An icon-only button is named by its help text.
-    const std::string key = "help." + label.substr(std::min(label.size(), std::size_t{3}));
+    const std::string key = "help." + focused_label.substr(std::min(focused_label.size(), std::size_t{3}));
     return catalog.contains(key) ? std::string(catalog.get(key)) : std::string();
 }
 
 } // namespace app
 
+// Dear ImGui reports the labels of its controls only to its test engine, through these four functions.
 void ImGuiTestEngineHook_ItemInfo(ImGuiContext* context, ImGuiID id, const char* name, ImGuiItemStatusFlags) {
-    if (id == context->NavId) app::label = name;
+    if (id == context->NavId) app::focused_label = name;
 }
 void ImGuiTestEngineHook_ItemAdd(ImGuiContext*, ImGuiID, const ImRect&, const ImGuiLastItemData*) {}
 void ImGuiTestEngineHook_Log(ImGuiContext*, const char*, ...) {}

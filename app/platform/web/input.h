@@ -11,12 +11,9 @@
 
 namespace app {
 
-// Translates the browser's key codes to ImGui keys. A code names the position of a key, not its character.
-
-// `code`: KeyboardEvent.code, such as "KeyA" or "ArrowLeft". ImGuiKey_None for a key that the program does not use.
+// Translates a KeyboardEvent.code, such as "KeyA" or "ArrowLeft", which names the position of a key and not its
+// character. Returns ImGuiKey_None for a key that the program does not use.
 ImGuiKey key_of(std::string_view code);
-
-// Scrolling by touch or mouse wheel.
 
 // Returns whether the program handles the wheel, or a vertical swipe, at this point. If not, the embedding page
 // scrolls. `down` gives the direction; 0 means either.
@@ -26,12 +23,10 @@ bool consumes_scroll(const ViewState& view_state, ImVec2 at, float down);
 // case in a menu, even if nothing scrolls.
 bool scroll_by_touch(ImVec2 at, float down);
 
-// The name of the control that has the keyboard focus, for screen readers.
-
 // Call once. Makes Dear ImGui report the labels of its controls.
 void watch_controls();
 
-// Empty if no control has the focus.
+// The name of the control that has the keyboard focus, for screen readers; empty if there is none.
 std::string focused_control(const render::Catalog& catalog);
 
 } // namespace app

@@ -1,8 +1,8 @@
 // Links that carry a packed run, and the dialog that shows them.
 "use strict";
 
-const letters_of = (bytes) => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join("")).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
-const bytes_of = (letters) => Uint8Array.from(atob(letters.replaceAll("-", "+").replaceAll("_", "/")), (character) => character.charCodeAt(0));
+const to_base64url = (bytes) => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join("")).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+const from_base64url = (text) => Uint8Array.from(atob(text.replaceAll("-", "+").replaceAll("_", "/")), (character) => character.charCodeAt(0));
 const kLargestRun = 16 * 2 ** 20; // largest size of an unpacked run in bytes
 
 // Reads a whole stream. `see` is called with the number of bytes so far and may throw an error.
@@ -23,8 +23,8 @@ const through = (bytes, stream) => gather(new Blob([bytes]).stream().pipeThrough
 
 // The packed run of a link, found as the program finds it (app/files/share_link.cpp).
 function packed_run(link) {
-  const words = link.split("#").pop().replace(/%([0-9a-f]{2})/gi, (_, code) => String.fromCharCode(parseInt(code, 16)));
-  return new URLSearchParams(words.replaceAll("&amp;", "&")).get("run")?.replace(/[^\w-]+$/, "");
+  const parameters = link.split("#").pop().replace(/%([0-9a-f]{2})/gi, (_, code) => String.fromCharCode(parseInt(code, 16)));
+  return new URLSearchParams(parameters.replaceAll("&amp;", "&")).get("run")?.replace(/[^\w-]+$/, "");
 }
 
 // Unpacks the run in a link, because the program expects it when it reads the link.
@@ -32,7 +32,7 @@ async function unpack(link) {
   const packed = packed_run(link);
   if (!packed || services.unpacked.has(packed)) return link;
   try {
-    services.unpacked.set(packed, new TextDecoder().decode(await through(bytes_of(packed), new DecompressionStream("deflate"))));
+    services.unpacked.set(packed, new TextDecoder().decode(await through(from_base64url(packed), new DecompressionStream("deflate"))));
   } catch { /* the program reports the error */ }
   return link;
 }
@@ -53,9 +53,9 @@ async function show_code(link, image) {
   } catch { /* too long for a QR code, or the script did not come */ }
 }
 
-async function share(words, run) {
-  const packed = run && "run=" + letters_of(new Uint8Array(await through(new TextEncoder().encode(run), new CompressionStream("deflate"))));
-  const link = location.href.split("#")[0] + "#" + [packed, words].filter(Boolean).join("&");
+async function share(parameters, run) {
+  const packed = run && "run=" + to_base64url(new Uint8Array(await through(new TextEncoder().encode(run), new CompressionStream("deflate"))));
+  const link = location.href.split("#")[0] + "#" + [packed, parameters].filter(Boolean).join("&");
   const dialog = document.getElementById("share");
   const field_of_link = dialog.querySelector("input");
   field_of_link.value = link;

@@ -19,7 +19,7 @@ def main(folder, out):
         return f"<script>\n{text}</script>"
 
     page = re.sub(r'<link rel="preload"[^>]*>\n', "", page)  # nothing to fetch
-    # The files stand in the page itself, and are read where all that this needs is there.
+    # The files are embedded in the page, so read them only after everything that this needs has been parsed.
     begins = "<script>const program_files = open_program();</script>\n"
     page = page.replace(begins, "", 1).replace('<script src="page.js">', begins + '<script src="page.js">', 1)
     page = page.replace("</body>", '<script src="qrcode.js"></script>\n</body>', 1)  # links.js would fetch it

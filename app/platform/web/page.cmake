@@ -1,4 +1,4 @@
-# The program as a page: index.html, raftarium.js, raftarium.wasm and raftarium.data. The command line stays at home.
+# The program as a page: index.html, raftarium.js, raftarium.wasm and raftarium.data. It has no command line.
 file(GLOB web CONFIGURE_DEPENDS platform/web/*.cpp)
 file(GLOB_RECURSE assets CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/assets/*.json)
 add_executable(raftarium ${platform} ${web})
@@ -13,7 +13,7 @@ target_link_options(raftarium PRIVATE
 find_file(RAFTARIUM_QRCODE qrcode.js PATHS /usr/share/nodejs/qrcode-generator NO_DEFAULT_PATH NO_CMAKE_FIND_ROOT_PATH REQUIRED
   DOC "Draws links (Debian: node-qrcode-generator)")
 
-# What needs no compiler, and then all of it as one file.
+# Copies the files that need no compiler, and then packs the whole page into one file.
 set(web ${CMAKE_CURRENT_SOURCE_DIR}/platform/web)
 set(page ${PROJECT_SOURCE_DIR}/build-web)
 file(GLOB scripts CONFIGURE_DEPENDS ${web}/*.js)

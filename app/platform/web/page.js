@@ -35,10 +35,10 @@ function call(name, ...values) {
     texts.forEach((text) => raftarium._free(text));
   }
 }
-// A page may have several frames. That only the first one is kept need not be said there.
-const keep = (acted, at_once) => storage.keep(() => in_frame || tell("not_kept"), acted, at_once);
+// A page may have several frames. Only the first one stores its files; the others do not report this as an error.
+const keep = (acted, at_once) => storage.keep(() => in_frame || send_event("not_kept"), acted, at_once);
 // Passes an event of the user to the program. It may change the saved files.
-const tell = (name, ...values) => { if (page) { call(name, page, ...values); wake(); keep(); } };
+const send_event = (name, ...values) => { if (page) { call(name, page, ...values); wake(); keep(); } };
 
 // --- time -----------------------------------------------------------------------------------------------------------
 
@@ -73,7 +73,7 @@ async function upload(file) {
     raftarium.FS.writeFile(path, new Uint8Array(await file.arrayBuffer()));
     return path;
   } catch {
-    tell("not_read", file.name);
+    send_event("not_read", file.name);
     return "";
   }
 }
@@ -82,27 +82,27 @@ async function upload(file) {
 // open, the user can neither press nor type in the page.
 function choose() {
   const input = Object.assign(document.createElement("input"), { type: "file", accept: ".json,.jsonl,.ndjson,.log,.out,.txt" });
-  const acts = new AbortController();
+  const listeners = new AbortController();
   let waits = true;
   const answer = (path) => {
-    acts.abort();
-    if (waits) tell("answer", path);
-    else if (path) tell("drop", path);
+    listeners.abort();
+    if (waits) send_event("answer", path);
+    else if (path) send_event("drop", path);
     waits = false;
   };
   input.oncancel = () => answer("");
   input.onchange = async () => {
-    acts.abort();
+    listeners.abort();
     answer(input.files.length ? await upload(input.files[0]) : "");
   };
-  for (const act of ["pointerdown", "keydown"]) addEventListener(act, () => answer(""), { capture: true, signal: acts.signal });
+  for (const type of ["pointerdown", "keydown"]) addEventListener(type, () => answer(""), { capture: true, signal: listeners.signal });
   input.click();
 }
 
 // The program writes the file as soon as it knows the name. Then the browser downloads it.
-function hand_over(path) {
+function download(path) {
   const name = path.split("/").pop() || "raftarium.json";
-  tell("answer", name);
+  send_event("answer", name);
   if (!raftarium.FS.analyzePath(name).exists) return;
   const bytes = raftarium.FS.readFile(name);
   raftarium.FS.unlink(name);
@@ -115,9 +115,9 @@ function hand_over(path) {
 
 const cursors = ["default", "text", "move", "ns-resize", "ew-resize", "nesw-resize", "nwse-resize", "pointer", "wait", "progress", "not-allowed"];
 // The parameters of a link whose names `wants` accepts.
-const choose_words = (link, wants) => link.replace(/^#/, "").split("&").filter((word) => wants(word.split("=")[0])).join("&");
-const without = (link, ...names) => choose_words(link, (name) => !names.includes(name));
-const only = (link, ...names) => choose_words(link, (name) => names.includes(name));
+const filter_parameters = (link, wants) => link.replace(/^#/, "").split("&").filter((parameter) => wants(parameter.split("=")[0])).join("&");
+const without = (link, ...names) => filter_parameters(link, (name) => !names.includes(name));
+const only = (link, ...names) => filter_parameters(link, (name) => names.includes(name));
 // Texts in the language of the program.
 function translate(dialog) {
   for (const element of dialog.querySelectorAll("[data-zh]")) {
@@ -129,40 +129,40 @@ let as_opened = only(location.hash, "theme", "panels"); // kept when the user re
 const services = {
   complain,
   unpacked: new Map(), // unpacked runs of links that the program will read next, by their packed form
-  share: (words, run) => setTimeout(share, 0, words, run),
-  say: (told, notice) => Object.entries({ live: told, notice }).forEach(([id, text]) => {
+  share: (parameters, run) => setTimeout(share, 0, parameters, run),
+  announce: (status, notice) => Object.entries({ live: status, notice }).forEach(([id, text]) => {
     const place = document.getElementById(id);
     if (place.textContent !== text) place.textContent = text;
   }),
-  sayFocus: (text) => { document.getElementById("focus").textContent = text; },
-  // Each beat of a lesson is an entry of the browser's history, whatever the language.
-  stand: (place) => {
+  announceFocus: (text) => { document.getElementById("focus").textContent = text; },
+  // Each step of a lesson is an entry of the browser's history, whatever the language.
+  setLocation: (place) => {
     if (!place) keep(true);
-    const words = place && [place, as_opened].filter(Boolean).join("&");
+    const parameters = place && [place, as_opened].filter(Boolean).join("&");
     const now = location.hash.slice(1);
-    if (now === words && history.state) return;
-    const same_place = without(now, "lang") === without(words, "lang");
+    if (now === parameters && history.state) return;
+    const same_place = without(now, "lang") === without(parameters, "lang");
     // In a frame, the history belongs to the surrounding page. Going back must not add new entries.
-    const stays = !history.state || !words || same_place || returning || in_frame;
+    const stays = !history.state || !parameters || same_place || returning || in_frame;
     try {
-      history[stays ? "replaceState" : "pushState"]({ words }, "", words ? "#" + words : location.pathname + location.search);
+      history[stays ? "replaceState" : "pushState"]({ parameters }, "", parameters ? "#" + parameters : location.pathname + location.search);
     } catch { /* browsers allow only so many entries in a short time */ }
   },
   // These change the focus or take time, so they must not run during a frame of the program.
-  copy: (text) => setTimeout(async () => { if (!(await copy(text))) tell("not_copied"); }),
+  copy: (text) => setTimeout(async () => { if (!(await copy(text))) send_event("not_copied"); }),
   openCopied: () => setTimeout(async () => {
     const text = await clipboard_text();
-    if (text !== null) tell("open_copied", await unpack(text));
+    if (text !== null) send_event("open_copied", await unpack(text));
   }),
   fullScreen: () => (document.fullscreenElement ? document.exitFullscreen() : document.documentElement.requestFullscreen?.().catch(() => {})),
   openAddress: (address) => window.open(address, "_blank", "noopener"),
-  ask: (opens, path) => setTimeout(opens ? choose : hand_over, 0, path), // not during a frame of the program
+  ask: (opens, path) => setTimeout(opens ? choose : download, 0, path), // not during a frame of the program
   show: (cursor, writes, title, language) => {
-    const look = cursors[cursor] || "none";
-    if (canvas.style.cursor !== look) canvas.style.cursor = look;
+    const style = cursors[cursor] || "none";
+    if (canvas.style.cursor !== style) canvas.style.cursor = style;
     if (document.title !== title) document.title = title;
     if (document.documentElement.lang !== language) document.documentElement.lang = language;
-    need_letters(language);
+    load_fonts_for(language);
     const to = writes ? field : canvas;
     if (!left && document.activeElement !== to && document.hasFocus()) to.focus({ preventScroll: true });
   },
@@ -179,19 +179,19 @@ function listen_to_mouse() {
   const follow_buttons = (event) => {
     for (const button of [0, 1, 2]) {
       const bit = 1 << button;
-      if ((event.buttons ^ held) & bit) tell("button", button, event.buttons & bit ? 1 : 0);
+      if ((event.buttons ^ held) & bit) send_event("button", button, event.buttons & bit ? 1 : 0);
     }
     held = event.buttons;
   };
-  const mouse = (act) => (event) => { if (event.pointerType !== "touch") act(event); };
+  const mouse = (handler) => (event) => { if (event.pointerType !== "touch") handler(event); };
   canvas.addEventListener("pointermove", mouse((event) => {
-    tell("pointer", ...place(event), 0);
+    send_event("pointer", ...place(event), 0);
     follow_buttons(event);
   }));
-  canvas.addEventListener("pointerleave", mouse(() => tell("pointer", -1e9, -1e9, 0)));
+  canvas.addEventListener("pointerleave", mouse(() => send_event("pointer", -1e9, -1e9, 0)));
   canvas.addEventListener("pointerdown", mouse((event) => {
     canvas.setPointerCapture(event.pointerId);
-    tell("pointer", ...place(event), 0);
+    send_event("pointer", ...place(event), 0);
     follow_buttons(event);
   }));
   canvas.addEventListener("pointerup", mouse(follow_buttons));
@@ -205,7 +205,7 @@ function listen_to_mouse() {
     if (in_frame && !pinches && !call("uses_movement", page, ...place(event), event.deltaY)) return; // the surrounding page scrolls
     event.preventDefault();
     const step = event.deltaMode ? 1 / 3 : 0.01; // three lines are one step of the wheel
-    tell("wheel", -event.deltaX * step, -event.deltaY * step, pinches);
+    send_event("wheel", -event.deltaX * step, -event.deltaY * step, pinches);
   }, { passive: false });
 }
 
@@ -226,25 +226,25 @@ function listen_to_keys() {
     const writes = document.activeElement === field && event.key.length === 1 && !event.ctrlKey && !event.metaKey;
     if (!writes) event.preventDefault();
     const closes = event.code === "Escape" && call("closes", page);
-    tell("key", code_of(event), 1, modifiers(event));
+    send_event("key", code_of(event), 1, modifiers(event));
     if (event.code === "Escape" && in_frame && !closes) {
       left = true;
       document.activeElement.blur();
     }
     // macOS sends no keyup while Command is held
-    if (event.metaKey && !is_modifier(event)) tell("key", code_of(event), 0, modifiers(event));
-    if (!writes && event.key.length === 1 && !event.ctrlKey && !event.metaKey) tell("text", event.key);
+    if (event.metaKey && !is_modifier(event)) send_event("key", code_of(event), 0, modifiers(event));
+    if (!writes && event.key.length === 1 && !event.ctrlKey && !event.metaKey) send_event("text", event.key);
   });
-  addEventListener("keyup", (event) => tell("key", code_of(event), 0, modifiers(event)));
+  addEventListener("keyup", (event) => send_event("key", code_of(event), 0, modifiers(event)));
   addEventListener("paste", async (event) => {
     const text = event.clipboardData?.getData("text/plain");
     if (!text || !page || event.target.closest("dialog")) return;
     event.preventDefault();
-    tell("paste", await unpack(text));
+    send_event("paste", await unpack(text));
   });
-  addEventListener("focus", () => tell("focus", 1));
+  addEventListener("focus", () => send_event("focus", 1));
   for (const comes of ["pointerdown", "focus"]) canvas.addEventListener(comes, () => { left = false; });
-  addEventListener("blur", () => tell("focus", 0));
+  addEventListener("blur", () => send_event("focus", 0));
 }
 
 // Passes on what changes in the text field. A phone replaces a whole word with each letter, and reports a deletion only
@@ -252,19 +252,19 @@ function listen_to_keys() {
 function listen_to_writing() {
   const nothing = " ";
   let before = nothing;
-  const look = (goes_on) => {
+  const send_changes = (is_composing) => {
     const old = [...before], now = [...field.value];
     let same = 0;
     while (same < now.length && now[same] === old[same]) ++same;
-    for (let i = same; i < old.length; ++i) for (const down of [1, 0]) tell("key", "Backspace", down, 0);
-    if (same < now.length) tell("text", now.slice(same).join(""));
-    if (!goes_on) field.value = nothing;
+    for (let i = same; i < old.length; ++i) for (const down of [1, 0]) send_event("key", "Backspace", down, 0);
+    if (same < now.length) send_event("text", now.slice(same).join(""));
+    if (!is_composing) field.value = nothing;
     before = field.value;
   };
   field.value = nothing;
   // An input method for Chinese first shows the pronunciation.
-  field.addEventListener("input", (event) => { if (!event.isComposing || by_finger.matches) look(event.isComposing); });
-  field.addEventListener("compositionend", () => look(false));
+  field.addEventListener("input", (event) => { if (!event.isComposing || by_finger.matches) send_changes(event.isComposing); });
+  field.addEventListener("compositionend", () => send_changes(false));
 }
 
 function listen_to_files() {
@@ -272,7 +272,7 @@ function listen_to_files() {
   addEventListener("drop", async (event) => {
     event.preventDefault();
     const uploads = [...event.dataTransfer.files].map(upload); // the browser forgets the list after this event
-    for (const path of await Promise.all(uploads)) if (path) tell("drop", path);
+    for (const path of await Promise.all(uploads)) if (path) send_event("drop", path);
   });
 }
 
@@ -283,9 +283,9 @@ function follow(event) {
   if (window === window.parent || event.source !== window.parent) return;
   if (!page) return early.push(event);
   const keys = { next: "Enter", back: "Backspace", play: "Space" };
-  const wish = event.data?.raftarium;
-  if (keys[wish]) for (const down of [1, 0]) tell("key", keys[wish], down, 0);
-  else if (typeof wish === "string" && wish.startsWith("#")) unpack(wish).then((link) => tell("go", link));
+  const command = event.data?.raftarium;
+  if (keys[command]) for (const down of [1, 0]) send_event("key", keys[command], down, 0);
+  else if (typeof command === "string" && command.startsWith("#")) unpack(command).then((link) => send_event("go", link));
 }
 
 // Dear ImGui asks for the state of WebGL before each frame, to restore it afterwards, and each question waits for the
@@ -302,21 +302,21 @@ function remember_answers(context) {
 
 // --- start ------------------------------------------------------------------------------------------------------------
 
-// The Chinese letters are as large as the program, and most readers never need them. Until they are here, the browser draws them.
-let letters = null;
-function need_letters(language) {
-  if (language !== "zh" || letters) return;
+// The Chinese fonts are as large as the program, and most readers never need them. Until they have loaded, the browser draws the glyphs.
+let chinese_fonts = null;
+function load_fonts_for(language) {
+  if (language !== "zh" || chinese_fonts) return;
   const names = ["chinese.otf", "chinese-bold.otf"];
-  letters = Promise.all(names.map(async (name) => {
+  chinese_fonts = Promise.all(names.map(async (name) => {
     const answer = await open_file(name);
     raftarium.FS.writeFile("/tmp/" + name, new Uint8Array(await answer.arrayBuffer()));
-  })).then(() => tell("letters", ...names.map((name) => "/tmp/" + name))).catch(() => { letters = null; }); // tried again later
+  })).then(() => send_event("chinese_fonts", ...names.map((name) => "/tmp/" + name))).catch(() => { chinese_fonts = null; }); // tried again later
 }
 
 async function start() {
   if (!window.CompressionStream) return complain("This browser is too old: Chrome 92, Firefox 113, Safari 16.4 or newer is needed.");
   canvas.addEventListener("webglcontextlost", (event) => { event.preventDefault(); lost = true; });
-  canvas.addEventListener("webglcontextrestored", () => { lost = false; if (page) tell("draw_anew"); });
+  canvas.addEventListener("webglcontextrestored", () => { lost = false; if (page) send_event("context_restored"); });
   // index.html has begun with it; the program gets the same context.
   if (!canvas.getContext("webgl2", drawing)) {
     program_files.catch(() => {}); // they are not needed
@@ -334,14 +334,14 @@ async function start() {
   GL.makeContextCurrent(GL.createContext(canvas, drawing));
   remember_answers(GL.currentContext.GLctx);
   FS.chdir("/tmp"); // a saved file has only a name and no folder
-  await storage.load(FS).catch(() => {}); // the user is told as soon as there is something to keep
+  await storage.load(FS).catch(() => {}); // the error is reported as soon as there is something to store
   const likes = (what) => Number(matchMedia(what).matches);
   page = call("open", location.hash && (await unpack(location.hash)),
     likes("(prefers-color-scheme: dark)"), likes("(prefers-reduced-motion: reduce)"));
   if (!page) return;
-  matchMedia("(prefers-color-scheme: dark)").onchange = ({ matches }) => only(location.hash, "theme") || tell("system_theme", matches);
+  matchMedia("(prefers-color-scheme: dark)").onchange = ({ matches }) => only(location.hash, "theme") || send_event("system_theme", matches);
   listen_to_mouse();
-  by_finger.onchange = () => tell("fingers", by_finger.matches);
+  by_finger.onchange = () => send_event("fingers", by_finger.matches);
   by_finger.onchange();
   listen_to_fingers();
   listen_to_keys();
@@ -352,7 +352,7 @@ async function start() {
     if (!location.hash) return;
     // Going back keeps the settings that the user has changed since. A new address sets everything that it names.
     if (!history.state) as_opened = only(location.hash, "theme", "panels");
-    tell("go", await unpack(history.state ? "#" + without(location.hash, "lang", "theme", "panels") : location.hash));
+    send_event("go", await unpack(history.state ? "#" + without(location.hash, "lang", "theme", "panels") : location.hash));
     returning = true;
     draw();
     returning = false;
@@ -363,7 +363,7 @@ async function start() {
   // A phone's keyboard covers the lower part of the page without resizing it.
   visualViewport?.addEventListener("resize", () => { if (visualViewport.scale === 1) canvas.style.height = visualViewport.height + "px"; });
   addEventListener("visibilitychange", () => (document.hidden ? keep(false, true) : wake()));
-  // Dear ImGui learns the sizes of its windows in the first frames. The reader sees, and touches, what has its place.
+  // Dear ImGui learns the sizes of its windows in the first frames. Show the canvas only once the layout is stable.
   for (let frame = 0; frame < 3; ++frame) draw();
   document.getElementById("wait").hidden = true;
   try { localStorage.setItem("raftarium.opened", "yes"); } catch { /* the browser keeps nothing */ }

@@ -17,21 +17,21 @@ EM_JS(void, raftarium_full_screen, (), { Module.page.fullScreen(); });
 EM_JS(void, raftarium_open_address, (const char* address), { Module.page.openAddress(UTF8ToString(address)); });
 EM_JS(void, raftarium_complain, (const char* what), { Module.page.complain(UTF8ToString(what)); });
 EM_JS(void, raftarium_ask, (bool opens, const char* path), { Module.page.ask(opens, UTF8ToString(path)); });
-EM_JS(void, raftarium_share, (const char* words, const char* run),
-      { Module.page.share(UTF8ToString(words), UTF8ToString(run)); });
-EM_JS(char*, raftarium_unpacked, (const char* letters), {
-    const text = Module.page.unpacked.get(UTF8ToString(letters));
-    Module.page.unpacked.delete(UTF8ToString(letters));
+EM_JS(void, raftarium_share, (const char* parameters, const char* run),
+      { Module.page.share(UTF8ToString(parameters), UTF8ToString(run)); });
+EM_JS(char*, raftarium_unpacked, (const char* packed), {
+    const text = Module.page.unpacked.get(UTF8ToString(packed));
+    Module.page.unpacked.delete(UTF8ToString(packed));
     if (!text) return 0;
     const size = lengthBytesUTF8(text) + 1;
     const copy = _malloc(size);
     stringToUTF8(text, copy, size);
     return copy;
 });
-EM_JS(void, raftarium_say, (const char* told, const char* notice),
-      { Module.page.say(UTF8ToString(told), UTF8ToString(notice)); });
-EM_JS(void, raftarium_say_focus, (const char* text), { Module.page.sayFocus(UTF8ToString(text)); });
-EM_JS(void, raftarium_stand, (const char* words), { Module.page.stand(UTF8ToString(words)); });
+EM_JS(void, raftarium_announce, (const char* status, const char* notice),
+      { Module.page.announce(UTF8ToString(status), UTF8ToString(notice)); });
+EM_JS(void, raftarium_announce_focus, (const char* text), { Module.page.announceFocus(UTF8ToString(text)); });
+EM_JS(void, raftarium_set_location, (const char* parameters), { Module.page.setLocation(UTF8ToString(parameters)); });
 EM_JS(void, raftarium_show, (int cursor, bool writes, const char* title, const char* language),
       { Module.page.show(cursor, writes, UTF8ToString(title), UTF8ToString(language)); });
 // NOLINTEND
@@ -95,21 +95,21 @@ void share(const ShareLink& link) {
     raftarium_share(link_parameters(link).c_str(), link.run.c_str());
 }
 
-std::optional<std::string> unpacked(const std::string& letters) {
-    const std::unique_ptr<char, decltype(&std::free)> text(raftarium_unpacked(letters.c_str()), &std::free);
+std::optional<std::string> unpacked(const std::string& packed) {
+    const std::unique_ptr<char, decltype(&std::free)> text(raftarium_unpacked(packed.c_str()), &std::free);
     return text == nullptr ? std::nullopt : std::optional<std::string>(text.get());
 }
 
 void announce(const std::string& status, const std::string& notice) {
-    raftarium_say(status.c_str(), notice.c_str());
+    raftarium_announce(status.c_str(), notice.c_str());
 }
 
 void announce_focus(const std::string& text) {
-    raftarium_say_focus(text.c_str());
+    raftarium_announce_focus(text.c_str());
 }
 
 void set_location(const std::string& parameters) {
-    raftarium_stand(parameters.c_str());
+    raftarium_set_location(parameters.c_str());
 }
 
 void update_page(int cursor, bool typing, const std::string& title, const std::string& language) {

@@ -27,7 +27,7 @@ bool open_file_dialog(const FileDialogRequest& request);
 // Packs the link and shows it to the user.
 void share(const ShareLink& link);
 // The run that the page has unpacked from a link, or nullopt if that failed.
-std::optional<std::string> unpacked(const std::string& letters);
+std::optional<std::string> unpacked(const std::string& packed);
 
 // Announces the current status and the last notice to screen readers.
 void announce(const std::string& status, const std::string& notice);

@@ -34,12 +34,12 @@ const storage = (() => {
     return database;
   }
 
-  // Calls `act` with the files in the database, and returns its result when all changes are stored.
-  async function access(mode, act) {
+  // Calls `operation` with the files in the database, and returns its result when all changes are stored.
+  async function access(mode, operation) {
     for (let tries = 1; ; ++tries) {
       try {
         const transaction = (await open_database()).transaction(kFiles, mode);
-        const [result] = await Promise.all([act(transaction.objectStore(kFiles)), end_of(transaction)]);
+        const [result] = await Promise.all([operation(transaction.objectStore(kFiles)), end_of(transaction)]);
         return result;
       } catch (problem) {
         // Browsers may close the connection of a page in the background, and do not always say so.
@@ -121,7 +121,7 @@ const storage = (() => {
     const is_new = !files.length;
     return { first, is_new, files: is_new ? await files_of_earlier_versions() : files };
   }
-  // The browser takes its time, and the program is still on its way.
+  // Start reading while the program loads, because the browser is slow to answer.
   const reading = read();
   reading.catch(() => {}); // load() fails, too
 
@@ -180,7 +180,7 @@ const storage = (() => {
     // Reads the stored files. If that fails, nothing is written either, so that what is stored stays as it is.
     load,
     // To be called after every event: writes what has changed, after a short time or `at_once`. `complain` is called once if
-    // nothing is kept, and the user has `acted` or the browser has no room.
+    // nothing is kept, and the user has `acted` or the browser has no space left.
     keep,
   };
 })();

@@ -41,7 +41,7 @@ EMSCRIPTEN_KEEPALIVE void raftarium_worlds(const char* path) {
 }
 
 // Computes the fingerprint of one branch of a scenario at a time in milliseconds. Branch 0 is the scenario itself.
-EMSCRIPTEN_KEEPALIVE void raftarium_future(const char* path, int branch, const char* at) {
+EMSCRIPTEN_KEEPALIVE void raftarium_branch_fingerprint(const char* path, int branch, const char* at) {
     auto read = app::load_scenario(path);
     auto* scenario = std::get_if<file::Scenario>(&read);
     if (scenario == nullptr) return app::script::announce("is refused", {});

@@ -72,7 +72,7 @@ TEST(Camera, moves_from_one_node_to_another) {
 }
 
 TEST(Camera, moves_halos_with_their_nodes) {
-    history::Run run = render_tests::led_by_c();
+    history::Run run = render_tests::with_leader_c();
     View view = render_tests::view();
     view.highlighted = {PartTarget{2, NodePart::Term}};
     // Returns the position of the halo relative to the center of the node, in node radii.

@@ -25,7 +25,7 @@ sim::World world_with_requests(const std::vector<raft::NodeId>& targets) {
         const auto client = static_cast<raft::ClientId>(i + 1);
         inputs.push_back({ms(200), sim::Request{client, targets[i], {raft::Op::Set, 1}}});
     }
-    history::Run run = render_tests::led_by_c(inputs);
+    history::Run run = render_tests::with_leader_c(inputs);
     return run.at(ms(200));
 }
 

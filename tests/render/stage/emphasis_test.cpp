@@ -157,7 +157,7 @@ TEST(Highlighting, halos_stay_inside_the_stage_and_off_other_nodes) {
 }
 
 TEST(Highlighting, empty_log_is_drawn_only_while_highlighted) {
-    history::Run run = render_tests::led_by_c();
+    history::Run run = render_tests::with_leader_c();
     View view = render_tests::view();
     EXPECT_FALSE(has_text(stage_scene(run.at(ms(200)), view, kArea), "empty log"));
     view.highlighted = {PartTarget{1, NodePart::Log}};

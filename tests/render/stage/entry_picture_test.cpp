@@ -18,7 +18,7 @@ constexpr Rect kArea{0, 0, 1130, 690};
 
 // The style depends on whether the entry is committed and whether its own node knows that.
 TEST(EntryStyle, is_dashed_until_committed_then_pale_until_its_node_knows) {
-    history::Run run = render_tests::led_by_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}});
+    history::Run run = render_tests::with_leader_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}});
     sim::Time committed = ms(150);
     while (run.at(committed).servers[2].node.commit_index == 0)
         committed += ms(1);
@@ -51,7 +51,7 @@ TEST(EntryStyle, is_dashed_until_committed_then_pale_until_its_node_knows) {
 
 // In the flat rows below the nodes of a portrait picture, the tick does not fit above the command.
 TEST(EntryStyle, tick_of_applied_entry_does_not_touch_its_command) {
-    history::Run run = render_tests::led_by_c(
+    history::Run run = render_tests::with_leader_c(
         {{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}, {ms(160), sim::Request{2, 2, {raft::Op::Add, 2}}}});
     View view = render_tests::view();
     for (const float em : {13.F, 14.F, 16.F}) {
@@ -79,7 +79,7 @@ TEST(EntryStyle, tick_of_applied_entry_does_not_touch_its_command) {
 
 // A selected item is outlined, not painted over, so a cut link keeps its dots and its cross.
 TEST(Selection, selected_cut_link_still_looks_cut) {
-    history::Run run = render_tests::led_by_c({{ms(150), sim::Cut{0, 1}}});
+    history::Run run = render_tests::with_leader_c({{ms(150), sim::Cut{0, 1}}});
     View view = render_tests::view();
     const Scene before = stage_scene(run.at(ms(200)), view, kArea);
     view.selected = LinkTarget{0, 1};

@@ -43,7 +43,7 @@ Band band_of(const Circle& circle) {
 
 class ThreeLooksTest : public testing::TestWithParam<bool> { // dark
   public:
-    history::Run run = render_tests::led_by_c(
+    history::Run run = render_tests::with_leader_c(
         {{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}, {ms(156), sim::Cut{0, 1}}, {ms(158), sim::Kill{4}}});
     View view = render_tests::view("en", GetParam());
 

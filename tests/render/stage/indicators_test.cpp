@@ -59,7 +59,7 @@ TEST(DiskIcon, is_drawn_while_a_disk_writes) {
 }
 
 TEST(DiskIcon, is_not_drawn_for_an_instant_disk) {
-    history::Run run = render_tests::led_by_c();
+    history::Run run = render_tests::with_leader_c();
     EXPECT_TRUE(drums(stage_scene(run.at(ms(100)), render_tests::view(), kArea)).empty());
 }
 
@@ -212,9 +212,9 @@ TEST(Tally, is_below_its_entry_and_covers_no_text) {
 }
 
 TEST(Tally, shows_old_and_new_members_in_separate_rows) {
-    history::Run run = render_tests::led_by_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}},
-                                               {ms(400), sim::ChangeMembers{raft::NodeSet::first(3), false}},
-                                               {ms(401), sim::Request{1, 2, {raft::Op::Set, 6}}}});
+    history::Run run = render_tests::with_leader_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}},
+                                                    {ms(400), sim::ChangeMembers{raft::NodeSet::first(3), false}},
+                                                    {ms(401), sim::Request{1, 2, {raft::Op::Set, 6}}}});
     for (const bool presenting : {false, true}) {
         View view = render_tests::view();
         view.presenting = presenting;
@@ -249,17 +249,17 @@ TEST(Role, non_voter_is_dotted_and_server_outside_the_cluster_has_no_ring) {
 }
 
 TEST(Role, label_shows_a_leadership_transfer) {
-    history::Run run = render_tests::led_by_c({{ms(400), sim::TransferLeadership{1}}});
+    history::Run run = render_tests::with_leader_c({{ms(400), sim::TransferLeadership{1}}});
     EXPECT_FALSE(has_text(stage_scene(run.at(ms(399)), render_tests::view(), kArea), "Hands over"));
     EXPECT_TRUE(has_text(stage_scene(run.at(ms(400)), render_tests::view(), kArea), "Hands over"));
 }
 
 // The number is of no interest as long as at most one node can have appended the request.
 TEST(RequestNumber, is_shown_once_a_client_retries) {
-    history::Run run = render_tests::led_by_c({{ms(150), sim::Request{1, 2, {raft::Op::Add, 5}}},
-                                               {ms(400), sim::Kill{2}},
-                                               {ms(405), sim::Request{1, 2, {raft::Op::Add, 7}}},
-                                               {ms(500), sim::Retry{1}}});
+    history::Run run = render_tests::with_leader_c({{ms(150), sim::Request{1, 2, {raft::Op::Add, 5}}},
+                                                    {ms(400), sim::Kill{2}},
+                                                    {ms(405), sim::Request{1, 2, {raft::Op::Add, 7}}},
+                                                    {ms(500), sim::Retry{1}}});
     const View view = render_tests::view();
     EXPECT_TRUE(has_text(stage_scene(run.at(ms(155)), view, kArea), "ADD 5 → C"));
     EXPECT_TRUE(has_text(stage_scene(run.at(ms(410)), view, kArea), "ADD 7 → C"));

@@ -57,7 +57,7 @@ TEST(LogRows, show_the_term_of_an_entry_below_it) {
 }
 
 TEST(LogRows, stay_visible_when_the_camera_zooms_in_on_a_node) {
-    history::Run run = render_tests::led_by_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}});
+    history::Run run = render_tests::with_leader_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}});
     const sim::World& world = run.at(ms(300));
     for (const Rect& area : {Rect{0, 0, 393, 380}, kLandscapePhone}) {
         View view = phone_view();

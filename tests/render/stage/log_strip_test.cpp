@@ -250,7 +250,7 @@ TEST(LogForm, growing_logs_never_change_their_form) {
     }
     inputs.push_back({ms(300), sim::Kill{1}});
     inputs.push_back({ms(420), sim::Restart{1}});
-    history::Run run = render_tests::led_by_c(inputs);
+    history::Run run = render_tests::with_leader_c(inputs);
     const View view = render_tests::view();
     std::size_t uneven = 0;
     for (sim::Time at = ms(200); at < ms(900); at += ms(1)) {
@@ -408,7 +408,7 @@ TEST(CompactEntry, is_dashed_until_committed_and_ticked_when_applied) {
     inputs.reserve(9);
     for (int i = 0; i < 9; ++i)
         inputs.push_back({ms(150), sim::Request{static_cast<raft::ClientId>(i + 1), 2, {raft::Op::Set, i}}});
-    history::Run run = render_tests::led_by_c(inputs);
+    history::Run run = render_tests::with_leader_c(inputs);
     View view = render_tests::view();
     view.highlighted = {PartTarget{2, NodePart::Log}};
     const auto dashed = [&](sim::Time at) {

@@ -232,9 +232,9 @@ TEST(Message, requests_are_filled_and_replies_are_hollow) {
 
 // Throughout a busy run, message labels never overlap a node, a node's label or each other.
 TEST(Message, labels_overlap_nothing) {
-    history::Run run = render_tests::led_by_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}},
-                                               {ms(300), sim::FireTimer{0}},
-                                               {ms(303), sim::FireTimer{4}}});
+    history::Run run = render_tests::with_leader_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}},
+                                                    {ms(300), sim::FireTimer{0}},
+                                                    {ms(303), sim::FireTimer{4}}});
     const StageLayout layout = layout_nodes(5, kArea, 16);
     const float size = crisp_size(0.75F * layout.em);
     for (sim::Time at = ms(100); at < ms(420); at += ms(3)) {

@@ -34,9 +34,9 @@ TEST(Partition, caption_does_not_cover_links) {
             sim::Partition groups;
             groups.group = {0, 1, 1, 0, 0};
             history::Run run =
-                render_tests::led_by_c({{render_tests::ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}},
-                                        {render_tests::ms(300), groups},
-                                        {render_tests::ms(310), sim::Request{1, 2, {raft::Op::Set, 6}}}});
+                render_tests::with_leader_c({{render_tests::ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}},
+                                             {render_tests::ms(300), groups},
+                                             {render_tests::ms(310), sim::Request{1, 2, {raft::Op::Set, 6}}}});
             View view = render_tests::view();
             view.presenting = presenting;
             view.font_size = presenting ? 22 : 16;

@@ -57,7 +57,7 @@ float border_of_entry(const Scene& scene, raft::NodeId node) {
 }
 
 struct Playback {
-    history::Run run = render_tests::led_by_c({{ms(150), sim::Request{1, kC, {raft::Op::Set, 5}}}});
+    history::Run run = render_tests::with_leader_c({{ms(150), sim::Request{1, kC, {raft::Op::Set, 5}}}});
     View view = render_tests::view();
 
     Playback() { view.speed = 0.05; }

@@ -36,10 +36,10 @@ TEST(SnapshotPicture, replaces_the_entries_that_it_covers) {
     const auto request = [](sim::Time at, raft::Command command) {
         return sim::TimedInput{ms(at), sim::Request{1, kC, command}};
     };
-    history::Run run = render_tests::led_by_c({request(200, {raft::Op::Set, 5}),
-                                               request(400, {raft::Op::Add, 1}),
-                                               {ms(600), sim::TakeSnapshot{kC}},
-                                               request(610, {raft::Op::Add, 2})});
+    history::Run run = render_tests::with_leader_c({request(200, {raft::Op::Set, 5}),
+                                                    request(400, {raft::Op::Add, 1}),
+                                                    {ms(600), sim::TakeSnapshot{kC}},
+                                                    request(610, {raft::Op::Add, 2})});
     const Scene scene = stage_scene(run.at(ms(800)), render_tests::view(), {0, 0, 1130, 690});
     EXPECT_EQ(entries_of(scene, kC), (std::set<raft::Index>{2, 3})) << "the last covered entry stands for the snapshot";
     EXPECT_EQ(entries_of(scene, kA), (std::set<raft::Index>{1, 2, 3}));

@@ -26,7 +26,7 @@ std::vector<Box> marks(const Scene& scene, const Theme& theme) {
 }
 
 TEST(Occurrences, are_drawn_at_their_times_and_filled_if_the_condition_held) {
-    history::Run run = render_tests::led_by_c();
+    history::Run run = render_tests::with_leader_c();
     const Timeline timeline = render_tests::timeline_of(run, 0, ms(1000));
     const View view = render_tests::view();
     const std::vector<Occurrence> occurrences{{ms(200), ms(200), 1, true}, {ms(600), ms(600), 3, false}};
@@ -43,7 +43,7 @@ TEST(Occurrences, are_drawn_at_their_times_and_filled_if_the_condition_held) {
 }
 
 TEST(Occurrences, are_merged_if_they_would_touch) {
-    history::Run run = render_tests::led_by_c();
+    history::Run run = render_tests::with_leader_c();
     const Timeline timeline = render_tests::timeline_of(run, 0, ms(1000));
     const View view = render_tests::view();
     std::vector<Occurrence> occurrences;

@@ -55,7 +55,7 @@ std::vector<sim::TimedInput> three_clients() {
 }
 
 TEST(OperationsPicture, each_request_is_covered_from_sending_to_reply) {
-    history::Run run = render_tests::led_by_c(three_clients());
+    history::Run run = render_tests::with_leader_c(three_clients());
     const sim::Time known = ms(20'000);
     run.at(known);
     for (const sim::Time to : {ms(1000), ms(6000), known}) {
@@ -85,7 +85,7 @@ std::vector<std::string> texts_of(const Scene& scene) {
 }
 
 TEST(OperationsPicture, shows_a_result_only_after_the_reply) {
-    history::Run run = render_tests::led_by_c(three_clients());
+    history::Run run = render_tests::with_leader_c(three_clients());
     run.at(ms(600));
     const Timeline timeline = render_tests::timeline_of(run, ms(190), ms(390));
     const auto count_at = [&](sim::Time now, const char* label) {
@@ -110,9 +110,9 @@ TEST(OperationsPicture, takes_no_space_without_clients_or_if_the_lanes_need_it) 
                                     .lanes = lanes_area(area, view.font_size)};
         return height_of_operations(canvas);
     };
-    EXPECT_EQ(reserved_height(render_tests::led_by_c(), 260), 0);
-    EXPECT_GT(reserved_height(render_tests::led_by_c(three_clients()), 260), 0);
-    EXPECT_EQ(reserved_height(render_tests::led_by_c(three_clients()), 120), 0);
+    EXPECT_EQ(reserved_height(render_tests::with_leader_c(), 260), 0);
+    EXPECT_GT(reserved_height(render_tests::with_leader_c(three_clients()), 260), 0);
+    EXPECT_EQ(reserved_height(render_tests::with_leader_c(three_clients()), 120), 0);
 }
 
 // There are too many clients for a row each, but the number of waiting clients is still visible.
@@ -120,7 +120,7 @@ TEST(OperationsPicture, hundreds_of_clients_become_a_graph_of_waiting_clients) {
     std::vector<sim::TimedInput> inputs;
     for (raft::ClientId client = 1; client <= 200; ++client)
         inputs.push_back({ms(200), sim::Request{client, {}, {raft::Op::Add, 1}}});
-    history::Run run = render_tests::led_by_c(inputs);
+    history::Run run = render_tests::with_leader_c(inputs);
     run.at(ms(400));
     const Timeline timeline = render_tests::timeline_of(run, 0, ms(400));
     const View view = render_tests::view();
