@@ -11,7 +11,12 @@
 #include "render/stage/partition_picture.h"
 
 namespace app {
+
+// --- The events of one moment ---
+
 namespace {
+
+using render::Catalog;
 
 // The most important event of one node at this time; of several that are equal, the newest.
 struct MostImportant {
@@ -46,8 +51,7 @@ bool has_own_line(const history::Page& page, const history::Record& record) {
 }
 
 // Describes a leader dropping a pending membership change, which has no event of its own.
-std::optional<Sentence> forgotten_change(const history::Highlights& highlights, sim::Time at,
-                                         const render::Catalog& catalog) {
+std::optional<Sentence> forgotten_change(const history::Highlights& highlights, sim::Time at, const Catalog& catalog) {
     const std::size_t after = highlights.first_after(at);
     if (after == 0) return std::nullopt;
     const history::Highlight& last = highlights.all()[after - 1];
@@ -62,8 +66,7 @@ std::optional<Sentence> forgotten_change(const history::Highlights& highlights, 
 
 } // namespace
 
-MomentText text_of_moment(const history::History& history, sim::Time at, bool include_minor,
-                          const render::Catalog& catalog) {
+MomentText text_of_moment(const history::History& history, sim::Time at, bool include_minor, const Catalog& catalog) {
     const int nodes = history.newest_world().node_count();
     std::vector<Sentence> all;
     std::vector<bool> is_primary;
@@ -111,9 +114,10 @@ MomentText text_of_moment(const history::History& history, sim::Time at, bool in
     return text;
 }
 
+// --- Grouped rows ---
+
 namespace {
 
-using render::Catalog;
 using HighlightSlice = history::SharedList<history::Highlight>::Slice;
 
 struct Keys {
@@ -243,6 +247,8 @@ Sentence sentence_of_rounds(const history::EventRow& row, const Catalog& catalog
                                   {{"count", std::to_string(row.rounds)}}),
             .detail = std::string(catalog.get("rounds.what"))};
 }
+
+// --- Headings ---
 
 namespace {
 

@@ -13,7 +13,6 @@
 namespace app {
 
 // The text of everything that happens at one time of a run.
-
 struct MomentText {
     std::vector<Sentence> sentences;       // in order; mostly one for each node, client and input
     std::vector<std::string> other_titles; // titles of the less important events of the same nodes
@@ -25,8 +24,6 @@ struct MomentText {
 MomentText text_of_moment(const history::History& history, sim::Time at, bool include_minor,
                           const render::Catalog& catalog);
 
-// The text of event list rows that summarise many events.
-
 // Describes several similar highlights in one row. `first` is the text of the first one.
 Sentence sentence_of_group(const history::Highlights& highlights, const history::EventRow& row, const MomentText& first,
                            const render::Catalog& catalog);
@@ -34,8 +31,7 @@ Sentence sentence_of_group(const history::Highlights& highlights, const history:
 // Describes a row of heartbeat rounds.
 Sentence sentence_of_rounds(const history::EventRow& row, const render::Catalog& catalog);
 
-// The headings of the event list. Each describes a period with one leader, without a leader, or with an election.
-
+// The heading of a period with one leader, without a leader, or with an election.
 // `period` is the index of a period that began before `now`. Later events do not influence the text.
 std::string leadership_text(const history::Highlights& highlights, std::size_t period, sim::Time now, int nodes,
                             const render::Catalog& catalog);

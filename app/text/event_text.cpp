@@ -15,6 +15,9 @@
 #include "render/timeline/mark_groups.h"
 
 namespace app {
+
+// --- Past events ---
+
 namespace {
 
 using raft::Fact;
@@ -298,8 +301,10 @@ Sentence sentence_of(const history::Page& page, const history::Record& record, i
     return sentence;
 }
 
+// --- Causes and effects ---
+
 std::vector<Sentence> cause_sentences(const history::Run& run, const why::EventAt& event, sim::Time earliest,
-                                      const render::Catalog& catalog, const why::Visit& on_cause) {
+                                      const Catalog& catalog, const why::Visit& on_cause) {
     const int nodes = run.config().options.nodes;
     std::vector<Sentence> causes;
     std::vector<std::size_t> input_indices; // indices of the causes that are inputs of the user
@@ -336,7 +341,7 @@ std::vector<Sentence> cause_sentences(const history::Run& run, const why::EventA
 }
 
 std::vector<Sentence> effect_sentences(const history::History& history, const why::EventAt& event, sim::Time until,
-                                       std::size_t max_count, const render::Catalog& catalog) {
+                                       std::size_t max_count, const Catalog& catalog) {
     constexpr std::size_t kMaxSearched = 2'000;
     const int nodes = history.newest_world().node_count();
     std::vector<Sentence> effects;
@@ -347,6 +352,8 @@ std::vector<Sentence> effect_sentences(const history::History& history, const wh
     });
     return effects;
 }
+
+// --- Possible next events ---
 
 namespace {
 

@@ -16,7 +16,6 @@
 namespace app {
 
 // The text of an event: what happened, why, and by which rule of the paper.
-
 struct Sentence {
     sim::Time at = 0;
     std::uint64_t number = 0; // The number of the event in its history.
@@ -37,8 +36,6 @@ Sentence sentence_of(const history::Page& page, const history::Record& record, i
 std::string refusal_key(raft::Rule rule); // Explains why a candidate did not get a vote.
 std::string event_key(raft::NodeEventKind kind);
 
-// The causes and the effects of an event, as sentences.
-
 // Returns the causes of the event, newest first, back to the timers and inputs that began the chain, but not before
 // `earliest`. The event itself is not included. `on_cause` is also called for each cause, so that the expensive search
 // runs only once.
@@ -50,7 +47,6 @@ std::vector<Sentence> effect_sentences(const history::History& history, const wh
                                        std::size_t max_count, const render::Catalog& catalog);
 
 // The text of an event that may happen next, in manual mode.
-
 std::string next_event_text(const sim::Choice& choice, const sim::World& world, const render::Catalog& catalog);
 
 } // namespace app

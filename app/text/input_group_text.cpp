@@ -18,6 +18,9 @@
 namespace app {
 namespace {
 
+using Kind = sim::InputGroup::Kind;
+using render::Catalog;
+
 // Only the world at that moment knows which node "the leader" was.
 bool names_the_leader(const sim::Input& input) {
     bool found = false;
@@ -38,8 +41,7 @@ sim::Groups groups_after(const sim::InputSequence& sequence, std::size_t count, 
 }
 
 // Uses the label from the timeline, except for messages, which the timeline identifies only by position.
-std::string label_of(std::span<const sim::Input> group, int nodes, const sim::Groups& after,
-                     const render::Catalog& catalog) {
+std::string label_of(std::span<const sim::Input> group, int nodes, const sim::Groups& after, const Catalog& catalog) {
     const bool targets_message = std::visit(
         [](const auto& input) {
             return requires {
@@ -50,29 +52,6 @@ std::string label_of(std::span<const sim::Input> group, int nodes, const sim::Gr
     if (group.size() == 1 && targets_message) return input_text(group.front(), nodes, catalog);
     return render::input_group_label(group, nodes, after, catalog);
 }
-
-} // namespace
-
-std::string capitalized(std::string text) {
-    if (!text.empty() && text.front() >= 'a' && text.front() <= 'z') text.front() += 'A' - 'a';
-    return text;
-}
-
-std::string input_group_name(const sim::InputSequence& sequence, std::size_t first, int nodes,
-                             const render::Catalog& catalog) {
-    std::vector<sim::Input> inputs;
-    for (std::size_t i = first; i < sequence.end_of_group(first); ++i)
-        inputs.push_back(sequence[i].input);
-    // A group whose nodes are not all known is named after its first input.
-    if (!sim::is_named_group(inputs) || std::ranges::any_of(inputs, names_the_leader)) inputs.resize(1);
-    const sim::Groups after = inputs.size() > 1 ? groups_after(sequence, first + inputs.size(), nodes) : sim::Groups();
-    return label_of(inputs, nodes, after, catalog);
-}
-
-namespace {
-
-using Kind = sim::InputGroup::Kind;
-using render::Catalog;
 
 std::string title_of(const sim::InputGroup& group, std::size_t size, const sim::Groups& after, int nodes,
                      const Catalog& catalog) {
@@ -134,6 +113,21 @@ Sentence sentence_of_group(std::span<const AppliedInput> group, std::span<const 
 }
 
 } // namespace
+
+std::string capitalized(std::string text) {
+    if (!text.empty() && text.front() >= 'a' && text.front() <= 'z') text.front() += 'A' - 'a';
+    return text;
+}
+
+std::string input_group_name(const sim::InputSequence& sequence, std::size_t first, int nodes, const Catalog& catalog) {
+    std::vector<sim::Input> inputs;
+    for (std::size_t i = first; i < sequence.end_of_group(first); ++i)
+        inputs.push_back(sequence[i].input);
+    // A group whose nodes are not all known is named after its first input.
+    if (!sim::is_named_group(inputs) || std::ranges::any_of(inputs, names_the_leader)) inputs.resize(1);
+    const sim::Groups after = inputs.size() > 1 ? groups_after(sequence, first + inputs.size(), nodes) : sim::Groups();
+    return label_of(inputs, nodes, after, catalog);
+}
 
 std::vector<Sentence> input_group_sentences(std::span<const AppliedInput> inputs, int nodes, const Catalog& catalog) {
     std::vector<Sentence> sentences;

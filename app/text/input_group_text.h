@@ -13,17 +13,13 @@
 
 namespace app {
 
-// Short names for input groups, as used on the timeline and in branch names. They are derived from the inputs alone.
-
-// Returns the name of the input group that begins at index `first`, in a cluster of `nodes` nodes: "cut A B | C D E",
-// "C stops".
+// Returns the short name of the input group that begins at index `first`, in a cluster of `nodes` nodes, for the
+// timeline and for branch names: "cut A B | C D E", "C stops". It is derived from the inputs alone.
 std::string input_group_name(const sim::InputSequence& sequence, std::size_t first, int nodes,
                              const render::Catalog& catalog);
 
 // Capitalises the first letter, for a name that begins a line of text.
 std::string capitalized(std::string text);
-
-// Describes each input group in one sentence: "A rejoins" instead of four sentences about restored links.
 
 struct AppliedInput {
     sim::Input input;
@@ -33,7 +29,8 @@ struct AppliedInput {
     bool same_group = false; // Whether it belongs to the same input group as the previous input.
 };
 
-// Returns one sentence per input group, in order. `inputs` holds the inputs of one moment.
+// Returns one sentence per input group, in order: "A rejoins" instead of four sentences about restored links.
+// `inputs` holds the inputs of one moment.
 std::vector<Sentence> input_group_sentences(std::span<const AppliedInput> inputs, int nodes,
                                             const render::Catalog& catalog);
 

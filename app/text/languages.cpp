@@ -11,6 +11,9 @@
 #include "raft/file/text/json_value.h"
 
 namespace app {
+
+// --- Catalogs ---
+
 namespace {
 
 constexpr std::string_view kTouchSuffix = ".finger";
@@ -110,6 +113,8 @@ const Language& Languages::of_locale(std::string_view locale) const {
     return get(locale.substr(0, locale.find_first_of("_.@-")));
 }
 
+// --- Punctuation ---
+
 namespace {
 
 // Two em dashes become one character.
@@ -137,9 +142,11 @@ std::string localized_text(const lesson::Texts& texts, std::string_view language
                                     has_language ? language : std::string_view(texts.all().front().first));
 }
 
+// --- Glossary ---
+
 namespace {
 
-constexpr std::string_view kPrefix = "term.";
+constexpr std::string_view kTermPrefix = "term.";
 
 std::vector<std::string> forms_of(std::string_view text) {
     std::vector<std::string> forms;
@@ -172,8 +179,8 @@ bool matches_at(std::string_view text, std::size_t at, std::string_view form) {
 
 Glossary::Glossary(const render::Catalog& catalog) {
     for (const auto& [key, text] : catalog.all()) {
-        const bool is_name = key.starts_with(kPrefix) && !key.ends_with(".means");
-        if (is_name && !text.empty()) terms_.push_back({key.substr(kPrefix.size()), forms_of(text)});
+        const bool is_name = key.starts_with(kTermPrefix) && !key.ends_with(".means");
+        if (is_name && !text.empty()) terms_.push_back({key.substr(kTermPrefix.size()), forms_of(text)});
     }
     std::ranges::sort(terms_, {}, [](const Term& term) { return term.forms.front(); });
 }

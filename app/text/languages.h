@@ -16,8 +16,7 @@
 
 namespace app {
 
-// The languages of the program: one for each file in assets/i18n.
-
+// A language of the program. There is one for each file in assets/i18n.
 struct Language {
     std::string code; // "en", "zh": the file's name; also used by lessons and settings
     render::Catalog catalog;
@@ -51,23 +50,20 @@ class Languages {
     std::vector<Language> all_;
 };
 
-// Punctuation for Chinese text. Unicode has one code for the ellipsis and the dash in all scripts, but Chinese centres
-// them on the line. The program's fonts have the Chinese forms under codes of their own; authors of texts type the
-// ordinary characters.
-
-// Replaces the characters if `language` is a code of Chinese.
+// Replaces ellipses and dashes with their Chinese forms if `language` is a code of Chinese. Unicode has one code for
+// each in all scripts, but Chinese centres them on the line. The program's fonts have the Chinese forms under codes of
+// their own; authors of texts type the ordinary characters.
 std::string with_chinese_punctuation(std::string_view text, std::string_view language);
 
 // The text of a lesson in this language, with the right punctuation.
 std::string localized_text(const lesson::Texts& texts, std::string_view language);
-
-// Technical terms and their explanations in one language, for tooltips.
 
 struct Term {
     std::string id;                 // the catalogue has "term.ID" and "term.ID.means"
     std::vector<std::string> forms; // spellings in sentences; the first is the term's name
 };
 
+// Technical terms and their explanations in one language, for tooltips.
 class Glossary {
   public:
     Glossary() = default;

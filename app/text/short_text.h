@@ -15,8 +15,6 @@
 
 namespace app {
 
-// Short texts that several panels use: names, times, commands, inputs.
-
 // An ImGui label: the text, then "###" and an id that does not depend on the language.
 std::string imgui_label(const render::Catalog& catalog, std::string_view key, std::string_view id);
 
@@ -45,8 +43,6 @@ std::string groups_text(const sim::Partition& partition, int nodes);
 
 // Describes an input, such as "Kill C" or "Partition A B | C D E".
 std::string input_text(const sim::Input& input, int nodes, const render::Catalog& catalog);
-
-// Names the settings that an input changed.
 
 // "New settings: heartbeat 20 ms". Names the settings that differ from `before`, or all of them if it is nullptr.
 std::string timing_text(const sim::Timing* before, const sim::Timing& timing, const render::Catalog& catalog);

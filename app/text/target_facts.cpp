@@ -17,6 +17,9 @@
 #include "render/stage/node_picture.h"
 
 namespace app {
+
+// --- Objects in the picture ---
+
 namespace {
 
 using render::Catalog;
@@ -369,6 +372,8 @@ std::vector<FactLine> operation_facts(const history::Operation& operation, bool 
     if (has_ended) add(lines, catalog.get("facts.ended_at"), seconds_text(operation.ended));
     return lines;
 }
+
+// --- Changes to a node ---
 
 namespace {
 

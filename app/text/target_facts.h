@@ -12,8 +12,7 @@
 
 namespace app {
 
-// The properties of an object in the picture, as lines with a name and a value.
-
+// One property of an object in the picture.
 struct FactLine {
     std::string name;
     std::string value;
@@ -35,7 +34,6 @@ std::vector<FactLine> operation_facts(const history::Operation& operation, bool 
                                       const render::Catalog& catalog);
 
 // The changes that one step made to a node, field by field, with the paper's names: "currentTerm 1 → 2".
-
 // Empty if nothing changed.
 std::vector<FactLine> node_change_lines(const why::Change& change, const render::Catalog& catalog);
 

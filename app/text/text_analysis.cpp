@@ -6,14 +6,6 @@
 #include "render/text_layout.h"
 
 namespace app {
-
-std::vector<render::TextRun> text_runs(std::string_view text) {
-    std::vector<render::TextRun> runs;
-    for (const lesson::Span& span : lesson::spans(text))
-        runs.push_back({span.text, span.bold});
-    return runs;
-}
-
 namespace {
 
 // 200 English words take about as long to read as 320 Chinese characters.
@@ -30,6 +22,13 @@ bool is_space_or_punctuation(char32_t code) {
 }
 
 } // namespace
+
+std::vector<render::TextRun> text_runs(std::string_view text) {
+    std::vector<render::TextRun> runs;
+    for (const lesson::Span& span : lesson::spans(text))
+        runs.push_back({span.text, span.bold});
+    return runs;
+}
 
 double reading_seconds(std::string_view text, int words_per_minute) {
     double word_count = 0;

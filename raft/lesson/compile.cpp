@@ -6,8 +6,49 @@
 #include "raft/file/text/numbers.h"
 #include "raft/lesson/condition.h"
 #include "raft/lesson/lesson.h"
+#include "raft/sim/cursor.h"
 
 namespace lesson {
+namespace {
+
+// --- Playing ---
+
+// Plays the world of one episode step by step, exactly as its run will be replayed later, and counts the events that
+// the steps refer to.
+class Player {
+  public:
+    explicit Player(const Setting& setting);
+
+    const sim::World& world() const { return cursor_.world(); }
+    const std::vector<sim::TimedInput>& inputs() const { return inputs_; }
+    StepProgress progress() const { return {cursor_.world(), happened_}; }
+
+    // Must be called for each condition before it is used.
+    void listen_for(const Condition& condition) { happened_.listen_for(condition); }
+
+    // Begins a step at the current time: resets the event counts and adds the step's inputs. They take effect 1 µs from
+    // now at the earliest.
+    void begin(const std::vector<sim::TimedInput>& inputs);
+
+    // The time of the last input, if there is one that has not taken effect yet.
+    std::optional<sim::Time> last_pending_input() const;
+
+    // The inputs since the start of the step that had no effect.
+    const std::vector<sim::TimedInput>& ineffective_inputs() const { return ineffective_inputs_; }
+
+    // Plays up to and including this time, which must not be in the past.
+    void play(sim::Time until);
+
+    // Plays until the condition holds, but not beyond `latest`; returns false if it does not hold by then. Returns at
+    // once if it holds already.
+    bool play_until(const Condition& condition, sim::Time latest);
+
+  private:
+    sim::Cursor cursor_;
+    std::vector<sim::TimedInput> inputs_;
+    EventCounter happened_; // since the step began
+    std::vector<sim::TimedInput> ineffective_inputs_;
+};
 
 Player::Player(const Setting& setting) : cursor_(setting.config), inputs_(setting.inputs) {}
 
@@ -45,7 +86,7 @@ bool Player::play_until(const Condition& condition, sim::Time latest) {
     return true;
 }
 
-namespace {
+// --- Compiling ---
 
 std::string format_ms(sim::Time time) {
     return file::write_milliseconds(time) + " ms";
@@ -294,6 +335,8 @@ CompiledLesson compile(Lesson lesson) {
         ChapterCompiler(out, chapter).compile();
     return out;
 }
+
+// --- Checking ---
 
 namespace {
 

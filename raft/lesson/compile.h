@@ -1,4 +1,5 @@
-// Plays, compiles and checks a lesson.
+// Compiles a lesson and checks it for mistakes. Compiling plays the lesson once to give every step an exact time range
+// in its run. Going to a step then only means showing that time of the run.
 #pragma once
 
 #include <cstddef>
@@ -8,50 +9,8 @@
 #include "raft/history/run.h"
 #include "raft/lesson/condition.h"
 #include "raft/lesson/lesson.h"
-#include "raft/sim/cursor.h"
 
 namespace lesson {
-
-// Plays the world of one episode step by step, exactly as its run will be replayed later, and counts the events that
-// the steps refer to.
-
-class Player {
-  public:
-    explicit Player(const Setting& setting);
-
-    const sim::World& world() const { return cursor_.world(); }
-    const std::vector<sim::TimedInput>& inputs() const { return inputs_; }
-    StepProgress progress() const { return {cursor_.world(), happened_}; }
-
-    // Must be called for each condition before it is used.
-    void listen_for(const Condition& condition) { happened_.listen_for(condition); }
-
-    // Begins a step at the current time: resets the event counts and adds the step's inputs. They take effect 1 µs from
-    // now at the earliest.
-    void begin(const std::vector<sim::TimedInput>& inputs);
-
-    // The time of the last input, if there is one that has not taken effect yet.
-    std::optional<sim::Time> last_pending_input() const;
-
-    // The inputs since the start of the step that had no effect.
-    const std::vector<sim::TimedInput>& ineffective_inputs() const { return ineffective_inputs_; }
-
-    // Plays up to and including this time, which must not be in the past.
-    void play(sim::Time until);
-
-    // Plays until the condition holds, but not beyond `latest`; returns false if it does not hold by then. Returns at
-    // once if it holds already.
-    bool play_until(const Condition& condition, sim::Time latest);
-
-  private:
-    sim::Cursor cursor_;
-    std::vector<sim::TimedInput> inputs_;
-    EventCounter happened_; // since the step began
-    std::vector<sim::TimedInput> ineffective_inputs_;
-};
-
-// Plays a lesson once to give every step an exact time range in its run. Going to a step then only means showing that
-// time of the run.
 
 // The run of one episode, including the inputs of its steps.
 struct CompiledEpisode {
@@ -108,8 +67,6 @@ struct CompiledLesson {
 
 // Plays the whole lesson, which takes milliseconds.
 CompiledLesson compile(Lesson lesson);
-
-// Checks a lesson for mistakes of its author.
 
 // In characters, excluding the ** markers. A longer text does not fit the lesson card in the smallest window.
 inline constexpr std::size_t kMaxTextLength = 300;

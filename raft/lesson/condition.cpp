@@ -8,6 +8,9 @@
 #include "raft/why/conditions.h"
 
 namespace lesson {
+
+// --- Evaluating ---
+
 namespace {
 
 bool same_entry(const raft::Entry& a, const raft::Entry& b) {
@@ -37,6 +40,19 @@ bool matches_description(const NodesAre& condition, const sim::Server& server) {
     if (condition.log && !std::ranges::equal(node.log.entries(), condition.log->entries, same_entry)) return false;
     return !condition.has_entry || (condition.has_entry->index <= last &&
                                     same_entry(node.log.at(condition.has_entry->index), condition.has_entry->entry));
+}
+
+// Counts the nodes or messages that the condition describes.
+int count_of(const RoleCount& condition, const sim::World& world) {
+    return static_cast<int>(std::ranges::count_if(
+        world.servers, [&](const sim::Server& server) { return server.up && server.node.role == condition.role; }));
+}
+
+int count_of(const InFlight& condition, const sim::World& world) {
+    const sim::MessagesInFlight& in_flight = world.network.in_flight();
+    return static_cast<int>(std::ranges::count_if(in_flight, [&](const sim::InFlight* candidate) {
+        return !candidate->lost && matches(condition.message, candidate->message, world);
+    }));
 }
 
 struct Evaluate {
@@ -119,21 +135,11 @@ bool operator==(const Not& a, const Not& b) {
     return a.part == b.part;
 }
 
-int count_of(const RoleCount& condition, const sim::World& world) {
-    return static_cast<int>(std::ranges::count_if(
-        world.servers, [&](const sim::Server& server) { return server.up && server.node.role == condition.role; }));
-}
-
-int count_of(const InFlight& condition, const sim::World& world) {
-    const sim::MessagesInFlight& in_flight = world.network.in_flight();
-    return static_cast<int>(std::ranges::count_if(in_flight, [&](const sim::InFlight* candidate) {
-        return !candidate->lost && matches(condition.message, candidate->message, world);
-    }));
-}
-
 bool holds(const Condition& condition, const StepProgress& progress) {
     return std::visit(Evaluate{progress}, condition);
 }
+
+// --- Counting events ---
 
 namespace {
 
@@ -182,19 +188,14 @@ bool is_among(const Group& group, raft::NodeId node, const sim::World& world) {
     return node < raft::kMaxNodes && members(group, world).contains(node);
 }
 
-template <class T>
-bool matches_if_set(const std::optional<T>& pattern, const T& found) {
-    return !pattern || *pattern == found;
-}
-
 bool matches_event(const Happened& pattern, const EventFacts& facts, const sim::World& world,
                    const sim::TraceEvent& event) {
     if (pattern.node && !is_among(*pattern.node, event.node, world)) return false;
-    if (!matches_if_set(pattern.peer, facts.peer) || !matches_if_set(pattern.index, facts.index) ||
-        !matches_if_set(pattern.term, facts.term))
+    if (!is_unset_or_equal(pattern.peer, facts.peer) || !is_unset_or_equal(pattern.index, facts.index) ||
+        !is_unset_or_equal(pattern.term, facts.term))
         return false;
     if (pattern.rule && facts.rule != pattern.rule) return false;
-    if (!matches_if_set(pattern.held, facts.held) || !matches_if_set(pattern.client, facts.client)) return false;
+    if (!is_unset_or_equal(pattern.held, facts.held) || !is_unset_or_equal(pattern.client, facts.client)) return false;
     if (pattern.message == MessagePattern{}) return true;
     return facts.message != nullptr && matches(pattern.message, *facts.message, world);
 }
@@ -240,6 +241,8 @@ bool is_event_name(std::string_view name) {
            name == sim::kTimerFires || name == sim::kDiskWritten ||
            sim::any_input_kind([&]<class Kind>(const Kind*) { return name == sim::InputForm<Kind>::kName; });
 }
+
+// --- Explaining a failure ---
 
 namespace {
 

@@ -1,4 +1,5 @@
-// The conditions of a lesson: how they are evaluated, and how a failure is explained.
+// The conditions of a lesson, on a world or on the events since a step began. A step can wait until a condition holds,
+// or assert one.
 #pragma once
 
 #include <cstdint>
@@ -14,8 +15,6 @@
 #include "raft/why/claim.h"
 
 namespace lesson {
-
-// Conditions on a world, or on the events since a step began. A step can wait until a condition holds, or assert one.
 
 // Every node of the group matches the description (for Majority, a majority does). False for an empty group.
 struct NodesAre {
@@ -122,23 +121,8 @@ struct Not {
     friend bool operator==(const Not&, const Not&);
 };
 
-class EventCounter;
-
-// The current world, and the counts of events since the step began.
-struct StepProgress {
-    const sim::World& world;
-    const EventCounter& happened;
-};
-
-// Counts the nodes or messages that the condition describes.
-int count_of(const RoleCount& condition, const sim::World& world);
-int count_of(const InFlight& condition, const sim::World& world);
-
-bool holds(const Condition& condition, const StepProgress& progress);
-
 // Counts the events that conditions refer to. Each event is matched when it happens, against the world just after it.
 // So "the leader" means the leader at that time, and a long step need not be replayed for counting.
-
 class EventCounter {
   public:
     // Starts to count the events that this condition refers to.
@@ -159,16 +143,22 @@ class EventCounter {
     std::vector<Counter> counters_;
 };
 
+// The current world, and the counts of events since the step began.
+struct StepProgress {
+    const sim::World& world;
+    const EventCounter& happened;
+};
+
+bool holds(const Condition& condition, const StepProgress& progress);
+
 // Returns whether the simulator has an event with this name.
 bool is_event_name(std::string_view name);
 
-// Explains why a condition does not hold, for authors of lessons.
-
-// The actual state in a few words: "A is follower, of term 3", "it happened 2 times". Only for a condition that does
-// not hold.
+// Explains to the author of a lesson why a condition does not hold, by the actual state in a few words: "A: follower,
+// of term 3", "becomes_leader: 2 times".
 std::string describe_actual(const Condition& condition, const StepProgress& progress);
 
-// All nodes in one line: "A: leader, term 2, log [1: SET 5], commit 1; B: stopped, …".
+// All nodes in one line: "A: leader, term 2, log [1: SET 5], commit index 1; B: stopped, …".
 std::string describe_nodes(const sim::World& world);
 
 } // namespace lesson

@@ -12,11 +12,9 @@ namespace lesson {
 
 // Reads a condition from a lesson file: an object with a key that says what kind it is ("nodes", "leader", "leaders",
 // "candidates", "client", "logs", "under_way", "links", "event", "so", "all", "any", "not").
-
 Condition read_condition(const file::Field& field, int nodes);
 
 // Reads a single condition that the user typed.
-
 // The text is JSON as in a lesson file: { "nodes": "AB", "role": "candidate" }.
 std::variant<Condition, file::Problem> read_condition(std::string_view json_text, int nodes);
 

@@ -1,4 +1,4 @@
-// Reads the small values of a lesson file.
+// Readers shared by all parts of a lesson file: keywords, texts, groups of nodes, message patterns and pointers.
 #pragma once
 
 #include <algorithm>
@@ -13,8 +13,6 @@
 #include "raft/lesson/selector.h"
 
 namespace lesson {
-
-// Readers shared by all parts of a lesson file: keywords, texts and groups of nodes.
 
 template <class Value>
 struct Keyword {
@@ -50,7 +48,6 @@ MessagePattern read_message_pattern(const file::Field& field, int nodes);
 
 // Reads a pointer from a lesson file: an object with exactly one of "node", "ring", "value", "term", "votes", "log"
 // (each with nodes), "entry", "message", "link", "client", "panel".
-
 Pointer read_pointer(const file::Field& field, int nodes, const PartNames& parts);
 
 } // namespace lesson

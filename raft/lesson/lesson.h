@@ -1,4 +1,5 @@
-// The data model of a lesson: its texts, steps, chapters and defects.
+// The contents of a lesson file: chapters of steps ("beats" in the file), each a text shown over a simulated run.
+// compile.h determines when each step begins and ends.
 #pragma once
 
 #include <array>
@@ -22,7 +23,6 @@ namespace lesson {
 
 // Names of the parts of the user interface that a lesson can hide or point at: layers of the picture, and panels. The
 // caller supplies them, so this folder does not depend on the user interface.
-
 struct PartNames {
     std::span<const std::string_view> to_hide;
     std::span<const std::string_view> to_point_at;
@@ -30,8 +30,9 @@ struct PartNames {
 
 using HiddenParts = std::set<std::string, std::less<>>;
 
-// A text in all languages of a lesson.
+// --- Texts ---
 
+// A text in all languages of a lesson.
 // The languages are in the order of Lesson::languages. Texts mark important words with **double stars**.
 class Texts {
   public:
@@ -74,8 +75,7 @@ std::vector<Span> spans(std::string_view text);
 // Removes the double stars from a text.
 std::string strip_markup(std::string_view text);
 
-// The contents of a lesson file: chapters of steps ("beats" in the file), each a text shown over a simulated run.
-// compile.h determines when each step begins and ends.
+// --- Steps and chapters ---
 
 // When a step ends.
 struct Until {
@@ -176,8 +176,9 @@ struct Lesson {
     friend bool operator==(const Lesson&, const Lesson&) = default;
 };
 
-// A mistake in a lesson that does not prevent reading and playing it.
+// --- Defects and their locations ---
 
+// A mistake in a lesson that does not prevent reading and playing it.
 struct Defect {
     std::size_t step = 0; // index over all chapters; for a chapter or the whole lesson, that of its first step
     std::string location; // "beat 4 'after': expect[1]", "chapters[0].title.zh"
@@ -186,8 +187,6 @@ struct Defect {
 
 // A step's number and id: "beat 4 'after'". Steps are numbered from 1 across all chapters, as in `shot --beat`.
 std::string name_of_step(const Lesson& lesson, std::size_t chapter, std::size_t number);
-
-// Visits all texts of a lesson.
 
 // The location of a text, in the same form as in a Defect.
 struct TextLocation {
@@ -206,10 +205,10 @@ void for_each_text(const Lesson& lesson, const Visitor& visit) {
     for (std::size_t c = 0; c < lesson.chapters.size(); ++c) {
         const Chapter& chapter = lesson.chapters[c];
         visit(TextLocation{number, "chapters[" + std::to_string(c) + "].title"}, chapter.title);
-        for (std::size_t b = 0; b < chapter.steps.size(); ++b, ++number) {
-            const Step& step = chapter.steps[b];
+        for (std::size_t s = 0; s < chapter.steps.size(); ++s, ++number) {
+            const Step& step = chapter.steps[s];
             const auto visit_step_text = [&](const std::string& part, const Texts& texts) {
-                visit(TextLocation{number, name_of_step(lesson, c, b) + ": " + part}, texts);
+                visit(TextLocation{number, name_of_step(lesson, c, s) + ": " + part}, texts);
             };
             visit_step_text("text", step.text);
             if (!step.waits_for.empty()) visit_step_text("waits_for", step.waits_for);

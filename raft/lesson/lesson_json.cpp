@@ -11,15 +11,27 @@
 #include "raft/lesson/field_readers.h"
 
 namespace lesson {
+
+// --- Lessons ---
+
 namespace {
 
 using file::Field;
 using file::Fields;
+using file::FirstProblem;
 
 // This limit also bounds the time needed to check a faulty lesson.
 constexpr sim::Time kMaxStepDuration = 60 * sim::kSecond;
 
 constexpr std::array<Keyword<Choice::Kind>, 2> kAnswers{{{"yes", Choice::Kind::Yes}, {"no", Choice::Kind::No}}};
+
+// The parts of the lesson that are needed to read a step.
+struct StepContext {
+    const PartNames& parts;
+    const std::vector<std::string>& languages;
+    int nodes;
+    sim::Timing& current_timing; // the timing before the step; read_step updates it
+};
 
 // Calls `read` for every element of an optional list.
 template <class Read>
@@ -28,6 +40,17 @@ void for_each_element(const Field& list, std::string_view expected, const Read& 
     const std::size_t count = list.list(expected).size();
     for (std::size_t i = 0; i < count && !list.problem().found(); ++i)
         read(list.element(i));
+}
+
+// Reads the id of a chapter, step or language: lower-case letters, digits and dashes.
+std::string read_id(const Field& field) {
+    constexpr std::string_view kExpected = "a name of lower-case letters, digits and dashes";
+    const std::string& id = field.text(kExpected);
+    const bool is_valid = !id.empty() && std::ranges::all_of(id, [](char c) {
+        return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-';
+    });
+    if (!is_valid) field.reject(kExpected);
+    return id;
 }
 
 Choice read_choice(const Field& field, const StepContext& context) {
@@ -65,8 +88,7 @@ Question read_question(const Field& field, const StepContext& context, const std
     return question;
 }
 
-} // namespace
-
+// Reads a time in ms, or { "when": condition, "then": ms, "within": ms }.
 Until read_until(const Field& field, int nodes) {
     Until until;
     if (field.present() && file::number_in(*field.value())) {
@@ -81,21 +103,12 @@ Until read_until(const Field& field, int nodes) {
     return until;
 }
 
+// Reads the names of parts to show or to hide.
 std::vector<std::string> read_parts(const Field& field, const PartNames& parts) {
     std::vector<std::string> names;
     for_each_element(field, "a list of what is to be seen",
                      [&](const Field& name) { names.push_back(read_name(name, parts.to_hide)); });
     return names;
-}
-
-std::string read_id(const Field& field) {
-    constexpr std::string_view kExpected = "a name of lower-case letters, digits and dashes";
-    const std::string& id = field.text(kExpected);
-    const bool is_valid = !id.empty() && std::ranges::all_of(id, [](char c) {
-        return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-';
-    });
-    if (!is_valid) field.reject(kExpected);
-    return id;
 }
 
 Step read_step(const Field& field, const StepContext& context) {
@@ -122,10 +135,6 @@ Step read_step(const Field& field, const StepContext& context) {
     if (fields["ask"].present()) step.question = read_question(fields["ask"], context, step.id);
     return step;
 }
-
-namespace {
-
-using file::FirstProblem;
 
 // Reads language codes: "en", "zh", "pt-br".
 void read_languages(const Field& field, std::vector<std::string>& languages) {
@@ -254,6 +263,8 @@ bool is_lesson(std::string_view json_text) {
     return object != nullptr && file::find_key(*object, "chapters") != object->end();
 }
 
+// --- Translations ---
+
 namespace {
 
 class Translator {
@@ -348,7 +359,7 @@ class Translator {
 std::optional<file::Problem> add_translation(Lesson& lesson, std::string_view json_text) {
     const auto parsed = file::parse_json(json_text);
     if (const auto* problem = std::get_if<file::Problem>(&parsed)) return *problem;
-    file::FirstProblem problem;
+    FirstProblem problem;
     const Fields fields(Field(&std::get<file::JsonValue>(parsed), "", problem));
     fields.allow_only({"raftarium", "language", "title", "about", "misconceptions", "chapters"});
     fields["raftarium"].integer(1, 1);

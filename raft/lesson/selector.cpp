@@ -5,20 +5,6 @@
 #include "raft/core/message.h"
 
 namespace lesson {
-
-raft::NodeSet members(const Group& group, const sim::World& world) {
-    if (group.kind == Group::Kind::Named) return group.named;
-    raft::NodeSet nodes;
-    if (group.kind == Group::Kind::Leader) {
-        if (const auto leader = sim::current_leader(world)) nodes.insert(*leader);
-        return nodes;
-    }
-    for (const sim::Server& server : world.servers) {
-        if (group.kind != Group::Kind::Running || server.up) nodes.insert(server.node.id);
-    }
-    return nodes;
-}
-
 namespace {
 
 bool endpoint_matches(const std::optional<Group>& group, raft::NodeId endpoint, const sim::World& world) {
@@ -38,19 +24,6 @@ std::optional<bool> is_granted(const raft::Message& message) {
     if (const auto* reply = std::get_if<raft::InstallSnapshotReply>(&message.body)) return reply->match_index != 0;
     return std::nullopt;
 }
-
-} // namespace
-
-bool matches(const MessagePattern& pattern, const raft::Message& message, const sim::World& world) {
-    if (pattern.type && message.body.index() != static_cast<std::size_t>(*pattern.type)) return false;
-    if (!endpoint_matches(pattern.from, message.from, world) || !endpoint_matches(pattern.to, message.to, world))
-        return false;
-    if (pattern.client && raft::client_of(message) != *pattern.client) return false;
-    if (pattern.entries && carries_entries(message) != pattern.entries) return false;
-    return !pattern.granted || is_granted(message) == pattern.granted;
-}
-
-namespace {
 
 struct Resolve {
     const sim::World& world;
@@ -93,6 +66,28 @@ struct Resolve {
 };
 
 } // namespace
+
+raft::NodeSet members(const Group& group, const sim::World& world) {
+    if (group.kind == Group::Kind::Named) return group.named;
+    raft::NodeSet nodes;
+    if (group.kind == Group::Kind::Leader) {
+        if (const auto leader = sim::current_leader(world)) nodes.insert(*leader);
+        return nodes;
+    }
+    for (const sim::Server& server : world.servers) {
+        if (group.kind != Group::Kind::Running || server.up) nodes.insert(server.node.id);
+    }
+    return nodes;
+}
+
+bool matches(const MessagePattern& pattern, const raft::Message& message, const sim::World& world) {
+    if (pattern.type && message.body.index() != static_cast<std::size_t>(*pattern.type)) return false;
+    if (!endpoint_matches(pattern.from, message.from, world) || !endpoint_matches(pattern.to, message.to, world))
+        return false;
+    if (pattern.client && raft::client_of(message) != *pattern.client) return false;
+    if (pattern.entries && carries_entries(message) != pattern.entries) return false;
+    return !pattern.granted || is_granted(message) == pattern.granted;
+}
 
 PointedAt resolve(std::span<const Pointer> pointers, const sim::World& world) {
     PointedAt pointed;

@@ -17,7 +17,6 @@
 namespace lesson {
 
 // The nodes that a lesson refers to, by name or by their current state.
-
 struct Group {
     enum class Kind : std::uint8_t {
         Named,
@@ -35,8 +34,6 @@ struct Group {
 // The nodes of the group in this world; for Majority, all nodes.
 raft::NodeSet members(const Group& group, const sim::World& world);
 
-// A pattern for messages. Fields without a value match everything.
-
 enum class MessageType : std::uint8_t { // in the order of raft::Body
     RequestVote,
     RequestVoteReply,
@@ -51,6 +48,7 @@ enum class MessageType : std::uint8_t { // in the order of raft::Body
     TimeoutNow,
 };
 
+// Fields without a value match every message.
 struct MessagePattern {
     std::optional<MessageType> type;
     std::optional<Group> from; // the sending node; does not match messages from clients
@@ -63,9 +61,6 @@ struct MessagePattern {
 };
 
 bool matches(const MessagePattern& pattern, const raft::Message& message, const sim::World& world);
-
-// The targets that a step points at. A Pointer is the lesson's description ("the message from B to A"); resolve() finds
-// the matching targets in a world, so that the UI can highlight them.
 
 struct PointNodes {
     sim::NodePart part = sim::NodePart::Node;
@@ -95,6 +90,8 @@ struct PointPart { // a part of the user interface
     friend bool operator==(const PointPart&, const PointPart&) = default;
 };
 
+// The lesson's description of what a step points at ("the message from B to A"). resolve() finds the matching targets
+// in a world, so that the UI can highlight them.
 using Pointer = std::variant<PointNodes, PointEntry, PointMessages, PointLink, PointClient, PointPart>;
 
 struct PointedAt {

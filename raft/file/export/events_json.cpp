@@ -15,6 +15,9 @@
 #include "raft/file/text/splitter.h"
 
 namespace file {
+
+// --- The header ---
+
 namespace {
 
 constexpr std::string_view kHeaderEvent = "scenario"; // the event's name, and also the key that holds the scenario
@@ -66,6 +69,8 @@ std::variant<Scenario, Problem> read_events_header(std::string_view text) {
                    "raftarium run --events begins, or " +
                        std::string(kTraceHint)};
 }
+
+// --- Events ---
 
 namespace {
 

@@ -11,11 +11,13 @@
 #include <nlohmann/json.hpp>
 
 #include "raft/core/types.h"
-#include "raft/file/import/foreign_log.h"
 #include "raft/file/text/json_writer.h"
 #include "raft/file/text/splitter.h"
 
 namespace file {
+
+// --- Parsing a line ---
+
 namespace {
 
 bool is_digit(char c) {
@@ -68,6 +70,8 @@ std::optional<DslogsLine> read_dslogs_line(std::string_view line) {
     parsed.text = line;
     return parsed;
 }
+
+// --- Conversion to events ---
 
 namespace {
 

@@ -1,6 +1,6 @@
-// Parses a line of the debug log format that is common in the MIT labs, from "Debugging by Pretty Printing" (J. J.
-// Gonzalez Ortiz, https://blog.josejg.com/debugging-pretty/): a time in tenths of a millisecond, a topic, a server and
-// free text.
+// Imports the debug log format that is common in the MIT labs, from "Debugging by Pretty Printing" (J. J. Gonzalez
+// Ortiz, https://blog.josejg.com/debugging-pretty/). A line has a time in tenths of a millisecond, a topic, a server
+// and free text:
 //
 //   008258 VOTE S4 Granting Vote to S1 at T1
 #pragma once
@@ -9,6 +9,8 @@
 #include <cstdint>
 #include <optional>
 #include <string_view>
+
+#include "raft/file/import/foreign_log.h"
 
 namespace file {
 
@@ -19,6 +21,9 @@ struct DslogsLine {
     std::string_view text; // the rest of the line after the server
 };
 
+// Returns nullopt if the line does not have this format.
 std::optional<DslogsLine> read_dslogs_line(std::string_view line);
+
+ConversionResult convert_dslogs(std::string_view text);
 
 } // namespace file

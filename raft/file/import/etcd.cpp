@@ -2,18 +2,19 @@
 
 #include <algorithm>
 #include <cmath>
+#include <cstdint>
 #include <cstdlib>
 #include <deque>
 #include <map>
 #include <optional>
 #include <set>
 #include <string>
+#include <variant>
 #include <vector>
 
 #include <nlohmann/json.hpp>
 
 #include "raft/core/types.h"
-#include "raft/file/import/foreign_log.h"
 #include "raft/file/text/field.h"
 #include "raft/file/text/json_value.h"
 #include "raft/file/text/json_writer.h"
@@ -21,6 +22,42 @@
 
 namespace file {
 namespace {
+
+// --- Parsing ---
+
+struct EtcdMessage {
+    std::string type;
+    std::string from;
+    std::string to;
+    raft::Term term = 0;
+    std::uint64_t index = 0;
+    raft::Term log_term = 0;
+    std::uint64_t entries = 0;
+    std::uint64_t commit = 0;
+    bool reject = false;
+    std::uint64_t reject_hint = 0;
+    std::string text; // the whole message as JSON text
+};
+
+struct EtcdChange {
+    std::string node;
+    bool adds_learner = false;
+};
+
+struct EtcdEvent {
+    std::optional<double> seconds;
+    std::string name;
+    std::string node;
+    std::string role;
+    std::string vote; // "0": nobody
+    raft::Term term = 0;
+    std::uint64_t commit = 0;
+    std::uint64_t last_index = 0;
+    std::vector<std::string> voters;
+    std::vector<std::string> old_voters; // the old voters in joint consensus
+    std::vector<EtcdChange> changes;     // membership changes that a leader proposes
+    std::optional<EtcdMessage> message;
+};
 
 std::uint64_t number_or_zero(const Field& field) {
     return field.present() ? field.unsigned_integer(0) : 0;
@@ -102,8 +139,7 @@ EtcdEvent read_line(const Fields& line) {
     return event;
 }
 
-} // namespace
-
+// Returns all events of a trace, or the problem with the first invalid one. Lines that are not events are skipped.
 std::variant<std::vector<EtcdEvent>, Problem> read_etcd_events(std::string_view text) {
     std::vector<EtcdEvent> events;
     EventSplitter splitter(text);
@@ -122,9 +158,7 @@ std::variant<std::vector<EtcdEvent>, Problem> read_etcd_events(std::string_view 
     return Problem{"line 1", "no line has an event, expected an object with \"name\" and \"nid\""};
 }
 
-// Converts a state trace of etcd's raft to events.
-
-namespace {
+// --- Conversion to events ---
 
 // The terms of a node's log entries. Terms up to `start_` are unknown, and 0 also means unknown.
 class LogTerms {

@@ -1,6 +1,8 @@
 #include "raft/file/import/foreign_log.h"
 
 #include "raft/file/import/dslogs.h"
+#include "raft/file/import/etcd.h"
+#include "raft/file/import/tlc.h"
 #include "raft/file/text/splitter.h"
 #include "raft/file/text/text_encoding.h"
 #include "raft/file/text/typed_text.h"

@@ -27,8 +27,4 @@ bool looks_like_run(std::string_view text);
 using ConversionResult = std::variant<std::string, Problem>;
 ConversionResult convert(ForeignLog kind, std::string_view log);
 
-ConversionResult convert_dslogs(std::string_view text);
-ConversionResult convert_etcd(std::string_view text);
-ConversionResult convert_tlc(std::string_view text);
-
 } // namespace file

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <deque>
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -10,12 +11,31 @@
 #include <nlohmann/json.hpp>
 
 #include "raft/core/types.h"
-#include "raft/file/import/foreign_log.h"
 #include "raft/file/text/json_writer.h"
 #include "raft/file/text/splitter.h"
 
 namespace file {
 namespace {
+
+// --- TLA+ values ---
+
+// A value as TLC prints it.
+struct TlaValue {
+    std::string text;           // n1, 3, TRUE, a string without its quotes, or the printed form of a compound value
+    std::vector<TlaValue> keys; // of a function (a :> 1 @@ b :> 2) and of a record [a |-> 1, b |-> 2]
+    // The value for each key of a function or record, or the elements of a sequence <<a, b>> or a set {a, b}.
+    std::vector<TlaValue> values;
+
+    // Looks up a key in a function, or a 1-based index in a sequence. Returns null if there is no such element.
+    const TlaValue* at(std::string_view key) const;
+};
+
+const TlaValue* TlaValue::at(std::string_view key) const {
+    for (std::size_t i = 0; i < values.size(); ++i) {
+        if (keys.empty() ? std::to_string(i + 1) == key : keys[i].text == key) return &values[i];
+    }
+    return nullptr;
+}
 
 bool is_space(char c) {
     return c == ' ' || c == '\n' || c == '\t' || c == '\r';
@@ -145,26 +165,12 @@ class TlaParser {
     bool failed_ = false;
 };
 
-} // namespace
-
-const TlaValue* TlaValue::at(std::string_view key) const {
-    for (std::size_t i = 0; i < values.size(); ++i) {
-        if (keys.empty() ? std::to_string(i + 1) == key : keys[i].text == key) return &values[i];
-    }
-    return nullptr;
-}
-
+// Returns nullopt if the text is not a valid value.
 std::optional<TlaValue> parse_tla(std::string_view text) {
     return TlaParser(text).parse();
 }
 
-// Converts a TLC error trace to events. The Raft specification must name its variables like Ongaro's, or similarly:
-//
-//   State 2: <Timeout(n1) line 182, col 15 to line 191, col 60 of module raft>
-//   /\ currentTerm = (n1 :> 2 @@ n2 :> 1)
-//   /\ state = (n1 :> Candidate @@ n2 :> Follower)
-
-namespace {
+// --- Conversion to events ---
 
 constexpr int kStepMs = 100; // ms between states; a specification has no notion of time
 

@@ -11,6 +11,25 @@
 #include "raft/sim/disk_check.h"
 
 namespace file {
+namespace {
+
+bool is_entirely_unknown(const raft::Log& log) {
+    const auto rest = log.entries().without_first(log.uniform_prefix_length());
+    constexpr std::size_t kMaxScanned = 200;
+    return rest.size() <= kMaxScanned &&
+           std::ranges::all_of(rest, [](const raft::Entry& entry) { return entry == raft::kUnknownEntry; });
+}
+
+// Before the first snapshot, the list starts with a dummy whose term is 0 or missing.
+bool starts_with_real_entry(const Field& list) {
+    const auto* object = std::get_if<JsonValue::Object>(&list.element(0).value()->value);
+    if (object == nullptr) return false;
+    const auto term = std::ranges::find(*object, "term", &JsonMember::key);
+    const auto* number = term == object->end() ? nullptr : std::get_if<JsonNumber>(&term->value.value);
+    return number != nullptr && number->text != "0" && !number->text.starts_with('-');
+}
+
+} // namespace
 
 bool WorkBudget::spend(std::size_t entries, std::size_t unit_cost, const Field& field) {
     spent_ += std::min(entries, kLimit) * unit_cost;
@@ -62,17 +81,6 @@ void set_entry(raft::Index index, const raft::Entry& entry, raft::Log& log) {
     log.append(entry);
 }
 
-namespace {
-
-bool is_entirely_unknown(const raft::Log& log) {
-    const auto rest = log.entries().without_first(log.uniform_prefix_length());
-    constexpr std::size_t kMaxScanned = 200;
-    return rest.size() <= kMaxScanned &&
-           std::ranges::all_of(rest, [](const raft::Entry& entry) { return entry == raft::kUnknownEntry; });
-}
-
-} // namespace
-
 // A log may have been compacted for years, so a prefix of unknown entries must take no memory.
 void fill_up_to(raft::Index last, raft::Log& log, const Field& field, WorkBudget& budget) {
     if (last <= log.last_index()) return;
@@ -100,19 +108,6 @@ void read_trace_log(const Field& field, raft::Index first, raft::Index covered, 
     }
     if (!field.problem().found() && last < log.last_index()) log.remove_from(last + 1);
 }
-
-namespace {
-
-// Before the first snapshot, the list starts with a dummy whose term is 0 or missing.
-bool starts_with_real_entry(const Field& list) {
-    const auto* object = std::get_if<JsonValue::Object>(&list.element(0).value()->value);
-    if (object == nullptr) return false;
-    const auto term = std::ranges::find(*object, "term", &JsonMember::key);
-    const auto* number = term == object->end() ? nullptr : std::get_if<JsonNumber>(&term->value.value);
-    return number != nullptr && number->text != "0" && !number->text.starts_with('-');
-}
-
-} // namespace
 
 void apply_snapshot(raft::Index last, raft::Index committed, raft::Log& log, const Field& field, WorkBudget& budget) {
     if (last <= committed && last <= log.last_index()) return;

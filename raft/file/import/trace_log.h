@@ -10,8 +10,6 @@
 
 namespace file {
 
-// Reads the log entries in an imported trace.
-
 // Limits the total work of reading a trace, because a short malicious file could describe huge logs.
 class WorkBudget {
   public:
@@ -47,11 +45,9 @@ void fill_up_to(raft::Index last, raft::Log& log, const Field& field, WorkBudget
 // Stores the entry at `index` unless the log already has it. Replacing a different entry removes all that follow it.
 void set_entry(raft::Index index, const raft::Entry& entry, raft::Log& log);
 
-// Snapshots in an imported trace. A snapshot replaces a prefix of the log (§7).
-
-// Updates the log for a snapshot up to `last`. Entries up to `committed` are the same in every snapshot and stay known.
-// The rest of the covered entries become unknown: they may never have been committed, so the snapshot may contain
-// others.
+// Updates the log for a snapshot, which replaces its prefix up to `last` (§7). Entries up to `committed` are the same
+// in every snapshot and stay known. The rest of the covered entries become unknown: they may never have been committed,
+// so the snapshot may contain others.
 void apply_snapshot(raft::Index last, raft::Index committed, raft::Log& log, const Field& field, WorkBudget& budget);
 
 // Many programs keep the last entry of their snapshot at the start of their log, and the trace may not give its index.

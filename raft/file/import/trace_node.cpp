@@ -12,6 +12,10 @@ namespace file {
 namespace {
 
 using raft::NodeEventKind;
+using enum raft::NodeEventKind;
+using Info = raft::NodeEventInfo;
+
+// --- Events inferred from successive states ---
 
 class StateDiff {
   public:
@@ -112,8 +116,8 @@ class StateDiff {
     std::vector<sim::ImportedStep::ReportedEvent>& node_events_;
 };
 
-} // namespace
-
+// Appends the events that explain the change from `before` to `after`, in the order in which Raft performs them. The
+// events carry no reasons.
 void infer_node_events(const raft::Node& before, const raft::Node& after,
                        std::vector<sim::ImportedStep::ReportedEvent>& node_events) {
     StateDiff diff(before, after, node_events);
@@ -124,7 +128,7 @@ void infer_node_events(const raft::Node& before, const raft::Node& after,
     diff.compare_progress();
 }
 
-namespace {
+// --- Fields of a line ---
 
 std::optional<raft::Rule> read_rule(const Field& field) {
     if (!field.present() || std::holds_alternative<std::nullptr_t>(field.value()->value)) return std::nullopt;
@@ -140,8 +144,7 @@ raft::FactValue read_fact(const Field& field, raft::Fact fact, const TraceNames&
     return {fact, field.unsigned_integer(0, sim::kMaxTerm)};
 }
 
-} // namespace
-
+// Reads the reason for a node event: "rule", "held", "why" and "refused_by". Returns false if the line names no rule.
 bool read_reason(const Fields& line, const TraceNames& names, raft::NodeEvent& node_event) {
     node_event.refused_by = read_rule(line["refused_by"]);
     const auto rule = read_rule(line["rule"]);
@@ -161,11 +164,6 @@ bool read_reason(const Fields& line, const TraceNames& names, raft::NodeEvent& n
     return true;
 }
 
-namespace {
-
-using enum raft::NodeEventKind;
-using Info = raft::NodeEventInfo;
-
 raft::Role read_role(const Field& field) {
     constexpr std::string_view kExpected = "\"follower\", \"candidate\" or \"leader\"";
     const std::string name = field.name(kExpected);
@@ -180,6 +178,8 @@ raft::Index read_index(const Field& field) {
 }
 
 } // namespace
+
+// --- TraceNode ---
 
 void TraceNode::reset_volatile_state() {
     const raft::Configuration configuration = node_.configuration;

@@ -13,20 +13,6 @@
 
 namespace file {
 
-// Infers a node's events when an imported trace reports only its successive states.
-
-// Appends the events that explain the change from `before` to `after`, in the order in which Raft performs them. The
-// events carry no reasons.
-void infer_node_events(const raft::Node& before, const raft::Node& after,
-                       std::vector<sim::ImportedStep::ReportedEvent>& node_events);
-
-// Reads the reason that an imported trace gives for a node event.
-
-// Reads "rule", "held", "why" and "refused_by". Returns false if the line names no rule.
-bool read_reason(const Fields& line, const TraceNames& names, raft::NodeEvent& node_event);
-
-// Tracks the known state of one node of an imported trace, and updates it line by line.
-
 // State shared by all nodes of the trace.
 struct TraceCluster {
     TraceNames names;
@@ -43,6 +29,7 @@ struct SentEntries {
     raft::LogSlice entries;
 };
 
+// Tracks the known state of one node of an imported trace, and updates it line by line.
 class TraceNode {
   public:
     explicit TraceNode(const raft::Node& node) : node_(node) {}

@@ -14,6 +14,12 @@
 namespace file {
 namespace {
 
+// --- Inputs that affect processes and links ---
+
+// Whether an imported trace may report inputs of this kind.
+template <class Kind>
+constexpr bool kIsImportable = sim::kActsOn<Kind> == sim::ActsOn::Process || sim::kActsOn<Kind> == sim::ActsOn::Links;
+
 template <class Link>
 Link read_link(const Fields& line, const TraceNames& names) {
     Link link{.from = names.node(line["from"]), .to = names.node(line["to"])};
@@ -55,8 +61,7 @@ Kind read_kind(const Fields& line, const TraceNames& names) {
     }
 }
 
-} // namespace
-
+// Returns nullopt if the event is not an importable input.
 std::optional<sim::Input> read_trace_input(std::string_view kind, const Fields& line, const TraceNames& names) {
     std::optional<sim::Input> input;
     sim::any_input_kind([&]<class Kind>(const Kind*) {
@@ -68,7 +73,7 @@ std::optional<sim::Input> read_trace_input(std::string_view kind, const Fields& 
     return input;
 }
 
-namespace {
+// --- Counting votes ---
 
 struct Election {
     std::size_t won_at = 0;            // the index of the event in which the node became leader
@@ -135,8 +140,8 @@ class VoteCounter {
     Elections elections_;
 };
 
-} // namespace
-
+// Returns the leaders that cannot have had a majority. `nodes_reporting_votes`: the nodes whose every vote is in the
+// trace. Votes are counted after the last line, because a voter's line may come after the leader's.
 std::vector<sim::MinorityLeader> find_minority_leaders(const sim::ImportedTrace& trace,
                                                        raft::NodeSet nodes_reporting_votes) {
     std::vector<sim::MinorityLeader> found;
@@ -150,7 +155,7 @@ std::vector<sim::MinorityLeader> find_minority_leaders(const sim::ImportedTrace&
     return found;
 }
 
-namespace {
+// --- Reading lines ---
 
 constexpr std::size_t kMaxEvents = 300'000;
 

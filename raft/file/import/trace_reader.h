@@ -20,26 +20,7 @@
 
 namespace file {
 
-// Reads the events of an imported trace that affect processes and links.
-
-// Whether an imported trace may report inputs of this kind.
-template <class Kind>
-inline constexpr bool kIsImportable =
-    sim::kActsOn<Kind> == sim::ActsOn::Process || sim::kActsOn<Kind> == sim::ActsOn::Links;
-
-// Returns nullopt if the event is not such an input.
-std::optional<sim::Input> read_trace_input(std::string_view kind, const Fields& line, const TraceNames& names);
-
-// Counts the votes in an imported trace. This happens after the last line, because a voter's line may come after the
-// leader's.
-
-// Returns the leaders that cannot have had a majority. `nodes_reporting_votes`: the nodes whose every vote is in the
-// trace.
-std::vector<sim::MinorityLeader> find_minority_leaders(const sim::ImportedTrace& trace,
-                                                       raft::NodeSet nodes_reporting_votes);
-
 // Builds an imported trace line by line.
-
 class TraceReader {
   public:
     // `first` is the first line, which lists the nodes. `reports_applied`: some line reports applied entries.

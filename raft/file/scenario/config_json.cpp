@@ -11,6 +11,9 @@
 #include "raft/sim/input.h"
 
 namespace file {
+
+// --- Timing ---
+
 namespace {
 
 constexpr std::int64_t kMaxEntries = 1'000'000;
@@ -64,6 +67,8 @@ Json range_json(const sim::Range& range) {
 sim::Range read_latency(const Field& field) {
     return field.range(0, sim::kMaxTiming);
 }
+
+// --- Initial disks ---
 
 namespace {
 
@@ -131,16 +136,13 @@ Field field_of(const Fields& disks, const sim::DiskProblem& problem, DiskPart pa
     return fields["log"].element(static_cast<std::size_t>(problem.index - 1));
 }
 
-} // namespace
-
+// Reports an inconsistency in the disks, with its location in the file.
 void report_disk_problem(const Fields& disks, const sim::Config& config, const sim::DiskProblem& problem) {
     const DiskMessage message = describe_disk_problem(config, problem);
     const Field field = message.part == DiskPart::All ? disks.as_field() : field_of(disks, problem, message.part);
     if (message.description.empty()) return field.reject(message.expected);
     field.problem().add(field.path(), message.description + ", expected " + message.expected);
 }
-
-namespace {
 
 void read_log(const Field& field, raft::Log& log) {
     if (!field.present()) return;
@@ -166,9 +168,9 @@ bool read_disk(const Field& field, int nodes, raft::Disk& disk) {
     return true;
 }
 
-} // namespace
-
-// Gives every node a disk; nodes that the file omits get an empty one.
+// Reads the disks into `config`, whose nodes and rules must already be set, and reports any inconsistency that
+// sim::find_problem() finds. Every node gets a disk. By default a disk is empty, its term is the term of its last
+// entry, and sim::complete_votes() fills in the votes.
 void read_disks(const Field& field, sim::Config& config) {
     if (!field.present()) return;
     const int nodes = config.options.nodes;
@@ -196,6 +198,8 @@ void read_disks(const Field& field, sim::Config& config) {
     sim::complete_votes(config, known_votes);
     if (const auto problem = sim::find_problem(config)) report_disk_problem(fields, config, *problem);
 }
+
+} // namespace
 
 std::string write_disks(const std::vector<raft::Disk>& disks) {
     std::string text;
@@ -233,6 +237,8 @@ std::optional<raft::Entry> parse_entry(std::string_view text) {
     entry.command = *command;
     return entry;
 }
+
+// --- The whole configuration ---
 
 namespace {
 

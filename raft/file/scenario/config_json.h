@@ -15,7 +15,7 @@
 
 namespace file {
 
-// Reads and writes the timing of a scenario and of its "timing" inputs.
+// --- The timing of a scenario and of its "timing" inputs ---
 
 // A partial update of the timing. Settings without a value stay unchanged.
 struct TimingChange {
@@ -53,20 +53,10 @@ Json range_json(const sim::Range& range);
 // Reads a range of link latencies. Unlike timers, which need at least a millisecond, a latency may be 0.
 sim::Range read_latency(const Field& field);
 
-// Reports an inconsistency in the disks of a scenario, with a message and its location in the file.
+// --- Initial disks ---
 
-void report_disk_problem(const Fields& disks, const sim::Config& config, const sim::DiskProblem& problem);
-
-// Reads and writes the initial contents of the nodes' disks:
-// `{ "A": { "term": 4, "voted_for": null, "log": ["1: SET 5", "4: ADD 2"] }, … }`. An entry consists of its term and
-// its command. Its client is not stored, because no client is waiting for a reply at startup.
-//
-// By default a disk is empty, its term is the term of its last entry, and sim::complete_votes() fills in the votes.
-
-// Reads the disks into `config`, whose nodes and rules must already be set. Also reports any inconsistency that
-// sim::find_problem() finds.
-void read_disks(const Field& field, sim::Config& config);
-
+// Writes `{ "A": { "term": 4, "voted_for": null, "log": ["1: SET 5", "4: ADD 2"] }, … }`. An entry consists of its term
+// and its command. Its client is not stored, because no client is waiting for a reply at startup.
 std::string write_disks(const std::vector<raft::Disk>& disks);
 
 // Formats an entry as its term and its command: "4: ADD 2".
@@ -78,12 +68,12 @@ std::optional<raft::Entry> parse_entry(std::string_view text);
 inline constexpr std::string_view kEntryForm =
     "an entry such as \"1: SET 5\", its term from 1 to 1000000000000 and its command";
 
-// Reads the cluster configuration from the keys of a scenario, such as "nodes" and "timing". The worlds of a lesson use
-// the same keys.
+// --- The whole configuration ---
 
 inline constexpr std::int64_t kMaxSnapshotParts = 100;
 
-// Reads the configuration keys of an object and ignores its other keys. Problems are recorded through the fields.
+// Reads the configuration keys of a scenario or of a lesson's world, such as "nodes" and "timing", and ignores other
+// keys. Problems are recorded through the fields.
 sim::Config read_config(const Fields& fields);
 
 // Reads one or more node names: "ACD". In an error message, `expected` precedes the list of valid names.

@@ -12,6 +12,9 @@
 #include "raft/file/text/numbers.h"
 
 namespace file {
+
+// --- Branches ---
+
 namespace {
 
 // The timing settings in effect along one branch, and its fork point.
@@ -129,6 +132,8 @@ std::string write_branch(const ScenarioBranch& branch, int nodes, int format) {
     return text + (branch.inputs.empty() ? "] }" : "\n    ] }");
 }
 
+// --- Checkpoints ---
+
 namespace {
 
 constexpr std::size_t kHashDigits = 16;
@@ -171,6 +176,8 @@ std::string write_checkpoint(const Checkpoint& checkpoint) {
     return "{ \"at\": " + write_milliseconds(checkpoint.at) + ", \"world\": " + in_quotes(write_hash(checkpoint.hash)) +
            " }";
 }
+
+// --- Bookmarks ---
 
 std::vector<sim::Bookmark> read_bookmarks(const Field& list) {
     std::vector<sim::Bookmark> bookmarks;

@@ -10,20 +10,13 @@
 
 namespace file {
 
-// Reads and writes the branches of a scenario.
-
 // Each branch forks from the scenario itself or from an earlier branch. All other fields of `scenario` must already
 // have been read.
 std::vector<ScenarioBranch> read_branches(const Field& list, const Scenario& scenario, int format);
-
 std::string write_branch(const ScenarioBranch& branch, int nodes, int format);
-
-// Reads and writes the checkpoints of a recording.
 
 std::vector<Checkpoint> read_checkpoints(const Field& list);
 std::string write_checkpoint(const Checkpoint& checkpoint);
-
-// Reads and writes bookmarks.
 
 std::vector<sim::Bookmark> read_bookmarks(const Field& list);
 std::string write_bookmark(const sim::Bookmark& bookmark);

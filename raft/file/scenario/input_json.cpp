@@ -18,9 +18,17 @@
 #include "raft/sim/trace.h"
 
 namespace file {
+
+// --- Reading one input ---
+
 namespace {
 
 using raft::NodeId;
+
+struct ParsedInput {
+    sim::TimedInput input;
+    TimingChange timing; // for a "timing" input, whose full timing is only known once the inputs are sorted
+};
 
 // Assigns the nodes named by one element of "groups" to group `number`. A node that is already in a group is a problem.
 void read_group(const Field& field, int nodes, std::uint8_t number, sim::Partition& partition,
@@ -175,8 +183,7 @@ std::string expected_input_names() {
     return list;
 }
 
-} // namespace
-
+// `format` is the file's version (format.h). Problems are recorded through the field; the result is then meaningless.
 ParsedInput read_input(const Field& field, int nodes, int format) {
     const Fields fields(field);
     ParsedInput parsed;
@@ -197,6 +204,10 @@ ParsedInput read_input(const Field& field, int nodes, int format) {
     if (fields[kSameAction].present()) parsed.input.same_action = fields[kSameAction].boolean();
     return parsed;
 }
+
+} // namespace
+
+// --- Writing one input ---
 
 namespace {
 
@@ -266,6 +277,8 @@ std::string write_input(const sim::TimedInput& input, int nodes, int format) {
     if (input.same_action && format > 1) object.emplace(kSameAction, true);
     return one_line(object);
 }
+
+// --- Lists of inputs ---
 
 namespace {
 

@@ -12,17 +12,7 @@
 
 namespace file {
 
-// Reads and writes one input of a scenario.
-
 inline constexpr std::string_view kSameAction = "same_action"; // see sim::TimedInput; not in format 1
-
-struct ParsedInput {
-    sim::TimedInput input;
-    TimingChange timing; // for a "timing" input, whose full timing is only known once the inputs are sorted
-};
-
-// `format` is the file's version (scenario.h). Problems are recorded through the field; the result is then meaningless.
-ParsedInput read_input(const Field& field, int nodes, int format);
 
 // Adds the fields specific to the kind of input, which follow "do".
 void add_input_fields(Json& object, const sim::Input& input, int nodes);
@@ -31,11 +21,9 @@ void add_input_fields(Json& object, const sim::Input& input, int nodes);
 // also has `"same_action": true`.
 std::string write_input(const sim::TimedInput& input, int nodes, int format);
 
-// Reads a list of inputs.
-
 // Returns the inputs sorted by time; ties keep their file order. `current_timing` holds the timing before the first
 // input and receives the timing after the last; a "timing" input inherits any setting that it omits. `format` is the
-// file's version (scenario.h). Format 1 does not record input groups, so they are guessed.
+// file's version (format.h). Format 1 does not record input groups, so they are guessed.
 std::vector<sim::TimedInput> read_inputs(const Field& list, int nodes, sim::Timing& current_timing, int format);
 
 // Reads the inputs of a lesson step. They are like those of format 1, but use the key "after" instead of "at", with

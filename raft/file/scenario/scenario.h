@@ -17,9 +17,6 @@
 
 namespace file {
 
-// A scenario: the configuration of a world and the inputs applied to it. Recordings and the worlds of lessons are
-// scenarios too.
-
 // A branch shares the history of its parent up to and including the time `at`.
 struct ScenarioBranch {
     std::string name;
@@ -38,6 +35,7 @@ struct Checkpoint {
     friend bool operator==(const Checkpoint&, const Checkpoint&) = default;
 };
 
+// The configuration of a world and the inputs applied to it. Recordings and the worlds of lessons are scenarios too.
 struct Scenario {
     std::string name;
     sim::Config config;
@@ -62,8 +60,6 @@ std::variant<Scenario, Problem> read_scenario(std::string_view json_text);
 std::string write_scenario(const Scenario& scenario);
 // Writes the scenario in a given format, which must be at least required_format().
 std::string write_scenario(const Scenario& scenario, int format);
-
-// Scenarios that are embedded in another document or must be short.
 
 // Reads a scenario that is embedded at `path` in a JSON document.
 std::variant<Scenario, Problem> read_scenario(const JsonValue& value, const std::string& path);

@@ -11,6 +11,9 @@
 #include "raft/file/text/typed_text.h"
 
 namespace file {
+
+// --- Repairing ---
+
 namespace {
 
 constexpr std::string_view kWhitespace = " \t\r\n";
@@ -129,6 +132,8 @@ bool is_fence(std::string_view line) {
     if (first == std::string_view::npos) return false;
     return line.substr(first).starts_with("```") || line.substr(first).starts_with("~~~");
 }
+
+// --- Parsing ---
 
 namespace {
 
@@ -312,6 +317,8 @@ JsonValue::Object::const_iterator find_key(const JsonValue::Object& object, std:
 std::string describe(const JsonValue& value) {
     return std::visit(DescribeValue{}, value.value);
 }
+
+// --- Serializing ---
 
 namespace {
 

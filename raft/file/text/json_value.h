@@ -11,17 +11,13 @@
 
 namespace file {
 
-// Repairs JSON that people have typed or copied.
-
-// Removes trailing commas, Markdown fences and # comments, and replaces full-width and typographic punctuation with
-// ASCII. Strings are unchanged, as are the comments that nlohmann-json ignores. Everything else keeps its line and
-// column, so error positions in the result also apply to the original.
+// Repairs JSON that people have typed or copied: removes trailing commas, Markdown fences and # comments, and replaces
+// full-width and typographic punctuation with ASCII. Strings are unchanged, as are the comments that nlohmann-json
+// ignores. Everything else keeps its line and column, so error positions in the result also apply to the original.
 std::string tidy_json(std::string_view text);
 
 // Returns whether the line opens or closes a Markdown code block.
 bool is_fence(std::string_view line);
-
-// Parses JSON into a tree that preserves the text of numbers and the order of keys.
 
 // Limits that keep a malicious file from exhausting memory. Legitimate files stay far below them.
 inline constexpr std::size_t kMaxDepth = 16;
@@ -34,6 +30,7 @@ struct JsonNumber {
 
 struct JsonMember;
 
+// A JSON tree that preserves the text of numbers and the order of keys.
 struct JsonValue {
     using List = std::vector<JsonValue>;
     using Object = std::vector<JsonMember>;
@@ -63,7 +60,6 @@ JsonValue::Object::const_iterator find_key(const JsonValue::Object& object, std:
 std::string describe(const JsonValue& value);
 
 // Serializes a parsed JSON value on one line, without spaces and with numbers exactly as they were written.
-
 std::string compact_json(const JsonValue& value);
 
 } // namespace file

@@ -1,4 +1,5 @@
-// Exact conversion of decimal numbers and of times in milliseconds.
+// Converts JSON numbers, and times to and from the decimal milliseconds that files use. All conversions are exact and
+// use no floating point.
 #pragma once
 
 #include <cstddef>
@@ -11,8 +12,6 @@
 
 namespace file {
 
-// Parses JSON numbers exactly, without floating point.
-
 enum class DecimalError : std::uint8_t {
     NotANumber,   // not a JSON number
     NotAnInteger, // the scaled value has a fractional part
@@ -21,9 +20,6 @@ enum class DecimalError : std::uint8_t {
 
 // Returns the number times 10 to the power of `scale`, as the digits of an integer: "1.50" and 2 give "150".
 std::variant<std::string, DecimalError> scaled_integer(std::string_view number, int scale, std::size_t max_digits);
-
-// Converts times to and from the decimal milliseconds that files use. Both directions are exact and use no floating
-// point.
 
 enum class MillisecondsError : std::uint8_t {
     NotANumber, // not a JSON number

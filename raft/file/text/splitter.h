@@ -10,8 +10,6 @@
 
 namespace file {
 
-// Iterates over the lines of a text.
-
 // Calls callback(line, number) for each line, with surrounding whitespace removed. Lines are numbered from 1.
 void for_each_line(std::string_view text, auto&& callback) {
     for (std::size_t number = 1; !text.empty(); ++number) {
@@ -25,14 +23,13 @@ void for_each_line(std::string_view text, auto&& callback) {
     }
 }
 
-// Splits a file into the texts of its events. An event is one line, an object that spans several lines, or an element
-// of a top-level JSON list.
-
 struct EventText {
     std::string_view text; // empty after the last event
     TextPosition begin;
 };
 
+// Splits a file into the texts of its events. An event is one line, an object that spans several lines, or an element
+// of a top-level JSON list.
 class EventSplitter {
   public:
     explicit EventSplitter(std::string_view text);

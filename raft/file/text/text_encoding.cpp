@@ -14,6 +14,8 @@
 namespace file {
 namespace {
 
+// --- Prose around the code ---
+
 // Returns whether the line starts like JSON rather than like a sentence.
 bool looks_like_json(std::string_view line) {
     const std::size_t first = line.find_first_not_of(" \t");
@@ -43,8 +45,12 @@ bool has_fenced_json(std::string_view text) {
     return false;
 }
 
-} // namespace
-
+// Removes everything but the code from a text that was copied from a web page or a chat. Line numbers are preserved.
+//
+//   Copy this:
+//   ```json
+//   { "raftarium": 1 }
+//   ```
 void strip_prose(std::string& text) {
     if (!has_fenced_json(text)) return;
     std::string code;
@@ -61,10 +67,7 @@ void strip_prose(std::string& text) {
     text = std::move(code);
 }
 
-// Guesses the encoding of text that is not UTF-8. Files do not declare it, so the best guess is the encoding in which
-// most bytes decode to common characters. The ranges of common characters come from the code tables of the encodings.
-
-namespace {
+// --- Guessing a legacy encoding ---
 
 constexpr unsigned kFirstNonAscii = 0x80;
 
@@ -241,8 +244,9 @@ std::size_t common_per_mille(std::string_view bytes, const Encoding& encoding) {
     return total_bytes == 0 ? 0 : common_bytes * 1000 / total_bytes;
 }
 
-} // namespace
-
+// Guesses the encoding of text that is not UTF-8. Returns a name such as "GBK" or "Windows-1252", several names if they
+// are equally likely, or an empty string if none fits. Files do not declare their encoding, so the best guess is the
+// one in which most bytes decode to common characters. The ranges of those come from the code tables of the encodings.
 std::string likely_encodings(std::string_view bytes) {
     // Control characters indicate a binary file such as an image or a program.
     constexpr std::string_view kAllowedControls = "\t\n\r\f";
@@ -266,7 +270,7 @@ std::string likely_encodings(std::string_view bytes) {
     return names;
 }
 
-namespace {
+// --- Decoding ---
 
 enum class ByteOrder : std::uint8_t { LittleEndian, BigEndian };
 
