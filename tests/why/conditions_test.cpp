@@ -1,5 +1,5 @@
-// Why not: the conditions that are told are those by which the engine decides. Where all are met it happens, and
-// where it happens all were met; in random runs, beside the engine's own judgements.
+// The conditions that "why not" reports are those by which the engine decides: in random runs, an event happens exactly
+// if all its conditions are met.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -20,25 +20,25 @@ bool all_met(const std::vector<Condition>& conditions) {
     return std::ranges::all_of(conditions, [](const Condition& one) { return one.status == Status::Met; });
 }
 
-// Calls `look(world)` after each moment of a random run in which something happens.
-template <class Look>
-void each_moment(std::uint64_t seed, Look look) {
+// Calls `on_moment(world)` after each moment of a random run in which something happens.
+template <class OnMoment>
+void each_moment(std::uint64_t seed, OnMoment on_moment) {
     const sim::testing::RandomScenario scenario = why_tests::varied_scenario(seed);
     const sim::InputSequence line(scenario.inputs);
     sim::Cursor cursor(scenario.config);
     for (sim::Time next = cursor.next_time(line); next <= sim::testing::kScenarioLength;
          next = cursor.next_time(line)) {
         cursor.play(line, next);
-        look(cursor.world());
+        on_moment(cursor.world());
     }
 }
 
-TEST(WhyNot, what_is_not_so_lacks_a_condition) {
+TEST(WhyNot, a_false_claim_has_an_unmet_condition) {
     std::map<std::string_view, int> asked;
     for (std::uint64_t seed = 1; seed <= 60 && !HasFailure(); ++seed) {
         int moment = 0;
         each_moment(seed, [&](const sim::World& world) {
-            if (++moment % 50 != 0 || HasFailure()) return; // the answers are played on, which takes long
+            if (++moment % 50 != 0 || HasFailure()) return; // each answer needs a slow simulation
             for (const why::Claim& claim : why_tests::all_claims(world)) {
                 if (why::is_true(claim, world)) continue;
                 ++asked[why::name_of(claim)];
@@ -64,7 +64,7 @@ TEST(WhyNot, what_a_leader_has_committed_lacked_nothing) {
                 // As a follower it learned it from others, without counting.
                 const bool counted = leads && server.role_since < world.now && node.commit_index > known[node.id];
                 known[node.id] = node.commit_index;
-                // Since then it may have appended other members, and counts those.
+                // It may have appended a new configuration since, and counts by that.
                 if (!counted || node.configuration_index > node.commit_index) continue;
                 const auto needs = why::conditions_of(why::Committed{node.id, node.commit_index}, world);
                 // They may be those of a newer leader who has the entry as well.
@@ -77,7 +77,7 @@ TEST(WhyNot, what_a_leader_has_committed_lacked_nothing) {
     EXPECT_GT(committed, 100);
 }
 
-// Just before a node takes a message, and what it then did.
+// Compares the conditions just before a node receives a message with what the node then does.
 class Foresight {
   public:
     void operator()(const sim::World& world, const sim::TraceEvent& event) {
@@ -101,7 +101,7 @@ class Foresight {
         if (!still) return;
         if (std::holds_alternative<raft::RequestVote>(message.body) && from.role == raft::Role::Candidate) {
             const auto conditions = why::conditions_of(why::VotesFor{message.to, message.from}, world);
-            // Of a voter that refused the first copy of the request and has gone on since, no rule is told.
+            // No rule is reported for a voter that refused the first copy of the request and has since moved on.
             const bool refused = world.servers[message.to].node.current_term > message.term &&
                                  std::ranges::count(conditions, Need::VoteIsGranted, &Condition::need) > 0;
             if (!refused) expected_[number] = rules_are_met(conditions);

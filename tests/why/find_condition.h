@@ -1,4 +1,4 @@
-// One condition among those of an answer.
+// Finds one condition among those of an answer.
 #pragma once
 
 #include <algorithm>
@@ -14,7 +14,7 @@ inline const why::Condition* find(const std::vector<why::Condition>& conditions,
     return found == conditions.end() ? nullptr : &*found;
 }
 
-// The same for a list that does not last. An empty condition if there is none.
+// The same for a temporary list. Returns an empty condition if there is none.
 inline why::Condition copy_of(const std::vector<why::Condition>& conditions, why::Need need) {
     const why::Condition* found = find(conditions, need);
     return found == nullptr ? why::Condition() : *found;

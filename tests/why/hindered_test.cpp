@@ -1,5 +1,4 @@
-// What an answer names where messages, timing or a rule that is off keep a claim from becoming true, and no node is to
-// blame.
+// Answers when messages, timing or a disabled rule keep a claim from becoming true, and no node is to blame.
 #include <gtest/gtest.h>
 
 #include "raft/why/outlook.h"
@@ -18,7 +17,7 @@ using why_tests::three_nodes;
 
 constexpr std::uint64_t kEnough = 1'000'000;
 
-// What is missing for the claim, if nobody does anything more.
+// Returns what is missing for the claim if there are no further inputs.
 std::vector<Condition> missing(history::Run& run, sim::Time at, const why::Claim& claim) {
     std::vector<Condition> conditions = why::conditions_of(claim, run.at(at));
     const auto outlook = why::outlook_of(run, {0, at}, claim, kEnough);
@@ -63,20 +62,20 @@ TEST(Hindered, a_log_is_never_equal_to_one_that_grows) {
     EXPECT_EQ(grows.peer, 0);
 }
 
-TEST(Hindered, a_rule_that_is_off_is_named) {
+TEST(Hindered, a_disabled_rule_is_named) {
     const std::vector<sim::TimedInput> inputs{{10 * kMs, sim::FireTimer{0}},
                                               {100 * kMs, sim::Request{1, 0, {raft::Op::Set, 5}}}};
     history::Run applies_nothing(three_nodes({raft::Rule::ApplyWhatIsCommitted}), inputs);
     EXPECT_EQ(copy_of(missing(applies_nothing, 300 * kMs, why::IsAnswered{1}), Need::Applies).node, 0);
     EXPECT_EQ(copy_of(missing(applies_nothing, 300 * kMs, why::IsUpToDate{1}), Need::Applies).node, 1);
     history::Run learns_nothing(three_nodes({raft::Rule::CommitWhatLeaderCommitted}), inputs);
-    const Condition told =
+    const Condition reported =
         copy_of(missing(learns_nothing, 300 * kMs, why::KnowsCommitted{1, 1}), Need::HearsFromLeader);
-    EXPECT_EQ(told.which, why::Case::RuleOff);
+    EXPECT_EQ(reported.which, why::Case::RuleOff);
 }
 
 // Node 2 was removed and knows no leader, and the client asks no other.
-TEST(Hindered, a_client_gets_nowhere_with_a_node_that_is_no_member) {
+TEST(Hindered, a_client_gets_nowhere_with_a_non_member) {
     const raft::NodeSet members = raft::NodeSet::first(2);
     history::Run run(three_nodes(), {{10 * kMs, sim::FireTimer{0}},
                                      {100 * kMs, sim::ChangeMembers{members, true}},
@@ -107,7 +106,7 @@ TEST(Hindered, a_client_gets_nowhere_with_a_node_that_hears_no_leader) {
     EXPECT_EQ(asks.without, (std::vector<why::Without>{{1, why::Hindrance::Lossy}}));
 }
 
-// Though the next leader has its request, and commits it: that one was not asked.
+// The next leader has the request and commits it, but the client did not ask that node.
 TEST(Hindered, a_client_gets_nowhere_with_a_node_that_is_stopped) {
     sim::Config config = three_nodes();
     config.options.extensions = {raft::Rule::BeginTermWithNoOp};
@@ -118,7 +117,7 @@ TEST(Hindered, a_client_gets_nowhere_with_a_node_that_is_stopped) {
     EXPECT_EQ(asks.without, (std::vector<why::Without>{{0, why::Hindrance::Stopped}}));
 }
 
-// Its links are cut, so no message of the leader would keep it from standing.
+// Its links are cut, so no message of the leader would keep it from starting an election.
 TEST(Hindered, a_stopped_node_would_not_hear_the_leader) {
     history::Run run(three_nodes(),
                      {{100 * kMs, sim::FireTimer{0}}, {500 * kMs, sim::Isolate{1}}, {520 * kMs, sim::Kill{1}}});
@@ -135,8 +134,8 @@ TEST(Hindered, a_follower_that_takes_a_request_itself_does_not_answer_it) {
     EXPECT_EQ(asks.which, why::Case::TookIt) << "its own entry";
 }
 
-// Node 3 is no member. It has heard of node 0 when it was to become one, and of no other leader since.
-TEST(Hindered, a_client_is_sent_to_a_former_leader_by_a_node_that_is_no_member) {
+// Node 3 is not a member. It heard from node 0 while it was being added, and from no other leader since.
+TEST(Hindered, a_client_is_sent_to_a_former_leader_by_a_non_member) {
     sim::Config config;
     config.options.nodes = 4;
     config.options.initial_members = raft::NodeSet::first(3);

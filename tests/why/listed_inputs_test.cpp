@@ -24,7 +24,7 @@ using why_tests::Findings;
 using why_tests::newest_node_events;
 using Inputs = std::vector<sim::TimedInput>;
 
-constexpr std::size_t kMessage = 1; // The index of MessageEvent in TraceEvent::what.
+constexpr std::size_t kMessage = 1; // The index of MessageEvent in TraceEvent::payload.
 static_assert(
     std::is_same_v<std::variant_alternative_t<kMessage, decltype(sim::TraceEvent::payload)>, sim::MessageEvent>);
 

@@ -13,7 +13,7 @@ using why::Hindrance;
 using why::Need;
 using why::Status;
 
-// The first of `nodes` for which that is not so is enough to object.
+// Returns the objection unless `is` holds for all of `nodes`.
 template <class Is>
 std::string unless_all(const Moment& moment, raft::NodeSet nodes, const char* objection, Is is) {
     for (const sim::Server& server : moment.now().servers) {
@@ -22,132 +22,132 @@ std::string unless_all(const Moment& moment, raft::NodeSet nodes, const char* ob
     return {};
 }
 
-bool stands(const Moment::EventRecord& node_event) {
+bool campaigns(const Moment::EventRecord& node_event) {
     return node_event.kind == NodeEventKind::StartsElection || node_event.kind == NodeEventKind::RequestsPreVotes;
 }
 
-std::string objection_to_candidacy(const Condition& said, const Moment& moment) {
-    if (said.status == Status::Met) {
-        return unless(moment.server(said.node).node.role == raft::Role::Candidate, "it is no candidate");
+std::string objection_to_candidacy(const Condition& stated, const Moment& moment) {
+    if (stated.status == Status::Met) {
+        return unless(moment.server(stated.node).node.role == raft::Role::Candidate, "it is no candidate");
     }
-    if (said.status != Status::Waits || said.due == sim::kNever) return {};
+    if (stated.status != Status::Waits || stated.due == sim::kNever) return {};
     const auto then = [&](const Moment::EventRecord& one) {
-        return stands(one) && one.node == said.node && one.at == said.due;
+        return campaigns(one) && one.node == stated.node && one.at == stated.due;
     };
-    if (!moment.has_node_event(When::Later, then)) return "it does not stand then";
+    if (!moment.has_node_event(When::Later, then)) return "it does not start an election then";
     const raft::Configuration members = sim::configuration_of(moment.now());
     const auto before = [&](const Moment::EventRecord& one) {
-        return one.kind == NodeEventKind::StartsElection && one.at < said.due && members.contains(one.node);
+        return one.kind == NodeEventKind::StartsElection && one.at < stated.due && members.contains(one.node);
     };
-    return unless(said.need != Need::HasCandidate || !moment.has_node_event(When::Later, before),
-                  "another node stands before");
+    return unless(stated.need != Need::HasCandidate || !moment.has_node_event(When::Later, before),
+                  "another node starts an election earlier");
 }
 
-std::string objection_to_leader(const Condition& said, const Moment& moment) {
-    const auto leads_term = [&](NodeId node) { return moment.leads(node) && moment.term(node) == said.term; };
-    if (said.node != raft::kNobody) {
-        const bool has_it = said.index <= moment.server(said.node).node.log.last_index();
-        return unless(leads_term(said.node) && has_it, "it does not lead that term, or lacks the entry");
+std::string objection_to_leader(const Condition& stated, const Moment& moment) {
+    const auto leads_term = [&](NodeId node) { return moment.leads(node) && moment.term(node) == stated.term; };
+    if (stated.node != raft::kNobody) {
+        const bool has_it = stated.index <= moment.server(stated.node).node.log.last_index();
+        return unless(leads_term(stated.node) && has_it, "it does not lead that term, or lacks the entry");
     }
-    if (said.peer != raft::kNobody) return unless(leads_term(said.peer), "it does not lead that term");
+    if (stated.peer != raft::kNobody) return unless(leads_term(stated.peer), "it does not lead that term");
     const bool none = std::ranges::none_of(
         moment.now().servers, [&](const sim::Server& one) { return !one.paused && moment.leads(one.node.id); });
     return unless(none, "a running node leads");
 }
 
-std::string objection_to_entries(const Condition& said, const Moment& moment) {
-    if (said.status != Status::Waits || moment.is_changing_members()) return {};
+std::string objection_to_entries(const Condition& stated, const Moment& moment) {
+    if (stated.status != Status::Waits || moment.is_changing_members()) return {};
     const auto brings = [&](const Message& one) {
         const auto sent = raft::entries_sent_by(one.body);
         const bool by_snapshot = std::holds_alternative<raft::InstallSnapshot>(one.body);
-        const bool by_entries = said.index == 0 && sent && !sent->entries.empty();
-        return one.from == said.peer && one.to == said.node && (by_snapshot || by_entries);
+        const bool by_entries = stated.index == 0 && sent && !sent->entries.empty();
+        return one.from == stated.peer && one.to == stated.node && (by_snapshot || by_entries);
     };
     const auto steps_down = [&](const Moment::EventRecord& one) {
-        return one.node == said.peer && one.kind == NodeEventKind::StepsDown;
+        return one.node == stated.peer && one.kind == NodeEventKind::StepsDown;
     };
     const bool comes = moment.is_in_flight(brings) || moment.has_arrived(brings) || moment.waits_for_disk(brings) ||
                        moment.has_message_event(When::Later, MessageEvent::Kind::Sent, brings);
     return unless(comes || moment.has_node_event(When::Later, steps_down), "it sends nothing");
 }
 
-std::string objection_to_silence(const Condition& said, const Moment& moment) {
-    if (said.peer == raft::kNobody) return {};
-    const raft::Node& leader = moment.server(said.peer).node;
+std::string objection_to_silence(const Condition& stated, const Moment& moment) {
+    if (stated.peer == raft::kNobody) return {};
+    const raft::Node& leader = moment.server(stated.peer).node;
     const auto brings_new = [&](const Message& one) {
         const auto sent = raft::entries_sent_by(one.body);
-        return sent && one.from == said.peer && one.to == said.node && sent->last_index() > leader.log.last_index();
+        return sent && one.from == stated.peer && one.to == stated.node && sent->last_index() > leader.log.last_index();
     };
     return unless(!moment.has_message_event(When::Later, MessageEvent::Kind::Sent, brings_new), "it sends new entries");
 }
 
-// What comes of an election that the node begins now.
-std::string objection_to_election(const Condition& said, const Moment& moment) {
+// Checks the predicted result of an election that the node starts now.
+std::string objection_to_election(const Condition& stated, const Moment& moment) {
     sim::World world = moment.now();
     const bool asks_first = world.config.options.extensions.contains(raft::Rule::PreVote);
     bool over = false;
     bool wins = false;
     int asked = 0;
-    int stood = 0;
+    int elections = 0;
     raft::NodeSet votes;
-    const auto look = [&](const sim::World& then, const sim::TraceEvent& event) {
+    const auto on_event = [&](const sim::World& then, const sim::TraceEvent& event) {
         const auto* acted = std::get_if<sim::NodeActed>(&event.payload);
-        if (acted == nullptr || event.node != said.node || over) return;
+        if (acted == nullptr || event.node != stated.node || over) return;
         const NodeEventKind kind = acted->event.kind;
         asked += kind == NodeEventKind::RequestsPreVotes ? 1 : 0;
-        stood += kind == NodeEventKind::StartsElection ? 1 : 0;
+        elections += kind == NodeEventKind::StartsElection ? 1 : 0;
         wins = kind == NodeEventKind::BecomesLeader;
-        if (wins) votes = then.servers[said.node].recent.election.granted;
-        over = wins || kind == NodeEventKind::StepsDown || asked > 1 || stood > 1;
+        if (wins) votes = then.servers[stated.node].recent.election.granted;
+        over = wins || kind == NodeEventKind::StepsDown || asked > 1 || elections > 1;
     };
-    sim::apply(world, sim::FireTimer{said.node}, look);
-    sim::advance(world, world.now + 2 * sim::kSecond, look);
-    if (wins != (said.status == Status::Met)) return wins ? "it wins" : "it does not win";
-    const raft::Configuration& configuration = moment.server(said.node).node.configuration;
+    sim::apply(world, sim::FireTimer{stated.node}, on_event);
+    sim::advance(world, world.now + 2 * sim::kSecond, on_event);
+    if (wins != (stated.status == Status::Met)) return wins ? "it wins" : "it does not win";
+    const raft::Configuration& configuration = moment.server(stated.node).node.configuration;
     if (!wins || asks_first || configuration.is_joint()) return {};
-    return unless(votes.intersection_with(configuration.members).without(said.have).empty(),
+    return unless(votes.intersection_with(configuration.members).without(stated.have).empty(),
                   "it wins with other votes");
 }
 
 // Could the node lead with these votes if the others fail? They elect it without its rivals and old messages.
-std::string objection_to_threat(const Condition& said, const Moment& moment) {
-    const bool at_once = said.which == why::Case::Usual;
+std::string objection_to_threat(const Condition& stated, const Moment& moment) {
+    const bool at_once = stated.which == why::Case::Usual;
     const raft::RuleSet extensions = moment.now().config.options.extensions;
-    const bool any_may_stand =
+    const bool any_may_campaign =
         !extensions.contains(raft::Rule::PreVote) && !extensions.contains(raft::Rule::DisregardCandidates);
-    if (!at_once || !any_may_stand) return {};
+    if (!at_once || !any_may_campaign) return {};
     sim::World world = moment.now();
-    const auto act = [&](const sim::Input& input) { sim::apply(world, input); };
+    const auto apply_input = [&](const sim::Input& input) { sim::apply(world, input); };
     for (const sim::Server& server : moment.now().servers) {
         const NodeId node = server.node.id;
         // What has arrived at a paused node is lost if it stops.
-        if (!said.have.contains(node) || server.paused) act(sim::Kill{node});
-        if (said.have.contains(node)) act(sim::Restart{node});
+        if (!stated.have.contains(node) || server.paused) apply_input(sim::Kill{node});
+        if (stated.have.contains(node)) apply_input(sim::Restart{node});
     }
     for (const sim::InFlight* one : moment.now().network.in_flight())
-        act(sim::Drop{one->id});
-    act(sim::Heal{});
-    act(sim::Loss{0, {}, {}});
-    act(sim::Latency{{sim::kMillisecond, sim::kMillisecond}, {}, {}});
-    const raft::Node& node = world.servers[said.node].node;
+        apply_input(sim::Drop{one->id});
+    apply_input(sim::Heal{});
+    apply_input(sim::Loss{0, {}, {}});
+    apply_input(sim::Latency{{sim::kMillisecond, sim::kMillisecond}, {}, {}});
+    const raft::Node& node = world.servers[stated.node].node;
     for (int tries = 0; tries < 5 && node.role != raft::Role::Leader; ++tries) { // it first learns the latest term
-        act(sim::FireTimer{said.node});
+        apply_input(sim::FireTimer{stated.node});
         sim::advance(world, world.now + 4 * sim::kMillisecond + 4 * world.config.timing.disk);
     }
     return unless(node.role == raft::Role::Leader, "it cannot lead");
 }
 
-std::string objection_to_request(const Condition& said, const Moment& moment) {
-    if (said.status == Status::Met) {
-        return unless(said.index <= moment.server(said.node).node.log.last_index(), "it does not have it");
+std::string objection_to_request(const Condition& stated, const Moment& moment) {
+    if (stated.status == Status::Met) {
+        return unless(stated.index <= moment.server(stated.node).node.log.last_index(), "it does not have it");
     }
-    const bool is_lost = !said.without.empty() && said.without.front().by == Hindrance::Lost;
+    const bool is_lost = !stated.without.empty() && stated.without.front().by == Hindrance::Lost;
     const auto of_client = [](const Message& one) { return raft::client_of(one) != 0; };
     const bool lost = moment.has_message_event(When::Before, MessageEvent::Kind::Lost, of_client) ||
                       moment.has_message_event(When::Later, MessageEvent::Kind::Lost, of_client) ||
-                      moment.server(said.node).up_since > 0;
+                      moment.server(stated.node).up_since > 0;
     if (is_lost && !lost) return "nothing was lost";
-    return unless(said.due == sim::kNever || moment.concerns_client(said.due), "nothing happens then");
+    return unless(stated.due == sim::kNever || moment.concerns_client(stated.due), "nothing happens then");
 }
 
 } // namespace

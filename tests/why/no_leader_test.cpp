@@ -1,4 +1,4 @@
-// Answers about things that wait for a leader, when none can be elected or the leader sends nothing.
+// Answers about claims that need a leader, when none can be elected or the leader sends nothing.
 #include <gtest/gtest.h>
 
 #include "raft/why/outlook.h"

@@ -1,4 +1,4 @@
-// What an answer lists as missing agrees with what comes when the user does nothing more.
+// What an answer lists as missing agrees with what happens without further inputs.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -29,20 +29,20 @@ bool lasts(Hindrance by) {
            by == Hindrance::OtherVote || by == Hindrance::TooLate;
 }
 
-// Plays on without further inputs, as long as `node` stays in its term, and calls `look` after each moment.
-template <class Look>
-void play_on_in_term(sim::Cursor cursor, const sim::InputSequence& known, raft::NodeId node, Look look) {
+// Plays on without further inputs, as long as `node` stays in its term, and calls `on_moment` after each moment.
+template <class OnMoment>
+void play_on_in_term(sim::Cursor cursor, const sim::InputSequence& known, raft::NodeId node, OnMoment on_moment) {
     const raft::Term term = cursor.world().servers[node].node.current_term;
     const sim::Time latest = cursor.now() + sim::kSecond;
     for (sim::Time at = cursor.next_time(known); at <= latest; at = cursor.next_time(known)) {
         cursor.play(known, at);
         const raft::Node& now = cursor.world().servers[node].node;
         if (!cursor.world().servers[node].up || now.current_term != term) return;
-        look(now);
+        on_moment(now);
     }
 }
 
-TEST(Outlook, what_lastingly_keeps_a_vote_or_a_copy_away_does_so) {
+TEST(Outlook, a_lasting_hindrance_really_blocks_the_vote_or_copy) {
     int votes = 0;
     int copies = 0;
     for (std::uint64_t seed = 1; seed <= 200 && !HasFailure(); ++seed) {
@@ -88,7 +88,7 @@ TEST(Outlook, what_lastingly_keeps_a_vote_or_a_copy_away_does_so) {
     EXPECT_GT(copies, 100);
 }
 
-// That a node begins no election is a reason, too.
+// A node that starts no election also counts as a reason.
 bool names_a_reason(const Condition& instead) {
     return instead.node != raft::kNobody || instead.elections.all > 0 || instead.lost_messages > 0;
 }
@@ -102,7 +102,7 @@ TEST(Outlook, an_answer_lists_something_as_missing_exactly_if_it_does_not_happen
         const sim::Time now = (200 + static_cast<sim::Time>(seed) * 67) * sim::kMillisecond;
         const sim::World world = run.at(now);
         history::Run alone(scenario.config,
-                           sim::InputSequence(scenario.inputs).until(now).to_vector()); // nothing more is done
+                           sim::InputSequence(scenario.inputs).until(now).to_vector()); // no further inputs
         for (const why::Claim& claim : why_tests::all_claims(world)) {
             if (why::is_true(claim, world)) continue;
             const auto outlook = why::outlook_of(run, {0, now}, claim, kEnough);
@@ -115,7 +115,7 @@ TEST(Outlook, an_answer_lists_something_as_missing_exactly_if_it_does_not_happen
             const Condition* instead = why_tests::find(conditions, Need::ComesByItself);
             EXPECT_TRUE(instead == nullptr || names_a_reason(*instead)) << why::name_of(claim) << " with seed " << seed;
             ++(outlook->reached ? happens : never)[why::name_of(claim)];
-            // What the outlook says is so in the run itself, at that time and not before.
+            // The prediction comes true in the run itself, at that time and not before.
             const bool names_nothing =
                 std::holds_alternative<why::HasLeader>(claim) || std::holds_alternative<why::HasLeadersLog>(claim);
             if (!names_nothing) continue;
@@ -181,7 +181,7 @@ sim::Config at_once(int nodes = 5) {
     return config;
 }
 
-TEST(Outlook, an_acknowledgement_on_its_way_counts_though_its_sender_has_stopped) {
+TEST(Outlook, an_acknowledgement_in_flight_counts_though_its_sender_has_stopped) {
     std::vector<sim::TimedInput> inputs = leader_with_request();
     for (raft::NodeId node = 1; node < 5; ++node)
         inputs.push_back({212 * kMs, sim::Kill{node}});
@@ -193,7 +193,7 @@ TEST(Outlook, an_acknowledgement_on_its_way_counts_though_its_sender_has_stopped
         EXPECT_EQ(one.by, Hindrance::InFlight);
 }
 
-TEST(Outlook, an_answer_on_its_way_counts_though_the_leader_has_stopped) {
+TEST(Outlook, an_answer_in_flight_counts_though_the_leader_has_stopped) {
     std::vector<sim::TimedInput> inputs = leader_with_request();
     inputs.push_back({217 * kMs, sim::Kill{0}});
     history::Run run(at_once(), inputs);
@@ -212,10 +212,10 @@ TEST(Outlook, a_vote_remains_given_when_the_voter_moves_on_to_a_later_term) {
     ASSERT_EQ(world.servers[2].node.current_term, 2U);
     EXPECT_FALSE(why::is_true(why::VotesFor{2, 4}, world));
     EXPECT_TRUE(why::is_true(why::VotesFor{2, 0}, world));
-    EXPECT_TRUE(why::is_true(why::VotesFor{2, 1}, world)) << "in term 1, and the answer is on its way";
+    EXPECT_TRUE(why::is_true(why::VotesFor{2, 1}, world)) << "in term 1, and the answer is in flight";
 }
 
-// The candidate is in its next term when it comes, and in the one after that when the answer does.
+// The candidate is in its next term when the request arrives, and in the one after that when the reply does.
 TEST(Outlook, a_vote_that_comes_too_late_to_count_is_given_all_the_same) {
     sim::Config config = why_tests::three_nodes();
     config.timing.disk = 200 * kMs;

@@ -1,4 +1,4 @@
-// What an election would bring that a node begins now, and what is missing later.
+// The result of an election that a node would start now, and what is still missing afterwards.
 #include <gtest/gtest.h>
 
 #include <set>
@@ -32,7 +32,7 @@ history::Run slow_link(std::vector<sim::TimedInput> more) {
     return history::Run(config, inputs);
 }
 
-TEST(PlayedElection, is_lost_to_an_entry_that_is_on_its_way) {
+TEST(PlayedElection, is_lost_to_an_entry_in_flight) {
     history::Run run = slow_link({{206 * kMs, sim::Kill{0}}});
     const sim::World& world = run.at(207 * kMs);
     ASSERT_EQ(world.servers[2].node.log.last_index(), 0U) << "both logs are still empty";
@@ -59,12 +59,12 @@ TEST(Outlook, names_the_node_that_will_lead_instead) {
     const auto outlook = why::outlook_of(run, {0, 251 * kMs}, claim, kEnough);
     ASSERT_TRUE(outlook);
     EXPECT_FALSE(outlook->reached);
-    const Condition* stands = find(outlook->missing, Need::Stands);
-    ASSERT_NE(stands, nullptr);
-    EXPECT_EQ(stands->peer, 2);
+    const Condition* candidacy = find(outlook->missing, Need::Stands);
+    ASSERT_NE(candidacy, nullptr);
+    EXPECT_EQ(candidacy->peer, 2);
 }
 
-// Node 2 hears the leader a little longer than until it is asked. Its log has been longer all the time.
+// Node 2 still hears the leader for a moment after it is asked. Its log has been longer all the time.
 TEST(PlayedElection, is_lost_to_a_log_that_is_newer_already) {
     sim::Config config;
     config.options.nodes = 3;
@@ -83,7 +83,7 @@ TEST(PlayedElection, is_lost_to_a_log_that_is_newer_already) {
             if (one.node == 2) reasons.insert(one.by);
         }
     }
-    EXPECT_EQ(reasons, std::set{Hindrance::NewerLog}) << "which lasts when it hears the leader no more";
+    EXPECT_EQ(reasons, std::set{Hindrance::NewerLog}) << "which remains true when it no longer hears the leader";
 }
 
 } // namespace

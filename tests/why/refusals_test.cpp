@@ -108,7 +108,7 @@ TEST(Refusals, are_not_sent_by_nodes_that_ignore_candidates) {
         EXPECT_EQ(condition.status, Status::Missing);
         return condition.without.at(0).by;
     };
-    EXPECT_EQ(reason_at(205 * kMs), Hindrance::HearsLeader) << "the request is on its way";
+    EXPECT_EQ(reason_at(205 * kMs), Hindrance::HearsLeader) << "the request is in flight";
     EXPECT_EQ(reason_at(225 * kMs), Hindrance::Ignored);
 }
 

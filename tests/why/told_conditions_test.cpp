@@ -1,4 +1,4 @@
-// In a run of another program "why not" rests on what was told.
+// In an imported trace, "why not" relies only on what the trace reports.
 #include "raft/why/told_conditions.h"
 
 #include <gmock/gmock.h>
@@ -14,7 +14,7 @@ namespace {
 using why::Need;
 using why::Status;
 
-sim::World told(const std::string& lines) {
+sim::World import_trace(const std::string& lines) {
     const auto read = file::read_trace("{ \"event\": \"cluster\", \"nodes\": 3 }\n" + lines);
     if (const auto* problem = std::get_if<file::Problem>(&read)) {
         ADD_FAILURE() << problem->location << ": " << problem->message;
@@ -41,8 +41,8 @@ constexpr std::string_view kFollowers =
 { "node": "C", "role": "candidate", "term": 2, "voted_for": "C", "log": [1, 1] }
 )";
 
-TEST(ToldConditions, know_members_and_snapshots) {
-    const sim::World world = told(R"({ "node": "B", "role": "follower", "term": 1, "log": [] }
+TEST(TraceConditions, know_members_and_snapshots) {
+    const sim::World world = import_trace(R"({ "node": "B", "role": "follower", "term": 1, "log": [] }
 { "node": "C", "role": "follower", "term": 1, "log": [] }
 { "node": "A", "role": "leader", "term": 1, "log": [1, 1, 1], "commit": 2, "members": ["A", "B"] }
 { "node": "A", "snapshot": 2 })");
@@ -51,43 +51,44 @@ TEST(ToldConditions, know_members_and_snapshots) {
     EXPECT_THAT(missing(why::Leads{2}, world), testing::ElementsAre(Need::Stands, Need::IsSentLog));
 }
 
-TEST(ToldConditions, know_what_is_committed_though_a_log_does_not_tell_its_terms) {
-    const sim::World world = told(R"({ "node": "A", "role": "follower", "term": 1, "log": [1] }
+TEST(TraceConditions, know_what_is_committed_though_a_log_does_not_report_its_terms) {
+    const sim::World world = import_trace(R"({ "node": "A", "role": "follower", "term": 1, "log": [1] }
 { "node": "B", "role": "leader", "term": 1, "log": [1, 1], "commit": 2 }
 { "node": "C", "role": "follower", "term": 1, "first": 2, "log": [1] })");
     EXPECT_TRUE(why::is_true(why::Committed{0, 1}, world));
 }
 
-TEST(ToldConditions, name_the_rule_that_keeps_a_vote_back) {
+TEST(TraceConditions, name_the_rule_that_keeps_a_vote_back) {
     const sim::World voted =
-        told(std::string(kFollowers) +
-             R"({ "node": "A", "role": "candidate", "term": 2, "voted_for": "A", "log": [1, 1] })");
+        import_trace(std::string(kFollowers) +
+                     R"({ "node": "A", "role": "candidate", "term": 2, "voted_for": "A", "log": [1, 1] })");
     EXPECT_THAT(missing(why::VotesFor{1, 0}, voted), testing::ElementsAre(Need::VoteIsFree));
     EXPECT_THAT(missing(why::Leads{0}, voted), testing::ElementsAre(Need::HasVotes));
-    const sim::World short_log = told(
+    const sim::World short_log = import_trace(
         std::string(kFollowers) + R"({ "node": "A", "role": "candidate", "term": 3, "voted_for": "A", "log": [1] })");
     EXPECT_THAT(missing(why::VotesFor{1, 0}, short_log), testing::ElementsAre(Need::CandidateUpToDate));
     const sim::World old_term =
-        told(std::string(kFollowers) +
-             R"({ "node": "A", "role": "candidate", "term": 1, "voted_for": "A", "log": [1, 1] })");
+        import_trace(std::string(kFollowers) +
+                     R"({ "node": "A", "role": "candidate", "term": 1, "voted_for": "A", "log": [1, 1] })");
     EXPECT_THAT(missing(why::VotesFor{1, 0}, old_term),
                 testing::ElementsAre(Need::CandidateNotBehind, Need::VoteIsFree));
 }
 
-TEST(ToldConditions, tell_what_an_entry_needs_to_be_committed) {
+TEST(TraceConditions, say_what_an_entry_needs_to_be_committed) {
     const std::string leader = R"({ "node": "A", "role": "leader", "term": 4, "log": [2, 4], "commit": 0 }
 )";
-    const sim::World alone = told(leader);
+    const sim::World alone = import_trace(leader);
     EXPECT_THAT(missing(why::Committed{0, 2}, alone), testing::ElementsAre(Need::HeldByMajority));
     EXPECT_THAT(missing(why::Committed{0, 1}, alone), testing::ElementsAre(Need::HeldByMajority, Need::CarriedAlong));
-    const sim::World old = told(R"({ "node": "A", "role": "leader", "term": 4, "log": [2, 2], "commit": 0 })");
+    const sim::World old = import_trace(R"({ "node": "A", "role": "leader", "term": 4, "log": [2, 2], "commit": 0 })");
     EXPECT_THAT(missing(why::Committed{0, 1}, old), testing::ElementsAre(Need::HeldByMajority, Need::OfLeadersTerm));
-    const sim::World stored = told(leader + R"({ "node": "B", "term": 4, "log": [2, 4] })");
+    const sim::World stored = import_trace(leader + R"({ "node": "B", "term": 4, "log": [2, 4] })");
     EXPECT_THAT(missing(why::Committed{0, 2}, stored), testing::IsEmpty()) << "the program should commit it";
 }
 
-TEST(ToldConditions, say_of_whom_nothing_is_told) {
-    const sim::World alone = told(R"({ "node": "A", "role": "leader", "term": 4, "log": [2, 4], "commit": 0 })");
+TEST(TraceConditions, name_the_nodes_without_data) {
+    const sim::World alone =
+        import_trace(R"({ "node": "A", "role": "leader", "term": 4, "log": [2, 4], "commit": 0 })");
     std::vector<why::Without> without;
     for (const why::Condition& one : why::conditions_of(why::Committed{0, 2}, alone))
         without.insert(without.end(), one.without.begin(), one.without.end());
@@ -95,8 +96,8 @@ TEST(ToldConditions, say_of_whom_nothing_is_told) {
                                               why::Without{2, why::Hindrance::NotTold}));
 }
 
-TEST(ToldConditions, compare_logs_at_the_term_that_was_told) {
-    const sim::World world = told(R"({ "node": "A", "role": "leader", "term": 4, "log": [2, 4] }
+TEST(TraceConditions, compare_logs_at_the_reported_term) {
+    const sim::World world = import_trace(R"({ "node": "A", "role": "leader", "term": 4, "log": [2, 4] }
 { "node": "B", "role": "follower", "term": 4, "log": [2] })");
     const auto conditions = why::conditions_of(why::HasLeadersLog{1}, world);
     const auto same = std::ranges::find(conditions, Need::PreviousMatches, &why::Condition::need);
@@ -105,16 +106,16 @@ TEST(ToldConditions, compare_logs_at_the_term_that_was_told) {
     EXPECT_EQ(same->term, 2U);
 }
 
-TEST(ToldConditions, do_not_take_another_entry_in_the_same_place_for_this_one) {
-    const sim::World world = told(R"({ "node": "A", "role": "leader", "term": 1, "log": [1], "commit": 0 }
+TEST(TraceConditions, do_not_take_another_entry_at_the_same_index_for_this_one) {
+    const sim::World world = import_trace(R"({ "node": "A", "role": "leader", "term": 1, "log": [1], "commit": 0 }
 { "node": "B", "role": "leader", "term": 2, "log": [2], "commit": 1 })");
     EXPECT_THAT(missing(why::KnowsCommitted{0, 1}, world), testing::ElementsAre(Need::PlaceIsFree, Need::IsCommitted));
     EXPECT_THAT(missing(why::Committed{0, 1}, world), testing::ElementsAre(Need::PlaceIsFree));
 }
 
-TEST(ToldConditions, are_not_asked_for_where_too_little_is_told) {
-    const sim::World world = told(R"({ "node": "A", "role": "candidate", "term": 2 })");
-    EXPECT_FALSE(why::is_applicable(why::VotesFor{1, 0}, world)) << "nothing is told of B";
+TEST(TraceConditions, are_not_asked_for_where_too_little_is_reported) {
+    const sim::World world = import_trace(R"({ "node": "A", "role": "candidate", "term": 2 })");
+    EXPECT_FALSE(why::is_applicable(why::VotesFor{1, 0}, world)) << "the trace reports nothing about B";
     EXPECT_FALSE(why::is_applicable(why::HasLeader{}, world));
     EXPECT_TRUE(why::is_applicable(why::Leads{0}, world));
 }

@@ -112,7 +112,7 @@ TEST(WhyNot, a_vote_that_will_be_refused_is_still_requested) {
         {{0, sim::Latency{{50 * kMs, 50 * kMs}}}, {100 * kMs, sim::FireTimer{0}}, {101 * kMs, sim::FireTimer{1}}},
         120 * kMs, why::VotesFor{1, 0}, nodes(2));
     ASSERT_TRUE(conditions.contains(Need::IsAsked) && conditions.contains(Need::VoteIsFree));
-    EXPECT_EQ(conditions.at(Need::IsAsked).status, Status::Waits) << "the request is on its way";
+    EXPECT_EQ(conditions.at(Need::IsAsked).status, Status::Waits) << "the request is in flight";
     EXPECT_EQ(conditions.at(Need::VoteIsFree).status, Status::Missing);
 }
 
