@@ -136,7 +136,7 @@ Keys keys_of(history::SimilarStep step) {
         case history::SimilarStep::GrantsPreVote: return {"alike.pre_grants"};
         case history::SimilarStep::RefusesPreVote: return {"alike.pre_refuses"};
         case history::SimilarStep::CountsPreVote: return {"alike.pre_counts"};
-        case history::SimilarStep::CountsPreRefusal: return {"alike.pre_refusals"};
+        case history::SimilarStep::CountsPreVoteRefusal: return {"alike.pre_refusals"};
         case history::SimilarStep::DisregardsCandidate: return {"alike.disregards"};
         case history::SimilarStep::AdoptsTerm: return {"alike.adopts"};
         case history::SimilarStep::RejectsEntries: return {"alike.rejects"};
@@ -220,7 +220,7 @@ Sentence sentence_of_group(const history::Highlights& highlights, const history:
     const bool by_peer = highlight.similar_step == history::SimilarStep::CountsVote ||
                          highlight.similar_step == history::SimilarStep::CountsRefusal ||
                          highlight.similar_step == history::SimilarStep::CountsPreVote ||
-                         highlight.similar_step == history::SimilarStep::CountsPreRefusal ||
+                         highlight.similar_step == history::SimilarStep::CountsPreVoteRefusal ||
                          highlight.similar_step == history::SimilarStep::BacksUp;
     raft::NodeSet nodes;
     for (const history::Highlight& member : group)

@@ -181,7 +181,7 @@ SimilarStep similar_step_of(NodeEventKind kind) {
         case NodeEventKind::GrantsPreVote: return SimilarStep::GrantsPreVote;
         case NodeEventKind::RefusesPreVote: return SimilarStep::RefusesPreVote;
         case NodeEventKind::CountsPreVote: return SimilarStep::CountsPreVote;
-        case NodeEventKind::CountsPreVoteRefusal: return SimilarStep::CountsPreRefusal;
+        case NodeEventKind::CountsPreVoteRefusal: return SimilarStep::CountsPreVoteRefusal;
         case NodeEventKind::DisregardsCandidate: return SimilarStep::DisregardsCandidate;
         case NodeEventKind::AdoptsTerm: return SimilarStep::AdoptsTerm;
         case NodeEventKind::RejectsEntries: return SimilarStep::RejectsEntries;
@@ -214,7 +214,7 @@ bool is_same_step(const Highlight& a, const Highlight& b) {
         case SimilarStep::RefusesPreVote:
         case SimilarStep::DisregardsCandidate: return a.peer == b.peer && a.term == b.term && a.node != b.node;
         case SimilarStep::CountsPreVote:
-        case SimilarStep::CountsPreRefusal:
+        case SimilarStep::CountsPreVoteRefusal:
         case SimilarStep::CountsVote:
         case SimilarStep::CountsRefusal: return a.node == b.node && a.term == b.term && a.peer != b.peer;
         case SimilarStep::AdoptsTerm: return a.term == b.term;

@@ -55,7 +55,7 @@ enum class SimilarStep : std::uint8_t {
     GrantsPreVote,
     RefusesPreVote,
     CountsPreVote,
-    CountsPreRefusal,
+    CountsPreVoteRefusal,
     DisregardsCandidate,
     AdoptsTerm,
     RejectsEntries,
