@@ -57,7 +57,7 @@ void cut_with_messages_in_flight(benchmark::State& state) {
         sim::World copy = world;
         state.ResumeTiming();
         sim::apply(copy, sim::Isolate{0});
-        bench::verify(state, copy.network.in_flight_count() == 0, "messages survived the cut");
+        if (!bench::verify(state, copy.network.in_flight_count() == 0, "messages survived the cut")) break;
     }
     state.SetItemsProcessed(state.iterations() * state.range(0));
 }
@@ -71,7 +71,7 @@ void manual_deliveries(benchmark::State& state) {
         state.ResumeTiming();
         for (sim::MessageId id = 1; id < last; ++id)
             sim::apply(copy, sim::Deliver{id});
-        bench::verify(state, copy.events - world.events >= last - 1, "not every message was delivered");
+        if (!bench::verify(state, copy.events - world.events >= last - 1, "not every message was delivered")) break;
     }
     state.SetItemsProcessed(state.iterations() * state.range(0));
 }
@@ -134,7 +134,8 @@ void a_minute_of_load(benchmark::State& state) {
     for (auto _ : state) {
         history::Run run(config, inputs);
         const sim::World& end = run.at(61 * kSecond);
-        bench::verify(state, end.now == 61 * kSecond && end.committed.index > 0, "the minute was not played");
+        if (!bench::verify(state, end.now == 61 * kSecond && end.committed.index > 0, "the minute was not played"))
+            break;
         committed += static_cast<std::int64_t>(end.committed.index);
     }
     state.SetItemsProcessed(committed);
@@ -156,7 +157,7 @@ void read_branch_chain(benchmark::State& state) {
     const std::string text = file::write_scenario(with_branch_chain(state.range(0)));
     for (auto _ : state) {
         const std::size_t inputs = file::current_inputs(std::get<file::Scenario>(file::read_scenario(text))).size();
-        bench::verify(state, std::cmp_equal(inputs, state.range(0)), "inputs are missing");
+        if (!bench::verify(state, std::cmp_equal(inputs, state.range(0)), "inputs are missing")) break;
     }
     state.SetItemsProcessed(state.iterations() * state.range(0));
 }
@@ -169,7 +170,8 @@ void simulate_branch_chain(benchmark::State& state) {
         for (const file::ScenarioBranch& branch : scenario.branches)
             run.fork({*branch.parent, branch.at}, branch.inputs);
         const sim::Time end = scenario.branches.back().at;
-        bench::verify(state, run.at({scenario.current_branch, end}).now == end, "the last branch was not reached");
+        if (!bench::verify(state, run.at({scenario.current_branch, end}).now == end, "the last branch was not reached"))
+            break;
     }
     state.SetItemsProcessed(state.iterations() * state.range(0));
 }

@@ -126,7 +126,7 @@ void hour_opened(benchmark::State& state) {
         if (!bench::verify(state, languages.has_value(), "the catalogs cannot be loaded")) return;
         bench::Hour hour(std::move(*languages), std::get<file::Scenario>(file::read_scenario(text)));
         hour.frame();
-        bench::verify(state, !hour.program().session().run().inputs(0).empty(), "the run was not opened");
+        if (!bench::verify(state, !hour.program().session().run().inputs(0).empty(), "the run was not opened")) break;
     }
 }
 

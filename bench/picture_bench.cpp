@@ -100,7 +100,7 @@ BENCHMARK_CAPTURE(layout_of_a_frame, and_paint, true)->Arg(1)->Arg(5)->Arg(9)->U
 void node_layout(benchmark::State& state) {
     for (auto _ : state) {
         const render::StageLayout layout = render::layout_nodes(static_cast<int>(state.range(0)), kStage, 16);
-        bench::verify(state, layout.body_radius() > 0, "the nodes have no size");
+        if (!bench::verify(state, layout.body_radius() > 0, "the nodes have no size")) break;
     }
 }
 

@@ -40,8 +40,8 @@ history::Run an_hour() {
     return run;
 }
 
-void verify_hour(benchmark::State& state, const history::Run& run) {
-    bench::verify(state, run.known_until(0) >= kHour, "the hour was not played to its end");
+bool verify_hour(benchmark::State& state, const history::Run& run) {
+    return bench::verify(state, run.known_until(0) >= kHour, "the hour was not played to its end");
 }
 
 double percentile(const std::vector<double>& sorted, double fraction) {
@@ -75,7 +75,7 @@ BENCHMARK(run_at_random_times)->Unit(benchmark::kMillisecond)->Iterations(2000);
 void run_of_an_hour(benchmark::State& state) {
     for (auto _ : state) {
         history::Run run = an_hour();
-        verify_hour(state, run);
+        if (!verify_hour(state, run)) break;
     }
 }
 

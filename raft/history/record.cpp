@@ -155,7 +155,7 @@ void Page::write_node_event(const sim::World& world, const raft::NodeEvent& even
     record.rule = event.reason.rule;
     if (event.reason.held) record.flags |= Record::kHeld;
     // An imported trace does not say to whom a leader sends.
-    if (sim::Capabilities(world).knows_configurations())
+    if (sim::Capabilities(world).knows_all_events())
         record.flags |= send_flags(world.servers[record.node].node, event.kind);
     if (event.repeated) record.state |= Record::kRepeated;
     std::uint64_t* const words = words_.prepare(kMaxRecordWords);
