@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "raft/core/leadership_transfer.h"
+#include "raft/core/membership.h"
 #include "raft/core/message.h"
 #include "raft/core/replication.h"
 
@@ -51,7 +52,7 @@ Index append(Node& node, const Entry& entry, Effects& out) {
 void replicate_if_eager(Node& node, Effects& out) {
     if (node.options.replicate != Replicate::AtOnce) return;
     // CheckQuorum measures time in heartbeats, so they must not be postponed.
-    if (!node.options.extensions.contains(Rule::CheckQuorum)) out.arm(Timer::Heartbeat);
+    if (!node.options.extensions.contains(Rule::CheckQuorum) && count_eager_send(node)) out.arm(Timer::Heartbeat);
     send_append_entries_to_all(node, out);
 }
 

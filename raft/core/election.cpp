@@ -174,6 +174,9 @@ void become_follower(Node& node, NodeId leader, Effects& out) {
     node.heartbeats_since_check = 0;
     node.target_members = {};
     node.use_joint_consensus = false;
+    node.heartbeats_per_round = 0;
+    node.catching_up.clear();
+    node.silence = {};
     node.transfer = {};
     node.outgoing_snapshots.clear();
     refuse_reads(node, out);

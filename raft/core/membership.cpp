@@ -1,5 +1,6 @@
 #include "raft/core/membership.h"
 
+#include <algorithm>
 #include <optional>
 
 #include "raft/core/client.h"
@@ -16,9 +17,37 @@ void append_configuration(Node& node, const Configuration& configuration, Effect
     replicate_new_entry(node, out);
 }
 
-// A new server first receives the log as a learner, without a vote, so that it does not delay commits (thesis 4.2.1).
+// A new server first receives the log as a learner, without a vote, so that it does not delay commits. It may join when
+// it has every committed entry. Under load a slow server never has, so it may also join after this many rounds, if it
+// completes a round within an election timeout (thesis 4.2.1).
+constexpr std::uint32_t kCatchUpRounds = 10;
+
 bool has_caught_up(const Node& node, NodeId server) {
-    return node.match_index[server] >= node.commit_index;
+    const auto catch_up = std::ranges::find(node.catching_up, server, &CatchUp::server);
+    if (catch_up == node.catching_up.end()) return node.match_index[server] >= node.commit_index;
+    return catch_up->rounds >= kCatchUpRounds && catch_up->last_round_in_time && catch_up->heartbeats_left > 0;
+}
+
+// Keeps a CatchUp for exactly those joining servers that lack a committed entry, and ends their completed rounds.
+void track_rounds(Node& node) {
+    const NodeSet joining = node.target_members.without(node.configuration.members);
+    const auto is_behind = [&](NodeId server) {
+        return joining.contains(server) && node.match_index[server] < node.commit_index;
+    };
+    std::erase_if(node.catching_up, [&](const CatchUp& catch_up) { return !is_behind(catch_up.server); });
+    for (NodeId server = 0; !joining.empty() && server < node.options.nodes; ++server) {
+        if (!is_behind(server)) continue;
+        CatchUp next{
+            .server = server, .round_end = node.log.last_index(), .heartbeats_left = node.heartbeats_per_round};
+        const auto catch_up = std::ranges::find(node.catching_up, server, &CatchUp::server);
+        if (catch_up == node.catching_up.end()) {
+            node.catching_up.push_back(next);
+        } else if (node.match_index[server] >= catch_up->round_end) {
+            next.rounds = catch_up->rounds + 1;
+            next.last_round_in_time = catch_up->heartbeats_left > 0;
+            *catch_up = next;
+        }
+    }
 }
 
 NodeId lowest_node(NodeSet nodes) {
@@ -26,6 +55,18 @@ NodeId lowest_node(NodeSet nodes) {
     while (!nodes.contains(node))
         ++node;
     return node;
+}
+
+// Returns the member to remove next. A configuration takes effect as soon as it is appended, so one in which only a
+// minority replies would stop the cluster. A silent member then goes first.
+NodeId next_to_remove(const Node& node) {
+    NodeSet leaving = node.configuration.members.without(node.target_members);
+    if (leaving.size() > 1) leaving.remove(node.id); // the leader removes itself last
+    const NodeId first = lowest_node(leaving);
+    const Configuration rest{node.configuration.members.without(NodeSet{first}), {}};
+    const NodeSet leaving_and_silent = leaving.intersection_with(node.silence.silent);
+    const bool would_stop = !rest.quorum(rest.members.without(node.silence.silent)).is_reached();
+    return would_stop && !leaving_and_silent.empty() ? lowest_node(leaving_and_silent) : first;
 }
 
 // Returns the next configuration on the path to the target members, or nullopt if a new server must catch up first.
@@ -53,11 +94,7 @@ std::optional<Configuration> next_configuration(const Node& node, Effects& out) 
         }
     }
     if (node.use_joint_consensus) return Configuration{node.target_members, members};
-    NodeSet leaving = members.without(node.target_members);
-    if (leaving.size() > 1) leaving.remove(node.id); // the leader removes itself last
-    NodeSet next = members;
-    next.remove(lowest_node(leaving));
-    return Configuration{next, {}};
+    return Configuration{members.without(NodeSet{next_to_remove(node)}), {}};
 }
 
 // Returns whether the leader has committed an entry of its term, and appends a no-op if it has no such entry. A leader
@@ -82,6 +119,7 @@ bool has_committed_in_term(Node& node, Effects& out) {
 bool advance_change(Node& node, Effects& out) {
     const auto is_committed = [&] { return node.commit_index >= node.configuration_index; };
     const Configuration& configuration = node.configuration;
+    track_rounds(node);
     if (is_committed() && !configuration.is_joint() && configuration.contains(node.id) && node.target_members.empty())
         return false;
     // The log must not grow during a leadership transfer, so the rest of the change waits until the transfer is
@@ -113,7 +151,28 @@ bool advance_change(Node& node, Effects& out) {
     return next.has_value();
 }
 
+void begin_interval(Node& leader, Index first_sent) {
+    const NodeSet followers =
+        leader.configuration.members.union_with(leader.target_members).without(NodeSet{leader.id});
+    leader.silence = {.awaited = followers, .silent = leader.silence.awaited, .round_trip = first_sent};
+}
+
 } // namespace
+
+void count_heartbeat(Node& leader) {
+    begin_interval(leader, leader.log.last_index() + 1);
+    for (CatchUp& catch_up : leader.catching_up)
+        catch_up.heartbeats_left -= catch_up.heartbeats_left > 0 ? 1 : 0;
+}
+
+bool count_eager_send(Node& leader) {
+    const bool has_round_trip = leader.silence.round_trip != 0 && leader.commit_index >= leader.silence.round_trip;
+    if (has_round_trip) begin_interval(leader, leader.log.last_index());
+    if (leader.silence.round_trip == 0) leader.silence.round_trip = leader.log.last_index();
+    // Only the duration of the last rounds matters.
+    return std::ranges::none_of(leader.catching_up,
+                                [](const CatchUp& catch_up) { return catch_up.rounds + 1 >= kCatchUpRounds; });
+}
 
 void change_members(Node& node, const MembershipChangeRequested& request, Effects& out) {
     if (node.role != Role::Leader) return;
@@ -125,6 +184,7 @@ void change_members(Node& node, const MembershipChangeRequested& request, Effect
     }
     node.target_members = request.members;
     node.use_joint_consensus = !request.one_at_a_time;
+    node.heartbeats_per_round = request.heartbeats;
     out.judge(Rule::AppendOnlyAsLeader, true, {{Fact::Leader, node.leader}}); // the reason for the next event
     out.emit_entry(NodeEventKind::ChangesMembers, node.current_term, 0,
                    {node.current_term, command_of({node.target_members, {}})});

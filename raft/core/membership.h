@@ -11,6 +11,14 @@ void change_members(Node& node, const MembershipChangeRequested& request, Effect
 // Advances the membership change as far as is possible now.
 void continue_membership_change(Node& node, Effects& out);
 
+// A leader has no clock, so it measures by its heartbeats how long nodes are silent and how long a round of catching up
+// takes.
+void count_heartbeat(Node& leader);
+
+// Call this when a leader has appended an entry and sends it in place of a heartbeat. Returns whether the next
+// heartbeat may be postponed.
+bool count_eager_send(Node& leader);
+
 // Returns whether the node may become a candidate. Members may, and so may a removed node until it knows that its
 // removal is committed.
 bool can_campaign(const Node& node);

@@ -82,6 +82,7 @@ void on_event(Node& node, const TimerFired&, Effects& out) {
     }
     if (out.judge(Rule::HeartbeatWhenDue, is_leader, {{Fact::CurrentTerm, node.current_term}})) {
         out.emit(NodeEventKind::SendsHeartbeat, node.current_term);
+        count_heartbeat(node);
         send_append_entries_to_all(node, out);
     }
 }

@@ -93,6 +93,28 @@ struct SnapshotTransfer {
     friend bool operator==(const SnapshotTransfer&, const SnapshotTransfer&) = default;
 };
 
+// The leader's record of a joining server that stays behind the commit index (thesis 4.2.1). A round ends when the
+// server has every entry that the leader had when the round began.
+struct CatchUp {
+    NodeId server = kNobody;
+    Index round_end = 0;
+    std::uint32_t rounds = 0;          // completed since the server last had every committed entry
+    std::uint32_t heartbeats_left = 0; // until the present round has taken an election timeout
+    bool last_round_in_time = false;
+
+    friend bool operator==(const CatchUp&, const CatchUp&) = default;
+};
+
+// Which nodes do not reply to the leader. It measures that in intervals, which end with each heartbeat. While new
+// entries postpone the heartbeat, an interval ends after a round trip instead.
+struct Silence {
+    NodeSet awaited;      // nodes that have not replied in this interval
+    NodeSet silent;       // nodes that have not replied in the one before either
+    Index round_trip = 0; // the first entry sent in this interval; its commit completes a round trip
+
+    friend bool operator==(const Silence&, const Silence&) = default;
+};
+
 // The leader's state for reads without a log entry.
 struct Reads {
     Round round = 0;                          // the latest round
@@ -145,6 +167,9 @@ struct Node {
     std::uint32_t heartbeats_since_check = 0; // heartbeats sent since that check
     NodeSet target_members;                   // the goal of the membership change in progress, or empty
     bool use_joint_consensus = false;         // for that change
+    std::uint32_t heartbeats_per_round = 0;   // for that change: the election timeout, as a number of heartbeats
+    std::vector<CatchUp> catching_up;
+    Silence silence;
     LeadershipTransfer transfer;
     Reads reads;                                      // used only for reads without a log entry
     std::vector<SnapshotTransfer> outgoing_snapshots; // at most one per follower; some may be obsolete
@@ -169,7 +194,8 @@ struct SnapshotRequested {}; // by the user
 
 struct MembershipChangeRequested { // only a leader acts on it (§6)
     NodeSet members;
-    bool one_at_a_time = true; // otherwise all at once, by joint consensus
+    bool one_at_a_time = true;    // otherwise all at once, by joint consensus
+    std::uint32_t heartbeats = 0; // per election timeout: how long a round of catching up may take
 };
 
 struct TransferRequested { // asks a leader to transfer leadership to a member (thesis 3.10)

@@ -242,6 +242,8 @@ bool accept_reply(Node& node, const Message& message, Effects& out) {
         out.emit(NodeEventKind::IgnoresStaleReply, node.current_term, message.from);
         return false;
     }
+    node.silence.awaited.remove(message.from);
+    node.silence.silent.remove(message.from);
     if (!node.options.extensions.empty()) [[unlikely]] {
         if (node.options.extensions.contains(Rule::CheckQuorum)) node.recently_active.insert(message.from);
         record_read_round(node, message);

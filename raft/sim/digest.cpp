@@ -116,10 +116,11 @@ class Digest {
     }
     void add(const raft::LeadershipTransfer& transfer) { add_fields<3>(transfer); }
     void add(const raft::Node::PreVotes& votes) { add_fields<2>(votes); }
+    // Rounds of catching up and silent nodes are left out. They show in the log as soon as they decide something.
     void add(const raft::Node& node) {
         const auto& [a, b, c, d, e, snapshot, configuration, configuration_index, f, g, h, i, j, k, receiving, l, m,
-                     pre_votes, n, o, answered, heartbeats, requested_members, jointly, transfer, reads, sending] =
-            node;
+                     pre_votes, n, o, answered, heartbeats, requested_members, jointly, heartbeats_per_round,
+                     catching_up, silence, transfer, reads, sending] = node;
         add_all(a, b, c, d, e, f, g, h, i, j, k, l, m, n, o);
         if (!node.options.extensions.empty()) add_all(pre_votes, answered, heartbeats);
         if (!requested_members.empty()) add_all(requested_members, jointly); // the configuration follows from the log

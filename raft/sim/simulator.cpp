@@ -156,7 +156,10 @@ void Simulator::take_snapshot(NodeId node) {
 }
 
 void Simulator::change_members(NodeId leader, const raft::MembershipChangeRequested& request) {
-    step(leader, request, cause_);
+    step(leader,
+         raft::MembershipChangeRequested{request.members, request.one_at_a_time,
+                                         heartbeats_in_timeout(world_.config.timing)},
+         cause_);
 }
 
 void Simulator::transfer_leadership(NodeId leader, NodeId to) {

@@ -299,6 +299,9 @@ void ClusterDialog::show(const Style& style, const PanelContext& context, Dialog
         const sim::Config& config = cluster->config;
         show_warnings(style, is_new ? sim::timing_warnings(config.timing, raft::initial_members(config.options).size())
                                     : timing_warnings(context.world, config.timing));
+        const raft::RuleSet extensions = config.options.extensions;
+        if (is_new && extensions.contains(raft::Rule::PreVote) && !extensions.contains(raft::Rule::CheckQuorum))
+            text_wrapped(style.text("setup.pre_vote_alone"), style.theme.muted_text);
         if (!is_new && has_link_latencies(context.world))
             text_wrapped(style.text("setup.own_latencies"), style.theme.muted_text);
     } else {
