@@ -41,8 +41,8 @@ sim::Time end_of(const file::Scenario& scenario) {
 // Records the clients' requests and results, and the event number of each result.
 class ClientRecorder {
   public:
-    void operator()(const sim::World&, const sim::TraceEvent& event) {
-        requests_.add(event);
+    void operator()(const sim::World& world, const sim::TraceEvent& event) {
+        requests_.add(world, event);
         const auto* client = std::get_if<sim::ClientEvent>(&event.payload);
         if (client != nullptr && client->kind == sim::ClientEvent::Kind::Done)
             answers_[{event.at, client->client}] = event.number;
@@ -69,9 +69,11 @@ std::string verdict(const std::string& name, const CheckedRun& played, const std
         return fmt::format("{}: plays differently from {} ms on than when it was recorded, with another version\n",
                            name, file::write_milliseconds(*played.differs_at));
     }
-    return fmt::format("{}: all {} properties held{}, {} events\n", name, check::kPropertyIds.size(),
-                       sim::Capabilities(played.world).knows_all_events() ? "" : " as far as the file tells",
-                       played.world.events);
+    const bool knows_clients = sim::Capabilities(played.world).knows_clients();
+    return fmt::format(
+        "{}: {}, {}, {} events\n", name, describe_held_properties(played.world.config),
+        knows_clients ? "the answers to clients are linearizable" : "answers to clients were not checked",
+        played.world.events);
 }
 
 int check_files(const CheckOptions& options) {

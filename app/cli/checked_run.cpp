@@ -1,6 +1,7 @@
 #include "app/cli/checked_run.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <cstdint>
 
@@ -12,6 +13,18 @@ namespace app {
 namespace {
 
 constexpr std::uint64_t kEventsPerStep = 10'000;
+
+std::string_view describe_disorder(check::Disorder disorder) {
+    switch (disorder) {
+        case check::Disorder::CommitDecreased: return "its commit index decreased without a restart";
+        case check::Disorder::CommitBeyondLog: return "its commit index lies beyond the end of its log";
+        case check::Disorder::AppliedDecreased: return "its applied index decreased without a restart";
+        case check::Disorder::AppliedBeyondCommit: return "it applied an entry beyond its commit index";
+        case check::Disorder::Progress: return "a matchIndex decreased or is out of range";
+        case check::Disorder::Configuration: return "its configuration is not the newest one in its log";
+    }
+    return {};
+}
 
 } // namespace
 
@@ -40,6 +53,17 @@ CheckedRun run_checked(const file::Scenario& scenario, sim::Time until, sim::Lis
     return {cursor.world(), monitor.violations(), differs_at};
 }
 
+std::string describe_held_properties(const sim::Config& config) {
+    const std::size_t total = check::kPropertyIds.size();
+    std::vector<std::string_view> unchecked;
+    for (std::size_t i = 0; i < total; ++i) {
+        if (!check::can_judge(static_cast<check::Property>(i), config)) unchecked.push_back(check::kPropertyIds[i]);
+    }
+    if (unchecked.empty()) return fmt::format("all {} properties held", total);
+    return fmt::format("{} of {} properties held as far as the trace reports (it has too little data for {})",
+                       total - unchecked.size(), total, fmt::join(unchecked, ", "));
+}
+
 std::string describe(const check::Violation& violation) {
     std::string text =
         fmt::format("{} at {} ms (event {}, node {})", check::id_of(violation), file::write_milliseconds(violation.at),
@@ -47,7 +71,9 @@ std::string describe(const check::Violation& violation) {
     if (violation.erased) {
         text += fmt::format(": its vote for {} in term {} is gone", raft::name_of(violation.other), violation.term);
     } else if (violation.votes > 0) {
-        text += fmt::format(": it leads term {} with {} of the votes that were told", violation.term, violation.votes);
+        text += fmt::format(": it leads term {} with {} of the reported votes", violation.term, violation.votes);
+    } else if (violation.property == check::Property::NodeInOrder) {
+        text += fmt::format(": {}", describe_disorder(violation.disorder));
     }
     return text;
 }

@@ -25,6 +25,10 @@ struct CheckedRun {
 CheckedRun run_checked(const file::Scenario& scenario, sim::Time until, sim::Listener listener = {},
                        const std::function<bool()>& should_continue = {});
 
+// Says what a run without a violation has shown: "all 11 properties held" or, for an imported trace, how many held and
+// which could not be checked.
+std::string describe_held_properties(const sim::Config& config);
+
 // Example: "election_safety at 812.5 ms (event 412, node B)".
 std::string describe(const check::Violation& violation);
 

@@ -92,7 +92,7 @@ std::string summary_of(const CheckedRun& played, const file::Scenario& scenario)
     for (const sim::Server& server : played.world.servers) {
         const raft::Node& node = server.node;
         if (!capabilities.knows_state(node.id)) {
-            text += fmt::format("{}  nothing is told of it\n", raft::name_of(node.id));
+            text += fmt::format("{}  no data\n", raft::name_of(node.id));
             continue;
         }
         if (!server.up) {
@@ -110,11 +110,7 @@ std::string summary_of(const CheckedRun& played, const file::Scenario& scenario)
         text += fmt::format("plays differently from {} ms on than when it was recorded, with another version\n",
                             file::write_milliseconds(*played.differs_at));
     }
-    if (played.violations.empty()) {
-        if (!capabilities.knows_all_events())
-            return text + "as far as the file tells, no property of Raft was broken\n";
-        return text + fmt::format("all {} properties held throughout\n", check::kPropertyIds.size());
-    }
+    if (played.violations.empty()) return text + describe_held_properties(scenario.config) + '\n';
     return text + "broken: " + describe(played.violations.front()) + '\n';
 }
 

@@ -189,13 +189,10 @@ ContradictionText text_of(const check::Violation& violation, const Catalog& cata
 
 std::string text_of(const why::ClientsVerdict& verdict, const Catalog& catalog) {
     if (verdict.answer_count == 0) return std::string(catalog.get("safety.linearizable.no_answers"));
-    if (verdict.too_many) {
-        return catalog.fill("safety.linearizable.too_many", {{"count", std::to_string(why::kMaxAnswers)}});
-    }
     if (!verdict.first_inconsistent) {
         return catalog.fill("safety.linearizable.holds", {{"count", std::to_string(verdict.answer_count)}});
     }
-    const why::ClientsVerdict::InconsistentAnswer& answer = *verdict.first_inconsistent;
+    const history::Answer& answer = *verdict.first_inconsistent;
     return catalog.fill("safety.linearizable.misfit", {{"time", seconds_text(answer.at)},
                                                        {"client", std::to_string(answer.client)},
                                                        {"op", command_text(answer.command)},
@@ -203,11 +200,13 @@ std::string text_of(const why::ClientsVerdict& verdict, const Catalog& catalog) 
 }
 
 std::string imported_violation_text(const check::Violation& violation, const Catalog& catalog) {
-    return catalog.fill("safety." + std::string(check::id_of(violation)) + ".told",
-                        {{"node", node_name(violation.node, catalog)},
-                         {"other", node_name(violation.other, catalog)},
-                         {"term", std::to_string(violation.term)},
-                         {"votes", std::to_string(violation.votes)}});
+    std::string key = "safety." + std::string(check::id_of(violation)) + ".told";
+    if (violation.property == Property::NodeInOrder) key += "." + std::string(check::id_of(violation.disorder));
+    return catalog.fill(key, {{"node", node_name(violation.node, catalog)},
+                              {"other", node_name(violation.other, catalog)},
+                              {"term", std::to_string(violation.term)},
+                              {"index", std::to_string(violation.index)},
+                              {"votes", std::to_string(violation.votes)}});
 }
 
 } // namespace app

@@ -1,6 +1,7 @@
 #include "raft/check/invariants.h"
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 #include "raft/core/foreign_command.h"
@@ -47,16 +48,6 @@ bool same_previous_term(const Log& a, const Log& b, Index index) {
     return term_a == term_b || (index > 1 && (term_a == 0 || term_b == 0));
 }
 
-// Returns whether the property depends on facts that an imported trace may lack, such as the contents of disks.
-bool needs_unrecorded_facts(Property property) {
-    switch (property) {
-        case Property::StoredByMajority:
-        case Property::StoredBeforeSent:
-        case Property::NodeInOrder: return true;
-        default: return false;
-    }
-}
-
 Entry entry_when_elected(const ElectedLeader& leader, Index index) {
     return leader.log_known || index <= leader.log.last_index() ? entry_or_none(leader.log, index)
                                                                 : raft::kUnknownEntry;
@@ -92,11 +83,41 @@ bool explains(NodeId node, const raft::NodeEvent& node_event, const Violation& v
 
 } // namespace
 
+bool can_judge(Property property, const sim::Config& config) {
+    const sim::Capabilities run(config);
+    if (run.knows_all_events()) return true;
+    int states = 0;
+    int logs = 0;
+    for (NodeId node = 0; node < config.options.nodes; ++node) {
+        states += run.knows_state(node) ? 1 : 0;
+        logs += run.knows_log(node) ? 1 : 0;
+    }
+    const int pair = std::min<int>(2, config.options.nodes); // enough nodes to compare
+    const int majority = raft::majority_of(config.options.nodes);
+    const bool commits = run.knows(sim::Detail::Commit);
+    switch (property) {
+        case Property::ElectionSafety: return states >= pair;
+        case Property::LeaderAppendOnly: return logs > 0;
+        case Property::LogMatching: return logs >= pair;
+        case Property::LeaderCompleteness:
+        case Property::StateMachineSafety: return commits && logs >= pair;
+        case Property::OneVotePerTerm: return run.knows(sim::Detail::VotedFor);
+        case Property::TermsOnlyGrow: return states > 0;
+        case Property::ElectedByMajority: return run.knows(sim::Detail::VotedFor) || run.knows(sim::Detail::Votes);
+        case Property::StoredByMajority: return commits && logs > config.options.nodes - majority;
+        case Property::StoredBeforeSent: return false; // no trace reports disks
+        case Property::NodeInOrder: return commits;
+    }
+    return false;
+}
+
 Monitor::Monitor(const sim::World& world)
     : states_(world.servers.size()),
       committed_configuration_{initial_members(world.config.options), {}},
       counting_configuration_(committed_configuration_) {
     const Context context{world, world.now, world.events};
+    for (NodeState& state : states_)
+        state.configuration = {0, committed_configuration_};
     assume_correct(context);
     for (const sim::Server& server : world.servers)
         check_node(context, server.node.id);
@@ -198,7 +219,7 @@ void Monitor::check_message(const Context& context, const sim::Server& server, c
         const bool may_wait = context.world.config.options.extensions.contains(raft::Rule::SendWhileWriting);
         stored = may_wait || disk.log.last_index() >= request->prev_log_index + request->entries.size();
     }
-    if (stored) return;
+    if (stored || !can_judge(Property::StoredBeforeSent, context.world.config)) return;
     report(context,
            {.property = Property::StoredBeforeSent, .node = message.from, .other = message.to, .term = message.term});
 }
@@ -220,7 +241,7 @@ bool Monitor::check_node(const Context& context, NodeId id) {
     const sim::Server& server = context.world.servers[id];
     const Node& node = server.node;
     NodeState& previous = states_[id];
-    if (node.role == Role::Leader) check_order(context, node, previous);
+    if (node.role == Role::Leader) check_progress(context, node, previous);
     const bool same_log = shares_storage(node.log, previous.log);
     const bool same_disk = shares_storage(server.disk.log, previous.disk);
     if (same_log && same_disk && node.role == previous.role && node.current_term == previous.term &&
@@ -229,7 +250,7 @@ bool Monitor::check_node(const Context& context, NodeId id) {
         return false;
     }
 
-    if (node.role != Role::Leader) check_order(context, node, previous);
+    check_order(context, node, previous);
     check_vote(context, node, previous);
     if (!same_log) check_log(context, node, previous);
     if (!same_disk) check_disk(context, server, previous);
@@ -246,26 +267,70 @@ bool Monitor::check_node(const Context& context, NodeId id) {
     return true;
 }
 
-void Monitor::check_order(const Context& context, const Node& node, NodeState& previous) {
-    bool in_order = node.last_applied <= node.commit_index && node.commit_index <= node.log.last_index() &&
-                    node.commit_index >= previous.commit_index && node.last_applied >= previous.last_applied;
-    if (node.role == Role::Leader) {
-        const bool was_leader = previous.role == Role::Leader && previous.term == node.current_term;
-        // The leader resets match_index for a server that rejoins.
-        const bool joins_at_once = node.options.disabled_rules.contains(raft::Rule::CatchUpBeforeVoting);
-        const auto joins = [&](NodeId peer) {
-            return (node.target_members.contains(peer) && !node.configuration.contains(peer)) ||
-                   (joins_at_once && node.match_index[peer] == 0);
-        };
-        for (NodeId peer = 0; peer < node.options.nodes; ++peer) {
-            const Index match = node.match_index[peer];
-            in_order &= peer == node.id || match < node.next_index[peer];
-            in_order &=
-                match <= node.log.last_index() && (!was_leader || match >= previous.match_index[peer] || joins(peer));
-            previous.match_index[peer] = match;
-        }
+// Compares only indexes that the run knows.
+void Monitor::check_order(const Context& context, const Node& node, const NodeState& previous) {
+    const sim::Capabilities run(context.world);
+    const auto knows = [&](sim::Detail detail) { return run.knows(detail, node.id); };
+    std::optional<Disorder> disorder;
+    if (node.commit_index < previous.commit_index && knows(sim::Detail::Commit)) {
+        disorder = Disorder::CommitDecreased;
+    } else if (node.commit_index > node.log.last_index() && knows(sim::Detail::Commit) && run.knows_log(node.id)) {
+        disorder = Disorder::CommitBeyondLog;
+    } else if (node.last_applied < previous.last_applied && knows(sim::Detail::Applied)) {
+        disorder = Disorder::AppliedDecreased;
+    } else if (node.last_applied > node.commit_index && knows(sim::Detail::Applied) && knows(sim::Detail::Commit)) {
+        disorder = Disorder::AppliedBeyondCommit;
     }
-    if (!in_order) report(context, {.property = Property::NodeInOrder, .node = node.id, .term = node.current_term});
+    if (!disorder) return;
+    report(context,
+           {.property = Property::NodeInOrder, .node = node.id, .term = node.current_term, .disorder = *disorder});
+}
+
+// Checks a leader's match_index and next_index. A trace may report the two at different times, so it is not checked.
+void Monitor::check_progress(const Context& context, const Node& node, NodeState& previous) {
+    const bool was_leader = previous.role == Role::Leader && previous.term == node.current_term;
+    // The leader resets match_index for a server that rejoins.
+    const bool joins_at_once = node.options.disabled_rules.contains(raft::Rule::CatchUpBeforeVoting);
+    const auto joins = [&](NodeId peer) {
+        return (node.target_members.contains(peer) && !node.configuration.contains(peer)) ||
+               (joins_at_once && node.match_index[peer] == 0);
+    };
+    bool in_order = true;
+    for (NodeId peer = 0; peer < node.options.nodes; ++peer) {
+        const Index match = node.match_index[peer];
+        in_order &= peer == node.id || match < node.next_index[peer];
+        in_order &=
+            match <= node.log.last_index() && (!was_leader || match >= previous.match_index[peer] || joins(peer));
+        previous.match_index[peer] = match;
+    }
+    if (in_order || !sim::Capabilities(context.world).knows_all_events()) return;
+    report(context, {.property = Property::NodeInOrder,
+                     .node = node.id,
+                     .term = node.current_term,
+                     .disorder = Disorder::Progress});
+}
+
+// Derives the node's configuration from its log, which differs from the previous one from index `changed` on.
+void Monitor::check_configuration(const Context& context, const Node& node, NodeState& previous, Index changed) {
+    if (!sim::Capabilities(context.world).knows_configurations()) return;
+    raft::ConfigurationAt& newest = previous.configuration;
+    const bool was_removed = changed <= newest.index;
+    if (was_removed) newest = {0, {initial_members(node.options), {}}};
+    if (const Index index = node.log.last_configuration_index(was_removed ? 0 : changed - 1, node.log.last_index())) {
+        newest = {index, raft::configuration_of(node.log.at(index).command)};
+    }
+    // Without a rule of Figure 2, entries may change after a snapshot has recorded their configuration.
+    if (node.configuration == newest.configuration || !node.options.disabled_rules.without(raft::kMemberGuards).empty())
+        return;
+    report(context, {.property = Property::NodeInOrder,
+                     .node = node.id,
+                     .term = node.current_term,
+                     .disorder = Disorder::Configuration});
+}
+
+const raft::Configuration& Monitor::configuration_of(const Context& context, const Node& node) const {
+    const bool is_derived = sim::Capabilities(context.world).knows_configurations();
+    return is_derived ? states_[node.id].configuration.configuration : node.configuration;
 }
 
 void Monitor::check_vote(const Context& context, const Node& node, NodeState& previous) {
@@ -303,6 +368,7 @@ void Monitor::check_log(const Context& context, const Node& node, NodeState& pre
     for (Index index = std::max<Index>(changed, node.log.uniform_prefix_length()); index <= node.log.last_index();
          ++index)
         check_entry(context, node, index);
+    check_configuration(context, node, previous, changed);
     previous.committed_prefix = std::min(previous.committed_prefix, changed - 1);
     previous.log = node.log;
 }
@@ -349,6 +415,14 @@ void Monitor::check_majority(const Context& context, NodeId id) {
         stored[node] = shares_storage(disk, previous.disk) ? previous.disk_committed_prefix
                                                            : committed_prefix_length(disk, committed_, 0);
     }
+    // In a trace, a node may have every entry if its log is unknown, and has what a leader reports as acknowledged.
+    if (const sim::Capabilities run(context.world); !run.knows_all_entries()) {
+        for (NodeId node = 0; node < states_.size(); ++node) {
+            if (!run.knows_log(node)) stored[node] = committed_.size();
+            for (const sim::Server& leader : context.world.servers)
+                stored[node] = std::max(stored[node], leader.node.match_index[node]);
+        }
+    }
     const auto is_stored = [&](Index index) {
         raft::NodeSet nodes;
         for (std::size_t node = 0; node < states_.size(); ++node) {
@@ -372,7 +446,7 @@ void Monitor::check_majority(const Context& context, NodeId id) {
 
 void Monitor::add_committed(const Entry& entry, const Node& node) {
     committed_.append(entry, node.current_term, node.id);
-    if (entry.command.op == raft::Op::Members) committed_configuration_ = configuration_of(entry.command);
+    if (entry.command.op == raft::Op::Members) committed_configuration_ = raft::configuration_of(entry.command);
 }
 
 // Adds newly committed entries.
@@ -380,7 +454,10 @@ void Monitor::check_commit(const Context& context, const Node& node) {
     const Index last = std::min(node.commit_index, node.log.last_index());
     if (last <= committed_.size()) return;
     committed_.skip(std::min<std::size_t>(last, node.log.uniform_prefix_length()));
-    if (node.role == Role::Leader) counting_configuration_ = node.configuration;
+    // A trace may report a follower's commit without the leader's.
+    if (node.role == Role::Leader || !sim::Capabilities(context.world).knows_all_events()) {
+        counting_configuration_ = configuration_of(context, node);
+    }
     for (Index index = committed_.size() + 1; index <= last; ++index) {
         add_committed(node.log.at(index), node);
         check_later_leaders(context, node, index);
@@ -421,7 +498,6 @@ void Monitor::check_snapshot(const Context& context, const Node& node, NodeState
 }
 
 void Monitor::report(const Context& context, Violation violation) {
-    if (!sim::Capabilities(context.world).knows_all_events() && needs_unrecorded_facts(violation.property)) return;
     std::uint8_t& count = counts_[static_cast<std::size_t>(violation.property)];
     if (count >= kMaxViolationsPerProperty) return;
     ++count;
@@ -462,7 +538,7 @@ void Monitor::check_votes(const Context& context, const Node& leader) {
     const bool voted = disk.current_term == leader.current_term && disk.voted_for == leader.id;
     if (voted) votes_.cast(leader.current_term, leader.id, leader.id);
     const raft::NodeSet voters = votes_.voters(leader.current_term, leader.id);
-    if (!leader.configuration.quorum(voters).is_reached()) report(context, minority);
+    if (!configuration_of(context, leader).quorum(voters).is_reached()) report(context, minority);
 }
 
 void Monitor::compare_with_committed(const Context& context, const Node& node, NodeState& previous) {

@@ -114,6 +114,9 @@ struct ElectedLeader {
     bool log_known = true; // may be false in an imported trace
 };
 
+// Returns whether a run has the facts that are needed to check the property. An imported trace may lack them.
+bool can_judge(Property property, const sim::Config& config);
+
 // Checks one run from the time at which the monitor is created; the state at that time is assumed to be correct. It
 // only checks what an event can have changed, so a heartbeat costs almost nothing. Crashes and restarts are part of a
 // run. Jumping to another time is not: create a new monitor there, or keep copies along the run. A copy shares the log
@@ -139,7 +142,8 @@ class Monitor {
     struct NodeState {
         raft::Log log;
         raft::Log disk;
-        raft::Snapshot snapshot; // the newest that was checked
+        raft::Snapshot snapshot;             // the newest that was checked
+        raft::ConfigurationAt configuration; // the newest in its log, whatever the node itself believes
         raft::Term term = 0;
         raft::Index commit_index = 0;
         raft::Index last_applied = 0;
@@ -160,11 +164,14 @@ class Monitor {
     };
 
     void assume_correct(const Context& context);
+    const raft::Configuration& configuration_of(const Context& context, const raft::Node& node) const;
     void add_committed(const raft::Entry& entry, const raft::Node& node);
     void check_message(const Context& context, const sim::Server& server, const raft::Message& message);
     void handle_crash(const sim::Server& server);
     bool check_node(const Context& context, NodeId id); // true: the node had changed
-    void check_order(const Context& context, const raft::Node& node, NodeState& previous);
+    void check_order(const Context& context, const raft::Node& node, const NodeState& previous);
+    void check_progress(const Context& context, const raft::Node& node, NodeState& previous);
+    void check_configuration(const Context& context, const raft::Node& node, NodeState& previous, raft::Index changed);
     void check_vote(const Context& context, const raft::Node& node, NodeState& previous);
     void check_log(const Context& context, const raft::Node& node, NodeState& previous);
     void check_entry(const Context& context, const raft::Node& node, raft::Index index);

@@ -40,16 +40,17 @@ class Search {
     }
 
     // Depth-first search: applies the next operation that fits, or else goes back one step.
-    bool find_order() {
+    SearchResult find_order() {
         while (!steps_.empty()) {
-            if (steps_.back().answered == answered_ || visited_.size() > kMaxStates) return true;
+            if (steps_.back().answered == answered_) return SearchResult::Found;
+            if (visited_.size() > kMaxStates) return SearchResult::GaveUp;
             if (auto next = next_step(steps_.back())) {
                 if (visited_.insert(next->state).second) steps_.push_back(std::move(*next));
             } else {
                 steps_.pop_back();
             }
         }
-        return false;
+        return SearchResult::Impossible;
     }
 
   private:
@@ -138,7 +139,7 @@ std::vector<Operation> ClientHistory::operations() const {
     return operations;
 }
 
-bool is_linearizable(std::span<const Operation> operations, std::int64_t initial) {
+SearchResult search_order(std::span<const Operation> operations, std::int64_t initial) {
     return Search(operations, initial).find_order();
 }
 

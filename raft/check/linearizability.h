@@ -44,9 +44,15 @@ class ClientHistory {
     std::vector<Entry> entries_;
 };
 
+enum class SearchResult : std::uint8_t { Found, Impossible, GaveUp };
+
 // Searches for a valid order (Wing and Gong, 1993) and remembers the states it has visited (Lowe, 2017). `operations`
-// must be sorted by `requested`; `initial` is the first value of the register. Returns true if the search would take
-// too long.
-bool is_linearizable(std::span<const Operation> operations, std::int64_t initial = 0);
+// must be sorted by `requested`; `initial` is the first value of the register. Gives up after 200,000 states.
+SearchResult search_order(std::span<const Operation> operations, std::int64_t initial = 0);
+
+// Returns false only if the search proves that no order is valid.
+inline bool is_linearizable(std::span<const Operation> operations, std::int64_t initial = 0) {
+    return search_order(operations, initial) != SearchResult::Impossible;
+}
 
 } // namespace check

@@ -27,7 +27,8 @@ enum class Property : std::uint8_t {
     ElectedByMajority, // every leader was voted for by a majority (§5.2)
     StoredByMajority,  // committed entries are on the disks of a majority, and stay there (§5.3)
     StoredBeforeSent,  // a node stores its term, its vote and acknowledged entries before it sends them (Figure 2)
-    NodeInOrder,       // in a node, applied ≤ committed ≤ last index and match < next, and none of them decreases
+    NodeInOrder, // in a node, applied ≤ committed ≤ last index and match < next, and none of them decreases; its
+                 // configuration is the newest in its log
 };
 
 // The number of properties from Figure 3. They come first.
@@ -54,6 +55,28 @@ inline constexpr auto kPropertyIds = raft::names_in_order<Property>([](Property 
 
 static_assert(kFigure3PropertyCount == static_cast<std::size_t>(Property::StateMachineSafety) + 1);
 
+// How a node violates NodeInOrder.
+enum class Disorder : std::uint8_t {
+    CommitDecreased,
+    CommitBeyondLog,
+    AppliedDecreased,
+    AppliedBeyondCommit,
+    Progress,
+    Configuration
+};
+
+constexpr std::string_view id_of(Disorder disorder) {
+    switch (disorder) {
+        case Disorder::CommitDecreased: return "commit_decreased";
+        case Disorder::CommitBeyondLog: return "commit_beyond_log";
+        case Disorder::AppliedDecreased: return "applied_decreased";
+        case Disorder::AppliedBeyondCommit: return "applied_beyond_commit";
+        case Disorder::Progress: return "progress";
+        case Disorder::Configuration: return "configuration";
+    }
+    return {};
+}
+
 // A violation of a property, with the evidence.
 struct Violation {
     Property property = Property::ElectionSafety;
@@ -69,6 +92,7 @@ struct Violation {
     raft::Entry found;            // the actual entry; term 0 if there is none
     bool erased = false;          // OneVotePerTerm: the vote for `other` was erased, and no second one given yet
     std::uint8_t votes = 0;       // ElectedByMajority, in an imported trace: the number of votes
+    Disorder disorder = Disorder::CommitDecreased; // NodeInOrder
 
     friend bool operator==(const Violation&, const Violation&) = default;
 };

@@ -19,7 +19,7 @@ DerivedData::DerivedData(const sim::World& start)
 void DerivedData::add(const sim::World& world, const sim::TraceEvent& event, const Page& page) {
     const Record& record = page.records().back();
     outline.add(world, event);
-    operations.add(event);
+    operations.add(world, event);
     highlights.add(world, page, record);
     roles.add(page, record);
     if (record.kind == Record::Kind::NodeEvent) rules.add(record.node, record.at, rule_reader.read(page, record));

@@ -50,9 +50,12 @@ std::vector<check::Operation> operations_until(const history::Operations& reques
 
 std::size_t count_answers(const history::Operations& requests, sim::Time now) {
     std::size_t count = 0;
-    each_request(requests, now, [&](const history::ClientOperations& client, std::size_t i) {
-        if (client.all[i].ended <= now && client.all[i].state == State::Done) ++count;
-    });
+    for (const history::ClientOperations& client : requests.clients()) {
+        const auto ended =
+            std::ranges::upper_bound(client.all, now, {}, &history::Operation::ended) - client.all.begin();
+        count += static_cast<std::size_t>(
+            ended - (std::ranges::lower_bound(client.incidents, ended) - client.incidents.begin()));
+    }
     return count;
 }
 
@@ -70,31 +73,42 @@ std::set<std::int64_t> initial_values(const sim::Config& config) {
     return values;
 }
 
-} // namespace
-
-ClientsVerdict judge_clients(const history::Operations& requests, const sim::Config& config, sim::Time now) {
-    if (const std::size_t count = count_answers(requests, now); count > kMaxAnswers) {
-        return {.answer_count = count, .too_many = true};
-    }
+// Returns the first answer up to `now` after which a search finds no order.
+std::optional<history::Answer> search_inconsistent(const history::Operations& requests, const sim::Config& config,
+                                                   sim::Time now) {
     const std::set<std::int64_t> initial = initial_values(config);
-    const auto fits = [&](const std::vector<check::Operation>& operations) {
-        return std::ranges::any_of(initial,
-                                   [&](std::int64_t value) { return check::is_linearizable(operations, value); });
+    const sim::Time first_mismatch = requests.log_order().mismatches().front().at;
+    const auto fits_until = [&](sim::Time time) {
+        if (time < first_mismatch) return true;
+        const std::vector<check::Operation> operations = operations_until(requests, time);
+        return std::ranges::any_of(initial, [&](std::int64_t value) {
+            return check::search_order(operations, value) == check::SearchResult::Found;
+        });
     };
-    const std::vector<check::Operation> operations = operations_until(requests, now);
-    std::vector<ClientsVerdict::InconsistentAnswer> answers;
-    for (const check::Operation& operation : operations) {
+    if (fits_until(now)) return std::nullopt;
+    std::vector<history::Answer> answers;
+    for (const check::Operation& operation : operations_until(requests, now)) {
         if (operation.answered == check::kNotAnswered) continue;
         answers.push_back({operation.client, operation.command, operation.result,
                            static_cast<sim::Time>(operation.answered / kTicksPerMicrosecond)});
     }
-    ClientsVerdict verdict{.answer_count = answers.size()};
-    if (fits(operations)) return verdict;
-    std::ranges::stable_sort(answers, {}, &ClientsVerdict::InconsistentAnswer::at);
+    std::ranges::stable_sort(answers, {}, &history::Answer::at);
     // Adding answers never restores linearizability, so a binary search finds the first one that breaks it.
-    verdict.first_inconsistent = *std::ranges::partition_point(
-        answers,
-        [&](const ClientsVerdict::InconsistentAnswer& answer) { return fits(operations_until(requests, answer.at)); });
+    const auto first = std::ranges::partition_point(answers, fits_until, &history::Answer::at);
+    return first == answers.end() ? requests.log_order().mismatches().front() : *first;
+}
+
+} // namespace
+
+ClientsVerdict judge_clients(const history::Operations& requests, const sim::Config& config, sim::Time now) {
+    ClientsVerdict verdict{.answer_count = count_answers(requests, now)};
+    const history::SharedList<history::Answer>& mismatches = requests.log_order().mismatches();
+    if (mismatches.empty()) return verdict;
+    const sim::Time searched_until = std::min(now, requests.searchable_until());
+    verdict.first_inconsistent = search_inconsistent(requests, config, searched_until);
+    const auto later = std::ranges::upper_bound(mismatches, searched_until, {}, &history::Answer::at);
+    if (!verdict.first_inconsistent && later != mismatches.end() && later->at <= now)
+        verdict.first_inconsistent = *later;
     return verdict;
 }
 

@@ -11,25 +11,16 @@
 namespace why {
 
 struct ClientsVerdict {
-    // An answer after which no order of the requests fits.
-    struct InconsistentAnswer {
-        raft::ClientId client = 0;
-        raft::Command command;
-        std::int64_t result = 0;
-        sim::Time at = 0;
-        friend bool operator==(const InconsistentAnswer&, const InconsistentAnswer&) = default;
-    };
-
     std::size_t answer_count = 0;
-    bool too_many = false;                                // There were more than kMaxAnswers, so they were not checked.
-    std::optional<InconsistentAnswer> first_inconsistent; // nullopt if all answers fit.
+    std::optional<history::Answer> first_inconsistent; // the answer after which no order fits; nullopt if all fit
     friend bool operator==(const ClientsVerdict&, const ClientsVerdict&) = default;
 };
 
-// The search slows down with each request; this many take a few milliseconds.
-inline constexpr std::size_t kMaxAnswers = 1000;
-
-// Checks all answers up to and including `now`. `config` is the configuration of the run.
+// Checks all answers up to and including `now`, however many there are. `config` is the configuration of the run.
+//
+// An answer that does not fit the order of the committed log may still fit another order, which the clients could not
+// tell from it. That is searched for among the first Operations::kSearchedAnswers answers; later the log's order
+// decides.
 ClientsVerdict judge_clients(const history::Operations& requests, const sim::Config& config, sim::Time now);
 inline ClientsVerdict judge_clients(const history::History& history, sim::Time now) {
     return judge_clients(history.operations(), history.newest_world().config, now);

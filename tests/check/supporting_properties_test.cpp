@@ -229,6 +229,19 @@ TEST(NodeInOrder, decreasing_or_inconsistent_indexes_are_detected) {
     EXPECT_TRUE(is_violation([](raft::Node&) {}, [](raft::Node& node) { node.commit_index = 2; }));
 }
 
+TEST(NodeInOrder, configuration_that_outlives_its_entry_is_detected) {
+    TamperedCluster cluster;
+    const raft::Configuration two{raft::NodeSet{A, B}, {}};
+    cluster.change(A, [&](raft::Node& node) {
+        node.log.append({.term = 1, .command = raft::command_of(two)});
+        node.configuration = two;
+    });
+    EXPECT_TRUE(cluster.violations().empty());
+    cluster.change(A, [](raft::Node& node) { node.log.remove_from(1); });
+    ASSERT_EQ(cluster.violations().size(), 1U);
+    EXPECT_EQ(cluster.violations().front().disorder, Disorder::Configuration);
+}
+
 TEST(NodeInOrder, restart_may_reset_the_indexes) {
     TamperedCluster cluster;
     for (const NodeId id : {A, B})

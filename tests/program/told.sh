@@ -5,7 +5,7 @@ trace=$source/tests/file/traces/etcd.jsonl
 expect 0 run "$trace" --state state.json --events events.jsonl
 has .out "etcd raft 3.4: partition and heal: "
 has .out "D  leader     term 2  commit 6"
-has .out "no property of Raft was broken"
+has .out "10 of 11 properties held as far as the trace reports (it has too little data for stored_before_sent)"
 has state.json '"op": "no-op"'
 expect 0 run "$trace" --until 1600 --state -
 has .out '"cut": [["A", "B"]'
@@ -31,6 +31,24 @@ printf '%s\n' '{"event": "cluster", "nodes": [1, 2, 3]}' '{"node": 2, "role": "c
     '' '{"node": 2, "role": "leader"}' >short.jsonl
 expect 0 run short.jsonl
 has .out "B  leader     term 1"
+expect 0 check short.jsonl
+has .out "too little data for leader_append_only, log_matching, "
+has .out "answers to clients were not checked"
+
+# Commit indexes are checked against the logs that the trace reports, and only against those.
+trace_of() { printf '%s\n' '{"event": "cluster", "nodes": 3}' '{"node": "A", "role": "leader", "term": 1, "log": [1, 1]}' "$@" >commit.jsonl; }
+trace_of '{"node": "A", "commit": 2}'
+expect 0 check commit.jsonl
+trace_of '{"node": "B", "term": 1, "log": []}' '{"node": "A", "commit": 2}'
+expect 0 check commit.jsonl
+trace_of '{"node": "B", "term": 1, "log": []}' '{"node": "C", "term": 1, "log": [1]}' '{"node": "A", "commit": 2}'
+expect 1 check commit.jsonl
+has .out "broken: stored_by_majority"
+trace_of '{"node": "A", "commit": 2}' '{"node": "A", "commit": 1}'
+expect 1 check commit.jsonl
+has .out "its commit index decreased without a restart"
+trace_of '{"node": "A", "commit": 2}' '{"event": "kill", "node": "A"}' '{"event": "restart", "node": "A"}' '{"node": "A", "commit": 0}'
+expect 0 check commit.jsonl
 
 echo '{"node": 4, "role": "leader"}' >>short.jsonl
 refused 'short.jsonl: line 5: node: is 4, expected one of the nodes 1, 2, 3' run short.jsonl

@@ -27,7 +27,7 @@ std::string id_of(Property property, std::string_view prefix) {
 }
 
 Verdict verdict_of(const why::ClientsVerdict& clients, bool knows_clients) {
-    if (!knows_clients || clients.too_many) return Verdict::Unknown;
+    if (!knows_clients) return Verdict::Unknown;
     return clients.first_inconsistent ? Verdict::Violated : Verdict::Holds;
 }
 
