@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cassert>
+#include <string_view>
 #include <utility>
 #include <variant>
 
@@ -196,7 +197,11 @@ void Simulator::step(NodeId id, const raft::Event& event, std::uint64_t cause) {
     const raft::Index committed = server.node.commit_index;
     const std::int64_t value = server.node.machine.value;
     const raft::Round round = server.node.reads.round;
-    step_check::checked_step(server.node, event, effects_);
+    if (StepChecks* checks = listener_.step_checks()) [[unlikely]] {
+        step_with(*checks, server.node, event);
+    } else {
+        step_check::asserted_step(server.node, event, effects_);
+    }
     if (server.node.options.extensions.contains(raft::Rule::ReadByLease)) [[unlikely]] {
         update_lease(world_, event, id, round);
     }
@@ -237,6 +242,12 @@ void Simulator::step(NodeId id, const raft::Event& event, std::uint64_t cause) {
     }
     for (raft::Message& message : effects_.messages)
         send(std::move(message));
+}
+
+void Simulator::step_with(StepChecks& checks, raft::Node& node, const raft::Event& event) {
+    if (!checks.enabled || checks.failure) return raft::step(node, event, effects_);
+    const std::string_view error = step_check::checked_step(node, event, effects_);
+    if (!error.empty()) checks.failure = {.at = world_.now, .event = cause_, .node = node.id, .error = error};
 }
 
 void Simulator::arm(Server& server, raft::Timer timer) {

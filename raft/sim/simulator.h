@@ -113,6 +113,7 @@ class Simulator {
     Route client_route_of(const raft::Message& message);
     // `cause` is the number of the event that triggers the step.
     void step(NodeId node, const raft::Event& event, std::uint64_t cause);
+    void step_with(StepChecks& checks, raft::Node& node, const raft::Event& event);
     // Wraps a message as an event for the node.
     raft::Received make_received(NodeId node, const raft::Message& message) const;
     void fire_timer(NodeId node, bool manual, std::uint64_t cause);

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string_view>
 #include <type_traits>
 #include <variant>
@@ -150,6 +151,21 @@ std::string_view name_of(const Input& input);
 // Returns the stable name of an event's kind in files: "becomes_leader", "message_sent", "kill"…
 std::string_view name_of(const TraceEvent& event);
 
+// A step of a node that failed one of the checks in raft/step_check.
+struct StepFailure {
+    Time at = 0;
+    std::uint64_t event = 0; // the number of the event that triggered the step
+    NodeId node = raft::kNobody;
+    std::string_view error; // a string literal
+};
+
+// Decides whether the steps of a run are checked, in any build, and keeps the first failure while the run goes on.
+// Without it, only a build with assertions checks steps, and a failure is an exception.
+struct StepChecks {
+    bool enabled = true;
+    std::optional<StepFailure> failure;
+};
+
 // A non-owning reference to a callable that takes a world and an event, together with the level of detail that it
 // needs. It is called after the world has changed. The callable must outlive the Listener.
 class Listener {
@@ -167,13 +183,22 @@ class Listener {
           }),
           trace_level_(trace_level) {}
 
+    // Returns a copy that also carries `checks`, which must outlive it.
+    Listener with(StepChecks* checks) const {
+        Listener copy = *this;
+        copy.step_checks_ = checks;
+        return copy;
+    }
+
     raft::TraceLevel trace_level() const { return trace_level_; }
+    StepChecks* step_checks() const { return step_checks_; }
     void operator()(const World& world, const TraceEvent& event) const { call_(callable_, world, event); }
 
   private:
     void* callable_ = nullptr;
     void (*call_)(void*, const World&, const TraceEvent&) = nullptr;
     raft::TraceLevel trace_level_ = raft::TraceLevel::Off;
+    StepChecks* step_checks_ = nullptr;
 };
 
 } // namespace sim

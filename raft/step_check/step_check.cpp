@@ -5,6 +5,7 @@
 #include <stdexcept>
 #include <string>
 
+#include "raft/step_check/extensions.h"
 #include "raft/step_check/transitions.h"
 
 namespace step_check {
@@ -116,7 +117,8 @@ constexpr std::array kStateChecks{
 
 std::string_view check_node(const raft::Node& before, const raft::Event& event, const raft::Node& after) {
     const ObservedStep step(before, event, after);
-    for (const auto check : {check_election, check_log, check_commitment, check_transfer}) {
+    for (const auto check :
+         {check_election, check_log, check_commitment, check_transfer, check_configurations, check_leadership}) {
         if (const auto error = check(step); !error.empty()) return error;
     }
     return first_failure(kStateChecks, step);
@@ -180,10 +182,10 @@ struct MessageChecker {
         if (request.prev_log_index > log.last_index() || log.term_at(request.prev_log_index) != request.prev_log_term) {
             return "sends a previous entry that is not in its log";
         }
-        raft::Index index = request.prev_log_index;
-        for (const raft::Entry& entry : request.entries.entries()) {
-            if (++index > log.last_index() || log.at(index) != entry) return "sends entries that are not in its log";
-        }
+        // Equal slices share their memory, so this takes constant time however far the follower lags.
+        const raft::Index last = request.prev_log_index + request.entries.size();
+        if (last > log.last_index() || log.slice(request.prev_log_index + 1, last) != request.entries)
+            return "sends entries that are not in its log";
         if (request.prev_log_index + 1 > node().next_index[to]) return "skips entries that the follower lacks";
         if (request.leader_commit > node().commit_index) return "sends a leader_commit above its commit_index";
         return {};
@@ -256,7 +258,7 @@ struct MessageChecker {
     std::string_view check_read(const raft::ClientReply& reply, raft::Round round) const {
         if (reply.result != node().machine.value) return "answers a read with a value that differs from its state";
         if (!raft::has_committed_own_entry(node())) return "answers a read before committing an entry of its term";
-        if (step.is_enabled(raft::Rule::ReadByLease) && step.lease) return {};
+        if (step.is_enabled(raft::Rule::ReadByLease) && step.lease && !node().reads.lease_revoked) return {};
         const bool still_leader = node().configuration.quorum(raft::nodes_that_confirmed(node(), round)).is_reached();
         return still_leader ? "" : "answers a read without confirming its leadership";
     }
@@ -330,12 +332,16 @@ std::string_view check_effects(const raft::Node& before, const raft::Event& even
     return check_timer(step, out);
 }
 
-#ifndef NDEBUG
-void checked_step(raft::Node& node, const raft::Event& event, raft::Effects& out) {
+std::string_view checked_step(raft::Node& node, const raft::Event& event, raft::Effects& out) {
     const raft::Node before = node;
     raft::step(node, event, out);
-    std::string_view error = check_node(before, event, node);
-    if (error.empty()) error = check_effects(before, event, node, out);
+    const std::string_view error = check_node(before, event, node);
+    return error.empty() ? check_effects(before, event, node, out) : error;
+}
+
+#ifndef NDEBUG
+void asserted_step(raft::Node& node, const raft::Event& event, raft::Effects& out) {
+    const std::string_view error = checked_step(node, event, out);
     if (error.empty()) return;
     throw std::logic_error(std::string("node ") + raft::name_of(node.id) + " in term " +
                            std::to_string(node.current_term) + ": " + std::string(error));

@@ -16,13 +16,16 @@ std::string_view check_node(const raft::Node& before, const raft::Event& event, 
 std::string_view check_effects(const raft::Node& before, const raft::Event& event, const raft::Node& after,
                                const raft::Effects& out);
 
+// Calls step() and applies both checks to it. Returns the first error, or an empty string.
+std::string_view checked_step(raft::Node& node, const raft::Event& event, raft::Effects& out);
+
 // Calls step(). If assertions are enabled, also checks the step and throws std::logic_error when a check fails.
 #ifdef NDEBUG
-inline void checked_step(raft::Node& node, const raft::Event& event, raft::Effects& out) {
+inline void asserted_step(raft::Node& node, const raft::Event& event, raft::Effects& out) {
     raft::step(node, event, out);
 }
 #else
-void checked_step(raft::Node& node, const raft::Event& event, raft::Effects& out);
+void asserted_step(raft::Node& node, const raft::Event& event, raft::Effects& out);
 #endif
 
 } // namespace step_check

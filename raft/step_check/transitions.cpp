@@ -111,10 +111,7 @@ constexpr std::array kElectionChecks{
     StepCheck{"CheckQuorum kept a leader without a majority, or deposed one with a majority",
               {},
               [](const ObservedStep& s) {
-                  const bool checks_quorum =
-                      s.timer_fired && is_leader(s.before) && s.is_enabled(raft::Rule::CheckQuorum) &&
-                      s.before.heartbeats_since_check + 1 >= s.before.options.heartbeats_in_timeout;
-                  if (!checks_quorum) return true;
+                  if (!s.checks_quorum()) return true;
                   raft::NodeSet answered = s.before.recently_active;
                   answered.insert(s.after.id);
                   return is_leader(s.after) == s.before.configuration.quorum(answered).is_reached();
@@ -417,6 +414,12 @@ constexpr std::array kTransferChecks{
                   if (s.timer_fired && before.heartbeats_left == 0) return after == raft::LeadershipTransfer{};
                   return after.transferee == before.transferee &&
                          after.heartbeats_left == before.heartbeats_left - (s.timer_fired ? 1 : 0);
+              }},
+    StepCheck{"a node started an election on a TimeoutNow from an earlier term",
+              {},
+              [](const ObservedStep& s) {
+                  return s.received<raft::TimeoutNow>() == nullptr || s.message->term >= s.before.current_term ||
+                         s.same_term();
               }},
     StepCheck{"a node did not start an election on TimeoutNow",
               {},

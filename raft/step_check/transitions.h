@@ -68,6 +68,11 @@ struct ObservedStep {
         return before.role == raft::Role::Leader || lease ||
                (before.leader != raft::kNobody && !election_timeout_elapsed);
     }
+    // Returns whether a leader's CheckQuorum is due.
+    bool checks_quorum() const {
+        return timer_fired && before.role == raft::Role::Leader && is_enabled(raft::Rule::CheckQuorum) &&
+               before.heartbeats_since_check + 1 >= before.options.heartbeats_in_timeout;
+    }
     // Returns whether a leader receives a GET that it may answer without a log entry.
     bool receives_read() const {
         const auto* request = received<raft::ClientRequest>();

@@ -12,16 +12,20 @@ Message message_from(NodeId from, Term term, Body body) {
 
 // Runs a step, applies `mistake` to its result, and returns the error that the checks report.
 template <class Mistake>
-std::string_view error_after(const Node& before, const Message& message, Mistake mistake) {
+std::string_view error_after(const Node& before, const Event& event, Mistake mistake) {
     Node after = before;
     Effects out(TraceLevel::Facts);
-    const Received event{message};
     step(after, event, out);
     EXPECT_EQ(step_check::check_node(before, event, after), "") << "without the mistake";
     EXPECT_EQ(step_check::check_effects(before, event, after, out), "") << "without the mistake";
     mistake(after, out);
     const std::string_view error = step_check::check_node(before, event, after);
     return error.empty() ? step_check::check_effects(before, event, after, out) : error;
+}
+
+template <class Mistake>
+std::string_view error_after(const Node& before, const Message& message, Mistake mistake) {
+    return error_after(before, Event{Received{message}}, mistake);
 }
 
 AppendEntries append(Index prev, Term prev_term, Index commit, const std::vector<Term>& log) {
@@ -187,6 +191,74 @@ TEST(CheckEffects, answer_to_a_client_before_its_entry_is_applied_is_detected) {
                               out.send(A, kClientSide, 1, ClientReply{.client = kClient, .request = 1});
                           }),
               "reports an unapplied request as done");
+}
+
+Node leader_with(RuleSet extensions) {
+    Node node = leader(3, {3});
+    node.options.extensions = extensions;
+    for (const NodeId peer : {B, C})
+        receive(node, peer, 3, AppendEntriesReply{.success = true, .match_index = 1});
+    return node;
+}
+
+// A mistake that appends a configuration with these members.
+auto appends_members(NodeSet members) {
+    return [members](Node& node, Effects&) {
+        node.log.append({node.current_term, command_of({members, {}})});
+        node.match_index[A] = node.log.last_index();
+    };
+}
+
+TEST(CheckNode, unsafe_configuration_entry_is_detected) {
+    const Event change = MembershipChangeRequested{NodeSet{A, B, C, D}};
+    EXPECT_EQ(error_after(leader(3, {3}), change, appends_members({A, B, C, D})),
+              "a leader appended a configuration before committing an entry of its term");
+    EXPECT_EQ(error_after(leader_with({}), change, appends_members({A, B, C})),
+              "a leader appended a configuration before the previous one was committed");
+    EXPECT_EQ(error_after(leader_with({}), change, appends_members({A, B})),
+              "two consecutive configurations have disjoint majorities");
+}
+
+TEST(CheckNode, snapshot_with_an_uncommitted_configuration_is_detected) {
+    Node node = leader_with({});
+    checked_step(node, MembershipChangeRequested{NodeSet{A, B, C, D}});
+    const auto mistake = [](Node& after, Effects&) {
+        after.snapshot = Snapshot(after.log, 1, after.machine, {after.configuration_index, after.configuration});
+    };
+    EXPECT_EQ(error_after(node, Event{SnapshotRequested{}}, mistake),
+              "a snapshot does not record the newest configuration that it covers");
+}
+
+TEST(CheckNode, read_that_relies_on_an_old_round_is_detected) {
+    Message refusal = message_from(B, 3, AppendEntriesReply{});
+    refusal.round = 9;
+    EXPECT_EQ(
+        error_after(leader_with({Rule::ReadIndex}), refusal, [](Node& node, Effects&) { node.reads.confirmed[B] = 9; }),
+        "a round counts as confirmed without a reply to a message of this term");
+    EXPECT_EQ(error_after(leader_with({Rule::ReadIndex}),
+                          message_from(kClientSide, 0, ClientRequest{kClient, 1, {Op::Get, 0}}),
+                          [](Node& node, Effects&) { --node.reads.waiting[0].round; }),
+              "a new read relies on a round that began before it arrived");
+}
+
+TEST(CheckNode, lease_that_survives_a_transfer_is_detected) {
+    EXPECT_EQ(error_after(leader_with({Rule::ReadByLease, Rule::DisregardCandidates}), Event{TransferRequested{B, 3}},
+                          [](Node& node, Effects&) { node.reads.lease_revoked = false; }),
+              "a leader keeps or regains its lease after sending TimeoutNow");
+}
+
+TEST(CheckNode, quorum_check_that_never_forgets_is_detected) {
+    EXPECT_EQ(error_after(leader_with({Rule::CheckQuorum}), Event{TimerFired{}},
+                          [](Node& node, Effects&) {
+                              node.recently_active = {B, C};
+                          }),
+              "CheckQuorum does not count exactly the nodes that replied since its last check");
+}
+
+TEST(CheckNode, election_on_a_stale_timeout_now_is_detected) {
+    EXPECT_EQ(
+        error_after(follower(3), message_from(B, 2, TimeoutNow{}), [](Node& node, Effects&) { node = candidate(4); }),
+        "a node started an election on a TimeoutNow from an earlier term");
 }
 
 TEST(CheckEffects, timer_that_is_not_armed_is_detected) {
