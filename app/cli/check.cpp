@@ -6,12 +6,11 @@
 #include <string>
 #include <utility>
 
+#include "app/cli/check_schedules.h"
 #include "app/cli/checked_run.h"
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
 #include "app/files/open_document.h"
-#include "app/io/atomic_file.h"
-#include "raft/check/schedules.h"
 #include "raft/check/trial.h"
 #include "raft/file/text/command_text.h"
 #include "raft/file/text/numbers.h"
@@ -23,11 +22,7 @@ namespace {
 
 struct CheckOptions {
     std::vector<std::string> files;
-    // The others apply to random schedules.
-    std::uint64_t schedules = 1000;
-    std::uint64_t seed = 1;
-    std::vector<std::string> disabled_rules; // ids
-    std::optional<std::string> out; // file for the smallest schedule that breaks a property; default: standard output
+    ScheduleOptions random; // applies if there are no files
 };
 
 // How long to play after the last input if the scenario has no end.
@@ -100,82 +95,26 @@ int check_files(const CheckOptions& options) {
     return print(text, code);
 }
 
-std::string describe(const check::Finding& finding) {
-    const std::string node_suffix =
-        finding.node == raft::kNobody ? "" : fmt::format(", node {}", raft::name_of(finding.node));
-    return fmt::format("{} at {} ms (event {}{})", finding.failure_id, file::write_milliseconds(finding.at),
-                       finding.event, node_suffix);
-}
-
-file::Scenario scenario_of(std::uint64_t seed, const check::ShrinkResult& shrunk) {
-    return {.name = fmt::format("{} (schedule {})", shrunk.finding.failure_id, seed),
-            .config = shrunk.schedule.config,
-            .inputs = shrunk.schedule.inputs,
-            .until = shrunk.schedule.until};
-}
-
-// Reports the violation, and writes the smallest run found that still shows it.
-int report_violation(std::uint64_t seed, const check::Schedule& schedule, const check::Finding& finding,
-                     const std::optional<std::string>& out) {
-    const check::ShrinkResult shrunk = *check::shrink(schedule);
-    const std::string text = file::write_scenario(scenario_of(seed, shrunk));
-    const std::string report = fmt::format(
-        "schedule with seed {}: broken: {}\nmade small: {} nodes, {} inputs, broken: {}\n", seed, describe(finding),
-        shrunk.schedule.config.options.nodes, shrunk.schedule.inputs.size(), describe(shrunk.finding));
-    if (!out) return print(report + text, kExitCheckFailed);
-
-    const int code = write_output(*out, text, kExitCheckFailed);
-    return code == kExitCheckFailed && !is_standard_output(*out) ? print(report, kExitCheckFailed) : code;
-}
-
-raft::Rule as_disabled_rule(const Argument& argument) {
-    const auto rule = raft::find_rule(argument.text);
-    if (!rule || !raft::can_be_disabled(*rule)) argument.reject("a rule's id such as commit_only_current_term");
-    return *rule;
-}
-
-int check_schedules(const CheckOptions& options) {
-    const std::uint64_t count = options.schedules;
-    raft::RuleSet disabled_rules;
-    for (const std::string& id : options.disabled_rules)
-        disabled_rules.insert(as_disabled_rule({"--off", id}));
-    std::uint64_t events = 0;
-    for (std::uint64_t i = 0; i < count; ++i) {
-        const std::uint64_t seed = options.seed + i;
-        const check::Schedule schedule = check::random_schedule(seed, disabled_rules);
-        const check::Trial trial = check::play(schedule);
-        events += trial.end.events;
-        if (const auto finding = check::find_failure(schedule, trial))
-            return report_violation(seed, schedule, *finding, options.out);
-    }
-    if (count == 0) return print("0 schedules: nothing was played\n", kExitSuccess);
-    return print(
-        fmt::format(
-            "{} schedules from seed {}: all {} properties held, clients were told what one register would tell, "
-            "and each cluster came to rest once it was left alone, {} events\n",
-            count, options.seed, check::kPropertyIds.size(), events),
-        kExitSuccess);
-}
-
 } // namespace
 
 void add_check(Subcommand& program) {
     Subcommand& command = program.add_subcommand("check", "Check the safety properties of Raft");
     auto& options = command.make_options<CheckOptions>();
     command.parser().add_option("FILE", options.files, "Scenarios to check; without one, random fault schedules");
-    command.option("--schedules", "N", "How many random schedules (default: 1000)", options.schedules, as_unsigned);
-    command.option("--seed", "S", "The first one's seed (default: 1)", options.seed, as_unsigned);
+    command.option("--schedules", "N", "How many random schedules (default: 1000)", options.random.schedules,
+                   as_unsigned);
+    command.option("--seed", "S", "The first one's seed (default: 1)", options.random.seed, as_unsigned);
     command.parser()
-        .add_option("--off", options.disabled_rules, "Switch this rule off, to see what breaks without it")
+        .add_option("--off", options.random.disabled_rules, "Switch this rule off, to see what breaks without it")
         ->type_name("RULE")
         ->expected(1)
         ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
     command.option("--out", "OUT",
                    "Write the first schedule that breaks something as a scenario, as small as it can be made; "
                    "- is standard output (default: it is printed)",
-                   options.out);
+                   options.random.out);
     command.set_handler([&](const MediaBackend&) {
-        if (options.files.empty()) return check_schedules(options);
+        if (options.files.empty()) return check_schedules(options.random);
         for (const char* option : {"--seed", "--schedules", "--off", "--out"}) {
             if (command.has(option)) throw OptionError{option, "cannot be combined with FILE, expected one of the two"};
         }

@@ -1,10 +1,10 @@
-// Random fault schedules for tests: a phase with all kinds of faults, then a calm phase in which everything works
-// again.
+// Random fault schedules: a phase with faults, then a calm phase in which at least a majority works again.
 #pragma once
 
 #include <cstdint>
 #include <vector>
 
+#include "raft/core/configuration.h"
 #include "raft/sim/config.h"
 #include "raft/sim/input.h"
 #include "raft/sim/time.h"
@@ -18,14 +18,16 @@ inline constexpr raft::ClientId kCalmClient = 900;
 struct Schedule {
     sim::Config config;
     std::vector<sim::TimedInput> inputs; // sorted by time
-    sim::Time calm_from = 0;             // from then on all nodes are up, all links work and no message is lost
+    sim::Time calm_from = 0;             // from then on all links work and no message is lost
+    raft::NodeSet down;                  // a minority that is stopped in the calm phase; all other nodes are up
     // The start of the stable phase: by then there must be a leader, and all earlier requests must have been answered.
     // kCalmClient sends its request at this time.
     sim::Time stable_from = 0;
     sim::Time until = 0; // the end; kCalmClient must have its answer by then
 };
 
-// The same seed gives the same schedule on every platform: 1 to 9 nodes, both ways to replicate, some in manual mode.
+// The same seed gives the same schedule on every platform: 1 to 9 nodes, with faults that are aimed (adversary.h), at
+// random times, or in manual mode.
 Schedule random_schedule(std::uint64_t seed, raft::RuleSet disabled_rules = {});
 
 } // namespace check

@@ -1,5 +1,4 @@
 // Plays a fault schedule and checks the result: is it safe, do clients get answers, does the cluster become stable?
-// Shrinks a schedule that fails.
 #pragma once
 
 #include <array>
@@ -18,26 +17,34 @@ namespace check {
 // The finding that the answers to clients do not fit a single register.
 inline constexpr std::string_view kNotLinearizable = "not_linearizable";
 
+// The finding that a step of a node failed a check of raft/step_check.
+inline constexpr std::string_view kWrongStep = "wrong_step";
+
 // The liveness failures, checked after all faults have ended. Every client must get an answer; there must not be more
 // elections than necessary, and none while there is a leader; no more messages than heartbeats and one request need;
 // and all nodes must end with the same log and state.
 inline constexpr std::array<std::string_view, 4> kLivenessFindings{"unanswered", "elections_in_calm",
                                                                    "messages_in_peace", "not_of_one_mind"};
 
-// A failure of a run. Its id is stable: a property's id, kNotLinearizable, or one of kLivenessFindings.
+// A failure of a run. Its id is stable: a property's id, kNotLinearizable, kWrongStep, or one of kLivenessFindings.
 struct Finding {
     std::string_view failure_id;
     sim::Time at = 0;
     std::uint64_t event = 0;
     NodeId node = raft::kNobody;
+    std::string_view detail = {}; // kWrongStep: the check's error
 
     friend bool operator==(const Finding&, const Finding&) = default;
 };
+
+Finding finding_of(const sim::StepFailure& failure);
+bool is_liveness_finding(const Finding& finding);
 
 // The result of playing a schedule.
 struct Trial {
     sim::World end;
     std::vector<Violation> violations;
+    std::optional<sim::StepFailure> step_failure;
     std::vector<Operation> operations; // of the clients
     int elections_in_calm = 0;         // from Schedule::calm_from to Schedule::stable_from
     int elections_when_stable = 0;
@@ -45,23 +52,11 @@ struct Trial {
     std::vector<raft::ClientId> waiting; // clients still waiting at Schedule::stable_from
 };
 
-// Plays a schedule to its end. `listener` also receives every event.
+// Plays a schedule to its end and checks every step. `listener` also receives every event.
 Trial play(const Schedule& schedule, sim::Listener listener = {});
 
-// Returns the first violated requirement, if any: safety first, then liveness. Schedules in manual mode have fewer
-// requirements, because nothing happens there by itself.
+// Returns the first violated requirement, if any: the properties first, then linearizability, the step checks and
+// liveness. Schedules in manual mode have fewer requirements, because nothing happens there by itself.
 std::optional<Finding> find_failure(const Schedule& schedule, const Trial& trial);
-
-struct ShrinkResult {
-    Schedule schedule;
-    Finding finding; // the same failure, at its time in this schedule
-    int trials = 0;  // number of schedules that were played for this
-};
-
-// Reduces a failing schedule to a small one with the same failure, so that it is easier to understand.
-// Removes inputs as long as the same failure remains (delta debugging, Zeller and Hildebrandt, 2002), then nodes, then
-// unusual settings and inputs, until nothing more can be removed or `max_trials` schedules were played. Returns nullopt
-// if the schedule does not fail. The result is the same on every platform.
-std::optional<ShrinkResult> shrink(const Schedule& schedule, int max_trials = 3000);
 
 } // namespace check

@@ -32,7 +32,9 @@ TEST_P(WithoutRule, property_is_violated_in_some_schedule) {
     constexpr std::uint64_t kMaxSchedules = 1000;
     const auto [rule, property] = GetParam();
     for (std::uint64_t seed = 0; seed < kMaxSchedules; ++seed) {
-        if (violates(play(random_schedule(seed, {rule})), property)) return;
+        const Trial trial = play(random_schedule(seed, {rule}));
+        ASSERT_FALSE(trial.step_failure) << seed << ": " << trial.step_failure->error;
+        if (violates(trial, property)) return;
     }
     ADD_FAILURE() << raft::info(rule).id << " is disabled, but " << id_of(property) << " still holds";
 }
@@ -47,6 +49,8 @@ INSTANTIATE_TEST_SUITE_P(Guards, WithoutRule,
                                            Guard{Rule::VoteOnlyIfUpToDate, Property::LeaderCompleteness},
                                            Guard{Rule::AppendOnlyFromCurrentTerm, Property::LeaderCompleteness},
                                            Guard{Rule::CommitOnlyOnMajority, Property::LeaderCompleteness},
+                                           Guard{Rule::CommitBeforeChange, Property::LeaderCompleteness},
+                                           Guard{Rule::ChangeOneAtATime, Property::LeaderCompleteness},
                                            Guard{Rule::VoteOnlyIfUpToDate, Property::StateMachineSafety},
                                            Guard{Rule::CommitOnlyOnMajority, Property::StateMachineSafety},
                                            Guard{Rule::AppendOnlyIfPreviousMatches, Property::StateMachineSafety}),
@@ -116,8 +120,11 @@ TEST(Violation, refers_to_the_right_step_among_consecutive_steps) {
 class WithoutProgress : public ::testing::TestWithParam<Rule> {};
 
 TEST_P(WithoutProgress, properties_still_hold) {
-    for (std::uint64_t seed = 0; seed < 200; ++seed)
-        EXPECT_TRUE(play(random_schedule(seed, {GetParam()})).violations.empty()) << seed;
+    for (std::uint64_t seed = 0; seed < 200; ++seed) {
+        const Trial trial = play(random_schedule(seed, {GetParam()}));
+        EXPECT_TRUE(trial.violations.empty()) << seed;
+        EXPECT_FALSE(trial.step_failure) << seed << ": " << trial.step_failure->error;
+    }
 }
 
 INSTANTIATE_TEST_SUITE_P(Rules, WithoutProgress,

@@ -24,9 +24,10 @@ sim::Config config_with_disks_of(const sim::World& world) {
 // Calls `callback` with the state of the disks after every `interval` events.
 template <class Callback>
 void for_each_state(const Schedule& schedule, std::uint64_t interval, Callback callback) {
-    check::play(schedule, [&](const sim::World& world, const sim::TraceEvent& event) {
+    const check::Trial trial = check::play(schedule, [&](const sim::World& world, const sim::TraceEvent& event) {
         if (event.number % interval == 0) callback(config_with_disks_of(world));
     });
+    EXPECT_FALSE(trial.step_failure) << trial.step_failure->error;
 }
 
 void expect_all_are_accepted(const Schedule& schedule, std::uint64_t seed, std::uint64_t interval) {

@@ -52,6 +52,30 @@ TEST(KnownMistake, lease_leaves_no_margin_for_clocks) {
     EXPECT_FALSE(reads_are_stale(90, 112));
 }
 
+// TimeoutNow reaches B after A has aborted the transfer and renewed its lease. C votes for B despite its promise to A.
+TEST(KnownMistake, lease_survives_a_leadership_transfer) {
+    Schedule schedule;
+    schedule.config.options.nodes = 3;
+    schedule.config.options.replicate = raft::Replicate::AtOnce;
+    schedule.config.options.extensions = {raft::Rule::BeginTermWithNoOp, raft::Rule::DisregardCandidates,
+                                          raft::Rule::ReadByLease};
+    schedule.inputs = {{0, sim::FireTimer{A}},
+                       {300 * kMs, sim::Latency{{400 * kMs, 400 * kMs}, A, B}},
+                       {300 * kMs, sim::TransferLeadership{B}},
+                       {300 * kMs, sim::Latency{{kMs, kMs}, {}, {}}},
+                       {699 * kMs, sim::Cut{B, A, false}},
+                       {701 * kMs, sim::Isolate{A}},
+                       {710 * kMs, sim::Request{2, B, {raft::Op::Set, 2}}},
+                       {730 * kMs, sim::Request{3, A, {raft::Op::Get, 0}}}};
+    schedule.until = 735 * kMs;
+    const Trial trial = play(schedule);
+    const raft::Node& deposed = trial.end.servers[A].node;
+    ASSERT_TRUE(deposed.role == raft::Role::Leader && !raft::is_transferring(deposed) && sim::has_lease(trial.end, A));
+    ASSERT_EQ(sim::find_client(trial.end, 2)->state, sim::Client::State::Done);
+    EXPECT_EQ(sim::find_client(trial.end, 3)->state, sim::Client::State::Waiting);
+    EXPECT_FALSE(find_failure(schedule, trial));
+}
+
 TEST(ReadByLease, excessive_clock_drift_causes_a_stale_read_that_is_detected) {
     EXPECT_TRUE(reads_are_stale(50, 100));
     EXPECT_TRUE(reads_are_stale(100, 200));

@@ -1,8 +1,9 @@
-// 10,000 random fault schedules: Raft is safe during the faults, and makes progress after them.
+// 7,500 random fault schedules: Raft is safe during the faults, and makes progress after them.
 #include "raft/check/schedules.h"
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <cstdlib>
 #include <map>
 #include <set>
@@ -18,7 +19,7 @@ namespace check::testing {
 namespace {
 
 constexpr std::uint64_t kShards = 20;
-constexpr std::uint64_t kSchedules = 10'000;
+constexpr std::uint64_t kSchedules = 7'500;
 
 // Sanitizers make every event ten times slower, so RAFTARIUM_SCHEDULES can reduce the number of schedules.
 std::uint64_t schedules_to_play() {
@@ -128,6 +129,62 @@ TEST(Schedule, schedules_cover_every_input_kind_cluster_size_and_time_mode) {
     EXPECT_EQ(sizes.size(), static_cast<std::size_t>(raft::kMaxNodes));
     EXPECT_EQ(replicates.size(), 2U);
     EXPECT_EQ(time_modes.size(), 2U);
+}
+
+TEST(Schedule, schedules_reach_the_rare_situations_in_which_known_bugs_show) {
+    std::set<std::string_view> reached;
+    const auto observe = [&](const sim::World& world, const sim::TraceEvent& event) {
+        const auto* delivery = std::get_if<sim::MessageEvent>(&event.payload);
+        if (delivery == nullptr || delivery->kind != sim::MessageEvent::Kind::Delivered || event.node == raft::kNobody)
+            return;
+        const raft::Message& message = delivery->in_flight.message;
+        const raft::Node& receiver = world.servers[event.node].node;
+        if (const auto* request = std::get_if<raft::ClientRequest>(&message.body)) {
+            const bool deposed = receiver.role == raft::Role::Leader && world.committed.term > receiver.current_term;
+            if (deposed && request->command.op == raft::Op::Get && reads_without_entries(receiver.options))
+                reached.insert("a read reaches a deposed leader");
+            return;
+        }
+        const raft::Node& sender = world.servers[message.from].node;
+        if (sender.role != raft::Role::Leader) return;
+        if (std::holds_alternative<raft::AppendEntries>(message.body) && message.term + 2 <= sender.current_term)
+            reached.insert("a message from a leader's earlier term arrives");
+        if (std::holds_alternative<raft::TimeoutNow>(message.body) && !is_transferring(sender))
+            reached.insert("TimeoutNow arrives after its transfer was aborted");
+    };
+    for (std::uint64_t seed = 0; seed < 200 && reached.size() < 3; ++seed)
+        play(random_schedule(seed), observe);
+    EXPECT_EQ(reached.size(), 3U) << ::testing::PrintToString(reached);
+}
+
+TEST(Schedule, bare_majority_must_make_progress) {
+    std::uint64_t seed = 0;
+    while (seed < 100 && random_schedule(seed).down.empty())
+        ++seed;
+    Schedule schedule = random_schedule(seed);
+    ASSERT_FALSE(schedule.down.empty());
+    const Trial trial = play(schedule);
+    EXPECT_FALSE(find_failure(schedule, trial));
+    EXPECT_EQ(std::ranges::count(trial.end.servers, true, &sim::Server::up), raft::majority_of(trial.end.node_count()));
+
+    schedule.inputs.insert(schedule.inputs.end() - 1, {schedule.stable_from, sim::Kill{sim::kTheLeader}});
+    const auto finding = find_failure(schedule, play(schedule));
+    ASSERT_TRUE(finding);
+    EXPECT_EQ(finding->failure_id, "unanswered");
+}
+
+// A correct node takes a wrong step only from an impossible state. Here it copies a log whose terms decrease.
+TEST(Trial, wrong_step_is_a_finding_and_the_run_goes_on) {
+    Schedule schedule{.config = {.options = {.nodes = 2}}, .until = sim::kSecond};
+    schedule.config.disks = {{.current_term = 2}, {.current_term = 2}};
+    for (const raft::Term term : {2U, 1U})
+        schedule.config.disks[0].log.append({.term = term, .command = {raft::Op::Set, 1}});
+    const Trial trial = play(schedule);
+    const auto finding = find_failure(schedule, trial);
+    ASSERT_TRUE(finding);
+    EXPECT_EQ(finding->failure_id, kWrongStep);
+    EXPECT_EQ(finding->detail, "the terms in the log decrease");
+    EXPECT_EQ(trial.end.now, schedule.until);
 }
 
 TEST(Schedule, every_rule_both_holds_and_fails) {

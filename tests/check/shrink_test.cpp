@@ -1,5 +1,5 @@
 // Shrinking reduces a failing schedule to a few inputs and nodes with the same failure.
-#include "raft/check/trial.h"
+#include "raft/check/shrink.h"
 
 #include <gtest/gtest.h>
 
@@ -35,6 +35,9 @@ TEST_P(Shrink, result_has_the_same_failure_and_is_minimal) {
     EXPECT_EQ(small->finding.failure_id, finding->failure_id);
     EXPECT_EQ(find_failure(small->schedule, play(small->schedule)), small->finding)
         << "the reported finding is reproducible";
+    Schedule with_rule = small->schedule;
+    with_rule.config.options.disabled_rules = {};
+    EXPECT_FALSE(find_failure(with_rule, play(with_rule))) << "the disabled rule is the cause";
     EXPECT_LE(small->schedule.inputs.size(), original.inputs.size());
     EXPECT_LE(small->schedule.config.options.nodes, original.config.options.nodes);
     EXPECT_LE(small->schedule.until, original.until);
@@ -51,8 +54,16 @@ TEST_P(Shrink, result_has_the_same_failure_and_is_minimal) {
 INSTANTIATE_TEST_SUITE_P(Rules, Shrink,
                          ::testing::Values(Rule::VoteOncePerTerm, Rule::LeadWithMajority, Rule::VoteOnlyIfUpToDate,
                                            Rule::AppendOnlyIfPreviousMatches, Rule::CommitOnlyOnMajority,
-                                           Rule::HeartbeatWhenDue, Rule::BackUpOnMismatch),
+                                           Rule::HeartbeatWhenDue, Rule::BackUpOnMismatch, Rule::CommitBeforeChange),
                          [](const auto& test) { return std::string(raft::info(test.param).id); });
+
+TEST(Shrink, does_not_blame_a_rule_for_a_failure_that_occurs_with_all_rules) {
+    Schedule schedule{.config = {.options = {.nodes = 3, .disabled_rules = {Rule::CommitBeforeChange}}}};
+    schedule.inputs = {{0, sim::Kill{0}}, {0, sim::Kill{1}}, {sim::kSecond, sim::Request{kCalmClient, {}, {}}}};
+    schedule.stable_from = sim::kSecond;
+    schedule.until = 2 * sim::kSecond;
+    EXPECT_TRUE(shrink(schedule)->schedule.config.options.disabled_rules.empty());
+}
 
 TEST(Shrink, is_deterministic) {
     const Schedule original = failing_schedule(Rule::VoteOncePerTerm);

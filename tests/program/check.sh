@@ -33,6 +33,15 @@ has .out "broken: "
 expect 1 check --off vote_once_per_term --out -
 mv .out again.json
 same small.json again.json
+# Without this guard a cluster may also stall, but a lost entry is the better counterexample. The rule prevents it.
+expect 1 check --off commit_before_change --out lost.json
+has .out "it passes with all rules"
+expect 1 check lost.json
+has .out "broken: leader_completeness"
+grep -v '"rules_off"' lost.json >kept.json
+expect 0 check kept.json
+expect 1 check --off heartbeat_when_due
+has .out "the cluster does not recover"
 expect 0 check --off append_request_once --schedules 20
 expect 2 check --off gravity
 has .err "--off"

@@ -3,7 +3,10 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <initializer_list>
 #include <map>
+#include <string_view>
 
 #include "raft/check/schedules.h"
 #include "raft/check/trial.h"
@@ -95,6 +98,18 @@ TEST(Guards, are_named_for_each_property_that_breaks) {
     EXPECT_GE(breaking_rules[Property::LeaderCompleteness].size(), 6);
 }
 
+// A node can take several steps at one time, and the world at that time shows only the result of the last. Returns
+// whether the side's node has one of these events at the side's time, after the event with the number `after`.
+bool is_undone_at_once(const check::Schedule& schedule, const Contradiction::Side& side,
+                       std::initializer_list<std::string_view> names, std::uint64_t after = 0) {
+    bool undone = false;
+    check::play(schedule, [&](const sim::World&, const sim::TraceEvent& event) {
+        if (event.at != side.at || event.node != side.node || event.number <= after) return;
+        undone = undone || std::ranges::find(names, sim::name_of(event)) != names.end();
+    });
+    return undone;
+}
+
 // Each side of a contradiction is visible at its time and node.
 TEST(Contradiction, is_visible_at_both_sides) {
     std::map<Property, int> seen;
@@ -118,16 +133,18 @@ TEST(Contradiction, is_visible_at_both_sides) {
                     return side.index <= log.last_index() ? log.at(side.index) : raft::Entry();
                 };
                 if (violation.property == Property::ElectionSafety) {
-                    EXPECT_EQ(history.roles().last(contradiction.first.node, contradiction.first.at)->to,
-                              history::RoleState::Leader);
-                    EXPECT_EQ(history.roles().last(contradiction.first.node, contradiction.first.at)->term,
-                              violation.term);
+                    const auto role = history.roles().last(contradiction.first.node, contradiction.first.at);
+                    EXPECT_TRUE((role->to == history::RoleState::Leader && role->term == violation.term) ||
+                                is_undone_at_once(schedule, contradiction.first, {"steps_down", "kill", "pause"}));
                     EXPECT_EQ(contradiction.second.node, violation.node);
                 } else if (violation.property == Property::LogMatching) {
-                    EXPECT_EQ(entry(contradiction.second), violation.found);
+                    EXPECT_TRUE(entry(contradiction.second) == violation.found ||
+                                is_undone_at_once(schedule, contradiction.second,
+                                                  {"removes_conflict", "installs_snapshot", "kill"}, violation.event));
                 } else if (violation.property == Property::StateMachineSafety &&
                            contradiction.first.at < violation.at) {
-                    EXPECT_GE(server(contradiction.first).node.commit_index, violation.index);
+                    EXPECT_TRUE(server(contradiction.first).node.commit_index >= violation.index ||
+                                is_undone_at_once(schedule, contradiction.first, {"kill"}));
                 }
                 ++seen[violation.property];
             }

@@ -1,0 +1,73 @@
+#include "app/cli/check_schedules.h"
+
+#include <fmt/format.h>
+
+#include "app/cli/report.h"
+#include "app/cli/subcommand.h"
+#include "app/io/atomic_file.h"
+#include "raft/check/shrink.h"
+#include "raft/file/scenario/scenario.h"
+#include "raft/file/text/numbers.h"
+
+namespace app {
+namespace {
+
+raft::Rule as_disabled_rule(const Argument& argument) {
+    const auto rule = raft::find_rule(argument.text);
+    if (!rule || !raft::can_be_disabled(*rule)) argument.reject("a rule's id such as commit_only_current_term");
+    return *rule;
+}
+
+file::Scenario scenario_of(std::uint64_t seed, const check::ShrinkResult& shrunk) {
+    return {.name = fmt::format("{} (schedule {})", shrunk.finding.failure_id, seed),
+            .config = shrunk.schedule.config,
+            .inputs = shrunk.schedule.inputs,
+            .until = shrunk.schedule.until};
+}
+
+// Reports the failure, and writes the smallest run found that still shows it.
+int report_failure(const check::ScheduleSearch::Failure& failure, const std::optional<std::string>& out) {
+    const check::ShrinkResult shrunk = *check::shrink(failure.schedule);
+    const raft::Options& options = shrunk.schedule.config.options;
+    std::string report =
+        fmt::format("schedule with seed {}: broken: {}\nmade small: {} nodes, {} inputs, broken: {}\n", failure.seed,
+                    describe(failure.finding), options.nodes, shrunk.schedule.inputs.size(), describe(shrunk.finding));
+    if (!failure.schedule.config.options.disabled_rules.empty())
+        report += options.disabled_rules.empty() ? "it fails with all rules too\n" : "it passes with all rules\n";
+    if (check::is_liveness_finding(shrunk.finding)) {
+        report +=
+            fmt::format("the faults end at {} ms, but the cluster does not recover; check FILE does not judge that\n",
+                        file::write_milliseconds(shrunk.schedule.calm_from));
+    }
+    const std::string text = file::write_scenario(scenario_of(failure.seed, shrunk));
+    if (!out) return print(report + text, kExitCheckFailed);
+
+    const int code = write_output(*out, text, kExitCheckFailed);
+    return code == kExitCheckFailed && !is_standard_output(*out) ? print(report, kExitCheckFailed) : code;
+}
+
+} // namespace
+
+int check_schedules(const ScheduleOptions& options) {
+    raft::RuleSet disabled_rules;
+    for (const std::string& id : options.disabled_rules)
+        disabled_rules.insert(as_disabled_rule({"--off", id}));
+    if (options.schedules == 0) return print("0 schedules: nothing was played\n", kExitSuccess);
+
+    const check::ScheduleSearch search = check::search_schedules(options.seed, options.schedules, disabled_rules);
+    if (search.failure) return report_failure(*search.failure, options.out);
+    return print(
+        fmt::format("{} schedules from seed {}: all {} properties held, the answers to clients are linearizable, "
+                    "every step passed its checks, and each cluster recovered after the faults, {} events\n",
+                    options.schedules, options.seed, check::kPropertyIds.size(), search.events),
+        kExitSuccess);
+}
+
+std::string describe(const check::Finding& finding) {
+    const std::string node_suffix =
+        finding.node == raft::kNobody ? "" : fmt::format(", node {}", raft::name_of(finding.node));
+    return fmt::format("{} at {} ms (event {}{}){}{}", finding.failure_id, file::write_milliseconds(finding.at),
+                       finding.event, node_suffix, finding.detail.empty() ? "" : ": ", finding.detail);
+}
+
+} // namespace app

@@ -1,0 +1,25 @@
+// Faults that are aimed at moments that matter, such as just after an election, a configuration entry or a TimeoutNow.
+// Such a moment lasts a few milliseconds, so faults at random times almost never hit several in a row.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "raft/check/random_inputs.h"
+#include "raft/sim/config.h"
+#include "raft/sim/input.h"
+#include "raft/sim/time.h"
+
+namespace check {
+
+// The part of Raft that a schedule attacks.
+enum class Focus : std::uint8_t { Log, Members, Snapshots, Reads, Transfers };
+
+// Changes a random configuration so that the cluster uses this part of Raft.
+void adapt_to_focus(Dice& dice, Focus focus, sim::Config& config);
+
+// Plays a cluster, reacts to what happens in it with a few kinds of fault, and returns these inputs. They are ordinary
+// inputs, sorted by time and earlier than `until`, so a schedule made of them can be replayed, shrunk and saved.
+std::vector<sim::TimedInput> aimed_faults(Dice& dice, Focus focus, const sim::Config& config, sim::Time until);
+
+} // namespace check
