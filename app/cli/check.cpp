@@ -84,11 +84,13 @@ int check_files(const CheckOptions& options) {
     int code = kExitSuccess;
     for (std::size_t i = 0; i < scenarios.size(); ++i) {
         ClientRecorder clients;
-        const CheckedRun played =
-            run_checked(scenarios[i], end_of(scenarios[i]), sim::Listener(clients, raft::TraceLevel::Events));
-        const std::optional<std::string> violation = played.violations.empty()
-                                                         ? clients.linearizability_violation(played.world)
-                                                         : describe(played.violations.front());
+        sim::StepChecks steps;
+        const sim::Listener listener = sim::Listener(clients, raft::TraceLevel::Events).with(&steps);
+        const CheckedRun played = run_checked(scenarios[i], end_of(scenarios[i]), listener);
+        std::optional<std::string> violation = played.violations.empty()
+                                                   ? clients.linearizability_violation(played.world)
+                                                   : describe(played.violations.front());
+        if (!violation && steps.failure) violation = describe(check::finding_of(*steps.failure));
         text += verdict(file::printable(options.files[i], 200), played, violation);
         if (violation || played.differs_at) code = kExitCheckFailed;
     }

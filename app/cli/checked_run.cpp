@@ -37,7 +37,8 @@ CheckedRun run_checked(const file::Scenario& scenario, sim::Time until, sim::Lis
         monitor.observe(world, event);
         if (has_listener) listener(world, event);
     };
-    const sim::Listener combined(on_event, has_listener ? listener.trace_level() : raft::TraceLevel::Events);
+    const raft::TraceLevel trace_level = has_listener ? listener.trace_level() : raft::TraceLevel::Events;
+    const sim::Listener combined = sim::Listener(on_event, trace_level).with(listener.step_checks());
 
     const std::vector<sim::TimedInput> inputs = file::current_inputs(scenario);
     const sim::InputSequence sequence(inputs);
