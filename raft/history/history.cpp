@@ -11,6 +11,10 @@ namespace {
 // Events between two keyframes. Replaying them takes about a millisecond.
 constexpr std::uint64_t kKeyframeSpacing = 4096;
 
+// Where pages are discarded, keyframes take much of the remaining memory. They are then at least this fraction of all
+// events so far apart, so that their number grows only logarithmically.
+constexpr std::uint64_t kSparseKeyframes = 512;
+
 } // namespace
 
 DerivedData::DerivedData(const sim::World& start)
@@ -54,12 +58,22 @@ History::History(const Keyframe& from, std::vector<std::shared_ptr<Keyframe>> be
     add_keyframe();
 }
 
+void History::discard_pages(const sim::InputSequence& inputs) {
+    if (!replay_inputs_ || replay_inputs_->size() != inputs.size()) replay_inputs_ = inputs.to_vector();
+}
+
+std::uint64_t History::keyframe_spacing() const {
+    const std::uint64_t events_before = keyframes_.back()->start.world().events;
+    return replay_inputs_ ? std::max(kKeyframeSpacing, events_before / kSparseKeyframes) : kKeyframeSpacing;
+}
+
 void History::add_keyframe() {
     Page page(event_count() + 1);
     if (!keyframes_.empty()) {
         Page& before = keyframes_.back()->page;
-        before.shrink_to_fit();
         page.reserve_like(before);
+        if (replay_inputs_) before = Page(before.first_number());
+        before.shrink_to_fit();
     }
     keyframes_.push_back(std::make_shared<Keyframe>(Keyframe{newest_, derived_, std::move(page)}));
 }
@@ -70,6 +84,7 @@ History History::fork(sim::Time t, const sim::InputSequence& inputs) const {
         std::ranges::upper_bound(keyframes_, t, {}, [](const auto& frame) { return frame->start.now(); });
     const auto last = std::prev(after);
     History other(**last, {keyframes_.begin(), last});
+    if (replay_inputs_) other.discard_pages(inputs);
     while (!other.extend(inputs.until(t), t, ~std::uint64_t{0})) {
     }
     return other;
@@ -77,6 +92,7 @@ History History::fork(sim::Time t, const sim::InputSequence& inputs) const {
 
 bool History::extend(const sim::InputSequence& inputs, sim::Time until, std::uint64_t max_events) {
     if (until < known_until()) return true;
+    if (replay_inputs_) discard_pages(inputs); // the branch may have new inputs
     // If a rule is disabled, a property may be violated at any time, so play one event at a time.
     const bool single_step = !newest_world().config.options.disabled_rules.empty();
     const std::uint64_t before = event_count();
@@ -85,11 +101,12 @@ bool History::extend(const sim::InputSequence& inputs, sim::Time until, std::uin
     while (!reached && event_count() - before < max_events && violations().size() == violations_before) {
         Writer writer{*this};
         const std::size_t written = keyframes_.back()->page.size();
-        const std::uint64_t space = written < kKeyframeSpacing ? kKeyframeSpacing - written : 1;
+        const std::uint64_t spacing = keyframe_spacing();
+        const std::uint64_t space = written < spacing ? spacing - written : 1;
         const sim::Time to = single_step ? std::clamp(newest_.next_time(inputs), known_until(), until) : until;
         reached = newest_.play_some(inputs, to, space, writer) && to == until;
         const Keyframe& keyframe = *keyframes_.back();
-        if (keyframe.page.size() >= kKeyframeSpacing && known_until() > keyframe.start.now()) add_keyframe();
+        if (keyframe.page.size() >= spacing && known_until() > keyframe.start.now()) add_keyframe();
     }
     close(before);
     return reached;
@@ -118,14 +135,34 @@ const Page& History::page_with(std::uint64_t number) const {
     const auto first = [](const auto& frame) { return frame->page.first_number(); };
     const auto after = std::ranges::upper_bound(keyframes_, number, {}, first);
     assert(after != keyframes_.begin());
-    return (*std::prev(after))->page;
+    return page_at(static_cast<std::size_t>(after - keyframes_.begin()) - 1);
+}
+
+const Page& History::page_at(std::size_t keyframe) const {
+    Page& page = keyframes_[keyframe]->page;
+    const bool discarded = page.size() == 0 && keyframe + 1 < keyframes_.size();
+    if (!discarded) return page;
+    const sim::Cursor& end = keyframes_[keyframe + 1]->start;
+    sim::Cursor cursor = keyframes_[keyframe]->start;
+    const auto write = [&](const sim::World& world, const sim::TraceEvent& event) { page.write(world, event); };
+    cursor.play(sim::InputSequence(*replay_inputs_).first(end.inputs_applied()), end.now(), sim::Listener(write));
+    assert(cursor.world().events == end.world().events);
+    page.shrink_to_fit();
+    return page;
+}
+
+std::uint64_t History::stored_event_count() const {
+    std::uint64_t count = 0;
+    for (const auto& keyframe : keyframes_)
+        count += keyframe->page.size();
+    return count;
 }
 
 std::uint64_t History::first_event_at(sim::Time t) const {
     // A keyframe at time t may come after some events at t: start with the one before it.
     auto keyframe = std::ranges::lower_bound(keyframes_, t, {}, [](const auto& frame) { return frame->start.now(); });
     if (keyframe != keyframes_.begin()) --keyframe;
-    const Page& page = (*keyframe)->page;
+    const Page& page = page_at(static_cast<std::size_t>(keyframe - keyframes_.begin()));
     const auto records = page.records();
     const auto first = std::ranges::lower_bound(records, t, {}, &Record::at);
     return page.first_number() + static_cast<std::uint64_t>(first - records.begin());
@@ -141,10 +178,10 @@ RuleUses History::rules_at(sim::Time t) const {
     const Keyframe& keyframe = keyframe_before(t);
     RuleUses uses = keyframe.derived.rules;
     RuleReader reader = keyframe.derived.rule_reader;
-    for (const Record& record : keyframe.page.records()) {
+    const Page& page = page_of(keyframe);
+    for (const Record& record : page.records()) {
         if (record.at > t) break;
-        if (record.kind == Record::Kind::NodeEvent)
-            uses.add(record.node, record.at, reader.read(keyframe.page, record));
+        if (record.kind == Record::Kind::NodeEvent) uses.add(record.node, record.at, reader.read(page, record));
     }
     return uses;
 }

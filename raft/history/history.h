@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <iterator>
 #include <memory>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -162,12 +163,18 @@ class History {
     struct Keyframe {
         sim::Cursor start;
         DerivedData derived; // from all events before the keyframe
-        Page page;           // the events from this keyframe to the next
+        // The events from this keyframe to the next. Read them with page_of(): an unlimited run (run.h) leaves the page
+        // empty until then.
+        mutable Page page;
     };
     std::size_t keyframe_count() const { return keyframes_.size(); }
     const Keyframe& keyframe(std::size_t i) const { return *keyframes_[i]; }
     // The newest keyframe at or before a time.
     const Keyframe& keyframe_before(sim::Time t) const;
+    // The events from one of this history's keyframes to the next.
+    const Page& page_of(const Keyframe& keyframe) const { return page_with(keyframe.page.first_number()); }
+    // The number of events that are in memory.
+    std::uint64_t stored_event_count() const;
 
   private:
     friend class Run;
@@ -180,12 +187,16 @@ class History {
     bool extend(const sim::InputSequence& inputs, sim::Time until, std::uint64_t max_events);
     // Applies an input at the end of what is known.
     void apply_input(const sim::TimedInput& input);
+    // From now on, discards each page when it is complete. Call it again after an input was added to the branch.
+    void discard_pages(const sim::InputSequence& inputs);
 
     History(const Keyframe& from, std::vector<std::shared_ptr<Keyframe>> before);
     struct Writer;
+    std::uint64_t keyframe_spacing() const;
     void add_keyframe();
     void close(std::uint64_t events_before);
     const Page& page_with(std::uint64_t number) const;
+    const Page& page_at(std::size_t keyframe) const;
 
     Identity identity_ = Identity::make();
     std::vector<std::shared_ptr<Keyframe>> keyframes_; // forks share all but the newest one
@@ -193,6 +204,8 @@ class History {
     DerivedData derived_;
     Highlights highlights_;      // those of derived_, closed as if nothing more happened at the newest time
     std::uint64_t recorded_ = 0; // events that this history recorded itself rather than inherited
+    // The inputs with which discarded pages are replayed; nullopt: all pages are kept.
+    std::optional<std::vector<sim::TimedInput>> replay_inputs_;
 };
 
 } // namespace history

@@ -51,6 +51,7 @@ Run Run::with_inputs(BranchId branch, std::vector<sim::TimedInput> new_inputs) c
     if (same < old_inputs.size()) diverges_at = std::min(diverges_at, old_inputs[same].at);
     if (same < new_inputs.size()) diverges_at = std::min(diverges_at, new_inputs[same].at);
     Run other(config_);
+    other.max_events_ = max_events_;
     other.branches_.clear();
     Branch& only = *other.branches_[other.add({.inputs = std::move(new_inputs)})];
     const sim::InputSequence sequence(only.inputs);
@@ -239,6 +240,7 @@ std::uint64_t Run::remaining_capacity() const {
 bool Run::play_towards(BranchTime position, std::uint64_t max_events) {
     History& history = open(position.branch);
     if (position.at <= history.known_until()) return true;
+    if (max_events_ == kUnlimited) history.discard_pages(inputs(position.branch));
     max_events = std::min(max_events, remaining_capacity());
     return max_events > 0 && history.extend(inputs(position.branch), position.at, max_events);
 }

@@ -108,6 +108,9 @@ class Run {
     // takes about 110 bytes, so this is a gigabyte, or 200 MB with 32-bit addresses (in a browser). Five nodes with
     // three requests a second produce about 2.8 million events in an hour.
     static constexpr std::uint64_t kMaxEvents = sizeof(void*) > 4 ? 10'000'000 : 2'000'000;
+    // A run with this limit is never full. It keeps only its keyframes and derived data, and replays the events that
+    // are read, which then stay in memory. That suits a reader of a few moments of a long run.
+    static constexpr std::uint64_t kUnlimited = ~std::uint64_t{0};
     void set_max_events(std::uint64_t max_events) { max_events_ = max_events; }
     bool full() const { return remaining_capacity() == 0; }
 

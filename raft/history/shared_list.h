@@ -1,5 +1,8 @@
 // A list that grows at its end and is cheap to copy: copies share the chunks that neither of them changes. So each
 // keyframe of a history can hold all data derived up to its time, and a new branch can start from it.
+//
+// The pointers to the chunks are shared in the same way, in blocks. Otherwise every keyframe would copy all of them,
+// and a long run would need time and memory quadratic in its length.
 #pragma once
 
 #include <algorithm>
@@ -78,7 +81,7 @@ class SharedList {
     bool empty() const { return size_ == 0; }
     const T& operator[](std::size_t i) const {
         assert(i < size_);
-        return (*chunks_[i / kChunkSize])[i % kChunkSize];
+        return (*(*blocks_[i / kBlockSize])[i % kBlockSize / kChunkSize])[i % kChunkSize];
     }
     const T& front() const { return (*this)[0]; }
     const T& back() const { return (*this)[size_ - 1]; }
@@ -89,37 +92,44 @@ class SharedList {
     // A reference through which the element can be changed. Copies of the list keep the old value.
     T& change(std::size_t i) {
         assert(i < size_);
-        return own_chunk(i / kChunkSize)[i % kChunkSize];
+        return own_chunk_with(i)[i % kChunkSize];
     }
     T& change_back() { return change(size_ - 1); }
 
     void push_back(T value) {
-        if (size_ % kChunkSize == 0) chunks_.push_back(std::make_shared<Chunk>());
-        own_chunk(size_ / kChunkSize).push_back(std::move(value));
+        if (size_ % kBlockSize == 0) blocks_.push_back(std::make_shared<Block>());
+        if (size_ % kChunkSize == 0) own(blocks_.back()).push_back(std::make_shared<Chunk>());
+        own_chunk_with(size_).push_back(std::move(value));
         ++size_;
     }
     void pop_back() {
         assert(size_ > 0);
         --size_;
-        if (size_ % kChunkSize == 0) {
-            chunks_.pop_back();
+        if (size_ % kBlockSize == 0) {
+            blocks_.pop_back();
+        } else if (size_ % kChunkSize == 0) {
+            own(blocks_.back()).pop_back();
         } else {
-            own_chunk(size_ / kChunkSize).pop_back();
+            own_chunk_with(size_).pop_back();
         }
     }
 
   private:
     using Chunk = std::vector<T>;
+    using Block = std::vector<std::shared_ptr<Chunk>>;
     static constexpr std::size_t kChunkBytes = 4096;
     static constexpr std::size_t kChunkSize = std::bit_floor(std::max<std::size_t>(kChunkBytes / sizeof(T), 8));
+    static constexpr std::size_t kBlockSize = 128 * kChunkSize; // in elements
 
-    Chunk& own_chunk(std::size_t number) {
-        std::shared_ptr<Chunk>& chunk = chunks_[number];
-        if (chunk.use_count() > 1) chunk = std::make_shared<Chunk>(*chunk);
-        return *chunk;
+    // Copies a chunk or a block if another list shares it.
+    template <class Part>
+    static Part& own(std::shared_ptr<Part>& part) {
+        if (part.use_count() > 1) part = std::make_shared<Part>(*part);
+        return *part;
     }
+    Chunk& own_chunk_with(std::size_t i) { return own(own(blocks_[i / kBlockSize])[i % kBlockSize / kChunkSize]); }
 
-    std::vector<std::shared_ptr<Chunk>> chunks_;
+    std::vector<std::shared_ptr<Block>> blocks_;
     std::size_t size_ = 0;
 };
 

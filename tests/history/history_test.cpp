@@ -254,6 +254,55 @@ TEST(History, long_run_is_unchanged_by_forks) {
     expect_same(run.history(0), from_the_beginning(run, 0).history(0));
 }
 
+// Many keyframes, with inputs on every page.
+RandomScenario busy_scenario() {
+    RandomScenario scenario;
+    scenario.config = config_for(9);
+    scenario.config.timing.heartbeat = 5 * kMillisecond;
+    scenario.inputs = {{0, Loss{5, {}, {}}}};
+    Random random(1);
+    for (Time t = 500 * kMillisecond; t < 5 * kSecond; t += 100 * kMillisecond) {
+        scenario.inputs.push_back({t, Request{1, std::nullopt, {raft::Op::Add, 1}}});
+        const auto node = static_cast<NodeId>(random.between(0, 8));
+        scenario.inputs.push_back({t + 20 * kMillisecond, Kill{node}});
+        scenario.inputs.push_back({t + 40 * kMillisecond, Restart{node}});
+    }
+    return scenario;
+}
+
+TEST(History, unlimited_run_keeps_only_the_events_that_are_read) {
+    const RandomScenario scenario = busy_scenario();
+    history::Run run(scenario.config, scenario.inputs);
+    run.set_max_events(history::Run::kUnlimited);
+    run.at(5 * kSecond);
+    const history::History& history = run.history(0);
+    ASSERT_GT(history.keyframe_count(), 5U);
+    const std::uint64_t before = history.stored_event_count();
+    EXPECT_LT(before, history.event_count() / 4);
+    EXPECT_EQ(recorded(history, kSecond, kSecond + kMillisecond), played(run, 0, kSecond, kSecond + kMillisecond));
+    EXPECT_GT(history.stored_event_count(), before);
+    EXPECT_LT(history.stored_event_count(), history.event_count() / 2);
+    EXPECT_EQ(history.rules_at(3 * kSecond), from_the_beginning(run, 0).history(0).rules_at(3 * kSecond));
+    expect_same(history, from_the_beginning(run, 0).history(0));
+}
+
+TEST(History, runs_and_branches_made_from_an_unlimited_run_keep_as_little) {
+    const RandomScenario scenario = busy_scenario();
+    history::Run run(scenario.config, scenario.inputs);
+    run.set_max_events(history::Run::kUnlimited);
+    run.at(5 * kSecond);
+    const history::BranchId branch = run.record({0, 3 * kSecond}, Isolate{A});
+    run.at({branch, 5 * kSecond});
+    std::vector<TimedInput> fewer = scenario.inputs;
+    std::erase_if(fewer, [](const TimedInput& input) { return input.at == 2 * kSecond; });
+    history::Run reduced = run.with_inputs(0, fewer);
+    reduced.at(5 * kSecond);
+    EXPECT_LT(reduced.history(0).stored_event_count(), reduced.history(0).event_count() / 4);
+    EXPECT_LT(run.history(branch).stored_event_count(), run.history(branch).event_count() / 4);
+    expect_same(reduced.history(0), from_the_beginning(reduced, 0).history(0));
+    expect_same(run.history(branch), from_the_beginning(run, branch).history(0));
+}
+
 TEST(History, rules_at_a_moment_are_those_of_a_run_that_ends_there) {
     for (std::uint64_t seed = 0; seed < 20; ++seed) {
         const RandomScenario scenario = random_scenario(seed);
