@@ -8,6 +8,7 @@
 #include "raft/history/replay.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/input_group.h"
+#include "raft/why/fault_state.h"
 #include "raft/why/variation.h"
 
 namespace why {
@@ -91,19 +92,32 @@ std::vector<sim::TimedInput> with_inserted(std::vector<sim::TimedInput> inputs, 
     return inputs;
 }
 
-// Returns the inputs that repair the nodes and links that work in `other` but not in `world`.
-std::vector<sim::Input> repairs(const sim::World& world, const sim::World& other) {
-    std::vector<sim::Input> inputs;
-    for (raft::NodeId node = 0; node < world.node_count(); ++node) {
-        const sim::Server& now = world.servers[node];
-        if (!now.up && other.servers[node].up) inputs.emplace_back(sim::Restart{node});
-        if (now.paused && !other.servers[node].paused) inputs.emplace_back(sim::Resume{node});
-        for (raft::NodeId to = 0; to < world.node_count(); ++to) {
-            const bool restores = node != to && world.network.link(node, to).cut && !other.network.link(node, to).cut;
-            if (restores) inputs.emplace_back(sim::RestoreLink{node, to, false});
-        }
+// Returns the mark of the event at which the input took effect, or nullptr if it changed nothing.
+const history::Mark* find_input_mark(const history::History& history, const sim::TimedInput& input) {
+    const auto& marks = history.outline().marks();
+    // Matches except for the node, because the mark of an input for "the leader" names the actual node.
+    const history::Mark* near_match = nullptr;
+    auto next = std::ranges::lower_bound(marks, input.at, {}, &history::Mark::at);
+    for (; next != marks.end() && next->at == input.at; ++next) {
+        const history::Mark& mark = *next;
+        if (mark.kind != history::Mark::Kind::ByUser || mark.input.index() != input.input.index()) continue;
+        if (mark.input == input.input) return &mark;
+        if (near_match == nullptr) near_match = &mark;
     }
-    return inputs;
+    return near_match;
+}
+
+// Returns the inputs up to and including a time. Those that affect processes or links are as they took effect.
+std::vector<sim::Input> resolved_inputs(const history::History& history, const std::vector<sim::TimedInput>& inputs,
+                                        sim::Time until) {
+    std::vector<sim::Input> resolved;
+    for (const sim::TimedInput& timed : inputs) {
+        if (timed.at > until) break;
+        const sim::ActsOn target_kind = sim::traits_of(timed.input).acts_on;
+        const bool counts = target_kind == sim::ActsOn::Process || target_kind == sim::ActsOn::Links;
+        resolved.push_back(counts ? resolved_input(history, timed) : timed.input);
+    }
+    return resolved;
 }
 
 // Tracks which nodes and links would work at a given time if some earlier input groups had been omitted.
@@ -113,7 +127,9 @@ class OmittedGroups {
         : run_(run),
           position_(position),
           inputs_(inputs),
-          world_(history::replay(run, position).world()),
+          faults_(faults_of(history::replay(run, position).world())),
+          faults_without_(sim::make_world(run.config()),
+                          resolved_inputs(run.history(position.branch), inputs, position.at)),
           omitted_(inputs.size()) {}
 
     void omit(const GroupRange& group) { mark(group, true); }
@@ -142,14 +158,8 @@ class OmittedGroups {
     }
 
     // Returns the repairs that have the same effect at the given time as omitting the groups.
-    std::vector<sim::Input> equivalent_repairs() const {
-        sim::World other = sim::make_world(run_.config());
-        for (std::size_t i = 0; i < inputs_.size() && inputs_[i].at <= position_.at; ++i) {
-            const sim::ActsOn target_kind = sim::traits_of(inputs_[i].input).acts_on;
-            const bool counts = target_kind == sim::ActsOn::Process || target_kind == sim::ActsOn::Links;
-            if (counts && !omitted_[i]) sim::apply(other, resolved_input(run_.history(position_.branch), inputs_[i]));
-        }
-        return repairs(world_, other);
+    std::vector<sim::Input> equivalent_repairs() {
+        return repairs_between(faults_, faults_without_.result(), run_.config().options.nodes);
     }
 
   private:
@@ -166,45 +176,33 @@ class OmittedGroups {
 
     void mark(const GroupRange& group, bool omitted) {
         std::fill_n(omitted_.begin() + static_cast<std::ptrdiff_t>(group.first), group.size, omitted);
+        faults_without_.set_omitted(group.first, group.size, omitted);
     }
 
     const history::Run& run_;
     history::BranchTime position_;
     const std::vector<sim::TimedInput>& inputs_;
-    sim::World world_;
+    FaultState faults_;
+    FaultReplay faults_without_;
     std::vector<bool> omitted_; // Indexed like inputs_.
 };
 
-// Returns the number of the event at which the input took effect, or 0 if it changed nothing.
-std::uint64_t find_input_event(const Past& past, const sim::TimedInput& first) {
-    std::uint64_t input_event = 0;
-    // Matches except for the node, because the record of an input for "the leader" names the actual node.
-    std::uint64_t near_match = 0;
-    past.scan_backward(past.last_number() + 1, [&](const history::RecordedEvent& event) {
-        const history::Record& record = event.record;
-        const bool same = record.kind == history::Record::Kind::Input && record.at == first.at &&
-                          record.subkind == static_cast<std::uint8_t>(first.input.index());
-        if (same) near_match = event.number();
-        if (same && event.page.input_of(record) == first.input) input_event = event.number();
-        return record.at < first.at;
-    });
-    return input_event != 0 ? input_event : near_match;
-}
-
-// Like find_input_event, but if the user fired a timer, returns the timer event.
+// Returns the number of the event at which the input took effect, or 0 if it changed nothing. If the user fired a
+// timer, returns the timer event.
 std::uint64_t find_effect(const Past& past, const sim::TimedInput& first) {
-    const std::uint64_t input_event = find_input_event(past, first);
+    const history::Mark* mark = find_input_mark(past.history(), first);
+    if (mark == nullptr || !past.contains(mark->number)) return 0;
+    const std::uint64_t input_event = mark->number;
     const std::optional<history::RecordedEvent> next = past.find(input_event + 1);
     const bool fires = next && next->record.kind == history::Record::Kind::Timer && next->cause() == input_event;
-    return input_event != 0 && fires ? input_event + 1 : input_event;
+    return fires ? input_event + 1 : input_event;
 }
 
 } // namespace
 
 sim::Input resolved_input(const history::History& history, const sim::TimedInput& input) {
-    const Past past(history, input.at, input.at);
-    const auto input_event = past.find(find_input_event(past, input));
-    return input_event ? input_event->page.input_of(input_event->record) : input.input;
+    const history::Mark* mark = find_input_mark(history, input);
+    return mark != nullptr ? mark->input : input.input;
 }
 
 std::vector<std::uint64_t> settings_before(const Past& past, std::uint64_t before, std::size_t max_count) {
@@ -215,7 +213,7 @@ std::vector<std::uint64_t> settings_before(const Past& past, std::uint64_t befor
         if (target_kind != sim::ActsOn::Timing && target_kind != sim::ActsOn::Clock &&
             target_kind != sim::ActsOn::Members)
             continue;
-        if (!past.find(mark.number) || settings.size() == max_count) return {};
+        if (!past.contains(mark.number) || settings.size() == max_count) return {};
         settings.push_back(mark.number);
     }
     return settings;

@@ -20,7 +20,7 @@ std::uint64_t invitation_behind(const history::Run& run, history::BranchId branc
     if (!delivery || !is_between_nodes(delivery->record)) return 0;
     const bool from_leader =
         has_body<raft::AppendEntries>(delivery->record) || has_body<raft::InstallSnapshot>(delivery->record);
-    if (!from_leader) return 0;
+    if (!from_leader || !past.may_follow<sim::ChangeMembers>(event.number())) return 0;
     const raft::NodeId leader = delivery->record.peer;
     std::optional<history::RecordedEvent> asked; // the newest wish, if the server was among the wanted members
     past.scan_backward(delivery->cause(), [&](const history::RecordedEvent& before) {

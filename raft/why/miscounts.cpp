@@ -11,6 +11,7 @@ raft::RuleSet rules_against_count(const history::History& history, const history
     const Record& made = event.record;
     const bool elected = made.is(NodeEventKind::BecomesLeader);
     raft::RuleSet rules;
+    if (history.newest_world().config.options.disabled_rules.empty()) return rules;
     if (!elected && !made.is(NodeEventKind::Commits)) return rules;
     const NodeEventKind counts = elected ? NodeEventKind::CountsVote : NodeEventKind::MatchAdvances;
     const NodeEventKind begins = elected ? NodeEventKind::StartsElection : NodeEventKind::BecomesLeader;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "raft/sim/cuts.h"
 #include "raft/why/sending_event.h"
 #include "raft/why/variation.h"
 
@@ -11,23 +12,12 @@ namespace {
 
 using history::Record;
 
-// Visits the user inputs before an event, newest first, until `visit` returns true.
-template <class Visit>
-void scan_inputs_backward(const Past& past, std::uint64_t before, Visit visit) {
-    const auto& marks = past.history().outline().marks();
-    auto mark = std::ranges::lower_bound(marks, before, {}, &history::Mark::number);
-    while (mark != marks.begin()) {
-        --mark;
-        if (mark->kind == history::Mark::Kind::ByUser && visit(*mark)) return;
-    }
-}
-
 // `is_down(mark)` returns whether the node or link is down after an input, or nullopt if the input does not affect it.
 template <class IsDown>
 void add_last_outage(const Past& past, std::uint64_t before, IsDown is_down, std::vector<Outage>& outages) {
     Outage outage;
-    scan_inputs_backward(past, before, [&](const history::Mark& mark) {
-        if (!past.find(mark.number)) return true;
+    past.scan_inputs_backward(before, [&](const history::Mark& mark) {
+        if (!past.contains(mark.number)) return true;
         const std::optional<bool> down = is_down(mark);
         if (!down) return false;
         const bool still_lasts = *down && outage.end == 0;
@@ -44,6 +34,17 @@ std::optional<bool> is_stopped_after(const history::Mark& mark, raft::NodeId nod
     return resumed_by(mark.input) != raft::kNobody ? std::optional(false) : std::nullopt;
 }
 
+// The input decides about the link if the result is the same whether the link was cut or not.
+std::optional<bool> is_cut_after(const Past& past, const history::Mark& mark, raft::NodeId from, raft::NodeId to) {
+    const int nodes = past.history().newest_world().node_count();
+    sim::Cuts before{};
+    const std::optional<sim::Cuts> if_intact = sim::cuts_after(before, nodes, mark.input);
+    before[from][to] = true;
+    const std::optional<sim::Cuts> if_cut = sim::cuts_after(before, nodes, mark.input);
+    if (!if_intact || !if_cut || (*if_intact)[from][to] != (*if_cut)[from][to]) return std::nullopt;
+    return (*if_cut)[from][to];
+}
+
 std::optional<bool> drops_all(const history::Mark& mark, raft::NodeId from, raft::NodeId to) {
     const auto* loss = std::get_if<sim::Loss>(&mark.input);
     const bool applies_to_link = loss != nullptr && loss->from.value_or(from) == from && loss->to.value_or(to) == to;
@@ -54,7 +55,7 @@ std::optional<bool> drops_all(const history::Mark& mark, raft::NodeId from, raft
 // stop has ended and `must_still_last` is set.
 std::uint64_t newest_stop(const Past& past, std::uint64_t before, raft::NodeId node, bool must_still_last) {
     std::uint64_t stop = 0;
-    scan_inputs_backward(past, before, [&](const history::Mark& mark) {
+    past.scan_inputs_backward(before, [&](const history::Mark& mark) {
         const std::optional<bool> stopped = is_stopped_after(mark, node);
         if (stopped == true) stop = mark.number;
         return stop != 0 || (stopped && must_still_last);
@@ -68,10 +69,7 @@ std::vector<Outage> outages_before(const Past& past, const history::RecordedEven
     const raft::NodeId to = delivery.record.node;
     const raft::NodeId from = delivery.record.peer;
     const std::uint64_t sent = delivery.cause();
-    const auto is_cut = [&](const history::Mark& mark) {
-        const history::RecordedEvent input_event = past.history().event(mark.number);
-        return std::optional<bool>(input_event.page.cuts_of(input_event.record)[from][to]);
-    };
+    const auto is_cut = [&](const history::Mark& mark) { return is_cut_after(past, mark, from, to); };
     std::vector<Outage> outages;
     if (is_between_nodes(delivery.record)) {
         add_last_outage(past, sent, is_cut, outages);
@@ -113,11 +111,10 @@ std::uint64_t lasting_stop(const Past& past, std::uint64_t before, raft::NodeId 
 
 std::uint64_t lasting_cut(const Past& past, std::uint64_t before, raft::NodeId from, raft::NodeId to) {
     std::uint64_t begin = 0;
-    scan_inputs_backward(past, before, [&](const history::Mark& mark) {
-        const history::RecordedEvent input_event = past.history().event(mark.number);
-        const bool cut = input_event.page.cuts_of(input_event.record)[from][to];
-        if (cut) begin = mark.number;
-        return !cut;
+    past.scan_inputs_backward(before, [&](const history::Mark& mark) {
+        const std::optional<bool> cut = is_cut_after(past, mark, from, to);
+        if (cut == true) begin = mark.number;
+        return cut == false;
     });
     return begin;
 }
@@ -132,7 +129,7 @@ std::uint64_t causing_loss(const Past& past, const history::RecordedEvent& event
     const Record& record = event.record;
     if (!record.is(sim::MessageEvent::Kind::Lost) || event.page.lost_by(record) != sim::LostBy::Chance) return 0;
     std::uint64_t found = 0;
-    scan_inputs_backward(past, event.cause(), [&](const history::Mark& mark) {
+    past.scan_inputs_backward(event.cause(), [&](const history::Mark& mark) {
         const auto* loss = std::get_if<sim::Loss>(&mark.input);
         const bool applies_to_link = loss != nullptr && loss->from.value_or(record.peer) == record.peer &&
                                      loss->to.value_or(record.node) == record.node;
@@ -153,7 +150,7 @@ std::uint64_t end_of_stop(const Past& past, const history::RecordedEvent& event)
     const Record& record = event.record;
     if (record.kind != Record::Kind::Input || stopped_by(event.page.input_of(record)) == raft::kNobody) return 0;
     std::uint64_t end = 0;
-    scan_inputs_backward(past, past.last_number() + 1, [&](const history::Mark& mark) {
+    past.scan_inputs_backward(past.last_number() + 1, [&](const history::Mark& mark) {
         if (mark.number <= event.number()) return true;
         if (is_stopped_after(mark, record.node) == false) end = mark.number;
         return false;

@@ -3,8 +3,10 @@
 
 #include <algorithm>
 #include <optional>
+#include <variant>
 
 #include "raft/history/history.h"
+#include "raft/sim/capabilities.h"
 
 namespace why {
 
@@ -17,9 +19,11 @@ class Past {
           first_(history.first_event_at(earliest_)),
           end_(history.first_event_at(last + 1)) {}
 
+    bool contains(std::uint64_t number) const { return first_ <= number && number < end_; }
+
     // The event with this number; nullopt if it is outside this range of time.
     std::optional<history::RecordedEvent> find(std::uint64_t number) const {
-        if (number < first_ || number >= end_) return std::nullopt;
+        if (!contains(number)) return std::nullopt;
         return history_.event(number);
     }
 
@@ -32,6 +36,30 @@ class Past {
         for (auto event = events.end(); event != events.begin();) {
             if (visit(*--event)) return;
         }
+    }
+
+    // Calls `visit(mark)` for the user inputs before `number`, newest first, until it returns true. It skips all other
+    // events, so it may go back far; it also goes beyond earliest().
+    template <class Visitor>
+    void scan_inputs_backward(std::uint64_t number, Visitor visit) const {
+        const auto& marks = history_.outline().marks();
+        auto mark = std::ranges::lower_bound(marks, number, {}, &history::Mark::number);
+        while (mark != marks.begin()) {
+            --mark;
+            if (mark->kind == history::Mark::Kind::ByUser && visit(*mark)) return;
+        }
+    }
+
+    // Returns false if no input of this kind took effect before `number`, so that nothing it causes needs to be
+    // searched for. A search without a result would read the whole run.
+    template <class InputType>
+    bool may_follow(std::uint64_t number) const {
+        bool found = !sim::Capabilities(history_.newest_world()).knows_all_events();
+        scan_inputs_backward(number, [&](const history::Mark& mark) {
+            found = found || std::holds_alternative<InputType>(mark.input);
+            return found;
+        });
+        return found;
     }
 
     // Returns the number of the newest event, or 0 if there is none.

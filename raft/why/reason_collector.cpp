@@ -59,13 +59,12 @@ void ReasonCollector::add_faults(sim::Time since, sim::Time moment,
 }
 
 sim::Time ReasonCollector::leadership_start() const {
-    sim::Time begin = 0;
-    past_.scan_backward(number_, [&](const history::RecordedEvent& earlier) {
-        const bool wins = earlier.record.is(NodeEventKind::BecomesLeader) && earlier.record.node == record_.node;
-        if (wins) begin = earlier.record.at;
-        return wins;
-    });
-    return begin;
+    const auto& changes = past_.history().roles().of(record_.node);
+    auto change = std::ranges::lower_bound(changes, number_, {}, &history::RoleChange::number);
+    while (change != changes.begin() && past_.contains((--change)->number)) {
+        if (change->to == history::RoleState::Leader) return change->at;
+    }
+    return 0;
 }
 
 void ReasonCollector::add_commit(raft::NodeId node, raft::Index index) {

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "raft/sim/logs.h"
 #include "raft/why/lacked_entry.h"
 #include "raft/why/sending_event.h"
 #include "raft/why/silence.h"
@@ -125,6 +126,11 @@ void ReasonCollector::add_lack_of_leader() {
 
 // Adds the entry that made the node a member, unless it has always been one.
 void ReasonCollector::add_joining(raft::NodeId node) {
+    // A leader also completes a change that it finds in the log with which the run begins.
+    const bool starts_in_change =
+        std::ranges::any_of(past_.history().keyframe(0).start.world().servers,
+                            [](const sim::Server& server) { return sim::log_of(server).may_have_configuration(); });
+    if (!starts_in_change && !past_.may_follow<sim::ChangeMembers>(number_)) return;
     const raft::NodeSet initial_members = run_.config().options.initial_members;
     bool was_outside = !initial_members.empty() && !initial_members.contains(node);
     std::uint64_t joined = 0;

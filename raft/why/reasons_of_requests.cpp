@@ -10,6 +10,7 @@ using raft::NodeEventKind;
 
 // Adds the end of an aborted leadership transfer, if the leader had refused this request because of the transfer.
 void ReasonCollector::add_aborted_transfer() {
+    if (!past_.may_follow<sim::TransferLeadership>(number_)) return;
     std::uint64_t transfer_aborted = 0;
     past_.scan_backward(number_, [&](const history::RecordedEvent& earlier) {
         const Record& node_event = earlier.record;
@@ -87,14 +88,16 @@ void ReasonCollector::add_end_of_lease() {
     if (!run_.config().options.extensions.contains(raft::Rule::ReadByLease)) return;
     // It also has none for the rest of its term after sending TimeoutNow.
     const std::size_t previous_count = reasons_.size();
-    add_newest(
-        0,
-        [this](const Record& record) {
-            return record.is(NodeEventKind::SendsTimeoutNow) && record.node == record_.node;
-        },
-        [this](const Record& record) {
-            return record.is(NodeEventKind::BecomesLeader) && record.node == record_.node;
-        });
+    if (past_.may_follow<sim::TransferLeadership>(number_)) {
+        add_newest(
+            0,
+            [this](const Record& record) {
+                return record.is(NodeEventKind::SendsTimeoutNow) && record.node == record_.node;
+            },
+            [this](const Record& record) {
+                return record.is(NodeEventKind::BecomesLeader) && record.node == record_.node;
+            });
+    }
     if (reasons_.size() > previous_count) return;
     const sim::Time since = std::max(leadership_start(), record_.at - past_.timing_at(record_.at).election.max);
     add_faults(since, since); // An election timeout is longer than a lease.

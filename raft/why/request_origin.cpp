@@ -21,21 +21,28 @@ bool is_first_send(const Record& record, raft::ClientId client) {
            static_cast<sim::ClientEvent::Kind>(record.subkind) == sim::ClientEvent::Kind::Asks;
 }
 
+std::uint64_t start_of_load(const Past& past, std::uint64_t before, raft::ClientId client) {
+    std::uint64_t found = 0;
+    past.scan_inputs_backward(before, [&](const history::Mark& mark) {
+        if (!past.contains(mark.number)) return true;
+        const auto* load = std::get_if<sim::Load>(&mark.input);
+        if (load != nullptr && load->client == client) found = mark.number;
+        return found != 0;
+    });
+    return found;
+}
+
 } // namespace
 
 // A client sends its requests in the order in which it got them, so this counts back to one that it sent immediately,
 // when its queue was empty.
 std::uint64_t request_origin(const Past& past, const history::RecordedEvent& first_send) {
     const raft::ClientId client = first_send.record.client;
-    const bool is_from_load = first_send.record.is(Record::kFromLoad);
+    if (first_send.record.is(Record::kFromLoad)) return start_of_load(past, first_send.number(), client);
     std::vector<std::uint64_t> request_inputs; // the newest first
     std::size_t sent_count = 1;                // How many of those were sent, up to and including this one.
     std::uint64_t found = 0;
     past.scan_backward(first_send.number(), [&](const history::RecordedEvent& earlier) {
-        if (is_from_load) {
-            if (is_input_for<sim::Load>(earlier, client)) found = earlier.number();
-            return found != 0;
-        }
         if (is_input_for<sim::Request>(earlier, client)) request_inputs.push_back(earlier.number());
         if (!is_first_send(earlier.record, client) || earlier.record.is(Record::kFromLoad)) return false;
         const std::optional<history::RecordedEvent> cause = past.find(earlier.cause());
