@@ -8,6 +8,8 @@
 #include <string>
 #include <string_view>
 
+#include "raft/core/utf8.h"
+
 namespace render {
 
 namespace {
@@ -245,17 +247,34 @@ void write_patterns(std::span<const Scene> scenes, std::string& out) {
     out += "</defs>\n";
 }
 
+// False for the characters above the space that XML or HTML forbids: DEL, C1 controls, surrogates and noncharacters.
+bool is_allowed_in_markup(char32_t code) {
+    const bool is_control = code >= 0x7F && code <= 0x9F;
+    const bool is_surrogate = code >= 0xD800 && code <= 0xDFFF;
+    const bool is_noncharacter = (code >= 0xFDD0 && code <= 0xFDEF) || (code & 0xFFFEU) == 0xFFFEU;
+    return !is_control && !is_surrogate && !is_noncharacter;
+}
+
 } // namespace
 
 std::string escape_xml(std::string_view text) {
     std::string result;
-    for (const char c : text) {
-        switch (c) {
+    while (!text.empty()) {
+        const raft::Character next = raft::first_character(text);
+        text.remove_prefix(next.bytes);
+        switch (next.code) {
             case '&': result += "&amp;"; break;
             case '<': result += "&lt;"; break;
             case '>': result += "&gt;"; break;
             case '"': result += "&quot;"; break;
-            default: result += c;
+            case '\t':
+            case '\n':
+            case '\r': result += static_cast<char>(next.code); break;
+            default:
+                // XML has no way to write the other control characters, and layouts give them no width.
+                if (next.code < ' ') break;
+                raft::append_character(result,
+                                       is_allowed_in_markup(next.code) ? next.code : raft::kReplacementCharacter);
         }
     }
     return result;

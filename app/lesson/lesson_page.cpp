@@ -98,8 +98,9 @@ std::string lesson_page(const lesson::CompiledLesson& lesson, const Language& la
     const std::string& code = language.code;
     const std::string title = escape_xml(lesson::strip_markup(localized_text(lesson.lesson.title, code)));
     const std::string about = escape_xml(lesson::strip_markup(localized_text(lesson.lesson.about, code)));
+    // From the end to the beginning, because a text may contain a placeholder's name.
     std::string html = replace_first(
-        replace_first(replace_first(std::string(kHead), "{language}", code), "{title}", title), "{about}", about);
+        replace_first(replace_first(std::string(kHead), "{about}", about), "{title}", title), "{language}", code);
     html += "<h1>" + title + "</h1>\n<p>" + about + "</p>\n";
     std::string previous_picture;
     std::optional<history::Run> episode;
@@ -109,7 +110,7 @@ std::string lesson_page(const lesson::CompiledLesson& lesson, const Language& la
         if (i == 0 || episode_index != lesson.steps[i - 1].episode) episode = lesson.episodes[episode_index].run();
         if (lesson.steps[i].number == 0)
             html += "<h2>" + escape_xml(localized_text(lesson.chapter_of(i).title, code)) + "</h2>\n";
-        html += "<figure id=\"" + step.id + "\">\n";
+        html += "<figure id=\"" + escape_xml(step.id) + "\">\n";
         if (step.question) html += question_of(lesson, i, language);
         // Several steps may share a picture.
         std::string picture = picture_of(lesson, i, *episode, language.catalog);
