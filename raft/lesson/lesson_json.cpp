@@ -7,6 +7,7 @@
 #include "raft/file/scenario/input_json.h"
 #include "raft/file/scenario/scenario.h"
 #include "raft/file/text/field.h"
+#include "raft/file/text/typed_text.h"
 #include "raft/lesson/condition_json.h"
 #include "raft/lesson/field_readers.h"
 
@@ -42,15 +43,34 @@ void for_each_element(const Field& list, std::string_view expected, const Read& 
         read(list.element(i));
 }
 
-// Reads the id of a chapter, step or language: lower-case letters, digits and dashes.
+// Returns the form in which ids are compared, stored and used in links: "Leader Election" becomes "leader-election".
+std::string normalize_id(std::string_view typed) {
+    std::string id;
+    bool after_blank = false;
+    for (const char c : file::normalize_name(typed)) {
+        const bool is_blank = static_cast<unsigned char>(c) <= ' ';
+        if (!is_blank || !after_blank) id += is_blank ? '-' : c;
+        after_blank = is_blank;
+    }
+    return id;
+}
+
+// Reads the id of a chapter or step.
 std::string read_id(const Field& field) {
-    constexpr std::string_view kExpected = "a name of lower-case letters, digits and dashes";
-    const std::string& id = field.text(kExpected);
-    const bool is_valid = !id.empty() && std::ranges::all_of(id, [](char c) {
+    constexpr std::string_view kExpected = "a name such as \"first-election\"";
+    std::string id = normalize_id(field.text(kExpected));
+    if (id.empty()) field.reject(kExpected);
+    return id;
+}
+
+std::string read_language(const Field& field) {
+    constexpr std::string_view kExpected = "a language code of letters, digits and dashes";
+    std::string code = file::normalize_name(field.text(kExpected));
+    const bool is_valid = !code.empty() && std::ranges::all_of(code, [](char c) {
         return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-';
     });
     if (!is_valid) field.reject(kExpected);
-    return id;
+    return code;
 }
 
 Choice read_choice(const Field& field, const StepContext& context) {
@@ -141,7 +161,7 @@ void read_languages(const Field& field, std::vector<std::string>& languages) {
     const std::size_t count = field.list("a list of languages such as [\"en\", \"zh\"]").size();
     if (count == 0) field.reject("a list of one language or more");
     for (std::size_t i = 0; i < count; ++i) {
-        const std::string language = read_id(field.element(i));
+        const std::string language = read_language(field.element(i));
         if (std::ranges::find(languages, language) != languages.end()) field.element(i).reject("each language once");
         languages.push_back(language);
     }
@@ -297,7 +317,7 @@ class Translator {
         const auto* members = std::get_if<file::JsonValue::Object>(&field.value()->value);
         if (members == nullptr) return;
         for (const file::JsonMember& member : *members) {
-            if (read_one(member.key, fields[member.key])) continue;
+            if (read_one(normalize_id(member.key), fields[member.key])) continue;
             field.problem().add(field.path() + '.' + file::printable(member.key),
                                 "unknown key, expected the id of a " + std::string(kind_name));
         }
@@ -363,7 +383,7 @@ std::optional<file::Problem> add_translation(Lesson& lesson, std::string_view js
     const Fields fields(Field(&std::get<file::JsonValue>(parsed), "", problem));
     fields.allow_only({"raftarium", "language", "title", "about", "misconceptions", "chapters"});
     fields["raftarium"].integer(1, 1);
-    const std::string language = read_id(fields["language"]);
+    const std::string language = read_language(fields["language"]);
     if (std::ranges::find(lesson.languages, language) != lesson.languages.end()) {
         fields["language"].reject("a language that the lesson does not have yet");
     }

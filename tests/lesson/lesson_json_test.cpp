@@ -68,8 +68,14 @@ TEST(ReadLesson, rejects_texts_in_a_language_that_the_lesson_does_not_have) {
 TEST(ReadLesson, rejects_duplicate_or_malformed_ids) {
     EXPECT_EQ(read_error(with_steps(step("b") + "," + step("b"))),
               "chapters[0].beats[1].id: is \"b\", expected a name that no other has: chapters[0].beats[0].id has it");
-    EXPECT_EQ(read_error(with_steps(step("Big one"))),
-              "chapters[0].beats[0].id: is \"Big one\", expected a name of lower-case letters, digits and dashes");
+    EXPECT_NE(read_error(with_steps(step("big-one") + "," + step("Big one"))).find("no other has"), std::string::npos);
+    EXPECT_EQ(read_error(with_steps(step(" "))),
+              "chapters[0].beats[0].id: is \" \", expected a name such as \"first-election\"");
+}
+
+TEST(ReadLesson, ids_in_capitals_or_with_blanks_mean_the_same_as_in_links) {
+    EXPECT_EQ(lesson_test::read(with_steps(step(" Big  One"))), lesson_test::read(with_steps(step("big-one"))));
+    EXPECT_EQ(read_error(with_steps(step("选举_1"))), "fine");
 }
 
 TEST(ReadLesson, rejects_invalid_inputs_and_names_their_original_keys) {
