@@ -3,16 +3,12 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include <cstdint>
-
 #include "raft/file/scenario/fingerprint.h"
 #include "raft/file/text/numbers.h"
 #include "raft/sim/cursor.h"
 
 namespace app {
 namespace {
-
-constexpr std::uint64_t kEventsPerStep = 10'000;
 
 std::string_view describe_disorder(check::Disorder disorder) {
     switch (disorder) {
@@ -28,8 +24,8 @@ std::string_view describe_disorder(check::Disorder disorder) {
 
 } // namespace
 
-CheckedRun run_checked(const file::Scenario& scenario, sim::Time until, sim::Listener listener,
-                       const std::function<bool()>& should_continue) {
+CheckedRun run_checked(const file::Scenario& scenario, sim::Time until, sim::Listener listener, EventLimit limit,
+                       const std::function<bool(sim::Time)>& should_continue) {
     sim::Cursor cursor(scenario.config);
     check::Monitor monitor(cursor.world());
     const bool has_listener = listener.trace_level() != raft::TraceLevel::Off;
@@ -44,9 +40,13 @@ CheckedRun run_checked(const file::Scenario& scenario, sim::Time until, sim::Lis
     const sim::InputSequence sequence(inputs);
     std::optional<sim::Time> differs_at;
     auto checkpoint = scenario.checkpoints.begin();
-    while (!should_continue || should_continue()) {
+    while (!should_continue || should_continue(cursor.now())) {
+        if (!should_continue) show_playing(cursor.now(), until);
         const bool has_checkpoint = checkpoint != scenario.checkpoints.end() && checkpoint->at <= until;
-        if (!cursor.play_some(sequence, has_checkpoint ? checkpoint->at : until, kEventsPerStep, combined)) continue;
+        const bool reached =
+            cursor.play_some(sequence, has_checkpoint ? checkpoint->at : until, kEventsPerCheck, combined);
+        limit.check(cursor, sequence, until);
+        if (!reached) continue;
         if (!has_checkpoint) break;
         if (!differs_at && file::fingerprint(cursor.world()) != checkpoint->hash) differs_at = checkpoint->at;
         ++checkpoint;

@@ -5,6 +5,7 @@
 #include <optional>
 #include <vector>
 
+#include "app/cli/event_limit.h"
 #include "raft/check/invariants.h"
 #include "raft/file/scenario/scenario.h"
 #include "raft/sim/config.h"
@@ -21,9 +22,10 @@ struct CheckedRun {
 };
 
 // Plays the scenario up to and including `until`. `listener` receives every event. `should_continue` is called
-// periodically; the run ends early if it returns false.
+// periodically with the present time; the run ends early if it returns false. The default shows the progress.
 CheckedRun run_checked(const file::Scenario& scenario, sim::Time until, sim::Listener listener = {},
-                       const std::function<bool()>& should_continue = {});
+                       EventLimit limit = {"until", kMaxCheckedEvents},
+                       const std::function<bool(sim::Time)>& should_continue = {});
 
 // Says what a run without a violation has shown: "all 11 properties held" or, for an imported trace, how many held and
 // which could not be checked.

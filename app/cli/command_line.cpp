@@ -5,8 +5,10 @@
 
 #include <array>
 #include <csignal>
+#include <new>
 
 #include "app/cli/man_page.h"
+#include "app/cli/progress_line.h"
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
 #include "render/icon.h"
@@ -76,8 +78,11 @@ std::variant<int, StartupRequest> command_line(int argc, const char* const* argv
         add_subcommand(program);
     try {
         app.parse(argc, argv);
-        if (const Subcommand& command = program.selected(); &command != &program)
-            return command.run({paint_png, start_film});
+        if (const Subcommand& command = program.selected(); &command != &program) {
+            const int code = command.run({paint_png, start_film});
+            end_progress();
+            return code;
+        }
         if (program.has("--man")) return print(man_page(app), kExitSuccess);
         if (program.has("--icon")) return print(icon_file(), kExitSuccess);
         program.parse_values();
@@ -91,6 +96,10 @@ std::variant<int, StartupRequest> command_line(int argc, const char* const* argv
         return report_bad_usage("command line", error.what());
     } catch (const OptionError& error) {
         return report_bad_usage(error.option, error.message);
+    } catch (const std::bad_alloc&) {
+        // Unwinding has freed the command's memory and removed its unfinished files.
+        return report_bad_input(program.selected().parser().get_name(), "memory",
+                                "is used up, expected a smaller file, an earlier moment or more memory");
     }
 }
 

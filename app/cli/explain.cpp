@@ -1,6 +1,8 @@
 // `raftarium explain`: why something happened in a run, or why something did not happen.
 #include <algorithm>
 
+#include "app/cli/event_limit.h"
+#include "app/cli/progress_line.h"
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
 #include "app/cli/why_report.h"
@@ -22,6 +24,7 @@ struct ExplainOptions {
     std::optional<raft::ClientId> client;
     std::optional<sim::MessageId> message;
     std::string language = "en"; // language code
+    std::uint64_t max_events = kMaxHistoryEvents;
 };
 
 std::string claim_names() {
@@ -84,20 +87,31 @@ std::optional<why::Claim> old_leader_claim(const sim::World& world) {
     return std::nullopt;
 }
 
+// Time may end before --at: in manual mode, and in an imported trace.
+void seek(Session& session, const ExplainOptions& options) {
+    session.set_max_events(history::Run::kUnlimited);
+    session.set_playing(false);
+    session.apply(GoTo{options.at});
+    const sim::Time goal = session.goal().value_or(session.now());
+    const sim::InputSequence inputs = session.run().inputs(session.position().branch);
+    EventLimit limit("--at", options.max_events);
+    for (;; session.tick(0)) {
+        limit.check(session.history().newest(), inputs, goal);
+        if (!session.goal()) return;
+        show_playing(session.now(), goal);
+    }
+}
+
 int explain_run(const ExplainOptions& options) {
     const auto loaded_languages = languages_with(options.language);
     if (const int* code = std::get_if<int>(&loaded_languages)) return *code;
     const Language& language = *std::get<Languages>(loaded_languages).find(options.language);
+    show_reading(options.file);
     auto loaded = load_scenario(options.file);
     if (const auto* problem = std::get_if<file::Problem>(&loaded)) return report_bad_input(options.file, *problem);
     Session session(std::get<file::Scenario>(loaded));
-    session.set_max_events(kMaxCommandEvents);
-    session.set_playing(false);
-    session.apply(GoTo{options.at});
-    while (session.goal())
-        session.tick(0);
-    // Time may also end early without the event limit being reached: in manual mode, and in an imported trace.
-    if (session.now() < options.at && session.run().full()) return report_event_limit("--at");
+    seek(session, options);
+    show_progress("explaining");
 
     if (options.node && *options.node >= session.world().node_count()) {
         return report_bad_usage("--node", "is not in this cluster of " + std::to_string(session.world().node_count()) +
@@ -174,6 +188,7 @@ void add_explain(Subcommand& program) {
     command.option("--client", "N", "answered: this one", options.client, as_client);
     command.option("--message", "N", "arrived: this one, by its number", options.message, as_unsigned);
     command.option("--lang", "LANG", "en, zh … (default: en)", options.language);
+    add_max_events_option(command, options.max_events);
     command.set_handler([&](const MediaBackend&) { return explain_run(options); });
 }
 

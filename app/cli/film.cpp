@@ -7,7 +7,9 @@
 #include <utility>
 #include <vector>
 
+#include "app/cli/event_limit.h"
 #include "app/cli/picture_subject.h"
+#include "app/cli/progress_line.h"
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
 #include "app/io/atomic_file.h"
@@ -28,6 +30,7 @@ struct FilmOptions {
     bool slow_elections = false;
     std::string out;
     PictureStyle style{.size = {1920, 1080}};
+    std::uint64_t max_events = kMaxHistoryEvents;
 };
 
 // "1/20", "0.05" or "2", optionally with the × that the window shows: "1/20×".
@@ -62,12 +65,23 @@ std::string as_film_name(const Argument& argument) {
     return std::string(argument.text);
 }
 
+// Recording takes about as long as the film, and the time of every frame is kept in memory.
+constexpr int kMaxFilmHours = 10;
+
 void validate(const Subcommand& command, const FilmOptions& options) {
     if (command.has("--to") == command.has("--beats") || (command.has("--from") && !command.has("--to"))) {
         throw OptionError{"command line", "film needs --to or --beats, expected exactly one of them"};
     }
     if (!options.steps && options.to <= options.from) {
         throw OptionError{"--to", "is not after --from, expected a later moment"};
+    }
+    const double hours = static_cast<double>(options.to - options.from) / static_cast<double>(3600 * sim::kSecond) /
+                         options.speed.value_or(kDefaultSpeed);
+    if (hours > kMaxFilmHours) {
+        throw OptionError{"--to",
+                          fmt::format("makes a film of {:.1f} hours, expected at most {}: an earlier moment, or a "
+                                      "higher --speed",
+                                      hours, kMaxFilmHours)};
     }
     const auto [width, height] = options.style.size;
     if (width % 2 != 0 || height % 2 != 0) {
@@ -97,14 +111,20 @@ Part part_of_step(const std::shared_ptr<const lesson::CompiledLesson>& lesson, s
     return part;
 }
 
+struct FrameCount {
+    std::uint64_t recorded = 0;
+    std::uint64_t total = 0;
+};
+
 // Returns an exit code if recording fails.
 std::optional<int> record(Part& part, const FilmMoments& moments, const FilmOptions& options,
-                          const render::Catalog& catalog, FilmWriter& writer) {
+                          const render::Catalog& catalog, FilmWriter& writer, FrameCount& frames) {
     history::Run& run = part.subject.run;
     const sim::InputSequence inputs = run.inputs(0);
     sim::Cursor cursor = history::replay(run, {0, part.times.from});
     render::View view = view_of(options.style, catalog, part.times.speed);
     for (int picture = 0; picture < moments.frame_count(); ++picture) {
+        show_progress("recording", frames.recorded++, frames.total);
         cursor.play(inputs, moments.at(picture));
         view.paused_for = moments.still_for(picture);
         if (part.lesson != nullptr) part.subject.focus = focus_of(*part.lesson, part.step, cursor.world());
@@ -143,19 +163,19 @@ int film(const FilmOptions& options, const FilmWriterFactory& start) {
     if (options.file != "-" && same_file(options.out, options.file)) {
         return report_bad_usage("--out", "is the file itself, expected another one");
     }
+    show_reading(options.file);
     auto read = parts_of(options, catalog);
     if (const auto* problem = std::get_if<file::Problem>(&read)) return report_bad_input(options.file, *problem);
     auto& parts = std::get<std::deque<Part>>(read);
-    double seconds = 0;
+    FrameCount frames;
     std::vector<FilmMoments> moments; // of each part
     for (Part& part : parts) {
         history::Run& run = part.subject.run;
-        run.set_max_events(kMaxCommandEvents);
-        run.at(part.times.to);
-        if (run.known_until(0) < part.times.to && run.full()) return report_event_limit("--to");
+        play_to(run, part.times.to, {options.steps ? "--beats" : "--to", options.max_events});
         moments.emplace_back(part.times, run, options.slow_elections);
-        seconds += static_cast<double>(moments.back().frame_count()) / kFilmFrameRate;
+        frames.total += static_cast<std::uint64_t>(moments.back().frame_count());
     }
+    const double seconds = static_cast<double>(frames.total) / kFilmFrameRate;
     if (film_kind(options.out) == FilmKind::Gif && seconds > kMaxGifSeconds) {
         return report_bad_usage(
             "--out", fmt::format("is a GIF of {:.0f} s, expected at most {:.0f} s, or .mp4", seconds, kMaxGifSeconds));
@@ -169,8 +189,9 @@ int film(const FilmOptions& options, const FilmWriterFactory& start) {
     if (const auto* error = std::get_if<std::string>(&started)) return report_bad_input(options.out, "film", *error);
     FilmWriter& writer = *std::get<std::unique_ptr<FilmWriter>>(started);
     for (std::size_t i = 0; i < parts.size(); ++i) {
-        if (const auto code = record(parts[i], moments[i], options, catalog, writer)) return *code;
+        if (const auto code = record(parts[i], moments[i], options, catalog, writer, frames)) return *code;
     }
+    show_progress("encoding");
     if (const auto error = writer.finish()) return report_bad_input(options.out, "film", *error);
     return kExitSuccess;
 }
@@ -190,6 +211,7 @@ void add_film(Subcommand& program) {
                               "Slow motion while nodes vote, as in the window");
     command.option("--out", "OUT", "X.mp4, X.webm or X.gif", options.out, as_film_name)->required();
     add_style_options(command, options.style);
+    add_max_events_option(command, options.max_events);
     command.set_handler([&](const MediaBackend& media) {
         validate(command, options);
         return film(options, media.start_film);

@@ -3,6 +3,7 @@
 
 #include <filesystem>
 
+#include "app/cli/progress_line.h"
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
 #include "app/io/assets.h"
@@ -63,8 +64,9 @@ int check_lessons(const std::vector<std::string>& files) {
     std::string text;
     int code = kExitSuccess;
     for (std::size_t i = 0; i < lessons.size(); ++i) {
+        show_progress("checking", i, lessons.size());
         lesson::CompiledLesson checked = lesson::check(std::move(lessons[i]));
-        add_missing_glyph_errors(checked);
+        check_glyphs(files[i], checked);
         if (report_lesson_errors(files[i], checked) == kExitCheckFailed) code = kExitCheckFailed;
         if (checked.defects.empty()) text += verdict(file::printable(files[i], 200), checked);
     }

@@ -2,9 +2,13 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <array>
 #include <cstdio>
 #include <set>
+#include <utility>
 
+#include "app/cli/progress_line.h"
 #include "app/io/assets.h"
 #include "app/io/file_system.h"
 #include "render/text_layout.h"
@@ -16,6 +20,7 @@ namespace {
 constexpr std::size_t kMaxTextLength = 1000;
 
 void write_error_line(const std::string& line) {
+    end_progress();
     // A failure is ignored: without standard error there is no way to report it.
     std::fputs(line.c_str(), stderr);
     std::fflush(stderr);
@@ -25,10 +30,23 @@ std::string shortened(std::string_view text) {
     return text.empty() ? "\"\"" : file::printable(text, kMaxTextLength);
 }
 
-// Example: "holds ก (U+0E01), ข (U+0E02), which no font here has, …". Empty if the fonts have all characters.
-std::string missing_characters(std::string_view text) {
-    const std::u32string missing = fonts::missing_characters(text);
-    if (missing.empty()) return "";
+// Pictographs and other symbols, and the invisible characters that combine them.
+bool is_emoji(char32_t code) {
+    constexpr std::array<std::pair<char32_t, char32_t>, 8> kRanges{{
+        {0x200D, 0x200D},   // zero width joiner
+        {0x203C, 0x2BFF},   // from punctuation and keycaps to miscellaneous symbols and arrows
+        {0x3030, 0x3030},   // wavy dash
+        {0x303D, 0x303D},   // part alternation mark
+        {0x3297, 0x3299},   // circled ideographs
+        {0xFE00, 0xFE0F},   // variation selectors
+        {0x1F000, 0x1FAFF}, // pictographs, flags and skin tones
+        {0xE0020, 0xE007F}, // tags of regional flags
+    }};
+    return std::ranges::any_of(kRanges, [&](const auto& range) { return range.first <= code && code <= range.second; });
+}
+
+// Example: "holds ก (U+0E01), ข (U+0E02), which no font here has, …".
+std::string missing_glyphs_text(std::string_view text, const std::u32string& missing) {
     std::string names;
     while (!text.empty()) {
         const render::Character next = render::first_character(text);
@@ -39,6 +57,8 @@ std::string missing_characters(std::string_view text) {
         }
         text.remove_prefix(next.bytes);
     }
+    if (std::ranges::all_of(missing, is_emoji))
+        return fmt::format("note: no font here has {}, so the window, PNG files and films show a placeholder", names);
     return fmt::format(
         "holds {}, which no font here has, expected letters of Europe, China, Japan or Korea, or common signs", names);
 }
@@ -55,23 +75,23 @@ int report_bad_usage(std::string_view subject, std::string_view error) {
     return kExitBadInput;
 }
 
-int report_event_limit(std::string_view option) {
-    return report_bad_usage(option, fmt::format("comes after {} million events, more than a run can keep, expected an "
-                                                "earlier moment",
-                                                kMaxCommandEvents / 1'000'000));
-}
-
 int report_lesson_errors(const std::string& path, const lesson::CompiledLesson& lesson) {
     for (const lesson::Defect& error : lesson.defects)
         report_bad_input(path, error.location, error.message);
     return lesson.defects.empty() ? kExitSuccess : kExitCheckFailed;
 }
 
-void add_missing_glyph_errors(lesson::CompiledLesson& lesson) {
+void check_glyphs(const std::string& path, lesson::CompiledLesson& lesson) {
     lesson::for_each_text(lesson.lesson, [&](const lesson::TextLocation& location, const lesson::Texts& texts) {
         for (const auto& [language, text] : texts.all()) {
-            const std::string message = missing_characters(text);
-            if (!message.empty()) lesson.defects.push_back({location.step, location.path + '.' + language, message});
+            const std::u32string missing = fonts::missing_characters(text);
+            if (missing.empty()) continue;
+            const std::string where = location.path + '.' + language;
+            if (std::ranges::all_of(missing, is_emoji)) {
+                report_bad_input(path, where, missing_glyphs_text(text, missing));
+            } else {
+                lesson.defects.push_back({location.step, where, missing_glyphs_text(text, missing)});
+            }
         }
     });
 }
@@ -82,8 +102,9 @@ void report_missing_glyphs(const std::string& file, std::span<const render::Scen
         for (const render::Shape& shape : scene.shapes) {
             const auto* text = std::get_if<render::Text>(&shape);
             if (text == nullptr || !reported.insert(text->text).second) continue;
-            const std::string message = missing_characters(text->text);
-            if (!message.empty()) report_bad_input(file, '"' + text->text + '"', message);
+            const std::u32string missing = fonts::missing_characters(text->text);
+            if (!missing.empty())
+                report_bad_input(file, '"' + text->text + '"', missing_glyphs_text(text->text, missing));
         }
     }
 }
@@ -103,6 +124,7 @@ std::variant<Languages, int> languages_with(const std::string& code) {
 }
 
 int write_output(const std::string& path, std::string_view text, int code) {
+    end_progress();
     const auto problem = write_whole_file(path, text);
     return problem ? report_bad_input(path, "writing", problem->message) : code;
 }

@@ -9,7 +9,6 @@
 #include "app/io/exit_code.h"
 #include "app/text/languages.h"
 #include "raft/file/text/problem.h"
-#include "raft/history/run.h"
 #include "raft/lesson/compile.h"
 #include "render/scene.h"
 
@@ -24,18 +23,12 @@ inline int report_bad_input(std::string_view file, const file::Problem& problem)
 // Writes "raftarium: SUBJECT: what is wrong, what was expected, see raftarium --help". Returns the exit code.
 int report_bad_usage(std::string_view subject, std::string_view error);
 
-// The maximum number of events that a command plays to reach --at. The window allows fewer, because it keeps several
-// branches.
-inline constexpr std::uint64_t kMaxCommandEvents = 10 * history::Run::kMaxEvents;
-
-// Reports that the run would exceed that limit before the time given by this option.
-int report_event_limit(std::string_view option);
-
 // Writes each error in the lesson as a line to standard error. Returns the exit code.
 int report_lesson_errors(const std::string& path, const lesson::CompiledLesson& lesson);
 
-// Adds an error for each text of the lesson with characters that the program's fonts lack.
-void add_missing_glyph_errors(lesson::CompiledLesson& lesson);
+// Adds an error for each text of the lesson with letters that the program's fonts lack. A text can be read without its
+// emoji, so for those it only writes a note to standard error.
+void check_glyphs(const std::string& path, lesson::CompiledLesson& lesson);
 
 // Writes a line to standard error for each text of a picture with such characters.
 void report_missing_glyphs(const std::string& file, std::span<const render::Scene> scenes);

@@ -1,10 +1,13 @@
 // `raftarium run`: plays a scenario without a window and writes the results.
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <array>
 
 #include "app/cli/checked_run.h"
+#include "app/cli/event_limit.h"
+#include "app/cli/progress_line.h"
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
 #include "app/files/open_document.h"
@@ -25,6 +28,7 @@ struct RunOptions {
     std::optional<std::string> state;
     std::optional<std::string> events;
     std::optional<std::string> shiviz;
+    std::uint64_t max_events = kMaxCheckedEvents;
 };
 
 struct Output {
@@ -138,6 +142,13 @@ int play(const RunOptions& options, const file::Scenario& scenario, sim::Time un
         if (file) outputs.push_back(&*file);
     }
 
+    // A progress line would be mixed into events that are written to the terminal.
+    const auto on_terminal = [](const std::optional<Output>& output) {
+        return output && is_standard_output(output->path) && ::isatty(STDOUT_FILENO) != 0;
+    };
+    const bool shows_progress = !on_terminal(events) && !on_terminal(shiviz);
+    if (!shows_progress) end_progress();
+
     if (events) events->file.write(file::write_events_header(scenario, until));
     if (shiviz) shiviz->file.write(file::ShivizLog::header());
     file::ShivizLog log;
@@ -146,14 +157,19 @@ int play(const RunOptions& options, const file::Scenario& scenario, sim::Time un
         if (events) events->file.write(file::write_event(world, event));
         if (shiviz) shiviz->file.write(log.write(event));
     };
-    const auto writable = [&outputs] {
+    const auto should_continue = [&](sim::Time now) {
+        if (shows_progress) show_playing(now, until);
         return std::ranges::none_of(outputs, [](const Output* output) { return output->file.failed(); });
     };
     const bool needs_events = events || shiviz;
+    const EventLimit limit(options.until ? "--until" : options.file + ": until", options.max_events);
     const CheckedRun played =
-        run_checked(scenario, until, needs_events ? sim::Listener(write) : sim::Listener(), writable);
+        run_checked(scenario, until, needs_events ? sim::Listener(write) : sim::Listener(), limit, should_continue);
 
-    if (state) state->file.write(state_of(played));
+    if (shows_progress) show_progress("writing");
+    const std::string final_state = state ? state_of(played) : "";
+    if (on_terminal(state)) end_progress();
+    if (state) state->file.write(final_state);
     if (const auto code = finish(outputs)) return *code;
 
     const int code = played.violations.empty() && !played.differs_at ? kExitSuccess : kExitCheckFailed;
@@ -163,6 +179,7 @@ int play(const RunOptions& options, const file::Scenario& scenario, sim::Time un
 }
 
 int run(const RunOptions& options) {
+    show_reading(options.file);
     auto loaded = load_scenario(options.file);
     if (const auto* problem = std::get_if<file::Problem>(&loaded)) return report_bad_input(options.file, *problem);
     auto& scenario = std::get<file::Scenario>(loaded);
@@ -191,6 +208,7 @@ void add_run(Subcommand& program) {
     command.option("--events", "OUT", "Write every event as a line of JSON; - is standard output", options.events);
     command.option("--shiviz", "OUT", "Write a log with vector clocks for ShiViz; - is standard output",
                    options.shiviz);
+    add_max_events_option(command, options.max_events);
     command.set_handler([&](const MediaBackend&) { return run(options); });
 }
 

@@ -1,5 +1,7 @@
 // `raftarium shot`: writes a picture of one moment of a scenario or lesson, without a window.
+#include "app/cli/event_limit.h"
 #include "app/cli/picture_subject.h"
+#include "app/cli/progress_line.h"
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
 #include "app/io/atomic_file.h"
@@ -16,6 +18,7 @@ struct ShotOptions {
     std::optional<std::uint64_t> step; // for a lesson, instead of `at`: the step, counted from 1 across all chapters
     std::string out;
     PictureStyle style;
+    std::uint64_t max_events = kMaxHistoryEvents;
 };
 
 std::string as_picture_name(const Argument& argument) {
@@ -38,6 +41,7 @@ int shot(const ShotOptions& options, const PngPainter& paint_png) {
     const auto languages = languages_with(options.style.language);
     if (const int* code = std::get_if<int>(&languages)) return *code;
     const render::Catalog& catalog = std::get<Languages>(languages).find(options.style.language)->catalog;
+    show_reading(options.file);
     lesson::CompiledLesson lesson;
     std::variant<PictureSubject, file::Problem> loaded = file::Problem{};
     if (!options.step) {
@@ -60,9 +64,9 @@ int shot(const ShotOptions& options, const PngPainter& paint_png) {
     if (const auto* error = std::get_if<std::string>(&opened)) return report_bad_input(options.out, "writing", *error);
 
     auto& subject = std::get<PictureSubject>(loaded);
-    subject.run.set_max_events(kMaxCommandEvents);
+    play_to(subject.run, subject.at, {options.step ? "--beat" : "--at", options.max_events});
+    show_progress("painting");
     const sim::World& world = subject.run.at(subject.at);
-    if (subject.run.known_until(0) < subject.at && subject.run.full()) return report_event_limit("--at");
     render::View view = view_of(options.style, catalog, subject.speed);
     view.paused_for = render::kLongestEffect;
     const auto scenes = picture_of(subject, world, view, options.style);
@@ -71,6 +75,7 @@ int shot(const ShotOptions& options, const PngPainter& paint_png) {
     const auto painted = encode(options, scenes, view.theme->background, paint_png);
     if (const auto* error = std::get_if<std::string>(&painted))
         return report_bad_input(options.out, "painting", *error);
+    end_progress();
     auto& output = std::get<AtomicFile>(opened);
     output.write(std::get<PictureBytes>(painted).bytes);
     if (const auto error = output.commit()) return report_bad_input(options.out, "writing", *error);
@@ -90,6 +95,7 @@ void add_shot(Subcommand& program) {
     command.option("--out", "OUT", "X.png or X.svg; - is standard output and takes SVG", options.out, as_picture_name)
         ->required();
     add_style_options(command, options.style);
+    add_max_events_option(command, options.max_events);
     command.set_handler([&](const MediaBackend& media) {
         if (command.has("--at") == command.has("--beat")) {
             throw OptionError{"command line", "shot needs --at or --beat, expected exactly one of them"};

@@ -30,6 +30,7 @@ FLAGS = {
     "run --state": ("run STORY --state -", "run STORY"),
     "run --events": ("run STORY --events events.jsonl", "run STORY"),
     "run --shiviz": ("run STORY --shiviz log.txt", "run STORY"),
+    "run --max-events": ("run STORY --max-events 10", "run STORY"),
     "shot --help": ("shot --help", "--help"),
     "shot --at": ("shot STORY --out - --at 900", "shot STORY --out - --at 0"),
     "shot --beat": ("shot walkthrough --out - --beat 3", "shot walkthrough --out - --beat 1"),
@@ -38,6 +39,7 @@ FLAGS = {
     "shot --theme": ("shot STORY --at 0 --out - --theme dark", "shot STORY --at 0 --out -"),
     "shot --lang": ("shot STORY --at 0 --out - --lang zh", "shot STORY --at 0 --out -"),
     "shot --present": ("shot STORY --at 0 --out - --present", "shot STORY --at 0 --out -"),
+    "shot --max-events": ("shot STORY --at 900 --out - --max-events 10", "shot STORY --at 900 --out -"),
     "film --help": ("film --help", "--help"),
     "film --from": ("film STORY --to 20 --size 320x240 --out a.gif --from 10", "film STORY --to 20 --size 320x240 --out a.gif"),
     "film --to": ("film STORY --to 20 --size 320x240 --out a.gif", "film STORY --to 10 --size 320x240 --out a.gif"),
@@ -49,6 +51,7 @@ FLAGS = {
     "film --theme": ("film STORY --to 20 --size 320x240 --out a.gif --theme dark", "film STORY --to 20 --size 320x240 --out a.gif"),
     "film --lang": ("film STORY --to 20 --size 320x240 --out a.gif --lang zh", "film STORY --to 20 --size 320x240 --out a.gif"),
     "film --present": ("film STORY --to 20 --size 320x240 --out a.gif --present", "film STORY --to 20 --size 320x240 --out a.gif"),
+    "film --max-events": ("film STORY --to 900 --out a.gif --max-events 10", "film STORY --to 20 --size 320x240 --out a.gif"),
     "explain --help": ("explain --help", "--help"),
     "explain --at": ("explain STORY --at 900", "explain STORY --at 0"),
     "explain --why-not": ("explain STORY --at 3800 --why-not committed", "explain STORY --at 3800"),
@@ -60,6 +63,7 @@ FLAGS = {
     "explain --client": ("explain STORY --at 3930 --why-not answered --client 2", "explain STORY --at 3930 --why-not answered --client 1"),
     "explain --message": ("explain STORY --at 170 --why-not arrived --message 2", "explain STORY --at 170 --why-not arrived --message 3"),
     "explain --lang": ("explain STORY --at 900 --lang zh", "explain STORY --at 900"),
+    "explain --max-events": ("explain STORY --at 900 --max-events 10", "explain STORY --at 900"),
     "check --help": ("check --help", "--help"),
     "check --schedules": ("check --schedules 2", "check --schedules 3"),
     "check --seed": ("check --schedules 2 --seed 5", "check --schedules 2"),
@@ -76,6 +80,7 @@ FLAGS = {
     "lesson print --lang": ("lesson print walkthrough --lang zh", "lesson print walkthrough"),
 }
 BREAKS = "--off vote_once_per_term" # ends with 1, for a property of Raft was broken
+TOO_FEW = "--max-events 10" # ends with 2, for the run has more
 
 
 def answer(line, display):
@@ -85,7 +90,7 @@ def answer(line, display):
         here = alone | {"DISPLAY": display, "LIBGL_ALWAYS_SOFTWARE": "1", "HOME": folder, "XDG_CONFIG_HOME": folder + "/.config",
                         "XDG_STATE_HOME": folder + "/.state", "XDG_CACHE_HOME": folder + "/.cache"}
         done = subprocess.run([PROGRAM, *line.replace("STORY", STORY).replace("LOGS", LOGS).split(" ")], cwd=folder, env=here, capture_output=True, check=False)
-        if done.returncode != (1 if BREAKS in line else 0):
+        if done.returncode != (1 if BREAKS in line else 2 if TOO_FEW in line else 0):
             return f"ended with {done.returncode}: {done.stderr.decode()}"
         return done.stdout, [path.read_bytes() for path in sorted(pathlib.Path(folder).glob("*.*")) if path.is_file()]
 

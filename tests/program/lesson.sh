@@ -37,6 +37,21 @@ has .err "raftarium: odd.json: beat 1 'b': text.en: holds ก (U+0E01), 𓀀 (U+
 sed 's/A leads\./阈值 лекция カナ 한국어 Ελληνικά/; s/, "expect": [^]]*\]//' false.json >foreign.json
 expect 0 lesson check foreign.json
 
+# An emoji gets a note, and ids may be written as titles are, also in a translation.
+cat >loose.json <<'JSON'
+{ "raftarium": 1, "languages": ["EN"], "title": { "en": "Raft 🚀 🗳️" }, "chapters": [ { "id": "Leader Election", "title": { "en": "C" },
+  "world": {}, "beats": [ { "id": "Step \"1\"", "text": { "en": "\u001b[1mLook." } } ] } ] }
+JSON
+echo '{ "raftarium": 1, "language": "pt-BR", "title": "T", "chapters": { "LEADER ELECTION":
+  { "title": "C", "beats": { "step \"1\"": { "text": "Olhe." } } } } }' >loose.pt.json
+expect 0 lesson check loose.json
+has .out "loose.json: sound, chapters: 1, beats: 1, languages: en, pt-br"
+has .err "raftarium: loose.json: title.en: note: no font here has 🚀 (U+1F680)"
+expect 0 lesson print loose.json --html
+has .out "<h1>Raft 🚀"
+has .out '<figure id="step-&quot;1&quot;">'
+grep -q $'\e' .out && fail "the page holds a control character"
+
 expect 0 lesson print walkthrough
 has .out "How Raft works"
 has .out "database"
