@@ -1,4 +1,5 @@
 # Runs that are too long, and too little memory: the answer, or one line and exit code 2.
+# shellcheck disable=SC1091,SC2154 # expectations.bash, which defines $program, is found only at run time
 source "$(dirname "$0")/expectations.bash"
 
 echo '{"raftarium": 1, "until": 1000000000}' >long.json

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "raft/sim/input_group.h"
 #include "tests/sim/random_scenario.h"
 
 namespace {
