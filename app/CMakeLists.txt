@@ -27,8 +27,9 @@ target_link_libraries(app_model PUBLIC ZLIB::ZLIB)
 set_source_files_properties(io/assets.cpp PROPERTIES
   COMPILE_DEFINITIONS RAFTARIUM_ASSETS_DIR="${PROJECT_SOURCE_DIR}/assets")
 
+find_package(Threads REQUIRED) # for the progress line
 file(GLOB cli CONFIGURE_DEPENDS cli/*.cpp)
-raftarium_library(app_cli SOURCES ${cli} LINKS app_model render_paint CLI11::CLI11)
+raftarium_library(app_cli SOURCES ${cli} LINKS app_model render_paint CLI11::CLI11 Threads::Threads)
 
 file(GLOB desktop CONFIGURE_DEPENDS platform/desktop/*.cpp)
 raftarium_library(app_platform SOURCES ${platform} ${desktop} LINKS app_ui imgui_glfw imgui_opengl3 glfw)

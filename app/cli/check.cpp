@@ -8,6 +8,8 @@
 
 #include "app/cli/check_schedules.h"
 #include "app/cli/checked_run.h"
+#include "app/cli/event_limit.h"
+#include "app/cli/progress_line.h"
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
 #include "app/files/open_document.h"
@@ -22,7 +24,8 @@ namespace {
 
 struct CheckOptions {
     std::vector<std::string> files;
-    ScheduleOptions random; // applies if there are no files
+    std::uint64_t max_events = kMaxCheckedEvents; // for each file
+    ScheduleOptions random;                       // applies if there are no files
 };
 
 // How long to play after the last input if the scenario has no end.
@@ -75,6 +78,7 @@ int check_files(const CheckOptions& options) {
     // Read all files first, so that a bad one is reported before any run is played.
     std::vector<file::Scenario> scenarios;
     for (const std::string& path : options.files) {
+        show_reading(path);
         auto loaded = load_scenario(path);
         if (const auto* problem = std::get_if<file::Problem>(&loaded)) return report_bad_input(path, *problem);
         scenarios.push_back(std::move(std::get<file::Scenario>(loaded)));
@@ -86,7 +90,8 @@ int check_files(const CheckOptions& options) {
         ClientRecorder clients;
         sim::StepChecks steps;
         const sim::Listener listener = sim::Listener(clients, raft::TraceLevel::Events).with(&steps);
-        const CheckedRun played = run_checked(scenarios[i], end_of(scenarios[i]), listener);
+        const CheckedRun played = run_checked(scenarios[i], end_of(scenarios[i]), listener,
+                                              {options.files[i] + ": until", options.max_events});
         std::optional<std::string> violation = played.violations.empty()
                                                    ? clients.linearizability_violation(played.world)
                                                    : describe(played.violations.front());
@@ -115,7 +120,10 @@ void add_check(Subcommand& program) {
                    "Write the first schedule that breaks something as a scenario, as small as it can be made; "
                    "- is standard output (default: it is printed)",
                    options.random.out);
+    add_max_events_option(command, options.max_events);
     command.set_handler([&](const MediaBackend&) {
+        if (options.files.empty() && command.has("--max-events"))
+            throw OptionError{"--max-events", "is without FILE, expected a scenario"};
         if (options.files.empty()) return check_schedules(options.random);
         for (const char* option : {"--seed", "--schedules", "--off", "--out"}) {
             if (command.has(option)) throw OptionError{option, "cannot be combined with FILE, expected one of the two"};

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "app/cli/progress_line.h"
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
 #include "app/io/atomic_file.h"
@@ -27,6 +28,7 @@ file::Scenario scenario_of(std::uint64_t seed, const check::ShrinkResult& shrunk
 
 // Reports the failure, and writes the smallest run found that still shows it.
 int report_failure(const check::ScheduleSearch::Failure& failure, const std::optional<std::string>& out) {
+    show_progress("shrinking");
     const check::ShrinkResult shrunk = *check::shrink(failure.schedule);
     const raft::Options& options = shrunk.schedule.config.options;
     std::string report =
@@ -54,7 +56,9 @@ int check_schedules(const ScheduleOptions& options) {
         disabled_rules.insert(as_disabled_rule({"--off", id}));
     if (options.schedules == 0) return print("0 schedules: nothing was played\n", kExitSuccess);
 
-    const check::ScheduleSearch search = check::search_schedules(options.seed, options.schedules, disabled_rules);
+    const check::ScheduleSearch search = check::search_schedules(
+        options.seed, options.schedules, disabled_rules,
+        [&](std::uint64_t done) { show_progress("playing schedules", done, options.schedules); });
     if (search.failure) return report_failure(*search.failure, options.out);
     return print(
         fmt::format("{} schedules from seed {}: all {} properties held, the answers to clients are linearizable, "

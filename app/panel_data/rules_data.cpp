@@ -81,13 +81,14 @@ class Occurrences {
 
     void read(const history::History::Keyframe& keyframe) {
         history::RuleReader reader = keyframe.derived.rule_reader;
-        for (const history::Record& record : keyframe.page.records()) {
-            const history::JudgedRules judged = reader.read(keyframe.page, record);
+        const history::Page& page = history_.page_of(keyframe);
+        for (const history::Record& record : page.records()) {
+            const history::JudgedRules judged = reader.read(page, record);
             const bool node_matches = record.node == view_.node.value_or(record.node);
             if (node_matches && judged.all().contains(*view_.expanded))
                 add(record.at, record.at, record.node, judged.held.contains(*view_.expanded));
         }
-        events_read_ += keyframe.page.size();
+        events_read_ += page.size();
     }
 
     void add(sim::Time from, sim::Time to, raft::NodeId node, bool held) {

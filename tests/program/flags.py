@@ -64,6 +64,7 @@ FLAGS = {
     "explain --message": ("explain STORY --at 170 --why-not arrived --message 2", "explain STORY --at 170 --why-not arrived --message 3"),
     "explain --lang": ("explain STORY --at 900 --lang zh", "explain STORY --at 900"),
     "explain --max-events": ("explain STORY --at 900 --max-events 10", "explain STORY --at 900"),
+    "check --max-events": ("check STORY --max-events 10", "check STORY"),
     "check --help": ("check --help", "--help"),
     "check --schedules": ("check --schedules 2", "check --schedules 3"),
     "check --seed": ("check --schedules 2 --seed 5", "check --schedules 2"),
