@@ -20,4 +20,28 @@ refused '--size: "641x360" is not understood, expected even numbers' film "$file
 PATH=/nowhere "$program" film "$file" --to 50 --out b.mp4 2>.err && fail "a film without ffmpeg"
 has .err "raftarium: b.mp4: film: ffmpeg is missing, expected it for films: install the package ffmpeg"
 [[ ! -e b.mp4 ]] || fail "a film that failed has left a file"
+
+# A film that does not fit leaves the old one as it was. These are so short that only ffmpeg's last write fails.
+short=(film "$file" --to 1 --size 320x240)
+for name in a.mp4 a.webm a.gif; do
+    cp "$name" old
+    (ulimit -f 1 && MESA_SHADER_CACHE_DISABLE=true exec "$program" "${short[@]}" --out "$name") 2>.err
+    [[ $? == 2 ]] || fail "$name did not fit, but is reported as saved"
+    has .err "raftarium: $name: film: File too large, expected a file that can be written"
+    same "$name" old
+done
+
+# Plays an ffmpeg that lacks the encoders in $LACKS. Debian's has no OpenH264, so x264 takes its place.
+mkdir bin
+cat >bin/ffmpeg <<END
+#!/usr/bin/env bash
+for encoder in \$LACKS; do [[ " \$* " != *" \$encoder "* ]] || exit 1; done
+exec "$(command -v ffmpeg)" "\${@/libopenh264/libx264}"
+END
+chmod +x bin/ffmpeg
+LACKS=libx264 PATH=$PWD/bin:$PATH expect 0 "${short[@]}" --out c.mp4
+has c.mp4 avcC
+LACKS="libx264 libopenh264" PATH=$PWD/bin:$PATH refused \
+    "d.mp4: film: ffmpeg cannot encode H.264, expected libx264 or libopenh264, or a name that ends in .webm" \
+    "${short[@]}" --out d.mp4
 finish
