@@ -25,6 +25,9 @@ constexpr auto kTheme = &Settings::dark;
 constexpr const char* kLight = "light";
 constexpr const char* kDark = "dark";
 
+// The settings whose defaults come from the system.
+constexpr std::array kSystemSettings{"language", "theme", "reduced_motion"};
+
 constexpr const char* kMaximized = "maximised";
 constexpr const char* kFullScreen = "full_screen";
 
@@ -134,6 +137,21 @@ void for_each_setting(Callback callback) {
     callback("words_per_minute", &Settings::words_per_minute);
 }
 
+nlohmann::ordered_json json_of(const Settings& settings) {
+    nlohmann::ordered_json root;
+    for_each_setting([&](const char* name, auto member) { root[name] = json_of(settings, member); });
+    return root;
+}
+
+// Returns a value without members if the text is not a JSON object.
+nlohmann::json parse_settings(std::string_view text) {
+    return nlohmann::json::parse(file::tidy_json(text), nullptr, false, true);
+}
+
+std::string settings_text(const nlohmann::ordered_json& root) {
+    return root.dump(2) + "\n";
+}
+
 } // namespace
 
 void apply_first_run_layout(Settings& settings) {
@@ -171,8 +189,7 @@ void apply(Settings& settings, const SettingsAction& action, const Languages& la
 
 Settings read_settings(std::string_view json, const Settings& defaults, const Languages& languages) {
     Settings settings = defaults;
-    const auto root = nlohmann::json::parse(file::tidy_json(json), nullptr, false, true);
-    if (!root.is_object()) return settings;
+    const nlohmann::json root = parse_settings(json);
     for_each_setting([&](const char* name, auto member) {
         if (root.contains(name)) read_member(settings, member, root[name], languages);
     });
@@ -180,20 +197,36 @@ Settings read_settings(std::string_view json, const Settings& defaults, const La
 }
 
 std::string write_settings(const Settings& settings) {
-    nlohmann::ordered_json root;
-    for_each_setting([&](const char* name, auto member) { root[name] = json_of(settings, member); });
-    return root.dump(2) + "\n";
+    return settings_text(json_of(settings));
+}
+
+std::string SettingsFile::text_to_save() const {
+    const auto text = read_text_file(file_.string());
+    const auto* old_text = std::get_if<std::string>(&text);
+    const nlohmann::json old = old_text == nullptr ? nlohmann::json() : parse_settings(*old_text);
+    nlohmann::ordered_json root = json_of(saved_);
+    for (const char* name : kSystemSettings) {
+        if (chosen_.contains(name)) continue;
+        if (old.contains(name) && old[name].is_primitive()) {
+            root[name] = old[name];
+        } else {
+            root.erase(name);
+        }
+    }
+    return settings_text(root);
 }
 
 std::optional<FileProblem> SettingsFile::apply(const SettingsAction& action, const Languages& languages) {
     const Settings before = current_;
     app::apply(current_, action, languages);
     // Save only the setting that the user changed, not those from the command line or a link.
-    for_each_setting([&](const char*, auto member) {
-        if (current_.*member != before.*member) saved_.*member = current_.*member;
+    for_each_setting([&](const char* name, auto member) {
+        if (current_.*member == before.*member) return;
+        saved_.*member = current_.*member;
+        chosen_.insert(name);
     });
     if (file_.empty()) return std::nullopt;
-    return write_user_file(file_, write_settings(saved_));
+    return write_user_file(file_, text_to_save());
 }
 
 } // namespace app

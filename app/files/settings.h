@@ -3,6 +3,7 @@
 
 #include <filesystem>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -49,7 +50,8 @@ Settings read_settings(std::string_view json, const Settings& defaults, const La
 std::string write_settings(const Settings& settings);
 
 // The current settings and those stored in settings.json. They differ if the command line or a link overrides a
-// setting, which lasts for one session only.
+// setting, which lasts for one session only. The language, the theme and reduced motion follow the system until the
+// user chooses them, so the file leaves them out until then.
 class SettingsFile {
   public:
     // `saved` holds the settings in the file. With an empty path, nothing is persisted.
@@ -64,9 +66,12 @@ class SettingsFile {
     std::optional<FileProblem> apply(const SettingsAction& action, const Languages& languages);
 
   private:
+    std::string text_to_save() const;
+
     Settings current_;
     Settings saved_;
     std::filesystem::path file_;
+    std::set<std::string_view> chosen_; // the names of the settings that the user has changed in this session
 };
 
 } // namespace app

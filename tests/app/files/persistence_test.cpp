@@ -306,6 +306,28 @@ TEST(Settings, do_not_include_options_of_the_command_line) {
     EXPECT_TRUE(saved().dark) << "the user changed that";
 }
 
+TEST(Settings, follow_the_system_until_the_user_chooses) {
+    app_tests::TempFolder folder;
+    const auto file = folder.path() / "settings.json";
+    const app::Settings day{.language = "en", .dark = false, .reduced_motion = false};
+    const app::Settings night{.language = "zh", .dark = true, .reduced_motion = true};
+    const auto start = [&](const app::Settings& system) {
+        return app::read_settings(app_tests::read_text_file(file), system, app_tests::languages());
+    };
+    app::SettingsFile first(night, night, file);
+    first.apply(app::TextLarger{}, app_tests::languages());
+    EXPECT_EQ(start(day), (app::Settings{.text_percent = 110}));
+
+    first.apply(app::SwitchTheme{}, app_tests::languages());
+    first.apply(app::TextLarger{}, app_tests::languages());
+    EXPECT_FALSE(start(night).dark);
+
+    app::SettingsFile second(start(day), start(day), file);
+    second.apply(app::TextLarger{}, app_tests::languages());
+    EXPECT_FALSE(start(night).dark) << "a choice stays even while the system agrees with it";
+    EXPECT_TRUE(start(night).reduced_motion);
+}
+
 TEST(Settings, invalid_values_are_ignored_individually) {
     const app::Settings defaults{.language = "zh", .dark = true, .text_percent = 120};
     for (const char* text : {"", "{", "[]", "null", "{\"theme\": 7, \"language\": \"fr\", \"text_percent\": \"big\"}",
