@@ -4,11 +4,25 @@
 
 namespace app {
 
+FilmKinds all_film_kinds() {
+    return {FilmKind::Mp4, FilmKind::WebM, FilmKind::Gif};
+}
+
+std::string_view extension_of(FilmKind kind) {
+    switch (kind) {
+        case FilmKind::Mp4: return ".mp4";
+        case FilmKind::WebM: return ".webm";
+        case FilmKind::Gif: return ".gif";
+    }
+    return {};
+}
+
 std::optional<FilmKind> film_kind(std::string_view path) {
     const std::string name = file::normalize_name(path);
-    if (name.ends_with(".mp4")) return FilmKind::Mp4;
-    if (name.ends_with(".webm")) return FilmKind::WebM;
-    return name.ends_with(".gif") ? std::optional(FilmKind::Gif) : std::nullopt;
+    for (const FilmKind kind : all_film_kinds()) {
+        if (name.ends_with(extension_of(kind))) return kind;
+    }
+    return std::nullopt;
 }
 
 } // namespace app

@@ -9,6 +9,7 @@
 #include <string>
 #include <string_view>
 #include <variant>
+#include <vector>
 
 #include "render/scene.h"
 
@@ -27,7 +28,11 @@ inline constexpr int kFilmFrameRate = 30; // frames per second
 inline constexpr double kMaxGifSeconds = 30;
 
 enum class FilmKind : std::uint8_t { Mp4, WebM, Gif };
+using FilmKinds = std::vector<FilmKind>; // the preferred one first
 
+FilmKinds all_film_kinds();
+// Returns the file extension, with its dot.
+std::string_view extension_of(FilmKind kind);
 // Determines the format from the file extension. Returns nullopt if it is not a film format.
 std::optional<FilmKind> film_kind(std::string_view path);
 

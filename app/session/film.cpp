@@ -33,11 +33,12 @@ Notice film_error(std::string key) {
 } // namespace
 
 std::variant<RecordFilm, Notice> read_film_form(const FilmForm& form) {
+    if (form.kinds.empty()) return film_error("film.unavailable");
     const auto from = parse_seconds(form.from);
     const auto to = parse_seconds(form.to);
     if (!from || !to || *from >= *to) return film_error("film.no_times");
     const auto kind = film_kind(form.path);
-    if (!kind) return film_error("film.no_name");
+    if (!kind || std::ranges::find(form.kinds, *kind) == form.kinds.end()) return film_error("film.no_name");
     const RecordFilm film{.path = form.path, .from = *from, .to = *to, .speed = form.speed};
     if (kind == FilmKind::Gif && duration_of(film) > kMaxGifSeconds) return film_error("film.too_long_gif");
     if (duration_of(film) > kMaxFilmSeconds) return film_error("film.too_long");

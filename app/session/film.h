@@ -21,9 +21,11 @@ struct FilmForm {
     std::string to;
     double speed = 0; // simulated seconds per second of the film
     std::string path;
+    FilmKinds kinds = all_film_kinds(); // the formats that the platform can record
 };
 
-// Returns the recording that the form describes, or a notice that says what is wrong.
+// Returns the recording that the form describes, or a notice that says what is wrong. The caller fills in the
+// notice's {endings}.
 std::variant<RecordFilm, Notice> read_film_form(const FilmForm& form);
 
 // Returns the length of the film in seconds.

@@ -1,5 +1,6 @@
 """What the browser keeps between visits. page_test.py runs these tests, too."""
 
+import json
 import pathlib
 
 from selenium.webdriver.common.keys import Keys
@@ -109,3 +110,23 @@ def whoever_acts_is_told_that_nothing_is_kept_where_the_browser_forbids_it(page)
 def whoever_acts_is_told_that_nothing_is_kept_where_the_browser_has_no_room(page):
     page.press("2", "k")
     page.notes("does not keep your run")
+
+
+@test(link="#scenario=story&at=300&lang=en")
+def the_theme_follows_the_system_until_the_user_chooses_one(page):
+    def system_is(theme):
+        page.browser.execute_cdp_cmd("Emulation.setEmulatedMedia", {"features": [{"name": "prefers-color-scheme", "value": theme}]})
+
+    def is_dark():
+        return sum(page.colors((20, 400))[0]) < 3 * 128
+
+    def settings():
+        return json.loads(page.ask("return raftarium.FS.readFile(home + '/.config/raftarium/settings.json', { encoding: 'utf8' })"))
+
+    system_is("dark")
+    page.until(is_dark, "the open page follows")
+    page.press("l") # saves the settings
+    page.until(lambda: page.ask("return document.documentElement.lang") == "zh", "the language changes")
+    assert "theme" not in settings(), settings()
+    page.press("d")
+    page.until(lambda: settings().get("theme") == "light", "the user's choice is saved")

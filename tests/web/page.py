@@ -77,6 +77,10 @@ class Page:
                 acts.key_up(one)
             acts.perform()
 
+    def click(self, x, y):
+        self.ask("send_event('pointer', ...arguments, 0); send_event('button', 0, 1); send_event('button', 0, 0)", x, y)
+        self.settles()
+
     def link(self):
         return self.ask("return location.hash")
 
@@ -109,6 +113,10 @@ class Page:
             window.requestAnimationFrame = (act) => { ++count; return own(act); };
             setTimeout(() => { window.requestAnimationFrame = own; done(count); }, 1000);
             """ + act + "})")
+
+    def settles(self):
+        """Draws the frames in which the program takes in the input so far."""
+        self.ask("for (let frame = 0; frame < 4; ++frame) draw()")
 
     def rests(self):
         self.until(lambda: self.frames_of_a_second() == 0, "a second without a frame", looks=20)

@@ -12,6 +12,7 @@ import time
 from selenium.webdriver.common.action_chains import ActionChains
 from selenium.webdriver.common.keys import Keys
 
+import film_test  # noqa: F401 (marks its tests)
 import kept_files_test  # noqa: F401 (marks its tests)
 from page import Page
 from promise import TESTS, test
@@ -308,6 +309,23 @@ def time_goes_on_after_a_file_dialog_that_closes_without_a_word_or_gives_a_file_
         inputs[1].dispatchEvent(new Event("change"))""")
     page.notes("gone.json")
     page.until(lambda: not page.ask(stands), "it goes on")
+
+
+@test(link="#scenario=story&at=300&lang=en")
+def the_page_suits_ios_as_its_documentation_describes_it(page):
+    def first_in_view_menu():
+        page.click(1100, 24)
+        page.press(Keys.DOWN, Keys.HOME)
+        page.settles()
+        return page.ask("return document.getElementById('focus').textContent")
+
+    assert first_in_view_menu() == "Full screen"
+    page.browser.execute_cdp_cmd("Page.addScriptToEvaluateOnNewDocument", {"source": "delete Document.prototype.fullscreenEnabled"})
+    page.open(page.browser.current_url.split("#")[0] + "?iphone#scenario=story&at=300&lang=en")
+    assert page.ask("return getComputedStyle(canvas).webkitUserSelect") == "none", "a long touch selects nothing"
+    assert first_in_view_menu() not in ("", "Full screen")
+    page.ask("HTMLInputElement.prototype.click = function () { window.picker = this; }; choose()")
+    assert page.ask("return picker.accept") == "", "the file picker disables no file"
 
 
 @test(link="file:", firefox=True)

@@ -109,7 +109,7 @@ EMSCRIPTEN_KEEPALIVE bool raftarium_uses_tab(Page* page) {
 
 // The system changed between light and dark: the program follows, and the user may change it back.
 EMSCRIPTEN_KEEPALIVE void raftarium_system_theme(Page* page, bool dark) {
-    if (page->program().settings().dark != dark) page->program().apply(app::SwitchTheme{});
+    page->program().follow_system_theme(dark);
     page->wake();
 }
 

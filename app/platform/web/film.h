@@ -1,6 +1,9 @@
-// Records films with the browser's MediaRecorder. It timestamps each picture on arrival, so recording takes as long as
-// the film lasts.
+// Records films in the page: paints the pictures and passes them to film.js, which encodes and downloads them.
 #pragma once
+
+#include <memory>
+#include <string>
+#include <variant>
 
 #include "app/io/media_writer.h"
 
@@ -8,7 +11,7 @@ namespace app {
 
 std::variant<std::unique_ptr<FilmWriter>, std::string> film_in_page(const FilmFormat& format);
 
-// The file extension of the format that this browser records: ".mp4" or ".webm".
-std::string film_extension_in_page();
+// The formats that this browser can record.
+FilmKinds film_kinds_in_page();
 
 } // namespace app

@@ -33,11 +33,12 @@ std::variant<std::unique_ptr<Page>, std::string> Page::open(const StartupRequest
     auto& startup = std::get<Startup>(read);
     startup.paint_png = paint_picture;
     startup.start_film = film_in_page;
-    startup.film_extension = film_extension_in_page();
+    startup.film_kinds = film_kinds_in_page;
     startup.open_desktop_dialog = script::open_file_dialog;
     startup.share = script::share;
     startup.open_clipboard = script::open_copied;
     startup.downloads_files = true;
+    startup.has_full_screen = script::has_full_screen();
     return std::unique_ptr<Page>(new Page(std::move(startup)));
 }
 

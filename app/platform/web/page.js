@@ -81,7 +81,8 @@ async function upload(file) {
 // The program waits for an answer. Older browsers do not report a dialog that was closed without a choice, but while it is
 // open, the user can neither press nor type in the page.
 function choose() {
-  const input = Object.assign(document.createElement("input"), { type: "file", accept: ".json,.jsonl,.ndjson,.log,.out,.txt" });
+  // No list of endings: a trace or a log may have any name, and iOS disables the files whose endings it does not know.
+  const input = Object.assign(document.createElement("input"), { type: "file" });
   const listeners = new AbortController();
   let waits = true;
   const answer = (path) => {
@@ -99,6 +100,13 @@ function choose() {
   input.click();
 }
 
+// Lets the browser download a Blob.
+function save(blob, path) {
+  const address = URL.createObjectURL(blob);
+  Object.assign(document.createElement("a"), { href: address, download: path.split("/").pop() }).click();
+  setTimeout(() => URL.revokeObjectURL(address), 60_000);
+}
+
 // The program writes the file as soon as it knows the name. Then the browser downloads it.
 function download(path) {
   const name = path.split("/").pop() || "raftarium.json";
@@ -106,9 +114,7 @@ function download(path) {
   if (!raftarium.FS.analyzePath(name).exists) return;
   const bytes = raftarium.FS.readFile(name);
   raftarium.FS.unlink(name);
-  const address = URL.createObjectURL(new Blob([bytes]));
-  Object.assign(document.createElement("a"), { href: address, download: name }).click();
-  setTimeout(() => URL.revokeObjectURL(address), 60_000);
+  save(new Blob([bytes]), name);
 }
 
 // --- what the program asks of the page ------------------------------------------------------------------------------
@@ -128,6 +134,8 @@ function translate(dialog) {
 let as_opened = only(location.hash, "theme", "panels"); // kept when the user reloads the page
 const services = {
   complain,
+  save,
+  films,
   unpacked: new Map(), // unpacked runs of links that the program will read next, by their packed form
   share: (parameters, run) => setTimeout(share, 0, parameters, run),
   announce: (status, notice) => Object.entries({ live: status, notice }).forEach(([id, text]) => {
@@ -369,6 +377,7 @@ async function start() {
   try { localStorage.setItem("raftarium.opened", "yes"); } catch { /* the browser keeps nothing */ }
   if (!left) canvas.focus();
   wake();
+  films.find_encoders();
 }
 
 addEventListener("message", follow);

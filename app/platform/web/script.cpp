@@ -13,6 +13,7 @@
 // Module.page is the object `services` of page.js, set before the program starts. NOLINTBEGIN: this is JavaScript.
 EM_JS(void, raftarium_copy, (const char* text), { Module.page.copy(UTF8ToString(text)); });
 EM_JS(void, raftarium_read_clipboard, (), { Module.page.openCopied(); });
+EM_JS(bool, raftarium_has_full_screen, (), { return Boolean(document.fullscreenEnabled); });
 EM_JS(void, raftarium_full_screen, (), { Module.page.fullScreen(); });
 EM_JS(void, raftarium_open_address, (const char* address), { Module.page.openAddress(UTF8ToString(address)); });
 EM_JS(void, raftarium_complain, (const char* what), { Module.page.complain(UTF8ToString(what)); });
@@ -72,6 +73,10 @@ void connect_clipboard() {
         pasted = false;
         return context->ClipboardHandlerData.empty() ? "" : context->ClipboardHandlerData.Data;
     };
+}
+
+bool has_full_screen() {
+    return raftarium_has_full_screen();
 }
 
 void toggle_full_screen() {

@@ -17,6 +17,8 @@ void set_pasted_text(std::string_view text);
 // Starts reading the browser's clipboard asynchronously; the page then calls raftarium_open_copied. Returns false if
 // pasted text is already available.
 bool open_copied();
+// False on an iPhone, and in a frame that is not allowed to fill the screen.
+bool has_full_screen();
 void toggle_full_screen();
 void open_address(const std::string& address);
 // Shows a one-line error instead of the program.

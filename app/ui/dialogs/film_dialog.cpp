@@ -32,16 +32,28 @@ void draw_film_progress(const Style& style, const FilmProgress& film, Actions& a
     if (ImGui::Button(style.imgui_label("film.stop", "stop_film").c_str())) actions.emplace_back(StopFilm{});
 }
 
+// Returns a list such as ".mp4, .webm or .gif".
+std::string listed_endings(const FilmKinds& kinds, const render::Catalog& catalog) {
+    std::string list;
+    for (const FilmKind kind : kinds) {
+        if (!list.empty()) list += catalog.get(kind == kinds.back() ? "film.endings_or" : "act.comma");
+        list += extension_of(kind);
+    }
+    return list;
+}
+
 } // namespace
 
 void FilmDialog::init(const PanelContext& context) {
     const sim::Time end = context.session.end();
     const sim::Time from = std::min(context.view_state.visible_from, end);
+    std::filesystem::path path = context.suggested_path;
+    path.replace_extension(context.film_kinds.empty() ? "" : extension_of(context.film_kinds.front()));
     checked_path_.clear();
     form_ = {.from = render::seconds(from, 3),
              .to = render::seconds(std::max(from + sim::kMillisecond, std::min(context.view_state.visible_to, end)), 3),
              .speed = context.session.speed(),
-             .path = std::string(context.suggested_path)};
+             .path = path.string()};
 }
 
 void FilmDialog::draw_fields(const Style& style) {
@@ -68,8 +80,10 @@ void FilmDialog::draw_fields(const Style& style) {
     }
     ImGui::SetNextItemWidth(-FLT_MIN);
     ImGui::InputText("###film_path", &form_.path);
+    if (form_.kinds.empty()) return;
     const TextStyle text_style(style, kSmall);
-    text_wrapped(style.text("film.hint"), style.theme.muted_text);
+    text_wrapped(style.catalog.fill("film.hint", {{"endings", listed_endings(form_.kinds, style.catalog)}}),
+                 style.theme.muted_text);
 }
 
 // Checks the file system only when the path has changed, not in every frame.
@@ -89,6 +103,7 @@ void FilmDialog::show(const Style& style, const PanelContext& context, Actions& 
         draw_film_progress(style, *context.film, actions);
         return end_dialog();
     }
+    form_.kinds = context.film_kinds;
     bool slow = context.settings.slow_elections;
     {
         const DialogBody body(style);
@@ -100,7 +115,9 @@ void FilmDialog::show(const Style& style, const PanelContext& context, Actions& 
     const auto parsed = read_film_form(form_);
     const auto* film = std::get_if<RecordFilm>(&parsed);
     if (film == nullptr) {
-        text_wrapped(text_of(std::get<Notice>(parsed), style.catalog), style.theme.trouble_text);
+        Notice problem = std::get<Notice>(parsed);
+        problem.values = {{"endings", listed_endings(form_.kinds, style.catalog)}};
+        text_wrapped(text_of(problem, style.catalog), style.theme.trouble_text);
     } else {
         const FilmTimes times{.from = film->from, .to = film->to, .speed = film->speed};
         const double seconds = static_cast<double>(times.frame_count()) / kFilmFrameRate;

@@ -38,6 +38,8 @@ TEST(FilmForm, reads_seconds_and_names_what_is_wrong) {
     EXPECT_EQ(problem([](FilmForm& f) { f.to = "0.5"; }), "film.no_times");
     EXPECT_EQ(problem([](FilmForm& f) { f.from = "soon"; }), "film.no_times");
     EXPECT_EQ(problem([](FilmForm& f) { f.path = "film"; }), "film.no_name");
+    EXPECT_EQ(problem([](FilmForm& f) { f.kinds = {app::FilmKind::WebM}; }), "film.no_name");
+    EXPECT_EQ(problem([](FilmForm& f) { f.kinds.clear(); }), "film.unavailable");
     EXPECT_EQ(problem([](FilmForm& f) { f.to = "9999"; }), "film.too_long");
 }
 
