@@ -61,11 +61,12 @@ Program::Program(Startup startup)
       languages_(std::move(startup.languages)),
       paint_png_(std::move(startup.paint_png)),
       start_film_(std::move(startup.start_film)),
-      film_extension_(std::move(startup.film_extension)),
+      film_kinds_(std::move(startup.film_kinds)),
       show_desktop_dialog_(std::move(startup.open_desktop_dialog)),
       share_(std::move(startup.share)),
       open_clipboard_(std::move(startup.open_clipboard)),
       downloads_files_(startup.downloads_files),
+      has_full_screen_(startup.has_full_screen),
       settings_(startup.settings, startup.file_settings.value_or(startup.settings), startup.folders.settings_file()),
       scenarios_(startup.assets),
       lessons_(startup.assets, startup.folders.progress_file()),
@@ -87,6 +88,12 @@ Program::Program(Startup startup)
         view_state_.panel_revealed = true; // only the first frame determines whether the panel is collapsed
     }
     if (startup.notice) show_notice(view_state_, std::move(*startup.notice));
+}
+
+void Program::follow_system_theme(bool dark) {
+    Settings followed = settings();
+    followed.dark = dark;
+    settings_.override_with(std::move(followed));
 }
 
 const render::Theme& Program::theme() const {
@@ -175,9 +182,8 @@ std::string Program::window_title() const {
 std::string Program::suggested_path(Dialog dialog) const {
     if (dialog == Dialog::None) return {}; // current_path() is slow: call it only for a dialog
     std::error_code error;
-    std::filesystem::path path = document_.suggested_path(dialog, std::filesystem::current_path(error));
-    if (dialog == Dialog::Film) path.replace_extension(film_extension_);
-    return path.string();
+    const std::filesystem::path path = document_.suggested_path(dialog, std::filesystem::current_path(error));
+    return (downloads_files_ ? path.filename() : path).string(); // the browser chooses the folder of a download
 }
 
 double Program::speed() const {
@@ -251,6 +257,8 @@ void Program::frame(double seconds) {
         .saved_file = view_state_.dialog == Dialog::Save ? document_.replaceable_file() : std::string(),
         .recent_files = recent_files_.existing(),
         .can_share = share_ != nullptr,
+        .has_full_screen = has_full_screen_,
+        .film_kinds = view_state_.dialog == Dialog::Film ? film_kinds_() : FilmKinds{},
         .film = film_ ? std::optional(film_->progress()) : std::nullopt,
         .seconds = elapsed,
         .speed = speed()};

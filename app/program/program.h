@@ -66,6 +66,8 @@ class Program {
 
     std::vector<WindowAction> take_window_actions();
     void apply(const Action& action);
+    // Call when the system changes between light and dark. This is no choice of the user, so it is not saved.
+    void follow_system_theme(bool dark);
 
     const ViewState& view_state() const { return view_state_; }
     const Settings& settings() const { return settings_.current(); }
@@ -137,12 +139,13 @@ class Program {
     Languages languages_;
     PngPainter paint_png_;
     FilmWriterFactory start_film_;
-    std::string film_extension_;
+    ListFilmKinds film_kinds_;
     std::optional<FilmRecording> film_;
     OpenDesktopDialog show_desktop_dialog_;
     ShowShareLink share_;
     OpenClipboard open_clipboard_;
     bool downloads_files_;
+    bool has_full_screen_;
     SettingsFile settings_;
     ScenarioLibrary scenarios_;
     LessonLibrary lessons_;

@@ -27,21 +27,25 @@ using ShowShareLink = std::function<void(const ShareLink& link)>;
 // already has the text.
 using OpenClipboard = std::function<bool()>;
 
+// Returns the film formats that the platform can record. A browser finds that out only after the program has started.
+using ListFilmKinds = std::function<FilmKinds()>;
+
 struct Startup {
     std::filesystem::path assets;
     Languages languages;
     UserFolders folders;
     Settings settings;
-    std::string file;                           // the path it was opened from; may be empty
-    file::Scenario scenario;                    // begins to play at once
-    bool offers_last_run = true;                // false if the command line names a file
-    PngPainter paint_png;                       // for PNG exports; may be empty
-    FilmWriterFactory start_film = {};          // may be empty
-    std::string film_extension = ".mp4";        // of the suggested film name
+    std::string file;                  // the path it was opened from; may be empty
+    file::Scenario scenario;           // begins to play at once
+    bool offers_last_run = true;       // false if the command line names a file
+    PngPainter paint_png;              // for PNG exports; may be empty
+    FilmWriterFactory start_film = {}; // may be empty
+    ListFilmKinds film_kinds = all_film_kinds;
     OpenDesktopDialog open_desktop_dialog = {}; // shows the desktop's file dialogs; may be empty
     ShowShareLink share = {};                   // shows a link for sharing; may be empty
     OpenClipboard open_clipboard = {};          // may be empty
     bool downloads_files = false;               // files are downloaded: a saved file cannot be written again
+    bool has_full_screen = true;
 
     // Replaces the scenario. Starts at `step`, or where the user left the lesson.
     std::optional<lesson::CompiledLesson> lesson = std::nullopt;

@@ -9,6 +9,7 @@
 #include "app/files/scenario_library.h"
 #include "app/files/settings.h"
 #include "app/files/user_files.h"
+#include "app/io/media_writer.h"
 #include "app/lesson/lesson_library.h"
 #include "app/lesson/lesson_player.h"
 #include "app/lesson/lesson_text.h"
@@ -44,6 +45,8 @@ struct PanelContext {
     std::string saved_file;          // saving may overwrite this file without confirmation
     std::span<const RecentFile> recent_files;
     bool can_share = false; // the run can be shared as a link
+    bool has_full_screen = true;
+    FilmKinds film_kinds = {}; // the formats that can be recorded, while the film dialog is open
     std::optional<FilmProgress> film = {};
     double seconds = 0; // since the last frame
     double speed = 0;   // the current playback speed; the session holds the speed that the user selected

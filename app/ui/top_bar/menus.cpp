@@ -185,7 +185,7 @@ void view_items(const Style& style, const PanelContext& context, Actions& action
     const auto item = [&](Command command, bool checked = false) {
         command_item(style, context, command, actions, {.checked = checked});
     };
-    item(Command::FullScreen);
+    if (context.has_full_screen) item(Command::FullScreen);
     item(Command::Present, settings.presenting);
     item(Command::TogglePanels, settings.panels_hidden);
     item(Command::ShowTimeline, settings.timeline);
