@@ -70,6 +70,11 @@ int report_bad_input(std::string_view file, std::string_view where, std::string_
     return kExitBadInput;
 }
 
+void report_notes(std::string_view file, std::span<const std::string> notes) {
+    for (const std::string& note : notes)
+        write_error_line(fmt::format("raftarium: {}: note: {}\n", shortened(file), shortened(note)));
+}
+
 int report_bad_usage(std::string_view subject, std::string_view error) {
     write_error_line(fmt::format("raftarium: {}: {}, see raftarium --help\n", shortened(subject), shortened(error)));
     return kExitBadInput;

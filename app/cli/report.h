@@ -20,6 +20,9 @@ inline int report_bad_input(std::string_view file, const file::Problem& problem)
     return report_bad_input(file, problem.location, problem.message);
 }
 
+// Writes "raftarium: FILE: note: …" for each note.
+void report_notes(std::string_view file, std::span<const std::string> notes);
+
 // Writes "raftarium: SUBJECT: what is wrong, what was expected, see raftarium --help". Returns the exit code.
 int report_bad_usage(std::string_view subject, std::string_view error);
 

@@ -1,5 +1,11 @@
 #include "app/files/open_document.h"
 
+#include <algorithm>
+#include <cstddef>
+#include <filesystem>
+#include <system_error>
+#include <utility>
+
 #include "app/io/file_system.h"
 #include "app/lesson/lesson_library.h"
 #include "raft/file/export/events_json.h"
@@ -8,17 +14,62 @@
 #include "raft/file/text/splitter.h"
 #include "raft/file/text/text_encoding.h"
 #include "raft/lesson/lesson_json.h"
+#include "raft/sim/capabilities.h"
 
 namespace app {
 namespace {
 
-std::variant<file::Scenario, file::Problem> read_log(std::string_view text, const file::Problem& fallback) {
-    if (const auto kind = file::detect_log_format(text)) {
-        const file::ConversionResult converted = file::convert(*kind, text);
-        if (const auto* problem = std::get_if<file::Problem>(&converted)) return *problem;
-        return file::read_trace(std::get<std::string>(converted));
+using Loaded = std::variant<file::Scenario, file::Problem>;
+
+bool is_folder(const std::string& path) {
+    std::error_code error;
+    return path != "-" && std::filesystem::is_directory(path, error);
+}
+
+// The files that are not hidden, sorted by path.
+std::vector<std::string> files_in(const std::string& folder) {
+    std::vector<std::string> paths;
+    each_entry(folder, [&](const std::filesystem::directory_entry& entry) {
+        std::error_code error;
+        const bool hidden = entry.path().filename().string().starts_with('.');
+        if (entry.is_regular_file(error) && !hidden) paths.push_back(entry.path().string());
+        return true;
+    });
+    std::ranges::sort(paths);
+    return paths;
+}
+
+// Bytes in an unknown encoding are kept: a log may have them in lines that are skipped anyway.
+std::variant<file::TraceFile, file::TraceFileProblem> read_trace_file(const std::string& path) {
+    auto bytes = read_whole_file(path);
+    if (const auto* problem = std::get_if<FileProblem>(&bytes))
+        return file::TraceFileProblem{path, {"reading", problem->message}};
+    auto decoded = file::decode_text(std::get<std::string>(bytes));
+    auto* text = std::get_if<std::string>(&decoded);
+    return file::TraceFile{path, std::move(text != nullptr ? *text : std::get<std::string>(bytes))};
+}
+
+// `path`: what the user opened. A problem in another file names that file.
+Loaded scenario_of(std::variant<file::ImportedRun, file::TraceFileProblem> imported, const std::string& path,
+                   std::vector<std::string>* notes) {
+    if (auto* failure = std::get_if<file::TraceFileProblem>(&imported)) {
+        if (failure->file != path)
+            failure->problem.location.insert(0, std::filesystem::path(failure->file).filename().string() + ": ");
+        return std::move(failure->problem);
     }
-    return fallback;
+    auto& run = std::get<file::ImportedRun>(imported);
+    if (notes != nullptr) *notes = std::move(run.conversion.notes);
+    return std::move(run.scenario);
+}
+
+Loaded parse_text(std::string_view text, std::vector<std::string>* notes) {
+    const std::string_view first = file::first_event(text);
+    if (file::starts_trace(first)) return file::read_trace(text);
+    auto parsed = file::is_event(first) ? file::read_events_header(text) : file::read_scenario(text);
+    const auto format = std::holds_alternative<file::Problem>(parsed) ? file::detect_log_format(text) : std::nullopt;
+    if (!format) return parsed;
+    const file::TraceFile log{"", std::string(text)};
+    return scenario_of(file::import_files({&log, 1}, format), log.name, notes);
 }
 
 // Reads as much as is needed to open a file: all of it, or only the first line of an event file if that line holds the
@@ -33,17 +84,42 @@ std::variant<std::string, file::Problem> read_for_opening(const std::string& pat
 } // namespace
 
 std::variant<file::Scenario, file::Problem> parse_scenario(std::string_view text) {
-    const std::string_view first = file::first_event(text);
-    if (file::starts_trace(first)) return file::read_trace(text);
-    auto parsed = file::is_event(first) ? file::read_events_header(text) : file::read_scenario(text);
-    const auto* problem = std::get_if<file::Problem>(&parsed);
-    return problem == nullptr ? std::move(parsed) : read_log(text, *problem);
+    return parse_text(text, nullptr);
 }
 
-std::variant<file::Scenario, file::Problem> load_scenario(const std::string& path) {
+std::variant<file::Scenario, file::Problem> load_scenario(const std::string& path, std::vector<std::string>* notes) {
+    if (is_folder(path)) return scenario_of(import_paths({&path, 1}, std::nullopt), path, notes);
     const auto text = read_for_opening(path);
     if (const auto* problem = std::get_if<file::Problem>(&text)) return *problem;
-    return parse_scenario(std::get<std::string>(text));
+    return parse_text(std::get<std::string>(text), notes);
+}
+
+std::variant<file::ImportedRun, file::TraceFileProblem> import_paths(std::span<const std::string> paths,
+                                                                     std::optional<file::ForeignLog> format) {
+    std::vector<file::TraceFile> files;
+    std::string skipped;
+    for (const std::string& path : paths) {
+        const bool in_folder = is_folder(path);
+        const std::size_t before = files.size();
+        for (const std::string& name : in_folder ? files_in(path) : std::vector{path}) {
+            auto read = read_trace_file(name);
+            if (const auto* problem = std::get_if<file::TraceFileProblem>(&read)) return *problem;
+            if (!in_folder || file::is_importable(std::get<file::TraceFile>(read).text)) {
+                files.push_back(std::get<file::TraceFile>(std::move(read)));
+            } else {
+                skipped += (skipped.empty() ? "" : ", ") + std::filesystem::path(name).filename().string();
+            }
+        }
+        if (files.size() > before) continue;
+        return file::TraceFileProblem{
+            path,
+            {"reading", "is a directory without traces, expected a file, or a folder with the traces of one run"}};
+    }
+    auto imported = file::import_files(files, format);
+    auto* run = std::get_if<file::ImportedRun>(&imported);
+    if (run != nullptr && !skipped.empty())
+        run->conversion.notes.push_back("left out, as no trace or known log: " + skipped);
+    return imported;
 }
 
 namespace {
@@ -54,19 +130,28 @@ OpenedFile open_lesson(std::string_view text, const std::string& path) {
     return lesson::compile(std::get<LoadedLesson>(std::move(parsed)).lesson);
 }
 
+OpenedFile as_imported(Loaded loaded) {
+    if (auto* problem = std::get_if<file::Problem>(&loaded)) return std::move(*problem);
+    return RunOfEvents{std::get<file::Scenario>(std::move(loaded))};
+}
+
 // `path` is needed because a lesson's translations are stored next to its file.
 OpenedFile open_text_of(std::string_view text, const std::string& path) {
     if (lesson::is_lesson(text)) return open_lesson(text, path);
     auto parsed = parse_scenario(text);
     if (auto* problem = std::get_if<file::Problem>(&parsed)) return std::move(*problem);
     auto& scenario = std::get<file::Scenario>(parsed);
-    if (file::is_event(file::first_event(text))) return RunOfEvents{std::move(scenario)};
+    // Saving must not replace a converted log either.
+    const bool is_log = !sim::Capabilities(scenario.config).can_simulate() &&
+                        std::holds_alternative<file::Problem>(file::read_scenario(text));
+    if (is_log || file::is_event(file::first_event(text))) return RunOfEvents{std::move(scenario)};
     return std::move(scenario);
 }
 
 } // namespace
 
 OpenedFile open_file(const std::string& path) {
+    if (is_folder(path)) return as_imported(load_scenario(path));
     const auto text = read_for_opening(path);
     if (const auto* problem = std::get_if<file::Problem>(&text)) return *problem;
     return open_text_of(std::get<std::string>(text), path);

@@ -1,10 +1,15 @@
-// Opens a file or a pasted text: a scenario, a saved run, the events of a run, an imported trace, or a lesson.
+// Opens a file or a pasted text: a scenario, a saved run, the events of a run, an imported trace, or a lesson. A
+// folder of trace files opens as one run.
 #pragma once
 
+#include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <variant>
+#include <vector>
 
+#include "raft/file/import/trace_files.h"
 #include "raft/file/scenario/scenario.h"
 #include "raft/file/text/problem.h"
 #include "raft/lesson/compile.h"
@@ -14,8 +19,14 @@ namespace app {
 // Parses the text of a scenario, a saved run, or a file of events.
 std::variant<file::Scenario, file::Problem> parse_scenario(std::string_view text);
 
-// If the file cannot be read, the problem's `location` is "reading".
-std::variant<file::Scenario, file::Problem> load_scenario(const std::string& path);
+// If the file cannot be read, the problem's `location` is "reading". `notes` receives what the user should know about a
+// log that had to be converted.
+std::variant<file::Scenario, file::Problem> load_scenario(const std::string& path,
+                                                          std::vector<std::string>* notes = nullptr);
+
+// Makes one run of these files, and of the traces and logs in these folders. `paths` must not be empty.
+std::variant<file::ImportedRun, file::TraceFileProblem> import_paths(std::span<const std::string> paths,
+                                                                     std::optional<file::ForeignLog> format);
 
 // A run that was read from an event file. It cannot be saved back to that file.
 struct RunOfEvents {

@@ -5,6 +5,7 @@
 #include "raft/sim/cuts.h"
 #include "raft/sim/imported_trace.h"
 #include "raft/sim/simulator.h"
+#include "raft/sim/vote_request.h"
 
 namespace sim {
 namespace {
@@ -33,6 +34,27 @@ Time next_imported_time(const World& world) {
     return next == world.config.imported->events.end() ? kNever : next->at;
 }
 
+std::optional<VoteRequest> last_vote_request(const World& world, NodeId candidate) {
+    if (!world.config.imported) return std::nullopt;
+    const ImportedTrace& trace = *world.config.imported.get();
+    std::optional<VoteRequest> last;
+    std::size_t messages = 0;
+    const auto observe = [&](const raft::Message& message) {
+        const bool is_complete = trace.complete[messages++];
+        const auto* request = std::get_if<raft::RequestVote>(&message.body);
+        if (request == nullptr || message.from != candidate || message.term == 0) return;
+        if (!last || message.term > last->term) last = VoteRequest{message.term, std::nullopt};
+        if (is_complete && message.term == last->term)
+            last->last_entry = EntryId{request->last_log_index, request->last_log_term};
+    };
+    std::for_each(trace.events.begin(), first_pending_event(world), [&](const ImportedEvent& event) {
+        if (const auto* send = std::get_if<ImportedSend>(&event.payload)) observe(send->message);
+        const auto* end = std::get_if<ImportedMessageEnd>(&event.payload);
+        if (end != nullptr && end->unreported.from != raft::kNobody) observe(end->unreported);
+    });
+    return last;
+}
+
 void Simulator::replay_imported(Time until) {
     const auto end = world_.config.imported->events.end();
     for (auto next = first_pending_event(world_); next != end && next->at <= until; ++next) {
@@ -49,12 +71,12 @@ void Simulator::apply_imported(NodeId id, const ImportedStep& step) {
     const raft::Node& after = world_.config.imported->states[step.state_index];
     const raft::Node before = std::exchange(server.node, after);
     server.disk = {after.current_term, after.voted_for, after.log};
-    if (after.commit_index > before.commit_index) {
-        server.recent.commit = {world_.now, before.commit_index + 1, after.commit_index, before.machine.value};
+    // A faulty node may report a commit index beyond its log.
+    const raft::Index committed = std::min(after.commit_index, after.log.last_index());
+    if (committed > before.commit_index) {
+        server.recent.commit = {world_.now, before.commit_index + 1, committed, before.machine.value};
     }
-    if (after.commit_index > world_.committed.index) {
-        world_.committed = {after.commit_index, after.log.term_at(after.commit_index)};
-    }
+    if (committed > world_.committed.index) world_.committed = {committed, after.log.term_at(committed)};
     if (after.role == raft::Role::Candidate) server.recent.election = votes_of(before, after);
     if (after.role != before.role) {
         server.role_since = world_.now;

@@ -13,11 +13,31 @@ has .out "B  leader     term 1"
 expect 0 convert "$log" --from etcd --out -
 has .out '"term": 4'
 
+# The logs of several members are one run, as files or as a folder. What was left out is said on standard error.
+mkdir logs
+printf '%s\n' 'listening for peers' 'raft2024/03/02 10:00:03 INFO: a1 became leader at term 8' >logs/a.log
+echo 'raft2024/03/02 10:00:01 INFO: b2 became follower at term 8' >logs/b.log
+expect 0 convert logs/a.log logs/b.log --out both.jsonl
+has .err "note: 1 line was not understood"
+echo "what happened" >logs/notes.txt
+expect 0 convert logs
+same .out both.jsonl
+has .err "notes.txt"
+expect 0 run logs
+has .out "A  leader     term 8"
+has .out "B  follower   term 8"
+expect 0 shot logs --at 2000 --out logs.svg
+echo 'raft2024/03/02 10:00:04 INFO: b2 became leader at term 8' >>logs/b.log
+expect 1 check logs
+expect 0 check logs/a.log logs/b.log # two runs
+cp both.jsonl logs
+refused 'logs: both.jsonl: line 1: has another format' run logs
+
 printf '%s\n' '{"level":"info","msg":"entering follower state"}' '{"level":"info","msg":"entering candidate state"}' >other.log
 refused 'other.log: line 1: ' run other.log
 has .err '"event": "cluster"'
 has .err 'raftarium convert'
-refused 'other.log: line 1: ' convert other.log --out none.jsonl
+refused "other.log: line 1: no line gives a node's term and role" convert other.log --out none.jsonl
 refused 'other.log: line 1: ' convert other.log --from tlc
 refused '--from: "hashicorp" is not understood, expected dslogs, etcd or tlc' convert other.log --from hashicorp
 finish

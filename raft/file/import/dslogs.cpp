@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include <nlohmann/json.hpp>
@@ -87,7 +88,17 @@ class LineText {
     bool contains_any(std::initializer_list<std::string_view> parts) const {
         return std::ranges::any_of(parts, [this](std::string_view part) { return contains(part); });
     }
-    bool starts_with(std::string_view part) const { return text_.starts_with(part); }
+    bool starts_with_any(std::initializer_list<std::string_view> parts) const {
+        return std::ranges::any_of(parts, [this](std::string_view part) { return text_.starts_with(part); });
+    }
+
+    // Returns the number that follows the first of these names that the text has.
+    std::optional<std::int64_t> number_after_any(std::initializer_list<std::string_view> names) const {
+        for (const std::string_view name : names) {
+            if (const auto number = number_after(name)) return number;
+        }
+        return std::nullopt;
+    }
 
     // Returns the number that follows `name` at the start of a word: "t1", "t:1", "t: 1", "t=1", "vf:-1".
     std::optional<std::int64_t> number_after(std::string_view name) const {
@@ -109,44 +120,85 @@ class LineText {
     std::string text_;
 };
 
-// The output of one test. A log may contain several; each starts with a "Test (…)" line and a new cluster.
+// The output of one test. A log may contain several, each with a new cluster. `go test -v` starts one with "=== RUN",
+// and the tester with "Test (3A): …" or "Test: …".
 struct TestRun {
     std::string name;
     std::vector<DslogsLine> lines;
+    std::size_t other_lines = 0; // neither a server's nor the tester's
     bool failed = false;
 };
 
 std::vector<TestRun> read_tests(std::string_view text) {
+    constexpr std::string_view kRun = "=== RUN";
     std::vector<TestRun> tests(1);
     for_each_line(text, [&](std::string_view line, std::size_t) {
         if (const auto parsed = read_dslogs_line(line)) {
             tests.back().lines.push_back(*parsed);
-        } else if (line.starts_with("Test (")) {
+        } else if (line.starts_with("Test (") || line.starts_with("Test: ") || line.starts_with(kRun)) {
             if (!tests.back().lines.empty()) tests.emplace_back();
-            tests.back().name = line.substr(0, line.find(" ..."));
+            std::string_view rest = line.substr(line.starts_with(kRun) ? kRun.size() : 0);
+            tests.back() = {
+                .name = std::string(line.starts_with(kRun) ? take_word(rest) : line.substr(0, line.find(" ...")))};
         } else if (line.starts_with("--- FAIL") || line.starts_with("panic:")) {
             tests.back().failed = true;
+        } else if (!line.empty() &&
+                   !LineText(line).starts_with_any({"... passed", "--- pass", "pass", "fail", "ok ", "ok\t"})) {
+            ++tests.back().other_lines;
         }
     });
+    std::erase_if(tests, [](const TestRun& test) { return test.lines.empty(); });
     return tests;
 }
+
+struct TimedLine {
+    DslogsLine line;
+    bool restarts = false; // the first line of a server's new process
+};
+
+// Servers print concurrently, so lines may be slightly out of order. A server that is a process of its own counts its
+// time from 0 again when it restarts.
+std::vector<TimedLine> in_order_of_time(const std::vector<DslogsLine>& lines) {
+    constexpr std::uint64_t kMaxDisorder = 1000; // 100 ms
+    std::array<std::uint64_t, raft::kMaxNodes> previous{};
+    std::array<std::uint64_t, raft::kMaxNodes> start{};
+    std::uint64_t latest = 0;
+    std::vector<TimedLine> timed;
+    for (DslogsLine line : lines) {
+        const bool restarts = line.time + kMaxDisorder < std::exchange(previous.at(line.server), line.time);
+        if (restarts) start.at(line.server) = latest - line.time;
+        line.time += start.at(line.server);
+        latest = std::max(latest, line.time);
+        timed.push_back({line, restarts});
+    }
+    std::ranges::stable_sort(timed, {}, [](const TimedLine& one) { return one.line.time; });
+    return timed;
+}
+
+// What the lines so far say about a server. Lines in other words are skipped, so any of it may be out of date, and a
+// line that contradicts it is evidence only if it is complete in itself.
+struct Server {
+    std::optional<std::int64_t> term; // nullopt: not reported since it last changed
+    std::int64_t vote = -1;           // in that term
+    std::optional<std::uint64_t> last_index;
+    std::uint64_t commit = 0;
+    std::uint64_t written_commit = 0;
+};
 
 class DslogsConverter {
   public:
     ConversionResult run(std::string_view text) {
         const std::vector<TestRun> tests = read_tests(text);
-        const auto failed = std::ranges::find_if(
-            tests, [](const TestRun& candidate) { return candidate.failed && !candidate.lines.empty(); });
-        const TestRun& test = failed != tests.end() ? *failed : tests.back();
-        if (test.lines.empty()) {
+        if (tests.empty()) {
             return Problem{"line 1",
                            "no line has a time, a topic and a server, expected lines such as "
                            "\"008258 VOTE S4 Granting Vote to S1 at T1\""};
         }
+        const TestRun& test = choose(tests);
         std::size_t nodes = 0;
         for (const DslogsLine& line : test.lines) {
             const auto peer = LineText(line.text).number_after("s");
-            nodes = std::max({nodes, line.server + 1,
+            nodes = std::max({nodes, line.server, line.server + 1,
                               peer && *peer >= 0 && *peer < raft::kMaxNodes ? static_cast<std::size_t>(*peer + 1) : 0});
         }
         if (nodes > raft::kMaxNodes) {
@@ -157,73 +209,132 @@ class DslogsConverter {
             names.push_back(node);
         Json head{{"event", "cluster"}, {"nodes", names}, {"at", 0}};
         if (!test.name.empty()) head["name"] = test.name;
-        text_ = one_line(head) + '\n';
-        const std::size_t begin = text_.size();
-        // Servers print concurrently, so lines may be slightly out of order.
-        std::vector<DslogsLine> lines = test.lines;
-        std::ranges::stable_sort(lines, {}, &DslogsLine::time);
+        result_.events = one_line(head) + '\n';
         nodes_ = nodes;
-        for (const DslogsLine& line : lines)
-            convert_line(line, lines.front().time);
-        if (text_.size() > begin) return std::move(text_);
+        const std::vector<TimedLine> lines = in_order_of_time(test.lines);
+        std::size_t understood = 0;
+        for (const TimedLine& line : lines) {
+            if (convert_line(line, lines.front().line.time)) ++understood;
+        }
+        result_.note_skipped_lines(lines.size() - understood + test.other_lines);
+        if (understood > 0) return std::move(result_);
         return Problem{"line 1",
                        "no line says what a server is or does in words that are known, expected some of those "
                        "that docs/your-raft.md lists, such as \"Saved State T:1 VF:1\""};
     }
 
   private:
-    void convert_line(const DslogsLine& line, std::uint64_t begin) {
+    const TestRun& choose(const std::vector<TestRun>& tests) {
+        const auto failed = std::ranges::find_if(tests, &TestRun::failed);
+        const TestRun& test = failed != tests.end() ? *failed : tests.back();
+        if (tests.size() > 1) {
+            result_.notes.push_back("holds " + std::to_string(tests.size()) + " tests; the " +
+                                    (test.failed ? "first that failed" : "last") + " is used" +
+                                    (test.name.empty() ? "" : ": " + test.name));
+        }
+        return test;
+    }
+
+    // Returns whether the line was understood.
+    bool convert_line(const TimedLine& timed, std::uint64_t begin) {
+        const DslogsLine& line = timed.line;
         const LineText text(line.text);
+        Server& server = servers_.at(line.server);
+        if (timed.restarts) {
+            events_.push_back({{"event", "restart"}});
+            if (server.written_commit > 0) events_.push_back({{"commit", 0}});
+            server.commit = server.written_commit = 0;
+        }
         Json state = Json::object();
         extract_message(text, line);
-        extract_role(text, state);
+        extract_role(text, line, state);
         extract_votes(text, line);
-        if (text.contains("saved state") || text.starts_with("t:") || text.starts_with("t=")) extract_term(text, state);
-        if (const auto vote = text.number_after("vf")) state["voted_for"] = *vote < 0 ? Json() : Json(*vote);
-        if (const auto commit = text.number_after("ci")) state["commit"] = *commit;
-        extract_log(line.text, state);
+        if (text.contains("saved state") || text.starts_with_any({"t:", "t="})) extract_term(text, server, state);
+        const auto vote = text.number_after("vf");
+        if (vote && accept_vote(server, *vote, state)) state["voted_for"] = *vote < 0 ? Json() : Json(*vote);
+        extract_log(line.text, server, state);
+        const bool has_commit = extract_commit(text, server, state);
         if (!state.empty()) events_.push_back(std::move(state));
-        for (Json& event : events_) {
+        for (const Json& event : events_) {
             Json written{{"at", static_cast<double>(line.time - begin) / 10}};
             if (!event.contains("from")) written["node"] = line.server;
             written.update(event);
-            text_ += one_line(written) + '\n';
+            result_.events += one_line(written) + '\n';
         }
-        events_.clear();
+        return !std::exchange(events_, {}).empty() || has_commit;
     }
 
-    static void extract_term(const LineText& text, Json& state) {
-        auto term = text.number_after("t");
-        if (!term) term = text.number_after("term");
-        if (term && *term >= 0) state["term"] = *term;
+    static void extract_term(const LineText& text, Server& server, Json& event) {
+        const auto term = text.number_after_any({"t", "term"});
+        if (!term || *term < 0) return;
+        event["term"] = *term;
+        if (std::exchange(server.term, term) != term) server.vote = -1;
     }
 
-    static void extract_role(const LineText& text, Json& state) {
-        constexpr std::array<std::string_view, 3> kRoles{"follower", "candidate", "leader"};
-        for (const std::string_view role : kRoles) {
-            for (const std::string_view verb :
-                 {"converting to ", "converted to ", "convert to ", "becoming ", "becomes ", "became ", "become "}) {
-                if (text.contains(std::string(verb) + std::string(role))) state["role"] = role;
+    // A vote without a term belongs to the term that was reported last, unless that term has another vote.
+    bool accept_vote(Server& server, std::int64_t vote, const Json& event) const {
+        const bool fits = server.term && (server.vote < 0 || server.vote == vote);
+        if ((!event.contains("term") && !fits) || vote >= static_cast<std::int64_t>(nodes_)) return false;
+        server.vote = vote;
+        return true;
+    }
+
+    static std::string_view role_in(const LineText& text) {
+        for (const std::string_view role : {"leader", "candidate", "follower"}) {
+            for (const std::string_view verb : {"converting to ", "converted to ", "convert to ", "becoming ",
+                                                "becomes ", "became ", "become ", "-> "}) {
+                const std::string phrase = std::string(verb) + std::string(role);
+                if (text.contains(phrase) && !text.contains_any({"not " + phrase, "n't " + phrase})) return role;
             }
         }
-        if (text.contains_any({"starting election", "starts election", "start election", "calling election"})) {
-            state["role"] = "candidate";
-        }
-        if (state.contains("role")) extract_term(text, state);
+        const bool campaigns =
+            text.contains_any({"starting election", "starts election", "start election", "calling election"});
+        return campaigns && !text.contains_any({"not start", "not call"}) ? "candidate" : "";
+    }
+
+    void extract_role(const LineText& text, const DslogsLine& line, Json& state) {
+        const std::string_view role = role_in(text);
+        if (role.empty()) return;
+        Server& server = servers_.at(line.server);
+        const auto self = static_cast<std::int64_t>(line.server);
+        extract_term(text, server, state);
+        // A line without a term belongs to the term in which the server voted for itself.
+        const bool has_term = state.contains("term") || (role != "follower" && server.term && server.vote == self);
+        if (has_term || role == "follower") state["role"] = role;
+        if (role == "candidate" && state.contains("term")) server.vote = self;
+        // An election begins a new term, and stepping down may do so.
+        if (role != "leader" && !state.contains("term") && server.vote != self) server.term.reset();
     }
 
     void extract_votes(const LineText& text, const DslogsLine& line) {
-        const auto peer = text.number_after("s");
-        if (!peer || *peer < 0 || static_cast<std::size_t>(*peer) >= nodes_) return;
-        if (static_cast<std::size_t>(*peer) == line.server) return;
-        if (text.contains_any(
-                {"granting vote to s", "granted vote to s", "grants vote to s", "voted for s", "votes for s"})) {
-            Json vote{{"event", "grants_vote"}, {"peer", *peer}};
-            extract_term(text, vote);
-            events_.push_back(std::move(vote));
-        } else if (text.contains("got vote")) {
-            events_.push_back({{"event", "counts_vote"}, {"peer", *peer}});
+        if (text.contains_any({"not ", "n't ", "refus", "reject", "deny", "denie", "already", "false"})) return;
+        const auto is_peer = [&](std::optional<std::int64_t> peer) {
+            return peer && *peer >= 0 && static_cast<std::size_t>(*peer) < nodes_ &&
+                   static_cast<std::size_t>(*peer) != line.server;
+        };
+        const auto candidate = text.number_after_any(
+            {"granting vote to s", "granted vote to s", "grants vote to s", "voted for s", "votes for s"});
+        const auto voter = text.contains("got vote") ? text.number_after("s") : std::nullopt;
+        if (candidate && is_peer(candidate)) {
+            Server& server = servers_.at(line.server);
+            Json vote{{"event", "grants_vote"}, {"peer", *candidate}};
+            extract_term(text, server, vote);
+            if (accept_vote(server, *candidate, vote)) events_.push_back(std::move(vote));
+        } else if (voter && is_peer(voter)) {
+            events_.push_back({{"event", "counts_vote"}, {"peer", *voter}});
         }
+    }
+
+    // The log may be printed later than the commit index, and a restart within one process is not printed at all. So a
+    // commit index beyond the log waits for it, and a lower one is skipped. Returns whether the line's was taken.
+    static bool extract_commit(const LineText& text, Server& server, Json& state) {
+        const std::int64_t printed = text.number_after("ci").value_or(-1);
+        const bool is_taken = printed >= 0 && static_cast<std::uint64_t>(printed) >= server.commit;
+        if (is_taken) server.commit = static_cast<std::uint64_t>(printed);
+        const bool is_in_log = server.commit <= server.last_index.value_or(server.commit);
+        if (is_in_log && (is_taken || server.commit > server.written_commit))
+            state["commit"] = server.written_commit = server.commit;
+        return is_taken;
     }
 
     // "-> S0 Sending PLI: 0 PLT: 0 N: 0 LC: 0 - []"
@@ -248,7 +359,7 @@ class DslogsConverter {
 
     // Parses "Saved Log (-1, 0) [{<nil> 0} {101 1}]": the index before the first listed entry, its term, and the
     // entries as Go prints them.
-    void extract_log(std::string_view text, Json& state) {
+    void extract_log(std::string_view text, Server& server, Json& state) {
         const std::size_t at = std::min(text.find("Log ("), text.find("LOG: ("));
         if (at == std::string_view::npos) return;
         const std::string_view covered = text.substr(text.find('(', at) + 1);
@@ -264,6 +375,7 @@ class DslogsConverter {
                               (entries[0]["term"] == 0 || (has_dummies_ && has_snapshot && entries[0]["op"].is_null()));
         has_dummies_ = has_dummies_ || is_dummy;
         if (is_dummy) state["first"] = 0;
+        server.last_index = (has_snapshot ? snapshot : 0) + entries.size() - (is_dummy ? 1 : 0);
         state["log"] = std::move(entries);
     }
 
@@ -295,7 +407,8 @@ class DslogsConverter {
     std::size_t nodes_ = 0;
     bool has_dummies_ = false;
     std::vector<Json> events_; // events of the current line
-    std::string text_;
+    std::array<Server, raft::kMaxNodes> servers_;
+    Conversion result_;
 };
 
 } // namespace

@@ -1,164 +1,25 @@
 #include "raft/file/import/etcd.h"
 
 #include <algorithm>
-#include <cmath>
+#include <cstddef>
 #include <cstdint>
-#include <cstdlib>
 #include <deque>
 #include <map>
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <variant>
 #include <vector>
 
 #include <nlohmann/json.hpp>
 
 #include "raft/core/types.h"
-#include "raft/file/text/field.h"
-#include "raft/file/text/json_value.h"
+#include "raft/file/import/etcd_events.h"
 #include "raft/file/text/json_writer.h"
-#include "raft/file/text/splitter.h"
 
 namespace file {
 namespace {
-
-// --- Parsing ---
-
-struct EtcdMessage {
-    std::string type;
-    std::string from;
-    std::string to;
-    raft::Term term = 0;
-    std::uint64_t index = 0;
-    raft::Term log_term = 0;
-    std::uint64_t entries = 0;
-    std::uint64_t commit = 0;
-    bool reject = false;
-    std::uint64_t reject_hint = 0;
-    std::string text; // the whole message as JSON text
-};
-
-struct EtcdChange {
-    std::string node;
-    bool adds_learner = false;
-};
-
-struct EtcdEvent {
-    std::optional<double> seconds;
-    std::string name;
-    std::string node;
-    std::string role;
-    std::string vote; // "0": nobody
-    raft::Term term = 0;
-    std::uint64_t commit = 0;
-    std::uint64_t last_index = 0;
-    std::vector<std::string> voters;
-    std::vector<std::string> old_voters; // the old voters in joint consensus
-    std::vector<EtcdChange> changes;     // membership changes that a leader proposes
-    std::optional<EtcdMessage> message;
-};
-
-std::uint64_t number_or_zero(const Field& field) {
-    return field.present() ? field.unsigned_integer(0) : 0;
-}
-
-std::string text_or_empty(const Field& field) {
-    return field.present() ? field.text("a text") : std::string();
-}
-
-// etcd writes node ids as strings, but a tool that processed the trace may have turned them into numbers.
-std::string read_node_id(const Field& field) {
-    if (!field.present()) return {};
-    return number_in(*field.value()) ? std::to_string(field.unsigned_integer(0)) : field.text("the number of a node");
-}
-
-std::vector<std::string> read_node_ids(const Field& list) {
-    std::vector<std::string> nodes;
-    if (std::holds_alternative<std::nullptr_t>(list.value()->value)) return nodes; // Go writes a nil slice as null
-    for (std::size_t i = 0; i < list.list("a list of nodes").size(); ++i)
-        nodes.push_back(read_node_id(list.element(i)));
-    return nodes;
-}
-
-EtcdMessage read_message(const Fields& fields) {
-    return {.type = text_or_empty(fields["type"]),
-            .from = read_node_id(fields["from"]),
-            .to = read_node_id(fields["to"]),
-            .term = number_or_zero(fields["term"]),
-            .index = number_or_zero(fields["index"]),
-            .log_term = number_or_zero(fields["logTerm"]),
-            .entries = number_or_zero(fields["entries"]),
-            .commit = number_or_zero(fields["commit"]),
-            .reject = fields["reject"].present() && fields["reject"].boolean(),
-            .reject_hint = number_or_zero(fields["rejectHint"]),
-            .text = compact_json(*fields.as_field().value())};
-}
-
-std::vector<EtcdChange> read_changes(const Field& prop) {
-    std::vector<EtcdChange> changes;
-    if (!prop.present()) return changes;
-    const Field cc = Fields(prop)["cc"];
-    if (!cc.present()) return changes;
-    const Field list = Fields(cc)["changes"];
-    if (!list.present()) return changes;
-    for (std::size_t i = 0; i < list.list("a list of changes").size(); ++i) {
-        const Fields change(list.element(i));
-        changes.push_back({read_node_id(change["nid"]), text_or_empty(change["action"]) == "AddLearner"});
-    }
-    return changes;
-}
-
-EtcdEvent read_event(const Fields& fields) {
-    EtcdEvent event;
-    event.name = text_or_empty(fields["name"]);
-    event.node = read_node_id(fields["nid"]);
-    if (event.node.empty()) fields["nid"].reject("the number of a node");
-    event.role = text_or_empty(fields["role"]);
-    event.last_index = number_or_zero(fields["log"]);
-    const Fields state(fields["state"]);
-    event.vote = read_node_id(state["vote"]);
-    event.term = number_or_zero(state["term"]);
-    event.commit = number_or_zero(state["commit"]);
-    if (const Field conf = fields["conf"]; conf.present()) {
-        const std::size_t lists = conf.list("the lists of voters").size();
-        if (lists > 0) event.voters = read_node_ids(conf.element(0));
-        if (lists > 1) event.old_voters = read_node_ids(conf.element(1));
-    }
-    if (event.name == "ChangeConf") event.changes = read_changes(fields["prop"]);
-    if (fields["msg"].present()) event.message = read_message(Fields(fields["msg"]));
-    return event;
-}
-
-EtcdEvent read_line(const Fields& line) {
-    const Field inner = line["event"];
-    EtcdEvent event = read_event(inner.present() ? Fields(inner) : line);
-    const Field ts = line["ts"];
-    const auto seconds = ts.present() ? number_in(*ts.value()) : std::nullopt;
-    if (seconds) event.seconds = std::strtod(seconds->c_str(), nullptr);
-    return event;
-}
-
-// Returns all events of a trace, or the problem with the first invalid one. Lines that are not events are skipped.
-std::variant<std::vector<EtcdEvent>, Problem> read_etcd_events(std::string_view text) {
-    std::vector<EtcdEvent> events;
-    EventSplitter splitter(text);
-    for (EventText event = splitter.next(); !event.text.empty(); event = splitter.next()) {
-        if (event.text.find("\"nid\"") == std::string_view::npos) continue;
-        const auto parsed = parse_json(event.text, event.begin);
-        if (const auto* problem = std::get_if<Problem>(&parsed)) {
-            if (!events.empty() && splitter.is_truncated(event)) break;
-            return locate_in_event(*problem, event);
-        }
-        FirstProblem problem;
-        events.push_back(read_line(Fields(Field(&std::get<JsonValue>(parsed), "", problem, KeyMatching::Exact))));
-        if (problem.found()) return locate_in_event(*problem.get(), event);
-    }
-    if (!events.empty()) return events;
-    return Problem{"line 1", "no line has an event, expected an object with \"name\" and \"nid\""};
-}
-
-// --- Conversion to events ---
 
 // The terms of a node's log entries. Terms up to `start_` are unknown, and 0 also means unknown.
 class LogTerms {
@@ -199,6 +60,9 @@ struct Members {
 
 struct Node {
     bool started = false;
+    bool is_loading = false; // see EtcdEvent::precedes_stored_state
+    std::uint64_t commit = 0;
+    std::uint64_t written_last = 0; // the last index of the log that was written last
     Members members;
     Json last_state = Json::object(); // the state that was written last
     LogTerms terms;
@@ -212,13 +76,11 @@ class EtcdConverter {
     ConversionResult run(std::string_view text) {
         auto parsed = read_etcd_events(text);
         if (const auto* problem = std::get_if<Problem>(&parsed)) return *problem;
-        auto& events = std::get<std::vector<EtcdEvent>>(parsed);
+        auto& [events, timed, skipped_lines] = std::get<EtcdEvents>(parsed);
+        result_.note_skipped_lines(skipped_lines);
+        result_.note_undone_events(remove_undone_events(events));
         for (const EtcdEvent& event : events)
             add_names(event);
-        // Nodes write concurrently, so events may be out of order.
-        const bool timed =
-            std::ranges::all_of(events, [](const EtcdEvent& event) { return event.seconds.has_value(); });
-        if (timed) std::ranges::stable_sort(events, {}, [](const EtcdEvent& event) { return *event.seconds; });
         Json head{{"event", "cluster"}, {"nodes", names_}, {"at", 0}};
         Members first{.voters = {names_.begin(), names_.end()}, .old_voters = {}, .learners = {}};
         for (const EtcdEvent& event : events) {
@@ -234,13 +96,14 @@ class EtcdConverter {
             for (const std::string& name : omitted_names_)
                 names += (names.empty() ? "" : ", ") + name;
             head["name"] = "etcd, without node " + names; // at most nine nodes are supported
+            result_.notes.push_back("at most 9 nodes can be shown, so these are left out: " + names);
         }
         write(head);
         for (const EtcdEvent& event : events) {
-            at_ = timed ? Json(std::round((*event.seconds - *events.front().seconds) * 1e6) / 1e3) : Json();
+            if (timed) at_ = static_cast<double>(event.time.value_or(0) - events.front().time.value_or(0)) / 1e3;
             convert_event(event);
         }
-        return std::move(text_);
+        return std::move(result_);
     }
 
   private:
@@ -261,9 +124,11 @@ class EtcdConverter {
         std::ranges::for_each(voters, [this](const std::string& voter) { add_name(voter); });
     }
 
-    // The list of voters is empty until the node has applied a configuration.
+    // The list of voters is empty until the node has applied a configuration. ApplyConfChange lists the previous
+    // voters, which are incomplete while a starting node adds them one by one.
     Members members_of(const EtcdEvent& event) const {
         Members members;
+        if (event.name == "ApplyConfChange") return members;
         const auto is_known = [this](const std::string& voter) { return names_.contains(voter); };
         std::ranges::copy_if(event.voters, std::inserter(members.voters, members.voters.end()), is_known);
         std::ranges::copy_if(event.old_voters, std::inserter(members.old_voters, members.old_voters.end()), is_known);
@@ -286,7 +151,7 @@ class EtcdConverter {
 
     void add_members(Node& node, const EtcdEvent& event, Json& line) const {
         Members members = members_of(event);
-        if (members.voters.empty()) return;
+        if (members.voters.empty()) members = node.members;
         members.learners = learners_;
         if (members.voters != node.members.voters || members.old_voters != node.members.old_voters) {
             line["members"] = members.voters;
@@ -296,7 +161,7 @@ class EtcdConverter {
         node.members = std::move(members);
     }
 
-    void write(const Json& line) { text_ += one_line(line) + '\n'; }
+    void write(const Json& line) { result_.events += one_line(line) + '\n'; }
 
     Json new_line(const std::string& node) const {
         Json line = Json::object();
@@ -310,36 +175,53 @@ class EtcdConverter {
         const std::optional<EtcdMessage>& message = event.message;
         track_learners(event);
         Node& node = nodes_[event.node];
-        if (event.name == "InitState") {
-            if (node.started) {
-                Json restart = new_line(event.node);
-                restart["event"] = "restart";
-                write(restart);
-            }
-            node.started = true;
-        }
-        const bool acknowledges = event.name == "SendAppendEntriesResponse" && message && !message->reject;
-        const auto changed = acknowledges ? accept(node, *message) : std::nullopt;
+        node.is_loading = event.precedes_stored_state(node.is_loading);
+        if (event.name == "InitState") restart(node, event.node);
+        if (node.is_loading) return;
+        node.started = true;
         if (message && event.name.starts_with("Receive")) deliver(*message, node);
+        const auto changed = apply_received(node, event);
         write_state_changes(node, event, changed);
         if (message && event.name.starts_with("Send")) send(*message, node);
     }
 
-    // Applies the request that the node now acknowledges. Returns the first index at which its log changed.
-    std::optional<std::uint64_t> accept(Node& node, const EtcdMessage& answer) {
-        if (!node.received || answer.to != node.received->from) return std::nullopt;
-        const EtcdMessage request = *std::exchange(node.received, std::nullopt);
+    void restart(Node& node, const std::string& name) {
+        if (!node.started) return;
+        Json line = new_line(name);
+        line["event"] = "restart";
+        write(line);
+        node.last_state = Json::object();
+        node.leader_term = 0;
+        node.received.reset();
+    }
+
+    // Applies the request that the node received last, if this event shows its effect. Returns the first index at which
+    // the log changed.
+    std::optional<std::uint64_t> apply_received(Node& node, const EtcdEvent& event) {
+        if (!node.received || node.received->term != event.term) return std::nullopt;
+        const EtcdMessage& request = *node.received;
         if (request.type == "MsgSnap") {
-            snapshot_ = request.entries;
-            node.terms.reset_to(*snapshot_);
+            // A node that restores a snapshot applies its configuration before it answers. One that already has the
+            // snapshot's last entry keeps its log.
+            const std::uint64_t index = request.entries;
+            const bool restores = node.commit < index && event.commit == index && event.last_index == index &&
+                                  (event.name == "ApplyConfChange" || node.terms.last() != index);
+            if (restores) {
+                snapshot_ = index;
+                node.terms.reset_to(index);
+            }
             return std::nullopt;
         }
+        const std::optional<EtcdMessage>& answer = event.message;
+        if (!answer || answer->type != "MsgAppResp" || answer->to != request.from) return std::nullopt;
+        // A request that starts below the commit index is acknowledged without looking at its entries.
+        const bool appends = !answer->reject && request.index >= node.commit && request.index <= node.terms.last();
         std::optional<std::uint64_t> first;
-        std::uint64_t index = request.index;
-        for (const raft::Term term : node.entry_terms) {
-            const auto changed = node.terms.set(++index, term);
+        for (std::size_t i = 0; appends && i < node.entry_terms.size(); ++i) {
+            const auto changed = node.terms.set(request.index + i + 1, node.entry_terms[i]);
             if (!first) first = changed;
         }
+        node.received.reset();
         return first;
     }
 
@@ -354,14 +236,15 @@ class EtcdConverter {
             state["voted_for"] = nullptr;
         }
         Json line = new_line(event.node);
+        // A line with a new term must repeat the role and the vote.
+        const bool is_new_term = node.last_state.value("term", Json()) != state["term"];
         for (const auto& [key, value] : state.items()) {
-            if (!node.last_state.contains(key) || node.last_state[key] != value) line[key] = value;
+            if (is_new_term || !node.last_state.contains(key) || node.last_state[key] != value) line[key] = value;
         }
-        if (line.contains("term") && state.contains("voted_for")) line["voted_for"] = state["voted_for"];
         add_members(node, event, line);
         if (snapshot_) line["snapshot"] = *std::exchange(snapshot_, std::nullopt);
         add_log(node, event.last_index, node.leader_term == event.term ? event.term : 0, changed, line);
-        state["commit"] = std::min(event.commit, node.terms.last());
+        state["commit"] = node.commit = event.commit;
         if (!node.last_state.contains("commit") || node.last_state["commit"] != state["commit"])
             line["commit"] = state["commit"];
         const std::size_t base_keys = at_.is_null() ? 1 : 2;
@@ -375,25 +258,27 @@ class EtcdConverter {
     static void add_log(Node& node, std::uint64_t last, raft::Term leader_term, std::optional<std::uint64_t> changed,
                         Json& line) {
         LogTerms& terms = node.terms;
-        const bool shorter = last < terms.last();
+        const std::uint64_t written_last = std::exchange(node.written_last, last);
         terms.truncate(last);
         if (last > terms.last() && !changed) changed = terms.last() + 1;
-        const bool is_large_gap = last > terms.last() + kMaxTrackedEntries;
-        if (is_large_gap) terms.reset_to(last);
+        if (last > terms.last() + kMaxTrackedEntries) {
+            terms.reset_to(last);
+            changed.reset();
+        }
         while (terms.last() < last)
             terms.set(terms.last() + 1, leader_term);
-        if (!changed || *changed > last) {
-            if (shorter) line["log"] = last;
-            return;
-        }
         Json list = Json::array();
-        bool known = !is_large_gap;
-        for (std::uint64_t index = *changed; known && index <= last; ++index) {
-            known = terms.at(index) != 0;
-            list.push_back(terms.at(index));
+        bool needs_list = changed && *changed <= std::min(written_last, last);
+        for (std::uint64_t index = changed.value_or(last + 1); index <= last; ++index) {
+            needs_list = needs_list || terms.at(index) != 0;
+            list.push_back(terms.at(index) != 0 ? Json(terms.at(index)) : Json());
         }
-        if (known) line["first"] = *changed;
-        line["log"] = known ? std::move(list) : Json(last);
+        if (needs_list) {
+            line["first"] = last + 1 - list.size();
+            line["log"] = std::move(list);
+        } else if (last != written_last) {
+            line["log"] = last;
+        }
     }
 
     // Returns null for message types that are not in Figure 2, and for messages from a node to itself.
@@ -465,6 +350,7 @@ class EtcdConverter {
             waiting.pop_front();
         }
         const bool has_entries = message.type == "MsgApp";
+        receiver.received.reset();
         if (has_entries || message.type == "MsgSnap") {
             receiver.received = message;
             receiver.entry_terms = has_entries ? sent.entry_terms : std::vector<raft::Term>();
@@ -488,7 +374,7 @@ class EtcdConverter {
     std::uint64_t message_count_ = 0;
     std::optional<std::uint64_t> snapshot_;
     Json at_;
-    std::string text_;
+    Conversion result_;
 };
 
 } // namespace

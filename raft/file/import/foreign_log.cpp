@@ -2,6 +2,8 @@
 
 #include "raft/file/import/dslogs.h"
 #include "raft/file/import/etcd.h"
+#include "raft/file/import/etcd_server_line.h"
+#include "raft/file/import/etcd_server_log.h"
 #include "raft/file/import/tlc.h"
 #include "raft/file/text/splitter.h"
 #include "raft/file/text/text_encoding.h"
@@ -10,27 +12,48 @@
 namespace file {
 namespace {
 
-// Undoes the changes that an editor, a shell or a web page may have made. An unknown encoding is tolerated, because
-// such bytes occur only in text that the converters ignore.
+bool is_etcd_state_event(std::string_view line) {
+    return line.find_first_of("{[\"") == 0 && line.find("\"nid\"") != std::string_view::npos;
+}
+
+// A server that traces its state also writes its ordinary log, which says less.
+bool is_only_etcd_server_log(std::string_view text) {
+    bool has_state_events = false;
+    for_each_line(text, [&](std::string_view line, std::size_t) { has_state_events |= is_etcd_state_event(line); });
+    return !has_state_events && is_etcd_server_log(text);
+}
+
+} // namespace
+
+void Conversion::note_skipped_lines(std::size_t count) {
+    if (count > 0)
+        notes.push_back(std::to_string(count) + (count == 1 ? " line was" : " lines were") + " not understood");
+}
+
+void Conversion::note_undone_events(std::size_t count) {
+    if (count == 0) return;
+    notes.push_back(std::to_string(count) + (count == 1 ? " line is" : " lines are") +
+                    " left out: a node restarted before it had stored that change");
+}
+
 std::string normalize_log(std::string_view log) {
     const auto text = decode_text(std::string(log));
     const auto* decoded = std::get_if<std::string>(&text);
     return normalize_spaces(decoded == nullptr ? log : *decoded);
 }
 
-} // namespace
-
 // Other output, from a test or from TLC's startup, may precede the log.
 std::optional<ForeignLog> detect_log_format(std::string_view text) {
     std::optional<ForeignLog> kind;
-    for_each_line(normalize_log(text), [&](std::string_view line, std::size_t) {
+    const std::string log = normalize_log(text);
+    for_each_line(log, [&](std::string_view line, std::size_t) {
         if (kind) return;
-        const bool is_json = line.find_first_of("{[\"") == 0;
-        if (is_json && line.find("\"nid\"") != std::string_view::npos) kind = ForeignLog::Etcd;
+        if (is_etcd_state_event(line)) kind = ForeignLog::Etcd;
         const bool is_state = line.starts_with("State 1:") || line.starts_with("1: <");
         if (is_state || line.starts_with("TLC2 Version")) kind = ForeignLog::Tlc;
         if (read_dslogs_line(line)) kind = ForeignLog::Dslogs;
     });
+    if (!kind && is_etcd_server_log(log)) kind = ForeignLog::Etcd;
     return kind;
 }
 
@@ -42,7 +65,8 @@ ConversionResult convert(ForeignLog kind, std::string_view log) {
     const std::string text = normalize_log(log);
     switch (kind) {
         case ForeignLog::Dslogs: return convert_dslogs(text);
-        case ForeignLog::Etcd: return convert_etcd(text);
+        case ForeignLog::Etcd:
+            return is_only_etcd_server_log(text) ? convert_etcd_server_log(text) : convert_etcd(text);
         case ForeignLog::Tlc: return convert_tlc(text);
     }
     return {};

@@ -1,12 +1,14 @@
 // Converts the existing log formats of other programs to the event format of docs/events.md: debug logs of the MIT
-// labs, state traces of etcd's raft, and error traces of the TLC model checker.
+// labs, state traces and server logs of etcd, and error traces of the TLC model checker.
 #pragma once
 
 #include <array>
+#include <cstddef>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <variant>
+#include <vector>
 
 #include "raft/file/text/problem.h"
 
@@ -20,11 +22,23 @@ inline constexpr std::array<std::string_view, 3> kForeignLogNames{"dslogs", "etc
 // Detects the format from the first line that is characteristic of one. Returns nullopt if there is no such line.
 std::optional<ForeignLog> detect_log_format(std::string_view text);
 
+// Undoes the changes that an editor, a shell or a web page may have made. An unknown encoding is tolerated, because
+// such bytes occur only in text that the converters ignore.
+std::string normalize_log(std::string_view log);
+
 // Returns whether the text looks like a run, possibly a malformed one, rather than unrelated text.
 bool looks_like_run(std::string_view text);
 
-// The converted events, or the problem with the input.
-using ConversionResult = std::variant<std::string, Problem>;
+struct Conversion {
+    std::string events;
+    std::vector<std::string> notes; // for the user: what was left out
+
+    // Each adds a note, unless `count` is 0.
+    void note_skipped_lines(std::size_t count);
+    void note_undone_events(std::size_t count);
+};
+
+using ConversionResult = std::variant<Conversion, Problem>;
 ConversionResult convert(ForeignLog kind, std::string_view log);
 
 } // namespace file

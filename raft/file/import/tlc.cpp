@@ -186,6 +186,12 @@ struct TlcState {
         }
         return nullptr;
     }
+
+    bool action_has(std::initializer_list<std::string_view> words) const {
+        const std::string_view name = std::string_view(action).substr(0, action.find(" line "));
+        return std::ranges::any_of(words,
+                                   [&](std::string_view word) { return name.find(word) != std::string_view::npos; });
+    }
 };
 
 // Returns the action in "State 2: <Timeout(n1) line 182 …>" or "2: <Timeout …>", or nullopt for other lines.
@@ -202,15 +208,21 @@ std::optional<std::string> read_state_line(std::string_view line) {
 
 struct TlcTrace {
     std::vector<TlcState> states;
-    std::string violation; // "Invariant ElectionSafety is violated."
+    std::string violation;     // "Invariant ElectionSafety is violated."
+    std::size_t behaviors = 0; // in the whole output: with -continue, TLC prints one for each error
 };
 
+// Reads the first behavior.
 TlcTrace read_states(std::string_view text) {
     TlcTrace trace;
     std::string* variable = nullptr;
     for_each_line(text, [&](std::string_view line, std::size_t number) {
-        if (trace.violation.empty() && line.starts_with("Error: ") && line.find("violated") != std::string_view::npos) {
-            trace.violation = line.substr(7);
+        if (line.starts_with("State 1: ") || line.starts_with("1: <")) ++trace.behaviors;
+        if (trace.behaviors > 1) return;
+        if (line.starts_with("Error: ")) {
+            variable = nullptr;
+            if (trace.states.empty() && line.find("violated") != std::string_view::npos)
+                trace.violation = line.substr(7);
         }
         if (auto action = read_state_line(line)) {
             trace.states.push_back({.line = number, .action = std::move(*action)});
@@ -237,14 +249,24 @@ class TlcConverter {
 
     ConversionResult run() {
         if (trace_.states.empty()) return Problem{"line 1", "no state of TLC follows, expected \"State 1: <…>\""};
+        if (trace_.behaviors > 1)
+            result_.notes.push_back("holds " + std::to_string(trace_.behaviors) + " error traces; the first is used");
+        std::size_t skipped_lines = 0;
         for (TlcState& state : trace_.states) {
             for (const auto& [name, text] : state.texts) {
                 auto value = parse_tla(text);
                 // TLC may print unrelated text after an empty line.
                 if (!value) value = parse_tla(std::string_view(text).substr(0, text.find("\n\n")));
-                if (value) state.variables.emplace(name, std::move(*value));
+                if (value) {
+                    state.variables.emplace(name, std::move(*value));
+                } else {
+                    skipped_lines += static_cast<std::size_t>(
+                                         std::ranges::count(text.substr(0, text.find_last_not_of('\n')), '\n')) +
+                                     1;
+                }
             }
         }
+        result_.note_skipped_lines(skipped_lines);
         const TlcState& first = trace_.states.front();
         const std::string location = "line " + std::to_string(first.line);
         const TlaValue* terms = first.variable({"currentTerm", "current_term", "term"});
@@ -261,16 +283,17 @@ class TlcConverter {
         Json head{{"event", "cluster"}, {"nodes", nodes_}, {"at", 0}};
         if (!trace_.violation.empty()) head["name"] = "TLC: " + trace_.violation;
         write(head);
-        previous_states_.resize(nodes_.size());
+        previous_states_.resize(nodes_.size(), Json::object());
         for (const TlcState& state : trace_.states) {
             convert_state(state);
+            previous_ = &state;
             now_ += kStepMs;
         }
-        return std::move(text_);
+        return std::move(result_);
     }
 
   private:
-    void write(const Json& line) { text_ += one_line(line) + '\n'; }
+    void write(const Json& line) { result_.events += one_line(line) + '\n'; }
 
     bool is_node(const std::string& name) const { return std::ranges::count(nodes_, name) > 0; }
 
@@ -278,20 +301,47 @@ class TlcConverter {
     void convert_state(const TlcState& state) {
         std::vector<Json> sent;
         if (const TlaValue* messages = state.variable({"messages", "msgs", "network"})) {
-            diff_messages(*messages, state.action, sent);
+            diff_messages(*messages, state, sent);
         }
         for (std::size_t node = 0; node < nodes_.size(); ++node) {
             const Json current = node_json(state, nodes_[node]);
+            const Json& previous = previous_states_[node];
+            const bool restarts = is_restart(state, previous, current);
+            if (restarts) write({{"at", now_}, {"event", "restart"}, {"node", nodes_[node]}});
+            // A restart or a new term resets what the line does not repeat.
+            const bool is_reset = restarts || previous.value("term", Json()) != current.value("term", Json());
             Json line{{"at", now_}, {"node", nodes_[node]}};
             for (const auto& [key, value] : current.items()) {
-                if (!previous_states_[node].contains(key) || previous_states_[node][key] != value) line[key] = value;
+                const bool is_repeated = is_reset && key != "log" && (restarts || key != "commit");
+                if (is_repeated || !previous.contains(key) || previous[key] != value) line[key] = value;
             }
-            if (line.contains("term")) line["voted_for"] = current.value("voted_for", Json());
             if (line.size() > 2) write(line);
             previous_states_[node] = current;
         }
         for (const Json& message : sent)
             write(message);
+        arrived_.clear();
+    }
+
+    // TLC calls every step "Next" if that formula is more than a disjunction of actions, as in Ongaro's specification.
+    // So a restart and a lost message are also recognized by their effects.
+    bool is_restart(const TlcState& state, const Json& before, const Json& after) const {
+        if (before.empty() || before == after || !arrived_.empty()) return false;
+        const bool forgets_commit = before.value("commit", Json(0)) != 0 && after.value("commit", Json()) == 0;
+        return state.action_has({"Restart"}) || (forgets_commit && after.value("role", "") == "follower");
+    }
+
+    bool is_lost(const TlcState& state, const std::string& receiver, bool sends) const {
+        if (state.action_has({"Drop", "Lose"})) return true;
+        if (sends || state.action_has({"Receive", "Recv", "Handle", "Deliver"})) return false;
+        const auto text_at_receiver = [&](const TlaValue* variable) {
+            const bool is_by_node = variable != nullptr && variable->values.size() == nodes_.size();
+            const TlaValue* value = is_by_node ? variable->at(receiver) : nullptr;
+            return value == nullptr ? std::string() : value->text;
+        };
+        return std::ranges::all_of(state.variables, [&](const auto& variable) {
+            return text_at_receiver(&variable.second) == text_at_receiver(previous_->variable({variable.first}));
+        });
     }
 
     static Json number_json(const TlaValue& value) {
@@ -360,7 +410,7 @@ class TlcConverter {
     }
 
     // `messages` is either a bag (each message with its count) or a set.
-    void diff_messages(const TlaValue& messages, std::string_view action, std::vector<Json>& sent) {
+    void diff_messages(const TlaValue& messages, const TlcState& state, std::vector<Json>& sent) {
         std::map<std::string, std::pair<const TlaValue*, std::size_t>> current;
         const bool is_bag = !messages.keys.empty();
         for (std::size_t i = 0; i < messages.values.size(); ++i) {
@@ -368,9 +418,10 @@ class TlcConverter {
             const Json copies = is_bag ? number_json(messages.values[i]) : Json(1);
             current[message.text] = {&message, copies.is_number() ? copies.get<std::size_t>() : 0};
         }
-        const bool is_lost =
-            action.find("Drop") != std::string_view::npos || action.find("Lose") != std::string_view::npos;
-        const bool is_copied = action.find("Duplicate") != std::string_view::npos;
+        const bool sends = std::ranges::any_of(current, [this](const auto& message) {
+            return std::min(message.second.second, kMaxCopies) > in_flight_[message.first].size();
+        });
+        const bool is_copied = state.action_has({"Duplicate"});
         for (auto& [text, waiting] : in_flight_) {
             const auto found = current.find(text);
             const std::size_t remaining = found == current.end() ? 0 : found->second.second;
@@ -379,7 +430,7 @@ class TlcConverter {
                 waiting.pop_front();
                 if (end.is_null()) continue;
                 end["at"] = now_;
-                end["event"] = is_lost ? "message_lost" : "message_delivered";
+                end["event"] = is_lost(state, end.value("to", ""), sends) ? "message_lost" : "message_delivered";
                 write(end);
                 arrived_.push_back(std::move(end));
             }
@@ -394,7 +445,6 @@ class TlcConverter {
                 sent.push_back(std::move(line));
             }
         }
-        arrived_.clear();
     }
 
     // Returns null for messages from a node to itself, and for message types that are not in Figure 2.
@@ -462,7 +512,8 @@ class TlcConverter {
     std::vector<Json> arrived_; // messages that arrived in this step
     std::uint64_t message_count_ = 0;
     int now_ = 0;
-    std::string text_;
+    const TlcState* previous_ = nullptr;
+    Conversion result_;
 };
 
 } // namespace

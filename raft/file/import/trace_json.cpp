@@ -30,7 +30,7 @@ bool has_event(std::string_view text, std::string_view name) {
     return false;
 }
 
-// Returns the nodes that appear only in message events. For most files the scan ends after a few events.
+// Returns the nodes that never report their state. For most files the scan ends after a few events.
 raft::NodeSet nodes_in_messages_only(std::string_view text, EventSplitter events, const TraceNames& names) {
     raft::NodeSet silent;
     for (int node = 0; node < names.count(); ++node)
@@ -43,7 +43,7 @@ raft::NodeSet nodes_in_messages_only(std::string_view text, EventSplitter events
         if (value == nullptr || !std::holds_alternative<JsonValue::Object>(value->value)) return {};
         FirstProblem problem;
         const Fields fields(Field(value, "", problem, KeyMatching::Exact));
-        if (kind_of(fields).starts_with("message_")) continue;
+        if (!reports_node_state(kind_of(fields))) continue;
         const Field node = fields["node"];
         if (const auto named = node.present() ? names.find(*node.value()) : std::nullopt) silent.remove(*named);
     }

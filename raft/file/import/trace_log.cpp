@@ -13,6 +13,10 @@
 namespace file {
 namespace {
 
+bool is_null(const Field& field) {
+    return field.present() && std::holds_alternative<std::nullptr_t>(field.value()->value);
+}
+
 bool is_entirely_unknown(const raft::Log& log) {
     const auto rest = log.entries().without_first(log.uniform_prefix_length());
     constexpr std::size_t kMaxScanned = 200;
@@ -43,15 +47,15 @@ std::int64_t read_value(const Field& field) {
 }
 
 std::size_t list_size(const Field& list, std::string_view expected) {
-    const bool is_null = list.present() && std::holds_alternative<std::nullptr_t>(list.value()->value);
-    return is_null ? 0 : list.list(expected).size();
+    return is_null(list) ? 0 : list.list(expected).size();
 }
 
 raft::Command read_trace_command(const Field& field, raft::RequestNumber& rest) {
-    if (!field.present()) return raft::kUnknownEntry.command;
+    // Programs keep an entry without a command in place of a snapshot's last entry, so null contradicts no command.
+    if (!field.present() || is_null(field)) return raft::kUnknownEntry.command;
     const auto* text = std::get_if<std::string>(&field.value()->value);
     std::string op = text != nullptr ? *text : compact_json(*field.value());
-    if (op.empty() || op == "null") op = "–"; // reported, but empty
+    if (op.empty()) op = "–"; // reported, but empty
     if (const auto command = parse_command(op)) return *command;
     if (const auto members = parse_members(op); members && write_command(*members) == op) return *members;
     rest = raft::foreign_command_hash(op);
@@ -59,6 +63,7 @@ raft::Command read_trace_command(const Field& field, raft::RequestNumber& rest) 
 }
 
 raft::Entry read_trace_entry(const Field& field) {
+    if (is_null(field)) return raft::kUnknownEntry;
     raft::Entry entry;
     const bool only_term = field.present() && number_in(*field.value());
     if (only_term) {
@@ -102,7 +107,13 @@ void read_trace_log(const Field& field, raft::Index first, raft::Index covered, 
         const std::size_t count = list_size(field, "a list of entries, or the index of the last one");
         if (first > 1) fill_up_to(first - 1, log, field, budget);
         for (std::size_t i = 0; i < count && !field.problem().found(); ++i) {
-            if (first + i > covered) set_entry(first + i, read_trace_entry(field.element(i)), log);
+            const raft::Index index = first + i;
+            if (index <= covered) continue;
+            const raft::Entry entry = read_trace_entry(field.element(i));
+            // An entry that is listed as unknown may have replaced the one that was known.
+            if (entry == raft::kUnknownEntry && index <= log.last_index() && log.at(index) != entry)
+                log.remove_from(index);
+            set_entry(index, entry, log);
         }
         last = std::max({first + count, covered + 1, raft::Index{1}}) - 1;
     }

@@ -24,7 +24,8 @@ class WorkBudget {
     std::size_t spent_ = 0;
 };
 
-// Reads an entry: a term, or an object with "term" and "op". The op is SET n, ADD n, GET or any other value.
+// Reads an entry: a term, an object with "term" and "op", or null if it is unknown. The op is SET n, ADD n, GET or any
+// other value.
 raft::Entry read_trace_entry(const Field& field);
 raft::Command read_trace_command(const Field& field, raft::RequestNumber& rest);
 

@@ -91,10 +91,11 @@ class StateDiff {
             advance.peer = peer;
             advance.index = after_.match_index[peer];
         }
-        if (after_.commit_index <= before_.commit_index) return;
+        // A commit index that goes back is an event too, so that it is seen and checked.
+        if (after_.commit_index == before_.commit_index) return;
         const bool is_leader = after_.role == raft::Role::Leader;
-        add_entries(is_leader ? NodeEventKind::Commits : NodeEventKind::LearnsCommit, before_.commit_index + 1,
-                    after_.commit_index);
+        add_entries(is_leader ? NodeEventKind::Commits : NodeEventKind::LearnsCommit,
+                    std::min(before_.commit_index + 1, after_.commit_index), after_.commit_index);
     }
 
   private:
@@ -185,6 +186,7 @@ void TraceNode::reset_volatile_state() {
     const raft::Configuration configuration = node_.configuration;
     node_ = raft::start_from({node_.current_term, node_.voted_for, node_.log, node_.snapshot}, node_.id, node_.options);
     node_.configuration = configuration;
+    has_restarted_ = true;
 }
 
 void TraceNode::become(raft::Role role) {
@@ -264,7 +266,12 @@ std::vector<sim::ImportedStep::ReportedEvent> TraceNode::apply_line(const Fields
         node_.configuration_index = members_index;
     }
     const bool event_changes_log = kind == AppendsEntries || kind == AppendsRequest || kind == RemovesConflict;
-    if (event_changes_log) before.log = node_.log;
+    // A process need not start with its snapshot's index as its commit index.
+    if (std::exchange(has_restarted_, false)) before.commit_index = std::min(before.commit_index, node_.commit_index);
+    const bool had_no_log = before.log.last_index() == 0;
+    // A log that is not reported only seems to grow with the commit index.
+    const bool reports_log = cluster.nodes_with_log.contains(node_.id);
+    if (event_changes_log || !reports_log) before.log = node_.log;
     if (snapshot_index_ > old_snapshot_index) {
         apply_snapshot(snapshot_index_, before.commit_index, before.log, line.as_field(), cluster.budget);
         node_events
@@ -274,7 +281,7 @@ std::vector<sim::ImportedStep::ReportedEvent> TraceNode::apply_line(const Fields
     }
     infer_node_events(before, node_, node_events);
     // The unknown prefix of a long log predates the trace, so it produces no events.
-    const bool is_new = before.log.last_index() == 0;
+    const bool is_new = had_no_log && !event_changes_log;
     const raft::Index unknown_prefix = is_new ? sim::count_unreported_prefix(node_.log) : 0;
     std::erase_if(node_events, [&](const sim::ImportedStep::ReportedEvent& node_event) {
         return is_new && node_event.event.first > 0 && node_event.event.first <= unknown_prefix;
@@ -450,14 +457,12 @@ void TraceNode::read_log(const Fields& line, TraceCluster& cluster) {
     // A gap before the first listed entry implies a snapshot.
     if (node_.log.last_index() > 0 && first > node_.log.last_index() + 1) compact_up_to(first - 1, list, cluster);
     read_trace_log(list, first, snapshot_index_, node_.log, cluster.budget);
-    node_.commit_index = std::min(node_.commit_index, node_.log.last_index());
-    node_.last_applied = std::min(node_.last_applied, node_.log.last_index());
+    if (!cluster.reports_applied) apply_up_to(std::min(node_.commit_index, node_.log.last_index()), list, cluster);
 }
 
 void TraceNode::compact_up_to(raft::Index index, const Field& field, TraceCluster& cluster) {
     if (index <= snapshot_index_) return;
     apply_snapshot(index, node_.commit_index, node_.log, field, cluster.budget);
-    cluster.nodes_with_log.insert(node_.id);
     snapshot_index_ = index;
     if (!field.problem().found()) node_.snapshot = raft::Snapshot(node_.log, index, node_.machine);
 }
@@ -469,6 +474,7 @@ void TraceNode::install_snapshot(const raft::NodeEvent& node_event, const Field&
     if (node_event.index > node_.commit_index && peer_log != nullptr && node_event.index <= peer_log->last_index())
         node_.log = *peer_log;
     if (node_event.index < node_.log.last_index()) node_.log.remove_from(node_event.index + 1);
+    fill_up_to(node_event.index, node_.log, index, cluster.budget);
     commit(node_event.index, index, cluster);
     apply_up_to(node_event.index, index, cluster);
     compact_up_to(node_event.index, index, cluster);
@@ -499,22 +505,28 @@ void TraceNode::read_peer_state(const Fields& line, TraceCluster& cluster) {
     }
 }
 
+// A log that is not reported must have the entries that the node commits or applies. A reported log stays as it is.
+void TraceNode::assume_entries_up_to(raft::Index index, const Field& field, TraceCluster& cluster) {
+    if (!cluster.nodes_with_log.contains(node_.id)) fill_up_to(index, node_.log, field, cluster.budget);
+}
+
 void TraceNode::commit(raft::Index index, const Field& field, TraceCluster& cluster) {
-    fill_up_to(index, node_.log, field, cluster.budget);
+    assume_entries_up_to(index, field, cluster);
     if (field.problem().found()) return;
     mark_reported(sim::Detail::Commit, cluster);
     node_.commit_index = index;
-    if (!cluster.reports_applied) apply_up_to(index, field, cluster);
+    if (!cluster.reports_applied) apply_up_to(std::min(index, node_.log.last_index()), field, cluster);
 }
 
 void TraceNode::apply_up_to(raft::Index index, const Field& field, TraceCluster& cluster) {
-    fill_up_to(index, node_.log, field, cluster.budget);
+    assume_entries_up_to(index, field, cluster);
+    const raft::Index last = std::min(index, node_.log.last_index());
     // Entries that the trace never reported cannot affect the state machine, so skip them.
     node_.last_applied =
-        std::max<raft::Index>(node_.last_applied, std::min<raft::Index>(index, node_.log.uniform_prefix_length()));
-    if (index > node_.last_applied && !cluster.budget.charge_visit(index - node_.last_applied, field)) return;
+        std::max<raft::Index>(node_.last_applied, std::min<raft::Index>(last, node_.log.uniform_prefix_length()));
+    if (last > node_.last_applied && !cluster.budget.charge_visit(last - node_.last_applied, field)) return;
     if (field.problem().found()) return;
-    while (node_.last_applied < index)
+    while (node_.last_applied < last)
         raft::apply(node_.machine, node_.log.at(++node_.last_applied));
     node_.last_applied = index;
 }

@@ -18,7 +18,7 @@ struct TraceCluster {
     TraceNames names;
     bool reports_applied = false; // if false, entries are assumed to be applied as soon as they are committed
     WorkBudget budget;
-    raft::NodeSet nodes_with_log; // the nodes for which the trace has reported something about the log
+    raft::NodeSet nodes_with_log; // the nodes for which the trace has reported where the log ends
     sim::ReportedDetails details{};
 };
 
@@ -72,12 +72,14 @@ class TraceNode {
     void read_state(const Fields& line, TraceCluster& cluster);
     void read_members(const Fields& line, const TraceNames& names);
     void read_peer_state(const Fields& line, TraceCluster& cluster);
+    void assume_entries_up_to(raft::Index index, const Field& field, TraceCluster& cluster);
     void commit(raft::Index index, const Field& field, TraceCluster& cluster);
     void apply_up_to(raft::Index index, const Field& field, TraceCluster& cluster);
 
     raft::Node node_;
     SentEntries received_;
     raft::Index snapshot_index_ = 0; // the last index in its snapshot
+    bool has_restarted_ = false;     // since its last line
     bool votes_reported_ = false;
     bool vote_missing_ = false; // in at least one term
 };

@@ -6,6 +6,7 @@
 #include <type_traits>
 #include <utility>
 
+#include "raft/file/import/date_time.h"
 #include "raft/file/scenario/input_groups.h"
 #include "raft/file/text/numbers.h"
 #include "raft/sim/input_fields.h"
@@ -171,18 +172,6 @@ bool is_ignored_event(std::string_view kind) {
                [&]<class Kind>(const Kind*) { return !kIsImportable<Kind> && kind == sim::InputForm<Kind>::kName; });
 }
 
-// Reads milliseconds with any number of decimals, truncated to microseconds.
-sim::Time read_timestamp(const Field& field) {
-    std::string text = number_in(*field.value()).value_or("");
-    const std::size_t point = text.find('.');
-    const bool is_plain = text.find_first_of("eE") == std::string::npos;
-    if (point != std::string::npos && is_plain) text.resize(std::min(text.size(), point + 4));
-    const auto time = parse_milliseconds(text);
-    if (const auto* parsed = std::get_if<sim::Time>(&time)) return *parsed;
-    field.reject("a number of ms");
-    return 0;
-}
-
 // Recognizes a client name such as "client 1", as our own runs write it.
 bool is_client(const Field& endpoint) {
     const auto* name = endpoint.present() ? std::get_if<std::string>(&endpoint.value()->value) : nullptr;
@@ -198,6 +187,25 @@ std::size_t count_events(const auto&) {
 }
 
 } // namespace
+
+sim::Time read_timestamp(const Field& field) {
+    const auto* string = std::get_if<std::string>(&field.value()->value);
+    const auto date = string != nullptr ? read_date_time(*string) : std::nullopt;
+    if (date && date->rest.empty()) return date->time;
+    std::string text = number_in(*field.value()).value_or("");
+    const std::size_t point = text.find('.');
+    const bool is_plain = text.find_first_of("eE") == std::string::npos;
+    if (point != std::string::npos && is_plain) text.resize(std::min(text.size(), point + 4));
+    const auto time = parse_milliseconds(text);
+    if (const auto* parsed = std::get_if<sim::Time>(&time)) return *parsed;
+    field.reject("a number of ms, or a time such as \"2024-03-02T10:00:01.5Z\"");
+    return 0;
+}
+
+bool reports_node_state(std::string_view kind) {
+    return kind.empty() || kind == "state" ||
+           raft::value_named<raft::NodeEventKind>(raft::kNodeEventNames, kind).has_value();
+}
 
 TraceReader::TraceReader(const Fields& first, bool reports_applied) {
     cluster_.reports_applied = reports_applied;
@@ -270,6 +278,7 @@ void TraceReader::read_send(const Fields& line) {
     if (!inferred_.contains(node)) {
         return add(node, line, messages_.send(line, node, trace_.events.size(), nodes_, cluster_));
     }
+    if (stopped_.at(node)) add_input(sim::Restart{node}, line);
     sim::ImportedSend send = messages_.send(line, node, trace_.events.size() + 1, nodes_, cluster_);
     if (!line.as_field().problem().found()) add_step(node, line, nodes_[node].infer_from(send.message));
     add(node, line, std::move(send));

@@ -20,13 +20,20 @@
 
 namespace file {
 
+// Reads the time of a line: milliseconds with any number of decimals, or a date. Truncates it to microseconds.
+sim::Time read_timestamp(const Field& field);
+
+// Returns whether a line with this event, or with none, is a node's own report. Lines about messages, timers, processes
+// and links may name a node too, but say nothing about its state.
+bool reports_node_state(std::string_view kind);
+
 // Builds an imported trace line by line.
 class TraceReader {
   public:
     // `first` is the first line, which lists the nodes. `reports_applied`: some line reports applied entries.
     TraceReader(const Fields& first, bool reports_applied);
 
-    // Sets the nodes that appear only in message events. Their state is inferred from the messages that they send.
+    // Sets the nodes that never report their state. Their state is inferred from the messages that they send.
     void set_inferred_nodes(raft::NodeSet nodes) { inferred_ = nodes; }
     const TraceNames& names() const { return cluster_.names; }
 

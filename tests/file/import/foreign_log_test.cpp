@@ -3,9 +3,8 @@
 
 #include <gmock/gmock.h>
 
-#include "raft/file/text/command_text.h"
 #include "raft/sim/capabilities.h"
-#include "tests/file/import/trace_helpers.h"
+#include "tests/file/import/conversion_helpers.h"
 
 namespace file {
 namespace {
@@ -14,27 +13,7 @@ using testing::Contains;
 using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::IsEmpty;
-using testing::Not;
-
-Scenario converted(const std::string& log) {
-    const auto kind = detect_log_format(log);
-    if (!kind) {
-        ADD_FAILURE() << "not recognised: " << log;
-        return {};
-    }
-    const ConversionResult events = convert(*kind, log);
-    if (const auto* problem = std::get_if<Problem>(&events)) {
-        ADD_FAILURE() << problem->location << ": " << problem->message;
-        return {};
-    }
-    return load_trace(std::get<std::string>(events));
-}
-
-std::string conversion_error(ForeignLog kind, const std::string& log) {
-    const ConversionResult events = convert(kind, log);
-    const auto* problem = std::get_if<Problem>(&events);
-    return problem == nullptr ? "was converted" : problem->location + ": " + problem->message;
-}
+using testing::StartsWith;
 
 TEST(Dslogs, become_terms_votes_roles_and_logs) {
     const Scenario scenario = converted(R"(Test (3A): initial election ...
@@ -81,97 +60,63 @@ TEST(Dslogs, log_of_several_tests_yields_the_one_that_failed) {
     EXPECT_EQ(at_end(scenario).servers[0].node.current_term, 3U);
 }
 
-std::string etcd_line(const std::string& seconds, const std::string& event) {
-    return R"({"level":"debug","ts":17.)" + seconds + R"(,"msg":"trace","tag":"trace","event":{)" + event + "}}\n";
-}
-
-std::string etcd_event(const std::string& name, int node, const std::string& role, const std::string& state, int log,
-                       const std::string& extra_fields = "") {
-    return R"("name":")" + name + R"(","nid":")" + std::to_string(node) + R"(","state":{)" + state +
-           R"(},"role":"State)" + role + R"(","log":)" + std::to_string(log) + R"(,"conf":[["1","2","3"],[]])" +
-           extra_fields;
-}
-
-TEST(EtcdStateTrace, becomes_states_and_messages) {
-    const std::string voted = R"("term":2,"vote":"2","commit":0)";
-    const std::string message =
-        R"(,"msg":{"type":"MsgApp","term":2,"from":"2","to":"1","entries":1,"logTerm":0,"index":0,"commit":0,"vote":"0","reject":false,"rejectHint":0})";
-    const std::string answer =
-        R"(,"msg":{"type":"MsgAppResp","term":2,"from":"1","to":"2","entries":0,"logTerm":0,"index":1,"commit":0,"vote":"0","reject":false,"rejectHint":0})";
-    const Scenario scenario =
-        converted(etcd_line("001", etcd_event("InitState", 1, "Follower", R"("term":0,"vote":"0","commit":0)", 0)) +
-                  etcd_line("002", etcd_event("BecomeCandidate", 2, "Candidate", voted, 0)) +
-                  etcd_line("004", etcd_event("BecomeLeader", 2, "Leader", voted, 0)) +
-                  etcd_line("003", etcd_event("Ready", 1, "Follower", voted, 0)) + // nodes write concurrently
-                  etcd_line("005", etcd_event("SendAppendEntriesRequest", 2, "Leader", voted, 1, message)) +
-                  etcd_line("009", etcd_event("ReceiveAppendEntriesRequest", 1, "Follower", voted, 0, message)) +
-                  etcd_line("010", etcd_event("SendAppendEntriesResponse", 1, "Follower", voted, 1, answer)));
-    EXPECT_THAT(events_in(scenario), ElementsAre("B starts_election", "A adopts_term", "A grants_vote",
-                                                 "B becomes_leader", "B appends_request", "B message_sent",
-                                                 "A message_delivered", "A appends_entries", "A message_sent"));
-    const sim::World world = at_end(scenario);
-    EXPECT_EQ(world.servers[0].node.log.term_at(1), 2U) << "the leader appended it in its own term";
-    EXPECT_FALSE(sim::Capabilities(world).knows_state(2));
-    EXPECT_EQ(scenario.until, 9 * sim::kMillisecond);
-}
-
-TEST(EtcdStateTrace, follows_membership_changes) {
-    const std::string leader_state = R"("term":2,"vote":"2","commit":1)";
-    const auto line = [&](const std::string& at, const std::string& name, const std::string& conf,
-                          const std::string& extra_fields = "") {
-        return etcd_line(at, R"("name":")" + name + R"(","nid":"2","role":"StateLeader","log":1,"state":{)" +
-                                 leader_state + R"(},"conf":)" + conf + extra_fields);
-    };
-    const std::string add_learner = R"(,"prop":{"cc":{"changes":[{"nid":"4","action":"AddLearner"}]}})";
-    const Scenario scenario = converted(line("001", "BecomeLeader", R"([["1","2","3"],[]])") +
-                                        line("002", "ChangeConf", R"([["1","2","3"],[]])", add_learner) +
-                                        line("003", "ApplyConfChange", R"([["1","2","3"],[]])") +
-                                        line("004", "ApplyConfChange", R"([["2","3","4"],["1","2","3"]])") +
-                                        line("005", "Ready", R"([["2","3","4"],[]])"));
-    const auto nodes = [](const std::string& names) { return *parse_nodes(names, 4); };
-    sim::Cursor cursor(scenario.config);
-    cursor.play({}, 2 * sim::kMillisecond);
-    EXPECT_EQ(sim::configuration_of(cursor.world()), (raft::Configuration{nodes("ABC"), {}}));
-    EXPECT_TRUE(replicates_to(cursor.world().servers[1].node, 3)) << "D is a learner";
-    cursor.play({}, 3 * sim::kMillisecond);
-    EXPECT_EQ(sim::configuration_of(cursor.world()), (raft::Configuration{nodes("BCD"), nodes("ABC")}));
-    cursor.play({}, 4 * sim::kMillisecond);
-    EXPECT_EQ(sim::configuration_of(cursor.world()), (raft::Configuration{nodes("BCD"), {}}));
-}
-
-// Three lines with numbers that other tools may write differently.
-std::string etcd_trace() {
-    return etcd_line("001", etcd_event("InitState", 1, "Follower", R"("term":7,"vote":"0","commit":0)", 0)) +
-           etcd_line("002", etcd_event("BecomeCandidate", 2, "Candidate", R"("term":8,"vote":"2","commit":0)", 0)) +
-           etcd_line("003", etcd_event("BecomeLeader", 2, "Leader", R"("term":8,"vote":"2","commit":0)", 0));
-}
-
-std::string replace_all(std::string text, std::string_view from, std::string_view to) {
-    for (std::size_t at = text.find(from); at != std::string::npos; at = text.find(from, at + to.size()))
-        text.replace(at, from.size(), to);
-    return text;
-}
-
-TEST(EtcdStateTrace, accepts_json_as_other_tools_rewrite_it) {
-    const std::string trace = etcd_trace();
-    const Scenario clean = converted(trace);
-    ASSERT_EQ(at_end(clean).servers[1].node.current_term, 8U);
-    const std::string one_list = "[" + replace_all(trace, "}}\n", "}},\n") + "]";
-    for (const std::string& text :
-         {replace_all(trace, "\"term\":8", "\"term\":8.0"), replace_all(trace, "\"term\":8", "\"term\":\"8\""),
-          replace_all(trace, "\"nid\":\"2\"", "\"nid\":2"), replace_all(trace, "}}\n", "}},\n"), one_list,
-          replace_all(trace, ",\"", ",\n  \""), replace_all(one_list, ",\"", ",\r\n\u00A0\u00A0\""),
-          "=== RUN   TestIt\n[INFO] it's \"on\n" + trace,
-          trace + R"({"level":"debug","ts":17.004,"event":{"nid":"1","sta)"}) {
-        const Scenario actual = converted(text);
-        EXPECT_EQ(actual.config, clean.config) << text;
+TEST(Dslogs, tests_are_told_apart_by_every_kind_of_heading) {
+    for (const std::string heading : {"=== RUN   Test", "Test: ", "Test (4A): "}) {
+        const std::string log = heading + "One\n001000 PERS S0 Saved State T:5 VF:0\n" + heading +
+                                "Two\n151000 PERS S0 Saved State T:1 VF:0\n";
+        EXPECT_THAT(violations_in(converted(log)), IsEmpty()) << heading;
+        EXPECT_THAT(conversion_of(log).notes, ElementsAre(testing::AllOf(StartsWith("holds 2 tests; the last is used"),
+                                                                         testing::EndsWith("Two"))));
     }
 }
 
-TEST(EtcdStateTrace, non_numeric_value_is_rejected_with_its_location) {
-    EXPECT_EQ(
-        conversion_error(ForeignLog::Etcd, replace_all(etcd_trace(), "\"term\":8", "\"term\":\"x\"")).substr(0, 38),
-        "line 2: event.state.term: is \"x\", expe");
+TEST(Dslogs, vote_without_a_term_is_no_evidence_of_a_second_vote) {
+    const auto log = [](const std::string& second_term, const std::string& second_vote) {
+        return "001000 ROLE S2 --> Follower at Term 3\n001001 VOTE S2 votes for S0\n005000 ROLE S2 " + second_term +
+               "\n005001 VOTE S2 " + second_vote + '\n';
+    };
+    const std::string known = log("--> Follower at Term 4", "votes for S1");
+    EXPECT_THAT(events_in(converted(known)),
+                ElementsAre("C adopts_term", "C grants_vote", "C adopts_term", "C grants_vote"));
+    EXPECT_THAT(conversion_of(known).notes, IsEmpty());
+    const std::string unknown = log("enters epoch 4", "votes for S1");
+    EXPECT_THAT(violations_in(converted(unknown)), IsEmpty());
+    EXPECT_THAT(conversion_of(unknown).notes, ElementsAre("2 lines were not understood"));
+    EXPECT_THAT(violations_in(converted(log("idles", "votes for S1 at T3"))),
+                ElementsAre(StartsWith("one_vote_per_term")));
+}
+
+TEST(Dslogs, refusal_is_no_vote) {
+    for (const std::string refusal : {"Not granting vote to S1 at T3", "Rejecting S1 at T3, voted for S0"}) {
+        const Scenario scenario = converted("001000 PERS S2 Saved State T:3 VF:-1\n001001 VOTE S2 " + refusal);
+        EXPECT_THAT(events_in(scenario), ElementsAre("C adopts_term")) << refusal;
+    }
+}
+
+TEST(Dslogs, leaders_without_terms_are_not_of_one_term) {
+    EXPECT_THAT(violations_in(converted(R"(001000 PERS S0 Saved State T:1 VF:0
+001001 PERS S1 Saved State T:1 VF:0
+001002 LEAD S0 Converting to Leader
+005000 TIMR S1 Starting election
+005010 LEAD S1 Converting to Leader
+)")),
+                IsEmpty());
+}
+
+TEST(Dslogs, commit_index_waits_for_the_log) {
+    const std::string early = "001000 PERS S0 Saved Log (-1, 0) [{101 1}]\n001001 CMIT S0 CI:2\n";
+    EXPECT_EQ(at_end(converted(early)).servers[0].node.commit_index, 0U);
+    const Scenario later = converted(early + "001002 PERS S0 Saved Log (-1, 0) [{101 1} {102 1}]\n");
+    EXPECT_EQ(at_end(later).servers[0].node.commit_index, 2U);
+}
+
+TEST(Dslogs, clock_that_starts_again_is_a_new_process) {
+    const Scenario scenario = converted(R"(001000 PERS S0 Saved State T:1 VF:0
+050000 PERS S0 Saved State T:2 VF:0 CI:4
+000010 PERS S0 Saved State T:3 VF:0 CI:0
+)");
+    EXPECT_THAT(events_in(scenario), Contains("A restart"));
+    EXPECT_THAT(violations_in(scenario), IsEmpty());
 }
 
 constexpr std::string_view kTlc = R"(Error: Invariant ElectionSafety is violated.
@@ -234,6 +179,41 @@ TEST(TlcTrace, becomes_steps_of_nodes_and_messages) {
     EXPECT_EQ(world.servers[1].node.voted_for, 0);
     EXPECT_EQ(raft::foreign_command_text(world.servers[0].node.log.at(1).command), "v1");
     EXPECT_EQ(world.servers[2].node.current_term, 1U);
+}
+
+// A state of two nodes after a step that TLC does not name.
+std::string tlc_state(int number, const std::string& messages, const std::string& terms, int commit = 0) {
+    return "State " + std::to_string(number) +
+           ": <Next line 9, col 9 to line 20, col 58 of module raft>\n/\\ messages = " + messages +
+           "\n/\\ state = <<Follower, Candidate>>\n/\\ currentTerm = " + terms + "\n/\\ commitIndex = <<" +
+           std::to_string(commit) + ", 0>>\n\n";
+}
+
+TEST(TlcTrace, message_that_vanishes_without_effect_is_lost) {
+    const std::string sent =
+        tlc_state(1, "([mtype |-> RequestVoteRequest, mterm |-> 2, msource |-> 2, mdest |-> 1] :> 1)", "<<1, 2>>");
+    EXPECT_EQ(events_in(converted(sent + tlc_state(2, "<<>>", "<<1, 2>>"))).back(), "A message_lost");
+    EXPECT_THAT(events_in(converted(sent + tlc_state(2, "<<>>", "<<2, 2>>"))), Contains("A message_delivered"));
+}
+
+TEST(TlcTrace, node_that_forgets_its_commit_index_has_restarted) {
+    const Scenario scenario = converted(tlc_state(1, "<<>>", "<<1, 2>>", 1) + tlc_state(2, "<<>>", "<<1, 2>>", 0));
+    EXPECT_THAT(events_in(scenario), Contains("A restart"));
+    EXPECT_THAT(violations_in(scenario), IsEmpty());
+}
+
+TEST(TlcTrace, new_term_keeps_the_role_and_reports_no_vote_without_that_variable) {
+    const std::string log = tlc_state(1, "<<>>", "<<1, 2>>") + tlc_state(2, "<<>>", "<<1, 3>>");
+    EXPECT_EQ(events_in(converted(log)).back(), "B starts_election");
+    EXPECT_FALSE(sim::Capabilities(converted(log).config).knows(sim::Detail::VotedFor));
+}
+
+TEST(TlcTrace, only_the_first_of_several_is_used) {
+    const std::string two =
+        std::string(kTlc) + "\nError: Invariant Other is violated.\n" + tlc_state(1, "<<>>", "<<1, 1>>");
+    EXPECT_EQ(conversion_of(two).events, conversion_of(std::string(kTlc)).events);
+    EXPECT_THAT(conversion_of(two).notes, ElementsAre("holds 2 error traces; the first is used"));
+    EXPECT_THAT(conversion_of(std::string(kTlc)).notes, IsEmpty());
 }
 
 TEST(ForeignLog, copy_from_a_web_page_converts_the_same) {

@@ -36,6 +36,16 @@ TEST(TraceMessages, imply_the_state_of_a_node_that_reports_nothing) {
     EXPECT_FALSE(sim::Capabilities(world).knows_state(2)) << "the trace never mentions C";
 }
 
+TEST(TraceMessages, imply_the_state_also_of_a_node_that_a_fault_or_timer_names) {
+    const std::string sent =
+        R"({ "event": "message_sent", "type": "AppendEntries", "from": "A", "to": "B", "term": 1 })";
+    for (const std::string event : {"isolate", "timer_fires", "kill"}) {
+        const std::string named = "\n{ \"event\": \"" + event + "\", \"node\": \"A\" }\n";
+        const sim::World world = at_end(load_trace(three_node_trace(sent + named + sent)));
+        EXPECT_EQ(sim::current_leader(world), 0) << event;
+    }
+}
+
 TEST(TraceMessages, do_not_change_a_node_that_reports_its_own_state) {
     const Scenario scenario = load_trace(three_node_trace(
         R"({ "at": 1, "event": "message_sent", "type": "AppendEntries", "from": "A", "to": "B", "term": 25 }

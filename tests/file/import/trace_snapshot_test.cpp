@@ -63,6 +63,19 @@ TEST(TraceSnapshot, is_inferred_when_the_first_listed_entry_changes) {
                 Not(IsEmpty()));
 }
 
+TEST(TraceSnapshot, placeholder_without_a_command_contradicts_no_command) {
+    const auto trace_with = [](const std::string& op) {
+        return load_trace(
+            three_node_trace(R"({ "node": "A", "role": "leader", "term": 2, "log": [{ "term": 2, "op": "x" }] }
+{ "node": "B", "term": 2, "log": [{ "term": 2, "op": null }] }
+{ "node": "A", "log": [{ "term": 2, "op": )" +
+                             op + " }] }"));
+    };
+    EXPECT_THAT(violations_in(trace_with("null")), IsEmpty());
+    EXPECT_EQ(raft::foreign_command_text(at_end(trace_with("null")).servers[0].node.log.at(1).command), "x");
+    EXPECT_THAT(violations_in(trace_with("\"y\"")), Contains(testing::StartsWith("leader_append_only")));
+}
+
 TEST(TraceLog, may_start_at_any_index) {
     const Scenario scenario = load_trace(three_node_trace(
         R"({ "node": "A", "term": 58, "role": "leader", "first": 47481018, "log": [55, 58], "commit": 47481018 }

@@ -106,6 +106,40 @@ TEST(ImportedTrace, absolute_timestamps_count_from_the_first_event) {
     EXPECT_EQ(until(R"({ "event": "cluster", "nodes": [1], "at": 1797718845200 })", dated), 117'971);
 }
 
+TEST(ImportedTrace, time_may_be_a_date) {
+    const auto trace_until = [](const std::string& date) {
+        return R"({ "event": "cluster", "nodes": 1, "at": 1709251199000 })" +
+               ("\n{ \"node\": \"A\", \"at\": \"" + date + "\" }");
+    };
+    for (const std::string date : {"2024-03-01T00:00:01.25Z", "2024-03-01 00:00:01,250",
+                                   "2024-02-29T19:00:01.250000999-05:00", "2024/03/01 05:30:01.25+0530"})
+        EXPECT_EQ(load_trace(trace_until(date)).until, 2250 * sim::kMillisecond) << date;
+    for (const std::string date : {"2024-02-30T00:00:00Z", "2024-03-01", "2024-03-01T00:00:01 PST"})
+        EXPECT_THAT(trace_error(trace_until(date)), StartsWith("line 2: at: is ")) << date;
+}
+
+TEST(ImportedTrace, commit_index_is_as_reported_and_adds_no_entries) {
+    const std::string before = R"({ "node": "A", "term": 1, "log": [1], "commit": 1 })" + std::string("\n");
+    for (const raft::Index commit : {0U, 3U}) {
+        const Scenario scenario = load_trace(
+            three_node_trace(before + R"({ "node": "A", "log": [1], "commit": )" + std::to_string(commit) + " }"));
+        EXPECT_THAT(events_in(scenario),
+                    ElementsAre("A adopts_term", "A appends_entries", "A learns_commit", "A learns_commit"));
+        const sim::World world = at_end(scenario);
+        EXPECT_EQ(world.servers[0].node.commit_index, commit);
+        EXPECT_EQ(world.servers[0].node.log.last_index(), 1U);
+        EXPECT_EQ(world.committed.index, 1U);
+    }
+}
+
+TEST(ImportedTrace, commit_index_and_snapshot_do_not_report_a_log) {
+    const Scenario scenario = load_trace(three_node_trace(R"({ "node": "A", "term": 1, "snapshot": 2, "commit": 2 }
+{ "node": "A", "commit": 5 })"));
+    EXPECT_FALSE(sim::Capabilities(scenario.config).knows_log(0));
+    EXPECT_THAT(events_in(scenario), testing::Not(testing::Contains("A appends_entries")));
+    EXPECT_THAT(violations_in(scenario), testing::IsEmpty());
+}
+
 TEST(ImportedTrace, has_a_reason_only_where_one_was_reported) {
     const Scenario scenario = load_trace(three_node_trace(
         R"({ "node": "A", "event": "becomes_leader", "term": 1, "rule": "lead_with_majority", "why": { "votes": 2, "needed": 2 } }
@@ -239,7 +273,8 @@ TEST(ImportedTrace, may_end_in_the_middle_of_a_line) {
 TEST(ImportedTrace, malicious_file_neither_hangs_nor_exhausts_memory) {
     const std::string huge_commit = R"({ "node": "A", "commit": 999999999999 })";
     EXPECT_EQ(at_end(load_trace(three_node_trace(huge_commit))).servers[0].node.commit_index, 999999999999U);
-    EXPECT_THAT(trace_error(three_node_trace(R"({ "node": "A", "log": [1] })" + ("\n" + huge_commit))),
+    EXPECT_THAT(trace_error(three_node_trace(R"({ "node": "A", "log": [1] }
+{ "node": "A", "log": 999999999999 })")),
                 HasSubstr("too many entries"));
     EXPECT_THAT(
         trace_error(three_node_trace(
@@ -247,7 +282,7 @@ TEST(ImportedTrace, malicious_file_neither_hangs_nor_exhausts_memory) {
         HasSubstr("expected an integer"));
     std::string lines;
     for (int i = 0; i < 100; ++i)
-        lines += "{ \"node\": \"A\", \"log\": [1] }\n{ \"node\": \"A\", \"commit\": 900000 }\n";
+        lines += "{ \"node\": \"A\", \"log\": [1] }\n{ \"node\": \"A\", \"log\": 900000 }\n";
     EXPECT_THAT(trace_error(three_node_trace(lines)), HasSubstr("too many entries"));
 }
 

@@ -1,0 +1,177 @@
+#include "raft/file/import/etcd_server_line.h"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <cstddef>
+#include <system_error>
+
+#include "raft/file/import/date_time.h"
+#include "raft/file/text/splitter.h"
+
+namespace file {
+namespace {
+
+using Kind = EtcdServerLine::Kind;
+constexpr std::size_t kNowhere = std::string_view::npos;
+
+// --- The message ---
+
+// The messages of raft.go and node.go from version 3.1 on. Placeholders: %n the node, %p its peer, %t its term, %v
+// "Vote" or "PreVote", %i and %l the index and term of the candidate's last entry, %x any id or number.
+struct Phrase {
+    std::string_view text;
+    Kind kind;
+};
+
+constexpr std::array kPhrases{
+    Phrase{"%n became follower at term %t", Kind::BecomesFollower},
+    Phrase{"%n became pre-candidate at term %t", Kind::BecomesPreCandidate},
+    Phrase{"%n became candidate at term %t", Kind::BecomesCandidate},
+    Phrase{"%n became leader at term %t", Kind::BecomesLeader},
+    Phrase{"%n is starting a new election at term %t", Kind::IsInTerm},
+    Phrase{"%n no leader at term %t", Kind::IsInTerm},
+    Phrase{"%n [term: %t] received a Msg", Kind::IsInTerm},
+    Phrase{"%n [term: %t] ignored a Msg", Kind::IsInTerm},
+    Phrase{"%n [term %t] ", Kind::IsInTerm},
+    Phrase{"%n [logterm: %l, index: %i] sent Msg%v request to %p at term %t", Kind::RequestsVote},
+    Phrase{"%n [logterm: %x, index: %x, vote: %x] cast Msg%v for %p [logterm: %l, index: %i] at term %t",
+           Kind::GrantsVote},
+    Phrase{"%n [logterm: %x, index: %x, vote: %x] rejected Msg%v from %p [logterm: %l, index: %i] at term %t",
+           Kind::RefusesVote},
+    Phrase{"%n [logterm: %x, index: %x, vote: %x] ignored Msg%v from %x [logterm: %x, index: %x] at term %t",
+           Kind::IsInTerm},
+    Phrase{"%n received Msg%vResp from %p at term %t", Kind::CountsVote},
+    Phrase{"%n received Msg%vResp rejection from %p at term %t", Kind::CountsRefusal},
+    Phrase{"%n has received %x Msg%vResp votes", Kind::Redundant},
+    Phrase{"%n [quorum:%x] has received %x Msg%vResp votes", Kind::Redundant},
+    Phrase{"%n stepped down to follower since quorum is not active", Kind::Redundant},
+    Phrase{"%n switched to configuration voters=", Kind::UsesMembers},
+    Phrase{"raft.node: %n elected leader %p at term %t", Kind::KnowsLeader},
+    Phrase{"raft.node: %n changed leader from %x to %p at term %t", Kind::KnowsLeader},
+    Phrase{"raft.node: %n lost leader %x at term %t", Kind::LosesLeader},
+    Phrase{"newRaft %n [peers: [", Kind::Starts},
+};
+
+bool consume(std::string_view& text, std::string_view prefix) {
+    if (!text.starts_with(prefix)) return false;
+    text.remove_prefix(prefix.size());
+    return true;
+}
+
+bool consume_number(std::string_view& text, std::uint64_t& number, int base = 10) {
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number, base);
+    text.remove_prefix(static_cast<std::size_t>(end - text.data()));
+    return error == std::errc{};
+}
+
+bool consume_id(std::string_view& text, std::string& id, int base = 16) {
+    std::uint64_t number = 0;
+    if (!consume_number(text, number, base)) return false;
+    std::array<char, 16> digits{};
+    id.assign(digits.data(), std::to_chars(digits.data(), digits.data() + digits.size(), number, 16).ptr);
+    return true;
+}
+
+// Reads ids up to a closing bracket.
+bool consume_ids(std::string_view& text, std::vector<std::string>& ids, int base) {
+    while (!consume(text, ")") && !consume(text, "]")) {
+        if (!ids.empty() && !consume(text, " ") && !consume(text, ",")) return false;
+        if (!consume_id(text, ids.emplace_back(), base)) return false;
+    }
+    return true;
+}
+
+bool consume_placeholder(std::string_view& text, char placeholder, EtcdServerLine& line) {
+    std::uint64_t ignored = 0;
+    switch (placeholder) {
+        case 'n': return consume_id(text, line.node);
+        case 'p': return consume_id(text, line.peer);
+        case 't': return consume_number(text, line.term);
+        case 'i': return consume_number(text, line.last_log_index);
+        case 'l': return consume_number(text, line.last_log_term);
+        case 'v': line.is_pre_vote = consume(text, "Pre"); return consume(text, "Vote");
+        default: return consume_number(text, ignored, 16);
+    }
+}
+
+// "(1 2 3)&&(1 2) learners=(4)", in decimal.
+bool consume_configuration(std::string_view text, EtcdServerLine& line) {
+    if (!consume(text, "(") || !consume_ids(text, line.voters, 10)) return false;
+    if (consume(text, "&&(") && !consume_ids(text, line.old_voters, 10)) return false;
+    return !consume(text, " learners=(") || consume_ids(text, line.learners, 10);
+}
+
+std::optional<EtcdServerLine> match(std::string_view text, const Phrase& phrase) {
+    EtcdServerLine line{.kind = phrase.kind};
+    for (std::string_view rest = phrase.text; !rest.empty();) {
+        const bool is_placeholder = rest.front() == '%';
+        const std::string_view part = rest.substr(0, is_placeholder ? 2 : rest.find('%'));
+        if (!(is_placeholder ? consume_placeholder(text, part[1], line) : consume(text, part))) return std::nullopt;
+        rest.remove_prefix(part.size());
+    }
+    if (line.kind == Kind::UsesMembers && !consume_configuration(text, line)) return std::nullopt;
+    if (line.kind == Kind::Starts &&
+        !(consume_ids(text, line.voters, 16) && consume(text, ", term: ") && consume_number(text, line.term))) {
+        return std::nullopt;
+    }
+    return line;
+}
+
+// --- The time ---
+
+std::optional<sim::Time> time_after(std::string_view line, std::string_view key) {
+    const std::size_t at = line.find(key);
+    if (at == kNowhere) return std::nullopt;
+    const std::string_view value = line.substr(at + key.size());
+    const auto date = read_date_time(value.substr(value.starts_with('"') ? 1 : 0));
+    return date ? std::optional(date->time) : value.starts_with('"') ? std::nullopt : time_of_seconds(value);
+}
+
+// A journal or a container runtime may add its time to etcd's own. Prefers the first that has a fraction of a second.
+std::optional<sim::Time> time_in(std::string_view line) {
+    if (const auto time = time_after(line, "\"ts\":")) return time;
+    std::optional<sim::Time> whole_seconds;
+    for (std::size_t at = 0; at < line.size(); ++at) {
+        auto date = read_date_time(line.substr(at));
+        if (!date && at == 0) date = read_syslog_time(line);
+        if (!date) continue;
+        if (line.substr(at, line.size() - date->rest.size() - at).find_first_of(".,") != kNowhere) return date->time;
+        if (!whole_seconds) whole_seconds = date->time;
+    }
+    constexpr std::string_view kJournalKey = "__REALTIME_TIMESTAMP"; // of journalctl -o json, in microseconds
+    std::string_view rest = line.substr(std::min(line.find(kJournalKey), line.size()));
+    rest.remove_prefix(std::min(rest.find_first_of("0123456789"), rest.size()));
+    std::uint64_t microseconds = 0;
+    constexpr std::uint64_t kMaxMicroseconds = 1'000'000'000'000'000'000;
+    if (!consume_number(rest, microseconds) || microseconds > kMaxMicroseconds) return whole_seconds;
+    return static_cast<sim::Time>(microseconds);
+}
+
+} // namespace
+
+std::optional<EtcdServerLine> read_etcd_server_line(std::string_view line) {
+    const auto has = [line](std::string_view word) { return line.find(word) != kNowhere; };
+    if (!has("term") && !has(" votes") && !has("voters=") && !has("stepped down")) return std::nullopt;
+    for (std::size_t at = 0; at < line.size(); ++at) {
+        const std::string_view before = line.substr(0, at);
+        const bool starts_word = at == 0 || before.ends_with(' ') || before.ends_with('\t') || before.ends_with('"') ||
+                                 before.ends_with("\\t");
+        if (!starts_word) continue;
+        for (const Phrase& phrase : kPhrases) {
+            auto found = match(line.substr(at), phrase);
+            if (!found) continue;
+            found->time = time_in(line);
+            return found;
+        }
+    }
+    return std::nullopt;
+}
+
+bool is_etcd_server_log(std::string_view text) {
+    bool found = false;
+    for_each_line(text, [&](std::string_view line, std::size_t) { found = found || read_etcd_server_line(line); });
+    return found;
+}
+
+} // namespace file

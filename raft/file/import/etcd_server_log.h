@@ -1,0 +1,13 @@
+// Converts the ordinary logs of etcd servers to events: terms, roles, votes and members. The text may hold the lines of
+// several members, mixed or one log after the other.
+#pragma once
+
+#include <string_view>
+
+#include "raft/file/import/foreign_log.h"
+
+namespace file {
+
+ConversionResult convert_etcd_server_log(std::string_view text);
+
+} // namespace file

@@ -1,0 +1,39 @@
+// Makes one run of one or several files: traces in the format of docs/events.md, or logs of another program. Several
+// files, such as one for each process, are merged by time.
+#pragma once
+
+#include <optional>
+#include <span>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "raft/file/import/foreign_log.h"
+#include "raft/file/scenario/scenario.h"
+#include "raft/file/text/problem.h"
+
+namespace file {
+
+struct TraceFile {
+    std::string name;
+    std::string text;
+};
+
+struct ImportedRun {
+    Scenario scenario;
+    Conversion conversion; // its events
+};
+
+struct TraceFileProblem {
+    std::string file; // its name
+    Problem problem;
+};
+
+// Returns whether the text is a trace, or a log in a known format.
+bool is_importable(const std::string& text);
+
+// `files` must not be empty. The format is detected unless it is given.
+std::variant<ImportedRun, TraceFileProblem> import_files(std::span<const TraceFile> files,
+                                                         std::optional<ForeignLog> format = std::nullopt);
+
+} // namespace file
