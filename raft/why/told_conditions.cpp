@@ -2,11 +2,12 @@
 
 #include <algorithm>
 #include <optional>
+#include <utility>
 
 #include "raft/core/foreign_command.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
-#include "raft/why/log_comparison.h"
+#include "raft/sim/vote_request.h"
 #include "raft/why/needs_of_elections.h"
 #include "raft/why/needs_of_entries.h"
 
@@ -19,6 +20,30 @@ using raft::Index;
 std::optional<Condition> taken_by(const sim::World& world, NodeId node, Index index) {
     const auto instead = committed_instead(world, node, index);
     return instead && instead->other_term != 0 ? instead : std::nullopt;
+}
+
+std::optional<sim::EntryId> last_entry_of(const sim::World& world, NodeId node) {
+    const raft::Log& log = world.servers[node].node.log;
+    const bool is_known = sim::Capabilities(world).knows_log(node) && (log.last_index() == 0 || log.last_term() != 0);
+    return is_known ? std::optional(sim::EntryId{log.last_index(), log.last_term()}) : std::nullopt;
+}
+
+// What the candidate asks the voters for: according to its own state, or else to its RequestVote.
+std::optional<sim::VoteRequest> request_of(const sim::World& world, NodeId candidate) {
+    if (!sim::Capabilities(world).knows_state(candidate)) return sim::last_vote_request(world, candidate);
+    const raft::Node& node = world.servers[candidate].node;
+    if (node.role == raft::Role::Follower) return std::nullopt;
+    const sim::VoteRequest own{node.current_term, last_entry_of(world, candidate)};
+    if (own.last_entry) return own;
+    const auto sent = sim::last_vote_request(world, candidate);
+    return sent && sent->term == own.term ? *sent : own;
+}
+
+// Whether the voter's log is more up to date than the candidate's (§5.4.1); nullopt if a last entry is not reported.
+std::optional<bool> has_newer_log(const sim::World& world, NodeId voter, const sim::VoteRequest& request) {
+    const auto own = last_entry_of(world, voter);
+    if (!own || !request.last_entry) return std::nullopt;
+    return std::pair(own->term, own->index) > std::pair(request.last_entry->term, request.last_entry->index);
 }
 
 struct IsToldEnough {
@@ -45,9 +70,8 @@ struct IsToldEnough {
         return std::ranges::all_of(world.servers, [this](const sim::Server& one) { return is_state(one.node.id); });
     }
     bool operator()(const VotesFor& claim) const {
-        const raft::Role role = world.servers[claim.candidate].node.role;
-        return is_state(claim.node) && is_state(claim.candidate) && role != raft::Role::Follower &&
-               sim::Capabilities(world).knows(sim::Detail::VotedFor);
+        return is_state(claim.node) && sim::Capabilities(world).knows(sim::Detail::VotedFor) &&
+               request_of(world, claim.candidate).has_value();
     }
     bool operator()(const HasLeadersLog& claim) const {
         const auto leader = sim::leader_even_if_paused(world);
@@ -56,14 +80,6 @@ struct IsToldEnough {
     }
     bool operator()(const auto&) const { return false; }
 };
-
-bool knows_ends(const sim::World& world, NodeId a, NodeId b) {
-    const auto is_known = [&](NodeId node) {
-        const raft::Log& log = world.servers[node].node.log;
-        return sim::Capabilities(world).knows_log(node) && (log.last_index() == 0 || log.last_term() != 0);
-    };
-    return is_known(a) && is_known(b);
-}
 
 Condition stands(const sim::Server& server) {
     const bool is_candidate = server.up && server.node.role == raft::Role::Candidate;
@@ -85,7 +101,8 @@ struct ConditionsOfTold {
         if (!sim::Capabilities(world).knows_state(node.id)) return Hindrance::NotTold;
         if (node.current_term > candidate.current_term) return Hindrance::LaterTerm;
         if (node.current_term == candidate.current_term && node.voted_for != raft::kNobody) return Hindrance::OtherVote;
-        const bool newer = knows_ends(world, node.id, candidate.id) && more_up_to_date(node.log, candidate.log);
+        const auto request = request_of(world, candidate.id);
+        const bool newer = request && has_newer_log(world, node.id, *request).value_or(false);
         return newer ? Hindrance::NewerLog : hindrance_between(world, candidate.id, node.id);
     }
 
@@ -140,23 +157,23 @@ struct ConditionsOfTold {
 
     std::vector<Condition> operator()(const VotesFor& claim) const {
         const raft::Node& voter = server(claim.node).node;
-        const raft::Node& candidate = server(claim.candidate).node;
+        const sim::VoteRequest request = request_of(world, claim.candidate).value_or(sim::VoteRequest{});
         std::vector<Condition> needs{runs(world, claim.node)};
         const auto add = [&](bool met, Condition condition) {
             condition.status = met ? Status::Met : Status::Missing;
             condition.node = voter.id;
             needs.push_back(std::move(condition));
         };
-        add(candidate.current_term >= voter.current_term, {.need = Need::CandidateNotBehind,
-                                                           .peer = candidate.id,
-                                                           .term = candidate.current_term,
-                                                           .other_term = voter.current_term});
-        const bool voted = voter.current_term >= candidate.current_term && voter.voted_for != raft::kNobody;
+        add(request.term >= voter.current_term, {.need = Need::CandidateNotBehind,
+                                                 .peer = claim.candidate,
+                                                 .term = request.term,
+                                                 .other_term = voter.current_term});
+        const bool voted = voter.current_term >= request.term && voter.voted_for != raft::kNobody;
         add(!voted, {.need = Need::VoteIsFree,
-                     .peer = voted ? voter.voted_for : candidate.id,
-                     .term = std::max(voter.current_term, candidate.current_term)});
-        if (!knows_ends(world, voter.id, candidate.id)) return needs;
-        add(!more_up_to_date(voter.log, candidate.log), {.need = Need::CandidateUpToDate, .peer = candidate.id});
+                     .peer = voted ? voter.voted_for : claim.candidate,
+                     .term = std::max(voter.current_term, request.term)});
+        if (const auto newer = has_newer_log(world, voter.id, request))
+            add(!*newer, {.need = Need::CandidateUpToDate, .peer = claim.candidate});
         return needs;
     }
 

@@ -74,6 +74,20 @@ TEST(TraceConditions, name_the_rule_that_keeps_a_vote_back) {
                 testing::ElementsAre(Need::CandidateNotBehind, Need::VoteIsFree));
 }
 
+TEST(TraceConditions, take_a_silent_candidates_last_entry_from_its_request) {
+    const auto asked = [](const std::string& fields) {
+        return import_trace(R"({ "node": "A", "term": 3, "voted_for": null, "log": [1, 2] }
+{ "event": "message_delivered", "type": "RequestVote", "from": "C", "to": "A", "term": 3)" +
+                            fields + " }");
+    };
+    const why::VotesFor claim{0, 2};
+    EXPECT_THAT(missing(claim, asked(R"(, "last_log_index": 5, "last_log_term": 1)")),
+                testing::ElementsAre(Need::CandidateUpToDate));
+    EXPECT_THAT(missing(claim, asked(R"(, "last_log_index": 2, "last_log_term": 2)")), testing::IsEmpty());
+    EXPECT_THAT(missing(claim, asked("")), testing::IsEmpty()) << "an entry that is not reported is not entry 0";
+    EXPECT_FALSE(why::is_applicable(why::VotesFor{0, 1}, asked(""))) << "B has not asked";
+}
+
 TEST(TraceConditions, say_what_an_entry_needs_to_be_committed) {
     const std::string leader = R"({ "node": "A", "role": "leader", "term": 4, "log": [2, 4], "commit": 0 }
 )";
