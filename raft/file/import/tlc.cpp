@@ -1,6 +1,7 @@
 #include "raft/file/import/tlc.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <deque>
 #include <map>
 #include <optional>
@@ -284,11 +285,14 @@ class TlcConverter {
         if (!trace_.violation.empty()) head["name"] = "TLC: " + trace_.violation;
         write(head);
         previous_states_.resize(nodes_.size(), Json::object());
+        highest_commits_.resize(nodes_.size());
         for (const TlcState& state : trace_.states) {
             convert_state(state);
             previous_ = &state;
             now_ += kStepMs;
         }
+        if (lowers_commit_)
+            result_.notes.emplace_back("a commitIndex goes back without a restart; its highest value is kept");
         return std::move(result_);
     }
 
@@ -315,12 +319,27 @@ class TlcConverter {
                 const bool is_repeated = is_reset && key != "log" && (restarts || key != "commit");
                 if (is_repeated || !previous.contains(key) || previous[key] != value) line[key] = value;
             }
+            if (restarts) highest_commits_[node] = 0;
+            keep_highest_commit(highest_commits_[node], line);
             if (line.size() > 2) write(line);
             previous_states_[node] = current;
         }
         for (const Json& message : sent)
             write(message);
         arrived_.clear();
+    }
+
+    // Ongaro's specification lets an old AppendEntries lower a follower's commitIndex, which does no harm: the entries
+    // stay committed.
+    void keep_highest_commit(std::uint64_t& highest, Json& line) {
+        if (!line.contains("commit") || !line["commit"].is_number()) return;
+        const auto commit = line["commit"].get<std::uint64_t>();
+        if (commit >= highest) {
+            highest = commit;
+        } else {
+            line.erase("commit");
+            lowers_commit_ = true;
+        }
     }
 
     // TLC calls every step "Next" if that formula is more than a disjunction of actions, as in Ongaro's specification.
@@ -511,6 +530,8 @@ class TlcConverter {
     std::map<std::string, std::deque<Json>> in_flight_;
     std::vector<Json> arrived_; // messages that arrived in this step
     std::uint64_t message_count_ = 0;
+    std::vector<std::uint64_t> highest_commits_; // of each node since it started
+    bool lowers_commit_ = false;
     int now_ = 0;
     const TlcState* previous_ = nullptr;
     Conversion result_;

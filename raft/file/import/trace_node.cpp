@@ -268,10 +268,7 @@ std::vector<sim::ImportedStep::ReportedEvent> TraceNode::apply_line(const Fields
     const bool event_changes_log = kind == AppendsEntries || kind == AppendsRequest || kind == RemovesConflict;
     // A process need not start with its snapshot's index as its commit index.
     if (std::exchange(has_restarted_, false)) before.commit_index = std::min(before.commit_index, node_.commit_index);
-    const bool had_no_log = before.log.last_index() == 0;
-    // A log that is not reported only seems to grow with the commit index.
-    const bool reports_log = cluster.nodes_with_log.contains(node_.id);
-    if (event_changes_log || !reports_log) before.log = node_.log;
+    if (event_changes_log) before.log = node_.log;
     if (snapshot_index_ > old_snapshot_index) {
         apply_snapshot(snapshot_index_, before.commit_index, before.log, line.as_field(), cluster.budget);
         node_events
@@ -279,9 +276,11 @@ std::vector<sim::ImportedStep::ReportedEvent> TraceNode::apply_line(const Fields
                 sim::ImportedStep::ReportedEvent{raft::NodeEvent(TakesSnapshot, node_.current_term, {}), false})
             .event.index = snapshot_index_;
     }
+    const bool is_new = before.log.last_index() == 0;
+    // A log that is not reported only seems to grow with the commit index.
+    if (!cluster.nodes_with_log.contains(node_.id)) before.log = node_.log;
     infer_node_events(before, node_, node_events);
     // The unknown prefix of a long log predates the trace, so it produces no events.
-    const bool is_new = had_no_log && !event_changes_log;
     const raft::Index unknown_prefix = is_new ? sim::count_unreported_prefix(node_.log) : 0;
     std::erase_if(node_events, [&](const sim::ImportedStep::ReportedEvent& node_event) {
         return is_new && node_event.event.first > 0 && node_event.event.first <= unknown_prefix;

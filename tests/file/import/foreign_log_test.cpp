@@ -202,6 +202,12 @@ TEST(TlcTrace, node_that_forgets_its_commit_index_has_restarted) {
     EXPECT_THAT(violations_in(scenario), IsEmpty());
 }
 
+TEST(TlcTrace, commit_index_that_goes_back_otherwise_is_kept_with_a_note) {
+    const std::string log = tlc_state(1, "<<>>", "<<1, 2>>", 2) + tlc_state(2, "<<>>", "<<1, 2>>", 1);
+    EXPECT_EQ(at_end(converted(log)).servers[0].node.commit_index, 2U);
+    EXPECT_THAT(conversion_of(log).notes, ElementsAre(StartsWith("a commitIndex goes back")));
+}
+
 TEST(TlcTrace, new_term_keeps_the_role_and_reports_no_vote_without_that_variable) {
     const std::string log = tlc_state(1, "<<>>", "<<1, 2>>") + tlc_state(2, "<<>>", "<<1, 3>>");
     EXPECT_EQ(events_in(converted(log)).back(), "B starts_election");
