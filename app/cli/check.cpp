@@ -79,8 +79,10 @@ int check_files(const CheckOptions& options) {
     std::vector<file::Scenario> scenarios;
     for (const std::string& path : options.files) {
         show_reading(path);
-        auto loaded = load_scenario(path);
+        std::vector<std::string> notes;
+        auto loaded = load_scenario(path, &notes);
         if (const auto* problem = std::get_if<file::Problem>(&loaded)) return report_bad_input(path, *problem);
+        report_notes(path, notes);
         scenarios.push_back(std::move(std::get<file::Scenario>(loaded)));
     }
 

@@ -180,8 +180,10 @@ int play(const RunOptions& options, const file::Scenario& scenario, sim::Time un
 
 int run(const RunOptions& options) {
     show_reading(options.file);
-    auto loaded = load_scenario(options.file);
+    std::vector<std::string> notes;
+    auto loaded = load_scenario(options.file, &notes);
     if (const auto* problem = std::get_if<file::Problem>(&loaded)) return report_bad_input(options.file, *problem);
+    report_notes(options.file, notes);
     auto& scenario = std::get<file::Scenario>(loaded);
     if (options.seed) {
         scenario.config.seed = *options.seed;

@@ -170,9 +170,9 @@ struct ValuesOfClaim {
         std::string details = catalog.fill("ask.about_earlier_vote", {{"node", name(claim.node)},
                                                                       {"peer", name(claim.candidate)},
                                                                       {"term", std::to_string(voter.current_term)}});
-        return {{{"node", name(claim.node)},
-                 {"peer", name(claim.candidate)},
-                 {"term", std::to_string(world.servers[claim.candidate].node.current_term)}},
+        const raft::Node& candidate = world.servers[claim.candidate].node;
+        const raft::Term term = (sim::Capabilities(world).knows_state(candidate.id) ? candidate : voter).current_term;
+        return {{{"node", name(claim.node)}, {"peer", name(claim.candidate)}, {"term", std::to_string(term)}},
                 voted_in_earlier_term ? std::move(details) : std::string()};
     }
     ClaimValues operator()(const why::HasLeadersLog& claim) const { return {{{"node", name(claim.node)}}, {}}; }

@@ -251,11 +251,14 @@ bool Monitor::check_node(const Context& context, NodeId id) {
     }
 
     check_order(context, node, previous);
-    check_vote(context, node, previous);
+    // Nobody votes or leads in term 0, so a trace that says so has not reported the term.
+    const bool knows_term =
+        node.current_term > 0 || previous.term > 0 || sim::Capabilities(context.world).knows_all_events();
+    if (knows_term) check_vote(context, node, previous);
     if (!same_log) check_log(context, node, previous);
     if (!same_disk) check_disk(context, server, previous);
     const bool was_leader = previous.role == Role::Leader && previous.term == node.current_term;
-    if (node.role == Role::Leader && !was_leader) check_election(context, node, previous);
+    if (node.role == Role::Leader && !was_leader && knows_term) check_election(context, node, previous);
     if (node.commit_index > previous.commit_index) check_commit(context, node);
     if (node.last_applied > previous.last_applied) check_applied(context, node, previous);
     if (node.snapshot.last_index() > previous.snapshot.last_index()) check_snapshot(context, node, previous);

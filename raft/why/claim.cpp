@@ -80,7 +80,10 @@ struct IsTrue {
     bool operator()(const VotesFor& claim) const {
         const raft::Node& voter = server(claim.node).node;
         const raft::Node& candidate = server(claim.candidate).node;
-        if (voter.voted_for == claim.candidate && voter.current_term == candidate.current_term) return true;
+        // A candidate that reports nothing is known only through the voter.
+        const bool in_its_term =
+            voter.current_term == candidate.current_term || !sim::Capabilities(world).knows_state(claim.candidate);
+        if (voter.voted_for == claim.candidate && in_its_term) return true;
         // The voter may have moved on to a later term or stopped, but its earlier reply still counts.
         const bool counts = server(claim.candidate).up && candidate.role != raft::Role::Follower;
         const sim::RecentRequest* request = request_of(world, candidate, claim.node);

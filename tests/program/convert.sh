@@ -23,7 +23,11 @@ echo "what happened" >logs/notes.txt
 expect 0 convert logs
 same .out both.jsonl
 has .err "notes.txt"
-expect 0 run logs
+for command in check "explain --at 2000" run; do
+    read -ra words <<<"$command"
+    expect 0 "${words[@]}" logs
+    has .err "logs: note: 1 line was not understood"
+done
 has .out "A  leader     term 8"
 has .out "B  follower   term 8"
 expect 0 shot logs --at 2000 --out logs.svg

@@ -50,6 +50,18 @@ has .out "its commit index decreased without a restart"
 trace_of '{"node": "A", "commit": 2}' '{"event": "kill", "node": "A"}' '{"event": "restart", "node": "A"}' '{"node": "A", "commit": 0}'
 expect 0 check commit.jsonl
 
+# Leaders and votes without terms contradict nothing.
+printf '%s\n' '{"event": "cluster", "nodes": [1, 2, 3]}' '{"node": 1, "role": "leader", "voted_for": 1}' \
+    '{"node": 2, "role": "leader"}' '{"node": 1, "role": "follower", "voted_for": 2}' >termless.jsonl
+expect 0 check termless.jsonl
+
+# A vote for a candidate that reports nothing has the voter's term.
+printf '%s\n' '{"event": "cluster", "nodes": 3}' \
+    '{"event": "message_delivered", "type": "RequestVote", "from": "B", "to": "A", "term": 7}' \
+    '{"node": "A", "term": 7, "voted_for": "B"}' >voter.jsonl
+expect 0 explain voter.jsonl --at 2 --why-not voted --node A --candidate B
+has .out "A has voted for B in term 7"
+
 echo '{"node": 4, "role": "leader"}' >>short.jsonl
 refused 'short.jsonl: line 5: node: is 4, expected one of the nodes 1, 2, 3' run short.jsonl
 refused 'short.jsonl: line 5: node: is 4, expected one of the nodes 1, 2, 3' shot short.jsonl --at 1 --out x.svg
