@@ -9,7 +9,7 @@
 #include "app/platform/desktop/run_window.h"
 
 int main(int argc, char** argv) {
-    const auto request = app::command_line(argc, argv, app::paint_png, app::film_offscreen);
+    const auto request = app::run_command_line(argc, argv, app::paint_png, app::film_offscreen);
     if (const int* exit_code = std::get_if<int>(&request)) return *exit_code;
     return app::run_window(std::get<app::StartupRequest>(request));
 }

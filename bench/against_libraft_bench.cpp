@@ -17,22 +17,22 @@ using sim::kSecond;
 
 constexpr int kCommits = 20'000;
 constexpr long kIdleSeconds = 2'000;
-// Heartbeats to four followers every 50 ms, and their replies, make 160.
+// Expected: 160 per second (20 heartbeats to each of 4 followers, each with a reply).
 constexpr long kMinIdleMessagesPerSecond = 150;
 
-// Records the rate of `work` for each turn, given that one turn performs `times` operations.
+// Records the rate of `work` for each turn, in operations per second.
 class Throughput {
   public:
     template <class Work>
-    void measure(double times, Work work) {
+    void measure(double operations, Work work) {
         const std::clock_t start = std::clock();
         work();
-        turns_.push_back(times * CLOCKS_PER_SEC / static_cast<double>(std::clock() - start));
+        rates_.push_back(operations * CLOCKS_PER_SEC / static_cast<double>(std::clock() - start));
     }
-    const std::vector<double>& turns() const { return turns_; }
+    const std::vector<double>& rates() const { return rates_; }
 
   private:
-    std::vector<double> turns_;
+    std::vector<double> rates_;
 };
 
 double median(std::vector<double> numbers) {
@@ -44,10 +44,10 @@ double median(std::vector<double> numbers) {
 // Reports the median rates, and the median of the per-turn ratios.
 void report(benchmark::State& state, const Throughput& ours, const Throughput& theirs) {
     std::vector<double> ratios;
-    for (std::size_t turn = 0; turn < ours.turns().size(); ++turn)
-        ratios.push_back(ours.turns()[turn] / theirs.turns()[turn]);
-    state.counters["ours_per_s"] = median(ours.turns());
-    state.counters["libraft_per_s"] = median(theirs.turns());
+    for (std::size_t turn = 0; turn < ours.rates().size(); ++turn)
+        ratios.push_back(ours.rates()[turn] / theirs.rates()[turn]);
+    state.counters["ours_per_s"] = median(ours.rates());
+    state.counters["libraft_per_s"] = median(theirs.rates());
     state.counters["ratio"] = median(ratios);
 }
 

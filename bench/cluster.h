@@ -13,7 +13,7 @@
 
 namespace bench {
 
-// Checkers means all the observers that a random schedule has.
+// Checkers stands for all the observers that check a random schedule.
 enum class Observer : std::uint8_t { None, Counter, Monitor, Checkers };
 
 inline sim::Config config_of(raft::Replicate replicate) {
@@ -30,8 +30,8 @@ inline sim::World world_with_leader(raft::Replicate replicate) {
     return world;
 }
 
-// Each heartbeat reaches four followers, and it and each reply are sent and delivered. The last round may be
-// unfinished.
+// Returns a lower bound for the events of an idle cluster. Each heartbeat goes to four followers and causes four events
+// for each: the send and delivery of the request and of its reply. The last round may be unfinished.
 inline std::uint64_t min_idle_events(sim::Time time) {
     return static_cast<std::uint64_t>(std::max<sim::Time>(time / sim::Timing().heartbeat - 1, 0)) * 4 * 4;
 }
@@ -53,7 +53,7 @@ class Cluster {
         work_done_ = work_done_ && committed() - before == static_cast<raft::Index>(count);
     }
 
-    // Nothing but heartbeats.
+    // Advances time without requests, so that only heartbeats are sent.
     void idle(sim::Time time) {
         const std::uint64_t before = world_.events;
         sim::advance(world_, world_.now + time, listener());
@@ -104,7 +104,7 @@ class RecordedCluster {
   public:
     // A request takes four times the latency to be answered, and then the next one is sent.
     RecordedCluster(raft::Replicate replicate, std::int64_t requests_per_turn)
-        : config_(config_of(replicate)), inputs_(plan(requests_per_turn)), run_(config_) {}
+        : config_(config_of(replicate)), inputs_(make_inputs(requests_per_turn)), run_(config_) {}
 
     // Starts a new run, because a run that has recorded Run::kMaxEvents events does nothing more.
     void begin_turn() {
@@ -132,7 +132,7 @@ class RecordedCluster {
   private:
     static constexpr sim::Time kRoundTrip = 40 * sim::kMillisecond;
 
-    static std::vector<sim::TimedInput> plan(std::int64_t requests) {
+    static std::vector<sim::TimedInput> make_inputs(std::int64_t requests) {
         std::vector<sim::TimedInput> inputs{{0, sim::FireTimer{0}}};
         for (std::int64_t i = 0; i < requests; ++i)
             inputs.push_back({sim::kSecond + i * kRoundTrip, sim::Request{1, 0, {raft::Op::Add, 1}}});

@@ -1,4 +1,4 @@
-// How fast the engine and its world run: five nodes in memory, messages that take 10 ms, live timers.
+// Measures the speed of the engine and the simulator: five nodes in memory, 10 ms latency, live timers.
 #include <benchmark/benchmark.h>
 
 #include <cstdint>
@@ -56,12 +56,12 @@ struct Steps {
 
     explicit Steps(std::int64_t commits) {
         sim::World world = bench::world_with_leader(raft::Replicate::AtOnce);
-        auto collect = [&](const sim::World& now, const sim::TraceEvent& event) {
+        auto collect = [&](const sim::World& current, const sim::TraceEvent& event) {
             ++events;
             const auto* message = std::get_if<sim::MessageEvent>(&event.payload);
             if (message == nullptr || message->kind != sim::MessageEvent::Kind::Delivered) return;
             const raft::Message& arrived = message->in_flight.message;
-            if (arrived.to != raft::kClientSide) steps.push_back({now.servers[arrived.to].node, arrived});
+            if (arrived.to != raft::kClientSide) steps.push_back({current.servers[arrived.to].node, arrived});
         };
         for (std::int64_t i = 0; i < commits; ++i) {
             sim::apply(world, sim::Request{1, 0, {raft::Op::Add, 1}}, collect);
@@ -72,11 +72,11 @@ struct Steps {
 
 // Measures the per-node invariant checks, which run after every step when assertions are enabled.
 void node_invariants(benchmark::State& state, bool checked) {
-    const Steps all(1000);
+    const Steps sample(1000);
     raft::Effects out;
-    bool passed = !all.steps.empty();
+    bool passed = !sample.steps.empty();
     for (auto _ : state) {
-        for (const Steps::Step& step : all.steps) {
+        for (const Steps::Step& step : sample.steps) {
             raft::Node node = step.before;
             const raft::Received event{step.message};
             raft::step(node, event, out);
@@ -89,8 +89,8 @@ void node_invariants(benchmark::State& state, bool checked) {
     bench::verify(state, passed, "there is no step, or a step check failed");
     const auto turns = static_cast<double>(state.iterations());
     const auto inverted = benchmark::Counter::kIsRate | benchmark::Counter::kInvert;
-    state.counters["per_step"] = benchmark::Counter(turns * static_cast<double>(all.steps.size()), inverted);
-    state.counters["per_event"] = benchmark::Counter(turns * all.events, inverted);
+    state.counters["per_step"] = benchmark::Counter(turns * static_cast<double>(sample.steps.size()), inverted);
+    state.counters["per_event"] = benchmark::Counter(turns * sample.events, inverted);
 }
 
 BENCHMARK_CAPTURE(node_invariants, unchecked, false);
@@ -106,7 +106,7 @@ void measure_copies(benchmark::State& state, const sim::World& world) {
     state.counters["entries"] = static_cast<double>(world.servers[0].node.log.last_index());
 }
 
-// A world with entries in its logs, as a keyframe has it.
+// Copies a world with entries in its logs, as taking a keyframe does.
 void copy_world(benchmark::State& state) {
     bench::Cluster cluster(raft::Replicate::AtOnce, Observer::None);
     cluster.commit(1000);
@@ -116,7 +116,7 @@ void copy_world(benchmark::State& state) {
 
 BENCHMARK(copy_world);
 
-// The same while the newest entry is in flight to all followers.
+// Like copy_world, while the newest entry is in flight to all followers.
 void copy_world_in_traffic(benchmark::State& state) {
     bench::Cluster cluster(raft::Replicate::AtOnce, Observer::None);
     cluster.commit(1000);

@@ -24,9 +24,9 @@ void open_demo() {
     ImGuiWindow* window = ImGui::FindWindowByName("Dear ImGui Demo");
     ImGui::SetWindowPos(window, {0, 0});
     ImGui::SetWindowSize(window, {1600, 1000});
-    for (const char* chapter : {"Help", "Configuration", "Window options", "Widgets", "Layout & Scrolling",
+    for (const char* section : {"Help", "Configuration", "Window options", "Widgets", "Layout & Scrolling",
                                 "Popups & Modal windows", "Tables & Columns", "Inputs & Focus"}) {
-        window->StateStorage.SetInt(window->GetID(chapter), 1);
+        window->StateStorage.SetInt(window->GetID(section), 1);
     }
 }
 
@@ -37,7 +37,7 @@ double median(std::vector<double> numbers) {
 }
 
 template <class Work>
-double microseconds_of(Work work) {
+double microseconds_per_frame(Work work) {
     const std::clock_t start = std::clock();
     for (int i = 0; i < kFramesPerTurn; ++i)
         work();
@@ -45,29 +45,29 @@ double microseconds_of(Work work) {
 }
 
 void frame_beside_demo(benchmark::State& state) {
-    auto languages = bench::Hour::languages();
+    auto languages = bench::HourProgram::load_languages();
     if (!bench::verify(state, languages.has_value(), "the catalogs cannot be loaded")) return;
-    bench::Hour ours(std::move(*languages), bench::an_hour());
+    bench::HourProgram ours(std::move(*languages), bench::one_hour_scenario());
     if (!bench::verify(state, ours.go_to(kHour), "the hour was not played to its end")) return;
-    ours.play(true);
+    ours.set_playing(true);
 
     bench::Screen theirs({1600, 1000});
     const auto demo_frame = [&] { theirs.frame([] { ImGui::ShowDemoWindow(); }); };
     demo_frame();
     open_demo();
-    std::vector<double> frames;
-    std::vector<double> demos;
+    std::vector<double> our_times;
+    std::vector<double> demo_times;
     std::vector<double> ratios;
     for (auto _ : state) {
-        ours.enter();
-        frames.push_back(microseconds_of([&] { ours.frame(); }));
-        theirs.enter();
-        demos.push_back(microseconds_of(demo_frame));
-        ratios.push_back(frames.back() / demos.back());
+        ours.make_current();
+        our_times.push_back(microseconds_per_frame([&] { ours.frame(); }));
+        theirs.make_current();
+        demo_times.push_back(microseconds_per_frame(demo_frame));
+        ratios.push_back(our_times.back() / demo_times.back());
     }
     bench::verify(state, ours.has_drawn_since(kHour, true), "the frames did not show the run");
-    state.counters["ours_us"] = median(frames);
-    state.counters["demo_us"] = median(demos);
+    state.counters["ours_us"] = median(our_times);
+    state.counters["demo_us"] = median(demo_times);
     state.counters["ratio"] = median(ratios);
 }
 

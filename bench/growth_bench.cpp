@@ -80,10 +80,10 @@ void manual_deliveries(benchmark::State& state) {
 // them.
 void messages_out_of_order(benchmark::State& state) {
     sim::Network network;
-    std::uint32_t drawn = 0;
+    std::uint32_t draw_count = 0;
     sim::Time now = 0;
     const auto send = [&] {
-        const sim::Draw draw(1, sim::DrawPurpose::Latency, sim::DrawSubject::link(0, 1), now, ++drawn);
+        const sim::Draw draw(1, sim::DrawPurpose::Latency, sim::DrawSubject::link(0, 1), now, ++draw_count);
         network.send({}, now, now + draw.between(1, 60 * kSecond), false, false);
     };
     for (std::int64_t i = 0; i < state.range(0); ++i)
@@ -143,7 +143,7 @@ void a_minute_of_load(benchmark::State& state) {
 
 // Returns a chain of branches, each forking from the previous one. Every undo followed by a new action adds such a
 // branch.
-file::Scenario with_branch_chain(std::int64_t count) {
+file::Scenario scenario_with_branch_chain(std::int64_t count) {
     file::Scenario scenario{.name = {}, .config = {}, .inputs = {}, .until = {}, .branches = {}, .checkpoints = {}};
     for (std::int64_t i = 0; i < count; ++i) {
         const sim::Time at = i * kMillisecond;
@@ -154,7 +154,7 @@ file::Scenario with_branch_chain(std::int64_t count) {
 }
 
 void read_branch_chain(benchmark::State& state) {
-    const std::string text = file::write_scenario(with_branch_chain(state.range(0)));
+    const std::string text = file::write_scenario(scenario_with_branch_chain(state.range(0)));
     for (auto _ : state) {
         const std::size_t inputs = file::current_inputs(std::get<file::Scenario>(file::read_scenario(text))).size();
         if (!bench::verify(state, std::cmp_equal(inputs, state.range(0)), "inputs are missing")) break;
@@ -164,7 +164,7 @@ void read_branch_chain(benchmark::State& state) {
 
 // Builds the tree and simulates up to its last branch.
 void simulate_branch_chain(benchmark::State& state) {
-    const file::Scenario scenario = with_branch_chain(state.range(0));
+    const file::Scenario scenario = scenario_with_branch_chain(state.range(0));
     for (auto _ : state) {
         history::Run run(scenario.config);
         for (const file::ScenarioBranch& branch : scenario.branches)
@@ -178,7 +178,7 @@ void simulate_branch_chain(benchmark::State& state) {
 
 // The queries that the window makes in each frame.
 void query_branch_chain(benchmark::State& state) {
-    const file::Scenario scenario = with_branch_chain(state.range(0));
+    const file::Scenario scenario = scenario_with_branch_chain(state.range(0));
     history::Run run(scenario.config);
     for (const file::ScenarioBranch& branch : scenario.branches)
         run.fork({*branch.parent, branch.at}, branch.inputs);

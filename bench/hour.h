@@ -1,4 +1,4 @@
-// The whole program with an hour's recording behind it, as it runs in the window.
+// Runs the whole program on an hour's recording, as in the window.
 #pragma once
 
 #include <filesystem>
@@ -15,7 +15,7 @@ inline constexpr sim::Time kHour = 3600 * sim::kSecond;
 
 // Two requests a second for an hour. With `faults`, a node is killed and restarted every 20 s, and the network is
 // partitioned every five minutes.
-inline file::Scenario an_hour(bool faults = false) {
+inline file::Scenario one_hour_scenario(bool faults = false) {
     file::Scenario scenario;
     for (sim::Time t = sim::kSecond; t < kHour; t += sim::kSecond / 2) {
         scenario.inputs.push_back({t, sim::Request{1, std::nullopt, {raft::Op::Add, 1}}});
@@ -30,16 +30,16 @@ inline file::Scenario an_hour(bool faults = false) {
     return scenario;
 }
 
-class Hour {
+class HourProgram {
   public:
     // Returns nullopt if the catalogs cannot be loaded.
-    static std::optional<app::Languages> languages() {
+    static std::optional<app::Languages> load_languages() {
         auto loaded = app::Languages::load(assets());
         if (!std::holds_alternative<app::Languages>(loaded)) return std::nullopt;
         return std::get<app::Languages>(std::move(loaded));
     }
 
-    Hour(app::Languages languages, file::Scenario scenario)
+    HourProgram(app::Languages languages, file::Scenario scenario)
         : folder_(std::filesystem::temp_directory_path() / "raftarium-bench"),
           screen_({1600, 1000}),
           program_({.assets = assets(),
@@ -50,14 +50,14 @@ class Hour {
                     .scenario = std::move(scenario),
                     .offers_last_run = false,
                     .paint_png = {}}) {}
-    Hour(const Hour&) = delete;
-    Hour& operator=(const Hour&) = delete;
-    ~Hour() {
-        screen_.enter();
+    HourProgram(const HourProgram&) = delete;
+    HourProgram& operator=(const HourProgram&) = delete;
+    ~HourProgram() {
+        screen_.make_current();
         std::filesystem::remove_all(folder_);
     }
 
-    void enter() { screen_.enter(); }
+    void make_current() { screen_.make_current(); }
     app::Program& program() { return program_; }
 
     void frame() {
@@ -75,11 +75,11 @@ class Hour {
 
     // Whether the last frame drew something, and time has passed since `start` if and only if the run is playing.
     bool has_drawn_since(sim::Time start, bool playing) {
-        enter();
+        make_current();
         return ImGui::GetDrawData()->TotalVtxCount > 0 && (program_.session().now() > start) == playing;
     }
 
-    void play(bool playing) {
+    void set_playing(bool playing) {
         if (program_.session().playing() != playing) program_.apply(app::PlayOrPause{});
     }
 

@@ -25,15 +25,15 @@ double percentile(std::vector<double>& times, double fraction) {
 }
 
 // `before_frame` receives the number of the next frame.
-void frames(benchmark::State& state, bool playing, const std::function<void(bench::Hour&)>& begin,
-            const std::function<void(app::Program&, int)>& before_frame) {
-    auto languages = bench::Hour::languages();
+void measure_frames(benchmark::State& state, bool playing, const std::function<void(bench::HourProgram&)>& set_up,
+                    const std::function<void(app::Program&, int)>& before_frame) {
+    auto languages = bench::HourProgram::load_languages();
     if (!bench::verify(state, languages.has_value(), "the catalogs cannot be loaded")) return;
     const double before = bench::allocated_megabytes();
-    bench::Hour hour(std::move(*languages), bench::an_hour(true));
+    bench::HourProgram hour(std::move(*languages), bench::one_hour_scenario(true));
     if (!bench::verify(state, hour.go_to(kHour), "the hour was not played to its end")) return;
-    begin(hour);
-    hour.play(playing);
+    set_up(hour);
+    hour.set_playing(playing);
     const Time start_time = hour.program().session().now();
     std::vector<double> durations;
     for (auto _ : state) {
@@ -49,66 +49,68 @@ void frames(benchmark::State& state, bool playing, const std::function<void(benc
     state.counters["MB"] = bench::allocated_megabytes() - before;
 }
 
-void show(app::Program& program, Time from, Time to) {
+void show_time_range(app::Program& program, Time from, Time to) {
     program.apply(app::ShowTimeRange{from, to});
 }
 
 void do_nothing(app::Program&, int) {}
 
 void hour_all_of_it(benchmark::State& state) {
-    frames(
-        state, true, [](bench::Hour& hour) { show(hour.program(), 0, kHour + 300 * kSecond); }, do_nothing);
+    measure_frames(
+        state, true, [](bench::HourProgram& hour) { show_time_range(hour.program(), 0, kHour + 300 * kSecond); },
+        do_nothing);
 }
 
 void hour_up_close(benchmark::State& state) {
-    frames(
-        state, true, [](bench::Hour& hour) { show(hour.program(), kHour - kSecond, kHour + kSecond / 10); },
+    measure_frames(
+        state, true,
+        [](bench::HourProgram& hour) { show_time_range(hour.program(), kHour - kSecond, kHour + kSecond / 10); },
         do_nothing);
 }
 
 // Shows ten minutes, panning back a little in each frame.
 void hour_panned(benchmark::State& state) {
-    frames(
-        state, false, [](bench::Hour&) {},
+    measure_frames(
+        state, false, [](bench::HourProgram&) {},
         [](app::Program& program, int frame) {
             const Time from = kHour - 600 * kSecond - frame * 2 * kSecond;
-            show(program, from, from + 600 * kSecond);
+            show_time_range(program, from, from + 600 * kSecond);
         });
 }
 
 void hour_panned_up_close(benchmark::State& state) {
-    frames(
-        state, false, [](bench::Hour&) {},
+    measure_frames(
+        state, false, [](bench::HourProgram&) {},
         [](app::Program& program, int frame) {
             const Time from = kHour - 6 * kSecond - frame * kSecond / 10;
-            show(program, from, from + 6 * kSecond);
+            show_time_range(program, from, from + 6 * kSecond);
         });
 }
 
-// From a tenth of a second to the hour and back.
+// Zooms from a tenth of a second to the whole hour and back.
 void hour_zoomed(benchmark::State& state) {
-    frames(
-        state, false, [](bench::Hour&) {},
+    measure_frames(
+        state, false, [](bench::HourProgram&) {},
         [](app::Program& program, int frame) {
             const int step = frame % 100 < 50 ? frame % 50 : 50 - frame % 50;
             const auto span = static_cast<Time>(100'000 * std::pow(1.235, step));
             const Time from = std::max<Time>(0, kHour / 2 - span / 2);
-            show(program, from, from + span);
+            show_time_range(program, from, from + span);
         });
 }
 
 void hour_two_branches(benchmark::State& state) {
-    const auto diverge = [](bench::Hour& hour) {
+    const auto diverge = [](bench::HourProgram& hour) {
         hour.go_to(kHour - 60 * kSecond);
-        const auto before = hour.program().session().position().branch;
+        const auto original_branch = hour.program().session().position().branch;
         hour.program().apply(app::ApplyInputs{std::vector<sim::Input>{sim::Kill{0}}});
         hour.go_to(kHour - kSecond);
-        hour.program().apply(app::Compare{before});
+        hour.program().apply(app::Compare{original_branch});
         for (int i = 0; i < 200; ++i)
             hour.frame();
-        show(hour.program(), 0, kHour);
+        show_time_range(hour.program(), 0, kHour);
     };
-    frames(state, true, diverge, do_nothing);
+    measure_frames(state, true, diverge, do_nothing);
 }
 
 BENCHMARK(hour_all_of_it)->Iterations(300)->Unit(benchmark::kMillisecond);
@@ -120,11 +122,11 @@ BENCHMARK(hour_two_branches)->Iterations(300)->Unit(benchmark::kMillisecond);
 
 // Opens a file with the hour's run: parses it, creates a session, and draws one frame.
 void hour_opened(benchmark::State& state) {
-    const std::string text = file::write_scenario(bench::an_hour(true));
+    const std::string text = file::write_scenario(bench::one_hour_scenario(true));
     for (auto _ : state) {
-        auto languages = bench::Hour::languages();
+        auto languages = bench::HourProgram::load_languages();
         if (!bench::verify(state, languages.has_value(), "the catalogs cannot be loaded")) return;
-        bench::Hour hour(std::move(*languages), std::get<file::Scenario>(file::read_scenario(text)));
+        bench::HourProgram hour(std::move(*languages), std::get<file::Scenario>(file::read_scenario(text)));
         hour.frame();
         if (!bench::verify(state, !hour.program().session().run().inputs(0).empty(), "the run was not opened")) break;
     }

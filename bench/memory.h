@@ -1,4 +1,4 @@
-// What the process has allocated, as its allocator counts it.
+// Reports how much memory the process has allocated, according to its allocator.
 #pragma once
 
 #include <malloc.h>

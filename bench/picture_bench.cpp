@@ -15,7 +15,7 @@
 #include "render/stage/node_layout.h"
 #include "render/stage_scene.h"
 #include "render/timeline.h"
-#include "render/timeline_layout.h"
+#include "render/timeline_scene.h"
 
 namespace {
 
@@ -26,23 +26,23 @@ using sim::Time;
 constexpr render::Rect kStage{0, 0, 1000, 700};
 constexpr render::Rect kTimeline{0, 700, 1000, 200};
 
-// Messages in flight, entries in the logs and two clients: as busy as a lesson gets.
+// Returns a run with messages in flight, entries in the logs and a request every 30 ms: as busy as a lesson gets.
 history::Run busy_cluster(int nodes) {
     sim::Config config;
     config.options.nodes = static_cast<std::uint8_t>(nodes);
     config.options.replicate = raft::Replicate::AtOnce;
     std::vector<sim::TimedInput> inputs;
     for (Time t = kSecond; t < 20 * kSecond; t += 30 * kMillisecond) {
-        const auto client = static_cast<raft::ClientId>(1 + (t / kMillisecond) % 2);
+        const auto client = static_cast<raft::ClientId>(1 + (t / (30 * kMillisecond)) % 2);
         inputs.push_back({t, sim::Request{client, std::nullopt, {raft::Op::Add, 1}}});
     }
     return history::Run(config, std::move(inputs));
 }
 
-// One frame after the other, a simulated millisecond apart.
-class Film {
+// Produces successive frames, a simulated millisecond apart.
+class FrameSource {
   public:
-    Film(int nodes, const render::Catalog& catalog)
+    FrameSource(int nodes, const render::Catalog& catalog)
         : run_(busy_cluster(nodes)), view_{.theme = &render::light_theme(), .catalog = &catalog} {}
 
     struct Frame {
@@ -67,7 +67,7 @@ class Film {
     Time now_ = 5 * kSecond;
 };
 
-void paint(bench::Screen& screen, const Film::Frame& frame) {
+void paint(bench::Screen& screen, const FrameSource::Frame& frame) {
     screen.frame([&] {
         ImDrawList& list = *ImGui::GetBackgroundDrawList();
         render::paint(frame.stage, list, screen.fonts());
@@ -81,11 +81,11 @@ void layout_of_a_frame(benchmark::State& state, bool painted) {
     if (!bench::verify(state, languages != nullptr, "the catalogs cannot be loaded")) return;
     const render::Catalog* catalog = &languages->get("en").catalog;
 
-    Film film(static_cast<int>(state.range(0)), *catalog);
+    FrameSource frames(static_cast<int>(state.range(0)), *catalog);
     bench::Screen screen({1000, 900});
     std::size_t shapes = 0;
     for (auto _ : state) {
-        const Film::Frame frame = film.next();
+        const FrameSource::Frame frame = frames.next();
         if (painted) paint(screen, frame);
         shapes += frame.shapes();
     }
@@ -96,7 +96,7 @@ void layout_of_a_frame(benchmark::State& state, bool painted) {
 BENCHMARK_CAPTURE(layout_of_a_frame, alone, false)->Arg(1)->Arg(5)->Arg(9)->Unit(benchmark::kMicrosecond);
 BENCHMARK_CAPTURE(layout_of_a_frame, and_paint, true)->Arg(1)->Arg(5)->Arg(9)->Unit(benchmark::kMicrosecond);
 
-// The search for the node positions.
+// Measures the search for the node positions.
 void node_layout(benchmark::State& state) {
     for (auto _ : state) {
         const render::StageLayout layout = render::layout_nodes(static_cast<int>(state.range(0)), kStage, 16);

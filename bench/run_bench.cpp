@@ -18,7 +18,7 @@ using sim::Time;
 
 constexpr Time kHour = 3600 * kSecond;
 
-// What a long lesson might hold: three requests a second, and every 20 s a node that dies and comes back.
+// The inputs of a long session: three requests a second, and every 20 s a node is killed and restarted.
 std::vector<sim::TimedInput> an_hour_of_inputs() {
     std::vector<sim::TimedInput> inputs;
     sim::Random random(1);
@@ -34,7 +34,7 @@ std::vector<sim::TimedInput> an_hour_of_inputs() {
     return inputs;
 }
 
-history::Run an_hour() {
+history::Run one_hour_run() {
     history::Run run(sim::Config{}, an_hour_of_inputs());
     run.at(kHour);
     return run;
@@ -51,7 +51,7 @@ double percentile(const std::vector<double>& sorted, double fraction) {
 void run_at_random_times(benchmark::State& state) {
     using Clock = std::chrono::steady_clock;
     const double before = bench::allocated_megabytes();
-    history::Run run = an_hour();
+    history::Run run = one_hour_run();
     state.counters["MB"] = bench::allocated_megabytes() - before;
     sim::Random random(2);
     std::vector<double> durations;
@@ -74,7 +74,7 @@ BENCHMARK(run_at_random_times)->Unit(benchmark::kMillisecond)->Iterations(2000);
 // The first pass: simulates an hour and records its whole history.
 void run_of_an_hour(benchmark::State& state) {
     for (auto _ : state) {
-        history::Run run = an_hour();
+        history::Run run = one_hour_run();
         if (!verify_hour(state, run)) break;
     }
 }
@@ -83,7 +83,7 @@ BENCHMARK(run_of_an_hour)->Unit(benchmark::kMillisecond);
 
 // As in the window: each frame a little later, at 60 frames a second and full speed.
 void run_frame_by_frame(benchmark::State& state) {
-    history::Run run = an_hour();
+    history::Run run = one_hour_run();
     Time t = kHour / 2;
     for (auto _ : state) {
         t += kSecond / 60;
@@ -95,9 +95,9 @@ void run_frame_by_frame(benchmark::State& state) {
 
 BENCHMARK(run_frame_by_frame);
 
-// Back and forth around one moment, as when stepping through an election.
+// Steps backward one event at a time, as when a user inspects an election.
 void run_previous_event(benchmark::State& state) {
-    history::Run run = an_hour();
+    history::Run run = one_hour_run();
     Time t = kHour / 2;
     for (auto _ : state) {
         t = run.history(0).event_before(t);

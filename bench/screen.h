@@ -11,7 +11,7 @@ namespace bench {
 class Screen {
   public:
     explicit Screen(ImVec2 size) : context_(ImGui::CreateContext()) {
-        enter();
+        make_current();
         ImGuiIO& io = ImGui::GetIO();
         io.IniFilename = nullptr;
         io.DeltaTime = 1.0F / 60;
@@ -22,7 +22,7 @@ class Screen {
     Screen(const Screen&) = delete;
     Screen& operator=(const Screen&) = delete;
     ~Screen() {
-        enter();
+        make_current();
         for (ImTextureData* texture : ImGui::GetPlatformIO().Textures) {
             texture->SetTexID(ImTextureID_Invalid);
             texture->SetStatus(ImTextureStatus_Destroyed);
@@ -30,7 +30,7 @@ class Screen {
         ImGui::DestroyContext(context_);
     }
 
-    void enter() { ImGui::SetCurrentContext(context_); }
+    void make_current() { ImGui::SetCurrentContext(context_); }
     const render::PaintFonts& fonts() const { return fonts_; }
 
     template <class Draw>

@@ -6,7 +6,7 @@
 
 #include "render/draw.h"
 #include "render/text_layout.h"
-#include "render/timeline_layout.h"
+#include "render/timeline_scene.h"
 
 namespace render {
 namespace {
@@ -59,22 +59,24 @@ void draw_connection(const Strip& strip, std::size_t i, const BranchLine& line) 
 // Draws the line up to its last simulated time. For the current branch, the part after the current time is dashed.
 void draw_line(const Strip& strip, std::size_t i, const BranchLine& line) {
     const float y = strip.y(i);
-    const float from = row_start_x(strip, line);
-    const float known_x = std::max(from, strip.x(line.known_until));
-    const float now = std::clamp(strip.x(strip.options.now), from, known_x);
+    const float start_x = row_start_x(strip, line);
+    const float known_x = std::max(start_x, strip.x(line.known_until));
+    const float now_x = std::clamp(strip.x(strip.options.now), start_x, known_x);
     const Stroke stroke = strip.stroke(line);
-    const float end = line.is_current ? now : known_x;
-    if (end > from) strip.scene.shapes.emplace_back(Line{{from, y}, {end, y}, stroke});
-    if (line.is_current && known_x > now) {
+    const float end_x = line.is_current ? now_x : known_x;
+    if (end_x > start_x) strip.scene.shapes.emplace_back(Line{{start_x, y}, {end_x, y}, stroke});
+    if (line.is_current && known_x > now_x) {
         Stroke dashed = stroke;
         dashed.dash = strip.em * 0.2F;
         dashed.gap = strip.em * 0.2F;
-        strip.scene.shapes.emplace_back(Line{{now, y}, {known_x, y}, dashed});
+        strip.scene.shapes.emplace_back(Line{{now_x, y}, {known_x, y}, dashed});
     }
-    const sim::Time last = line.is_current ? strip.options.now : line.known_until;
-    if (!strip.is_visible(last)) return;
-    strip.scene.shapes.emplace_back(Circle{
-        .center = {end, y}, .radius = strip.em * (line.is_current ? 0.3F : 0.2F), .fill = stroke.color, .stroke = {}});
+    const sim::Time end_time = line.is_current ? strip.options.now : line.known_until;
+    if (!strip.is_visible(end_time)) return;
+    strip.scene.shapes.emplace_back(Circle{.center = {end_x, y},
+                                           .radius = strip.em * (line.is_current ? 0.3F : 0.2F),
+                                           .fill = stroke.color,
+                                           .stroke = {}});
 }
 
 // Draws a circle at each fork.
@@ -144,8 +146,8 @@ void draw_label(const Strip& strip, std::span<const BranchLine> lines, std::size
 
 } // namespace
 
-float branch_diagram_height(std::size_t lines, float em) {
-    return em * (2 * kMargin + kRowHeight * static_cast<float>(lines));
+float branch_diagram_height(std::size_t line_count, float em) {
+    return em * (2 * kMargin + kRowHeight * static_cast<float>(line_count));
 }
 
 Rect branch_row_rect(const Rect& area, std::size_t line, float em) {

@@ -34,7 +34,7 @@ struct BranchDiagramOptions {
 };
 
 // `em`: font size in pixels.
-float branch_diagram_height(std::size_t lines, float em);
+float branch_diagram_height(std::size_t line_count, float em);
 
 // The row of one branch, including its text.
 Rect branch_row_rect(const Rect& area, std::size_t line, float em);

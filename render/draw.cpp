@@ -17,27 +17,27 @@ void write(Scene& scene, Point at, std::string text, const TextFormat& format) {
                                    .color = format.color});
 }
 
-void cross(Scene& scene, Point center, float half_size, Stroke stroke) {
+void draw_cross(Scene& scene, Point center, float half_size, Stroke stroke) {
     const Point down{half_size, half_size};
     const Point up{half_size, -half_size};
     scene.shapes.emplace_back(Line{center - down, center + down, stroke});
     scene.shapes.emplace_back(Line{center - up, center + up, stroke});
 }
 
-void star(Scene& scene, Point center, float radius, Color color) {
+void draw_star(Scene& scene, Point center, float radius, Color color) {
     constexpr int kPoints = 5;
-    constexpr float kInner = 0.42F;
+    constexpr float kInnerRadiusRatio = 0.42F;
     Polygon shape{.points = {}, .fill = color, .stroke = {}};
     shape.points.reserve(2 * kPoints);
     for (int i = 0; i < 2 * kPoints; ++i) {
         const float angle = std::numbers::pi_v<float> * static_cast<float>(i) / kPoints;
-        const float r = i % 2 == 0 ? radius : radius * kInner;
+        const float r = i % 2 == 0 ? radius : radius * kInnerRadiusRatio;
         shape.points.push_back(center + Point{r * std::sin(angle), -r * std::cos(angle)});
     }
     scene.shapes.emplace_back(std::move(shape));
 }
 
-void arrow_head(Scene& scene, Point from, Point tip, float length, Color color) {
+void draw_arrow_head(Scene& scene, Point from, Point tip, float length, Color color) {
     const Point along = direction(from, tip);
     const Point normal{-along.y, along.x};
     const Point base = tip - along * length;

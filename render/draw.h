@@ -19,12 +19,12 @@ struct TextFormat {
 void write(Scene& scene, Point at, std::string text, const TextFormat& format);
 
 // Draws a cross: two diagonal strokes through `center`, which extend `half_size` pixels to each side.
-void cross(Scene& scene, Point center, float half_size, Stroke stroke);
+void draw_cross(Scene& scene, Point center, float half_size, Stroke stroke);
 
-void star(Scene& scene, Point center, float radius, Color color);
+void draw_star(Scene& scene, Point center, float radius, Color color);
 
 // Draws the head of an arrow from `from` to `tip`.
-void arrow_head(Scene& scene, Point from, Point tip, float length, Color color);
+void draw_arrow_head(Scene& scene, Point from, Point tip, float length, Color color);
 
 float distance(Point a, Point b);
 

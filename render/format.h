@@ -14,10 +14,10 @@ namespace render {
 // Up to six digits in full, otherwise like "9.22e18".
 std::string short_number(std::int64_t number);
 
-// A shorter form with at most six characters: "1234", "-1e18".
+// Like short_number, but with at most six characters: "1234", "-1e18".
 std::string brief_number(std::int64_t number);
 
-// "SET 5", "ADD -2", "GET".
+// "SET 5", "ADD -2", "GET", with the number formatted by short_number or brief_number.
 std::string short_command(const raft::Command& command);
 std::string brief_command(const raft::Command& command);
 

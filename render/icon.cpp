@@ -17,7 +17,7 @@ void draw_node(Scene& scene, const Theme& theme, DisplayedRole role, Point cente
     const float width = radius * (role == DisplayedRole::Leader ? 0.24F : 0.17F);
     scene.shapes.emplace_back(Circle{
         .center = center, .radius = radius, .fill = colors.fill, .stroke = {.color = colors.line, .width = width}});
-    if (role == DisplayedRole::Leader) star(scene, center, radius * 0.62F, colors.line);
+    if (role == DisplayedRole::Leader) draw_star(scene, center, radius * 0.62F, colors.line);
 }
 
 } // namespace

@@ -74,10 +74,10 @@ raft::Index newest_index(const sim::World& world) {
 std::vector<LogColumn> log_columns(const sim::World& world, const LogColumnsOptions& options) {
     const raft::Index newest = newest_index(world);
     if (newest == 0) return {};
-    const raft::Index end = first_of_last_page(world, options, newest);
-    raft::Index first = options.from > 0 ? std::min(options.from, end) : end;
-    // Also show the entry before the required one, for comparison.
-    if (options.from == 0 && options.required_index > 0 && options.required_index < end)
+    const raft::Index last_page_start = first_of_last_page(world, options, newest);
+    raft::Index first = options.from > 0 ? std::min(options.from, last_page_start) : last_page_start;
+    // Also show the entry before the one that must be visible, for comparison.
+    if (options.from == 0 && options.required_index > 0 && options.required_index < last_page_start)
         first = std::max<raft::Index>(1, options.required_index - 1);
     return columns_from(world, options, first, newest);
 }
@@ -104,15 +104,17 @@ struct Table {
     raft::Index newest;
     bool has_detail_line; // there is space for the line below the entries
     std::optional<raft::NodeId> leader;
-    sim::AuthoritativeLog reference_log;
+    sim::AuthoritativeLog authoritative_log;
 
     float pitch() const { return canvas.em(kEntryHeight + (has_detail_line ? kDetailHeight : kCompactGap)); }
-    float row(std::size_t node) const { return area.y + canvas.em(kHeaderHeight) + pitch() * static_cast<float>(node); }
+    float row_top(std::size_t node) const {
+        return area.y + canvas.em(kHeaderHeight) + pitch() * static_cast<float>(node);
+    }
     float baseline(float top, float height, float size) const {
         return top + canvas.em(height / 2) + 0.5F * kCapHeight * crisp_size(canvas.em(size));
     }
     Rect box(const LogColumn& column, std::size_t node) const {
-        return {column.x, row(node), column.width, canvas.em(kEntryHeight)};
+        return {column.x, row_top(node), column.width, canvas.em(kEntryHeight)};
     }
     raft::Index first() const { return columns.front().index; }
     raft::Index last() const { return columns.back().index; }
@@ -145,14 +147,14 @@ void draw_indices(const Table& table) {
 void draw_name(const Table& table, raft::NodeId node) {
     const StageCanvas& canvas = table.canvas;
     const DisplayedRole role = displayed_role_of(table.server(node));
-    const float top = table.row(node);
+    const float top = table.row_top(node);
     const bool highlighted = canvas.is_selected(NodeTarget{node}) || canvas.is_hovered(NodeTarget{node});
     write(canvas.scene, {table.area.x, table.baseline(top, kEntryHeight, kNormalText)},
           std::string(1, raft::name_of(node)),
           {canvas.em(kNormalText), Weight::Bold, Align::Left,
            highlighted || role != DisplayedRole::Stopped ? canvas.theme.text : canvas.theme.muted_text});
     const Point star_center{table.area.x + canvas.em(1.45F), top + canvas.em(kEntryHeight / 2)};
-    if (role == DisplayedRole::Leader) star(canvas.scene, star_center, canvas.em(0.45F), canvas.theme.leader);
+    if (role == DisplayedRole::Leader) draw_star(canvas.scene, star_center, canvas.em(0.45F), canvas.theme.leader);
     if (role == DisplayedRole::Stopped && table.has_detail_line) {
         write(canvas.scene, {table.area.x, table.baseline(top + canvas.em(kEntryHeight), kDetailHeight, kSmallText)},
               std::string(canvas.catalog.get("logs.disk")),
@@ -170,41 +172,44 @@ void draw_conflict(Scene& scene, const Theme& theme, Point left, float width, fl
 }
 
 void draw_entries(const Table& table, raft::NodeId node) {
-    const StageCanvas& plain = table.canvas;
+    const StageCanvas& base_canvas = table.canvas;
     const raft::Log& log = sim::log_of(table.server(node));
-    const float below = table.baseline(table.row(node) + plain.em(kEntryHeight), kDetailHeight, kSmallText);
-    draw_snapshot(plain, node, table.columns, table.box(table.columns.front(), node));
-    const raft::Index covered = sim::snapshot_of(table.server(node)).last_index();
+    const float detail_baseline =
+        table.baseline(table.row_top(node) + base_canvas.em(kEntryHeight), kDetailHeight, kSmallText);
+    draw_snapshot(base_canvas, node, table.columns, table.box(table.columns.front(), node));
+    const raft::Index snapshot_index = sim::snapshot_of(table.server(node)).last_index();
     for (const LogColumn& column : table.columns) {
         if (column.index > log.last_index()) break;
-        if (column.index <= covered) continue;
+        if (column.index <= snapshot_index) continue;
         const EntryTarget target{node, column.index};
-        const StageCanvas canvas = plain.view.compared_with != nullptr ? plain.for_target(target) : plain;
+        const StageCanvas canvas =
+            base_canvas.view.compared_with != nullptr ? base_canvas.for_target(target) : base_canvas;
         const Rect box = table.box(column, node);
         const raft::Entry& entry = log.at(column.index);
-        draw_full_entry(canvas, entry, entry_state(plain, table.reference_log.commitments(), target), box);
-        if (table.reference_log.differs(node, column.index)) {
+        draw_full_entry(canvas, entry, entry_state(base_canvas, table.authoritative_log.commitments(), target), box);
+        if (table.authoritative_log.differs(node, column.index)) {
             draw_conflict(canvas.scene, canvas.theme, {box.x, box.bottom() + canvas.em(0.08F)}, box.width, canvas.em());
         }
         // Write a term only below the first of its entries.
-        const bool starts_term =
-            column.index == table.first() || column.index == covered + 1 || log.term_at(column.index - 1) != entry.term;
+        const bool starts_term = column.index == table.first() || column.index == snapshot_index + 1 ||
+                                 log.term_at(column.index - 1) != entry.term;
         if (starts_term && table.has_detail_line && entry.term != 0) { // 0: the trace does not report the term
-            write(canvas.scene, {box.x + canvas.em(0.1F), below},
+            write(canvas.scene, {box.x + canvas.em(0.1F), detail_baseline},
                   canvas.catalog.fill("stage.term_brief", {{"term", std::to_string(entry.term)}}),
                   {canvas.em(kSmallText), Weight::Regular, Align::Left, canvas.theme.muted_text});
         }
-        draw_entry_focus(plain, target, box, plain.em(0.12F));
-        plain.scene.hits.push_back({.target = target, .a = {}, .b = {}, .radius = 0, .rect = box});
+        draw_entry_focus(base_canvas, target, box, base_canvas.em(0.12F));
+        base_canvas.scene.hits.push_back({.target = target, .a = {}, .b = {}, .radius = 0, .rect = box});
     }
     if (log.last_index() >= table.first()) return;
     // The node's entries are all to the left of the visible columns.
-    const std::string label = log.last_index() == 0
-                                  ? std::string(plain.catalog.get("stage.empty_log"))
-                                  : plain.catalog.fill("logs.ends_at", {{"index", std::to_string(log.last_index())}});
-    write(plain.scene,
-          {table.columns.front().x + plain.em(0.1F), table.baseline(table.row(node), kEntryHeight, kSmallText)}, label,
-          {plain.em(kSmallText), Weight::Regular, Align::Left, plain.theme.muted_text});
+    const std::string label =
+        log.last_index() == 0 ? std::string(base_canvas.catalog.get("stage.empty_log"))
+                              : base_canvas.catalog.fill("logs.ends_at", {{"index", std::to_string(log.last_index())}});
+    write(
+        base_canvas.scene,
+        {table.columns.front().x + base_canvas.em(0.1F), table.baseline(table.row_top(node), kEntryHeight, kSmallText)},
+        label, {base_canvas.em(kSmallText), Weight::Regular, Align::Left, base_canvas.theme.muted_text});
 }
 
 Stroke commit_line_stroke(const Theme& theme, float em) {
@@ -227,7 +232,7 @@ void draw_commit_line(const Table& table) {
             continue;
         }
         const float x = table.x_after(table.server(node).node.commit_index);
-        const float top = table.row(node) - canvas.em(0.15F);
+        const float top = table.row_top(node) - canvas.em(0.15F);
         if (!points.empty() && points.back().x == x) points.pop_back();
         points.push_back({x, top});
         points.push_back({x, top + table.pitch()});
@@ -244,21 +249,21 @@ std::optional<raft::NodeId> leader_with_progress(const sim::World& world) {
 // Draws match_index and next_index of a follower.
 void draw_progress(const Table& table, const raft::Node& leader, raft::NodeId node) {
     const StageCanvas& canvas = table.canvas;
-    const float y = table.row(node) + canvas.em(kEntryHeight + 0.64F);
-    const auto middle = [&](raft::Index index) {
+    const float y = table.row_top(node) + canvas.em(kEntryHeight + 0.64F);
+    const auto center_x = [&](raft::Index index) {
         const LogColumn& column = table.columns[index - table.first()];
         return column.x + column.width / 2;
     };
     const raft::Index match = leader.match_index[node];
     if (match >= table.first() && match <= table.last()) {
-        draw_log_marker(canvas.scene, canvas.theme, LogMarker::Match, {middle(match), y}, canvas.em());
+        draw_log_marker(canvas.scene, canvas.theme, LogMarker::Match, {center_x(match), y}, canvas.em());
     }
     if (!sim::Capabilities(canvas.world).knows(sim::Detail::Next)) return;
     const raft::Index next = leader.next_index[node];
     const bool past_last_entry = next == table.newest + 1 && table.last() == table.newest;
     if (next < table.first() || (next > table.last() && !past_last_entry)) return;
     const float x =
-        past_last_entry ? table.x_after(table.last()) + canvas.em(kNextIndexWidth / 2 + 0.05F) : middle(next);
+        past_last_entry ? table.x_after(table.last()) + canvas.em(kNextIndexWidth / 2 + 0.05F) : center_x(next);
     draw_log_marker(canvas.scene, canvas.theme, LogMarker::Next, {x, y}, canvas.em());
 }
 
@@ -268,13 +273,13 @@ struct NumberColumn {
     std::string (*text_of)(const Table&, raft::NodeId);
 };
 
-std::string commit_of(const Table& table, raft::NodeId node) {
+std::string commit_text(const Table& table, raft::NodeId node) {
     const sim::Server& server = table.server(node);
     const bool is_known = sim::Capabilities(table.canvas.world).knows(sim::Detail::Commit, node);
     return server.up && is_known ? std::to_string(server.node.commit_index) : "–";
 }
 
-std::string term_of(const Table& table, raft::NodeId node) {
+std::string term_text(const Table& table, raft::NodeId node) {
     const sim::Server& server = table.server(node);
     if (!sim::Capabilities(table.canvas.world).knows_state(node)) return "–";
     return std::to_string(server.up ? server.node.current_term : server.disk.current_term);
@@ -285,30 +290,32 @@ bool is_follower(const Table& table, raft::NodeId node) {
     return table.leader && table.leader != node && replicates_to(table.server(*table.leader).node, node);
 }
 
-std::string match_of(const Table& table, raft::NodeId node) {
+std::string match_index_text(const Table& table, raft::NodeId node) {
     if (!is_follower(table, node)) return {};
     return std::to_string(table.server(*table.leader).node.match_index[node]);
 }
 
-std::string next_of(const Table& table, raft::NodeId node) {
+std::string next_index_text(const Table& table, raft::NodeId node) {
     if (!is_follower(table, node)) return {};
     if (!sim::Capabilities(table.canvas.world).knows(sim::Detail::Next)) return "–";
     return std::to_string(table.server(*table.leader).node.next_index[node]);
 }
 
 // In order of importance.
-constexpr std::array<NumberColumn, 4> kNumberColumns{
-    {{"logs.commit", commit_of}, {"logs.term", term_of}, {"logs.match", match_of}, {"logs.next", next_of}}};
+constexpr std::array<NumberColumn, 4> kNumberColumns{{{"logs.commit", commit_text},
+                                                      {"logs.term", term_text},
+                                                      {"logs.match", match_index_text},
+                                                      {"logs.next", next_index_text}}};
 
-void draw_number_column(const Table& table, const NumberColumn& number, float right) {
+void draw_number_column(const Table& table, const NumberColumn& column, float right) {
     const StageCanvas& canvas = table.canvas;
     write(canvas.scene, {right, table.baseline(table.area.y, kHeaderHeight, kSmallText)},
-          std::string(canvas.catalog.get(number.header_key)),
+          std::string(canvas.catalog.get(column.header_key)),
           {canvas.em(kSmallText), Weight::Regular, Align::Right, canvas.theme.muted_text});
     for (std::size_t node = 0; node < canvas.world.servers.size(); ++node) {
-        std::string text = number.text_of(table, static_cast<raft::NodeId>(node));
+        std::string text = column.text_of(table, static_cast<raft::NodeId>(node));
         if (text.empty()) continue;
-        write(canvas.scene, {right, table.baseline(table.row(node), kEntryHeight, kNormalText)}, std::move(text),
+        write(canvas.scene, {right, table.baseline(table.row_top(node), kEntryHeight, kNormalText)}, std::move(text),
               {canvas.em(kNormalText), Weight::SemiBold, Align::Right, canvas.theme.text});
     }
 }
@@ -317,9 +324,9 @@ void draw_number_column(const Table& table, const NumberColumn& number, float ri
 std::vector<float> number_widths(const View& view, float available_width) {
     std::vector<float> widths;
     const float em = view.font_size;
-    for (const NumberColumn& number : kNumberColumns) {
+    for (const NumberColumn& column : kNumberColumns) {
         const float header_width =
-            text_width(view.catalog->get(number.header_key), crisp_size(em * kSmallText), Weight::Regular);
+            text_width(view.catalog->get(column.header_key), crisp_size(em * kSmallText), Weight::Regular);
         const float width = std::max(em * kNumberWidth, header_width + em);
         if (available_width - width < em * kMinEntriesWidth) break;
         available_width -= width;
@@ -369,9 +376,9 @@ LogTable log_table(const sim::World& world, const View& view, const LogTableOpti
     const StageCanvas canvas{world, view, themes.normal, *view.catalog, layout, result.scene, space, themes};
 
     const float available_width = options.area.width - em * (kNameWidth + kNextIndexWidth);
-    const std::vector<float> numbers =
+    const std::vector<float> column_widths =
         options.show_numbers ? number_widths(view, available_width) : std::vector<float>();
-    const float numbers_width = std::accumulate(numbers.begin(), numbers.end(), 0.0F);
+    const float numbers_width = std::accumulate(column_widths.begin(), column_widths.end(), 0.0F);
     const auto* selected = view.selected ? std::get_if<EntryTarget>(&*view.selected) : nullptr;
     result.newest = newest_index(world);
     const Table table{canvas,
@@ -389,11 +396,11 @@ LogTable log_table(const sim::World& world, const View& view, const LogTableOpti
     for (std::size_t node = 0; node < world.servers.size(); ++node)
         draw_name(table, static_cast<raft::NodeId>(node));
     float right = options.area.right() - numbers_width;
-    for (std::size_t i = 0; i < numbers.size(); ++i) {
-        right += numbers[i];
+    for (std::size_t i = 0; i < column_widths.size(); ++i) {
+        right += column_widths[i];
         draw_number_column(table, kNumberColumns[i], right);
     }
-    result.shows_progress = numbers.size() == kNumberColumns.size();
+    result.shows_progress = column_widths.size() == kNumberColumns.size();
     if (table.columns.empty()) return result;
 
     result.first = table.first();
@@ -403,8 +410,8 @@ LogTable log_table(const sim::World& world, const View& view, const LogTableOpti
         draw_entries(table, static_cast<raft::NodeId>(node));
     for (std::size_t node = 0; node < world.servers.size(); ++node) {
         const auto follower = static_cast<raft::NodeId>(node);
-        const bool follows = table.has_detail_line && is_follower(table, follower);
-        if (follows) draw_progress(table, world.servers[*table.leader].node, follower);
+        const bool shows_markers = table.has_detail_line && is_follower(table, follower);
+        if (shows_markers) draw_progress(table, world.servers[*table.leader].node, follower);
     }
     draw_commit_line(table);
     return result;

@@ -9,7 +9,7 @@
 #include "render/stage_scene.h"
 #include "render/text_layout.h"
 #include "render/timeline.h"
-#include "render/timeline_layout.h"
+#include "render/timeline_scene.h"
 
 namespace render {
 
@@ -37,31 +37,31 @@ Scene heading(sim::Time at, std::string_view name, const View& view, Rect area) 
 
 Scene timeline_part(const history::History& history, sim::Time at, const View& view, Rect area) {
     // Show the last 1.35 s, or everything since the start, and leave a little space after the current time.
-    constexpr sim::Time kBack = 1'350 * sim::kMillisecond;
-    constexpr sim::Time kAhead = 150 * sim::kMillisecond;
-    const sim::Time from = std::max<sim::Time>(0, at - kBack);
+    constexpr sim::Time kTimeBefore = 1'350 * sim::kMillisecond;
+    constexpr sim::Time kTimeAfter = 150 * sim::kMillisecond;
+    const sim::Time from = std::max<sim::Time>(0, at - kTimeBefore);
     const Timeline timeline = timeline_of(history, from, at);
-    Scene drawn = timeline_scene(timeline, view, area, from, from + kBack + kAhead, at);
-    Scene scene{.area = area, .shapes = {}, .hits = std::move(drawn.hits)};
+    Scene content = timeline_scene(timeline, view, area, from, from + kTimeBefore + kTimeAfter, at);
+    Scene scene{.area = area, .shapes = {}, .hits = std::move(content.hits)};
     scene.shapes.emplace_back(Box{.rect = area, .rounding = 0, .fill = view.theme->surface, .stroke = {}});
     scene.shapes.emplace_back(Line{{area.x, area.y}, {area.right(), area.y}, {view.theme->border, 1}});
-    scene.shapes.insert(scene.shapes.end(), std::make_move_iterator(drawn.shapes.begin()),
-                        std::make_move_iterator(drawn.shapes.end()));
+    scene.shapes.insert(scene.shapes.end(), std::make_move_iterator(content.shapes.begin()),
+                        std::make_move_iterator(content.shapes.end()));
     return scene;
 }
 
 // Uses the largest font size, at least `min_size`, at which the text fits into a third of the picture. Truncates text
 // that does not fit into half of it.
-Paragraph layout_narration(const std::vector<TextRun>& narration, float em, float min_size, Rect size) {
-    Paragraph lines;
+Paragraph layout_narration(const std::vector<TextRun>& narration, float em, float min_size, Rect area) {
+    Paragraph paragraph;
     for (const float scale : {1.25F, 1.0F, 0.8F, 0.65F}) {
         if (scale * em < min_size) break;
-        lines = layout_paragraph(narration, scale * em, std::max(em, size.width - 4 * em));
-        if (lines.height() <= size.height / 3) return lines;
+        paragraph = layout_paragraph(narration, scale * em, std::max(em, area.width - 4 * em));
+        if (paragraph.height() <= area.height / 3) return paragraph;
     }
-    lines.lines = std::min(lines.lines, static_cast<int>(0.5F * size.height / lines.pitch));
-    std::erase_if(lines.pieces, [&](const Paragraph::Piece& piece) { return piece.line >= lines.lines; });
-    return lines;
+    paragraph.line_count = std::min(paragraph.line_count, static_cast<int>(0.5F * area.height / paragraph.pitch));
+    std::erase_if(paragraph.pieces, [&](const Paragraph::Piece& piece) { return piece.line >= paragraph.line_count; });
+    return paragraph;
 }
 
 Scene narration_part(const Paragraph& narration, const View& view, Rect area) {
@@ -77,39 +77,43 @@ Scene narration_part(const Paragraph& narration, const View& view, Rect area) {
 // presenting, the timeline is shown only if all its text fits, and if the nodes still fit on the stage or the caption
 // refers to the timeline.
 float timeline_height(int nodes, const Caption& caption, const View& view, float available_height) {
-    if (!caption.timeline) return 0;
+    if (!caption.show_timeline) return 0;
     const float em = view.font_size;
     const auto lanes = static_cast<float>(nodes);
-    const float share = 0.3F * available_height;
-    if (!view.presenting) return share > 3 * em ? std::min(em * (3.4F + 2.0F * lanes), share) : 0;
+    const float max_height = 0.3F * available_height;
+    if (!view.presenting) return max_height > 3 * em ? std::min(em * (3.4F + 2.0F * lanes), max_height) : 0;
     const float min_height = em * (3.5F + 1.15F * lanes);
     const float min_stage_height = em * std::max(18.0F, 3.3F * static_cast<float>(nodes + 1));
-    return caption.about_timeline || available_height - min_height >= min_stage_height ? min_height : 0;
+    return caption.refers_to_timeline || available_height - min_height >= min_stage_height ? min_height : 0;
 }
 
 } // namespace
 
 std::vector<Scene> picture(const history::History& history, const sim::World& world, const Caption& caption,
-                           const View& view, Rect size) {
+                           const View& view, Rect area) {
     // Slides are read from a distance: enlarge all text except that of the stage, which chooses its own size. When
     // presenting, the font size is large already.
     View large = view;
     if (!view.presenting) large.font_size = 1.2F * view.font_size;
     const float em = large.font_size;
 
-    const Paragraph narration = layout_narration(caption.narration, em, view.presenting ? em : 0, size);
-    const float narration_height = narration.lines > 0 ? narration.height() + 1.6F * em : 0;
-    const float top = std::min(3 * em, 0.14F * size.height);
-    const float timeline = timeline_height(world.node_count(), caption, large, size.height - top - narration_height);
-    const float bottom = size.bottom() - narration_height;
+    const Paragraph narration = layout_narration(caption.narration, em, view.presenting ? em : 0, area);
+    const float narration_height = narration.line_count > 0 ? narration.height() + 1.6F * em : 0;
+    const float heading_height = std::min(3 * em, 0.14F * area.height);
+    const float lanes_height =
+        timeline_height(world.node_count(), caption, large, area.height - heading_height - narration_height);
+    const float narration_top = area.bottom() - narration_height;
 
     std::vector<Scene> scenes;
-    scenes.push_back(stage_scene(world, view, {size.x, size.y + top, size.width, bottom - timeline - size.y - top}));
-    scenes.push_back(heading(world.now, caption.name, large, {size.x, size.y, size.width, top}));
-    if (timeline > 0)
-        scenes.push_back(timeline_part(history, world.now, large, {size.x, bottom - timeline, size.width, timeline}));
-    if (narration.lines > 0)
-        scenes.push_back(narration_part(narration, large, {size.x, bottom, size.width, narration_height}));
+    scenes.push_back(stage_scene(
+        world, view,
+        {area.x, area.y + heading_height, area.width, narration_top - lanes_height - area.y - heading_height}));
+    scenes.push_back(heading(world.now, caption.name, large, {area.x, area.y, area.width, heading_height}));
+    if (lanes_height > 0)
+        scenes.push_back(
+            timeline_part(history, world.now, large, {area.x, narration_top - lanes_height, area.width, lanes_height}));
+    if (narration.line_count > 0)
+        scenes.push_back(narration_part(narration, large, {area.x, narration_top, area.width, narration_height}));
     return scenes;
 }
 

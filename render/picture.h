@@ -16,12 +16,13 @@ namespace render {
 struct Caption {
     std::string_view name;
     std::vector<TextRun> narration; // may be empty
-    bool timeline = true;
-    bool about_timeline = false; // the narration refers to the timeline, so keep the timeline even if space is tight
+    bool show_timeline = true;
+    bool refers_to_timeline =
+        false; // the narration refers to the timeline, so keep the timeline even if space is tight
 };
 
-// The time of `world` must be known in the history.
+// The history must extend at least to the time of `world`.
 std::vector<Scene> picture(const history::History& history, const sim::World& world, const Caption& caption,
-                           const View& view, Rect size);
+                           const View& view, Rect area);
 
 } // namespace render

@@ -35,8 +35,8 @@ Scene quorum_picture(std::span<const QuorumRow> rows, int nodes, const View& vie
         label_width = std::max(label_width, text_width(row.label, size, Weight::Regular));
     const float left = area.x + std::min(label_width + em, area.width * (1 - kMinColumnsFraction));
     const float pitch = std::min(em * kMaxColumnWidth, (area.right() - left) / static_cast<float>(nodes));
-    const auto middle = [&](std::size_t row) { return area.y + em * kRowHeight * (static_cast<float>(row) + 0.5F); };
-    const auto baseline = [&](std::size_t row) { return middle(row) + 0.5F * kCapHeight * size; };
+    const auto center_y = [&](std::size_t row) { return area.y + em * kRowHeight * (static_cast<float>(row) + 0.5F); };
+    const auto baseline = [&](std::size_t row) { return center_y(row) + 0.5F * kCapHeight * size; };
 
     for (int i = 0; i < nodes; ++i) {
         const auto node = static_cast<raft::NodeId>(i);
@@ -52,11 +52,11 @@ Scene quorum_picture(std::span<const QuorumRow> rows, int nodes, const View& vie
         write(scene, {x, baseline(0)}, node_name(node),
               {em * kSmallText, common ? Weight::Bold : Weight::SemiBold, Align::Center, theme.text});
         for (std::size_t row = 0; row < rows.size(); ++row) {
-            const bool is_in = rows[row].nodes.contains(node);
-            scene.shapes.emplace_back(Circle{.center = {x, middle(row + 1)},
-                                             .radius = em * (is_in ? kDotRadius : kDotRadius * 0.75F),
-                                             .fill = is_in ? theme.text : kNone,
-                                             .stroke = {theme.muted_text, is_in ? 0 : em * 0.08F}});
+            const bool is_member = rows[row].nodes.contains(node);
+            scene.shapes.emplace_back(Circle{.center = {x, center_y(row + 1)},
+                                             .radius = em * (is_member ? kDotRadius : kDotRadius * 0.75F),
+                                             .fill = is_member ? theme.text : kNone,
+                                             .stroke = {theme.muted_text, is_member ? 0 : em * 0.08F}});
         }
     }
     for (std::size_t row = 0; row < rows.size(); ++row) {

@@ -32,19 +32,20 @@ constexpr float kLineWidth = 0.09F;
 struct Columns {
     float width = 0; // of a state, in pixels
     float gap = 0;
-    int tokens = 1; // per row in a state
+    int tokens_per_row = 1;
     int rows = 1;
 };
 
 Columns columns_of(int nodes, float width, float em) {
     const auto width_for = [&](int tokens) { return em * (kTokenPitch * static_cast<float>(tokens) + 2 * kPadding); };
     Columns columns;
-    while (columns.tokens < std::min(nodes, 4) && 3 * width_for(columns.tokens + 1) + 2 * em * kMinGap <= width)
-        ++columns.tokens;
-    columns.width =
-        std::min(std::max(width_for(columns.tokens) + em * 0.9F, em * kMinStateWidth), (width - 2 * em * kMinGap) / 3);
+    while (columns.tokens_per_row < std::min(nodes, 4) &&
+           3 * width_for(columns.tokens_per_row + 1) + 2 * em * kMinGap <= width)
+        ++columns.tokens_per_row;
+    columns.width = std::min(std::max(width_for(columns.tokens_per_row) + em * 0.9F, em * kMinStateWidth),
+                             (width - 2 * em * kMinGap) / 3);
     columns.gap = (width - 3 * columns.width) / 2;
-    columns.rows = (nodes + columns.tokens - 1) / columns.tokens;
+    columns.rows = (nodes + columns.tokens_per_row - 1) / columns.tokens_per_row;
     return columns;
 }
 
@@ -59,9 +60,9 @@ struct Diagram {
     const RoleDiagramOptions& options;
     Scene& scene;
     Columns columns;
-    float size; // em
+    float font_size; // in pixels
 
-    float em(float count = 1) const { return count * size; }
+    float em(float count = 1) const { return count * font_size; }
     Rect state(history::RoleState state) const {
         if (state == history::RoleState::Stopped) {
             const float height = em(kStoppedHeight);
@@ -70,13 +71,13 @@ struct Diagram {
         const float x = options.area.x + static_cast<float>(state) * (columns.width + columns.gap);
         return {x, options.area.y + em(kTopMargin), columns.width, state_height(columns, em())};
     }
-    const history::RoleChange* highlighted_move() const {
-        if (!options.highlighted || !options.moves[*options.highlighted]) return nullptr;
-        return &*options.moves[*options.highlighted];
+    const history::RoleChange* highlighted_change() const {
+        if (!options.highlighted || !options.role_changes[*options.highlighted]) return nullptr;
+        return &*options.role_changes[*options.highlighted];
     }
     bool is_highlighted(history::RoleState from, history::RoleState to) const {
-        const history::RoleChange* move = highlighted_move();
-        return move != nullptr && move->from == from && move->to == to;
+        const history::RoleChange* change = highlighted_change();
+        return change != nullptr && change->from == from && change->to == to;
     }
 };
 
@@ -86,24 +87,24 @@ history::RoleState displayed_state(const sim::Server& server) {
 static_assert(static_cast<int>(DisplayedRole::Stopped) == static_cast<int>(history::RoleState::Stopped));
 
 // A token only moves within its state if a node with a smaller id enters or leaves it.
-Point token_center(const Diagram& diagram, raft::NodeId node, history::RoleState at) {
-    int before = 0;
+Point token_center(const Diagram& diagram, raft::NodeId node, history::RoleState role_state) {
+    int slot = 0;
     for (raft::NodeId other = 0; other < node; ++other)
-        before += displayed_state(diagram.world.servers[other]) == at ? 1 : 0;
-    const Rect state = diagram.state(at);
+        slot += displayed_state(diagram.world.servers[other]) == role_state ? 1 : 0;
+    const Rect rect = diagram.state(role_state);
     const float half = diagram.em(kTokenPitch / 2);
-    if (at == history::RoleState::Stopped) {
-        const float first = state.x + diagram.columns.width + half;
-        return {first + diagram.em(kTokenPitch) * static_cast<float>(before), state.center().y};
+    if (role_state == history::RoleState::Stopped) {
+        const float first = rect.x + diagram.columns.width + half;
+        return {first + diagram.em(kTokenPitch) * static_cast<float>(slot), rect.center().y};
     }
-    const auto in_row = before % diagram.columns.tokens;
-    const auto rows_above = before / diagram.columns.tokens;
-    const auto column = static_cast<float>(in_row);
-    const auto row = static_cast<float>(rows_above);
+    const auto column_index = slot % diagram.columns.tokens_per_row;
+    const auto row_index = slot / diagram.columns.tokens_per_row;
+    const auto column = static_cast<float>(column_index);
+    const auto row = static_cast<float>(row_index);
     const float left =
-        state.x + (state.width - diagram.em(kTokenPitch) * static_cast<float>(diagram.columns.tokens)) / 2;
+        rect.x + (rect.width - diagram.em(kTokenPitch) * static_cast<float>(diagram.columns.tokens_per_row)) / 2;
     return {left + half + diagram.em(kTokenPitch) * column,
-            state.y + diagram.em(kNameHeight) + half + diagram.em(kTokenPitch) * row};
+            rect.y + diagram.em(kNameHeight) + half + diagram.em(kTokenPitch) * row};
 }
 
 void draw_state(const Diagram& diagram, history::RoleState state) {
@@ -157,17 +158,17 @@ void draw_label(const Diagram& diagram, const Transition& transition, const Labe
 }
 
 // If the transition was caused by a rule that Figure 4 lacks, replaces the figure's label with the actual reason.
-Transition with_actual_reason(Transition transition, const history::RoleChange& move) {
-    if (!move.rule) return transition;
-    const bool becomes_candidate = move.to == history::RoleState::Candidate;
-    const auto with = [&](std::string_view key) { return Transition{transition.from, transition.to, key}; };
-    switch (*move.rule) {
-        case raft::Rule::CheckQuorum: return with("roles.unheard");
-        case raft::Rule::StepDownWhenRemoved: return with("roles.removed");
-        case raft::Rule::CampaignOnTimeoutNow: return with("roles.told");
-        case raft::Rule::PreVote: return with(becomes_candidate ? "roles.pre_votes" : "roles.stands");
-        // Pre-Vote comes first
-        case raft::Rule::StartElectionOnTimeout: return becomes_candidate ? transition : with("roles.stands");
+Transition with_actual_reason(Transition transition, const history::RoleChange& change) {
+    if (!change.rule) return transition;
+    const bool becomes_candidate = change.to == history::RoleState::Candidate;
+    const auto with_label = [&](std::string_view key) { return Transition{transition.from, transition.to, key}; };
+    switch (*change.rule) {
+        case raft::Rule::CheckQuorum: return with_label("roles.unheard");
+        case raft::Rule::StepDownWhenRemoved: return with_label("roles.removed");
+        case raft::Rule::CampaignOnTimeoutNow: return with_label("roles.told");
+        case raft::Rule::PreVote: return with_label(becomes_candidate ? "roles.pre_votes" : "roles.stands");
+        // With Pre-Vote, a timeout first starts a Pre-Vote round and does not make the node a candidate.
+        case raft::Rule::StartElectionOnTimeout: return becomes_candidate ? transition : with_label("roles.stands");
         default: return transition;
     }
 }
@@ -179,16 +180,16 @@ void draw_transition(const Diagram& diagram, const Transition& transition, std::
     const Stroke stroke{color, std::max(1.0F, diagram.em(highlighted ? 2 * kLineWidth : kLineWidth))};
     const Point tip = path.back();
     const Point before = path[path.size() - 2];
-    const float head = diagram.em(0.55F);
-    path.back() = tip - direction(before, tip) * (head * 0.8F);
+    const float head_length = diagram.em(0.55F);
+    path.back() = tip - direction(before, tip) * (head_length * 0.8F);
     diagram.scene.shapes.emplace_back(Polyline{std::move(path), stroke});
-    arrow_head(diagram.scene, before, tip, head, color);
-    draw_label(diagram, highlighted ? with_actual_reason(transition, *diagram.highlighted_move()) : transition,
+    draw_arrow_head(diagram.scene, before, tip, head_length, color);
+    draw_label(diagram, highlighted ? with_actual_reason(transition, *diagram.highlighted_change()) : transition,
                label_position, highlighted, color);
 }
 
 // Draws the transitions towards leader, above the states.
-void draw_transitions_up(const Diagram& diagram) {
+void draw_forward_transitions(const Diagram& diagram) {
     using enum history::RoleState;
     const float offset = diagram.em(0.9F);
     const auto draw = [&](const Transition& transition) {
@@ -205,46 +206,49 @@ void draw_transitions_up(const Diagram& diagram) {
 }
 
 // Draws the backward transitions below the states, the longer one lower.
-void draw_transitions_back(const Diagram& diagram) {
+void draw_backward_transitions(const Diagram& diagram) {
     using enum history::RoleState;
     const Rect follower = diagram.state(Follower);
     const Rect candidate = diagram.state(Candidate);
     const Rect leader = diagram.state(Leader);
     const Rect stopped = diagram.state(Stopped);
     const float bottom = follower.bottom();
-    const float first = bottom + diagram.em(0.8F);
-    const float second = first + diagram.em(kTransitionSpacing);
+    const float upper_y = bottom + diagram.em(0.8F);
+    const float lower_y = upper_y + diagram.em(kTransitionSpacing);
     const auto draw = [&](const Transition& transition, float start, float end, float y) {
         draw_transition(diagram, transition, {{start, bottom}, {start, y}, {end, y}, {end, bottom}},
                         {.at = {(start + end) / 2, y}, .max_width = start - end - diagram.em()});
     };
     draw({Candidate, Follower, "roles.finds_leader", "roles.finds_leader_brief"},
-         candidate.center().x + diagram.em(0.7F), follower.center().x + diagram.em(0.2F), first);
+         candidate.center().x + diagram.em(0.7F), follower.center().x + diagram.em(0.2F), upper_y);
     draw({Leader, Follower, "roles.adopts_term"}, leader.center().x + diagram.em(0.7F),
-         follower.center().x - diagram.em(0.8F), second);
+         follower.center().x - diagram.em(0.8F), lower_y);
 
-    const float loop = candidate.right() - diagram.em(0.5F);
-    draw_transition(
-        diagram, {Candidate, Candidate, "roles.stands_again", "roles.stands"},
-        {{loop, bottom}, {loop, first}, {loop - diagram.em(1.4F), first}, {loop - diagram.em(1.4F), bottom}},
-        {.at = {loop + diagram.em(0.45F), first},
-         .max_width = leader.center().x - loop - diagram.em(0.2F),
-         .align = Align::Left});
-    const float up = follower.x + diagram.em(0.9F);
-    draw_transition(diagram, {Stopped, Follower, "roles.restarts"}, {{up, stopped.y}, {up, bottom}},
-                    {.at = {up + diagram.em(0.6F), stopped.y - diagram.em(0.85F)},
-                     .max_width = leader.x - up,
+    const float loop_x = candidate.right() - diagram.em(0.5F);
+    draw_transition(diagram, {Candidate, Candidate, "roles.stands_again", "roles.stands"},
+                    {{loop_x, bottom},
+                     {loop_x, upper_y},
+                     {loop_x - diagram.em(1.4F), upper_y},
+                     {loop_x - diagram.em(1.4F), bottom}},
+                    {.at = {loop_x + diagram.em(0.45F), upper_y},
+                     .max_width = leader.center().x - loop_x - diagram.em(0.2F),
+                     .align = Align::Left});
+    const float restart_x = follower.x + diagram.em(0.9F);
+    draw_transition(diagram, {Stopped, Follower, "roles.restarts"}, {{restart_x, stopped.y}, {restart_x, bottom}},
+                    {.at = {restart_x + diagram.em(0.6F), stopped.y - diagram.em(0.85F)},
+                     .max_width = leader.x - restart_x,
                      .align = Align::Left});
 }
 
 // Draws a trail from the previous state that shortens towards the token, like that of a message.
 void draw_trail(const Diagram& diagram, raft::NodeId node, Point to) {
-    const auto& move = diagram.options.moves[node];
-    if (!move || move->from == move->to) return;
-    const float progress = effect_progress(diagram.view, diagram.world.now, move->at);
+    const auto& change = diagram.options.role_changes[node];
+    if (!change || change->from == change->to) return;
+    const float progress = effect_progress(diagram.view, diagram.world.now, change->at);
     if (progress >= 1) return;
-    const Rect state = diagram.state(move->from);
-    const Point from{move->from == history::RoleState::Stopped ? to.x : state.center().x, state.center().y};
+    const Rect previous_rect = diagram.state(change->from);
+    const Point from{change->from == history::RoleState::Stopped ? to.x : previous_rect.center().x,
+                     previous_rect.center().y};
     const RoleColors colors = colors_of(diagram.theme, displayed_role_of(diagram.world.servers[node]));
     constexpr int kDots = 9;
     const Point tail = between(from, to, progress);
@@ -315,7 +319,7 @@ Scene role_diagram(const sim::World& world, const View& view, const RoleDiagramO
                           .options = options,
                           .scene = scene,
                           .columns = columns_of(world.node_count(), options.area.width, view.font_size),
-                          .size = view.font_size};
+                          .font_size = view.font_size};
     for (const auto state : {history::RoleState::Follower, history::RoleState::Candidate, history::RoleState::Leader,
                              history::RoleState::Stopped})
         draw_state(diagram, state);
@@ -324,8 +328,8 @@ Scene role_diagram(const sim::World& world, const View& view, const RoleDiagramO
         centers.push_back(token_center(diagram, server.node.id, displayed_state(server)));
     for (std::size_t node = 0; node < centers.size(); ++node)
         draw_trail(diagram, static_cast<raft::NodeId>(node), centers[node]);
-    draw_transitions_up(diagram);
-    draw_transitions_back(diagram);
+    draw_forward_transitions(diagram);
+    draw_backward_transitions(diagram);
     for (std::size_t node = 0; node < centers.size(); ++node)
         draw_token(diagram, static_cast<raft::NodeId>(node), centers[node]);
     return scene;

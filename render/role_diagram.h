@@ -15,7 +15,7 @@ namespace render {
 struct RoleDiagramOptions {
     Rect area; // with the height from role_diagram_height
     // Each node's newest state change up to the world's time; nullopt: none.
-    std::array<std::optional<history::RoleChange>, raft::kMaxNodes> moves;
+    std::array<std::optional<history::RoleChange>, raft::kMaxNodes> role_changes;
     std::optional<raft::NodeId> highlighted; // emphasise the newest transition of this node
 };
 

@@ -147,7 +147,7 @@ struct Scene {
 // a fingertip in pixels, 0 for a mouse. Smaller areas are enlarged to that size.
 std::optional<float> distance_within(const HitArea& area, Point at, float touch_size = 0);
 
-// Orders two results of distance_within; nullopt comes last.
+// Returns whether distance `a` is less than `b`. Both come from distance_within; nullopt counts as infinitely far.
 bool is_nearer(std::optional<float> a, std::optional<float> b);
 
 // Returns the topmost target at a point. If there is none, or only a line, returns the nearest target that is in range

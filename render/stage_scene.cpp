@@ -48,22 +48,23 @@ Rect node_area(const StageLayout& layout, Rect area) {
 }
 
 // Zooms in on nodes. The rows of logs are drawn later and are not zoomed, so that all entries remain visible.
-void zoom(const StageCanvas& canvas) {
+void apply_camera(const StageCanvas& canvas) {
     Scene& scene = canvas.scene;
     const Rect area = scene.area;
-    const Rect part = node_area(canvas.layout, area);
-    const Viewport frame = viewport_of(canvas.view.camera, canvas.layout, part);
-    if (frame.zoom <= 1) return;
-    scene.area = part;
-    apply_zoom(scene, frame);
+    const Rect zoomed_area = node_area(canvas.layout, area);
+    const Viewport viewport = viewport_of(canvas.view.camera, canvas.layout, zoomed_area);
+    if (viewport.zoom <= 1) return;
+    scene.area = zoomed_area;
+    apply_zoom(scene, viewport);
     scene.area = area;
-    if (part == area) return;
+    if (zoomed_area == area) return;
     std::erase_if(scene.hits, [&](const HitArea& hit) {
-        return !part.contains(hit.rect ? hit.rect->center() : between(hit.a, hit.b, 0.5F));
+        return !zoomed_area.contains(hit.rect ? hit.rect->center() : between(hit.a, hit.b, 0.5F));
     });
-    const Rect rest = part.width < area.width ? Rect{part.right(), area.y, area.right() - part.right(), area.height}
-                                              : Rect{area.x, part.bottom(), area.width, area.bottom() - part.bottom()};
-    scene.shapes.emplace_back(Box{.rect = rest, .rounding = 0, .fill = canvas.theme.background, .stroke = {}});
+    const Rect log_area = zoomed_area.width < area.width
+                              ? Rect{zoomed_area.right(), area.y, area.right() - zoomed_area.right(), area.height}
+                              : Rect{area.x, zoomed_area.bottom(), area.width, area.bottom() - zoomed_area.bottom()};
+    scene.shapes.emplace_back(Box{.rect = log_area, .rounding = 0, .fill = canvas.theme.background, .stroke = {}});
 }
 
 } // namespace
@@ -102,7 +103,7 @@ Scene stage_scene(const sim::World& world, const View& view, Rect area, LayoutCa
     if (view.visible.clients) draw_clients(canvas, clients);
     const Rect caption = view.visible.links ? draw_partition(canvas, groups, partition_lines) : Rect{};
     draw_messages(canvas, place_messages(world, layout, clients, {area, std::move(cuts), caption}));
-    zoom(canvas);
+    apply_camera(canvas);
     if (view.visible.logs && logs_in_rows) draw_log_rows(canvas);
     draw_number_badges(scene, view);
     return scene;

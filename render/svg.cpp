@@ -280,15 +280,15 @@ std::string escape_xml(std::string_view text) {
     return result;
 }
 
-std::string to_svg(std::span<const Scene> scenes, Rect size, Color background) {
+std::string to_svg(std::span<const Scene> scenes, Rect area, Color background) {
     std::string out;
     out.reserve(64 * 1024);
     Writer svg(out);
     svg.open("svg").attribute("xmlns", "http://www.w3.org/2000/svg");
-    svg.attribute("width", size.width).attribute("height", size.height);
+    svg.attribute("width", area.width).attribute("height", area.height);
     std::string view_box;
     Writer box(view_box);
-    for (const float number : {size.x, size.y, size.width, size.height}) {
+    for (const float number : {area.x, area.y, area.width, area.height}) {
         if (!view_box.empty()) view_box += ' ';
         box.number(number);
     }
@@ -296,7 +296,7 @@ std::string to_svg(std::span<const Scene> scenes, Rect size, Color background) {
     out += ">\n";
     write_patterns(scenes, out);
     ShapeWriter shapes(out);
-    shapes(Box{.rect = size, .rounding = 0, .fill = background, .stroke = {}});
+    shapes(Box{.rect = area, .rounding = 0, .fill = background, .stroke = {}});
     for (const Scene& scene : scenes) {
         for (const Shape& shape : scene.shapes)
             std::visit(shapes, shape);

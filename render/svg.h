@@ -10,7 +10,7 @@
 namespace render {
 
 // Paints the scenes one after the other on `background`.
-std::string to_svg(std::span<const Scene> scenes, Rect size, Color background);
+std::string to_svg(std::span<const Scene> scenes, Rect area, Color background);
 
 // Escapes the text for use as XML or HTML content, or as an attribute value.
 std::string escape_xml(std::string_view text);

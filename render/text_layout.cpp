@@ -45,7 +45,7 @@ Rect text_box(const Text& text) {
 }
 
 float presenting_em(float em, float height) {
-    const float min_size = kMinNormalText * height;
+    const float min_size = kMinNormalTextFraction * height;
     // Crisp sizes are less than a pixel apart.
     constexpr float kStep = 0.25F;
     for (float candidate = std::max(em, min_size);; candidate += kStep) {
@@ -152,16 +152,16 @@ std::vector<Word> split_words(const std::vector<TextRun>& runs, float width, con
         }
         word = {};
     };
-    char32_t last = 0; // the last character that was not a space
+    char32_t last_non_space = 0; // the last character that was not a space
     char32_t before = 0;
     for (const TextRun& run : runs) {
         for (std::string_view rest = run.text; !rest.empty();) {
             const Character next = first_character(rest);
-            if (before != 0 && may_break(last, before, next.code)) end_word();
+            if (before != 0 && may_break(last_non_space, before, next.code)) end_word();
             add(word, rest.substr(0, next.bytes), run.strong);
             rest.remove_prefix(next.bytes);
             before = next.code;
-            if (before != U' ') last = before;
+            if (before != U' ') last_non_space = before;
         }
     }
     end_word();
@@ -210,19 +210,19 @@ void lengthen_last_line(std::vector<std::size_t>& line_starts, const std::vector
     if (line_starts.size() < 2) return;
     constexpr float kMinWidthFraction = 0.15F; // of the paragraph's width
     constexpr float kMinCharacters = 4;        // Chinese characters
-    const std::size_t before = line_starts[line_starts.size() - 2];
-    std::size_t& last = line_starts.back();
+    const std::size_t previous_start = line_starts[line_starts.size() - 2];
+    std::size_t& last_start = line_starts.back();
     const std::size_t end = words.size();
     const auto is_too_short = [&] {
-        const float line_width = width_of_line(words, last, end);
-        if (end - last == 1 && !contains_space(words[last])) return true;
+        const float line_width = width_of_line(words, last_start, end);
+        if (end - last_start == 1 && !contains_space(words[last_start])) return true;
         return line_width < std::max(kMinWidthFraction * width, std::min(kMinCharacters * em, width / 3));
     };
-    while (last - before > 1 && is_too_short()) {
-        const float extended_width = width_of_line(words, last - 1, end);
+    while (last_start - previous_start > 1 && is_too_short()) {
+        const float extended_width = width_of_line(words, last_start - 1, end);
         if (extended_width > width) break;
-        if (end - last > 1 && extended_width > width_of_line(words, before, last - 1)) break;
-        --last;
+        if (end - last_start > 1 && extended_width > width_of_line(words, previous_start, last_start - 1)) break;
+        --last_start;
     }
 }
 
@@ -239,12 +239,12 @@ class LineBuilder {
 
     void new_line() {
         x_ = 0;
-        ++paragraph_.lines;
+        ++paragraph_.line_count;
     }
 
     void add_word(const Word& word) {
         for (const TextRun& run : word.pieces) {
-            const int line = paragraph_.lines - 1;
+            const int line = paragraph_.line_count - 1;
             auto& pieces = paragraph_.pieces;
             const bool same_line = !pieces.empty() && pieces.back().line == line;
             if (same_line && continues(pieces.back().text, pieces.back().strong, run.text, run.strong)) {

@@ -41,8 +41,8 @@ inline constexpr float kHugeText = 1.625F;
 
 // The minimum sizes when presenting, as fractions of the picture's height: readable from the last row of a lecture
 // hall.
-inline constexpr float kMinNormalText = 0.022F;
-inline constexpr float kMinSmallText = 0.018F;
+inline constexpr float kMinNormalTextFraction = 0.022F;
+inline constexpr float kMinSmallTextFraction = 0.018F;
 
 // The em for presenting in a picture of this height. `em`: the ordinary font size, which is the minimum.
 float presenting_em(float em, float height);
@@ -63,10 +63,10 @@ struct Paragraph {
         int line = 0;
     };
     std::vector<Piece> pieces;
-    int lines = 0;
+    int line_count = 0;
     float size = 0;  // font size in pixels
     float pitch = 0; // distance between lines in pixels
-    float height() const { return static_cast<float>(lines) * pitch; }
+    float height() const { return static_cast<float>(line_count) * pitch; }
 };
 
 // Breaks a text with some bold words into lines. English is broken between words, Chinese between characters except

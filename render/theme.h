@@ -17,12 +17,12 @@ inline Color faded(Color color, float opacity) {
     return color;
 }
 
-// Mixes `share` (0 to 1) of `color` with `background` and keeps its alpha. Unlike transparency, this looks the same on
-// screen and in SVG files.
-inline Color mixed(Color color, Color background, float share) {
-    const auto mix_channel = [share](std::uint8_t a, std::uint8_t b) {
+// Blends `color` into `background`; `weight` (0 to 1) is the proportion of `color`, whose alpha is kept. Unlike
+// transparency, this looks the same on screen and in SVG files.
+inline Color mixed(Color color, Color background, float weight) {
+    const auto mix_channel = [weight](std::uint8_t a, std::uint8_t b) {
         return static_cast<std::uint8_t>(
-            std::lround(share * static_cast<float>(a) + (1 - share) * static_cast<float>(b)));
+            std::lround(weight * static_cast<float>(a) + (1 - weight) * static_cast<float>(b)));
     };
     return {mix_channel(color.r, background.r), mix_channel(color.g, background.g), mix_channel(color.b, background.b),
             color.a};
@@ -96,7 +96,7 @@ const Theme& dark_theme();
 // A `term` of 0 means that the term is unknown.
 const TermColors& term_colors(const Theme& theme, raft::Term term);
 
-// The fill of an entry that is committed although its node does not know it yet. Use the colour `text` on it.
+// The fill of an entry that is committed although its node does not know it yet. Text on it should use Theme::text.
 Color pale_fill(const Theme& theme, const TermColors& term);
 
 // A stronger fill for an entry that its node has just learned is committed. An animation fades it to the ordinary fill.

@@ -9,7 +9,8 @@ namespace {
 constexpr sim::Time kMaxRounds = 512;
 constexpr std::uint64_t kMaxMessages = 60'000;
 
-// The style of a message depends on the one before it, so reading starts earlier by the visible span divided by this.
+// The style of a message depends on the one before it, so messages are also read from before the visible span. The
+// extra time is the span divided by this number.
 constexpr sim::Time kLookBackDivisor = 32;
 
 } // namespace
@@ -23,7 +24,7 @@ Timeline timeline_of(const history::History& history, sim::Time from, sim::Time 
                       .known_until = known,
                       .to = std::clamp(known, from, from + span),
                       .detailed = span / kMaxRounds <= outline.longest_heartbeat(from, to) &&
-                                  outline.messages(from, to) <= kMaxMessages,
+                                  outline.message_count(from, to) <= kMaxMessages,
                       .messages = {}};
     if (timeline.detailed) {
         const sim::Time end = std::min(to, known);

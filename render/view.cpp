@@ -19,7 +19,7 @@ float effect_progress(const View& view, sim::Time now, sim::Time since, double d
     // The state at time 0 is not a change.
     if (view.reduced_motion || since <= 0 || now < since || view.speed <= 0) return 1;
     const double simulated = static_cast<double>(now - since) / static_cast<double>(sim::kSecond);
-    return eased(static_cast<float>(std::min((simulated / view.speed + view.paused_for) / duration, 1.0)));
+    return eased(static_cast<float>(std::min((simulated / view.speed + view.seconds_paused) / duration, 1.0)));
 }
 
 float eased(float progress) {

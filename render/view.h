@@ -34,7 +34,7 @@ struct VisibleParts {
     bool terms = true;
     bool rings = true; // the timer rings, and the remaining time below a node
     bool logs = true;
-    bool clients = true; // and the messages to and from them
+    bool clients = true; // the clients, and the messages to and from them
     bool links = true;
     bool messages = true;
     bool client_column = true; // reserve space for clients even if there are none; otherwise the nodes are centred
@@ -62,14 +62,14 @@ struct View {
     bool presenting = false; // no text may be smaller than the minimum sizes for presenting, even if it gets crowded
     double speed = 0.05;     // simulated seconds per real second; short effects last equally long at every speed
     // Real seconds since the simulated time last changed; short animations finish during this time.
-    double paused_for = 0;
+    double seconds_paused = 0;
     bool reduced_motion = false; // no pulses or easing; messages still move because that is information
     std::optional<Target> selected;
     raft::NodeSet selected_nodes; // additional nodes if several are selected
     std::optional<Target> hovered;
     std::vector<HiddenClient> hidden_clients;
     VisibleParts visible;
-    std::vector<sim::Spot> highlighted; // items to highlight; those that do not exist are ignored
+    std::vector<sim::TextTarget> highlighted; // items to highlight; those that do not exist are ignored
     std::vector<Target> numbered; // items that are numbered from 1, so that text next to the picture can refer to them
     bool dim_rest = false;        // dim everything else if anything is highlighted
     // Another world of the same cluster that is shown next to this one: dim what is the same in both.
@@ -78,7 +78,7 @@ struct View {
 };
 
 // The durations of effects, in real seconds at any playback speed. An effect is a short animation for a recent event.
-// It advances with simulated time. While playback is paused it finishes in real time (View::paused_for), so that a
+// It advances with simulated time. While playback is paused it finishes in real time (View::seconds_paused), so that a
 // paused picture is never left in mid-animation.
 inline constexpr double kRoleChangeDuration = 0.4;
 inline constexpr double kCommitDuration = 0.25;

@@ -6,7 +6,7 @@ std::filesystem::path source_folder() {
     return RAFTARIUM_SOURCE_DIR;
 }
 
-std::filesystem::path program() {
+std::filesystem::path program_path() {
     return RAFTARIUM_PROGRAM;
 }
 

@@ -7,6 +7,6 @@
 namespace tests {
 
 std::filesystem::path source_folder();
-std::filesystem::path program();
+std::filesystem::path program_path();
 
 } // namespace tests

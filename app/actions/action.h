@@ -59,12 +59,12 @@ struct RuleApplied {
     friend bool operator==(const RuleApplied&, const RuleApplied&) = default;
 };
 
-struct BrokenProperty { // one of the five properties of Figure 3 is violated
-    friend bool operator==(const BrokenProperty&, const BrokenProperty&) = default;
+struct PropertyViolated { // one of the five properties of Figure 3 is violated
+    friend bool operator==(const PropertyViolated&, const PropertyViolated&) = default;
 };
 
 // The targets that the user can seek to, other than the next row of the event list.
-using SearchTarget = std::variant<history::EventKind, MessageTo, RuleApplied, BrokenProperty, lesson::Condition>;
+using SearchTarget = std::variant<history::EventKind, MessageTo, RuleApplied, PropertyViolated, lesson::Condition>;
 
 // The tabs of the panel on the right, in their order.
 enum class Tab : std::uint8_t { Events, Why, Node, Logs, Clients, Rules, Safety };
@@ -145,7 +145,8 @@ struct ApplyInputs {
     ApplyInputs(const sim::Input& input) : inputs{input} {} // NOLINT(google-explicit-constructor): usually one input
     explicit ApplyInputs(std::vector<sim::Input> group) : inputs(std::move(group)) {}
 };
-// Returns to the branch that the last input in the past replaced; in a lesson, to the user's own branch.
+// Returns to the branch that was replaced when the user last applied an input in the past. In a lesson, returns to the
+// user's own branch.
 struct RestoreBranch {};
 struct ShowBranch { // Switches to another branch of the run.
     history::BranchId branch = 0;
@@ -166,7 +167,7 @@ struct SetBookmark { // Sets a bookmark at this time on all branches. Without a 
     sim::Time at = 0;
     std::optional<std::string> name;
 };
-struct CancelSeek {}; // Stops a long seek where it has got to.
+struct CancelSeek {}; // Stops a long seek at the time it has reached.
 struct Undo {};       // Undoes the last action that changed the run.
 struct Redo {};
 
@@ -186,9 +187,9 @@ enum class Picture { Stage, ComparisonStage, Logs, Roles, Timeline, Side };
 struct Select {
     std::optional<render::Target> target;
     Picture picture = Picture::Stage; // needed because different branches reuse the same message ids
-    bool opens_card = false;          // opens the node's card next to it on the stage
+    bool opens_card = false;          // opens the target's action card next to it on the stage
 };
-struct CloseNodeCard {};
+struct CloseActionCard {};
 struct ToggleSelected { // adds the node to the selection, or removes it
     raft::NodeId node = 0;
 };
@@ -201,12 +202,12 @@ struct Hover { // The item under the mouse or with the keyboard focus, if any.
 };
 struct OpenMenu { // Opens the context menu of the target, or of the stage if there is no target.
     std::optional<render::Target> target;
-    std::optional<raft::NodeId> node = {}; // for the menu of a moment: the node of the event
+    std::optional<raft::NodeId> node = {}; // for the menu of a point in time: the node of the event there
 };
 struct ShowTab {
     Tab tab = Tab::Events;
 };
-struct AskWhyNot { // without a claim, the tab explains events again
+struct AskWhyNot { // Asks why the claim is false. Without a claim, the Why tab explains events again.
     std::optional<why::Claim> claim;
 };
 struct ShowNextTab {}; // A collapsed panel opens, shows the next tab, and closes after the last tab.
@@ -231,11 +232,11 @@ struct ShowTimeRange { // Sets the visible time range of the timeline.
 struct FilterLane { // emphasizes the node's messages on the timeline, or stops doing so
     raft::NodeId node = 0;
 };
-struct ShowHeartbeats { // on the timeline, with their replies
+struct ShowHeartbeats { // Shows or hides heartbeats and their replies on the timeline.
     bool visible = true;
 };
-struct ShowAllMessages {}; // on the timeline
-struct ShowLogsFrom {      // the first column of the log table; 0: the newest entries, or what is selected
+struct ShowAllMessages {}; // Clears the timeline's message filters.
+struct ShowLogsFrom {      // Sets the first column of the log table. 0 shows the newest entries or the selection.
     raft::Index index = 0;
 };
 // The tool that the next line drawn on the stage uses when no modifier key is held. It is chosen in the stage's menu.
@@ -243,7 +244,7 @@ enum class LineTool { None, Cut, Heal, Select };
 struct SetLineTool {
     LineTool tool = LineTool::None;
 };
-struct ToggleMinorEvents {}; // such as heartbeats, in the event list
+struct ToggleMinorEvents {}; // Shows or hides minor events, such as heartbeats, in the event list.
 struct ToggleEventExpanded { // shows or hides the parts of an event in the list
     std::uint64_t number = 0;
 };
@@ -256,7 +257,7 @@ struct TogglePropertyExpanded { // the same for a property of Figure 3
 // The kinds of events that Shift+arrow steps to. The first four match EventKind; Message is a message to the selected
 // node.
 enum class StepKind { Election, Commit, RoleChange, Fault, Message };
-struct RememberStep {
+struct RememberStepKind {
     StepKind kind = StepKind::Election;
 };
 struct DismissNotice {};
@@ -275,16 +276,16 @@ struct Compare { // Shows another branch next to the current one. Without a bran
 struct SelectNext {
     std::optional<sim::Input> input;
 };
-struct HideClients { // until they send a new request
+struct HideClients { // Hides the clients until they send a new request.
     std::vector<render::HiddenClient> clients;
 };
 struct ShowAllClients {};
 
 using ViewAction =
-    std::variant<Select, CloseNodeCard, ToggleSelected, SelectNodes, Hover, OpenMenu, ShowTab, AskWhyNot, ShowNextTab,
+    std::variant<Select, CloseActionCard, ToggleSelected, SelectNodes, Hover, OpenMenu, ShowTab, AskWhyNot, ShowNextTab,
                  ShowDialog, ShowHelpPage, PressedKey, FocusRequestBox, FocusNextPart, LeaveKeyboardFocus,
                  ShowTimeRange, FilterLane, ShowHeartbeats, ShowAllMessages, ShowLogsFrom, ToggleMinorEvents,
-                 ToggleEventExpanded, ToggleRuleExpanded, TogglePropertyExpanded, RememberStep, DismissNotice,
+                 ToggleEventExpanded, ToggleRuleExpanded, TogglePropertyExpanded, RememberStepKind, DismissNotice,
                  ClosePanel, DismissHint, ShowNotice, ZoomToNode, Compare, SelectNext, HideClients, ShowAllClients,
                  SetLineTool, RequestForm>;
 
@@ -303,7 +304,7 @@ struct ChooseAnswer { // Answers the current question.
 };
 struct TakeOver {}; // Starts the user's own branch.
 struct ReturnToLesson {};
-struct LeaveLesson {}; // its cluster stays open
+struct LeaveLesson {}; // The lesson's cluster stays open.
 
 using LessonAction =
     std::variant<ContinueLesson, LessonBack, GoToStep, ChooseAnswer, TakeOver, ReturnToLesson, LeaveLesson>;
@@ -315,13 +316,13 @@ struct SwitchTheme {};
 struct TextLarger {};
 struct TextSmaller {};
 struct TextNormal {};
-struct SwitchPresenting {}; // large text and nodes for a projector
+struct TogglePresenting {}; // large text and nodes for a projector
 struct ToggleReducedMotion {};
 struct ToggleSlowElections {};
 struct TogglePanels {};      // hides or shows the side panel and the timeline
 struct ToggleTimeline {};    // hides or shows the timeline alone
-struct SwitchPointerHalo {}; // around the mouse
-struct SwitchPressedKeys {}; // shown in a bar
+struct TogglePointerHalo {}; // shows or hides a halo around the mouse pointer
+struct TogglePressedKeys {}; // shows or hides the bar of pressed keys
 struct RememberTab {         // Sets the tab that is open at the next start.
     Tab tab{};
 };
@@ -338,20 +339,20 @@ struct WindowGeometry { // in desktop coordinates
 
     friend bool operator==(const WindowGeometry&, const WindowGeometry&) = default;
 };
-struct SwitchBothLanguages {}; // Shows a lesson's texts in both languages, or in one.
-struct SwitchAskFirst {};
+struct ToggleBothLanguages {}; // Shows a lesson's texts in both languages, or in one.
+struct ToggleAskFirst {};
 struct SetReadingSpeed {
     int words_per_minute = 0; // 0: the user presses a key to continue
 };
 
-using SettingsAction = std::variant<SwitchLanguage, SwitchTheme, TextLarger, TextSmaller, TextNormal, SwitchPresenting,
+using SettingsAction = std::variant<SwitchLanguage, SwitchTheme, TextLarger, TextSmaller, TextNormal, TogglePresenting,
                                     ToggleReducedMotion, ToggleSlowElections, TogglePanels, ToggleTimeline,
-                                    SwitchPointerHalo, SwitchPressedKeys, RememberTab, KeepTab, WindowGeometry,
-                                    SwitchBothLanguages, SwitchAskFirst, SetReadingSpeed>;
+                                    TogglePointerHalo, TogglePressedKeys, RememberTab, KeepTab, WindowGeometry,
+                                    ToggleBothLanguages, ToggleAskFirst, SetReadingSpeed>;
 
 // --- File actions, handled by Program ---
 
-struct OpenScenario { // or a lesson
+struct OpenScenario { // Opens a scenario or lesson file.
     std::string path;
 };
 struct OpenLesson { // Opens the lesson where the user left it, or at the first step of a chapter.
@@ -388,7 +389,7 @@ struct FileDialogAnswer { // The result of the native file dialog.
     std::string path; // for Chosen
 };
 struct ContinueLastRun {};
-struct ContinueEarlierRun { // from the menu
+struct ContinueEarlierRun { // Continues an autosaved run chosen from the menu.
     std::string path;
 };
 struct DismissLastRun {};
@@ -409,11 +410,11 @@ using FileAction = std::variant<OpenScenario, OpenLesson, OpenDropped, Save, Sav
 
 struct ToggleFullScreen {};
 struct Quit {};
-struct OpenAddress { // Opens a URL with the desktop's default handler.
-    std::string address;
+struct OpenUrl { // Opens a URL with the desktop's default handler.
+    std::string url;
 };
 
-using WindowAction = std::variant<ToggleFullScreen, Quit, OpenAddress>;
+using WindowAction = std::variant<ToggleFullScreen, Quit, OpenUrl>;
 
 // Sets up a situation. Handled by Program, which finds the necessary inputs.
 struct CreateSituation {

@@ -20,7 +20,8 @@ bool all_digits(std::string_view text) {
 ParsedNumber parse_number(std::string_view typed) {
     std::string text = file::normalize_text(typed);
     if (text.starts_with('+') && !text.starts_with("+-")) text.erase(0, 1);
-    if (text.size() > 2 && text.ends_with(".0")) text.resize(text.size() - 2); // but 1.000 may be a thousand
+    // "1.0" is 1, but "1.000" may mean a thousand
+    if (text.size() > 2 && text.ends_with(".0")) text.resize(text.size() - 2);
     if (text.empty() || text == "-") return {.error = NumberError::Missing};
     if (!all_digits(std::string_view(text).substr(text.starts_with('-') ? 1 : 0))) {
         return {.error = NumberError::NotANumber};
@@ -31,50 +32,50 @@ ParsedNumber parse_number(std::string_view typed) {
     return number;
 }
 
-void extract_typed_op(RequestForm& draft) {
-    const std::string typed = file::normalize_name(draft.number);
+void extract_typed_op(RequestForm& form) {
+    const std::string typed = file::normalize_name(form.number);
     for (const auto& [op, name] : kOperations) {
         if (!typed.starts_with(file::normalize_name(name))) continue;
         const std::string rest = file::normalize_text(std::string_view(typed).substr(name.size()));
         if (!rest.empty() && rest.front() >= 'A') continue;
-        draft.op = op;
-        draft.number = op == raft::Op::Get ? "0" : rest;
+        form.op = op;
+        form.number = op == raft::Op::Get ? "0" : rest;
         return;
     }
 }
 
-void increment_value(RequestForm& draft) {
-    const ParsedNumber sent = parse_number(draft.number);
+void increment_value(RequestForm& form) {
+    const ParsedNumber sent = parse_number(form.number);
     const bool has_next = sent.error == NumberError::None && sent.value < std::numeric_limits<std::int64_t>::max();
-    if (draft.op == raft::Op::Set && draft.per_second == 0 && has_next) draft.number = std::to_string(sent.value + 1);
+    if (form.op == raft::Op::Set && form.per_second == 0 && has_next) form.number = std::to_string(sent.value + 1);
 }
 
-std::vector<raft::ClientId> clients_of(const RequestForm& draft, const sim::World& world) {
-    if (draft.client) return {*draft.client};
-    return sim::free_clients(world, static_cast<std::size_t>(draft.clients));
+std::vector<raft::ClientId> clients_of(const RequestForm& form, const sim::World& world) {
+    if (form.client) return {*form.client};
+    return sim::free_clients(world, static_cast<std::size_t>(form.client_count));
 }
 
-std::string_view validation_error(const RequestForm& draft, const sim::World& world) {
-    const bool has_number = draft.op != raft::Op::Get;
-    switch (has_number ? parse_number(draft.number).error : NumberError::None) {
+std::string_view validation_error(const RequestForm& form, const sim::World& world) {
+    const bool has_number = form.op != raft::Op::Get;
+    switch (has_number ? parse_number(form.number).error : NumberError::None) {
         case NumberError::Missing: return "request.number_missing";
         case NumberError::NotANumber: return "request.not_a_number";
         case NumberError::TooLarge: return "request.too_large";
         case NumberError::None: break;
     }
-    const auto needed = static_cast<std::size_t>(draft.client ? 1 : draft.clients);
-    return clients_of(draft, world).size() < needed ? "request.no_client" : "";
+    const auto needed = static_cast<std::size_t>(form.client ? 1 : form.client_count);
+    return clients_of(form, world).size() < needed ? "request.no_client" : "";
 }
 
-std::vector<sim::Input> inputs_of(const RequestForm& draft, const sim::World& world) {
-    if (!validation_error(draft, world).empty()) return {};
-    const raft::Command command{draft.op, draft.op == raft::Op::Get ? 0 : parse_number(draft.number).value};
+std::vector<sim::Input> inputs_of(const RequestForm& form, const sim::World& world) {
+    if (!validation_error(form, world).empty()) return {};
+    const raft::Command command{form.op, form.op == raft::Op::Get ? 0 : parse_number(form.number).value};
     std::vector<sim::Input> inputs;
-    for (const raft::ClientId client : clients_of(draft, world)) {
-        if (draft.per_second == 0) {
-            inputs.emplace_back(sim::Request{client, draft.to, command});
+    for (const raft::ClientId client : clients_of(form, world)) {
+        if (form.per_second == 0) {
+            inputs.emplace_back(sim::Request{client, form.to, command});
         } else {
-            inputs.emplace_back(sim::Load{client, static_cast<std::uint16_t>(draft.per_second), draft.to, command});
+            inputs.emplace_back(sim::Load{client, static_cast<std::uint16_t>(form.per_second), form.to, command});
         }
     }
     return inputs;

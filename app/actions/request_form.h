@@ -22,8 +22,8 @@ struct RequestForm {
     std::string number = "5"; // as typed
     std::optional<raft::NodeId> to;
     std::optional<raft::ClientId> client; // nullopt: use idle clients
-    int clients = 1;                      // the number of idle clients to use
-    int per_second = 0;                   // 0: once
+    int client_count = 1;                 // the number of idle clients to use
+    int per_second = 0;                   // requests per second; 0 sends a single request
 
     friend bool operator==(const RequestForm&, const RequestForm&) = default;
 };
@@ -38,19 +38,19 @@ struct ParsedNumber {
 // Parses a 64-bit integer with an optional sign and surrounding whitespace.
 ParsedNumber parse_number(std::string_view typed);
 
-// Returns the catalog key of the draft's error, or an empty string if the draft is valid.
-std::string_view validation_error(const RequestForm& draft, const sim::World& world);
+// Returns the catalog key of the form's error, or an empty string if the form is valid.
+std::string_view validation_error(const RequestForm& form, const sim::World& world);
 
 // Returns the clients that would send the request now.
-std::vector<raft::ClientId> clients_of(const RequestForm& draft, const sim::World& world);
+std::vector<raft::ClientId> clients_of(const RequestForm& form, const sim::World& world);
 
-// Returns no inputs if the draft is invalid.
-std::vector<sim::Input> inputs_of(const RequestForm& draft, const sim::World& world);
+// Returns the inputs that send the request, or none if the form is invalid.
+std::vector<sim::Input> inputs_of(const RequestForm& form, const sim::World& world);
 
 // Increments the value after a SET request, so that consecutive log entries can be told apart.
-void increment_value(RequestForm& draft);
+void increment_value(RequestForm& form);
 
-// Moves an operation that was typed into the number field ("ADD 2", "get") to the field for operations.
-void extract_typed_op(RequestForm& draft);
+// Moves an operation that was typed into the number field ("ADD 2", "get") to the operation field.
+void extract_typed_op(RequestForm& form);
 
 } // namespace app

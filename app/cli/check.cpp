@@ -40,38 +40,40 @@ sim::Time end_of(const file::Scenario& scenario) {
 class ClientRecorder {
   public:
     void operator()(const sim::World& world, const sim::TraceEvent& event) {
-        requests_.add(world, event);
+        operations_.add(world, event);
         const auto* client = std::get_if<sim::ClientEvent>(&event.payload);
         if (client != nullptr && client->kind == sim::ClientEvent::Kind::Done)
-            answers_[{event.at, client->client}] = event.number;
+            answer_event_numbers_[{event.at, client->client}] = event.number;
     }
 
     // Describes the first result that is inconsistent with the earlier ones, such as a stale read. Example:
     // "not_linearizable at 700 ms (event 226, client 1): 5 for GET".
-    std::optional<std::string> linearizability_violation(const sim::World& end) const {
-        const auto found = why::judge_clients(requests_, end.config, end.now).first_inconsistent;
+    std::optional<std::string> linearizability_violation(const sim::World& final_world) const {
+        const auto found = why::judge_clients(operations_, final_world.config, final_world.now).first_inconsistent;
         if (!found) return std::nullopt;
         return fmt::format("{} at {} ms (event {}, client {}): {} for {}", check::kNotLinearizable,
-                           file::write_milliseconds(found->at), answers_.at({found->at, found->client}), found->client,
-                           found->result, file::write_command(found->command));
+                           file::write_milliseconds(found->at), answer_event_numbers_.at({found->at, found->client}),
+                           found->client, found->result, file::write_command(found->command));
     }
 
   private:
-    history::Operations requests_;
-    std::map<std::pair<sim::Time, raft::ClientId>, std::uint64_t> answers_; // (time, client) → event number
+    history::Operations operations_;
+    std::map<std::pair<sim::Time, raft::ClientId>, std::uint64_t>
+        answer_event_numbers_; // (time, client) → event number
 };
 
-std::string verdict(const std::string& name, const CheckedRun& played, const std::optional<std::string>& violation) {
+std::string verdict_line(const std::string& name, const CheckedRun& checked_run,
+                         const std::optional<std::string>& violation) {
     if (violation) return fmt::format("{}: broken: {}\n", name, *violation);
-    if (played.differs_at) {
+    if (checked_run.differs_at) {
         return fmt::format("{}: plays differently from {} ms on than when it was recorded, with another version\n",
-                           name, file::write_milliseconds(*played.differs_at));
+                           name, file::write_milliseconds(*checked_run.differs_at));
     }
-    const bool knows_clients = sim::Capabilities(played.world).knows_clients();
+    const bool knows_clients = sim::Capabilities(checked_run.world).knows_clients();
     return fmt::format(
-        "{}: {}, {}, {} events\n", name, describe_held_properties(played.world.config),
+        "{}: {}, {}, {} events\n", name, describe_held_properties(checked_run.world.config),
         knows_clients ? "the answers to clients are linearizable" : "answers to clients were not checked",
-        played.world.events);
+        checked_run.world.events);
 }
 
 int check_files(const CheckOptions& options) {
@@ -92,14 +94,14 @@ int check_files(const CheckOptions& options) {
         ClientRecorder clients;
         sim::StepChecks steps;
         const sim::Listener listener = sim::Listener(clients, raft::TraceLevel::Events).with(&steps);
-        const CheckedRun played = run_checked(scenarios[i], end_of(scenarios[i]), listener,
-                                              {options.files[i] + ": until", options.max_events});
-        std::optional<std::string> violation = played.violations.empty()
-                                                   ? clients.linearizability_violation(played.world)
-                                                   : describe(played.violations.front());
+        const CheckedRun checked_run = run_checked(scenarios[i], end_of(scenarios[i]), listener,
+                                                   {options.files[i] + ": until", options.max_events});
+        std::optional<std::string> violation = checked_run.violations.empty()
+                                                   ? clients.linearizability_violation(checked_run.world)
+                                                   : describe(checked_run.violations.front());
         if (!violation && steps.failure) violation = describe(check::finding_of(*steps.failure));
-        text += verdict(file::printable(options.files[i], 200), played, violation);
-        if (violation || played.differs_at) code = kExitCheckFailed;
+        text += verdict_line(file::printable(options.files[i], 200), checked_run, violation);
+        if (violation || checked_run.differs_at) code = kExitCheckFailed;
     }
     return print(text, code);
 }

@@ -35,7 +35,7 @@ void add_window_options(Subcommand& program, StartupRequest& request) {
     program.option("--picture", "OUT", "", request.picture, as_png_name)->group("");
 }
 
-std::string icon_file() {
+std::string icon_svg() {
     constexpr float kSize = 256;
     const std::array scenes{render::icon(render::light_theme(), kSize)};
     return render::to_svg(scenes, scenes[0].area, render::kNone);
@@ -52,8 +52,8 @@ void reserve_standard_descriptors() {
 
 } // namespace
 
-std::variant<int, StartupRequest> command_line(int argc, const char* const* argv, const PngPainter& paint_png,
-                                               const FilmWriterFactory& start_film) {
+std::variant<int, StartupRequest> run_command_line(int argc, const char* const* argv, const PngPainter& paint_png,
+                                                   const FilmWriterFactory& start_film) {
     reserve_standard_descriptors();
     // With these signals ignored, a closed pipe and a file size limit become ordinary write errors, which the program
     // reports.
@@ -84,7 +84,7 @@ std::variant<int, StartupRequest> command_line(int argc, const char* const* argv
             return code;
         }
         if (program.has("--man")) return print(man_page(app), kExitSuccess);
-        if (program.has("--icon")) return print(icon_file(), kExitSuccess);
+        if (program.has("--icon")) return print(icon_svg(), kExitSuccess);
         program.parse_values();
         if (request.at && !request.file) throw OptionError{"--at", "is without FILE, expected a scenario"};
         return request;

@@ -1,4 +1,4 @@
-// Parses the command line. Runs its commands, such as `run` and `shot`; the caller opens the window.
+// Parses the command line and runs its subcommands, such as `run` and `shot`. Opening the window is left to the caller.
 #pragma once
 
 #include <variant>
@@ -10,7 +10,7 @@ namespace app {
 
 // Runs the command and returns its exit code, or returns the request to open the window. Writes each error as one line
 // to standard error.
-std::variant<int, StartupRequest> command_line(int argc, const char* const* argv, const PngPainter& paint_png,
-                                               const FilmWriterFactory& start_film = {});
+std::variant<int, StartupRequest> run_command_line(int argc, const char* const* argv, const PngPainter& paint_png,
+                                                   const FilmWriterFactory& start_film = {});
 
 } // namespace app

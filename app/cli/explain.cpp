@@ -48,7 +48,7 @@ raft::NodeId as_node(const Argument& argument) {
     return static_cast<raft::NodeId>(name[0] - 'A');
 }
 
-// A number that is too large becomes the id of a client that cannot exist.
+// Clamps a number that is too large to an id that no client can have.
 raft::ClientId as_client(const Argument& argument) {
     return static_cast<raft::ClientId>(std::min<std::uint64_t>(as_unsigned(argument), sim::kMaxClientId + 1));
 }
@@ -78,7 +78,8 @@ struct ClaimSubject {
     }
 };
 
-// A claim about a leader of an old term that has not stepped down, if there is one.
+// Returns the claim that a leader of an old term has stepped down, for the first such leader that has not. Returns
+// nullopt if there is none.
 std::optional<why::Claim> old_leader_claim(const sim::World& world) {
     for (const sim::Server& server : world.servers) {
         const why::Claim claim = why::HasSteppedDown{server.node.id};
@@ -92,18 +93,18 @@ void seek(Session& session, const ExplainOptions& options) {
     session.set_max_events(history::Run::kUnlimited);
     session.set_playing(false);
     session.apply(GoTo{options.at});
-    const sim::Time goal = session.goal().value_or(session.now());
+    const sim::Time goal = session.seek_target().value_or(session.now());
     const sim::InputSequence inputs = session.run().inputs(session.position().branch);
     EventLimit limit("--at", options.max_events);
     for (;; session.tick(0)) {
         limit.check(session.history().newest(), inputs, goal);
-        if (!session.goal()) return;
+        if (!session.seek_target()) return;
         show_playing(session.now(), goal);
     }
 }
 
 int explain_run(const ExplainOptions& options) {
-    const auto loaded_languages = languages_with(options.language);
+    const auto loaded_languages = load_languages_requiring(options.language);
     if (const int* code = std::get_if<int>(&loaded_languages)) return *code;
     const Language& language = *std::get<Languages>(loaded_languages).find(options.language);
     show_reading(options.file);

@@ -92,16 +92,16 @@ void validate(const Subcommand& command, const FilmOptions& options) {
 constexpr int kWordsPerMinute = 180; // the reading speed for the text of a step
 
 // A part of a film: one time range of a run and, for a lesson, the step that it belongs to.
-struct Part {
+struct FilmPart {
     PictureSubject subject;
     FilmTimes times;
     std::shared_ptr<const lesson::CompiledLesson> lesson; // nullptr: a scenario
     std::size_t step = 0;
 };
 
-Part part_of_step(const std::shared_ptr<const lesson::CompiledLesson>& lesson, std::size_t step,
-                  const FilmOptions& options) {
-    Part part{
+FilmPart part_of_step(const std::shared_ptr<const lesson::CompiledLesson>& lesson, std::size_t step,
+                      const FilmOptions& options) {
+    FilmPart part{
         .subject = step_subject(*lesson, step, options.style.language), .times = {}, .lesson = lesson, .step = step};
     part.times = {.from = lesson->steps[step].start,
                   .to = lesson->steps[step].end,
@@ -117,16 +117,16 @@ struct FrameCount {
 };
 
 // Returns an exit code if recording fails.
-std::optional<int> record(Part& part, const FilmMoments& moments, const FilmOptions& options,
-                          const render::Catalog& catalog, FilmWriter& writer, FrameCount& frames) {
+std::optional<int> record_part(FilmPart& part, const FilmMoments& moments, const FilmOptions& options,
+                               const render::Catalog& catalog, FilmWriter& writer, FrameCount& frames) {
     history::Run& run = part.subject.run;
     const sim::InputSequence inputs = run.inputs(0);
     sim::Cursor cursor = history::replay(run, {0, part.times.from});
     render::View view = view_of(options.style, catalog, part.times.speed);
-    for (int picture = 0; picture < moments.frame_count(); ++picture) {
+    for (int frame = 0; frame < moments.frame_count(); ++frame) {
         show_progress("recording", frames.recorded++, frames.total);
-        cursor.play(inputs, moments.at(picture));
-        view.paused_for = moments.still_for(picture);
+        cursor.play(inputs, moments.at(frame));
+        view.seconds_paused = moments.seconds_frozen(frame);
         if (part.lesson != nullptr) part.subject.focus = focus_of(*part.lesson, part.step, cursor.world());
         const auto error = writer.add(picture_of(part.subject, cursor.world(), view, options.style));
         if (error) return report_bad_input(options.out, "film", *error);
@@ -135,19 +135,19 @@ std::optional<int> record(Part& part, const FilmMoments& moments, const FilmOpti
 }
 
 // The parts of the film, in order. Uses a deque because parts cannot be copied.
-std::variant<std::deque<Part>, file::Problem> parts_of(const FilmOptions& options, const render::Catalog& catalog) {
-    std::deque<Part> parts;
+std::variant<std::deque<FilmPart>, file::Problem> parts_of(const FilmOptions& options, const render::Catalog& catalog) {
+    std::deque<FilmPart> parts;
     if (!options.steps) {
-        auto subject = scenario_subject(options.file, options.to, catalog);
+        auto subject = load_scenario_subject(options.file, options.to, catalog);
         if (auto* problem = std::get_if<file::Problem>(&subject)) return std::move(*problem);
         const FilmTimes times{.from = options.from, .to = options.to, .speed = options.speed.value_or(kDefaultSpeed)};
         parts.push_back({.subject = std::get<PictureSubject>(std::move(subject)), .times = times});
         return parts;
     }
-    auto read = compiled_lesson(options.file);
-    if (auto* problem = std::get_if<file::Problem>(&read)) return std::move(*problem);
+    auto compiled = load_and_compile_lesson(options.file);
+    if (auto* problem = std::get_if<file::Problem>(&compiled)) return std::move(*problem);
     const auto lesson =
-        std::make_shared<const lesson::CompiledLesson>(std::get<lesson::CompiledLesson>(std::move(read)));
+        std::make_shared<const lesson::CompiledLesson>(std::get<lesson::CompiledLesson>(std::move(compiled)));
     for (const std::uint64_t step : {options.steps->first, options.steps->second}) {
         if (auto problem = validate_step_number(*lesson, "--beats", step)) return *problem;
     }
@@ -156,20 +156,21 @@ std::variant<std::deque<Part>, file::Problem> parts_of(const FilmOptions& option
     return parts;
 }
 
-int film(const FilmOptions& options, const FilmWriterFactory& start) {
-    const auto languages = languages_with(options.style.language);
+int record_film(const FilmOptions& options, const FilmWriterFactory& start_film) {
+    const auto languages = load_languages_requiring(options.style.language);
     if (const int* code = std::get_if<int>(&languages)) return *code;
     const render::Catalog& catalog = std::get<Languages>(languages).find(options.style.language)->catalog;
     if (options.file != "-" && same_file(options.out, options.file)) {
         return report_bad_usage("--out", "is the file itself, expected another one");
     }
     show_reading(options.file);
-    auto read = parts_of(options, catalog);
-    if (const auto* problem = std::get_if<file::Problem>(&read)) return report_bad_input(options.file, *problem);
-    auto& parts = std::get<std::deque<Part>>(read);
+    auto loaded_parts = parts_of(options, catalog);
+    if (const auto* problem = std::get_if<file::Problem>(&loaded_parts))
+        return report_bad_input(options.file, *problem);
+    auto& parts = std::get<std::deque<FilmPart>>(loaded_parts);
     FrameCount frames;
     std::vector<FilmMoments> moments; // of each part
-    for (Part& part : parts) {
+    for (FilmPart& part : parts) {
         history::Run& run = part.subject.run;
         play_to(run, part.times.to, {options.steps ? "--beats" : "--to", options.max_events});
         moments.emplace_back(part.times, run, options.slow_elections);
@@ -182,14 +183,14 @@ int film(const FilmOptions& options, const FilmWriterFactory& start) {
     }
 
     const render::Theme& theme = options.style.dark ? render::dark_theme() : render::light_theme();
-    auto started = start({.path = options.out,
-                          .width = options.style.size.width,
-                          .height = options.style.size.height,
-                          .background = theme.background});
+    auto started = start_film({.path = options.out,
+                               .width = options.style.size.width,
+                               .height = options.style.size.height,
+                               .background = theme.background});
     if (const auto* error = std::get_if<std::string>(&started)) return report_bad_input(options.out, "film", *error);
     FilmWriter& writer = *std::get<std::unique_ptr<FilmWriter>>(started);
     for (std::size_t i = 0; i < parts.size(); ++i) {
-        if (const auto code = record(parts[i], moments[i], options, catalog, writer, frames)) return *code;
+        if (const auto code = record_part(parts[i], moments[i], options, catalog, writer, frames)) return *code;
     }
     show_progress("encoding");
     if (const auto error = writer.finish()) return report_bad_input(options.out, "film", *error);
@@ -214,7 +215,7 @@ void add_film(Subcommand& program) {
     add_max_events_option(command, options.max_events);
     command.set_handler([&](const MediaBackend& media) {
         validate(command, options);
-        return film(options, media.start_film);
+        return record_film(options, media.start_film);
     });
 }
 

@@ -24,7 +24,7 @@ struct LessonPrintOptions {
     bool html = false;                   // as a page with pictures
 };
 
-std::string verdict(const std::string& name, const lesson::CompiledLesson& compiled) {
+std::string verdict_line(const std::string& name, const lesson::CompiledLesson& compiled) {
     std::string languages;
     for (const std::string& language : compiled.lesson.languages)
         languages += (languages.empty() ? "" : ", ") + language;
@@ -33,8 +33,8 @@ std::string verdict(const std::string& name, const lesson::CompiledLesson& compi
 }
 
 // The program's texts in this language, or in English if there is no translation.
-std::optional<Language> language_of(std::string_view code) {
-    const auto assets = find_assets(environment("RAFTARIUM_ASSETS"), program_file());
+std::optional<Language> load_ui_language(std::string_view code) {
+    const auto assets = find_assets(environment_variable("RAFTARIUM_ASSETS"), program_file());
     if (!assets) return std::nullopt;
     const auto languages = Languages::load(*assets);
     const auto* loaded = std::get_if<Languages>(&languages);
@@ -56,9 +56,9 @@ int check_lessons(const std::vector<std::string>& files) {
     // Read all files first, so that a bad one is reported before any lesson is played.
     std::vector<lesson::Lesson> lessons;
     for (const std::string& path : files) {
-        auto read = load_complete_lesson(path);
-        if (const int* code = std::get_if<int>(&read)) return *code;
-        lessons.push_back(std::get<lesson::Lesson>(std::move(read)));
+        auto loaded = load_complete_lesson(path);
+        if (const int* code = std::get_if<int>(&loaded)) return *code;
+        lessons.push_back(std::get<lesson::Lesson>(std::move(loaded)));
     }
 
     std::string text;
@@ -68,22 +68,22 @@ int check_lessons(const std::vector<std::string>& files) {
         lesson::CompiledLesson checked = lesson::check(std::move(lessons[i]));
         check_glyphs(files[i], checked);
         if (report_lesson_errors(files[i], checked) == kExitCheckFailed) code = kExitCheckFailed;
-        if (checked.defects.empty()) text += verdict(file::printable(files[i], 200), checked);
+        if (checked.defects.empty()) text += verdict_line(file::printable(files[i], 200), checked);
     }
     return print(text, code);
 }
 
 // Writes a small lesson as a starting point. The file must not exist yet.
 int new_lesson(const std::string& path) {
-    const auto assets = find_assets(environment("RAFTARIUM_ASSETS"), program_file());
+    const auto assets = find_assets(environment_variable("RAFTARIUM_ASSETS"), program_file());
     if (!assets) {
         return report_bad_input("assets", "reading",
                                 "not found beside the program, expected a folder that $RAFTARIUM_ASSETS names");
     }
-    const std::string example = (*assets / "templates" / "lesson.json").string();
-    const auto text = read_whole_file(example);
+    const std::string template_path = (*assets / "templates" / "lesson.json").string();
+    const auto text = read_whole_file(template_path);
     if (const auto* problem = std::get_if<FileProblem>(&text))
-        return report_bad_input(example, "reading", problem->message);
+        return report_bad_input(template_path, "reading", problem->message);
     std::error_code error;
     if (!is_standard_output(path) && std::filesystem::exists(path, error)) {
         return report_bad_input(path, "writing", "is there already, expected the name of a new file");
@@ -93,15 +93,15 @@ int new_lesson(const std::string& path) {
 
 // Prints all steps as text, even if the lesson has errors.
 int print_lesson(const LessonPrintOptions& options) {
-    auto read = load_complete_lesson(options.lesson);
-    if (const int* code = std::get_if<int>(&read)) return *code;
-    const lesson::CompiledLesson compiled = lesson::compile(std::get<lesson::Lesson>(std::move(read)));
+    auto loaded = load_complete_lesson(options.lesson);
+    if (const int* code = std::get_if<int>(&loaded)) return *code;
+    const lesson::CompiledLesson compiled = lesson::compile(std::get<lesson::Lesson>(std::move(loaded)));
     const int code = report_lesson_errors(options.lesson, compiled);
     const std::vector<std::string>& languages = compiled.lesson.languages;
     const std::string language = options.language.value_or(languages.front());
-    for (const std::string& known : languages) {
-        if (known != language) continue;
-        const std::optional<Language> ui_language = language_of(language);
+    for (const std::string& available : languages) {
+        if (available != language) continue;
+        const std::optional<Language> ui_language = load_ui_language(language);
         if (options.html && ui_language) return print(lesson_page(compiled, *ui_language), code);
         return print(
             lesson::print(compiled, language, ui_language ? print_labels(*ui_language) : lesson::PrintLabels()), code);

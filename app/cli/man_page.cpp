@@ -65,7 +65,7 @@ std::string commands_of(const CLI::App& app, const std::string& prefix) {
 std::string man_page(const CLI::App& app) {
     const std::string& name = app.get_name();
     std::string description = app.get_description();
-    if (description.ends_with('.')) description.pop_back(); // the line NAME has no full stop
+    if (description.ends_with('.')) description.pop_back(); // the NAME section has no full stop
     std::string text = fmt::format(".TH RAFTARIUM 1 \"\" \"raftarium {}\" \"User Commands\"\n.SH NAME\n{} \\- {}\n",
                                    RAFTARIUM_VERSION, escape(name), escape(description));
     text += ".SH SYNOPSIS\n.B " + escape(name) + "\n[\\fIOPTIONS\\fR] [\\fIFILE\\fR]\n";

@@ -19,8 +19,8 @@
 namespace app {
 namespace {
 
-// 16 pixels in a picture of 1600 × 1000. In a larger picture the text grows in proportion; in a smaller one it shrinks
-// less, to stay readable.
+// Returns the font size: 16 pixels in a picture of 1600 × 1000. In a larger picture the text grows in proportion; in a
+// smaller one it shrinks less, to stay readable.
 float font_size(const PictureStyle& style, bool presenting) {
     const float scale =
         std::min(static_cast<float>(style.size.width) / 1600.0F, static_cast<float>(style.size.height) / 1000.0F);
@@ -29,7 +29,7 @@ float font_size(const PictureStyle& style, bool presenting) {
 }
 
 std::string menu_title(const render::Catalog& catalog, const std::string& name) {
-    const auto assets = find_assets(environment("RAFTARIUM_ASSETS"), program_file());
+    const auto assets = find_assets(environment_variable("RAFTARIUM_ASSETS"), program_file());
     if (!assets) return name;
     const ScenarioLibrary library(*assets);
     const std::string_view id = find_scenario_id(library.scenarios(), name);
@@ -38,10 +38,10 @@ std::string menu_title(const render::Catalog& catalog, const std::string& name) 
 
 PictureSize as_picture_size(const Argument& argument) {
     const std::string_view text = argument.text;
-    const std::size_t x = text.find('x');
+    const std::size_t separator = text.find('x');
     PictureSize size;
-    const bool parsed = x != std::string_view::npos && parse_number(text.substr(0, x), size.width) &&
-                        parse_number(text.substr(x + 1), size.height);
+    const bool parsed = separator != std::string_view::npos && parse_number(text.substr(0, separator), size.width) &&
+                        parse_number(text.substr(separator + 1), size.height);
     const bool in_range = size.width >= 320 && size.width <= 8192 && size.height >= 240 && size.height <= 8192;
     if (!parsed || !in_range) argument.reject("WIDTHxHEIGHT in pixels from 320x240 to 8192x8192");
     return size;
@@ -57,8 +57,8 @@ void add_style_options(Subcommand& command, PictureStyle& style) {
     command.parser().add_flag("--present", style.presenting, "Presentation size: large text and nodes");
 }
 
-std::variant<PictureSubject, file::Problem> scenario_subject(const std::string& file, sim::Time at,
-                                                             const render::Catalog& catalog) {
+std::variant<PictureSubject, file::Problem> load_scenario_subject(const std::string& file, sim::Time at,
+                                                                  const render::Catalog& catalog) {
     auto loaded = load_scenario(file);
     if (const auto* problem = std::get_if<file::Problem>(&loaded)) return *problem;
     const auto& scenario = std::get<file::Scenario>(loaded);
@@ -69,7 +69,7 @@ std::variant<PictureSubject, file::Problem> scenario_subject(const std::string& 
                           .narration = {}};
 }
 
-std::variant<lesson::CompiledLesson, file::Problem> compiled_lesson(const std::string& file) {
+std::variant<lesson::CompiledLesson, file::Problem> load_and_compile_lesson(const std::string& file) {
     auto loaded = load_lesson(file);
     if (const auto* problem = std::get_if<file::Problem>(&loaded)) return *problem;
     return lesson::compile(std::move(std::get<LoadedLesson>(loaded).lesson));
@@ -110,8 +110,8 @@ std::vector<render::Scene> picture_of(const PictureSubject& subject, const sim::
                                       const PictureStyle& style) {
     const render::Caption caption{.name = subject.name,
                                   .narration = text_runs(subject.narration),
-                                  .timeline = subject.focus.timeline,
-                                  .about_timeline = subject.focus.points_at(Panel::Timeline)};
+                                  .show_timeline = subject.focus.timeline,
+                                  .refers_to_timeline = subject.focus.points_at(Panel::Timeline)};
     return render::picture(subject.run.history(0), world, caption, view_with_focus(view, subject.focus),
                            {0, 0, static_cast<float>(style.size.width), static_cast<float>(style.size.height)});
 }

@@ -1,4 +1,4 @@
-// What `shot` and `film` share: the style and the content of a picture.
+// The style and the content of a picture, shared by `shot` and `film`.
 #pragma once
 
 #include <cstdint>
@@ -30,7 +30,7 @@ struct PictureStyle {
     bool presenting = false;
 };
 
-// Declares --size, --theme, --lang and --present. The help gives the present size of `style` as the default.
+// Declares --size, --theme, --lang and --present. The help gives the current size of `style` as the default.
 void add_style_options(Subcommand& command, PictureStyle& style);
 
 // One moment of a run, with its title and the visible parts.
@@ -43,14 +43,14 @@ struct PictureSubject {
     double speed = kDefaultSpeed; // the playback speed in the window, which influences the view
 };
 
-// A scenario that comes with the program gets the title that it has in the menu.
-std::variant<PictureSubject, file::Problem> scenario_subject(const std::string& file, sim::Time at,
-                                                             const render::Catalog& catalog);
+// Loads the scenario as the subject at time `at`. A built-in scenario gets the title that it has in the menu.
+std::variant<PictureSubject, file::Problem> load_scenario_subject(const std::string& file, sim::Time at,
+                                                                  const render::Catalog& catalog);
 
 // The subject at the end of a step.
 PictureSubject step_subject(const lesson::CompiledLesson& lesson, std::size_t step, std::string_view language);
 
-std::variant<lesson::CompiledLesson, file::Problem> compiled_lesson(const std::string& file);
+std::variant<lesson::CompiledLesson, file::Problem> load_and_compile_lesson(const std::string& file);
 
 // Returns a problem if the step number, counted from 1, is out of range.
 std::optional<file::Problem> validate_step_number(const lesson::CompiledLesson& lesson, std::string_view option,

@@ -114,8 +114,8 @@ void report_missing_glyphs(const std::string& file, std::span<const render::Scen
     }
 }
 
-std::variant<Languages, int> languages_with(const std::string& code) {
-    const auto assets = find_assets(environment("RAFTARIUM_ASSETS"), program_file());
+std::variant<Languages, int> load_languages_requiring(const std::string& code) {
+    const auto assets = find_assets(environment_variable("RAFTARIUM_ASSETS"), program_file());
     if (!assets) {
         return report_bad_input(
             "assets", "reading",

@@ -33,13 +33,14 @@ int report_lesson_errors(const std::string& path, const lesson::CompiledLesson& 
 // emoji, so for those it only writes a note to standard error.
 void check_glyphs(const std::string& path, lesson::CompiledLesson& lesson);
 
-// Writes a line to standard error for each text of a picture with such characters.
+// Writes a line to standard error for each text of a picture that has characters the fonts lack.
 void report_missing_glyphs(const std::string& file, std::span<const render::Scene> scenes);
 
 // Returns all languages if `code` is one of them. Otherwise reports an error and returns the exit code.
-std::variant<Languages, int> languages_with(const std::string& code);
+std::variant<Languages, int> load_languages_requiring(const std::string& code);
 
-// Writes a text to a file or, as "-", to standard output. Returns `code`, or another exit code if that fails.
+// Writes the text to a file, or to standard output if `path` is "-". Returns the exit code `code`, or an error code if
+// writing fails.
 int write_output(const std::string& path, std::string_view text, int code);
 inline int print(std::string_view text, int code) {
     return write_output("-", text, code);

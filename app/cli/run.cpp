@@ -73,9 +73,9 @@ std::variant<std::optional<Output>, int> open_output(const std::optional<std::st
     return Output{*path, std::move(std::get<AtomicFile>(opened))};
 }
 
-std::string state_of(const CheckedRun& played) {
+std::string state_json_of(const CheckedRun& checked_run) {
     std::vector<file::ReportedViolation> violations;
-    for (const check::Violation& violation : played.violations) {
+    for (const check::Violation& violation : checked_run.violations) {
         violations.push_back({.property = std::string(check::id_of(violation)),
                               .at = violation.at,
                               .event = violation.event,
@@ -84,16 +84,16 @@ std::string state_of(const CheckedRun& played) {
                               .term = violation.term,
                               .index = violation.index});
     }
-    return file::write_state(played.world, violations);
+    return file::write_state(checked_run.world, violations);
 }
 
-std::string summary_of(const CheckedRun& played, const file::Scenario& scenario) {
+std::string summary_of(const CheckedRun& checked_run, const file::Scenario& scenario) {
     const std::string name = file::printable(scenario.name, 200);
-    const sim::Capabilities capabilities(played.world);
+    const sim::Capabilities capabilities(checked_run.world);
     const std::string seed = capabilities.knows_timing() ? fmt::format(", seed {}", scenario.config.seed) : "";
     std::string text = fmt::format("{}{}{} ms{}, {} events\n", name, name.empty() ? "" : ": ",
-                                   file::write_milliseconds(played.world.now), seed, played.world.events);
-    for (const sim::Server& server : played.world.servers) {
+                                   file::write_milliseconds(checked_run.world.now), seed, checked_run.world.events);
+    for (const sim::Server& server : checked_run.world.servers) {
         const raft::Node& node = server.node;
         if (!capabilities.knows_state(node.id)) {
             text += fmt::format("{}  no data\n", raft::name_of(node.id));
@@ -110,16 +110,16 @@ std::string summary_of(const CheckedRun& played, const file::Scenario& scenario)
                             has_value ? fmt::format("  value {}", node.machine.value) : "",
                             server.paused ? "  paused" : "");
     }
-    if (played.differs_at) {
+    if (checked_run.differs_at) {
         text += fmt::format("plays differently from {} ms on than when it was recorded, with another version\n",
-                            file::write_milliseconds(*played.differs_at));
+                            file::write_milliseconds(*checked_run.differs_at));
     }
-    if (played.violations.empty()) return text + describe_held_properties(scenario.config) + '\n';
-    return text + "broken: " + describe(played.violations.front()) + '\n';
+    if (checked_run.violations.empty()) return text + describe_held_properties(scenario.config) + '\n';
+    return text + "broken: " + describe(checked_run.violations.front()) + '\n';
 }
 
 // Flushes all files to disk before any of them is moved to its final name.
-std::optional<int> finish(const std::vector<Output*>& outputs) {
+std::optional<int> commit_outputs(const std::vector<Output*>& outputs) {
     for (Output* output : outputs) {
         if (const auto error = output->file.sync()) return report_bad_input(output->path, "writing", *error);
     }
@@ -163,19 +163,19 @@ int play(const RunOptions& options, const file::Scenario& scenario, sim::Time un
     };
     const bool needs_events = events || shiviz;
     const EventLimit limit(options.until ? "--until" : options.file + ": until", options.max_events);
-    const CheckedRun played =
+    const CheckedRun checked_run =
         run_checked(scenario, until, needs_events ? sim::Listener(write) : sim::Listener(), limit, should_continue);
 
     if (shows_progress) show_progress("writing");
-    const std::string final_state = state ? state_of(played) : "";
+    const std::string final_state = state ? state_json_of(checked_run) : "";
     if (on_terminal(state)) end_progress();
     if (state) state->file.write(final_state);
-    if (const auto code = finish(outputs)) return *code;
+    if (const auto code = commit_outputs(outputs)) return *code;
 
-    const int code = played.violations.empty() && !played.differs_at ? kExitSuccess : kExitCheckFailed;
+    const int code = checked_run.violations.empty() && !checked_run.differs_at ? kExitSuccess : kExitCheckFailed;
     const bool writes_to_stdout =
         std::ranges::any_of(outputs, [](const Output* output) { return is_standard_output(output->path); });
-    return writes_to_stdout ? code : print(summary_of(played, scenario), code);
+    return writes_to_stdout ? code : print(summary_of(checked_run, scenario), code);
 }
 
 int run(const RunOptions& options) {

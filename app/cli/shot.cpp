@@ -33,26 +33,26 @@ std::variant<PictureBytes, std::string> encode(const ShotOptions& options, std::
                                                render::Color background, const PngPainter& paint_png) {
     const auto [width, height] = options.style.size;
     if (has_extension(options.out, ".png")) return paint_png(scenes, width, height, background);
-    const render::Rect size{0, 0, static_cast<float>(width), static_cast<float>(height)};
-    return PictureBytes{render::to_svg(scenes, size, background)};
+    const render::Rect area{0, 0, static_cast<float>(width), static_cast<float>(height)};
+    return PictureBytes{render::to_svg(scenes, area, background)};
 }
 
-int shot(const ShotOptions& options, const PngPainter& paint_png) {
-    const auto languages = languages_with(options.style.language);
+int write_shot(const ShotOptions& options, const PngPainter& paint_png) {
+    const auto languages = load_languages_requiring(options.style.language);
     if (const int* code = std::get_if<int>(&languages)) return *code;
     const render::Catalog& catalog = std::get<Languages>(languages).find(options.style.language)->catalog;
     show_reading(options.file);
     lesson::CompiledLesson lesson;
     std::variant<PictureSubject, file::Problem> loaded = file::Problem{};
     if (!options.step) {
-        loaded = scenario_subject(options.file, options.at, catalog);
+        loaded = load_scenario_subject(options.file, options.at, catalog);
     } else {
-        auto compiled = compiled_lesson(options.file);
-        auto* read = std::get_if<lesson::CompiledLesson>(&compiled);
-        const auto problem =
-            read == nullptr ? std::get<file::Problem>(compiled) : validate_step_number(*read, "--beat", *options.step);
+        auto compiled = load_and_compile_lesson(options.file);
+        auto* loaded_lesson = std::get_if<lesson::CompiledLesson>(&compiled);
+        const auto problem = loaded_lesson == nullptr ? std::get<file::Problem>(compiled)
+                                                      : validate_step_number(*loaded_lesson, "--beat", *options.step);
         if (problem) return report_bad_input(options.file, *problem);
-        lesson = std::move(*read);
+        lesson = std::move(*loaded_lesson);
         loaded = step_subject(lesson, *options.step - 1, options.style.language);
     }
     if (const auto* problem = std::get_if<file::Problem>(&loaded)) return report_bad_input(options.file, *problem);
@@ -68,7 +68,7 @@ int shot(const ShotOptions& options, const PngPainter& paint_png) {
     show_progress("painting");
     const sim::World& world = subject.run.at(subject.at);
     render::View view = view_of(options.style, catalog, subject.speed);
-    view.paused_for = render::kLongestEffect;
+    view.seconds_paused = render::kLongestEffect;
     const auto scenes = picture_of(subject, world, view, options.style);
 
     report_missing_glyphs(options.file, scenes);
@@ -100,7 +100,7 @@ void add_shot(Subcommand& program) {
         if (command.has("--at") == command.has("--beat")) {
             throw OptionError{"command line", "shot needs --at or --beat, expected exactly one of them"};
         }
-        return shot(options, media.paint_png);
+        return write_shot(options, media.paint_png);
     });
 }
 

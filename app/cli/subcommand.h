@@ -1,4 +1,4 @@
-// Declaring a subcommand: its options, how their values are parsed, and what it does.
+// The framework for subcommands: declaring their options, parsing the values, and running their handlers.
 #pragma once
 
 #include <CLI/CLI.hpp>
@@ -88,8 +88,8 @@ class Subcommand {
     bool has(const std::string& name) const { return parser_.count(name) > 0; }
     // Returns the innermost subcommand that the parsed command line names, or this one if it names none.
     Subcommand& selected();
-    // Parses the given values into their targets. CLI11 would do that before it handles --help, and with its own
-    // messages.
+    // Parses the given values into their targets. This is not left to CLI11, which would reject a bad value before it
+    // handles --help, and with its own message.
     void parse_values() const;
     // Parses the values and calls the handler. Returns the exit code.
     int run(const MediaBackend& media) const;
@@ -107,12 +107,12 @@ class Subcommand {
     CLI::App& parser_;
     std::shared_ptr<void> options_;
     Handler handler_;
-    // Lists, because CLI11 and the handlers refer to the elements.
+    // These are std::lists because CLI11 and the handlers keep references to the elements.
     std::list<ValueOption> values_;
     std::list<Subcommand> subcommands_;
 };
 
-// Each of these is defined in the file of its name.
+// Each of these is defined in its subcommand's source file, such as run.cpp.
 void add_run(Subcommand& program);
 void add_shot(Subcommand& program);
 void add_film(Subcommand& program);

@@ -11,10 +11,10 @@ namespace {
 
 using render::Catalog;
 
-// For a condition that is met, waiting or missing; like the marks in the window.
+// The marks for a condition that is met, waiting or missing, as in the window.
 constexpr std::array<std::string_view, 3> kMarks{"+", "…", "−"};
 
-void add_line(std::string& text, std::string_view lines, std::string_view prefix = "") {
+void add_lines(std::string& text, std::string_view lines, std::string_view prefix = "") {
     while (!lines.empty()) {
         const std::string_view line = lines.substr(0, lines.find('\n'));
         text.append(prefix).append(line).append("\n");
@@ -25,35 +25,35 @@ void add_line(std::string& text, std::string_view lines, std::string_view prefix
 void add_text(std::string& text, std::string_view key, const std::vector<Sentence>& sentences, const Catalog& catalog) {
     if (sentences.empty()) return;
     text += '\n';
-    add_line(text, catalog.get(key));
+    add_lines(text, catalog.get(key));
     for (const Sentence& item : sentences)
-        add_line(text, item.title, "  " + seconds_text(item.at) + "  ");
+        add_lines(text, item.title, "  " + seconds_text(item.at) + "  ");
 }
 
 void add_text(std::string& text, const ExplainedEvent& event, const Catalog& catalog) {
-    add_line(text, event.sentence.title);
-    add_line(text, event.sentence.detail, "  ");
-    add_line(text, event.rule, "  ");
-    add_line(text, event.sentence.citation, "  ");
-    add_line(text, seconds_text(event.sentence.at), "  ");
+    add_lines(text, event.sentence.title);
+    add_lines(text, event.sentence.detail, "  ");
+    add_lines(text, event.rule, "  ");
+    add_lines(text, event.sentence.citation, "  ");
+    add_lines(text, seconds_text(event.sentence.at), "  ");
     if (!event.changes.empty()) {
         text += '\n';
-        add_line(text, catalog.get("why.changed"));
+        add_lines(text, catalog.get("why.changed"));
         for (const FactLine& change : event.changes)
-            add_line(text, change.name + "  " + change.value, "  ");
+            add_lines(text, change.name + "  " + change.value, "  ");
     }
     add_text(text, "why.causes", event.causes, catalog);
     add_text(text, "why.effects", event.effects, catalog);
 }
 
 void add_text(std::string& text, const Answer& answer) {
-    add_line(text, answer.title);
-    add_line(text, answer.details, "  ");
+    add_lines(text, answer.title);
+    add_lines(text, answer.details, "  ");
     if (!answer.conditions.empty()) text += '\n';
     for (const ConditionText& item : answer.conditions) {
-        add_line(text, item.title, std::string(kMarks[static_cast<std::size_t>(item.status)]) + " ");
-        add_line(text, item.detail, "  ");
-        add_line(text, item.citation, "  ");
+        add_lines(text, item.title, std::string(kMarks[static_cast<std::size_t>(item.status)]) + " ");
+        add_lines(text, item.detail, "  ");
+        add_lines(text, item.citation, "  ");
     }
 }
 
@@ -71,17 +71,17 @@ WhyReport why_report(const Session& session, const std::optional<why::Claim>& cl
         language.catalog);
     WhyCache cache;
     const auto compute = [&] { return why_data(cache, session, list, view_state, language.code, language.catalog); };
-    WhyReport report{.data = compute(), .tried = {}};
+    WhyReport report{.data = compute(), .trials = {}};
     while (cache.trials.active())
         report.data = compute();
-    report.tried = cache.trials.results();
+    report.trials = cache.trials.results();
     for (const check::Violation* violation : session.history().first_violations()) {
         if (violation->at > session.now()) continue;
         const bool in_figure3 = static_cast<std::size_t>(violation->property) < check::kFigure3PropertyCount;
         std::string description = in_figure3 ? std::string() : imported_violation_text(*violation, language.catalog);
         if (in_figure3) {
-            const ContradictionText sides = text_of(*violation, language.catalog);
-            description = sides.first + " · " + sides.second;
+            const ContradictionText contradiction = text_of(*violation, language.catalog);
+            description = contradiction.first + " · " + contradiction.second;
         }
         report.violations.push_back(
             {.at = violation->at,
@@ -98,20 +98,20 @@ std::string text_of(const WhyReport& report, const Catalog& catalog) {
     } else if (report.data.event) {
         add_text(text, *report.data.event, catalog);
     } else {
-        add_line(text, catalog.get("panel.no_events"));
+        add_lines(text, catalog.get("panel.no_events"));
     }
     if (!report.violations.empty()) text += '\n';
     for (const WhyReport::ViolationText& item : report.violations) {
-        add_line(text, item.name, "✗ " + seconds_text(item.at) + "  ");
-        add_line(text, item.description, "  ");
+        add_lines(text, item.name, "✗ " + seconds_text(item.at) + "  ");
+        add_lines(text, item.description, "  ");
     }
-    if (!report.tried.empty()) {
+    if (!report.trials.empty()) {
         text += '\n';
-        add_line(text, catalog.get("why.what_if"));
+        add_lines(text, catalog.get("why.what_if"));
     }
-    for (const TrialResult& tried : report.tried) {
-        add_line(text, tried.text.title, "  ");
-        if (tried.finding.reached) add_line(text, tried.text.detail, "    ");
+    for (const TrialResult& trial : report.trials) {
+        add_lines(text, trial.text.title, "  ");
+        if (trial.finding.reached) add_lines(text, trial.text.detail, "    ");
     }
     return text;
 }

@@ -19,7 +19,7 @@ struct WhyReport {
         std::string description;
     };
     WhyData data;
-    std::vector<TrialResult> tried; // all what-if branches that were tried
+    std::vector<TrialResult> trials; // the results of all what-if branches
     std::vector<ViolationText> violations;
 };
 

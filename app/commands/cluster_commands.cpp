@@ -115,7 +115,7 @@ Inputs as_one_input(const sim::World& world, Inputs inputs) {
     return inputs;
 }
 
-Inputs first_that_changes(const Inputs& first, const Inputs& second) {
+Inputs first_nonempty(const Inputs& first, const Inputs& second) {
     return first.empty() ? second : first;
 }
 
@@ -167,11 +167,11 @@ Inputs reunite(const sim::World& world, raft::NodeSet nodes) {
 }
 
 Inputs kill_or_restart(const sim::World& world, raft::NodeSet nodes) {
-    return first_that_changes(to_each<sim::Kill>(world, nodes), to_each<sim::Restart>(world, nodes));
+    return first_nonempty(to_each<sim::Kill>(world, nodes), to_each<sim::Restart>(world, nodes));
 }
 
 Inputs pause_or_resume(const sim::World& world, raft::NodeSet nodes) {
-    return first_that_changes(to_each<sim::Pause>(world, nodes), to_each<sim::Resume>(world, nodes));
+    return first_nonempty(to_each<sim::Pause>(world, nodes), to_each<sim::Resume>(world, nodes));
 }
 
 bool has_leaving_leader(const sim::World& world) {
@@ -179,18 +179,18 @@ bool has_leaving_leader(const sim::World& world) {
     return leader && !world.servers[*leader].node.configuration.members.contains(*leader);
 }
 
-bool would_leave(const sim::World& world, raft::NodeSet nodes) {
+bool includes_target_member(const sim::World& world, raft::NodeSet nodes) {
     return !target_members(world).intersection_with(nodes).empty();
 }
 
 Inputs join_or_leave(const sim::World& world, raft::NodeSet nodes) {
     if (!sim::current_leader(world) || has_leaving_leader(world)) return {};
     const raft::NodeSet members = target_members(world);
-    return make_only_members(world, would_leave(world, nodes) ? members.without(nodes) : members.union_with(nodes),
-                             false);
+    return set_members(world, includes_target_member(world, nodes) ? members.without(nodes) : members.union_with(nodes),
+                       false);
 }
 
-Inputs make_only_members(const sim::World& world, raft::NodeSet nodes, bool jointly) {
+Inputs set_members(const sim::World& world, raft::NodeSet nodes, bool jointly) {
     const sim::ChangeMembers change{nodes, !jointly};
     return sim::has_effect(world, change) ? Inputs{change} : Inputs{};
 }
@@ -200,11 +200,11 @@ Inputs transfer_leadership_to(const sim::World& world, raft::NodeSet nodes) {
 }
 
 Inputs isolate_or_rejoin(const sim::World& world, raft::NodeSet nodes) {
-    return first_that_changes(to_each<sim::Isolate>(world, nodes), rejoin_all(world, nodes));
+    return first_nonempty(to_each<sim::Isolate>(world, nodes), rejoin_all(world, nodes));
 }
 
 Inputs separate_or_reunite(const sim::World& world, raft::NodeSet nodes) {
-    return first_that_changes(separate(world, nodes), reunite(world, nodes));
+    return first_nonempty(separate(world, nodes), reunite(world, nodes));
 }
 
 std::vector<sim::MessageId> messages_between(const sim::World& world, raft::NodeId a, raft::NodeId b) {
@@ -253,10 +253,10 @@ std::vector<ClientCommand> client_commands(const render::Catalog& catalog, const
         commands.push_back({catalog.fill("client.repeat", {{"op", command}}) + "###repeat",
                             {ApplyInputs{sim::Request{client.id, client.pinned_node, client.command}}}});
     }
-    RequestForm draft = view_state.draft;
-    draft.client = client.id;
-    draft.per_second = 0;
-    commands.push_back({imgui_label(catalog, "client.another", "another"), {draft, FocusRequestBox{}}});
+    RequestForm form = view_state.request_form;
+    form.client = client.id;
+    form.per_second = 0;
+    commands.push_back({imgui_label(catalog, "client.another", "another"), {form, FocusRequestBox{}}});
     if (client.load.is_active()) {
         commands.push_back(
             {imgui_label(catalog, "client.end_load", "end_load"), {ApplyInputs{sim::Load{client.id, 0}}}});

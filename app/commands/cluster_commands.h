@@ -60,23 +60,23 @@ Inputs to_each(const sim::World& world, raft::NodeSet nodes) {
 
 Inputs rejoin_all(const sim::World& world, raft::NodeSet nodes); // restores all their links
 
-// Cuts all links between these nodes and the others. Links that were cut before stay cut, so there may be more than two
-// groups then.
+// Cuts all links between these nodes and the others. Links that were already cut stay cut, so the result may have more
+// than two groups.
 Inputs separate(const sim::World& world, raft::NodeSet nodes);
 // Restores all links between these nodes and the others.
 Inputs reunite(const sim::World& world, raft::NodeSet nodes);
 
-// Each returns the first of its two operations that changes something.
+// Each returns the inputs of its first operation, or of the second if the first would change nothing.
 Inputs kill_or_restart(const sim::World& world, raft::NodeSet nodes);
 Inputs pause_or_resume(const sim::World& world, raft::NodeSet nodes);
 // True if the leader is being removed: it steps down before it could begin another change.
 bool has_leaving_leader(const sim::World& world);
 // True if one of these nodes will be a member once all requested changes are complete.
-bool would_leave(const sim::World& world, raft::NodeSet nodes);
-// Asks the leader to remove these nodes if would_leave(), and to add them otherwise.
+bool includes_target_member(const sim::World& world, raft::NodeSet nodes);
+// Asks the leader to remove these nodes if includes_target_member(), and to add them otherwise.
 Inputs join_or_leave(const sim::World& world, raft::NodeSet nodes);
 // Makes exactly these nodes the members. If `jointly`, changes them all at once by joint consensus.
-Inputs make_only_members(const sim::World& world, raft::NodeSet nodes, bool jointly);
+Inputs set_members(const sim::World& world, raft::NodeSet nodes, bool jointly);
 
 // Transfers leadership to the node. Empty if `nodes` holds more than one.
 Inputs transfer_leadership_to(const sim::World& world, raft::NodeSet nodes);

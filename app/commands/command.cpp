@@ -84,13 +84,13 @@ Outcome if_digit_is_node(const CommandState& state, Action action) {
     return unavailable(nodes == 1 ? "keys.why_one_node" : "keys.why_node", {{"count", std::to_string(nodes)}});
 }
 
-Outcome select_also(State s) {
+Outcome toggle_selected(State s) {
     return if_digit_is_node(s, ToggleSelected{node_of_digit(s)});
 }
 
 // While a lesson asks a question, the digits choose an answer.
 Outcome select_node_or_answer(const CommandState& state) {
-    if (state.lesson == nullptr || !state.lesson->asks()) {
+    if (state.lesson == nullptr || !state.lesson->is_asking()) {
         return if_digit_is_node(state, Select{render::NodeTarget{node_of_digit(state)}});
     }
     const std::size_t choices = state.lesson->content().question->choices.size();
@@ -115,7 +115,7 @@ Outcome node_command(const CommandState& state, Inputs (*make_inputs)(const sim:
 }
 
 template <auto kMakeInputs>
-Outcome process_command(const CommandState& state) {
+Outcome node_process_command(const CommandState& state) {
     return node_command(state, kMakeInputs, [](const sim::World& world, raft::NodeSet nodes) {
         if (nodes.size() > 1) return "keys.why_none_of_them";
         const sim::Server& server = world.servers[nodes_in(nodes).front()];
@@ -123,7 +123,7 @@ Outcome process_command(const CommandState& state) {
     });
 }
 
-Outcome take_snapshots_of(const CommandState& state) {
+Outcome take_snapshots(const CommandState& state) {
     return node_command(state, to_each<sim::TakeSnapshot>, [](const sim::World& world, raft::NodeSet nodes) {
         if (nodes.size() > 1) return "keys.why_none_of_them";
         const sim::Server& server = world.servers[nodes_in(nodes).front()];
@@ -236,7 +236,7 @@ Outcome escape(const CommandState& state) {
     return {};
 }
 
-constexpr unsigned kText = Repeats | WorksInHelp;
+constexpr unsigned kTextSizeTraits = Repeats | WorksInHelp;
 
 // In the order of the help.
 constexpr auto kCommands = std::to_array<CommandInfo>({
@@ -260,14 +260,14 @@ constexpr auto kCommands = std::to_array<CommandInfo>({
     {Command::Slower, {"["}, "keys.speed", "", slower, Repeats, "[  ]"},
     {Command::Faster, {"]"}, "keys.speed", "", faster, Repeats, "[  ]"},
     {Command::SelectNode, {"1 … 9"}, "keys.select", "", select_node_or_answer},
-    {Command::KillOrRestart, {"K"}, "keys.kill", "", process_command<kill_or_restart>, ChangesCluster},
-    {Command::PauseOrResume, {"Z"}, "keys.pause", "", process_command<pause_or_resume>, ChangesCluster},
-    {Command::FireTimer, {"T"}, "keys.timer", "", process_command<to_each<sim::FireTimer>>, ChangesCluster},
-    {Command::TakeSnapshot, {"O"}, "keys.snapshot", "", take_snapshots_of, ChangesCluster},
+    {Command::KillOrRestart, {"K"}, "keys.kill", "", node_process_command<kill_or_restart>, ChangesCluster},
+    {Command::PauseOrResume, {"Z"}, "keys.pause", "", node_process_command<pause_or_resume>, ChangesCluster},
+    {Command::FireTimer, {"T"}, "keys.timer", "", node_process_command<to_each<sim::FireTimer>>, ChangesCluster},
+    {Command::TakeSnapshot, {"O"}, "keys.snapshot", "", take_snapshots, ChangesCluster},
     {Command::JoinOrLeave, {"J"}, "keys.join", "", join_or_leave_cluster, ChangesCluster},
     {Command::TransferLeadership, {"A"}, "keys.hand_over", "", transfer_leadership, ChangesCluster},
     {Command::IsolateOrRejoin, {"I"}, "keys.isolate", "", link_command<isolate_or_rejoin>, ChangesCluster},
-    {Command::ToggleSelected, {"Ctrl 1 … 9"}, "keys.select_also", "", select_also},
+    {Command::ToggleSelected, {"Ctrl 1 … 9"}, "keys.select_also", "", toggle_selected},
     {Command::SeparateOrReunite, {"S"}, "keys.separate", "", link_command<separate_or_reunite>, ChangesCluster},
     {Command::Heal, {"H"}, "keys.heal", "faults.heal", heal, ChangesCluster},
     {Command::Undo, {"Ctrl Z"}, "keys.undo", "menu.undo", undo},
@@ -276,10 +276,28 @@ constexpr auto kCommands = std::to_array<CommandInfo>({
     {Command::NextTab, {"Tab"}, "keys.next_tab", "", next_tab},
     {Command::Theme, {"D"}, "keys.theme", "menu.theme", always<SwitchTheme>, WorksInHelp},
     {Command::Language, {"L"}, "keys.language", "", always<SwitchLanguage>, WorksInHelp},
-    {Command::TextLarger, {"Ctrl +"}, "keys.text_size", "menu.text_larger", always<TextLarger>, kText, "Ctrl + − 0"},
-    {Command::TextSmaller, {"Ctrl −"}, "keys.text_size", "menu.text_smaller", always<TextSmaller>, kText, "Ctrl + − 0"},
-    {Command::TextNormal, {"Ctrl 0"}, "keys.text_size", "menu.text_normal", always<TextNormal>, kText, "Ctrl + − 0"},
-    {Command::Present, {"P"}, "keys.present", "menu.present", always<SwitchPresenting>, WorksInHelp},
+    {Command::TextLarger,
+     {"Ctrl +"},
+     "keys.text_size",
+     "menu.text_larger",
+     always<TextLarger>,
+     kTextSizeTraits,
+     "Ctrl + − 0"},
+    {Command::TextSmaller,
+     {"Ctrl −"},
+     "keys.text_size",
+     "menu.text_smaller",
+     always<TextSmaller>,
+     kTextSizeTraits,
+     "Ctrl + − 0"},
+    {Command::TextNormal,
+     {"Ctrl 0"},
+     "keys.text_size",
+     "menu.text_normal",
+     always<TextNormal>,
+     kTextSizeTraits,
+     "Ctrl + − 0"},
+    {Command::Present, {"P"}, "keys.present", "menu.present", always<TogglePresenting>, WorksInHelp},
     {Command::TogglePanels, {"F9"}, "keys.fold", "menu.fold", always<TogglePanels>},
     {Command::ZoomToNode, {"N"}, "keys.look_closer", "menu.look_at_all", toggle_zoom},
     {Command::OpenMenu, {"Menu", "Shift F10"}, "keys.menu", "", open_menu},
@@ -302,8 +320,8 @@ constexpr auto kCommands = std::to_array<CommandInfo>({
     {Command::Escape, {"Esc"}, "", "", escape, WorksInHelp | WorksInDialogs},
     {Command::SelectAll, {}, "", "menu.select_all", select_all},
     {Command::ShareRun, {}, "", "menu.share", always<ShareRun>},
-    {Command::PointerHalo, {}, "", "menu.pointer_halo", always<SwitchPointerHalo>},
-    {Command::PressedKeys, {}, "", "menu.pressed_keys", always<SwitchPressedKeys>},
+    {Command::PointerHalo, {}, "", "menu.pointer_halo", always<TogglePointerHalo>},
+    {Command::PressedKeys, {}, "", "menu.pressed_keys", always<TogglePressedKeys>},
     {Command::ReducedMotion, {}, "", "menu.less_motion", always<ToggleReducedMotion>},
     {Command::ShowTimeline, {}, "", "menu.timeline", always<ToggleTimeline>},
     {Command::ExportStage, {}, "", "menu.export_stage", open_or_close<Dialog::ExportStage>},

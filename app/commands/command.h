@@ -1,5 +1,5 @@
-// The table of commands: what a user can ask for by a key, a menu entry or a button. Key presses, menus, the toolbar,
-// the help and docs/keys.md read it.
+// The table of commands that a user can invoke by a key, a menu entry or a button. Keyboard handling, menus, the
+// toolbar, the help and docs/keys.md are all based on it.
 #pragma once
 
 #include <array>

@@ -13,7 +13,7 @@ Actions apply_choice(const ManualMode& manual, std::size_t index, const sim::Inp
     if (!view_state.selected_next || index != manual.selected) return actions; // the selection stays where it is
     const std::size_t below = index + 1;
     actions.emplace_back(
-        SelectNext{below < manual.next.size() ? std::optional(manual.next[below].input) : std::nullopt});
+        SelectNext{below < manual.choices.size() ? std::optional(manual.choices[below].input) : std::nullopt});
     return actions;
 }
 
@@ -21,21 +21,21 @@ Actions apply_choice(const ManualMode& manual, std::size_t index, const sim::Inp
 
 std::optional<ManualMode> manual_mode_of(const Session& session, const sim::World& world, const ViewState& view_state) {
     if (world.config.time_mode != sim::TimeMode::Manual || session.playing()) return std::nullopt;
-    ManualMode manual{.next = sim::choices(world)};
+    ManualMode manual{.choices = sim::choices(world)};
     const auto selected = std::ranges::find_if(
-        manual.next, [&](const sim::Choice& choice) { return choice.input == view_state.selected_next; });
-    manual.replays = selected == manual.next.end() && !session.waits_for_user();
-    if (selected != manual.next.end()) manual.selected = static_cast<std::size_t>(selected - manual.next.begin());
+        manual.choices, [&](const sim::Choice& choice) { return choice.input == view_state.selected_next; });
+    manual.replays = selected == manual.choices.end() && !session.waits_for_user();
+    if (selected != manual.choices.end()) manual.selected = static_cast<std::size_t>(selected - manual.choices.begin());
     return manual;
 }
 
 Actions trigger_event(const ManualMode& manual, std::size_t index, const ViewState& view_state) {
-    if (index >= manual.next.size()) return {};
-    return apply_choice(manual, index, manual.next[index].input, view_state);
+    if (index >= manual.choices.size()) return {};
+    return apply_choice(manual, index, manual.choices[index].input, view_state);
 }
 
 Actions drop(const ManualMode& manual, const ViewState& view_state) {
-    const sim::Choice* chosen = manual.chosen();
+    const sim::Choice* chosen = manual.selected_choice();
     const auto* deliver = chosen == nullptr ? nullptr : std::get_if<sim::Deliver>(&chosen->input);
     if (deliver == nullptr) return {};
     return apply_choice(manual, manual.selected, sim::Drop{deliver->message}, view_state);
@@ -56,7 +56,7 @@ render::Target target_of(const sim::Choice& choice) {
 
 namespace {
 
-// The first kinds of steps are the kinds of events, in the same order.
+// The first values of StepKind match those of EventKind.
 static_assert(static_cast<int>(StepKind::Election) == static_cast<int>(history::EventKind::Election));
 static_assert(static_cast<int>(StepKind::Fault) == static_cast<int>(history::EventKind::Fault));
 
@@ -65,7 +65,7 @@ std::optional<ManualMode> manual_mode(const CommandState& state) {
 }
 
 Outcome trigger_if_any(const ManualMode& manual, std::size_t index, const ViewState& view_state) {
-    if (manual.next.empty()) return unavailable("keys.why_nothing_next");
+    if (manual.choices.empty()) return unavailable("keys.why_nothing_next");
     return {trigger_event(manual, index, view_state)};
 }
 
@@ -104,11 +104,11 @@ Outcome previous_event(const CommandState& state) {
 Outcome step_to(StepKind kind, const CommandState& state, bool forward) {
     if (!forward && state.session.now() == 0) return unavailable("keys.why_start");
     if (kind != StepKind::Message) {
-        return {{RememberStep{kind}, go_to_event(static_cast<history::EventKind>(kind), forward)}};
+        return {{RememberStepKind{kind}, go_to_event(static_cast<history::EventKind>(kind), forward)}};
     }
     const auto node = state.view_state.selected_node();
     if (!node) return unavailable("sought.select_first");
-    return {{RememberStep{kind}, go_to_event(MessageTo{*node}, forward)}};
+    return {{RememberStepKind{kind}, go_to_event(MessageTo{*node}, forward)}};
 }
 
 Outcome go_to_start(const CommandState& state) {
@@ -118,7 +118,7 @@ Outcome go_to_start(const CommandState& state) {
 
 Outcome go_to_end(const CommandState& state) {
     if (state.lesson_in_control()) return {{GoToStep{state.lesson->lesson().steps.size() - 1}}};
-    Outcome outcome{{GoToEnd{}}}; // which also pauses a run that plays at its end
+    Outcome outcome{{GoToEnd{}}}; // GoToEnd also pauses a run that is playing at its end
     if (state.session.end() == state.session.now()) outcome.why_not = unavailable("keys.why_end").why_not;
     return outcome;
 }
@@ -126,10 +126,10 @@ Outcome go_to_end(const CommandState& state) {
 Outcome select_next(const CommandState& state, int offset) {
     const auto manual = manual_mode(state);
     if (!manual) return unavailable("keys.why_timed");
-    if (manual->next.empty()) return {{SelectNext{}}};
-    const auto count = static_cast<int>(manual->next.size());
+    if (manual->choices.empty()) return {{SelectNext{}}};
+    const auto count = static_cast<int>(manual->choices.size());
     const int row = (static_cast<int>(manual->selected) + offset + count) % count;
-    return {{SelectNext{manual->next[static_cast<std::size_t>(row)].input}}};
+    return {{SelectNext{manual->choices[static_cast<std::size_t>(row)].input}}};
 }
 
 Outcome drop_selected(const CommandState& state) {

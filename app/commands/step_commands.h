@@ -15,12 +15,12 @@ namespace app {
 
 // The state of manual mode, in which time is frozen and the user decides which event happens next.
 struct ManualMode {
-    std::vector<sim::Choice> next;
-    std::size_t selected = 0; // the first one, unless the user selected another that is still there
+    std::vector<sim::Choice> choices;
+    std::size_t selected = 0; // index into `choices`: the user's selection if it is still possible, otherwise 0
     // True if later events are already recorded and the user has selected no other event. Space then replays them.
     bool replays = false;
 
-    const sim::Choice* chosen() const { return next.empty() ? nullptr : &next[selected]; }
+    const sim::Choice* selected_choice() const { return choices.empty() ? nullptr : &choices[selected]; }
 };
 
 // Returns nullopt outside manual mode and while the run is playing.

@@ -22,8 +22,8 @@ namespace {
 constexpr std::string_view kClosing = "\n  ]\n}\n";
 constexpr std::string_view kClosingOfBranch = "\n] } ]\n}\n";
 
-// Not shorter than the closing brackets that they overwrite. Both begin with a line break, so that an interrupted write
-// never leaves old brackets on the line of an input.
+// Both are at least as long as the closing brackets that they overwrite, and begin with a line break, so that an
+// interrupted write never leaves old brackets on the line of an input.
 constexpr std::string_view kInputSeparator = "\n        , ";
 constexpr std::string_view kFirstInputIndent = "\n          ";
 static_assert(kInputSeparator.size() >= kClosing.size() && kInputSeparator.front() == kClosing.front());
@@ -36,7 +36,7 @@ void append_inputs(std::string& text, const std::vector<sim::TimedInput>& inputs
     }
 }
 
-// An interrupted write leaves at most the closing lines, or parts of the new input and of them.
+// The maximum number of lines that an interrupted write can damage: the new input and the closing brackets.
 constexpr int kMaxBrokenLines = 4;
 
 // Returns whether the bracket at this position opens a list of inputs.
@@ -122,23 +122,23 @@ AutosaveText autosave_text(const file::Scenario& scenario) {
 
     AutosaveText result;
     std::string& text = result.text;
-    const auto key = [&text](std::string_view name) {
+    const auto append_key = [&text](std::string_view name) {
         text.append(text.empty() ? "{\n  \"" : ",\n  \"").append(name).append("\": ");
     };
-    key("raftarium");
+    append_key("raftarium");
     text += members.at("raftarium").dump();
     if (scenario.until) {
-        key("until");
+        append_key("until");
         result.until_offset = text.size();
         text += until_text(*scenario.until);
     }
-    const std::string_view last = in_branch ? "branches" : "inputs";
+    const std::string_view last_key = in_branch ? "branches" : "inputs";
     for (const auto& [name, value] : members.items()) {
-        if (name == "raftarium" || name == last) continue;
-        key(name);
+        if (name == "raftarium" || name == last_key) continue;
+        append_key(name);
         text += value.dump();
     }
-    key(last);
+    append_key(last_key);
     result.closing = in_branch ? kClosingOfBranch : kClosing;
     if (in_branch) {
         // The whole list without the closing brackets of the last branch and of its inputs.
@@ -164,7 +164,7 @@ std::optional<file::Scenario> read_autosave(std::string_view text) {
         text = text.substr(0, text.find_last_not_of(std::string_view(", \n\0", 4)) + 1);
         if (const auto closing = missing_brackets(text)) {
             auto scenario = read_complete(std::string(text) + *closing);
-            // A file to which inputs are appended had at least one before.
+            // Inputs are only appended to a file that already has at least one.
             if (scenario && !file::current_inputs(*scenario).empty()) return scenario;
         }
         const std::size_t end = text.rfind('\n');
@@ -204,7 +204,7 @@ std::optional<FileProblem> AutosaveFile::save(const file::Scenario& scenario) {
 }
 
 bool AutosaveFile::append(const sim::TimedInput& input, sim::Time until) {
-    if (!descriptor_.is_open() || !is_unreplaced()) return false;
+    if (!descriptor_.is_open() || !is_same_file()) return false;
     const std::size_t offset = size_ - closing_.size();
     const std::string text = appended_text(input, nodes_, closing_);
     // Write the end time first: if the program is killed between the two writes, the run only seems to last a little
@@ -216,7 +216,8 @@ bool AutosaveFile::append(const sim::TimedInput& input, sim::Time until) {
         ++input_count_;
         return true;
     }
-    // A full disk may have taken a part of the input. Restore the closing brackets, which need no new space.
+    // If the disk is full, part of the input may have been written. Restore the closing brackets, which need no new
+    // space.
     write_at(offset, closing_);
     static_cast<void>(::ftruncate(descriptor_.get(), static_cast<off_t>(size_)));
     descriptor_ = FileDescriptor();
@@ -224,7 +225,7 @@ bool AutosaveFile::append(const sim::TimedInput& input, sim::Time until) {
 }
 
 // Returns false if another window, which saves under the same name, has replaced the file since save().
-bool AutosaveFile::is_unreplaced() const {
+bool AutosaveFile::is_same_file() const {
     struct stat ours {};
     struct stat current {};
     return ::fstat(descriptor_.get(), &ours) == 0 && ::stat(file_.c_str(), &current) == 0 &&
@@ -260,11 +261,11 @@ namespace {
 // moved, the autosave file stays where it is.
 void set_aside(const std::filesystem::path& autosave) {
     // Find the first free number, then move the newer files up by one.
-    int free = 1;
+    int free_age = 1;
     std::error_code error;
-    while (free < kMaxEarlierRuns && std::filesystem::exists(path_of(autosave, free), error))
-        ++free;
-    for (int age = free; age > 0; --age) {
+    while (free_age < kMaxEarlierRuns && std::filesystem::exists(path_of(autosave, free_age), error))
+        ++free_age;
+    for (int age = free_age; age > 0; --age) {
         std::filesystem::rename(path_of(autosave, age - 1), path_of(autosave, age), error);
         if (error) return;
     }

@@ -49,8 +49,8 @@ std::string until_text(sim::Time until);
 // never confirmed.
 std::optional<file::Scenario> read_autosave(std::string_view text);
 
-// Writes a run to disk, complete after every input, so that a killed program loses nothing. To append an input costs
-// only the writing of that input, however long the run is; any other change writes a new file.
+// Writes a run to disk after every input, so that a killed program loses nothing. Appending an input writes only that
+// input, however long the run is; any other change writes a new file.
 class AutosaveFile {
   public:
     // An empty path saves nothing.
@@ -59,7 +59,7 @@ class AutosaveFile {
     // Returns the run that the last session saved, or nullopt if there is none or it cannot be read.
     std::optional<file::Scenario> load_last() const;
 
-    // Writes the whole run; creates the folder if it is missing. After a problem the file is as it was.
+    // Writes the whole run, creating the folder if it is missing. On failure the file is unchanged.
     std::optional<FileProblem> save(const file::Scenario& scenario);
 
     // Appends one input to the run that save() wrote. The input must be later than those before it, because format 1
@@ -77,7 +77,7 @@ class AutosaveFile {
     std::uint64_t bytes_written() const { return bytes_written_; }
 
   private:
-    bool is_unreplaced() const;
+    bool is_same_file() const;
     bool write_at(std::size_t offset, std::string_view bytes);
 
     std::filesystem::path file_;
@@ -103,8 +103,8 @@ struct EarlierRun {
 // other than the current one and should be listed too.
 std::vector<EarlierRun> earlier_runs(const std::filesystem::path& autosave, bool include_autosave);
 
-// Saves the run in the window after every change, so that the next start can offer it. Knows what the file holds, and
-// so whether a change only appends an input. A run never overwrites another run: the older one is set aside first.
+// Saves the open run after every change, so that the next start can offer it. Tracks the file's contents to detect when
+// a change only appends an input. A run never overwrites another run: the older one is set aside first.
 class Autosave {
   public:
     // An empty path saves nothing. If `offer_last_run` is set, reads the run of the last session in order to offer it.

@@ -29,7 +29,7 @@ bool is_folder(const std::string& path) {
 // The files that are not hidden, sorted by path.
 std::vector<std::string> files_in(const std::string& folder) {
     std::vector<std::string> paths;
-    each_entry(folder, [&](const std::filesystem::directory_entry& entry) {
+    for_each_entry(folder, [&](const std::filesystem::directory_entry& entry) {
         std::error_code error;
         const bool hidden = entry.path().filename().string().starts_with('.');
         if (entry.is_regular_file(error) && !hidden) paths.push_back(entry.path().string());
@@ -132,11 +132,11 @@ OpenedFile open_lesson(std::string_view text, const std::string& path) {
 
 OpenedFile as_imported(Loaded loaded) {
     if (auto* problem = std::get_if<file::Problem>(&loaded)) return std::move(*problem);
-    return RunOfEvents{std::get<file::Scenario>(std::move(loaded))};
+    return EventFileRun{std::get<file::Scenario>(std::move(loaded))};
 }
 
 // `path` is needed because a lesson's translations are stored next to its file.
-OpenedFile open_text_of(std::string_view text, const std::string& path) {
+OpenedFile open_contents(std::string_view text, const std::string& path) {
     if (lesson::is_lesson(text)) return open_lesson(text, path);
     auto parsed = parse_scenario(text);
     if (auto* problem = std::get_if<file::Problem>(&parsed)) return std::move(*problem);
@@ -144,7 +144,7 @@ OpenedFile open_text_of(std::string_view text, const std::string& path) {
     // Saving must not replace a converted log either.
     const bool is_log = !sim::Capabilities(scenario.config).can_simulate() &&
                         std::holds_alternative<file::Problem>(file::read_scenario(text));
-    if (is_log || file::is_event(file::first_event(text))) return RunOfEvents{std::move(scenario)};
+    if (is_log || file::is_event(file::first_event(text))) return EventFileRun{std::move(scenario)};
     return std::move(scenario);
 }
 
@@ -154,13 +154,13 @@ OpenedFile open_file(const std::string& path) {
     if (is_folder(path)) return as_imported(load_scenario(path));
     const auto text = read_for_opening(path);
     if (const auto* problem = std::get_if<file::Problem>(&text)) return *problem;
-    return open_text_of(std::get<std::string>(text), path);
+    return open_contents(std::get<std::string>(text), path);
 }
 
 OpenedFile open_text(std::string_view text) {
     const auto plain = file::decode_text(std::string(text));
     if (const auto* problem = std::get_if<file::Problem>(&plain)) return *problem;
-    return open_text_of(std::get<std::string>(plain), "-");
+    return open_contents(std::get<std::string>(plain), "-");
 }
 
 } // namespace app

@@ -29,11 +29,11 @@ std::variant<file::ImportedRun, file::TraceFileProblem> import_paths(std::span<c
                                                                      std::optional<file::ForeignLog> format);
 
 // A run that was read from an event file. It cannot be saved back to that file.
-struct RunOfEvents {
+struct EventFileRun {
     file::Scenario scenario;
 };
 
-using OpenedFile = std::variant<file::Scenario, RunOfEvents, lesson::CompiledLesson, file::Problem>;
+using OpenedFile = std::variant<file::Scenario, EventFileRun, lesson::CompiledLesson, file::Problem>;
 
 // Opens a path, or "-" for standard input. A text with chapters is a lesson; errors in a lesson are reported in the
 // CompiledLesson. If the file cannot be read, the problem's `location` is "reading".

@@ -16,7 +16,7 @@ constexpr int kMaxTextPercent = 300;
 constexpr int kTextStep = 10;
 constexpr int kMaxWordsPerMinute = 1000;
 
-int clamp_text(int percent) {
+int clamp_text_percent(int percent) {
     return std::clamp(percent, kMinTextPercent, kMaxTextPercent);
 }
 
@@ -47,9 +47,9 @@ void read_member(Settings& settings, bool Settings::*flag, const nlohmann::json&
 
 void read_member(Settings& settings, int Settings::*number, const nlohmann::json& json, const Languages&) {
     if (!json.is_number_integer()) return;
-    const bool text = number == &Settings::text_percent;
-    const std::int64_t lowest = text ? kMinTextPercent : 0;
-    const std::int64_t highest = text ? kMaxTextPercent : kMaxWordsPerMinute;
+    const bool is_text_percent = number == &Settings::text_percent;
+    const std::int64_t lowest = is_text_percent ? kMinTextPercent : 0;
+    const std::int64_t highest = is_text_percent ? kMaxTextPercent : kMaxWordsPerMinute;
     settings.*number = static_cast<int>(std::clamp(json.get<std::int64_t>(), lowest, highest));
 }
 
@@ -163,23 +163,23 @@ void apply_first_run_layout(Settings& settings) {
 
 void apply(Settings& settings, const SettingsAction& action, const Languages& languages) {
     std::visit(raft::Overloaded{
-                   [&](SwitchLanguage) { settings.language = languages.after(settings.language).code; },
+                   [&](SwitchLanguage) { settings.language = languages.next_after(settings.language).code; },
                    [&](SwitchTheme) { settings.dark = !settings.dark; },
-                   [&](TextLarger) { settings.text_percent = clamp_text(settings.text_percent + kTextStep); },
-                   [&](TextSmaller) { settings.text_percent = clamp_text(settings.text_percent - kTextStep); },
+                   [&](TextLarger) { settings.text_percent = clamp_text_percent(settings.text_percent + kTextStep); },
+                   [&](TextSmaller) { settings.text_percent = clamp_text_percent(settings.text_percent - kTextStep); },
                    [&](TextNormal) { settings.text_percent = 100; },
-                   [&](SwitchPresenting) { settings.presenting = !settings.presenting; },
+                   [&](TogglePresenting) { settings.presenting = !settings.presenting; },
                    [&](ToggleReducedMotion) { settings.reduced_motion = !settings.reduced_motion; },
                    [&](ToggleSlowElections) { settings.slow_elections = !settings.slow_elections; },
                    [&](TogglePanels) { settings.panels_hidden = !settings.panels_hidden; },
                    [&](ToggleTimeline) { settings.timeline = !settings.timeline; },
-                   [&](SwitchPointerHalo) { settings.pointer_halo = !settings.pointer_halo; },
-                   [&](SwitchPressedKeys) { settings.pressed_keys = !settings.pressed_keys; },
+                   [&](TogglePointerHalo) { settings.pointer_halo = !settings.pointer_halo; },
+                   [&](TogglePressedKeys) { settings.pressed_keys = !settings.pressed_keys; },
                    [&](const RememberTab& remember) { settings.tab = remember.tab; },
                    [&](const KeepTab& keep) { settings.tabs.insert(keep.tab); },
                    [&](const WindowGeometry& geometry) { settings.window = geometry; },
-                   [&](SwitchBothLanguages) { settings.both_languages = !settings.both_languages; },
-                   [&](SwitchAskFirst) { settings.ask_first = !settings.ask_first; },
+                   [&](ToggleBothLanguages) { settings.both_languages = !settings.both_languages; },
+                   [&](ToggleAskFirst) { settings.ask_first = !settings.ask_first; },
                    [&](const SetReadingSpeed& speed) {
                        settings.words_per_minute = std::clamp(speed.words_per_minute, 0, kMaxWordsPerMinute);
                    },

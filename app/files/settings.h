@@ -39,7 +39,8 @@ struct Settings {
     friend bool operator==(const Settings&, const Settings&) = default;
 };
 
-// A new user sees the stage, the requests, Events and Why. The other panels appear when the user opens them, and stay.
+// Applies a new user's layout: the stage, the request box, and the Events and Why tabs. Other panels stay visible once
+// the user has opened them.
 void apply_first_run_layout(Settings& settings);
 
 void apply(Settings& settings, const SettingsAction& action, const Languages& languages);

@@ -51,8 +51,8 @@ std::string to_lower(std::string_view text) {
     return result;
 }
 
-// Only a file name, never a path: a link must not open other files.
-bool is_name(std::string_view name) {
+// Accepts only a bare name, never a path, so that a link cannot open other files.
+bool is_plain_name(std::string_view name) {
     return !name.empty() && std::ranges::all_of(name, [](char c) {
         return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-';
     });
@@ -117,7 +117,7 @@ std::optional<file::Problem> read_content(ShareLink& link, std::string_view name
         link.run = std::move(*run);
     } else {
         const std::string file = to_lower(value);
-        if (!is_name(file)) return problem_with(name, "the name of one that comes with the program");
+        if (!is_plain_name(file)) return problem_with(name, "the name of one that comes with the program");
         (name == "lesson" ? link.lesson : link.scenario) = file;
     }
     return std::nullopt;
@@ -128,7 +128,7 @@ bool read_option(ShareLink& link, std::string_view name, std::string_view value)
     if (name == "beat") {
         link.step = parse_integer<std::uint64_t>(value);
         link.step_id = link.step ? "" : to_lower(value);
-        return link.step || is_name(link.step_id);
+        return link.step || is_plain_name(link.step_id);
     }
     if (name == "at") {
         const auto at = file::parse_milliseconds(value);
@@ -137,7 +137,7 @@ bool read_option(ShareLink& link, std::string_view name, std::string_view value)
     }
     if (name == "lang") {
         link.language = to_lower(value.substr(0, value.find_first_of("-_"))); // "zh-CN"
-        return is_name(link.language);
+        return is_plain_name(link.language);
     }
     if (name == "theme") {
         const std::string theme = to_lower(value);
@@ -158,7 +158,7 @@ bool read_option(ShareLink& link, std::string_view name, std::string_view value)
 
 bool is_link(std::string_view text) {
     if (text.find('#') == std::string_view::npos) return false;
-    constexpr std::size_t kMaxNameLength = 40; // enough for the first name
+    constexpr std::size_t kMaxNameLength = 40; // enough for the name of the first parameter
     const std::string parameters = parameters_of(text.substr(0, text.rfind('#') + kMaxNameLength));
     return std::ranges::any_of(kParameters,
                                [&](std::string_view parameter) { return parameters.starts_with(parameter); });
@@ -212,7 +212,7 @@ std::string link_parameters(const ShareLink& link) {
 
 namespace {
 
-// Returns why the link's run, lesson or scenario could not be opened, if it could not.
+// Returns the problem, if any, that prevented opening the link's run, lesson or scenario.
 std::optional<file::Problem> problem_of(const OpenedShareLink& result) {
     const auto* problem = std::get_if<file::Problem>(&result.opened);
     if (problem == nullptr) return std::nullopt;
@@ -220,9 +220,9 @@ std::optional<file::Problem> problem_of(const OpenedShareLink& result) {
     if (problem->location != "reading")
         return file::Problem{(result.path.empty() ? "link: run" : result.path) + ": " + problem->location,
                              problem->message};
-    const bool lesson = link.scenario.empty();
-    return file::Problem{lesson ? "link: lesson" : "link: scenario",
-                         "there is no \"" + (lesson ? link.lesson : link.scenario) + "\""};
+    const bool is_lesson = link.scenario.empty();
+    return file::Problem{is_lesson ? "link: lesson" : "link: scenario",
+                         "there is no \"" + (is_lesson ? link.lesson : link.scenario) + "\""};
 }
 
 // Resolves a step id to its number, and clamps a step number to the lesson's range.

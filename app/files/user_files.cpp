@@ -33,8 +33,8 @@ SavedFile::SavedFile(const std::string& path, std::uint64_t version) {
 }
 
 bool SavedFile::is_changed_externally() const {
-    const auto now = stamp_of(path_);
-    return now && now != stamp_;
+    const auto current_stamp = stamp_of(path_);
+    return current_stamp && current_stamp != stamp_;
 }
 
 RecentFiles::RecentFiles(std::filesystem::path file) : file_(std::move(file)) {

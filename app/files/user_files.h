@@ -83,9 +83,9 @@ class RecentFiles {
 struct FileDialogRequest {
     Dialog dialog = Dialog::None; // Open, Save or Export; None cancels the last request
     std::string title;
-    std::string button; // the label of the button that accepts
-    std::string kind;   // the name of the accepted file type
-    std::string path;   // where to start; a folder ends in /
+    std::string button;         // the label of the button that accepts
+    std::string file_type_name; // the name of the accepted file type
+    std::string path;           // where to start; a folder ends in /
 };
 
 // Returns false if there is no desktop service that shows file dialogs. Never blocks.

@@ -90,8 +90,8 @@ std::string create_temporary(const std::string& target, const Create& try_create
     return {};
 }
 
-// Writes the folder to disk, so that the new name survives a power failure. A failure is not reported: the file itself
-// is written.
+// Syncs the folder to disk, so that the new name survives a power failure. Errors are ignored, because the file itself
+// has been written.
 void sync_folder(const std::string& path) {
     const int directory = ::open(directory_of(path).c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (directory < 0) return;

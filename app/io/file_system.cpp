@@ -91,10 +91,10 @@ std::variant<std::string, FileProblem> read_whole_file_or_line(const std::string
 
 } // namespace
 
-UserFolders user_folders(const std::function<std::string(const char*)>& variable) {
-    const std::string home = variable("HOME");
-    return {.config = folder_of(variable("XDG_CONFIG_HOME"), home, ".config"),
-            .state = folder_of(variable("XDG_STATE_HOME"), home, ".local/state")};
+UserFolders user_folders(const std::function<std::string(const char*)>& get_variable) {
+    const std::string home = get_variable("HOME");
+    return {.config = folder_of(get_variable("XDG_CONFIG_HOME"), home, ".config"),
+            .state = folder_of(get_variable("XDG_STATE_HOME"), home, ".local/state")};
 }
 
 std::error_code create_user_folder(const std::filesystem::path& folder) {
@@ -115,14 +115,14 @@ std::error_code create_user_folder(const std::filesystem::path& folder) {
     return std::filesystem::is_directory(folder, error) ? std::error_code() : problem;
 }
 
-std::string environment(const char* name) {
+std::string environment_variable(const char* name) {
     const char* value = std::getenv(name);
     return value == nullptr ? "" : value;
 }
 
 std::vector<std::filesystem::path> json_files(const std::filesystem::path& folder) {
     std::vector<std::filesystem::path> files;
-    each_entry(folder, [&](const std::filesystem::directory_entry& entry) {
+    for_each_entry(folder, [&](const std::filesystem::directory_entry& entry) {
         const bool hidden = entry.path().filename().string().starts_with('.');
         if (entry.path().extension() == ".json" && !hidden) files.push_back(entry.path());
         return true;

@@ -32,20 +32,20 @@ struct UserFolders {
     }
 };
 
-// `variable` looks up an environment variable and returns "" if it is not set. Relative paths in XDG variables are
-// ignored, as the specification demands. If HOME is not set either, the folders are empty and nothing is kept.
-UserFolders user_folders(const std::function<std::string(const char*)>& variable);
+// `get_variable` looks up an environment variable and returns "" if it is not set. Relative paths in XDG variables are
+// ignored, as the specification requires. If HOME is not set either, the folders are empty and nothing is persisted.
+UserFolders user_folders(const std::function<std::string(const char*)>& get_variable);
 
 // Creates the folder and any missing parents, accessible only to the user, as the specification requires.
 std::error_code create_user_folder(const std::filesystem::path& folder);
 
 // The value of an environment variable of this process, "" if it is not set.
-std::string environment(const char* name);
+std::string environment_variable(const char* name);
 
 // Calls `callback` with each entry, in unspecified order, until it returns false. Never throws: if the folder
 // cannot be read, or only in part, the list ends there.
 template <class Callback>
-void each_entry(const std::filesystem::path& folder, const Callback& callback) {
+void for_each_entry(const std::filesystem::path& folder, const Callback& callback) {
     std::error_code error;
     for (std::filesystem::directory_iterator entry(folder, error), end; !error && entry != end;
          entry.increment(error)) {

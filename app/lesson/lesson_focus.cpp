@@ -16,14 +16,14 @@ constexpr std::array kLayers{
     Layer{"links", &render::VisibleParts::links}, Layer{"messages", &render::VisibleParts::messages},
 };
 
-// In the order of Panel. Only the first kHideable can be hidden; the log table is hidden with the inspector.
+// In the order of Panel. Only the first kHideablePanelCount can be hidden; the log table is hidden with the inspector.
 constexpr std::array<std::string_view, 6> kPanels{"timeline", "inspector", "events", "top_bar", "request", "log_table"};
-constexpr std::size_t kHideable = 3;
+constexpr std::size_t kHideablePanelCount = 3;
 
 constexpr auto kHideableNames = [] {
-    std::array<std::string_view, kLayers.size() + kHideable> names;
+    std::array<std::string_view, kLayers.size() + kHideablePanelCount> names;
     auto end = std::ranges::transform(kLayers, names.begin(), &Layer::first).out;
-    std::ranges::copy(std::span(kPanels).first<kHideable>(), end);
+    std::ranges::copy(std::span(kPanels).first<kHideablePanelCount>(), end);
     return names;
 }();
 
@@ -51,10 +51,10 @@ namespace {
 
 // All layers of the stage except the hidden ones.
 render::VisibleParts layers_without(const lesson::HiddenParts& hidden) {
-    render::VisibleParts shows;
+    render::VisibleParts layers;
     for (const auto& [name, layer] : kLayers)
-        shows.*layer = !hidden.contains(name);
-    return shows;
+        layers.*layer = !hidden.contains(name);
+    return layers;
 }
 
 // A chapter that never shows clients reserves no space for them. Other chapters reserve it from the start, so that the
@@ -69,16 +69,16 @@ LessonFocus visible_parts(const lesson::CompiledLesson& lesson, const lesson::Co
     const auto is_visible = [&](Panel panel) { return !compiled.hidden.contains(name_of(panel)); };
     LessonFocus focus;
     focus.request_box = false;
-    focus.shows = layers_without(compiled.hidden);
-    focus.shows.client_column = shows_clients(lesson, compiled.chapter);
+    focus.layers = layers_without(compiled.hidden);
+    focus.layers.client_column = shows_clients(lesson, compiled.chapter);
     focus.timeline = is_visible(Panel::Timeline);
     focus.tabs = {};
     if (is_visible(Panel::Events)) focus.tabs.insert(Tab::Events);
     if (is_visible(Panel::Inspector)) focus.tabs.insert(Tab::Node);
-    if (is_visible(Panel::Inspector) && focus.shows.logs) focus.tabs.insert(Tab::Logs);
-    if (is_visible(Panel::Inspector) && focus.shows.clients) focus.tabs.insert(Tab::Clients);
+    if (is_visible(Panel::Inspector) && focus.layers.logs) focus.tabs.insert(Tab::Logs);
+    if (is_visible(Panel::Inspector) && focus.layers.clients) focus.tabs.insert(Tab::Clients);
     // The tabs Why, Rules and Safety cite the paper's summaries, which assume that roles, terms and logs are known.
-    const bool knows_basics = focus.shows.roles && focus.shows.terms && focus.shows.logs;
+    const bool knows_basics = focus.layers.roles && focus.layers.terms && focus.layers.logs;
     if (is_visible(Panel::Inspector) && knows_basics) {
         focus.tabs.insert(Tab::Why);
         focus.tabs.insert(Tab::Rules);
@@ -90,18 +90,18 @@ LessonFocus visible_parts(const lesson::CompiledLesson& lesson, const lesson::Co
 void add_choices(LessonFocus& focus, const lesson::Question& question) {
     for (const lesson::Choice& choice : question.choices) {
         if (choice.kind == lesson::Choice::Kind::Node)
-            focus.pointed.emplace_back(render::Target(render::NodeTarget{choice.node}));
+            focus.pointed_spots.emplace_back(render::Target(render::NodeTarget{choice.node}));
         if (choice.kind == lesson::Choice::Kind::Entry) {
-            focus.pointed.emplace_back(render::Target(render::EntryTarget{choice.node, choice.index}));
+            focus.pointed_spots.emplace_back(render::Target(render::EntryTarget{choice.node, choice.index}));
         }
     }
 }
 
 // A question about logs points only at whole logs, because the step's other targets may give away the answer.
 void add_logs(LessonFocus& focus, const lesson::Step& content, const sim::World& world) {
-    for (const sim::Spot& spot : lesson::resolve(content.pointers, world).targets) {
+    for (const sim::TextTarget& spot : lesson::resolve(content.pointers, world).targets) {
         const auto* part = std::get_if<sim::PartTarget>(&spot);
-        if (part != nullptr && part->part == sim::NodePart::Log) focus.pointed.push_back(spot);
+        if (part != nullptr && part->part == sim::NodePart::Log) focus.pointed_spots.push_back(spot);
     }
 }
 
@@ -123,7 +123,7 @@ LessonFocus focus_of(const lesson::CompiledLesson& lesson, std::size_t step, con
     const lesson::Step& content = lesson.step(step);
     LessonFocus focus = visible_parts(lesson, lesson.steps[step]);
     lesson::PointedAt pointed = lesson::resolve(content.pointers, world);
-    focus.pointed = std::move(pointed.targets);
+    focus.pointed_spots = std::move(pointed.targets);
     for (const std::string& part : pointed.parts) {
         if (const auto panel = panel_named(part)) focus.pointed_panels.push_back(*panel);
     }
@@ -147,8 +147,8 @@ LessonFocus focus_of(const LessonPlayer& lesson, const sim::World& world) {
 }
 
 render::View view_with_focus(render::View view, const LessonFocus& focus) {
-    view.visible = focus.shows;
-    view.highlighted = focus.pointed;
+    view.visible = focus.layers;
+    view.highlighted = focus.pointed_spots;
     view.dim_rest = focus.dim_rest;
     view.camera = focus.camera;
     return view;

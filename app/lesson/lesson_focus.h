@@ -23,8 +23,8 @@ std::string_view name_of(Panel panel);
 
 // Which parts of the stage and of the window a lesson shows, and what it points at.
 struct LessonFocus {
-    render::VisibleParts shows;
-    std::vector<sim::Spot> pointed;
+    render::VisibleParts layers;
+    std::vector<sim::TextTarget> pointed_spots;
     bool dim_rest = false;
     render::Camera camera; // the target that the camera moves to
 

@@ -43,7 +43,7 @@ std::ptrdiff_t topic_order(const lesson::Lesson& lesson) {
     return lesson.topic.empty() ? -1 : std::ranges::find(lesson::kTopics, lesson.topic) - lesson::kTopics.begin();
 }
 
-struct ShippedLesson {
+struct BundledLesson {
     std::filesystem::path path;
     lesson::Lesson lesson;
 };
@@ -81,15 +81,15 @@ LibraryLesson summarize(const std::filesystem::path& path, const lesson::Lesson&
 }
 
 // The lessons that come with the program and can be read, in the order of the menu: the walkthrough first.
-std::vector<ShippedLesson> shipped_lessons(const std::filesystem::path& assets) {
-    std::vector<ShippedLesson> lessons;
+std::vector<BundledLesson> bundled_lessons(const std::filesystem::path& assets) {
+    std::vector<BundledLesson> lessons;
     for (const std::filesystem::path& file : json_files(assets / "lessons")) {
         if (is_translation(file)) continue;
         auto loaded = load_lesson(file.string());
         if (auto* found = std::get_if<LoadedLesson>(&loaded)) lessons.push_back({file, std::move(found->lesson)});
     }
-    std::ranges::sort(lessons, {}, [](const ShippedLesson& shipped) {
-        return std::tuple(topic_order(shipped.lesson), shipped.lesson.order, shipped.path);
+    std::ranges::sort(lessons, {}, [](const BundledLesson& bundled) {
+        return std::tuple(topic_order(bundled.lesson), bundled.lesson.order, bundled.path);
     });
     return lessons;
 }
@@ -100,10 +100,10 @@ std::string lesson_path(const std::string& path_or_name) {
     std::error_code error;
     const bool is_name = path_or_name.find_first_of("/.") == std::string::npos && path_or_name != "-";
     if (!is_name || std::filesystem::is_regular_file(path_or_name, error)) return path_or_name;
-    const auto assets = find_assets(environment("RAFTARIUM_ASSETS"), program_file());
+    const auto assets = find_assets(environment_variable("RAFTARIUM_ASSETS"), program_file());
     if (!assets) return path_or_name;
-    const std::filesystem::path shipped = *assets / "lessons" / (path_or_name + ".json");
-    return std::filesystem::is_regular_file(shipped, error) ? shipped.string() : path_or_name;
+    const std::filesystem::path bundled = *assets / "lessons" / (path_or_name + ".json");
+    return std::filesystem::is_regular_file(bundled, error) ? bundled.string() : path_or_name;
 }
 
 std::variant<LoadedLesson, file::Problem> read_lesson(std::string_view text, const std::string& path) {
@@ -141,7 +141,7 @@ bool LessonProgress::record_step(std::string_view lesson, const lesson::Compiled
     const LessonPosition before = position;
     position.step = compiled.step(step).id;
     std::size_t& seen = position.seen[compiled.chapter_of(step).id];
-    seen = std::max(seen, compiled.steps[step].number + 1);
+    seen = std::max(seen, compiled.steps[step].index_in_chapter + 1);
     return position != before;
 }
 
@@ -179,8 +179,8 @@ LessonLibrary::LessonLibrary(const std::filesystem::path& assets, std::filesyste
 const std::vector<LibraryLesson>& LessonLibrary::lessons() const {
     if (!lessons_) {
         lessons_.emplace();
-        for (const ShippedLesson& shipped : shipped_lessons(assets_))
-            lessons_->push_back(summarize(shipped.path, shipped.lesson));
+        for (const BundledLesson& bundled : bundled_lessons(assets_))
+            lessons_->push_back(summarize(bundled.path, bundled.lesson));
     }
     return *lessons_;
 }

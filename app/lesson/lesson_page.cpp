@@ -17,8 +17,8 @@ namespace {
 
 using render::escape_xml;
 
-constexpr render::Rect kPicture{0, 0, 860, 480};
-constexpr float kEm = 15;
+constexpr render::Rect kPictureRect{0, 0, 860, 480};
+constexpr float kFontSize = 15;
 
 constexpr std::string_view kHead = R"(<!doctype html>
 <html lang="{language}">
@@ -59,25 +59,26 @@ std::string picture_of(const lesson::CompiledLesson& lesson, std::size_t step, h
     render::View view;
     view.theme = &render::light_theme();
     view.catalog = &catalog;
-    view.font_size = kEm;
+    view.font_size = kFontSize;
     view.speed = speed_of(lesson.step(step));
-    view.paused_for = render::kLongestEffect;
-    const std::array scenes{render::stage_scene(world, view_with_focus(view, focus_of(lesson, step, world)), kPicture)};
-    return render::to_svg(scenes, kPicture, view.theme->background);
+    view.seconds_paused = render::kLongestEffect;
+    const std::array scenes{
+        render::stage_scene(world, view_with_focus(view, focus_of(lesson, step, world)), kPictureRect)};
+    return render::to_svg(scenes, kPictureRect, view.theme->background);
 }
 
 std::string question_of(const lesson::CompiledLesson& lesson, std::size_t step, const Language& language) {
-    const lesson::Question& ask = *lesson.step(step).question;
+    const lesson::Question& question = *lesson.step(step).question;
     const lesson::PrintLabels labels = print_labels(language);
-    std::string html = "<p>" + html_of(localized_text(ask.text, language.code)) + "</p>\n<ol>";
-    for (std::size_t choice = 0; choice < ask.choices.size(); ++choice)
+    std::string html = "<p>" + html_of(localized_text(question.text, language.code)) + "</p>\n<ol>";
+    for (std::size_t choice = 0; choice < question.choices.size(); ++choice)
         html += "<li>" + escape_xml(lesson::choice_text(lesson, step, choice, labels, language.code)) + "</li>";
     html += "</ol>\n";
     const auto& answer = lesson.steps[step].question;
     if (!answer) return html; // the lesson is faulty: no step decides the question
     return html + "<details><summary>" + escape_xml(labels.answer) + "</summary>" +
            escape_xml(lesson::choice_text(lesson, step, answer->correct, labels, language.code)) + " – " +
-           html_of(localized_text(ask.explanation, language.code)) + "</details>\n";
+           html_of(localized_text(question.explanation, language.code)) + "</details>\n";
 }
 
 } // namespace
@@ -94,7 +95,7 @@ lesson::PrintLabels print_labels(const Language& language) {
             .no_entry = std::string(catalog.get("facts.entry_n"))};
 }
 
-std::string lesson_page(const lesson::CompiledLesson& lesson, const Language& language, const std::string& program) {
+std::string lesson_page(const lesson::CompiledLesson& lesson, const Language& language, const std::string& lesson_url) {
     const std::string& code = language.code;
     const std::string title = escape_xml(lesson::strip_markup(localized_text(lesson.lesson.title, code)));
     const std::string about = escape_xml(lesson::strip_markup(localized_text(lesson.lesson.about, code)));
@@ -108,7 +109,7 @@ std::string lesson_page(const lesson::CompiledLesson& lesson, const Language& la
         const lesson::Step& step = lesson.step(i);
         const std::size_t episode_index = lesson.steps[i].episode;
         if (i == 0 || episode_index != lesson.steps[i - 1].episode) episode = lesson.episodes[episode_index].run();
-        if (lesson.steps[i].number == 0)
+        if (lesson.steps[i].index_in_chapter == 0)
             html += "<h2>" + escape_xml(localized_text(lesson.chapter_of(i).title, code)) + "</h2>\n";
         html += "<figure id=\"" + escape_xml(step.id) + "\">\n";
         if (step.question) html += question_of(lesson, i, language);
@@ -117,8 +118,8 @@ std::string lesson_page(const lesson::CompiledLesson& lesson, const Language& la
         if (picture != previous_picture) html += picture;
         previous_picture = std::move(picture);
         html += "<figcaption><p>" + html_of(localized_text(step.text, code)) + "</p>";
-        if (!program.empty()) {
-            html += "<small><a href=\"" + escape_xml(program + "&beat=" + step.id + "&lang=" + code) + "\">" +
+        if (!lesson_url.empty()) {
+            html += "<small><a href=\"" + escape_xml(lesson_url + "&beat=" + step.id + "&lang=" + code) + "\">" +
                     escape_xml(language.catalog.get("lesson.play_here")) + "</a></small>";
         }
         html += "</figcaption>\n</figure>\n";

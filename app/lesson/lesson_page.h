@@ -13,9 +13,9 @@ namespace app {
 // Returns the labels of a printed lesson in this language.
 lesson::PrintLabels print_labels(const Language& language);
 
-// `program` is the URL of this lesson in the program, such as "index.html#lesson=timing", and is used for a link at
-// each step. If it is empty, there are no links.
+// `lesson_url` opens this lesson in the program, for example "index.html#lesson=timing". Each step gets a link based on
+// it, unless it is empty.
 std::string lesson_page(const lesson::CompiledLesson& lesson, const Language& language,
-                        const std::string& program = {});
+                        const std::string& lesson_url = {});
 
 } // namespace app

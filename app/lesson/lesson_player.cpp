@@ -18,14 +18,14 @@ bool is_undo_or_redo(const SessionAction& action) {
 
 constexpr double kNever = std::numeric_limits<double>::infinity();
 
-// A state that was visible for less time than this cannot be what the user reacted to when pressing a key.
+// If a state was visible for less than this, a key press cannot have been a reaction to it.
 constexpr double kMinVisibleSeconds = 0.1;
 
-// In the run of each episode, branch 0 is the lesson's own.
+// In the run of each episode, branch 0 holds the lesson's inputs.
 constexpr history::BranchId kLessonBranch = 0;
 
 // Returns the number of inputs on this branch that come from the lesson, before the user's own changes.
-std::size_t inputs_of_lesson(const history::Run& run, history::BranchId branch) {
+std::size_t lesson_input_count(const history::Run& run, history::BranchId branch) {
     std::size_t shared = run.branch(branch).inherited;
     for (auto parent = run.branch(branch).parent; parent && *parent != kLessonBranch;
          parent = run.branch(*parent).parent)
@@ -44,8 +44,8 @@ std::optional<LessonPlayer::Outcome> LessonPlayer::outcome() const {
     // Only a faulty lesson decides several questions at one step. In that case the question asked last counts.
     for (auto answer = answers_.rbegin(); answer != answers_.rend(); ++answer) {
         const auto& [asked_at, chosen] = *answer;
-        const auto& ask = lesson_.steps[asked_at].question;
-        if (ask && ask->decided_at == step_) return Outcome{asked_at, chosen, ask->correct};
+        const auto& question = lesson_.steps[asked_at].question;
+        if (question && question->decided_at == step_) return Outcome{asked_at, chosen, question->correct};
     }
     return std::nullopt;
 }
@@ -54,8 +54,9 @@ std::optional<LessonPlayer::Choice> LessonPlayer::pending_choice() const {
     if (phase_ == Phase::Asking) return std::nullopt;
     for (auto answer = answers_.rbegin(); answer != answers_.rend(); ++answer) {
         const auto& [asked_at, chosen] = *answer;
-        const auto& ask = lesson_.steps[asked_at].question;
-        const bool open = ask && (step_ < ask->decided_at || (step_ == ask->decided_at && phase_ == Phase::Playing));
+        const auto& question = lesson_.steps[asked_at].question;
+        const bool open =
+            question && (step_ < question->decided_at || (step_ == question->decided_at && phase_ == Phase::Playing));
         if (open && chosen) return Choice{asked_at, *chosen};
     }
     return std::nullopt;
@@ -126,7 +127,7 @@ void LessonPlayer::proceed(Session& session, const LessonOptions& options) {
     }
 }
 
-// After going back, questions are asked again: a teacher may repeat the lesson with another class.
+// Questions are asked again after going back, because a teacher may repeat the lesson with another class.
 void LessonPlayer::forget_answers_from(std::size_t step) {
     answers_.erase(answers_.lower_bound(step), answers_.end());
 }
@@ -148,7 +149,7 @@ void LessonPlayer::choose(Session& session, std::size_t choice) {
 void LessonPlayer::take_over(Session& session) {
     if (taken_over()) return;
     return_point_ = ReturnPoint{session.position(), session.playing(), session.speed()};
-    // If the user paused the step, it stays paused. If only the step itself had stopped, time runs.
+    // Time keeps running unless the user paused the step.
     const bool keeps_playing = session.playing() || phase_ != Phase::Playing;
     session.show_new_branch();
     session.set_playing(keeps_playing);
@@ -172,7 +173,7 @@ void LessonPlayer::resume_branch(Session& session, const UserBranch& branch) {
     return_point_ = ReturnPoint{session.position(), session.playing(), session.speed()};
     if (episode_ != branch.episode) show_episode(session, branch.episode, branch.position.at);
     session.show(branch.position);
-    session.make_undoable(inputs_of_lesson(session.run(), branch.position.branch));
+    session.make_undoable(lesson_input_count(session.run(), branch.position.branch));
     session.apply(SetSpeed{std::max(session.speed(), user_speed_)});
 }
 
@@ -231,7 +232,7 @@ double LessonPlayer::seconds_to_read(const LessonOptions& options) const {
 }
 
 double LessonPlayer::seconds_to_answer(const LessonOptions& options) const {
-    if (options.words_per_minute == 0 || !asks()) return std::numeric_limits<double>::infinity();
+    if (options.words_per_minute == 0 || !is_asking()) return std::numeric_limits<double>::infinity();
     return std::max(0.0, options.reading_seconds + kSecondsToAnswer - visible_seconds_);
 }
 

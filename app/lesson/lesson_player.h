@@ -51,7 +51,7 @@ class LessonPlayer {
     bool is_last_step() const { return step_ + 1 == lesson_.steps.size(); }
     Phase phase() const { return phase_; }
     bool taken_over() const { return return_point_.has_value(); }
-    bool asks() const { return phase_ == Phase::Asking && !taken_over(); }
+    bool is_asking() const { return phase_ == Phase::Asking && !taken_over(); }
 
     // Returns whether the lesson is over, so that continuing leads to free exploration.
     bool at_end() const { return is_last_step() && phase_ == Phase::Finished && !taken_over() && !changed_just_now(); }

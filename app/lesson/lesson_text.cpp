@@ -10,7 +10,7 @@
 namespace app {
 namespace {
 
-void add(CardBody& body, const lesson::Texts& texts, const CardLanguages& languages) {
+void add_paragraphs(CardBody& body, const lesson::Texts& texts, const CardLanguages& languages) {
     const std::string first = localized_text(texts, languages.first);
     if (first.empty()) return;
     body.paragraphs.push_back({first, false, false});
@@ -22,7 +22,7 @@ void add(CardBody& body, const lesson::Texts& texts, const CardLanguages& langua
 
 // A question with its compiled step, which holds the log entries that the user chooses from.
 struct Question {
-    const lesson::Question& ask;
+    const lesson::Question& definition;
     const lesson::CompiledStep& compiled;
 };
 
@@ -38,9 +38,9 @@ std::string name_of_entry(const lesson::Choice& choice, const std::optional<raft
     return catalog.fill("lesson.entry", {{"node", node}, {"index", index}, {"op", command_text(*command)}});
 }
 
-std::string name_of(const Question& question, std::size_t number, const render::Catalog& catalog,
-                    const CardLanguages& languages) {
-    const lesson::Choice& choice = question.ask.choices[number];
+std::string choice_name(const Question& question, std::size_t number, const render::Catalog& catalog,
+                        const CardLanguages& languages) {
+    const lesson::Choice& choice = question.definition.choices[number];
     switch (choice.kind) {
         case lesson::Choice::Kind::Node: return node_name(choice.node, catalog);
         case lesson::Choice::Kind::Entry:
@@ -54,21 +54,21 @@ std::string name_of(const Question& question, std::size_t number, const render::
 
 CardBody question_body(const Question& question, const render::Catalog& catalog, const CardLanguages& languages) {
     CardBody body;
-    add(body, question.ask.text, languages);
-    for (std::size_t i = 0; i < question.ask.choices.size(); ++i) {
-        const lesson::Choice& choice = question.ask.choices[i];
-        body.choices.push_back(name_of(question, i, catalog, languages));
+    add_paragraphs(body, question.definition.text, languages);
+    for (std::size_t i = 0; i < question.definition.choices.size(); ++i) {
+        const lesson::Choice& choice = question.definition.choices[i];
+        body.choices.push_back(choice_name(question, i, catalog, languages));
         const bool on_stage = choice.kind == lesson::Choice::Kind::Node || choice.kind == lesson::Choice::Kind::Entry;
-        body.on_stage = body.on_stage || on_stage;
+        body.has_stage_choices = body.has_stage_choices || on_stage;
     }
     return body;
 }
 
 std::string outcome_text(const Question& question, std::optional<std::size_t> chosen, std::size_t correct,
                          const render::Catalog& catalog, const CardLanguages& languages) {
-    const std::string correct_name = name_of(question, correct, catalog, languages);
+    const std::string correct_name = choice_name(question, correct, catalog, languages);
     if (!chosen) return catalog.fill("lesson.outcome", {{"right", correct_name}});
-    const std::string chosen_name = name_of(question, *chosen, catalog, languages);
+    const std::string chosen_name = choice_name(question, *chosen, catalog, languages);
     if (chosen == correct) return catalog.fill("lesson.outcome_right", {{"choice", chosen_name}});
     return catalog.fill("lesson.outcome_other", {{"choice", chosen_name}, {"right", correct_name}});
 }
@@ -77,25 +77,26 @@ void add_outcome(CardBody& body, const Question& question, std::optional<std::si
                  const render::Catalog& catalog, const CardLanguages& languages) {
     const std::string outcome = outcome_text(question, chosen, correct, catalog, languages);
     const std::size_t index = body.paragraphs.size();
-    add(body, question.ask.explanation, languages);
+    add_paragraphs(body, question.definition.explanation, languages);
     if (body.paragraphs.size() == index) body.paragraphs.push_back({"", false, false});
-    std::string& why = body.paragraphs[index].text;
-    const bool spaced = !outcome.ends_with("。") && !render::is_chinese(render::first_character(why).code);
-    why = "**" + outcome + "**" + (spaced ? " " : "") + why;
+    std::string& explanation = body.paragraphs[index].text;
+    const bool spaced = !outcome.ends_with("。") && !render::is_chinese(render::first_character(explanation).code);
+    explanation = "**" + outcome + "**" + (spaced ? " " : "") + explanation;
 }
 
 void add_choice(CardBody& body, const Question& question, std::size_t chosen, const render::Catalog& catalog,
                 const CardLanguages& languages) {
     body.paragraphs.push_back(
-        {catalog.fill("lesson.you_said", {{"choice", name_of(question, chosen, catalog, languages)}}), true, false});
+        {catalog.fill("lesson.you_said", {{"choice", choice_name(question, chosen, catalog, languages)}}), true,
+         false});
 }
 
 // The choice with the longest name, other than `excluded`.
 std::size_t longest_choice(const Question& question, std::size_t excluded, const render::Catalog& catalog,
                            const CardLanguages& languages) {
-    const std::size_t choices = question.ask.choices.size();
+    const std::size_t choices = question.definition.choices.size();
     std::size_t longest = excluded == 0 && choices > 1 ? 1 : 0;
-    const auto length = [&](std::size_t choice) { return name_of(question, choice, catalog, languages).size(); };
+    const auto length = [&](std::size_t choice) { return choice_name(question, choice, catalog, languages).size(); };
     for (std::size_t i = 0; i < choices; ++i) {
         if (i != excluded && length(i) > length(longest)) longest = i;
     }
@@ -108,9 +109,9 @@ CardLanguages card_languages(const Languages& languages, const lesson::Lesson& l
                              bool both) {
     CardLanguages result{std::string(first), {}};
     if (!both) return result;
-    const Language* next = &languages.after(first);
+    const Language* next = &languages.next_after(first);
     while (next->code != first && std::ranges::find(lesson.languages, next->code) == lesson.languages.end())
-        next = &languages.after(next->code);
+        next = &languages.next_after(next->code);
     if (next->code != first) result.second = next->code;
     return result;
 }
@@ -121,7 +122,7 @@ CardBody body_of(const LessonPlayer& lesson, const render::Catalog& catalog, con
     }
     CardBody body;
     // While the outcome is pending, keep showing the question, because the step's text gives away the answer.
-    add(body, lesson.expects_answer() ? lesson.content().question->text : lesson.content().text, languages);
+    add_paragraphs(body, lesson.expects_answer() ? lesson.content().question->text : lesson.content().text, languages);
     if (const auto choice = lesson.pending_choice()) {
         add_choice(body, question_at(lesson.lesson(), choice->asked_at), choice->chosen, catalog, languages);
     }
@@ -144,26 +145,26 @@ std::vector<CardBody> all_bodies(const lesson::CompiledLesson& lesson, const ren
     std::vector<CardBody> bodies;
     for (std::size_t step = 0; step < lesson.steps.size(); ++step) {
         CardBody body;
-        add(body, lesson.step(step).text, languages);
+        add_paragraphs(body, lesson.step(step).text, languages);
         bodies.push_back(std::move(body));
     }
     // The outcome of a question appears below the text of the step that decides it.
     for (std::size_t step = 0; step < lesson.steps.size(); ++step) {
-        const auto& ask = lesson.steps[step].question;
-        if (!ask) continue;
+        const auto& compiled_question = lesson.steps[step].question;
+        if (!compiled_question) continue;
         const Question question = question_at(lesson, step);
         bodies.push_back(question_body(question, catalog, languages));
-        CardBody decided = bodies[ask->decided_at];
-        add_outcome(decided, question, longest_choice(question, ask->correct, catalog, languages), ask->correct,
-                    catalog, languages);
+        CardBody decided = bodies[compiled_question->decided_at];
+        add_outcome(decided, question, longest_choice(question, compiled_question->correct, catalog, languages),
+                    compiled_question->correct, catalog, languages);
         bodies.push_back(std::move(decided));
         // Until that step, the card shows what the user chose.
-        const std::size_t longest = longest_choice(question, question.ask.choices.size(), catalog, languages);
-        for (std::size_t pending = step; pending <= ask->decided_at; ++pending) {
+        const std::size_t longest = longest_choice(question, question.definition.choices.size(), catalog, languages);
+        for (std::size_t pending = step; pending <= compiled_question->decided_at; ++pending) {
             CardBody waiting = bodies[pending];
-            if (pending == ask->decided_at && pending == step) {
+            if (pending == compiled_question->decided_at && pending == step) {
                 waiting = {};
-                add(waiting, question.ask.text, languages);
+                add_paragraphs(waiting, question.definition.text, languages);
             }
             add_choice(waiting, question, longest, catalog, languages);
             bodies.push_back(std::move(waiting));

@@ -31,7 +31,7 @@ struct CardParagraph {
 struct CardBody {
     std::vector<CardParagraph> paragraphs;
     std::vector<std::string> choices; // one button each, below the paragraphs
-    bool on_stage = false;            // some choices can also be clicked on the stage
+    bool has_stage_choices = false;   // some choices can also be clicked on the stage
 };
 
 // The text that the card shows now.

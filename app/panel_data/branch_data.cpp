@@ -30,7 +30,7 @@ std::vector<history::BranchId> other_branch_ids(const Session& session, bool in_
 
 } // namespace
 
-// Inputs shared with the parent may also come after the first difference, so they are skipped.
+// The first input that differs from the parent's may be followed by inputs that the parent also has; those are skipped.
 std::string name_by_user_action(const history::Run& run, history::BranchId id, const render::Catalog& catalog) {
     if (id == 0) return std::string(catalog.get("futures.first"));
     const history::Run::Branch& branch = run.branch(id);
@@ -70,7 +70,7 @@ std::vector<NamedBranch> other_branches(const Session& session, bool in_lesson, 
 }
 
 std::optional<history::BranchId> default_comparison_branch(const Session& session) {
-    // The lesson's own branch can be compared with. A branch without actions is identical to its parent.
+    // The lesson's own branch is a candidate too. Branches without actions are not, because they equal their parents.
     const std::vector<history::BranchId> branches = other_branch_ids(session, false);
     for (auto parent = session.run().branch(session.position().branch).parent; parent;
          parent = session.run().branch(*parent).parent) {

@@ -59,7 +59,7 @@ struct ComparisonKey {
 };
 using ComparisonCache = Cached<ComparisonKey, Comparison>;
 
-// The `other` branch must have been simulated first; see Session::advance_other.
+// The `other` branch must have been simulated first; see Session::advance_other_branch.
 const Comparison& compare(ComparisonCache& cache, const Session& session, history::BranchId other,
                           const render::Catalog& catalog, std::string_view language);
 

@@ -9,7 +9,7 @@
 namespace app {
 namespace {
 
-// Every moment at which anything happened is a row.
+// Returns the rows around `now`: one for each time at which an event happened.
 history::RowsAround moments_around(const history::History& history, sim::Time now, const RowLimits& limits) {
     history::RowsAround found;
     const auto add = [&](sim::Time at) {
@@ -32,17 +32,17 @@ history::RowsAround moments_around(const history::History& history, sim::Time no
     return found;
 }
 
-// A period without a row gets no heading, because it adds nothing to those of its neighbors.
+// Returns a heading for each past row: the leadership if the row is the first of its period, else empty.
 std::vector<std::string> headings_of(const history::History& history, const history::RowsAround& rows, sim::Time now,
                                      const render::Catalog& catalog) {
     const history::Highlights& highlights = history.highlights();
     const int nodes = history.newest_world().node_count();
     std::vector<std::string> headings(rows.past);
-    std::optional<std::size_t> last;
+    std::optional<std::size_t> previous_period;
     for (std::size_t i = 0; i < rows.past; ++i) {
-        const std::size_t period = highlights.periods().at(rows.rows[i].from);
-        if (period != last) headings[i] = leadership_text(highlights, period, now, nodes, catalog);
-        last = period;
+        const std::size_t period = highlights.periods().index_at(rows.rows[i].from);
+        if (period != previous_period) headings[i] = leadership_text(highlights, period, now, nodes, catalog);
+        previous_period = period;
     }
     return headings;
 }
@@ -85,23 +85,24 @@ ListedEvent make_row(const history::History& history, const history::EventRow& r
     }
     const history::Highlights& highlights = history.highlights();
     const history::Highlight& first = highlights.all()[row.first];
-    const bool serves_load = first.similar_step == history::SimilarStep::LoadReplication;
-    const bool is_entry = serves_load && row.part_of_row; // described by its commit
-    MomentText text = text_of_moment(history, is_entry ? row.to : row.from, false, catalog);
+    const bool replicates_load = first.similar_step == history::SimilarStep::LoadReplication;
+    const bool is_load_entry = replicates_load && row.is_child; // its text is that of its commit, at `row.to`
+    MomentText text = text_of_moment(history, is_load_entry ? row.to : row.from, false, catalog);
     event.weight = text.has_input ? ListedEvent::Weight::Heavy : ListedEvent::Weight::Normal;
-    if (row.count > 1 && !is_entry) {
-        event.sentences = {sentence_of_group(highlights, row, text, catalog)};
+    if (row.count > 1 && !is_load_entry) {
+        event.sentences = {sentence_of_grouped_row(highlights, row, text, catalog)};
     } else {
         event.sentences = std::move(text.sentences);
         event.details = std::move(text.other_titles);
     }
-    if ((first.is(history::EventKind::Commit) && !serves_load) || first.wins) event.weight = ListedEvent::Weight::Heavy;
-    if (row.count > 1 || row.part_of_row) {
-        event.step_count = serves_load ? highlights.committed_between(first.row, row.first + row.count)
-                                       : highlights.end_of_row(first.row) - first.row;
-        if (event.step_count > 0 || row.part_of_row) event.expand_key = highlights.all()[first.row].number;
-        event.steps_are_entries = serves_load;
-        event.is_child = row.part_of_row;
+    if ((first.is(history::EventKind::Commit) && !replicates_load) || first.wins_election)
+        event.weight = ListedEvent::Weight::Heavy;
+    if (row.count > 1 || row.is_child) {
+        event.step_count = replicates_load ? highlights.committed_between(first.row, row.first + row.count)
+                                           : highlights.end_of_row(first.row) - first.row;
+        if (event.step_count > 0 || row.is_child) event.expand_key = highlights.all()[first.row].number;
+        event.steps_are_entries = replicates_load;
+        event.is_child = row.is_child;
     }
     return event;
 }
@@ -122,8 +123,8 @@ EventListData build_list(const history::History& history, const EventListPlan& p
 
 const EventListData& list_events(EventListCache& cache, const history::History& history, const EventListView& view,
                                  const render::Catalog& catalog) {
-    EventListPlan rows = make_plan(history, view, catalog);
-    return cache.get(rows, [&] { return build_list(history, rows, catalog); });
+    EventListPlan plan = make_plan(history, view, catalog);
+    return cache.get(plan, [&] { return build_list(history, plan, catalog); });
 }
 
 } // namespace app

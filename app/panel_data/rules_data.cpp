@@ -9,14 +9,14 @@ RolesData roles_data(const history::History& history, sim::Time now, std::option
     const int nodes = history.newest_world().node_count();
     RolesData data;
     for (raft::NodeId id = 0; id < nodes; ++id) {
-        const history::RoleChange* move = history.roles().last(id, now);
-        if (move == nullptr) continue;
-        data.moves[id] = *move;
-        const bool newest = !data.node || data.moves[*data.node]->number < move->number;
-        if (id == node.value_or(id) && newest) data.node = id;
+        const history::RoleChange* transition = history.roles().last_change(id, now);
+        if (transition == nullptr) continue;
+        data.transitions[id] = *transition;
+        const bool is_newer = !data.node || data.transitions[*data.node]->number < transition->number;
+        if (id == node.value_or(id) && is_newer) data.node = id;
     }
     if (!data.node) return data;
-    const history::RecordedEvent event = history.event(data.moves[*data.node]->number);
+    const history::RecordedEvent event = history.event(data.transitions[*data.node]->number);
     data.explanation = sentence_of(event.page, event.record, nodes, catalog);
     return data;
 }
@@ -26,28 +26,28 @@ namespace {
 // At most about this many events are read to find individual occurrences. Beyond that, only time ranges are reported.
 constexpr std::size_t kMaxEventsRead = 30'000;
 
-std::optional<RulesData::Newest> latest_use(const history::History& history, const RulesView& view, sim::Time at,
-                                            const render::Catalog& catalog) {
-    std::optional<RulesData::Newest> newest;
+std::optional<RulesData::LatestUse> latest_use(const history::History& history, const RulesView& view, sim::Time at,
+                                               const render::Catalog& catalog) {
+    std::optional<RulesData::LatestUse> newest;
     const sim::World& world = history.newest_world();
-    const history::History::Keyframe& keyframe = history.keyframe_before(std::max<sim::Time>(0, at - 1));
+    const history::History::Keyframe& keyframe = history.keyframe_at_or_before(std::max<sim::Time>(0, at - 1));
     history::RuleReader reader = keyframe.derived.rule_reader;
     const history::EventRange events(history, keyframe.page.first_number(), history.first_event_at(at + 1));
     for (const auto& [page, record] : events) {
         const history::JudgedRules judged = reader.read(page, record);
         if (record.at != at) continue;
         if (!judged.all().contains(*view.expanded) || record.node != view.node.value_or(record.node)) continue;
-        newest = RulesData::Newest{.sentence = sentence_of(page, record, world.node_count(), catalog),
-                                   .ignored = judged.ignored.contains(*view.expanded),
-                                   .decided = record.rule == *view.expanded};
+        newest = RulesData::LatestUse{.sentence = sentence_of(page, record, world.node_count(), catalog),
+                                      .ignored = judged.ignored.contains(*view.expanded),
+                                      .decided = record.rule == *view.expanded};
     }
     return newest;
 }
 
 // Each keyframe counts the rule's earlier uses, so events are read only where that count changes.
-class Occurrences {
+class OccurrenceFinder {
   public:
-    Occurrences(const history::History& history, const RulesView& view)
+    OccurrenceFinder(const history::History& history, const RulesView& view)
         : history_(history), view_(view), end_(std::min(view.to, history.known_until())) {}
 
     std::vector<render::Occurrence> find() && {
@@ -67,11 +67,11 @@ class Occurrences {
     void scan(const history::History::Keyframe& keyframe, const history::RuleUses& after, sim::Time until) {
         const raft::Rule rule = *view_.expanded;
         const history::RuleUses& before = keyframe.derived.rules;
-        if (before.of(rule, view_.node).count() == after.of(rule, view_.node).count()) return;
+        if (before.use_of(rule, view_.node).count() == after.use_of(rule, view_.node).count()) return;
         if (events_read_ < kMaxEventsRead) return read(keyframe);
         for (raft::NodeId node = 0; node < history_.newest_world().node_count(); ++node) {
-            const history::RuleUse old_use = before.of(rule, node);
-            const history::RuleUse new_use = after.of(rule, node);
+            const history::RuleUse old_use = before.use_of(rule, node);
+            const history::RuleUse new_use = after.use_of(rule, node);
             if (node != view_.node.value_or(node) || new_use.count() == old_use.count()) continue;
             const bool once = new_use.count() == old_use.count() + 1;
             add(once ? new_use.last() : keyframe.start.now(), std::min(new_use.last(), until), node,
@@ -106,22 +106,22 @@ class Occurrences {
 } // namespace
 
 RulesData rules_data(const history::History& history, const RulesView& view, const render::Catalog& catalog) {
-    RulesData data{.node = view.node, .uses = history.rules_at(view.now), .newest = {}, .occurrences = {}};
+    RulesData data{.node = view.node, .uses = history.rules_at(view.now), .latest_use = {}, .occurrences = {}};
     if (!view.expanded) return data;
     const sim::Time last = data.use(*view.expanded).last();
-    if (last >= 0) data.newest = latest_use(history, view, last, catalog);
-    data.occurrences = Occurrences(history, view).find();
+    if (last >= 0) data.latest_use = latest_use(history, view, last, catalog);
+    data.occurrences = OccurrenceFinder(history, view).find();
     return data;
 }
 
 const SafetyData& safety_data(SafetyCache& cache, const Session& session) {
     const history::History& history = session.history();
-    const auto broken = [&](std::size_t i) {
+    const auto violation_of = [&](std::size_t i) {
         return history.first_violation(static_cast<check::Property>(i), session.now());
     };
     SafetyKey key{.inputs_identity = session.identity(), .win = history.roles().highest_win(session.now())};
     for (std::size_t i = 0; i < check::kFigure3PropertyCount; ++i) {
-        if (const check::Violation* violation = broken(i)) key.broken[i] = violation->event;
+        if (const check::Violation* violation = violation_of(i)) key.violating_events[i] = violation->event;
     }
     for (const history::ClientOperations& client : history.operations().clients()) {
         // A client has one open request at a time.
@@ -136,7 +136,7 @@ const SafetyData& safety_data(SafetyCache& cache, const Session& session) {
             data.win = why::win_of(session.run(), session.position().branch, key.win);
         }
         for (std::size_t i = 0; i < check::kFigure3PropertyCount; ++i) {
-            if (const check::Violation* violation = broken(i))
+            if (const check::Violation* violation = violation_of(i))
                 data.contradictions[i] = why::contradiction_of(history, *violation);
         }
         return data;

@@ -19,9 +19,9 @@
 
 namespace app {
 
-// The data for the role diagram: each node's latest transition, and the reason for the latest of all.
+// The data for the role diagram: each node's latest transition, and an explanation of one of them.
 struct RolesData {
-    std::array<std::optional<history::RoleChange>, raft::kMaxNodes> moves;
+    std::array<std::optional<history::RoleChange>, raft::kMaxNodes> transitions;
     // The node whose transition is explained, and the explanation. nullopt if no node has changed its role yet.
     std::optional<raft::NodeId> node;
     Sentence explanation;
@@ -46,15 +46,15 @@ struct RulesData {
     history::RuleUses uses;
 
     // The latest event in which the expanded rule was applied.
-    struct Newest {
+    struct LatestUse {
         Sentence sentence;
         bool ignored = false; // the rule is disabled and was not followed
         bool decided = false; // this rule decided the outcome; otherwise a later rule did
     };
-    std::optional<Newest> newest;
+    std::optional<LatestUse> latest_use;
     std::vector<render::Occurrence> occurrences;
 
-    history::RuleUse use(raft::Rule rule) const { return uses.of(rule, node); }
+    history::RuleUse use(raft::Rule rule) const { return uses.use_of(rule, node); }
 };
 
 RulesData rules_data(const history::History& history, const RulesView& view, const render::Catalog& catalog);
@@ -63,7 +63,7 @@ RulesData rules_data(const history::History& history, const RulesView& view, con
 struct SafetyData {
     // The win of the highest term up to the current time; nullopt if there is none.
     std::optional<why::Win> win;
-    // One for each property that has been violated by then.
+    // One for each property that has been violated up to the current time.
     std::array<std::optional<why::Contradiction>, check::kFigure3PropertyCount> contradictions;
     why::ClientsVerdict clients;
 };
@@ -72,7 +72,7 @@ struct SafetyKey {
     history::Identity inputs_identity;
     history::RoleChanges::Win win;
     // The event that violated each property; 0: it holds.
-    std::array<std::uint64_t, check::kFigure3PropertyCount> broken{};
+    std::array<std::uint64_t, check::kFigure3PropertyCount> violating_events{};
     std::size_t requests = 0; // requests sent plus requests completed, over all clients
 
     friend bool operator==(const SafetyKey&, const SafetyKey&) = default;

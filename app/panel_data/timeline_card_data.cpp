@@ -101,7 +101,7 @@ std::uint64_t describe_request(TimelineCard& card, const Session& session, const
     const raft::ClientId client = std::get<render::ClientTarget>(item.target).client;
     card.title = client_name(client, catalog);
     const history::History& history = session.run().history(hovered.branch);
-    if (const history::ClientOperations* operations = history.operations().of(client)) {
+    if (const history::ClientOperations* operations = history.operations().find(client)) {
         const auto found = std::ranges::lower_bound(operations->all, item.at, {}, &history::Operation::started);
         if (found != operations->all.end() && found->started == item.at)
             card.lines = operation_facts(*found, ended, catalog);
@@ -122,12 +122,13 @@ void describe_moment(TimelineCard& card, const Session& session, const HoveredIt
     card.sentences = text_of_moment(history, hovered.item.at, false, catalog).sentences;
     if (card.sentences.empty()) card.sentences = text_of_moment(history, hovered.item.at, true, catalog).sentences;
     const auto node = sim::node_of(hovered.item.target);
-    const auto of_other_node = [&](const Sentence& sentence) { return sentence.node != node; };
-    if (node && !std::ranges::all_of(card.sentences, of_other_node)) std::erase_if(card.sentences, of_other_node);
+    const auto is_from_other_node = [&](const Sentence& sentence) { return sentence.node != node; };
+    if (node && !std::ranges::all_of(card.sentences, is_from_other_node))
+        std::erase_if(card.sentences, is_from_other_node);
     if (card.sentences.size() > kMaxSentences) card.sentences.resize(kMaxSentences);
 }
 
-std::uint64_t commit_at(const Session& session, const HoveredItem& hovered) {
+std::uint64_t commit_event_number(const Session& session, const HoveredItem& hovered) {
     const auto node = sim::node_of(hovered.item.target);
     const sim::Time at = hovered.item.at;
     for (const auto& [page, record] : session.run().history(hovered.branch).events(at, at)) {
@@ -164,7 +165,7 @@ TimelineCard card_of(const Session& session, const TimelineCardKey& key, const C
             card.lines = {{std::string(catalog.get("facts.moment")), seconds_text(item.at)}};
             break;
         }
-        case Kind::Commit: number = commit_at(session, hovered); [[fallthrough]];
+        case Kind::Commit: number = commit_event_number(session, hovered); [[fallthrough]];
         case Kind::PartitionLine:
         case Kind::Mark: describe_moment(card, session, hovered, catalog); break;
     }

@@ -19,8 +19,7 @@
 namespace app {
 
 // The chain of causes of an event on the timeline, back through messages and nodes to the timers and inputs that
-// started it.
-// Collects the events that why::each_cause visits.
+// started it. It is built from the events that why::each_cause visits.
 class CausePath {
   public:
     void add(const history::RecordedEvent& event, std::uint64_t effect);
@@ -42,15 +41,15 @@ struct HoveredItem {
 struct TimelineCard {
     std::string title; // may be empty if the sentences are enough
     std::vector<FactLine> lines;
-    std::vector<Sentence> sentences;        // the events at the item's time
-    std::string remark;                     // a note on what is listed with it; may be empty
+    std::vector<Sentence> sentences; // the events at the item's time
+    std::string remark;              // says how many items are merged with this one, or how long it lasts; may be empty
     std::vector<render::CausePoint> causes; // newest first, back to `earliest`
 };
 
 struct TimelineCardKey {
     HoveredItem hovered;
     history::Identity inputs_identity;
-    bool ended = false;     // by the current time
+    bool ended = false;     // whether the item has ended by the current time
     sim::Time earliest = 0; // causes are followed back to this moment
     std::string language;
 

@@ -14,17 +14,17 @@
 namespace app {
 namespace {
 
-// A branch must make the claim true more than this much sooner to count as an improvement.
+// A branch counts as an improvement only if it makes the claim true sooner by more than this.
 constexpr sim::Time kMinImprovement = 50 * sim::kMillisecond;
 
 // The approximate number of what-if events simulated per frame.
 constexpr std::uint64_t kEventsPerFrame = 20'000;
 
 // While time runs, causes are followed back only this far, so that no frame takes long.
-constexpr sim::Time kCausesWithin = 2 * sim::kSecond;
+constexpr sim::Time kCauseHorizon = 2 * sim::kSecond;
 
 // Effects are listed if they occur within this time.
-constexpr sim::Time kEffectsWithin = sim::kSecond;
+constexpr sim::Time kEffectHorizon = sim::kSecond;
 constexpr std::size_t kMaxEffects = 8;
 
 // Returns the user's latest input, or the latest one that affected `node` if it is given.
@@ -75,7 +75,7 @@ std::optional<Sentence> newest_event(const Session& session, const EventListData
 ExplainedEvent explain_event(const Session& session, const Sentence& sentence, const render::Catalog& catalog) {
     const history::Run& run = session.run();
     const why::EventAt event{{session.position().branch, sentence.at}, sentence.number};
-    const sim::Time earliest = session.playing() ? event.position.at - kCausesWithin : 0;
+    const sim::Time earliest = session.playing() ? event.position.at - kCauseHorizon : 0;
     ExplainedEvent explained{.sentence = sentence};
     if (sentence.rule)
         explained.rule =
@@ -91,7 +91,7 @@ ExplainedEvent explain_event(const Session& session, const Sentence& sentence, c
     if (session.playing()) return explained;
     if (const auto change = why::change_by(run, event)) explained.changes = node_change_lines(*change, catalog);
     remove_unknown(session.world(), sentence.node, sentence.at, explained.changes);
-    const sim::Time known = std::min(session.history().known_until(), event.position.at + kEffectsWithin);
+    const sim::Time known = std::min(session.history().known_until(), event.position.at + kEffectHorizon);
     explained.effects = effect_sentences(session.history(), event, known, kMaxEffects, catalog);
     return explained;
 }
@@ -110,7 +110,7 @@ const WhyData& why_data(WhyCache& cache, const Session& session, const EventList
         trial_question = {session.identity(), session.now(), session.version(), *view_state.question,
                           std::string(language)};
     }
-    cache.trials.ask(session, std::move(trial_question));
+    cache.trials.set_question(session, std::move(trial_question));
     cache.trials.advance(session, catalog);
     WhyKey key{.inputs_identity = session.identity(),
                .now = has_question || !session.playing() ? std::optional(session.now()) : std::nullopt,
@@ -121,7 +121,7 @@ const WhyData& why_data(WhyCache& cache, const Session& session, const EventList
                .has_outlook = cache.trials.outlook().has_value(),
                .language = std::string(language)};
     if (sentence && !session.playing())
-        key.effects_end = session.history().first_event_at(sentence->at + kEffectsWithin);
+        key.effects_end = session.history().first_event_at(sentence->at + kEffectHorizon);
     return cache.data.get(std::move(key), [&] {
         WhyData result;
         if (has_question) {
@@ -143,7 +143,7 @@ const WhyData& why_data(WhyCache& cache, const Session& session, const EventList
     });
 }
 
-void WhatIfTrials::ask(const Session& session, std::optional<Question> question) {
+void WhatIfTrials::set_question(const Session& session, std::optional<Question> question) {
     if (question == question_) return;
     question_ = std::move(question);
     what_if_.reset();
@@ -162,7 +162,7 @@ void WhatIfTrials::advance(const Session& session, const render::Catalog& catalo
     const auto found = what_if_->findings();
     for (; processed_ < found.size(); ++processed_) {
         const why::Finding& finding = found[processed_];
-        // Skip inputs that were not to blame, and findings that only make the node lead an old term.
+        // Skip omitted inputs that make no difference, and findings that only make the node the leader of an old term.
         if (finding.kind == why::Finding::Kind::Without && !finding.reached) continue;
         if (finding.kind != why::Finding::Kind::ByItself && finding.term_ended) continue;
         // Also skip findings that are no faster than doing nothing.

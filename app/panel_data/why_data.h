@@ -48,7 +48,7 @@ struct WhyData {
 // Simulates what-if branches to find out which of them make a claim true.
 class WhatIfTrials {
   public:
-    // The trials depend only on this.
+    // Everything that the trials depend on.
     struct Question {
         history::Identity inputs_identity;
         sim::Time now = 0;
@@ -59,8 +59,8 @@ class WhatIfTrials {
         friend bool operator==(const Question&, const Question&) = default;
     };
 
-    // Starts trials for a new question. With nullopt, nothing is tried.
-    void ask(const Session& session, std::optional<Question> question);
+    // Starts the trials if the question is new. With nullopt, stops them.
+    void set_question(const Session& session, std::optional<Question> question);
     // Simulates as much as fits into one frame.
     void advance(const Session& session, const render::Catalog& catalog);
 
@@ -82,7 +82,7 @@ struct WhyKey {
     history::Identity inputs_identity;
     std::optional<sim::Time> now;  // set if a question was asked or the run is paused
     std::uint64_t event = 0;       // the event that is explained if there is no question; 0: none
-    std::uint64_t effects_end = 0; // bounds the events that may be among its effects; 0 while playing
+    std::uint64_t effects_end = 0; // the end of the range of event numbers searched for effects; 0 while playing
     std::uint64_t version = 0;     // of the session
     std::optional<render::Target> selected;
     std::optional<why::Claim> question;

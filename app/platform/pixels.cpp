@@ -108,10 +108,10 @@ class SeparateImGui {
 
 // OpenGL returns the lowest row first.
 void flip_and_make_opaque(render::Image& image) {
-    const std::ptrdiff_t row = static_cast<std::ptrdiff_t>(image.width) * 4;
+    const std::ptrdiff_t row_bytes = static_cast<std::ptrdiff_t>(image.width) * 4;
     for (int y = 0; y < image.height / 2; ++y) {
-        const auto above = image.pixels.begin() + row * y;
-        std::swap_ranges(above, above + row, image.pixels.begin() + row * (image.height - 1 - y));
+        const auto upper_row = image.pixels.begin() + row_bytes * y;
+        std::swap_ranges(upper_row, upper_row + row_bytes, image.pixels.begin() + row_bytes * (image.height - 1 - y));
     }
     // Colours are blended already, so the picture is opaque.
     for (std::size_t alpha = 3; alpha < image.pixels.size(); alpha += 4)
@@ -139,8 +139,8 @@ PixelPainter::PixelPainter(int width, int height, render::Color background)
 
 PixelPainter::~PixelPainter() = default;
 
-std::variant<std::unique_ptr<PixelPainter>, std::string> PixelPainter::start(int width, int height,
-                                                                             render::Color background) {
+std::variant<std::unique_ptr<PixelPainter>, std::string> PixelPainter::create(int width, int height,
+                                                                              render::Color background) {
     GLint max_size = 0;
     glGetIntegerv(GL_MAX_RENDERBUFFER_SIZE, &max_size);
     if (width > max_size || height > max_size) {
@@ -184,7 +184,7 @@ render::Image read_pixels(int width, int height) {
 
 std::variant<PictureBytes, std::string> paint_picture(std::span<const render::Scene> scenes, int width, int height,
                                                       render::Color background) {
-    auto started = PixelPainter::start(width, height, background);
+    auto started = PixelPainter::create(width, height, background);
     if (auto* error = std::get_if<std::string>(&started)) return std::move(*error);
     PixelPainter& painter = *std::get<std::unique_ptr<PixelPainter>>(started);
     painter.paint(scenes);

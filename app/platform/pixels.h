@@ -19,8 +19,8 @@ class PixelPainter {
   public:
     // `background` fills what the scenes do not cover. On failure, returns an error message fragment that says what is
     // missing.
-    static std::variant<std::unique_ptr<PixelPainter>, std::string> start(int width, int height,
-                                                                          render::Color background);
+    static std::variant<std::unique_ptr<PixelPainter>, std::string> create(int width, int height,
+                                                                           render::Color background);
     PixelPainter(const PixelPainter&) = delete;
     PixelPainter& operator=(const PixelPainter&) = delete;
     ~PixelPainter();
@@ -29,7 +29,7 @@ class PixelPainter {
 
     // Reads the picture that was painted last: four bytes per pixel, rows from bottom to top.
     void read(std::vector<std::uint8_t>& pixels) const;
-    // The same as an opaque image, with rows from top to bottom.
+    // Returns the picture that was painted last as an opaque image, with rows from top to bottom.
     render::Image image() const;
 
   private:

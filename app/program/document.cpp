@@ -55,7 +55,7 @@ void Document::apply(const LessonAction& action, const LessonOptions& options) {
 
 std::optional<LessonAction> Document::as_lesson_action(const ViewAction& action) const {
     const auto* select = std::get_if<Select>(&action);
-    if (lesson_ && lesson_->asks() && select != nullptr && select->target) {
+    if (lesson_ && lesson_->is_asking() && select != nullptr && select->target) {
         if (const auto choice = choice_at(*lesson_->content().question, *select->target)) return ChooseAnswer{*choice};
     }
     // The user focused the request box during the lesson, so start the user's own branch.
@@ -82,10 +82,10 @@ void Document::saved_as(std::string path) {
     origin_ = {.file = std::move(path), .name = {}};
 }
 
-std::string Document::suggested_path(Dialog dialog, const std::filesystem::path& current) const {
+std::string Document::suggested_path(Dialog dialog, const std::filesystem::path& fallback_folder) const {
     // Do not suggest the folder of the bundled files for the user's files.
     const std::filesystem::path file = origin_.file;
-    const std::filesystem::path folder = !saved_file().empty() ? file.parent_path() : current;
+    const std::filesystem::path folder = !saved_file().empty() ? file.parent_path() : fallback_folder;
     if (dialog == Dialog::Open) return (folder / "").string();
     const std::string stem = file.empty() ? "run" : file.stem().string();
     const bool picture = dialog == Dialog::Export || dialog == Dialog::ExportStage;

@@ -51,7 +51,7 @@ class Document {
     // Returns the lesson action that a view action implies, if any, such as the answer that a click on a node chooses.
     std::optional<LessonAction> as_lesson_action(const ViewAction& action) const;
 
-    // `seconds` of real time.
+    // Advances the lesson by `seconds` of real time.
     void tick_lesson(double seconds, const LessonOptions& options); // only with a lesson, after session().tick()
 
     // The run was saved to this path, which is its file from now on.
@@ -59,19 +59,19 @@ class Document {
 
     // The user's file from which the run was opened or to which it was saved; may be empty.
     const std::string& saved_file() const { return user_file_.path(); }
-    // The same, but empty if another program has changed the file since.
+    // Like saved_file(), but empty if another program has changed the file since it was opened or saved.
     std::string replaceable_file() const {
         return user_file_.is_changed_externally() ? std::string() : user_file_.path();
     }
     bool has_unsaved_changes() const { return user_file_.is_outdated(session_.version()); }
 
-    // The path that a file dialog proposes. `current`: the folder to use if the document has no file of the user.
-    std::string suggested_path(Dialog dialog, const std::filesystem::path& current) const;
+    // Returns the path that a file dialog proposes. `fallback_folder` is used if the document has no user file.
+    std::string suggested_path(Dialog dialog, const std::filesystem::path& fallback_folder) const;
 
   private:
     void leave_lesson();
     double speed_of_next_run() const { return lesson_ ? speed_before_lesson_ : session_.speed() / speed_factor_; }
-    // A file that comes with the program is not the user's.
+    // Empty for a bundled file.
     std::string user_path() const { return origin_.name.empty() ? origin_.file : std::string(); }
 
     Origin origin_;

@@ -15,15 +15,17 @@
 namespace app {
 namespace {
 
-constexpr render::Rect kSize{0, 0, kPictureWidth, kPictureHeight};
-constexpr float kEm = 18;
+constexpr render::Rect kPictureRect{0, 0, kPictureWidth, kPictureHeight};
+constexpr float kFontSize = 18;
 
-std::variant<PictureBytes, std::string> encode(const PictureExport& slide, const std::string& path,
+std::variant<PictureBytes, std::string> encode(const PictureExport& picture_export, const std::string& path,
                                                const PngPainter& paint_png, const render::Catalog& catalog) {
-    if (path.ends_with(".svg")) return PictureBytes{render::to_svg(slide.scenes, kSize, slide.background)};
+    if (path.ends_with(".svg"))
+        return PictureBytes{render::to_svg(picture_export.scenes, kPictureRect, picture_export.background)};
     if (!path.ends_with(".png")) return std::string(catalog.get("error.picture_kind"));
     if (!paint_png) return std::string(catalog.get("error.no_painter"));
-    return paint_png(slide.scenes, static_cast<int>(kSize.width), static_cast<int>(kSize.height), slide.background);
+    return paint_png(picture_export.scenes, static_cast<int>(kPictureRect.width), static_cast<int>(kPictureRect.height),
+                     picture_export.background);
 }
 
 // The maximum time for which recording may delay the window's next frame.
@@ -39,23 +41,23 @@ FilmMoments moments_of(history::Run& run, const RecordFilm& film, bool slow_elec
 PictureExport export_of(Style style, const ViewState& view_state, const PictureMoment& moment,
                         const PictureContents& contents) {
     style.text_scale = 1;
-    style.em = style.presenting ? render::presenting_em(kEm, kSize.height) : kEm;
+    style.em = style.presenting ? render::presenting_em(kFontSize, kPictureRect.height) : kFontSize;
     const LessonPlayer* lesson = contents.lesson;
     const LessonFocus focus = lesson == nullptr ? LessonFocus{} : focus_of(*lesson, moment.world);
     render::View view = view_of(style, view_state, moment.speed, focus);
-    view.paused_for = moment.still_for;
+    view.seconds_paused = moment.seconds_frozen;
     view.selected.reset();
     view.hovered.reset();
     const render::Caption caption{.name = contents.title,
                                   .narration = text_runs(contents.narration),
-                                  .timeline = focus.timeline && contents.timeline,
-                                  .about_timeline = focus.points_at(Panel::Timeline)};
-    return {render::picture(moment.history, moment.world, caption, view, kSize), style.theme.background};
+                                  .show_timeline = focus.timeline && contents.timeline,
+                                  .refers_to_timeline = focus.points_at(Panel::Timeline)};
+    return {render::picture(moment.history, moment.world, caption, view, kPictureRect), style.theme.background};
 }
 
-std::optional<std::string> write_export(const PictureExport& slide, const std::string& path,
+std::optional<std::string> write_export(const PictureExport& picture_export, const std::string& path,
                                         const PngPainter& paint_png, const render::Catalog& catalog) {
-    const auto picture = encode(slide, path, paint_png, catalog);
+    const auto picture = encode(picture_export, path, paint_png, catalog);
     if (const auto* error = std::get_if<std::string>(&picture)) return *error;
     const auto problem = write_whole_file(path, std::get<PictureBytes>(picture).bytes);
     return problem ? std::optional(problem->message) : std::nullopt;
@@ -70,19 +72,19 @@ FilmRecording::FilmRecording(std::unique_ptr<FilmWriter> writer, const RecordFil
       moments_(moments_of(run_, film, slow_elections)),
       cursor_(history::replay(run_, {0, film.from})) {}
 
-std::optional<std::string> FilmRecording::record_some(const Style& style, const ViewState& view_state,
-                                                      const PictureContents& contents) {
+std::optional<std::string> FilmRecording::record_frames(const Style& style, const ViewState& view_state,
+                                                        const PictureContents& contents) {
     const auto begin = std::chrono::steady_clock::now();
     const sim::InputSequence inputs = run_.inputs(0);
-    while (done_ < moments_.frame_count() && writer_->is_ready() &&
+    while (frames_done_ < moments_.frame_count() && writer_->is_ready() &&
            std::chrono::steady_clock::now() - begin < kTimeBudget) {
-        cursor_.play(inputs, moments_.at(done_));
+        cursor_.play(inputs, moments_.at(frames_done_));
         const PictureMoment moment{.history = run_.history(0),
                                    .world = cursor_.world(),
                                    .speed = speed_,
-                                   .still_for = moments_.still_for(done_)};
+                                   .seconds_frozen = moments_.seconds_frozen(frames_done_)};
         if (auto error = writer_->add(export_of(style, view_state, moment, contents).scenes)) return error;
-        if (++done_ == moments_.frame_count()) writer_->end();
+        if (++frames_done_ == moments_.frame_count()) writer_->end();
     }
     return std::nullopt;
 }

@@ -29,8 +29,8 @@ struct PictureExport {
 struct PictureMoment {
     const history::History& history;
     const sim::World& world;
-    double speed = 0;     // of playback; short effects depend on it
-    double still_for = 0; // seconds, see render::View
+    double speed = 0;          // of playback; short effects depend on it
+    double seconds_frozen = 0; // see render::View::seconds_paused
 };
 struct PictureContents {
     std::string title;
@@ -43,7 +43,7 @@ PictureExport export_of(Style style, const ViewState& view_state, const PictureM
                         const PictureContents& contents);
 
 // Writes a .png or .svg file. Returns an error message on failure. If `paint_png` is empty, only SVG is possible.
-std::optional<std::string> write_export(const PictureExport& slide, const std::string& path,
+std::optional<std::string> write_export(const PictureExport& picture_export, const std::string& path,
                                         const PngPainter& paint_png, const render::Catalog& catalog);
 
 // A film being recorded, a few film frames per window frame.
@@ -53,13 +53,13 @@ class FilmRecording {
     FilmRecording(std::unique_ptr<FilmWriter> writer, const RecordFilm& film, history::Run run, bool slow_elections);
 
     const std::string& path() const { return path_; }
-    FilmProgress progress() const { return {.frames_done = done_, .frame_count = moments_.frame_count()}; }
+    FilmProgress progress() const { return {.frames_done = frames_done_, .frame_count = moments_.frame_count()}; }
     // Returns whether only finish() remains to be called.
-    bool complete() const { return done_ == moments_.frame_count() && writer_->is_ready(); }
+    bool complete() const { return frames_done_ == moments_.frame_count() && writer_->is_ready(); }
 
-    // Records for a short time. Returns an error message on failure.
-    std::optional<std::string> record_some(const Style& style, const ViewState& view_state,
-                                           const PictureContents& contents);
+    // Records as many frames as fit into a short time budget. Returns an error message on failure.
+    std::optional<std::string> record_frames(const Style& style, const ViewState& view_state,
+                                             const PictureContents& contents);
     std::optional<std::string> finish() { return writer_->finish(); }
 
   private:
@@ -69,7 +69,7 @@ class FilmRecording {
     history::Run run_;
     FilmMoments moments_;
     sim::Cursor cursor_;
-    int done_ = 0;
+    int frames_done_ = 0;
 };
 
 } // namespace app

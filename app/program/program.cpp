@@ -15,12 +15,12 @@
 
 namespace app {
 
-CardLanguages LessonReadingSettings::card(const LessonPlayer& lesson) const {
+CardLanguages LessonReadingSettings::card_languages_of(const LessonPlayer& lesson) const {
     return card_languages(languages, lesson.lesson().lesson, settings.language, settings.both_languages);
 }
 
 std::string LessonReadingSettings::text(const LessonPlayer& lesson) const {
-    return card_text(lesson, languages.get(settings.language).catalog, card(lesson));
+    return card_text(lesson, languages.get(settings.language).catalog, card_languages_of(lesson));
 }
 
 LessonOptions LessonReadingSettings::options(const LessonPlayer& lesson) const {
@@ -41,7 +41,7 @@ std::string reason_key(sim::Situation situation) {
         case sim::Situation::KillAfterFirstCopy: return "faults.why_kill_after_copy";
         case sim::Situation::DropInFlight: return "faults.why_drop_in_flight";
         case sim::Situation::TwoChanges: return "faults.why_two_changes";
-        case sim::Situation::TwoAtOnce: return "faults.why_two_at_once";
+        case sim::Situation::RemoveTwoAtOnce: return "faults.why_two_at_once";
     }
     return {};
 }
@@ -60,14 +60,14 @@ Program::Program(Startup startup)
     : assets_(startup.assets),
       languages_(std::move(startup.languages)),
       paint_png_(std::move(startup.paint_png)),
-      start_film_(std::move(startup.start_film)),
+      film_writer_factory_(std::move(startup.film_writer_factory)),
       film_kinds_(std::move(startup.film_kinds)),
       show_desktop_dialog_(std::move(startup.open_desktop_dialog)),
       share_(std::move(startup.share)),
       open_clipboard_(std::move(startup.open_clipboard)),
       downloads_files_(startup.downloads_files),
       has_full_screen_(startup.has_full_screen),
-      settings_(startup.settings, startup.file_settings.value_or(startup.settings), startup.folders.settings_file()),
+      settings_(startup.settings, startup.saved_settings.value_or(startup.settings), startup.folders.settings_file()),
       scenarios_(startup.assets),
       lessons_(startup.assets, startup.folders.progress_file()),
       autosave_(startup.folders.autosave_file(), startup.offers_last_run),
@@ -127,7 +127,7 @@ std::string Program::title() const {
     return scenario_title(catalog(), id.empty() ? find_scenario_id(scenarios_.scenarios(), name) : id, name);
 }
 
-// The scenario's hint. The texts stay valid while the program runs.
+// Returns the scenario's hint. The view stays valid while the program runs.
 std::string_view Program::scenario_hint() const {
     const std::string& id = document_.origin().name;
     if (id.empty() || lesson() != nullptr || view_state_.hint_closed) return {};
@@ -135,20 +135,20 @@ std::string_view Program::scenario_hint() const {
     return catalog().contains(key) ? catalog().get(key) : std::string_view();
 }
 
-// A dot marks changes that the run's file lacks.
-std::string Program::title_with_mark() const {
+// A dot marks unsaved changes.
+std::string Program::title_with_unsaved_mark() const {
     return (document_.has_unsaved_changes() ? "• " : "") + title();
 }
 
 std::string Program::screen_reader_text() const {
     if (document_.lesson_in_control()) {
         std::string text = lesson::strip_markup(reading_settings().text(*lesson()));
-        if (!lesson()->asks()) return text;
+        if (!lesson()->is_asking()) return text;
         // Read out each choice with the digit that selects it, and the node's timer, which may be needed to answer.
         const sim::World& world = document_.session().world();
-        const bool rings = focus_of(*lesson(), world).shows.rings;
+        const bool rings = focus_of(*lesson(), world).layers.rings;
         const std::vector<std::string> choices =
-            body_of(*lesson(), catalog(), reading_settings().card(*lesson())).choices;
+            body_of(*lesson(), catalog(), reading_settings().card_languages_of(*lesson())).choices;
         for (std::size_t i = 0; i < choices.size(); ++i) {
             const lesson::Choice& choice = lesson()->content().question->choices[i];
             text += " " + std::to_string(i + 1) + ": " + choices[i];
@@ -176,7 +176,7 @@ std::string Program::screen_reader_focus() const {
 }
 
 std::string Program::window_title() const {
-    return title_with_mark() + " – " + std::string(catalog().get("app.product"));
+    return title_with_unsaved_mark() + " – " + std::string(catalog().get("app.product"));
 }
 
 std::string Program::suggested_path(Dialog dialog) const {
@@ -189,7 +189,8 @@ std::string Program::suggested_path(Dialog dialog) const {
 double Program::speed() const {
     const Session& session = document_.session();
     const bool slows = settings().slow_elections && session.playing() && !document_.lesson_in_control();
-    return slows ? slowed_for_votes(session.speed(), session.world(), document_.speed_factor()) : session.speed();
+    return slows ? speed_with_slow_elections(session.speed(), session.world(), document_.speed_factor())
+                 : session.speed();
 }
 
 LessonOptions Program::lesson_options() const {
@@ -223,18 +224,18 @@ void Program::frame(double seconds) {
     session.tick(frozen() ? 0 : elapsed * speed() / session.speed());
     advance(elapsed);
     if (auto notice = session.take_notice()) show_notice(view_state_, std::move(*notice));
-    follow_run(view_state_, session);
+    sync_with_session(view_state_, session);
     view_state_.seeking_for = session.progress() ? view_state_.seeking_for + elapsed : 0;
 
     if (document_.lesson_in_control()) view_state_.compared_branch.reset(); // a lesson shows a single branch
-    if (view_state_.compared_branch) session.advance_other(*view_state_.compared_branch);
+    if (view_state_.compared_branch) session.advance_other_branch(*view_state_.compared_branch);
     // Reset the timeline's hover state if it belongs to another run.
     if (memory_.timeline.run != session.run().identity(0)) memory_.timeline = {.run = session.run().identity(0)};
     data_ = panel_data(memory_.panel_data, session, view_state_,
                        {memory_.side.events.load_range(), memory_.timeline.hovered}, catalog(), settings().language);
     const sim::World& world = session.world();
     Actions actions = actions_of_keys({session, world, view_state_, lesson(), data_.why});
-    const std::string name = title_with_mark();
+    const std::string name = title_with_unsaved_mark();
     const std::string path = suggested_path(view_state_.dialog);
     const PanelContext context{
         .session = session,
@@ -247,7 +248,7 @@ void Program::frame(double seconds) {
         .last_run = autosave_.offered(),
         .earlier_runs = autosave_.earlier(),
         .lesson = lesson(),
-        .card_languages = lesson() == nullptr ? CardLanguages{} : reading_settings().card(*lesson()),
+        .card_languages = lesson() == nullptr ? CardLanguages{} : reading_settings().card_languages_of(*lesson()),
         .lessons = lessons_,
         .seconds_to_answer = lesson() == nullptr ? std::numeric_limits<double>::infinity()
                                                  : lesson()->seconds_to_answer(lesson_options()),
@@ -263,12 +264,12 @@ void Program::frame(double seconds) {
         .seconds = elapsed,
         .speed = speed()};
     draw_frame(style(), context, memory_, actions);
-    view_state_.open_menu = false;
+    view_state_.menu_requested = false;
     data_outdated_ = memory_.tabs != view_state_.tabs || memory_.panel_collapsible != view_state_.panel_collapsed;
     view_state_.tabs = memory_.tabs;
     view_state_.panel_collapsed = memory_.panel_collapsible;
     if (!view_state_.panel_collapsed) view_state_.panel_revealed = false; // the panel is not collapsed
-    view_state_.both_fit = memory_.panel_and_request_box_fit;
+    view_state_.panel_and_request_box_fit = memory_.panel_and_request_box_fit;
     view_state_.drawing = memory_.gesture.active();
     // Dialogs are ImGui popups too, but do not count as menus.
     const bool menu_open = view_state_.dialog == Dialog::None && ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup);
@@ -278,17 +279,17 @@ void Program::frame(double seconds) {
     view_state_.focus = ViewState::Focus::Unchanged;
     for (const Action& action : actions)
         apply(action);
-    settle_input();
+    delay_input_on_focus_change();
 }
 
-void Program::settle_input() {
-    const KeyboardTarget now{.field = ImGui::GetCurrentContext()->ActiveId,
-                             .dialog = view_state_.dialog,
-                             .menu = view_state_.menu_open,
-                             .request_box = view_state_.focus_request_box,
-                             .keyboard_focus = view_state_.keyboard_focus};
-    if (now != keyboard_target_) input_queue_.delay_input();
-    keyboard_target_ = now;
+void Program::delay_input_on_focus_change() {
+    const KeyboardTarget current{.field = ImGui::GetCurrentContext()->ActiveId,
+                                 .dialog = view_state_.dialog,
+                                 .menu = view_state_.menu_open,
+                                 .request_box = view_state_.focus_request_box,
+                                 .keyboard_focus = view_state_.keyboard_focus};
+    if (current != keyboard_target_) input_queue_.delay_input();
+    keyboard_target_ = current;
 }
 
 // Advances everything that depends on real time, except the run.
@@ -297,13 +298,13 @@ void Program::advance(double seconds) {
     memory_.glossary_tooltip.advance(seconds);
     if (lesson() == nullptr) return;
     const std::size_t step = lesson()->step();
-    const bool was_asking = lesson()->asks();
+    const bool was_asking = lesson()->is_asking();
     document_.tick_lesson(frozen() ? 0 : seconds, lesson_options());
     if (lesson()->step() != step) {
         app::apply(view_state_, Select{});
         save_progress();
     }
-    if (lesson()->asks() != was_asking) focus_question();
+    if (lesson()->is_asking() != was_asking) focus_question();
 }
 
 // The run is frozen while a dialog other than the help is open: the user saves or exports this moment.
@@ -324,25 +325,26 @@ double Program::seconds_until_change() const {
     const bool changing = film_ || data_outdated_ || plays || !session.settled() || data_.trials_running ||
                           comparison_pending || memory_.camera.progress < 1;
     if (changing) return 0;
-    const double next_change_in =
-        std::min({next_change(view_state_), memory_.glossary_tooltip.seconds_until_change(), seconds_until_tooltip()});
+    const double next_change_in = std::min({seconds_until_view_change(view_state_),
+                                            memory_.glossary_tooltip.seconds_until_change(), seconds_until_tooltip()});
     if (frozen() || lesson() == nullptr) return next_change_in;
-    const double answer = lesson()->seconds_to_answer(lesson_options());
-    // The remaining seconds are shown, so the next change comes with the next full second.
-    const double next_second = std::isfinite(answer) ? answer - std::ceil(answer) + 1 : answer;
+    const double answer_seconds = lesson()->seconds_to_answer(lesson_options());
+    // The card counts down whole seconds, so the next change comes at the next full second.
+    const double next_second =
+        std::isfinite(answer_seconds) ? answer_seconds - std::ceil(answer_seconds) + 1 : answer_seconds;
     return std::min({next_change_in, lesson()->seconds_to_read(lesson_options()), next_second});
 }
 
 bool Program::idle(double seconds) {
     const bool changed = seconds >= seconds_until_change();
     advance(seconds);
-    follow_run(view_state_, document_.session());
+    sync_with_session(view_state_, document_.session());
     return changed;
 }
 
 std::optional<FileProblem> Program::close() {
     if (view_state_.tab != settings().tab) handle(SettingsAction(RememberTab{view_state_.tab}));
-    // A run that a lesson shows is not the user's.
+    // A lesson's run is not autosaved.
     return document_.lesson_in_control() ? std::nullopt : autosave_.close(document_.session());
 }
 
@@ -356,17 +358,17 @@ std::vector<WindowAction> Program::take_window_actions() {
 
 void Program::handle(const SessionAction& action) {
     Session& session = document_.session();
-    // The mouse may rest on something that has changed: hide its card until the mouse moves.
+    // The hovered item may have changed, so hide its card until the mouse moves.
     if (std::holds_alternative<ApplyInputs>(action)) {
         view_state_.hovered.reset();
     } else if (!is_annotation(action)) {
-        view_state_.selected_next.reset(); // other events come next at another time
+        view_state_.selected_next.reset(); // the possible next events depend on the time
     }
     // The notice about an action is obsolete after undo.
     if (std::holds_alternative<Undo>(action) || std::holds_alternative<Redo>(action)) view_state_.notice.reset();
     const std::uint64_t version = session.version();
     if (auto notice = document_.apply(action)) show_notice(view_state_, std::move(*notice));
-    follow_run(view_state_, session);
+    sync_with_session(view_state_, session);
     // In presentation mode the branch tree may be hidden, so announce the current branch.
     if (std::holds_alternative<ShowBranch>(action) && settings().presenting && !document_.lesson_in_control()) {
         const std::string name = branch_name(session.run(), session.position().branch, catalog());
@@ -402,12 +404,12 @@ void Program::handle(const LessonAction& action) {
     if (!std::holds_alternative<TakeOver>(action)) app::apply(view_state_, Select{});
     if (view_state_.notice && view_state_.notice->key == kLessonResumedKey)
         view_state_.notice.reset(); // it referred to the previous step
-    const bool was_asking = lesson()->asks();
+    const bool was_asking = lesson()->is_asking();
     const bool had_user_changes = lesson()->taken_over() && !document_.session().undo_history().empty();
     view_state_.zoomed_node.reset();
     document_.apply(action, lesson_options());
-    follow_run(view_state_, document_.session());
-    if (lesson() != nullptr && lesson()->asks() != was_asking) focus_question();
+    sync_with_session(view_state_, document_.session());
+    if (lesson() != nullptr && lesson()->is_asking() != was_asking) focus_question();
     if (lesson() != nullptr) {
         if (had_user_changes && !lesson()->taken_over()) {
             show_notice(view_state_, {.key = "lesson.own_kept", .values = {}, .offer = Notice::Offer::UserBranch});

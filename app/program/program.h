@@ -30,7 +30,7 @@ struct LessonReadingSettings {
     const Settings& settings;
     const Languages& languages;
 
-    CardLanguages card(const LessonPlayer& lesson) const;
+    CardLanguages card_languages_of(const LessonPlayer& lesson) const;
     std::string text(const LessonPlayer& lesson) const; // the whole text that the card shows now
     LessonOptions options(const LessonPlayer& lesson) const;
 };
@@ -123,14 +123,14 @@ class Program {
     void save_progress();
     void handle_after_lesson(const LessonAction& action);
     void advance(double seconds);
-    void settle_input();
+    void delay_input_on_focus_change();
     bool frozen() const;
     void focus_question();
 
     LessonReadingSettings reading_settings() const { return {settings_.current(), languages_}; }
     LessonOptions lesson_options() const;
     std::string title() const;
-    std::string title_with_mark() const;
+    std::string title_with_unsaved_mark() const;
     std::string_view scenario_hint() const;
     std::string suggested_path(Dialog dialog) const;
     Style style() const;
@@ -138,7 +138,7 @@ class Program {
     std::filesystem::path assets_;
     Languages languages_;
     PngPainter paint_png_;
-    FilmWriterFactory start_film_;
+    FilmWriterFactory film_writer_factory_;
     ListFilmKinds film_kinds_;
     std::optional<FilmRecording> film_;
     OpenDesktopDialog show_desktop_dialog_;

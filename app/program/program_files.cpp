@@ -69,18 +69,18 @@ void Program::handle(const FileAction& action) {
 // Asks the desktop to show its native file dialog, if it has one. Dialog::None closes an open one. Returns whether the
 // desktop shows the dialog.
 bool Program::open_desktop_dialog(Dialog dialog) {
-    const FileDialogLabels* const texts = file_dialog_labels(dialog);
+    const FileDialogLabels* const labels = file_dialog_labels(dialog);
     const bool is_open = view_state_.desktop_dialog != Dialog::None;
-    if (!show_desktop_dialog_ || (texts == nullptr && !is_open)) return false;
+    if (!show_desktop_dialog_ || (labels == nullptr && !is_open)) return false;
     view_state_.desktop_dialog = Dialog::None;
-    FileDialogRequest request{.dialog = texts == nullptr ? Dialog::None : dialog};
-    if (texts != nullptr) {
-        request.title = catalog().get(texts->title);
-        request.button = catalog().get(texts->button);
-        request.kind = catalog().get(texts->kind);
+    FileDialogRequest request{.dialog = labels == nullptr ? Dialog::None : dialog};
+    if (labels != nullptr) {
+        request.title = catalog().get(labels->title);
+        request.button = catalog().get(labels->button);
+        request.file_type_name = catalog().get(labels->file_type_name);
         request.path = suggested_path(dialog);
     }
-    if (!show_desktop_dialog_(request) || texts == nullptr) return false;
+    if (!show_desktop_dialog_(request) || labels == nullptr) return false;
     view_state_.dialog = Dialog::None;
     view_state_.desktop_dialog = dialog;
     return true;
@@ -110,7 +110,7 @@ bool Program::open(OpenedFile opened, const std::string& path, std::optional<std
     }
     std::visit(raft::Overloaded{
                    [&](const file::Scenario& scenario) { open(scenario, path); },
-                   [&](const RunOfEvents& run) { open(run.scenario, ""); },
+                   [&](const EventFileRun& run) { open(run.scenario, ""); },
                    [&](lesson::CompiledLesson& lesson) { open(std::move(lesson), path, chapter); },
                    [&](const file::Problem&) {},
                },
@@ -120,14 +120,14 @@ bool Program::open(OpenedFile opened, const std::string& path, std::optional<std
 
 void Program::open(const file::Scenario& scenario, const std::string& file) {
     open_desktop_dialog(Dialog::None); // an open file dialog was about the previous run
-    clear(view_state_);
-    save_current_run(); // may show a notice, so call it after clear()
+    reset_for_new_document(view_state_);
+    save_current_run(); // may show a notice, so call it after reset_for_new_document()
     document_.open(scenario, {file, scenarios_.id_of(file)});
     if (scenario.now) document_.session().show_as_saved(*scenario.now);
     autosave_.refresh_earlier(document_.session());
     last_lesson_.clear();
     app::apply(view_state_, ShowTimeRange{0, view_state_.visible_to - view_state_.visible_from});
-    follow_run(view_state_, document_.session());
+    sync_with_session(view_state_, document_.session());
 }
 
 // Saves the current run with its current time, so that the user can continue it from there.
@@ -175,7 +175,7 @@ void Program::continue_run(const file::Scenario& saved) {
     session.make_undoable();
     session.set_playing(false);
     session.apply(GoTo{saved.until.value_or(0)});
-    follow_run(view_state_, session);
+    sync_with_session(view_state_, session);
 }
 
 void Program::open(lesson::CompiledLesson lesson, const std::string& file, std::optional<std::size_t> chapter) {
@@ -187,7 +187,7 @@ void Program::open(lesson::CompiledLesson lesson, const std::string& file, std::
     const std::size_t resume_at = saved_step + 1 == steps && !returning ? 0 : saved_step;
     const std::size_t step = chapter ? lesson.first_step(*chapter) : resume_at;
     open_desktop_dialog(Dialog::None);
-    clear(view_state_);
+    reset_for_new_document(view_state_);
     save_current_run();
     document_.open(std::move(lesson), {file, name});
     memory_.lesson_card = LessonCard{};
@@ -205,10 +205,10 @@ void Program::open(lesson::CompiledLesson lesson, const std::string& file, std::
                                          {"what", defects.front().location + ": " + defects.front().message}}});
 }
 
-// Adds a file of the user to the menu; the program's own files have menus of their own.
+// Adds the file to the recent files, unless it is bundled: bundled files have their own menus.
 void Program::add_recent_file(const std::string& path) {
-    const bool shipped = !scenarios_.id_of(path).empty() || lessons_.name_of(path) != path;
-    if (path.empty() || path == "-" || shipped) return;
+    const bool bundled = !scenarios_.id_of(path).empty() || lessons_.name_of(path) != path;
+    if (path.empty() || path == "-" || bundled) return;
     if (const auto problem = recent_files_.add(path)) show_error(view_state_, "error.settings", problem->message);
 }
 
@@ -245,7 +245,7 @@ ShareLink Program::link() const {
         // A lesson that does not come with the program cannot be opened by name. Its run can be shared instead.
     }
     const Session& session = document_.session();
-    // An unchanged scenario of the program needs only its name.
+    // An unchanged bundled scenario needs only its name.
     const bool unchanged =
         !document_.lesson_in_control() && !session.undo_history().can_undo() && session.run().branch_count() == 1;
     if (unchanged) link.scenario = document_.origin().name;
@@ -307,8 +307,8 @@ void Program::export_picture(const ExportPicture& picture) {
     contents.timeline = picture.timeline;
     const Session& session = document_.session();
     const PictureMoment moment{session.history(), session.world(), session.speed(), render::kLongestEffect};
-    const PictureExport slide = export_of(style(), view_state_, moment, contents);
-    if (const auto error = write_export(slide, picture.path, paint_png_, catalog())) {
+    const PictureExport picture_export = export_of(style(), view_state_, moment, contents);
+    if (const auto error = write_export(picture_export, picture.path, paint_png_, catalog())) {
         return show_error(view_state_, "error.export", picture.path + ": " + *error);
     }
     view_state_.dialog = Dialog::None;
@@ -316,8 +316,9 @@ void Program::export_picture(const ExportPicture& picture) {
 }
 
 void Program::record(const RecordFilm& film) {
-    if (!start_film_) return show_error(view_state_, "error.export", std::string(catalog().get("film.unavailable")));
-    auto writer = start_film_(
+    if (!film_writer_factory_)
+        return show_error(view_state_, "error.export", std::string(catalog().get("film.unavailable")));
+    auto writer = film_writer_factory_(
         {.path = film.path, .width = kPictureWidth, .height = kPictureHeight, .background = theme().background});
     if (const auto* error = std::get_if<std::string>(&writer)) return show_error(view_state_, "error.export", *error);
     const Session& session = document_.session();
@@ -332,7 +333,7 @@ void Program::record(const RecordFilm& film) {
 
 void Program::continue_recording() {
     if (view_state_.dialog != Dialog::Film) return film_.reset(); // the dialog was closed
-    auto error = film_->record_some(style(), view_state_, picture_contents());
+    auto error = film_->record_frames(style(), view_state_, picture_contents());
     if (!error && !film_->complete()) return;
     if (!error) error = film_->finish();
     const std::string path = film_->path();

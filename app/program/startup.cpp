@@ -14,7 +14,7 @@ namespace {
 Settings stored_settings(const UserFolders& folders, const Languages& languages, const StartupRequest& request) {
     Settings settings{.dark = request.prefers_dark, .reduced_motion = request.prefers_reduced_motion};
     for (const char* name : {"LC_ALL", "LC_MESSAGES", "LANG"}) {
-        const std::string locale = environment(name);
+        const std::string locale = environment_variable(name);
         if (locale.empty()) continue;
         settings.language = languages.of_locale(locale).code;
         break;
@@ -35,12 +35,12 @@ std::string error_line(const std::string& name, const file::Problem& problem) {
 } // namespace
 
 std::variant<Startup, std::string> prepare_startup(StartupRequest request) {
-    const auto assets = find_assets(environment("RAFTARIUM_ASSETS"), program_file());
+    const auto assets = find_assets(environment_variable("RAFTARIUM_ASSETS"), program_file());
     if (!assets) return "assets: not found beside the program, expected a folder that $RAFTARIUM_ASSETS names";
     auto languages = Languages::load(*assets);
     if (auto* error = std::get_if<std::string>(&languages)) return std::move(*error);
     auto& known_languages = std::get<Languages>(languages);
-    const UserFolders folders = user_folders(environment);
+    const UserFolders folders = user_folders(environment_variable);
     const Settings saved_settings = stored_settings(folders, known_languages, request);
     Settings settings = saved_settings;
     std::string path;
@@ -84,11 +84,11 @@ std::variant<Startup, std::string> prepare_startup(StartupRequest request) {
                     .scenario = {},
                     .offers_last_run = !request.file && !request.picture,
                     .paint_png = {}};
-    startup.file_settings = saved_settings;
+    startup.saved_settings = saved_settings;
     startup.question = question;
     startup.notice = std::move(notice);
     if (auto* scenario = std::get_if<file::Scenario>(&opened)) startup.scenario = std::move(*scenario);
-    if (auto* run = std::get_if<RunOfEvents>(&opened)) {
+    if (auto* run = std::get_if<EventFileRun>(&opened)) {
         startup.scenario = std::move(run->scenario);
         startup.file.clear();
     }

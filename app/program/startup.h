@@ -1,4 +1,4 @@
-// What the program starts with: the user's settings and files, and the request of the command line or the page.
+// The program's initial state: the user's settings and files, and the request from the command line or the web page.
 #pragma once
 
 #include <filesystem>
@@ -35,11 +35,11 @@ struct Startup {
     Languages languages;
     UserFolders folders;
     Settings settings;
-    std::string file;                  // the path it was opened from; may be empty
-    file::Scenario scenario;           // begins to play at once
-    bool offers_last_run = true;       // false if the command line names a file
-    PngPainter paint_png;              // for PNG exports; may be empty
-    FilmWriterFactory start_film = {}; // may be empty
+    std::string file;                           // the path it was opened from; may be empty
+    file::Scenario scenario;                    // begins to play at once
+    bool offers_last_run = true;                // false if the command line names a file
+    PngPainter paint_png;                       // for PNG exports; may be empty
+    FilmWriterFactory film_writer_factory = {}; // may be empty
     ListFilmKinds film_kinds = all_film_kinds;
     OpenDesktopDialog open_desktop_dialog = {}; // shows the desktop's file dialogs; may be empty
     ShowShareLink share = {};                   // shows a link for sharing; may be empty
@@ -52,7 +52,7 @@ struct Startup {
     std::optional<std::size_t> step = std::nullopt;
 
     // The saved settings, if some of `settings` apply to this session only.
-    std::optional<Settings> file_settings = std::nullopt;
+    std::optional<Settings> saved_settings = std::nullopt;
     std::optional<sim::Time> at = std::nullopt; // where the scenario is paused
     std::optional<why::Claim> question = std::nullopt;
     std::optional<Notice> notice = std::nullopt;

@@ -15,7 +15,7 @@ namespace app {
 namespace {
 
 constexpr std::int64_t kMaxInt64 = std::numeric_limits<std::int64_t>::max();
-constexpr std::int64_t kMaxRolledSeed = 9999;
+constexpr std::int64_t kMaxRandomSeed = 9999;
 
 struct Bounds {
     bool is_time = true; // a time in ms; otherwise an integer
@@ -72,11 +72,11 @@ std::vector<std::pair<std::string, std::string>> range_values(const Bounds& boun
 // Reads fields one by one and remembers the first error.
 class Reader {
   public:
-    explicit Reader(const ClusterForm& draft) : draft_(draft) {}
+    explicit Reader(const ClusterForm& form) : form_(form) {}
 
     std::int64_t number(ClusterField field) {
         const Bounds bounds = bounds_of(field);
-        const std::string text = file::normalize_text(draft_.text(field));
+        const std::string text = file::normalize_text(form_.text(field));
         const Number number = parse_value(bounds, text);
         if (number.value && *number.value >= bounds.min && *number.value <= bounds.max) return *number.value;
         std::string key = "setup.out_of_range";
@@ -107,7 +107,7 @@ class Reader {
                 ClusterFormProblem{field, {.is_error = true, .key = std::move(key), .values = std::move(values)}};
     }
 
-    const ClusterForm& draft_;
+    const ClusterForm& form_;
     std::optional<ClusterFormProblem> problem_;
 };
 
@@ -120,21 +120,21 @@ void read_timing(Reader& reader, sim::Timing& timing) {
 
 } // namespace
 
-int initial_members(const ClusterForm& draft) {
-    return draft.members == 0 ? draft.nodes : std::min(draft.members, draft.nodes);
+int initial_members(const ClusterForm& form) {
+    return form.members == 0 ? form.nodes : std::min(form.members, form.nodes);
 }
 
 ClusterForm cluster_form_of(const Cluster& cluster) {
     const sim::Timing& timing = cluster.config.timing;
     const raft::Options& options = cluster.config.options;
-    ClusterForm draft{.nodes = options.nodes,
-                      .members = static_cast<int>(options.initial_members.size()),
-                      .replicate = options.replicate,
-                      .back_up = timing.back_up,
-                      .extensions = options.extensions,
-                      .texts = {}};
+    ClusterForm form{.nodes = options.nodes,
+                     .members = static_cast<int>(options.initial_members.size()),
+                     .replicate = options.replicate,
+                     .back_up = timing.back_up,
+                     .extensions = options.extensions,
+                     .texts = {}};
     const auto set = [&](ClusterField field, std::int64_t number) {
-        draft.text(field) = format_value(bounds_of(field), number);
+        form.text(field) = format_value(bounds_of(field), number);
     };
     set(ClusterField::ElectionMin, timing.election.min);
     set(ClusterField::ElectionMax, timing.election.max);
@@ -145,19 +145,19 @@ ClusterForm cluster_form_of(const Cluster& cluster) {
     set(ClusterField::Loss, cluster.loss_percent);
     set(ClusterField::SnapshotEvery, options.snapshot_every);
     set(ClusterField::SnapshotParts, options.snapshot_parts);
-    draft.text(ClusterField::Seed) = std::to_string(cluster.config.seed);
-    return draft;
+    form.text(ClusterField::Seed) = std::to_string(cluster.config.seed);
+    return form;
 }
 
-std::variant<Cluster, ClusterFormProblem> read_cluster_form(const ClusterForm& draft, const sim::Config& base) {
-    Reader reader(draft);
+std::variant<Cluster, ClusterFormProblem> read_cluster_form(const ClusterForm& form, const sim::Config& base) {
+    Reader reader(form);
     Cluster cluster{.config = base};
-    cluster.config.options.nodes = static_cast<std::uint8_t>(draft.nodes);
-    const int members = initial_members(draft);
-    cluster.config.options.initial_members = members < draft.nodes ? raft::NodeSet::first(members) : raft::NodeSet();
-    cluster.config.options.replicate = draft.replicate;
-    cluster.config.options.extensions = draft.extensions;
-    cluster.config.timing.back_up = draft.back_up;
+    cluster.config.options.nodes = static_cast<std::uint8_t>(form.nodes);
+    const int members = initial_members(form);
+    cluster.config.options.initial_members = members < form.nodes ? raft::NodeSet::first(members) : raft::NodeSet();
+    cluster.config.options.replicate = form.replicate;
+    cluster.config.options.extensions = form.extensions;
+    cluster.config.timing.back_up = form.back_up;
     read_timing(reader, cluster.config.timing);
     cluster.loss_percent = static_cast<int>(reader.number(ClusterField::Loss));
     cluster.config.options.snapshot_every = static_cast<std::uint32_t>(reader.number(ClusterField::SnapshotEvery));
@@ -167,8 +167,8 @@ std::variant<Cluster, ClusterFormProblem> read_cluster_form(const ClusterForm& d
     return cluster;
 }
 
-std::variant<Cluster, ClusterFormProblem> read_timing(const ClusterForm& draft, const sim::Config& base) {
-    Reader reader(draft);
+std::variant<Cluster, ClusterFormProblem> read_timing(const ClusterForm& form, const sim::Config& base) {
+    Reader reader(form);
     Cluster cluster{.config = base};
     read_timing(reader, cluster.config.timing);
     cluster.config.options.snapshot_every = static_cast<std::uint32_t>(reader.number(ClusterField::SnapshotEvery));
@@ -176,48 +176,48 @@ std::variant<Cluster, ClusterFormProblem> read_timing(const ClusterForm& draft, 
     return cluster;
 }
 
-void step_field(ClusterForm& draft, ClusterField field, int direction) {
+void step_field(ClusterForm& form, ClusterField field, int direction) {
     const Bounds bounds = bounds_of(field);
-    const Number current = parse_value(bounds, file::normalize_text(draft.text(field)));
+    const Number current = parse_value(bounds, file::normalize_text(form.text(field)));
     const std::int64_t value = std::clamp(current.value.value_or(bounds.min), bounds.min, bounds.max);
     // Round to the next multiple of the step: from 1 ms to 10 ms, not to 11.
     std::int64_t next = value / bounds.step * bounds.step;
     if (direction > 0) next = next > bounds.max - bounds.step ? bounds.max : next + bounds.step;
     if (direction < 0 && next == value) next -= bounds.step;
-    draft.text(field) = format_value(bounds, std::clamp(next, bounds.min, bounds.max));
+    form.text(field) = format_value(bounds, std::clamp(next, bounds.min, bounds.max));
 }
 
-void roll_seed(ClusterForm& draft) {
+void randomize_seed(ClusterForm& form) {
     const Number current =
-        parse_value(bounds_of(ClusterField::Seed), file::normalize_text(draft.text(ClusterField::Seed)));
+        parse_value(bounds_of(ClusterField::Seed), file::normalize_text(form.text(ClusterField::Seed)));
     const auto old = current.value.value_or(0);
     sim::Random random(static_cast<std::uint64_t>(old));
-    std::int64_t next = random.between(1, kMaxRolledSeed);
+    std::int64_t next = random.between(1, kMaxRandomSeed);
     while (next == old)
-        next = random.between(1, kMaxRolledSeed);
-    draft.text(ClusterField::Seed) = std::to_string(next);
+        next = random.between(1, kMaxRandomSeed);
+    form.text(ClusterField::Seed) = std::to_string(next);
 }
 
-void apply_preset(ClusterForm& draft, const ClusterPreset& preset) {
+void apply_preset(ClusterForm& form, const ClusterPreset& preset) {
     // Go through a Cluster, so that the numbers are formatted as in every other form.
     Cluster cluster;
     cluster.config.timing.election = preset.election;
     cluster.config.timing.heartbeat = preset.heartbeat;
     cluster.config.options.snapshot_every = preset.snapshot_every;
-    const ClusterForm form = cluster_form_of(cluster);
+    const ClusterForm preset_form = cluster_form_of(cluster);
     for (const ClusterField field :
          {ClusterField::ElectionMin, ClusterField::ElectionMax, ClusterField::Heartbeat, ClusterField::SnapshotEvery}) {
-        draft.text(field) = form.text(field);
+        form.text(field) = preset_form.text(field);
     }
-    draft.replicate = preset.replicate;
-    draft.back_up = preset.back_up;
-    draft.extensions = preset.extensions;
+    form.replicate = preset.replicate;
+    form.back_up = preset.back_up;
+    form.extensions = preset.extensions;
 }
 
-bool matches_preset(const ClusterForm& draft, const ClusterPreset& preset) {
-    ClusterForm other = draft;
+bool matches_preset(const ClusterForm& form, const ClusterPreset& preset) {
+    ClusterForm other = form;
     apply_preset(other, preset);
-    return other == draft;
+    return other == form;
 }
 
 } // namespace app

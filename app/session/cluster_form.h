@@ -28,7 +28,7 @@ enum class ClusterField : std::uint8_t {
     SnapshotParts,
     Seed
 };
-inline constexpr std::size_t kClusterFields = 10;
+inline constexpr std::size_t kClusterFieldCount = 10;
 
 struct ClusterForm {
     int nodes = 5;
@@ -36,7 +36,7 @@ struct ClusterForm {
     raft::Replicate replicate = raft::Replicate::Heartbeat;
     raft::BackUp back_up = raft::BackUp::ByOne;
     raft::RuleSet extensions;
-    std::array<std::string, kClusterFields> texts; // times in ms
+    std::array<std::string, kClusterFieldCount> texts; // times in ms
 
     std::string& text(ClusterField field) { return texts[static_cast<std::size_t>(field)]; }
     const std::string& text(ClusterField field) const { return texts[static_cast<std::size_t>(field)]; }
@@ -58,21 +58,21 @@ struct ClusterFormProblem {
 };
 
 // Returns the number of initial members. The other nodes wait without a vote.
-int initial_members(const ClusterForm& draft);
+int initial_members(const ClusterForm& form);
 
 ClusterForm cluster_form_of(const Cluster& cluster);
 
-// Returns the cluster that the draft describes, or the first error. Settings without a field are taken from `base`.
-std::variant<Cluster, ClusterFormProblem> read_cluster_form(const ClusterForm& draft, const sim::Config& base);
+// Returns the cluster that the form describes, or the first error. Settings without a field are taken from `base`.
+std::variant<Cluster, ClusterFormProblem> read_cluster_form(const ClusterForm& form, const sim::Config& base);
 
 // Like read_cluster_form(), but reads only the fields that may change during a run: the timing and the snapshot policy.
-std::variant<Cluster, ClusterFormProblem> read_timing(const ClusterForm& draft, const sim::Config& base);
+std::variant<Cluster, ClusterFormProblem> read_timing(const ClusterForm& form, const sim::Config& base);
 
 // Steps the field up or down within its range. Text that is not a number becomes the minimum.
-void step_field(ClusterForm& draft, ClusterField field, int direction);
+void step_field(ClusterForm& form, ClusterField field, int direction);
 
 // Derives a new seed from the current one, short enough to read out in class.
-void roll_seed(ClusterForm& draft);
+void randomize_seed(ClusterForm& form);
 
 // Presets that configure a cluster like the paper or like real systems. docs/raft.md names the source of each value.
 // A preset sets only these fields and leaves the rest of the form unchanged.
@@ -109,9 +109,9 @@ inline constexpr std::array<ClusterPreset, 4> kClusterPresets{{
      .back_up = raft::BackUp::ByTerm},
 }};
 
-void apply_preset(ClusterForm& draft, const ClusterPreset& preset);
+void apply_preset(ClusterForm& form, const ClusterPreset& preset);
 
-// Returns whether the draft has all the values of the preset.
-bool matches_preset(const ClusterForm& draft, const ClusterPreset& preset);
+// Returns whether the form has all the values of the preset.
+bool matches_preset(const ClusterForm& form, const ClusterPreset& preset);
 
 } // namespace app

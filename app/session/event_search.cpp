@@ -15,7 +15,7 @@ namespace {
 // A row of similar steps is complete when this much time has passed without another one.
 constexpr sim::Time kGroupGap = sim::kSecond;
 
-// The size limit of the search's scratch page, which is then discarded.
+// The search discards its scratch page when it holds this many records.
 constexpr std::size_t kMaxRecords = 4'000;
 
 } // namespace
@@ -28,7 +28,7 @@ void EventSearch::RowWatch::operator()(const sim::World& world, const sim::Trace
 
 std::optional<sim::Time> EventSearch::RowWatch::match_time(const sim::World& world, sim::Time) {
     history::Highlights& highlights = row.highlights;
-    highlights.close();
+    highlights.finish_moment();
     if (kind) {
         const bool matches =
             !highlights.all().empty() && highlights.all().back().at == world.now && highlights.all().back().is(*kind);
@@ -40,7 +40,7 @@ std::optional<sim::Time> EventSearch::RowWatch::match_time(const sim::World& wor
         if (!row.partial_end && next->from > row.after) row.partial_end = next->to;
         return std::nullopt;
     }
-    const bool is_single = next->count == 0 || next->part_of_row ||
+    const bool is_single = next->count == 0 || next->is_child ||
                            highlights.all()[next->first].similar_step == history::SimilarStep::Nothing;
     const bool complete = is_single || history::row_after(highlights, next->to, row.expanded) ||
                           world.now - next->to >= kGroupGap || sim::next_due(world) == sim::kNever;
@@ -56,7 +56,7 @@ std::optional<sim::Time> EventSearch::MessageWatch::match_time(const sim::World&
     return arrived ? std::optional(world.now) : std::nullopt;
 }
 
-// The reader must see every node event, because a step judges each rule only once.
+// The reader must see every node event, because it counts a rule only once per step of a node.
 void EventSearch::RuleWatch::operator()(const sim::World&, const sim::TraceEvent& event) {
     const auto* acted = std::get_if<sim::NodeActed>(&event.payload);
     if (acted == nullptr) return;
@@ -77,7 +77,7 @@ std::optional<sim::Time> EventSearch::SafetyWatch::match_time(const sim::World& 
 }
 
 std::optional<sim::Time> EventSearch::ConditionWatch::match_time(const sim::World& world, sim::Time) const {
-    return lesson::holds(condition, {world, tally}) ? std::optional(world.now) : std::nullopt;
+    return lesson::holds(condition, {world, counter}) ? std::optional(world.now) : std::nullopt;
 }
 
 EventSearch::Watch EventSearch::watch_for(const SearchTarget& target, const sim::World& initial,
@@ -89,10 +89,10 @@ EventSearch::Watch EventSearch::watch_for(const SearchTarget& target, const sim:
                           },
                           [](const MessageTo& message) -> Watch { return MessageWatch{message.node}; },
                           [](const RuleApplied& applied) -> Watch { return RuleWatch{applied}; },
-                          [&](const BrokenProperty&) -> Watch { return SafetyWatch{check::Monitor(initial)}; },
+                          [&](const PropertyViolated&) -> Watch { return SafetyWatch{check::Monitor(initial)}; },
                           [](const lesson::Condition& condition) -> Watch {
                               ConditionWatch watch{condition};
-                              watch.tally.listen_for(condition);
+                              watch.counter.listen_for(condition);
                               return watch;
                           },
                       },
@@ -102,7 +102,7 @@ EventSearch::Watch EventSearch::watch_for(const SearchTarget& target, const sim:
 EventSearch::EventSearch(const history::Run& run, history::BranchTime from, const SearchTarget& target,
                          sim::Time latest)
     : EventSearch(run, from, watch_for(target, sim::make_world(run.config()), history::replay(run, from).world()),
-                  latest, std::holds_alternative<BrokenProperty>(target)) {}
+                  latest, std::holds_alternative<PropertyViolated>(target)) {}
 
 EventSearch::EventSearch(const history::Run& run, history::BranchTime from, NextRow row, sim::Time latest)
     : EventSearch(run, from, RowWatch{.row = std::move(row)}, latest, false) {}
@@ -111,13 +111,14 @@ EventSearch::EventSearch(const history::Run& run, history::BranchTime from, Next
 EventSearch::EventSearch(const history::Run& run, history::BranchTime from, Watch watch, sim::Time latest,
                          bool from_beginning)
     : inputs_(run.inputs(from.branch).to_vector()),
-      cursor_(from_beginning ? sim::Cursor(run.config()) : run.history(from.branch).keyframe_before(from.at).start),
+      cursor_(from_beginning ? sim::Cursor(run.config())
+                             : run.history(from.branch).keyframe_at_or_before(from.at).start),
       watch_(std::move(watch)),
       from_(from.at),
       latest_(latest),
       at_(from.at) {
     if (auto* rules = std::get_if<RuleWatch>(&watch_)) { // the rules of an event can depend on earlier events
-        rules->reader = run.history(from.branch).keyframe_before(from.at).derived.rule_reader;
+        rules->reader = run.history(from.branch).keyframe_at_or_before(from.at).derived.rule_reader;
         cursor_.play(sim::InputSequence(inputs_), from.at, sim::Listener(*rules));
         rules->applied = false;
     } else if (!from_beginning) {
@@ -164,15 +165,15 @@ lesson::Group group_of(raft::NodeId node) {
 }
 
 // An entry counts as committed once any node knows that it is.
-lesson::Condition is_committed(raft::Index entry, int nodes) {
+lesson::Condition committed_condition(raft::Index entry, int nodes) {
     lesson::AnyOf any;
     for (raft::NodeId node = 0; node < nodes; ++node)
-        any.parts.emplace_back(lesson::NodesAre{.group = group_of(node), .committed = entry});
+        any.parts.emplace_back(lesson::NodesAre{.group = group_of(node), .min_commit = entry});
     return any;
 }
 
-// A paused leader still leads, as everywhere else in the window.
-lesson::Condition nobody_leads() {
+// A paused leader counts as a leader, as elsewhere in the program.
+lesson::Condition no_leader() {
     return lesson::RoleCount{.role = raft::Role::Leader, .number = 0};
 }
 
@@ -186,28 +187,28 @@ std::variant<SearchTarget, Notice> read_custom(const std::string& text, int node
 
 } // namespace
 
-std::variant<SearchTarget, Notice> read_run_until_form(const RunUntilForm& draft, int nodes) {
-    switch (draft.choice) {
-        case RunUntilForm::Choice::HasLeader: return SearchTarget(lesson::Condition(lesson::Not{{nobody_leads()}}));
-        case RunUntilForm::Choice::NobodyLeads: return SearchTarget(nobody_leads());
+std::variant<SearchTarget, Notice> read_run_until_form(const RunUntilForm& form, int nodes) {
+    switch (form.choice) {
+        case RunUntilForm::Choice::HasLeader: return SearchTarget(lesson::Condition(lesson::Not{{no_leader()}}));
+        case RunUntilForm::Choice::NoLeader: return SearchTarget(no_leader());
         case RunUntilForm::Choice::Committed: {
-            const ParsedNumber entry = parse_number(draft.entry); // 0 if it is not a number
+            const ParsedNumber entry = parse_number(form.entry); // 0 if it is not a number
             if (entry.value >= 1 && entry.value <= kMaxEntries) {
-                return SearchTarget(is_committed(static_cast<raft::Index>(entry.value), nodes));
+                return SearchTarget(committed_condition(static_cast<raft::Index>(entry.value), nodes));
             }
             return Notice{.is_error = true, .key = "until.no_entry", .values = {{"most", std::to_string(kMaxEntries)}}};
         }
         case RunUntilForm::Choice::Value: {
-            const ParsedNumber value = parse_number(draft.value);
+            const ParsedNumber value = parse_number(form.value);
             if (value.error != NumberError::None)
                 return Notice{.is_error = true, .key = "until.no_value", .values = {}};
             return SearchTarget(
                 lesson::Condition(lesson::NodesAre{.group = {lesson::Group::Kind::All, {}}, .value = value.value}));
         }
-        case RunUntilForm::Choice::Broken: return SearchTarget(BrokenProperty{});
+        case RunUntilForm::Choice::PropertyViolated: return SearchTarget(PropertyViolated{});
         case RunUntilForm::Choice::Custom: break;
     }
-    return read_custom(draft.custom, nodes);
+    return read_custom(form.custom, nodes);
 }
 
 } // namespace app

@@ -24,7 +24,7 @@ struct NextRow {
     history::Highlights highlights;
     history::ExpandedRows expanded;
     sim::Time after = 0; // find the first row after this time, which may be before the end of the known history
-    // The end so far of a row that keeps repeating. The search ends there if the repetition never stops.
+    // For a row that keeps repeating, its end so far. The search returns this time if the repetition never stops.
     std::optional<sim::Time> partial_end = std::nullopt;
 };
 
@@ -89,9 +89,9 @@ class EventSearch {
     };
     struct ConditionWatch {
         lesson::Condition condition;
-        lesson::EventCounter tally = {};
+        lesson::EventCounter counter = {};
 
-        void operator()(const sim::World& world, const sim::TraceEvent& event) { tally(world, event); }
+        void operator()(const sim::World& world, const sim::TraceEvent& event) { counter(world, event); }
         std::optional<sim::Time> match_time(const sim::World& world, sim::Time from) const;
     };
     using Watch = std::variant<RowWatch, MessageWatch, RuleWatch, SafetyWatch, ConditionWatch>;
@@ -112,7 +112,7 @@ class EventSearch {
 
 // The form for "run until …": the condition as the user chose it.
 struct RunUntilForm {
-    enum class Choice { HasLeader, NobodyLeads, Committed, Value, Broken, Custom };
+    enum class Choice { HasLeader, NoLeader, Committed, Value, PropertyViolated, Custom };
 
     Choice choice = Choice::HasLeader;
     std::string entry = "1";                    // Committed
@@ -121,6 +121,6 @@ struct RunUntilForm {
 };
 
 // Returns the search target for a cluster of `nodes` nodes, or a notice that says what is wrong.
-std::variant<SearchTarget, Notice> read_run_until_form(const RunUntilForm& draft, int nodes);
+std::variant<SearchTarget, Notice> read_run_until_form(const RunUntilForm& form, int nodes);
 
 } // namespace app

@@ -62,7 +62,8 @@ FilmMoments::FilmMoments(const FilmTimes& times, const history::Run& run, bool s
     while (at < static_cast<double>(times.to)) {
         times_.push_back(static_cast<sim::Time>(at));
         cursor.play(inputs, times_.back());
-        at += slowed_for_votes(times.speed, cursor.world()) * static_cast<double>(sim::kSecond) / kFilmFrameRate;
+        at +=
+            speed_with_slow_elections(times.speed, cursor.world()) * static_cast<double>(sim::kSecond) / kFilmFrameRate;
     }
     times_.push_back(times.to);
 }
@@ -71,7 +72,7 @@ sim::Time FilmMoments::at(int frame) const {
     return times_[std::min(static_cast<std::size_t>(frame), times_.size() - 1)];
 }
 
-double FilmMoments::still_for(int frame) const {
+double FilmMoments::seconds_frozen(int frame) const {
     const int last = static_cast<int>(times_.size()) - 1;
     return static_cast<double>(std::max(0, frame - last)) / kFilmFrameRate;
 }

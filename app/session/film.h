@@ -31,9 +31,8 @@ std::variant<RecordFilm, Notice> read_film_form(const FilmForm& form);
 // Returns the length of the film in seconds.
 double duration_of(const RecordFilm& film);
 
-// The part of a run that a film shows, and its speed.
-// Frames are equal steps of simulated time apart, so that the film is smooth however long a frame takes to render. At
-// the end, the last frame is held for a while.
+// The part of a run that a film shows, and its speed. Frames are equally spaced in simulated time, so that the film is
+// smooth however long a frame takes to render. The last frame is held for a while.
 struct FilmTimes {
     sim::Time from = 0;
     sim::Time to = 0;
@@ -60,8 +59,8 @@ class FilmMoments {
 
     int frame_count() const { return static_cast<int>(times_.size()) + still_frames_; }
     sim::Time at(int frame) const;
-    // Returns the seconds for which the picture has been still at this frame.
-    double still_for(int frame) const;
+    // Returns how many seconds the picture has been frozen at this frame.
+    double seconds_frozen(int frame) const;
 
   private:
     std::vector<sim::Time> times_; // of the moving frames; the last one is the end

@@ -86,7 +86,7 @@ bool slows_elections(double speed) {
     return speed > kVotingSpeed && speed <= kMaxSlowedSpeed;
 }
 
-double slowed_for_votes(double speed, const sim::World& world, double speed_factor) {
+double speed_with_slow_elections(double speed, const sim::World& world, double speed_factor) {
     return slows_elections(speed / speed_factor) && is_voting(world) ? std::min(speed, kVotingSpeed) : speed;
 }
 

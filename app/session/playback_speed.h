@@ -29,12 +29,12 @@ double snapped_speed_at(double position);
 // "1/20×", "2×", "1/3.4×".
 std::string speed_name(double speed);
 
-// Returns whether elections play in slow motion at this speed. At the speeds at which a user watches a cluster, the
-// votes would take only half a second; a user who plays faster wants to skip ahead.
+// Returns whether elections play in slow motion at this speed. At typical viewing speeds they do, because the votes
+// would take only half a second. At higher speeds they do not, because the user wants to skip ahead.
 bool slows_elections(double speed);
 
 // Returns the effective speed if the user chose `speed`. `speed_factor` is the part of that speed which only
 // compensates for long timeouts.
-double slowed_for_votes(double speed, const sim::World& world, double speed_factor = 1);
+double speed_with_slow_elections(double speed, const sim::World& world, double speed_factor = 1);
 
 } // namespace app

@@ -63,7 +63,7 @@ Session::Session(const file::Scenario& scenario)
       bookmarks_(scenario.bookmarks) {}
 
 sim::Time Session::end() const {
-    const bool recorded = branch_ == recorded_branch_ || undo_.is_undone_part(branch_, recorded_branch_);
+    const bool recorded = branch_ == recorded_branch_ || undo_.is_undone_prefix_of(branch_, recorded_branch_);
     const sim::Time end =
         std::max({now_, run_.known_until(branch_), recorded ? recorded_until_.value_or(0) : sim::Time{0}});
     const sim::InputSequence inputs = run_.inputs(branch_);
@@ -87,23 +87,23 @@ bool Session::waits_for_user() const {
 }
 
 void Session::go_to(sim::Time at) {
-    goal_ = std::clamp<sim::Time>(at, 0, playback_limit());
-    goal_from_ = std::min(*goal_, run_.known_until(branch_));
+    seek_target_ = std::clamp<sim::Time>(at, 0, playback_limit());
+    seek_start_ = std::min(*seek_target_, run_.known_until(branch_));
     remainder_ = 0;
-    play_towards_goal();
+    continue_seek();
 }
 
-void Session::play_towards_goal() {
-    const sim::Time goal = *goal_;
-    bool reached = simulate_until(goal);
+void Session::continue_seek() {
+    const sim::Time target = *seek_target_;
+    bool reached = simulate_until(target);
     // The engine stops at each violation, but a seek must continue past them.
-    for (std::size_t passed = 0; !reached && goal_ && history().violations().size() > passed;) {
+    for (std::size_t passed = 0; !reached && seek_target_ && history().violations().size() > passed;) {
         passed = history().violations().size();
-        reached = simulate_until(goal);
+        reached = simulate_until(target);
     }
-    now_ = reached ? goal : run_.known_until(branch_);
-    if (reached) goal_.reset();
-    if (!goal_ && rewind_to_) now_ = std::min(now_, *std::exchange(rewind_to_, std::nullopt));
+    now_ = reached ? target : run_.known_until(branch_);
+    if (reached) seek_target_.reset();
+    if (!seek_target_ && rewind_to_) now_ = std::min(now_, *std::exchange(rewind_to_, std::nullopt));
 }
 
 // Returns whether `until` was reached. A run that has hit its event limit stops.
@@ -112,16 +112,17 @@ bool Session::simulate_until(sim::Time until) {
     compare_with_recording();
     if (reached || !run_.full()) return reached;
     playing_ = false;
-    goal_.reset();
+    seek_target_.reset();
     pending_notice_ = Notice{.is_error = true, .key = "app.run_is_full", .values = {}};
     return false;
 }
 
-bool Session::advance_other(history::BranchId branch) {
+bool Session::advance_other_branch(history::BranchId branch) {
     return run_.play_towards({branch, now_}, kEventsPerFrame) || run_.full();
 }
 
-// The same version replays a recording identically on any machine. Another version may not, and then shows a notice.
+// The program version that made a recording replays it identically on any machine. Another version may not, and then
+// shows a notice.
 void Session::compare_with_recording() {
     while (branch_ == recorded_branch_ && !checkpoints_.empty() &&
            checkpoints_.front().at <= run_.known_until(branch_)) {
@@ -138,7 +139,7 @@ void Session::compare_with_recording() {
 
 std::optional<Notice> Session::apply(const SessionAction& action) {
     if (!is_annotation(action)) {
-        goal_.reset();
+        seek_target_.reset();
         rewind_to_.reset();
         search_.reset();
         if (!is_playback(action)) pause_at_.reset();
@@ -294,7 +295,7 @@ Session::Result Session::handle(const DeleteBranch& action) {
     run_.mark_deleted(step.deleted);
     undo_.add(step);
     ++version_;
-    if (step.began_branch()) {
+    if (step.changes_branch()) {
         playing_ = false;
         switch_branch(step.after);
         go_to(last_time_on(branch_));
@@ -314,7 +315,7 @@ Session::Result Session::handle(Redo) {
 }
 
 Session::Result Session::handle(RestoreBranch) {
-    if (undo_.began_branch()) show_after_undo(undo_.undo_branch(run_));
+    if (undo_.has_branch_change()) show_after_undo(undo_.undo_branch(run_));
     return {};
 }
 
@@ -359,7 +360,7 @@ void Session::tick(double seconds) {
 }
 
 void Session::advance_time(double seconds) {
-    if (goal_) return play_towards_goal();
+    if (seek_target_) return continue_seek();
     if (search_) return continue_search();
     if (!playing_ || seconds <= 0) return;
     const double elapsed = seconds * speed_ * static_cast<double>(sim::kSecond) + remainder_;
@@ -372,20 +373,20 @@ void Session::advance_time(double seconds) {
     // If a frame cannot simulate all its events, simulated time passes more slowly.
     const sim::Time before = std::exchange(now_, simulate_until(until) ? until : run_.known_until(branch_));
     // Pause at a new violation, except in a lesson, which decides itself where to stop.
-    const check::Violation* broken = nullptr;
+    const check::Violation* new_violation = nullptr;
     if (!stop_) {
         const auto violations = history().first_violations();
         const auto just_passed = [&](const auto* violation) { return before < violation->at && violation->at <= now_; };
         const auto found = std::ranges::find_if(violations, just_passed);
-        if (found != violations.end()) broken = *found;
+        if (found != violations.end()) new_violation = *found;
     }
-    if (broken != nullptr) {
-        now_ = broken->at;
+    if (new_violation != nullptr) {
+        now_ = new_violation->at;
         remainder_ = 0;
-        pending_notice_ =
-            Notice{.is_error = true, .key = "safety." + std::string(check::id_of(*broken)) + ".broken", .values = {}};
+        pending_notice_ = Notice{
+            .is_error = true, .key = "safety." + std::string(check::id_of(*new_violation)) + ".broken", .values = {}};
     }
-    if (now_ != last && broken == nullptr) return;
+    if (now_ != last && new_violation == nullptr) return;
     playing_ = false;
     pause_at_.reset();
 }

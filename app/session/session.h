@@ -66,11 +66,11 @@ class Session {
     // Lets `seconds` of real time pass.
     void tick(double seconds);
     // Simulates another branch a little further toward now(). Returns whether it has caught up.
-    bool advance_other(history::BranchId branch);
+    bool advance_other_branch(history::BranchId branch);
 
-    // The target of a seek in progress. Seeking far ahead takes several frames; any action but an annotation cancels
-    // it.
-    std::optional<sim::Time> goal() const { return goal_; }
+    // Returns the target time of the seek in progress. A long seek takes several frames; any action except an
+    // annotation cancels it.
+    std::optional<sim::Time> seek_target() const { return seek_target_; }
     // The progress of a seek, or of a search during which time is frozen.
     struct Progress {
         sim::Time from = 0;
@@ -80,7 +80,7 @@ class Session {
     };
     std::optional<Progress> progress() const;
     // Returns whether no seek or search is in progress.
-    bool settled() const { return !goal_ && !search_; }
+    bool settled() const { return !seek_target_ && !search_; }
 
     // Pauses at the time at which the run was saved, after simulating everything that was known then.
     void show_as_saved(sim::Time now);
@@ -145,7 +145,7 @@ class Session {
     void switch_branch(history::BranchId branch);
     void show_after_undo(std::optional<history::BranchTime> target);
     void go_to(sim::Time at);
-    void play_towards_goal();
+    void continue_seek();
     bool simulate_until(sim::Time until);
     void advance_time(double seconds);
     void continue_search();
@@ -163,9 +163,9 @@ class Session {
     double remainder_ = 0; // a fraction of a microsecond, carried over so that the slowest speed still advances
     std::optional<sim::Time> stop_;     // playback always pauses here
     std::optional<sim::Time> pause_at_; // playback pauses here once
-    std::optional<sim::Time> goal_;
-    sim::Time goal_from_ = 0;
-    std::optional<sim::Time> rewind_to_; // where to go once the goal is reached
+    std::optional<sim::Time> seek_target_;
+    sim::Time seek_start_ = 0;
+    std::optional<sim::Time> rewind_to_; // where to go once the seek target is reached
     std::optional<EventSearch> search_;
 
     // The end, branch and remaining checkpoints of the saved run that was opened.

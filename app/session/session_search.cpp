@@ -14,8 +14,8 @@ namespace {
 constexpr std::uint64_t kSearchEventsPerFrame = 30'000;
 
 // How far to search ahead for the next row of the event list, and back for the last message.
-constexpr sim::Time kNextRowWithin = 60 * sim::kSecond;
-constexpr sim::Time kMessageWithin = 60 * sim::kSecond;
+constexpr sim::Time kNextRowHorizon = 60 * sim::kSecond;
+constexpr sim::Time kMessageHorizon = 60 * sim::kSecond;
 
 // Returns the notice for a failed search. `direction` is "none" for a forward search and "earlier" for a backward one.
 Notice not_found_notice(const SearchTarget& target, std::string_view direction, sim::Time within) {
@@ -32,7 +32,7 @@ Notice not_found_notice(const SearchTarget& target, std::string_view direction, 
         kind_name = applied->node ? "rule_at_node" : "rule";
         if (applied->node) node = raft::name_of(*applied->node);
     }
-    if (std::holds_alternative<BrokenProperty>(target)) kind_name = "property";
+    if (std::holds_alternative<PropertyViolated>(target)) kind_name = "property";
     return {.key = "sought." + std::string(direction) + "_" + kind_name,
             .values = {{"time", seconds_text(within, 0)}, {"node", node}}};
 }
@@ -50,7 +50,7 @@ struct LastOccurrence {
         return std::nullopt;
     }
     std::optional<sim::Time> operator()(const MessageTo& message) const {
-        const history::EventRange events = history.events(std::max<sim::Time>(0, now - kMessageWithin), now - 1);
+        const history::EventRange events = history.events(std::max<sim::Time>(0, now - kMessageHorizon), now - 1);
         for (auto event = events.end(); event != events.begin();) {
             const history::Record& record = (*--event).record;
             if (record.is(sim::MessageEvent::Kind::Delivered) && record.node == message.node) return record.at;
@@ -58,7 +58,7 @@ struct LastOccurrence {
         return std::nullopt;
     }
     std::optional<sim::Time> operator()(const RuleApplied& applied) const {
-        const sim::Time last = now == 0 ? -1 : history.rules_at(now - 1).of(applied.rule, applied.node).last();
+        const sim::Time last = now == 0 ? -1 : history.rules_at(now - 1).use_of(applied.rule, applied.node).last();
         return last < 0 ? std::nullopt : std::optional(last);
     }
 };
@@ -66,7 +66,7 @@ struct LastOccurrence {
 } // namespace
 
 std::optional<Session::Progress> Session::progress() const {
-    if (goal_) return Progress{goal_from_, *goal_, now_, false};
+    if (seek_target_) return Progress{seek_start_, *seek_target_, now_, false};
     if (!search_) return std::nullopt;
     return Progress{search_->from(), search_->latest(), search_->at(), true};
 }
@@ -95,8 +95,8 @@ Session::Result Session::handle(const StepToRow& step) {
                  .expanded = step.expanded,
                  .after = now_,
                  .partial_end = row ? std::optional(row->to) : std::nullopt};
-    search_ = EventSearch(run_, {branch_, from}, std::move(next), std::min(from + kNextRowWithin, sim::kLatest))
-                  .with_outcome({.key = "sought.none_row", .values = {{"time", seconds_text(kNextRowWithin, 0)}}});
+    search_ = EventSearch(run_, {branch_, from}, std::move(next), std::min(from + kNextRowHorizon, sim::kLatest))
+                  .with_outcome({.key = "sought.none_row", .values = {{"time", seconds_text(kNextRowHorizon, 0)}}});
     continue_search();
     return take_notice();
 }
@@ -105,9 +105,9 @@ Session::Result Session::handle(const SeekForward& action) {
     playing_ = false;
     const sim::Time latest = std::min(now_ + action.within, sim::kLatest);
     if (const auto* condition = std::get_if<lesson::Condition>(&action.target)) {
-        lesson::EventCounter empty_tally;
-        empty_tally.listen_for(*condition);
-        if (lesson::holds(*condition, {world_, empty_tally})) return Notice{.key = "sought.already", .values = {}};
+        lesson::EventCounter empty_counter;
+        empty_counter.listen_for(*condition);
+        if (lesson::holds(*condition, {world_, empty_counter})) return Notice{.key = "sought.already", .values = {}};
     }
     search_ = EventSearch(run_, position(), action.target, latest)
                   .with_outcome(not_found_notice(action.target, "none", action.within), action.immediate);
@@ -121,7 +121,7 @@ Session::Result Session::handle(const SeekBackward& action) {
     if (!found) {
         const auto target =
             std::visit([](const auto& alternative) -> SearchTarget { return alternative; }, action.target);
-        return not_found_notice(target, "earlier", kMessageWithin);
+        return not_found_notice(target, "earlier", kMessageHorizon);
     }
     go_to(*found);
     return {};

@@ -18,14 +18,14 @@ void UndoHistory::reset(std::vector<Step> steps) {
     temporary_branch_.reset();
 }
 
-bool UndoHistory::began_branch() const {
+bool UndoHistory::has_branch_change() const {
     return std::any_of(steps_.begin(), steps_.begin() + static_cast<std::ptrdiff_t>(done_),
-                       [](const Step& step) { return step.began_branch(); });
+                       [](const Step& step) { return step.changes_branch(); });
 }
 
 std::optional<history::BranchTime> UndoHistory::undo_branch(history::Run& run) {
     std::size_t step = done_;
-    while (!steps_[step - 1].began_branch())
+    while (!steps_[step - 1].changes_branch())
         --step;
     return go_to(run, step - 1);
 }
@@ -39,14 +39,14 @@ std::optional<history::BranchTime> UndoHistory::go_to(history::Run& run, std::si
     const std::size_t before = std::exchange(done_, steps);
     const Step& nearest = steps_[std::min(steps, before)];
     const bool one_step = steps + 1 == before || steps == before + 1;
-    if (one_step && !nearest.deleted.empty() && !nearest.began_branch()) return std::nullopt;
+    if (one_step && !nearest.deleted.empty() && !nearest.changes_branch()) return std::nullopt;
 
     if (temporary_branch_) run.drop_newest(*temporary_branch_);
     temporary_branch_.reset();
     history::BranchId current = 0;
     if (steps == steps_.size()) {
         current = steps_.back().after;
-    } else if (!steps_[steps].has_inputs()) {
+    } else if (!steps_[steps].extends_branch()) {
         current = steps_[steps].before.branch;
     } else {
         current = run.fork_before(steps_[steps].after, steps_[steps].input);

@@ -22,8 +22,9 @@ class UndoHistory {
         sim::Time at = 0;                // when it took effect; in manual mode, later than `before`
         std::vector<history::BranchId> deleted = {};
 
-        bool began_branch() const { return before.branch != after; }
-        bool has_inputs() const { return deleted.empty() && !began_branch(); } // added to the current branch
+        bool changes_branch() const { return before.branch != after; }
+        // The step appended inputs to the current branch.
+        bool extends_branch() const { return deleted.empty() && !changes_branch(); }
     };
 
     // Discards the steps that were undone, so they can no longer be redone.
@@ -37,8 +38,8 @@ class UndoHistory {
     // Returns how many actions the latest step dropped; 0 means that there is nothing to restore.
     std::size_t dropped_actions() const { return done_ > 0 ? steps_[done_ - 1].dropped_actions : 0; }
 
-    // Returns whether any done step started another branch.
-    bool began_branch() const;
+    // Returns whether any step in effect switched to another branch.
+    bool has_branch_change() const;
 
     // These change the run and return the position to show, or nullopt to stay. There must be a step to undo or redo.
     std::optional<history::BranchTime> undo(history::Run& run) { return go_to(run, done_ - 1); }
@@ -46,8 +47,8 @@ class UndoHistory {
     // Undoes everything back to before the latest step that started another branch.
     std::optional<history::BranchTime> undo_branch(history::Run& run);
 
-    // Returns whether `current` is the branch `other` without its latest actions, as created by undo.
-    bool is_undone_part(history::BranchId current, history::BranchId other) const {
+    // Returns whether `current` was created by undoing the latest actions of the branch `other`.
+    bool is_undone_prefix_of(history::BranchId current, history::BranchId other) const {
         return temporary_branch_ == current && can_redo() && steps_[done_].after == other;
     }
 

@@ -26,16 +26,17 @@ void set_time_range(ViewState& view_state, const ShowTimeRange& range) {
 
 void follow_playhead(ViewState& view_state, sim::Time now) {
     const sim::Time span = view_state.visible_to - view_state.visible_from;
-    const auto ahead = static_cast<sim::Time>(static_cast<double>(span) * kPlayheadPosition);
-    if (now >= view_state.visible_from && now <= view_state.visible_from + ahead) return;
-    view_state.visible_from = std::max<sim::Time>(0, now < view_state.visible_from ? now - span / 10 : now - ahead);
+    const auto playhead_offset = static_cast<sim::Time>(static_cast<double>(span) * kPlayheadPosition);
+    if (now >= view_state.visible_from && now <= view_state.visible_from + playhead_offset) return;
+    view_state.visible_from =
+        std::max<sim::Time>(0, now < view_state.visible_from ? now - span / 10 : now - playhead_offset);
     view_state.visible_to = view_state.visible_from + span;
 }
 
 // If the panel and the request box do not both fit, the one opened last is shown.
 void reveal_panel(ViewState& view_state) {
     view_state.panel_revealed = view_state.panel_collapsed;
-    if (!view_state.both_fit) view_state.request_revealed = false;
+    if (!view_state.panel_and_request_box_fit) view_state.request_revealed = false;
 }
 
 // A collapsed panel opens at its first tab and closes after its last.
@@ -59,8 +60,9 @@ void drop_missing_nodes(ViewState& view_state, const sim::World& world) {
     if (view_state.zoomed_node && *view_state.zoomed_node >= world.node_count()) view_state.zoomed_node.reset();
     if (const auto node = view_state.selected_node(); node && *node >= world.node_count()) view_state.selected.reset();
     if (view_state.multi_selection.bits() >> world.node_count() != 0) view_state.multi_selection = {};
-    if (view_state.messages.nodes.bits() >> world.node_count() != 0) view_state.messages.nodes = {};
-    if (view_state.draft.to && *view_state.draft.to >= world.node_count()) view_state.draft.to.reset();
+    if (view_state.message_filter.nodes.bits() >> world.node_count() != 0) view_state.message_filter.nodes = {};
+    if (view_state.request_form.to && *view_state.request_form.to >= world.node_count())
+        view_state.request_form.to.reset();
 }
 
 bool is_message(const std::optional<render::Target>& target) {
@@ -103,10 +105,10 @@ raft::NodeSet toggled(raft::NodeSet nodes, raft::NodeId node) {
 // still among them.
 void select(ViewState& view_state, raft::NodeSet nodes, std::optional<raft::NodeId> newest) {
     view_state.multi_selection = nodes.size() > 1 ? nodes : raft::NodeSet();
-    const auto before = newest ? newest : view_state.selected_node();
+    const auto preferred = newest ? newest : view_state.selected_node();
     view_state.selected.reset();
     for (raft::NodeId node = 0; node < raft::kMaxNodes; ++node) {
-        const bool better = !view_state.selected || before == node;
+        const bool better = !view_state.selected || preferred == node;
         if (nodes.contains(node) && better) view_state.selected = render::NodeTarget{node};
     }
 }
@@ -129,7 +131,7 @@ void apply(ViewState& view_state, const ViewAction& action) {
                        const bool entry = select.target && std::holds_alternative<render::EntryTarget>(*select.target);
                        if (entry) view_state.logs_from = 0;
                    },
-                   [&](CloseNodeCard) { view_state.card_open = false; },
+                   [&](CloseActionCard) { view_state.card_open = false; },
                    [&](const ToggleSelected& toggle) {
                        const raft::NodeSet nodes = toggled(view_state.selected_nodes(), toggle.node);
                        const bool added = nodes.contains(toggle.node);
@@ -148,11 +150,11 @@ void apply(ViewState& view_state, const ViewAction& action) {
                    [&](const OpenMenu& menu) {
                        view_state.menu = menu;
                        view_state.card_open = false;
-                       view_state.open_menu = true;
+                       view_state.menu_requested = true;
                    },
                    [&](const ShowTab& show) {
                        view_state.tab = show.tab;
-                       // The hovered text is gone.
+                       // The hovered text disappears with the previous tab.
                        if (view_state.hovered_in == Picture::Side) view_state.hovered.reset();
                        reveal_panel(view_state);
                    },
@@ -168,12 +170,12 @@ void apply(ViewState& view_state, const ViewAction& action) {
                    [&](const ShowDialog& show) { view_state.dialog = show.dialog; },
                    [&](const ShowHelpPage& show) { view_state.help_page = show.page; },
                    [&](const PressedKey& pressed) {
-                       view_state.pressed = pressed;
-                       view_state.pressed_for = 0;
+                       view_state.pressed_key = pressed;
+                       view_state.seconds_since_key_press = 0;
                    },
                    [&](FocusRequestBox) {
                        view_state.focus_request_box = view_state.request_revealed = true;
-                       if (!view_state.both_fit) view_state.panel_revealed = false;
+                       if (!view_state.panel_and_request_box_fit) view_state.panel_revealed = false;
                    },
                    [&](FocusNextPart) {
                        view_state.keyboard_focus = true;
@@ -182,11 +184,11 @@ void apply(ViewState& view_state, const ViewAction& action) {
                    [&](LeaveKeyboardFocus) { view_state.keyboard_focus = false; },
                    [&](const ShowTimeRange& range) { set_time_range(view_state, range); },
                    [&](const FilterLane& lane) {
-                       raft::NodeSet& nodes = view_state.messages.nodes;
+                       raft::NodeSet& nodes = view_state.message_filter.nodes;
                        nodes = toggled(nodes, lane.node);
                    },
-                   [&](const ShowHeartbeats& show) { view_state.messages.heartbeats = show.visible; },
-                   [&](ShowAllMessages) { view_state.messages = {}; },
+                   [&](const ShowHeartbeats& show) { view_state.message_filter.show_heartbeats = show.visible; },
+                   [&](ShowAllMessages) { view_state.message_filter = {}; },
                    [&](const ShowLogsFrom& show) { view_state.logs_from = show.index; },
                    [&](ToggleMinorEvents) { view_state.minor_events = !view_state.minor_events; },
                    [&](const ToggleEventExpanded& toggle) {
@@ -201,7 +203,7 @@ void apply(ViewState& view_state, const ViewAction& action) {
                                                           ? std::nullopt
                                                           : std::optional(toggle.property);
                    },
-                   [&](const RememberStep& step) { view_state.step_kind = step.kind; },
+                   [&](const RememberStepKind& step) { view_state.step_kind = step.kind; },
                    [&](const ZoomToNode& zoom) {
                        const bool zooms_out = !zoom.node || view_state.zoomed_node == zoom.node;
                        view_state.zoomed_node = zooms_out ? std::nullopt : zoom.node;
@@ -222,12 +224,12 @@ void apply(ViewState& view_state, const ViewAction& action) {
                                                         hide.clients.end());
                    },
                    [&](ShowAllClients) { view_state.hidden_clients.clear(); },
-                   [&](const SetLineTool& draw) {
+                   [&](const SetLineTool& set) {
                        // Once the line is started, the instructions for drawing it are obsolete.
-                       if (draw.tool == LineTool::None) view_state.notice.reset();
-                       view_state.line_tool = draw.tool;
+                       if (set.tool == LineTool::None) view_state.notice.reset();
+                       view_state.line_tool = set.tool;
                    },
-                   [&](const RequestForm& draft) { view_state.draft = draft; },
+                   [&](const RequestForm& form) { view_state.request_form = form; },
                },
                action);
 }
@@ -243,19 +245,20 @@ void show_error(ViewState& view_state, std::string_view key, const std::string& 
 
 void tick(ViewState& view_state, double seconds) {
     if (view_state.hovered) view_state.hovered_for += seconds;
-    view_state.still_for += seconds;
-    view_state.pressed_for += seconds;
+    view_state.seconds_unchanged += seconds;
+    view_state.seconds_since_key_press += seconds;
     // A notice does not age while the seek progress is shown in its place.
     if (!view_state.notice || view_state.seeking_for >= kSeekProgressDelay) return;
     view_state.notice_age += seconds;
     if (view_state.notice_age >= kNoticeSeconds) view_state.notice.reset();
 }
 
-double next_change(const ViewState& view_state) {
-    if (view_state.still_for < render::kLongestEffect) return 0;
+double seconds_until_view_change(const ViewState& view_state) {
+    if (view_state.seconds_unchanged < render::kLongestEffect) return 0;
     double soonest = std::numeric_limits<double>::infinity();
     if (view_state.hovered && view_state.hovered_for < kHoverDelay) soonest = kHoverDelay - view_state.hovered_for;
-    if (view_state.pressed_for < kPressedSeconds) soonest = std::min(soonest, kPressedSeconds - view_state.pressed_for);
+    if (view_state.seconds_since_key_press < kKeyDisplaySeconds)
+        soonest = std::min(soonest, kKeyDisplaySeconds - view_state.seconds_since_key_press);
     if (view_state.notice) soonest = std::min(soonest, kNoticeSeconds - view_state.notice_age);
     return soonest;
 }
@@ -263,12 +266,12 @@ double next_change(const ViewState& view_state) {
 namespace {
 
 // Another run or branch may use the same id for a different message.
-void forget_other_messages(ViewState& view_state, const Session& session) {
+void forget_stale_message_targets(ViewState& view_state, const Session& session) {
     const history::Run& run = session.run();
     sim::Time common = -1;
-    for (history::BranchId before = 0; before < run.branch_count(); ++before) {
-        if (run.identity(before) == view_state.inputs_identity)
-            common = run.common_until(before, session.position().branch);
+    for (history::BranchId previous = 0; previous < run.branch_count(); ++previous) {
+        if (run.identity(previous) == view_state.inputs_identity)
+            common = run.common_until(previous, session.position().branch);
     }
     for (std::optional<render::Target>* target : {&view_state.selected, &view_state.hovered}) {
         if (!is_message(*target)) continue;
@@ -315,10 +318,10 @@ void track_question_entry(ViewState& view_state, const sim::World& world) {
 
 } // namespace
 
-void follow_run(ViewState& view_state, const Session& session) {
+void sync_with_session(ViewState& view_state, const Session& session) {
     track_question_entry(view_state, session.world());
     if (view_state.inputs_identity != session.identity()) {
-        forget_other_messages(view_state, session);
+        forget_stale_message_targets(view_state, session);
         view_state.menu.reset();
         view_state.expanded.clear();
         drop_missing_nodes(view_state, session.world());
@@ -332,17 +335,17 @@ void follow_run(ViewState& view_state, const Session& session) {
     if (view_state.now != session.now()) follow_playhead(view_state, session.now());
     const bool changed = view_state.inputs_identity != session.identity() || view_state.version != session.version() ||
                          view_state.now != session.now();
-    if (changed) view_state.still_for = 0;
+    if (changed) view_state.seconds_unchanged = 0;
     view_state.inputs_identity = session.identity();
     view_state.version = session.version();
     view_state.now = session.now();
 }
 
-void clear(ViewState& view_state) {
+void reset_for_new_document(ViewState& view_state) {
     static_cast<RunView&>(view_state) = {};
     view_state.dialog = Dialog::None;
     view_state.desktop_dialog = Dialog::None;
-    view_state.messages.nodes = {};
+    view_state.message_filter.nodes = {};
 }
 
 } // namespace app

@@ -17,19 +17,20 @@
 namespace app {
 
 // How long a pressed key is shown, in seconds.
-inline constexpr double kPressedSeconds = 2.5;
+inline constexpr double kKeyDisplaySeconds = 2.5;
 
 // The view state that refers to the open run. It is reset when another run is opened.
 struct RunView {
     std::optional<render::Target> selected;
     Picture selected_in{};
-    bool card_open = false;        // next to the selected node on the stage
+    bool card_open = false;        // the action card of the selection is open on the stage
     raft::NodeSet multi_selection; // all selected nodes if there are two or more; one of them is `selected`
     std::optional<render::Target> hovered;
     Picture hovered_in{};
     double hovered_for = 0;       // seconds
-    std::optional<OpenMenu> menu; // the one that is open, or opens in the next frame
-    bool open_menu = false;
+    std::optional<OpenMenu> menu; // the context menu that is open, or that opens in the next frame
+    // `menu` opens in the next frame.
+    bool menu_requested = false;
     std::optional<raft::Entry> question_entry; // the entry that the question is about; another one may replace it later
     std::optional<why::Claim> question;        // the claim for which the user asks "why not?"
     raft::Index logs_from = 0; // the first column of the log table; 0: follow the selection or the newest entries
@@ -38,9 +39,9 @@ struct RunView {
     std::optional<raft::NodeId> zoomed_node;
     std::optional<sim::Input> selected_next; // in manual mode, the selected next event
     LineTool line_tool{};
-    RequestForm draft;
+    RequestForm request_form;
     std::vector<render::HiddenClient> hidden_clients;
-    bool hint_closed = false; // the scenario's hint
+    bool hint_closed = false; // the user has dismissed the scenario's hint
     std::optional<Notice> notice;
     double notice_age = 0; // seconds
 };
@@ -54,16 +55,16 @@ struct ViewState : RunView {
     Dialog dialog = Dialog::None;
     Dialog desktop_dialog = Dialog::None; // the native dialog that is open in a separate window
     std::optional<HelpPage> help_page;    // the page that the user chose
-    PressedKey pressed;                   // the last key pressed
-    double pressed_for = kPressedSeconds; // seconds since that key press
+    PressedKey pressed_key;               // the last key pressed
+    double seconds_since_key_press = kKeyDisplaySeconds;
     bool minor_events = false;
     StepKind step_kind = StepKind::Election;          // the kind of event that Shift+arrow steps to
     std::optional<raft::Rule> expanded_rule;          // in the summary of Figure 2
     std::optional<check::Property> expanded_property; // in the summary of Figure 3
     bool panel_collapsed = false;                     // the side panel has no space of its own, as of the last frame
-    bool panel_revealed = false;                      // the collapsed panel is open anyway
-    bool request_revealed = false;                    // the request box is open anyway
-    bool both_fit = true;                             // the two fit side by side, as of the last frame
+    bool panel_revealed = false;                      // the user has opened the collapsed panel
+    bool request_revealed = false;         // the user has opened the request box, so it is shown even in a small window
+    bool panel_and_request_box_fit = true; // side by side, as of the last frame
 
     // Whether the arrow keys, Enter and Space navigate between controls instead of controlling the run.
     bool keyboard_focus = false;
@@ -75,15 +76,15 @@ struct ViewState : RunView {
     sim::Time visible_from = 0;
     sim::Time visible_to = sim::kSecond;
 
-    render::MessageFilter messages; // on the timeline
+    render::MessageFilter message_filter; // on the timeline
 
     double seeking_for = 0; // seconds that the current seek has lasted; 0: no seek
 
-    // The state of the session at the last follow_run().
+    // The state of the session at the last sync_with_session().
     history::Identity inputs_identity;
     std::uint64_t version = 0;
     sim::Time now = 0;
-    double still_for = 0; // seconds since any of them changed
+    double seconds_unchanged = 0; // since any of the three fields above changed
 
     // Returns the selected node if a node or one of its entries is selected.
     std::optional<raft::NodeId> selected_node() const;
@@ -115,13 +116,13 @@ inline constexpr double kHoverDelay = 0.4;
 void tick(ViewState& view_state, double seconds);
 
 // Returns the seconds until tick() changes something visible, or infinity if it never does.
-double next_change(const ViewState& view_state);
+double seconds_until_view_change(const ViewState& view_state);
 
 // Updates the view after any change to the run: keeps the playhead visible during playback, and forgets state that does
 // not apply to another branch.
-void follow_run(ViewState& view_state, const Session& session);
+void sync_with_session(ViewState& view_state, const Session& session);
 
-// Closes anything that would cover a newly opened run, lesson or file.
-void clear(ViewState& view_state);
+// Resets the state that refers to the open run, and closes any dialog.
+void reset_for_new_document(ViewState& view_state);
 
 } // namespace app

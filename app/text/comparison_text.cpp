@@ -33,8 +33,8 @@ struct Copies {
 };
 using CopiesByEntry = std::map<std::pair<raft::Index, raft::Term>, Copies>;
 
-// The first index at which a log or the known commitment may differ between the two worlds.
-raft::Index first_different(const sim::World& current, const sim::World& other) {
+// Returns the first index at which the logs or the commitment of an entry may differ between the two worlds.
+raft::Index first_differing_index(const sim::World& current, const sim::World& other) {
     raft::Index common_length = std::min(current.committed.index, other.committed.index);
     for (std::size_t i = 0; i < current.servers.size() && i < other.servers.size(); ++i) {
         const raft::Log& current_log = sim::log_of(current.servers[i]);
@@ -56,7 +56,7 @@ std::map<RequestId, CopiesByEntry> requests_of(const sim::World& world, raft::In
             const raft::Entry& entry = log.at(index);
             Copies& copies = requests[{entry.client, entry.request, entry.command}][{index, entry.term}];
             copies.nodes.insert(server.node.id);
-            if (commitments.of(server.node.id, index) != sim::Commitment::NotCommitted) copies.committed = true;
+            if (commitments.status_of(server.node.id, index) != sim::Commitment::NotCommitted) copies.committed = true;
         }
     }
     for (const sim::Client& client : world.clients) {
@@ -87,7 +87,8 @@ void match_requests(const std::map<RequestId, CopiesByEntry>& current, std::map<
     other.merge(unmatched);
 }
 
-// Before the logs of the two worlds differ, all entries are committed.
+// Returns whether the request is in the committed log. Used for requests before the first differing index, where all
+// entries are committed.
 bool is_committed(const RequestId& request, const sim::World& world) {
     const raft::Log* log = sim::Commitments(world).log();
     for (raft::Index index = log == nullptr ? 0 : world.committed.index; index > 0; --index) {
@@ -105,16 +106,17 @@ std::string_view absence_key(const RequestId& request, const sim::World& world) 
     if (client == nullptr) return "compared.not_asked";
     if (is_committed(request, world)) return "compared.committed_before";
     bool done = false;
-    bool same_number_done = false; // Done with this request number, not only with this command.
+    bool same_number_done = false; // done with this request number, not only with this command
     bool pending = std::ranges::count(client->queued.requests(), request.command, &sim::Request::command) > 0;
-    const auto check = [&](raft::RequestNumber number, const raft::Command& command, sim::Client::State state) {
+    const auto consider_request = [&](raft::RequestNumber number, const raft::Command& command,
+                                      sim::Client::State state) {
         if (number == 0 || command != request.command) return;
         (state == sim::Client::State::Done ? done : pending) = true;
         same_number_done = same_number_done || (number == request.request && state == sim::Client::State::Done);
     };
-    check(client->request, client->command, client->state);
+    consider_request(client->request, client->command, client->state);
     for (const sim::Client::PastRequest& past : client->recent.past)
-        check(past.request, past.command, past.state);
+        consider_request(past.request, past.command, past.state);
     if (request.command.op == raft::Op::Get && raft::reads_without_entries(world.config.options) && done) {
         return same_number_done ? "compared.without_entry"
                                 : "compared.in_no_log"; // under another number, it may be another read
@@ -145,25 +147,25 @@ std::string location_text(const RequestId& request, const std::map<RequestId, Co
 // Sorted by the request's last index in either world; requests that are in no log come first.
 std::vector<RequestId> newest_first(const std::map<RequestId, CopiesByEntry>& left,
                                     const std::map<RequestId, CopiesByEntry>& right) {
-    std::map<RequestId, raft::Index> last;
+    std::map<RequestId, raft::Index> last_indexes;
     for (const auto* requests : {&left, &right}) {
         for (const auto& [request, copies] : *requests) {
-            raft::Index& index = last[request];
+            raft::Index& index = last_indexes[request];
             if (!copies.empty()) index = std::max(index, copies.rbegin()->first.first);
         }
     }
     std::vector<RequestId> all;
-    all.reserve(last.size());
-    for (const auto& [request, index] : last)
+    all.reserve(last_indexes.size());
+    for (const auto& [request, index] : last_indexes)
         all.push_back(request);
     std::ranges::stable_sort(all, [&](const RequestId& a, const RequestId& b) {
         // 0 means "in no log". Indices are unsigned, so 0 - 1 is the largest value.
-        return last[a] - 1 > last[b] - 1;
+        return last_indexes[a] - 1 > last_indexes[b] - 1;
     });
     return all;
 }
 
-std::string leaders_of(const sim::World& world, const Catalog& catalog) {
+std::string leaders_text(const sim::World& world, const Catalog& catalog) {
     std::string text;
     for (const sim::Server& server : world.servers) {
         if (!server.up || server.node.role != raft::Role::Leader) continue;
@@ -175,7 +177,7 @@ std::string leaders_of(const sim::World& world, const Catalog& catalog) {
     return text.empty() ? std::string(catalog.get("compared.nobody_leads")) : text;
 }
 
-std::string values_of(const sim::World& world, const Catalog& catalog) {
+std::string values_text(const sim::World& world, const Catalog& catalog) {
     std::map<std::int64_t, raft::NodeSet> values;
     for (const sim::Server& server : world.servers) {
         if (server.up) values[server.node.machine.value].insert(server.node.id);
@@ -191,7 +193,7 @@ std::string values_of(const sim::World& world, const Catalog& catalog) {
     return text;
 }
 
-std::string stopped_of(const sim::World& world, const Catalog& catalog) {
+std::string stopped_nodes_text(const sim::World& world, const Catalog& catalog) {
     raft::NodeSet stopped;
     for (const sim::Server& server : world.servers) {
         if (!server.up) stopped.insert(server.node.id);
@@ -207,10 +209,11 @@ std::vector<ComparedRow> compare_worlds(const sim::World& current, const sim::Wo
         if (current_text != other_text)
             rows.push_back({std::move(label), std::move(current_text), std::move(other_text)});
     };
-    add(std::string(catalog.get("compared.leader")), leaders_of(current, catalog), leaders_of(other, catalog));
-    add(std::string(catalog.get("compared.stopped")), stopped_of(current, catalog), stopped_of(other, catalog));
-    add(std::string(catalog.get("compared.values")), values_of(current, catalog), values_of(other, catalog));
-    const raft::Index first = first_different(current, other);
+    add(std::string(catalog.get("compared.leader")), leaders_text(current, catalog), leaders_text(other, catalog));
+    add(std::string(catalog.get("compared.stopped")), stopped_nodes_text(current, catalog),
+        stopped_nodes_text(other, catalog));
+    add(std::string(catalog.get("compared.values")), values_text(current, catalog), values_text(other, catalog));
+    const raft::Index first = first_differing_index(current, other);
     const std::map<RequestId, CopiesByEntry> current_requests = requests_of(current, first);
     std::map<RequestId, CopiesByEntry> other_requests = requests_of(other, first);
     match_requests(current_requests, other_requests);

@@ -16,7 +16,7 @@ struct ComparedRow {
 };
 
 // Compares the leaders, the values of the state machines and each request; rows whose two sides are equal are left out.
-// The requests that are in no log come first, then the others by their last index, the highest first.
+// The requests that are in no log come first; the others follow by descending last index.
 std::vector<ComparedRow> compare_worlds(const sim::World& current, const sim::World& other,
                                         const render::Catalog& catalog);
 

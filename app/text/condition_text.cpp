@@ -37,8 +37,8 @@ std::string time_left_text(sim::Time due, sim::Time now) {
     return render::milliseconds(std::max<sim::Time>(0, due - now));
 }
 
-// For a condition about a leader: returns the variant for another leader in a later term, or for a majority in a later
-// term without a leader.
+// Returns the text variant for a condition about a leader: "old" if another node leads a later term, "over" if a
+// majority is in a later term without a leader, otherwise "".
 std::string_view variant_of_term(const why::Condition& condition) {
     if (condition.other_term == 0) return "";
     return condition.peer == raft::kNobody ? "over" : "old";
@@ -47,7 +47,7 @@ std::string_view variant_of_term(const why::Condition& condition) {
 // Conditions about one node whose title names the hindrance.
 struct VariantByHindrance {
     Need need;
-    Hindrance by;
+    Hindrance hindrance;
     std::string_view variant;
 };
 constexpr std::array kVariantsByHindrance = std::to_array<VariantByHindrance>({
@@ -76,10 +76,11 @@ constexpr std::array kVariantsByHindrance = std::to_array<VariantByHindrance>({
     {Need::AnswerComes, Hindrance::Lost, "lost"},
 });
 
-std::string_view variant_of_hindrance(Need need, Hindrance by) {
-    if (need == Need::IsAsked && gives_no_answer(by)) return "ignored";
-    const auto* const found = std::ranges::find_if(
-        kVariantsByHindrance, [&](const VariantByHindrance& entry) { return entry.need == need && entry.by == by; });
+std::string_view variant_of_hindrance(Need need, Hindrance hindrance) {
+    if (need == Need::IsAsked && gives_no_answer(hindrance)) return "ignored";
+    const auto* const found = std::ranges::find_if(kVariantsByHindrance, [&](const VariantByHindrance& entry) {
+        return entry.need == need && entry.hindrance == hindrance;
+    });
     return found == kVariantsByHindrance.end() ? "" : found->variant;
 }
 
@@ -94,7 +95,8 @@ std::string_view variant_of_elections(const why::Condition& condition) {
     return elections.all > 0 && elections.won == 0 ? "nobody_wins" : "";
 }
 
-// "elections: 12 · votes too late: 9 · votes lost: 3", the most frequent reason first.
+// Adds the election counts to `parts`, the most frequent reason first: "elections: 12 · votes too late: 9 · votes lost:
+// 3".
 void add_elections(const why::Condition& condition, const Catalog& catalog, std::vector<std::string>& parts) {
     const why::Elections& elections = condition.elections;
     const auto add = [&](std::string_view name, int count) {
@@ -119,8 +121,7 @@ void add_elections(const why::Condition& condition, const Catalog& catalog, std:
     add("lost_messages", condition.lost_messages);
 }
 
-// Returns the suffix of a text variant, for example if no node is concerned or there is another reason. Empty for the
-// usual text.
+// Returns the key suffix of the text variant that fits the condition, or "" for the usual text.
 std::string_view variant_of(const why::Condition& condition) {
     const bool committed = condition.need == Need::IsCommitted && condition.status == Status::Met;
     const bool counts_nodes = condition.needed > 0 || committed;
@@ -164,7 +165,7 @@ bool lists_nodes(const why::Condition& condition) {
             return variant != "rule_off" && variant != "lost" && variant != "later_term" && variant != "earlier_term" &&
                    variant != "too_late" && variant != "paused";
         }
-        case Need::AsksLeader: // Only if the title is incomplete.
+        case Need::AsksLeader: // only if the title does not give the whole reason
             return !condition.without.empty() && condition.without.front().link != Hindrance::None;
         default: return condition.needed > 0;
     }
@@ -180,14 +181,14 @@ std::string detail_of(const why::Condition& condition, const sim::World& world, 
         parts.push_back(catalog.fill(needed_key, {{"needed", std::to_string(condition.needed)}}));
     }
     if (condition.lacks_both && condition.status != Status::Met) {
-        const bool of_old = condition.of == raft::Quorum::Group::OldMembers;
-        parts.push_back(
-            catalog.fill("need.lacks_both",
-                         {{"deciders", std::string(catalog.get(of_old ? "why.new_members" : "why.old_members"))}}));
+        const bool counts_old_members = condition.of == raft::Quorum::Group::OldMembers;
+        parts.push_back(catalog.fill(
+            "need.lacks_both",
+            {{"deciders", std::string(catalog.get(counts_old_members ? "why.new_members" : "why.old_members"))}}));
     }
     if (lists_nodes(condition) && condition.status != Status::Met) parts.push_back(hindrances_text(condition, catalog));
     const std::string advice_key = need_key(condition.need, "more");
-    const bool is_backing_up = condition.need != Need::PreviousMatches || condition.status == Status::Waits;
+    const bool advice_fits_status = condition.need != Need::PreviousMatches || condition.status == Status::Waits;
     const bool may_be_preempted = (condition.need == Need::Stands || condition.need == Need::HasCandidate) &&
                                   condition.peer != raft::kNobody && condition.which != Case::Overtaken;
     // With a rule disabled, two entries may be committed at one index, and an entry that should be removed may stay.
@@ -195,12 +196,12 @@ std::string detail_of(const why::Condition& condition, const sim::World& world, 
                                   condition.need == Need::RequestIsNew;
     const raft::RuleSet disabled = world.config.options.disabled_rules;
     const std::optional<raft::Rule> rule = why::rule_of(condition.need);
-    const bool certain = (!is_about_removal || disabled.empty()) && !(rule && disabled.contains(*rule));
+    const bool advice_fits_rules = (!is_about_removal || disabled.empty()) && !(rule && disabled.contains(*rule));
     const bool has_copies = condition.need != Need::EntryRemains || !condition.have.empty();
     const bool is_about_entry = condition.which != Case::LeadsToo;
     const bool copy_is_gone = condition.need == Need::RequestIsNew && condition.later;
-    if (condition.status != Status::Met && is_backing_up && certain && has_copies && is_about_entry && !copy_is_gone &&
-        catalog.contains(advice_key))
+    if (condition.status != Status::Met && advice_fits_status && advice_fits_rules && has_copies && is_about_entry &&
+        !copy_is_gone && catalog.contains(advice_key))
         parts.emplace_back(catalog.get(advice_key));
     const bool due_in_title = condition.need == Need::IsDue;
     const bool has_time = condition.status == Status::Waits && !condition.later && condition.due != sim::kNever;
@@ -208,22 +209,22 @@ std::string detail_of(const why::Condition& condition, const sim::World& world, 
         const std::string_view variant = variant_of(condition);
         const bool is_retry =
             variant == "lost" || variant == "silence" || variant == "to_ask_again" || variant == "forgotten";
-        const bool comes_first =
+        const bool peer_comes_first =
             may_be_preempted && !condition.later &&
             !(world.servers[condition.peer].up && world.servers[condition.peer].node.role == raft::Role::Leader);
         // The timer may be reset before it expires.
-        const bool restarts = condition.need == Need::Stands && !may_be_preempted &&
-                              condition.due != world.servers[condition.node].timer_due;
+        const bool timer_restarts = condition.need == Need::Stands && !may_be_preempted &&
+                                    condition.due != world.servers[condition.node].timer_due;
         const bool is_about_node = condition.need == Need::Stands && may_be_preempted;
-        const bool votes = condition.which == Case::VotesForOther;
+        const bool votes_for_other = condition.which == Case::VotesForOther;
         const bool is_up =
             !is_about_node || (world.servers[condition.node].up && !world.servers[condition.node].paused);
-        const std::string due_key = need_key(condition.need, votes              ? "votes_first"
+        const std::string due_key = need_key(condition.need, votes_for_other    ? "votes_first"
                                                              : !is_up           ? "once_it_runs"
-                                                             : comes_first      ? "comes_first"
+                                                             : peer_comes_first ? "comes_first"
                                                              : may_be_preempted ? "unless"
                                                              : is_retry         ? "again"
-                                                             : restarts         ? "due_later"
+                                                             : timer_restarts   ? "due_later"
                                                                                 : "due");
         if (catalog.contains(due_key)) {
             parts.push_back(catalog.fill(due_key, {{"left", time_left_text(condition.due, now)},
@@ -244,8 +245,8 @@ std::string detail_of(const why::Condition& condition, const sim::World& world, 
         }
         // Other causes are lost messages or a slow link. Finished elections already list their own reasons.
         if (parts.size() == size_before && condition.elections.all == 0) {
-            const bool by_election = condition.elections.only_asked > 0 || condition.peer != raft::kNobody;
-            std::ranges::copy(obstructive_settings(world, by_election, catalog), std::back_inserter(parts));
+            const bool involves_election = condition.elections.only_asked > 0 || condition.peer != raft::kNobody;
+            std::ranges::copy(obstructive_settings(world, involves_election, catalog), std::back_inserter(parts));
             // Any of these may be the cause, or none.
             if (parts.size() > size_before)
                 parts[size_before] = catalog.fill("need.unusual", {{"text", parts[size_before]}});
@@ -266,12 +267,13 @@ std::string title_of(const why::Condition& condition, const sim::World& world, c
     const std::string key = need_key(condition.need, name_of(condition.status));
     const std::string_view variant = variant_of(condition);
     std::string variant_key = variant.empty() ? std::string() : need_key(condition.need, variant);
-    // A node that does not count may fulfil the condition although no member does.
-    const int members = condition.members.empty() ? world.node_count() : condition.members.size();
-    const bool all_nodes_count = condition.of == raft::Quorum::Group::Members && members == world.node_count();
-    if (variant == "none" && !all_nodes_count && catalog.contains(variant_key + "_of_members"))
+    // A non-member may fulfil the condition although no member does.
+    const int member_count = condition.members.empty() ? world.node_count() : condition.members.size();
+    const bool all_nodes_are_members =
+        condition.of == raft::Quorum::Group::Members && member_count == world.node_count();
+    if (variant == "none" && !all_nodes_are_members && catalog.contains(variant_key + "_of_members"))
         variant_key += "_of_members";
-    if (variant.empty() && condition.need == Need::MajorityAnswered && !all_nodes_count) {
+    if (variant.empty() && condition.need == Need::MajorityAnswered && !all_nodes_are_members) {
         variant_key = need_key(condition.need, "of_members");
     }
     if ((variant.empty() || variant == "others") && condition.need == Need::MajorityConnected) {
@@ -293,15 +295,15 @@ std::string title_of(const why::Condition& condition, const sim::World& world, c
                       {"other_term", std::to_string(condition.other_term)},
                       {"index", std::to_string(condition.index)},
                       {"names", spaced_names(condition.have)},
-                      {"deciders", std::string(catalog.get(deciders_key(condition.of)))},
+                      {"deciders", std::string(catalog.get(quorum_group_key(condition.of)))},
                       {"count", std::to_string(condition.have.size())},
-                      {"nodes", std::to_string(members)},
+                      {"nodes", std::to_string(member_count)},
                       {"time", condition.due == sim::kNever ? std::string() : seconds_text(condition.due)},
                       {"left", time_left_text(condition.due, world.now)}});
-    const bool counts_subset = condition.needed > 0 && !all_nodes_count && condition.need != Need::MajorityAnswered &&
-                               (variant.empty() || variant == "only_asks");
+    const bool counts_subset = condition.needed > 0 && !all_nodes_are_members &&
+                               condition.need != Need::MajorityAnswered && (variant.empty() || variant == "only_asks");
     if (counts_subset)
-        text += catalog.fill("need.only_of", {{"deciders", std::string(catalog.get(deciders_key(condition.of)))}});
+        text += catalog.fill("need.only_of", {{"deciders", std::string(catalog.get(quorum_group_key(condition.of)))}});
     if (condition.status == Status::Met && condition.of != raft::Quorum::Group::Members)
         text += other_majority_text(condition.of == raft::Quorum::Group::OldMembers, catalog);
     if (!condition.later) return text;
@@ -330,7 +332,7 @@ std::vector<sim::Target> targets_of(const why::Condition& condition) {
     return targets;
 }
 
-// "B D"; or, if the reason lies between nodes, their links: "A B – C D E".
+// Returns the nodes' names, "B D", or their links if the hindrance is between nodes: "A B – C D E".
 std::string names_of(std::vector<why::Without> group, const Catalog& catalog) {
     raft::NodeSet nodes;
     std::string text;
@@ -357,7 +359,7 @@ std::string names_of(std::vector<why::Without> group, const Catalog& catalog) {
 
 } // namespace
 
-std::string_view deciders_key(raft::Quorum::Group group) {
+std::string_view quorum_group_key(raft::Quorum::Group group) {
     switch (group) {
         case raft::Quorum::Group::Members: return "why.members";
         case raft::Quorum::Group::OldMembers: return "why.old_members";
@@ -380,8 +382,9 @@ std::string hindrances_text(const why::Condition& condition, const Catalog& cata
     }
     std::string text;
     for (const auto& [group, nodes] : groups) {
-        const auto [by, stopped, link, newer_log] = group;
-        std::string reason(catalog.get("hindrance." + std::string(why::kHindranceNames[static_cast<std::size_t>(by)])));
+        const auto [hindrance, stopped, link, newer_log] = group;
+        std::string reason(
+            catalog.get("hindrance." + std::string(why::kHindranceNames[static_cast<std::size_t>(hindrance)])));
         if (link == Hindrance::Cut) reason += catalog.get("hindrance.and_cut");
         if (link == Hindrance::Lossy) reason += catalog.get("hindrance.and_lossy");
         if (stopped) reason += catalog.get("hindrance.and_stopped");

@@ -20,11 +20,11 @@ struct ConditionText {
 
 ConditionText text_of(const why::Condition& condition, const sim::World& world, const render::Catalog& catalog);
 
-// The nodes that do not fulfil a condition, and why: "C D E: link cut · B: stopped".
+// Lists the nodes that do not fulfil a condition, and why: "C D E: link cut · B: stopped".
 std::string hindrances_text(const why::Condition& condition, const render::Catalog& catalog);
 
 // Returns the catalog key for the group of which a majority is needed, such as "new members".
-std::string_view deciders_key(raft::Quorum::Group group);
+std::string_view quorum_group_key(raft::Quorum::Group group);
 
 // Returns the catalog key for a need. Tests check that every language has these keys. `suffix` is "met", "waits",
 // "missing" or similar.

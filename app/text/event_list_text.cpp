@@ -18,13 +18,13 @@ namespace {
 
 using render::Catalog;
 
-// The most important event of one node at this time; of several that are equal, the newest.
+// The most important event of one node at this time. The newest one wins a tie.
 struct MostImportant {
     std::size_t index = 0; // in the list of all events
     int weight = 0;
 };
 
-std::string op_of(const history::Page& page, const history::Record& record) {
+std::string command_text_of(const history::Page& page, const history::Record& record) {
     if (record.kind != history::Record::Kind::NodeEvent || record.last == 0) return {};
     const raft::Entry entry = page.node_event_of(record).entry;
     return entry.term == 0 ? std::string() : command_text(entry.command);
@@ -51,17 +51,19 @@ bool has_own_line(const history::Page& page, const history::Record& record) {
 }
 
 // Describes a leader dropping a pending membership change, which has no event of its own.
-std::optional<Sentence> forgotten_change(const history::Highlights& highlights, sim::Time at, const Catalog& catalog) {
+std::optional<Sentence> abandoned_change_sentence(const history::Highlights& highlights, sim::Time at,
+                                                  const Catalog& catalog) {
     const std::size_t after = highlights.first_after(at);
     if (after == 0) return std::nullopt;
     const history::Highlight& last = highlights.all()[after - 1];
-    if (last.at != at || last.abandons_change == raft::kNobody) return std::nullopt;
-    return Sentence{.at = at,
-                    .number = last.number,
-                    .tone = history::Tone::Trouble,
-                    .title = catalog.fill("event.forgets_change", {{"node", node_name(last.abandons_change, catalog)}}),
-                    .detail = {},
-                    .citation = {}};
+    if (last.at != at || last.node_abandoning_change == raft::kNobody) return std::nullopt;
+    return Sentence{
+        .at = at,
+        .number = last.number,
+        .tone = history::Tone::Trouble,
+        .title = catalog.fill("event.forgets_change", {{"node", node_name(last.node_abandoning_change, catalog)}}),
+        .detail = {},
+        .citation = {}};
 }
 
 } // namespace
@@ -86,7 +88,7 @@ MomentText text_of_moment(const history::History& history, sim::Time at, bool in
         }
         if (!listed || is_superseded(history, record)) continue;
         const int weight = history::weight_of(page, record);
-        if (weight > max_weight) text.op = op_of(page, record);
+        if (weight > max_weight) text.op = command_text_of(page, record);
         max_weight = std::max(max_weight, weight);
         const std::size_t index = all.size();
         all.push_back(sentence_of(page, record, nodes, catalog));
@@ -109,8 +111,8 @@ MomentText text_of_moment(const history::History& history, sim::Time at, bool in
         const auto position = std::ranges::upper_bound(text.sentences, sentence.number, {}, &Sentence::number);
         text.sentences.insert(position, std::move(sentence));
     }
-    if (auto forgotten = forgotten_change(history.highlights(), at, catalog))
-        text.sentences.push_back(std::move(*forgotten));
+    if (auto abandoned = abandoned_change_sentence(history.highlights(), at, catalog))
+        text.sentences.push_back(std::move(*abandoned));
     return text;
 }
 
@@ -120,12 +122,12 @@ namespace {
 
 using HighlightSlice = history::SharedList<history::Highlight>::Slice;
 
-struct Keys {
+struct TitleKeys {
     std::string_view single;
     std::string_view several = single; // for rows about several log entries
 };
 
-Keys keys_of(history::SimilarStep step) {
+TitleKeys keys_of(history::SimilarStep step) {
     switch (step) {
         case history::SimilarStep::AppendsEntries: return {"alike.appends", "alike.appends_several"};
         case history::SimilarStep::LearnsCommit: return {"alike.learns", "alike.learns_several"};
@@ -167,22 +169,22 @@ std::string failed_pre_votes_text(const HighlightSlice& group, const Catalog& ca
 std::string failed_elections_text(const HighlightSlice& group, const Catalog& catalog) {
     raft::NodeSet nodes;
     int count = 0;
-    std::uint32_t first = 0;
-    std::uint32_t last = 0;
+    std::uint32_t first_term = 0;
+    std::uint32_t last_term = 0;
     for (const history::Highlight& highlight : group) {
         if (!highlight.starts_election) continue;
         nodes.insert(highlight.node);
-        first = ++count == 1 ? highlight.term : std::min(first, highlight.term);
-        last = std::max(last, highlight.term);
+        first_term = ++count == 1 ? highlight.term : std::min(first_term, highlight.term);
+        last_term = std::max(last_term, highlight.term);
     }
     if (count == 0) return failed_pre_votes_text(group, catalog);
-    const std::string_view key = count == 1      ? "alike.in_vain_once"
-                                 : first == last ? "alike.in_vain_term"
-                                                 : "alike.in_vain";
+    const std::string_view key = count == 1                ? "alike.in_vain_once"
+                                 : first_term == last_term ? "alike.in_vain_term"
+                                                           : "alike.in_vain";
     return catalog.fill(key, {{"nodes", listed_names(nodes, catalog)},
                               {"count", std::to_string(count)},
-                              {"first", std::to_string(first)},
-                              {"last", std::to_string(last)}});
+                              {"first", std::to_string(first_term)},
+                              {"last", std::to_string(last_term)}});
 }
 
 Sentence sentence_of_load(const history::Highlights& highlights, const history::EventRow& row, const Catalog& catalog) {
@@ -198,8 +200,8 @@ Sentence sentence_of_load(const history::Highlights& highlights, const history::
 
 } // namespace
 
-Sentence sentence_of_group(const history::Highlights& highlights, const history::EventRow& row, const MomentText& first,
-                           const Catalog& catalog) {
+Sentence sentence_of_grouped_row(const history::Highlights& highlights, const history::EventRow& row,
+                                 const MomentText& first, const Catalog& catalog) {
     const HighlightSlice group = highlights.all().slice(row.first, row.count);
     const history::Highlight& highlight = group.front();
     if (highlight.similar_step == history::SimilarStep::LoadReplication)
@@ -212,7 +214,7 @@ Sentence sentence_of_group(const history::Highlights& highlights, const history:
     if (highlight.similar_step == history::SimilarStep::ElectionWithoutMajority) {
         sentence.title = failed_elections_text(group, catalog);
         sentence.node = raft::kNobody;
-        sentence.citation.clear(); // Its steps follow different rules.
+        sentence.citation.clear(); // the grouped events follow different rules
         sentence.rule.reset();
         return sentence;
     }
@@ -227,7 +229,7 @@ Sentence sentence_of_group(const history::Highlights& highlights, const history:
         nodes.insert(by_peer ? member.peer : member.node);
     if (nodes.size() == 1) return sentence;
     if (!by_peer) sentence.node = raft::kNobody;
-    const Keys keys = keys_of(highlight.similar_step);
+    const TitleKeys keys = keys_of(highlight.similar_step);
     sentence.title = catalog.fill(highlight.first < highlight.last ? keys.several : keys.single,
                                   {{"nodes", listed_names(nodes, catalog)},
                                    {"node", node_name(highlight.node, catalog)},
@@ -254,10 +256,10 @@ namespace {
 
 constexpr sim::Time kMinDisplayedDuration = 50 * sim::kMillisecond; // shorter times would be rounded to 0.0 s
 
-// `superseded` says that a later election has begun.
+// `superseded` is true if a later election has begun.
 std::string text_of_election(const history::LeadershipPeriod& period, bool superseded, sim::Time now,
                              const Catalog& catalog) {
-    const std::string term = std::to_string(period.election);
+    const std::string term = std::to_string(period.election_term);
     raft::NodeSet winners;
     for (const history::LeadershipPeriod::Win& win : period.wins) {
         if (win.at <= now) winners.insert(win.node);
@@ -279,9 +281,9 @@ std::string text_of_election(const history::LeadershipPeriod& period, bool super
 // The duration without a leader around this period, as far as known at `now`.
 sim::Time time_without_leader(const history::LeadershipPeriods& periods, std::size_t period, sim::Time now) {
     const auto& all = periods.all();
-    const sim::Time from = periods.no_leader_since(all[period].begins);
-    for (std::size_t i = period + 1; i < all.size() && all[i].begins <= now; ++i) {
-        if (all[i].leadership.leader != raft::kNobody) return all[i].begins - from;
+    const sim::Time from = periods.no_leader_since(all[period].start_time);
+    for (std::size_t i = period + 1; i < all.size() && all[i].start_time <= now; ++i) {
+        if (all[i].leadership.leader != raft::kNobody) return all[i].start_time - from;
         if (!all[i].wins.empty() && all[i].wins.front().at <= now) return all[i].wins.front().at - from;
     }
     return now - from;
@@ -296,7 +298,7 @@ std::string text_of_leadership(const history::LeadershipPeriod& period, sim::Tim
                                                              : "chapter.leads_few";
         return catalog.fill(key, {{"node", node_name(leadership.leader, catalog)}});
     }
-    if (period.newest == 0) return std::string(catalog.get("chapter.no_leader_yet"));
+    if (period.newest_term == 0) return std::string(catalog.get("chapter.no_leader_yet"));
     if (leaderless_time < kMinDisplayedDuration) return std::string(catalog.get("chapter.no_leader"));
     return catalog.fill("chapter.no_leader_for", {{"time", seconds_text(leaderless_time, 1)}});
 }
@@ -307,12 +309,13 @@ std::string leadership_text(const history::Highlights& highlights, std::size_t p
                             const Catalog& catalog) {
     const auto& all = highlights.periods().all();
     const history::LeadershipPeriod& current = all[period];
-    const bool has_ended = period + 1 < all.size() && all[period + 1].begins <= now;
-    const sim::Time end = has_ended ? all[period + 1].begins - 1 : now;
+    const bool has_ended = period + 1 < all.size() && all[period + 1].start_time <= now;
+    const sim::Time end = has_ended ? all[period + 1].start_time - 1 : now;
     const std::string_view separator = catalog.get("chapter.between");
     std::string text;
-    if (current.election != 0) {
-        text = text_of_election(current, all[highlights.periods().at(now)].newest > current.election, now, catalog);
+    if (current.election_term != 0) {
+        text = text_of_election(current, all[highlights.periods().index_at(now)].newest_term > current.election_term,
+                                now, catalog);
     } else if (current.groups_changed) {
         const bool is_partitioned = current.groups.count > 1;
         text = is_partitioned
@@ -321,7 +324,7 @@ std::string leadership_text(const history::Highlights& highlights, std::size_t p
     } else if (current.leadership.leader != raft::kNobody) {
         text = catalog.fill("chapter.term", {{"term", std::to_string(current.leadership.term)}});
     }
-    if (current.election == 0) {
+    if (current.election_term == 0) {
         if (!text.empty()) text += separator;
         text += text_of_leadership(current, time_without_leader(highlights.periods(), period, now), catalog);
     }

@@ -25,8 +25,8 @@ MomentText text_of_moment(const history::History& history, sim::Time at, bool in
                           const render::Catalog& catalog);
 
 // Describes several similar highlights in one row. `first` is the text of the first one.
-Sentence sentence_of_group(const history::Highlights& highlights, const history::EventRow& row, const MomentText& first,
-                           const render::Catalog& catalog);
+Sentence sentence_of_grouped_row(const history::Highlights& highlights, const history::EventRow& row,
+                                 const MomentText& first, const render::Catalog& catalog);
 
 // Describes a row of heartbeat rounds.
 Sentence sentence_of_rounds(const history::EventRow& row, const render::Catalog& catalog);

@@ -30,36 +30,36 @@ bool has_all_entries(const raft::NodeEvent& event) {
     return previous && *previous < event.index;
 }
 
-std::string key_named(std::string_view name) {
+std::string event_key_for_name(std::string_view name) {
     return "event." + std::string(name);
 }
 
 // The key of the event's title. Some events have variants.
 std::string key_of(const raft::NodeEvent& event, const Catalog& catalog) {
-    std::string usual = event_key(event.kind);
+    std::string default_key = event_key(event.kind);
     const bool several = event.first < event.index;
     switch (event.kind) {
-        case NodeEventKind::GrantsVote: return event.repeated ? "event.grants_vote_again" : usual;
+        case NodeEventKind::GrantsVote: return event.repeated ? "event.grants_vote_again" : default_key;
         case NodeEventKind::RecognizesRetry:
-            return is_superseded_request(event.reason) ? "event.recognises_old_request" : usual;
-        case NodeEventKind::RedirectsClient: return event.peer == raft::kNobody ? "event.knows_no_leader" : usual;
-        case NodeEventKind::AcceptsHeartbeat: return has_all_entries(event) ? "event.has_the_entries" : usual;
+            return is_superseded_request(event.reason) ? "event.recognises_old_request" : default_key;
+        case NodeEventKind::RedirectsClient: return event.peer == raft::kNobody ? "event.knows_no_leader" : default_key;
+        case NodeEventKind::AcceptsHeartbeat: return has_all_entries(event) ? "event.has_the_entries" : default_key;
         case NodeEventKind::AppendsRequest:
             if (event.entry.command.op == raft::Op::Members) return "event.appends_members";
-            return event.entry.command == raft::kUnknownEntry.command ? "event.appends_untold_request" : usual;
+            return event.entry.command == raft::kUnknownEntry.command ? "event.appends_untold_request" : default_key;
         case NodeEventKind::Applies: { // An imported trace does not report results, and a no-op has none.
             const raft::Op op = event.entry.command.op;
             if (op == raft::Op::Members) return "event.applies_members";
-            return op == raft::Op::Other || op == raft::Op::NoOp ? "event.applies_without_answer" : usual;
+            return op == raft::Op::Other || op == raft::Op::NoOp ? "event.applies_without_answer" : default_key;
         }
-        case NodeEventKind::AppendsEntries: return several ? "event.appends_several_entries" : usual;
-        case NodeEventKind::SkipsEntries: return several ? "event.leaves_several_entries_out" : usual;
-        case NodeEventKind::LearnsCommit: return several ? "event.learns_several_commits" : usual;
+        case NodeEventKind::AppendsEntries: return several ? "event.appends_several_entries" : default_key;
+        case NodeEventKind::SkipsEntries: return several ? "event.leaves_several_entries_out" : default_key;
+        case NodeEventKind::LearnsCommit: return several ? "event.learns_several_commits" : default_key;
         case NodeEventKind::IgnoresRule: {
-            const std::string rule_variant = usual + "." + std::string(raft::info(event.reason.rule).id);
-            return catalog.contains(rule_variant) ? rule_variant : usual;
+            const std::string rule_variant = default_key + "." + std::string(raft::info(event.reason.rule).id);
+            return catalog.contains(rule_variant) ? rule_variant : default_key;
         }
-        default: return usual;
+        default: return default_key;
     }
 }
 
@@ -73,7 +73,8 @@ std::string key_of_sending(const history::Record& record, int nodes) {
     return record.is(history::Record::kSnapshot) ? "event.sends_heartbeat_or_snapshot" : "event.sends_heartbeat";
 }
 
-// While a slow disk delays the step, returns the key that says which effect of the event is still missing.
+// If a slow disk delays the event, returns the key of the text that says which effect is still pending. Otherwise
+// returns "".
 std::string_view waiting_key(const raft::NodeEvent& event, const history::Record& record) {
     if (!record.waits_for_disk() || record.is(history::Record::kAlone)) return "";
     const raft::NodeEventInfo info = raft::info(event.kind);
@@ -81,9 +82,9 @@ std::string_view waiting_key(const raft::NodeEvent& event, const history::Record
     return info.is(raft::NodeEventInfo::SendsMessage) ? "why.not_sent" : "";
 }
 
-// The last rule checked before a request is appended is whether it is a retry, but the reason to show is that the node
-// is leader.
-raft::NodeEvent event_of(const history::Page& page, const history::Record& record) {
+// Returns the node event with the reason to display. The last rule checked before a request is appended is whether it
+// is a retry, but the reason to show is that the node is leader.
+raft::NodeEvent event_for_display(const history::Page& page, const history::Record& record) {
     raft::NodeEvent event = page.node_event_of(record);
     const bool appends =
         event.kind == NodeEventKind::AppendsRequest && event.reason.rule == raft::Rule::AppendRequestOnce;
@@ -103,11 +104,11 @@ bool adds_several_servers(const raft::NodeEvent& event) {
 
 void describe_node_event(Sentence& sentence, const history::Page& page, const history::Record& record, int nodes,
                          const Catalog& catalog) {
-    const raft::NodeEvent event = event_of(page, record);
+    const raft::NodeEvent event = event_for_display(page, record);
     const bool has_command = event.entry.term != 0 || event.entry.command.op == raft::Op::Other;
     sentence.tone = history::importance_of(event.kind).tone;
-    const std::string sending = key_of_sending(record, nodes);
-    sentence.title = catalog.fill(sending.empty() ? key_of(event, catalog) : sending,
+    const std::string sending_key = key_of_sending(record, nodes);
+    sentence.title = catalog.fill(sending_key.empty() ? key_of(event, catalog) : sending_key,
                                   {{"node", node_name(sentence.node, catalog)},
                                    {"peer", node_name(event.peer, catalog)},
                                    {"term", std::to_string(event.term)},
@@ -163,9 +164,10 @@ void describe_message(Sentence& sentence, const history::Page& page, const histo
         return node == raft::kClientSide ? std::string(catalog.get("app.client")) : node_name(node, catalog);
     };
     const bool sent = record.is(sim::MessageEvent::Kind::Sent);
-    sentence.title = catalog.fill(key_named(name_of(kind)), {{"type", std::string(raft::kBodyNames[record.body])},
-                                                             {"from", endpoint_name(sent ? record.node : record.peer)},
-                                                             {"to", endpoint_name(sent ? record.peer : record.node)}});
+    sentence.title =
+        catalog.fill(event_key_for_name(name_of(kind)), {{"type", std::string(raft::kBodyNames[record.body])},
+                                                         {"from", endpoint_name(sent ? record.node : record.peer)},
+                                                         {"to", endpoint_name(sent ? record.peer : record.node)}});
     if (!record.is(sim::MessageEvent::Kind::Lost)) return;
     const sim::LostBy cause = page.lost_by(record);
     if (cause == sim::LostBy::Nothing) return;
@@ -173,11 +175,12 @@ void describe_message(Sentence& sentence, const history::Page& page, const histo
 }
 
 void describe_timer(Sentence& sentence, const history::Record& record, const Catalog& catalog) {
-    const bool election = static_cast<raft::Timer>(record.subkind) == raft::Timer::Election;
-    sentence.tone = election ? history::Tone::Candidate : history::Tone::Leader;
+    const bool is_election_timer = static_cast<raft::Timer>(record.subkind) == raft::Timer::Election;
+    sentence.tone = is_election_timer ? history::Tone::Candidate : history::Tone::Leader;
     const bool manual = record.is(history::Record::kManual);
-    const std::string_view key = election ? (manual ? "event.election_timer_by_hand" : "event.election_timer_fires")
-                                          : (manual ? "event.heartbeat_timer_by_hand" : "event.heartbeat_timer_fires");
+    const std::string_view key = is_election_timer
+                                     ? (manual ? "event.election_timer_by_hand" : "event.election_timer_fires")
+                                     : (manual ? "event.heartbeat_timer_by_hand" : "event.heartbeat_timer_fires");
     sentence.title = catalog.fill(key, {{"node", node_name(sentence.node, catalog)}});
 }
 
@@ -200,13 +203,13 @@ std::string entries_text(raft::Index first, raft::Index last, const Catalog& cat
 }
 
 // Describes what a stopped process lost because its slow disk had not written it. Empty if nothing was lost.
-std::string lost_text(const sim::UnsavedState& undone, const Catalog& catalog) {
+std::string unsaved_state_text(const sim::UnsavedState& unsaved, const Catalog& catalog) {
     std::vector<std::string> parts;
-    if (undone.term != 0) parts.push_back(catalog.fill("undone.term", {{"term", std::to_string(undone.term)}}));
-    if (undone.voted_for != raft::kNobody) {
-        parts.push_back(catalog.fill("undone.vote", {{"peer", node_name(undone.voted_for, catalog)}}));
+    if (unsaved.term != 0) parts.push_back(catalog.fill("undone.term", {{"term", std::to_string(unsaved.term)}}));
+    if (unsaved.voted_for != raft::kNobody) {
+        parts.push_back(catalog.fill("undone.vote", {{"peer", node_name(unsaved.voted_for, catalog)}}));
     }
-    if (undone.last != 0) parts.push_back(entries_text(undone.first, undone.last, catalog));
+    if (unsaved.last != 0) parts.push_back(entries_text(unsaved.first, unsaved.last, catalog));
     std::string text;
     const auto add = [&](const std::string& part) {
         text += std::string(text.empty() ? "" : catalog.get("undone.and")) + part;
@@ -214,15 +217,15 @@ std::string lost_text(const sim::UnsavedState& undone, const Catalog& catalog) {
     for (const std::string& part : parts)
         add(part);
     if (!text.empty()) text = catalog.fill("undone.not_on_disk", {{"what", text}});
-    if (undone.restored_last != 0) {
+    if (unsaved.restored_last != 0) {
         text += text.empty() ? "" : catalog.get("undone.then");
-        text +=
-            catalog.fill("undone.back", {{"what", entries_text(undone.restored_first, undone.restored_last, catalog)}});
+        text += catalog.fill("undone.back",
+                             {{"what", entries_text(unsaved.restored_first, unsaved.restored_last, catalog)}});
     }
-    if (undone.messages != 0) {
+    if (unsaved.messages != 0) {
         text += text.empty() ? "" : catalog.get("undone.then");
-        text += catalog.fill(undone.messages == 1 ? "undone.message" : "undone.messages",
-                             {{"count", std::to_string(undone.messages)}});
+        text += catalog.fill(unsaved.messages == 1 ? "undone.message" : "undone.messages",
+                             {{"count", std::to_string(unsaved.messages)}});
     }
     return text;
 }
@@ -232,7 +235,7 @@ void describe_client(Sentence& sentence, const sim::ClientEvent& event, const Ca
     sentence.tone = answered ? history::Tone::Client : history::Tone::Trouble;
     // A read changes nothing, and may not need an entry.
     const bool is_unanswered_read = !answered && event.command.op == raft::Op::Get;
-    const std::string key = is_unanswered_read ? "event.client_unknown_read" : key_named(name_of(event.kind));
+    const std::string key = is_unanswered_read ? "event.client_unknown_read" : event_key_for_name(name_of(event.kind));
     sentence.title = catalog.fill(key, {{"client", std::to_string(event.client)},
                                         {"node", node_name(event.node, catalog)},
                                         {"op", command_text(event.command)},
@@ -244,7 +247,7 @@ history::Tone tone_of(const sim::Input& input) {
     switch (render::tone_of(input)) {
         case render::InputTone::Client: return history::Tone::Client;
         case render::InputTone::Timer: return history::Tone::Candidate;
-        case render::InputTone::Trouble: return history::Tone::Trouble;
+        case render::InputTone::Fault: return history::Tone::Trouble;
         case render::InputTone::Harmless: break;
     }
     return history::Tone::Quiet;
@@ -253,13 +256,13 @@ history::Tone tone_of(const sim::Input& input) {
 // Describes an input that acts on a message, naming the message by type and direction instead of by number. Empty for
 // other inputs.
 std::string message_input_text(const history::Page& page, const history::Record& record, const Catalog& catalog) {
-    const auto& subject = page.referenced_message(record);
-    if (!subject) return {};
+    const auto& referenced = page.referenced_message(record);
+    if (!referenced) return {};
     const auto endpoint_name = [&](raft::NodeId node) {
         return node == raft::kClientSide ? std::string(catalog.get("app.client")) : node_name(node, catalog);
     };
-    const std::string message = std::string(raft::kBodyNames[subject->body]) + " " + endpoint_name(subject->from) +
-                                " → " + endpoint_name(subject->to);
+    const std::string message = std::string(raft::kBodyNames[referenced->body]) + " " +
+                                endpoint_name(referenced->from) + " → " + endpoint_name(referenced->to);
     const sim::Input& input = page.input_of(record);
     const auto* delay = std::get_if<sim::Delay>(&input);
     const std::string key = "input." + std::string(sim::name_of(input)) + "_named";
@@ -275,7 +278,7 @@ void describe_input(Sentence& sentence, const history::Page& page, const history
         sentence.title = timing_text(&page.timing_before(record), set->timing, catalog);
     }
     if (sentence.title.empty()) sentence.title = input_text(input, nodes, catalog);
-    sentence.detail = lost_text(page.unsaved_state_of(record), catalog);
+    sentence.detail = unsaved_state_text(page.unsaved_state_of(record), catalog);
 }
 
 } // namespace
@@ -285,7 +288,7 @@ std::string refusal_key(raft::Rule rule) {
 }
 
 std::string event_key(NodeEventKind kind) {
-    return key_named(raft::name_of(kind));
+    return event_key_for_name(raft::name_of(kind));
 }
 
 Sentence sentence_of(const history::Page& page, const history::Record& record, int nodes, const Catalog& catalog) {
@@ -295,7 +298,7 @@ Sentence sentence_of(const history::Page& page, const history::Record& record, i
         case history::Record::Kind::Message: describe_message(sentence, page, record, catalog); break;
         case history::Record::Kind::Timer: describe_timer(sentence, record, catalog); break;
         case history::Record::Kind::Disk: describe_disk(sentence, record, catalog); break;
-        case history::Record::Kind::Client: describe_client(sentence, page.client_of(record), catalog); break;
+        case history::Record::Kind::Client: describe_client(sentence, page.client_event_of(record), catalog); break;
         case history::Record::Kind::Input: describe_input(sentence, page, record, nodes, catalog); break;
     }
     return sentence;
@@ -309,18 +312,18 @@ std::vector<Sentence> cause_sentences(const history::Run& run, const why::EventA
     std::vector<Sentence> causes;
     std::vector<std::size_t> input_indices; // indices of the causes that are inputs of the user
     bool previous_was_request = false;      // Whether the previous cause was a request sent by a client.
-    why::each_cause(run, event, earliest, [&](const history::RecordedEvent& cause, std::uint64_t led_to) {
-        on_cause(cause, led_to);
+    why::each_cause(run, event, earliest, [&](const history::RecordedEvent& cause, std::uint64_t effect_number) {
+        on_cause(cause, effect_number);
         if (cause.number() == event.number) return;
         const auto& [page, record] = cause;
         // The sender's event already describes the message; only a lost message is a cause of its own.
         if (record.kind == history::Record::Kind::Message && !record.is(sim::MessageEvent::Kind::Lost)) return;
         // "Sends heartbeats" already implies that the heartbeat timer fired.
-        const bool heartbeat = record.kind == history::Record::Kind::Timer && !record.is(history::Record::kManual) &&
-                               static_cast<raft::Timer>(record.subkind) == raft::Timer::Heartbeat;
-        if (heartbeat && !causes.empty()) return;
-        // The user's input that gives a client a request, and the client's sending of it, happen at the same time: show
-        // only the input.
+        const bool is_heartbeat_timer = record.kind == history::Record::Kind::Timer &&
+                                        !record.is(history::Record::kManual) &&
+                                        static_cast<raft::Timer>(record.subkind) == raft::Timer::Heartbeat;
+        if (is_heartbeat_timer && !causes.empty()) return;
+        // The user's request input and the client's send happen at the same time, so show only the input.
         const bool is_request = record.kind == history::Record::Kind::Client &&
                                 static_cast<sim::ClientEvent::Kind>(record.subkind) == sim::ClientEvent::Kind::Asks;
         const bool same_request =

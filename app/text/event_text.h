@@ -25,7 +25,7 @@ struct Sentence {
     std::string detail;                  // may be empty
     std::string citation;                // "AppendEntries 2 · §5.3"; may be empty
     std::optional<raft::Rule> rule = {}; // the rule that decided, if there is one
-    std::vector<std::string> parts = {}; // the single inputs, if the sentence describes several
+    std::vector<std::string> parts = {}; // one text per input, if the sentence describes several inputs
 };
 
 // Describes a record of the page; `nodes` is the size of the cluster.
@@ -33,7 +33,7 @@ Sentence sentence_of(const history::Page& page, const history::Record& record, i
                      const render::Catalog& catalog);
 
 // The keys that sentence_of uses. Tests check that every language has them.
-std::string refusal_key(raft::Rule rule); // Explains why a candidate did not get a vote.
+std::string refusal_key(raft::Rule rule); // explains why a candidate did not get a vote
 std::string event_key(raft::NodeEventKind kind);
 
 // Returns the causes of the event, newest first, back to the timers and inputs that began the chain, but not before

@@ -21,7 +21,8 @@ namespace {
 using Kind = sim::InputGroup::Kind;
 using render::Catalog;
 
-// Only the world at that moment knows which node "the leader" was.
+// Returns whether the input names "the leader" instead of a node. Only the world at that moment knows which node that
+// was.
 bool names_the_leader(const sim::Input& input) {
     bool found = false;
     sim::for_each_named_node(input, [&](const auto& node) { found = found || node == sim::kTheLeader; });
@@ -106,7 +107,7 @@ Sentence sentence_of_group(std::span<const AppliedInput> group, std::span<const 
     for (raft::NodeId node = 0; node < nodes && summary.nodes.size() == 1; ++node) {
         if (summary.nodes.contains(node)) sentence.node = node;
     }
-    // The node runs until the last input, the kill, so its earlier events are listed first.
+    // The node is up until the last input, the kill, so its earlier events are listed first.
     if (summary.kind == Kind::KillAfterFirstCopy) sentence.number = group.back().sentence.number;
     sentence.title = title_of(summary, group.size(), after, nodes, catalog);
     return sentence;

@@ -37,8 +37,8 @@ std::variant<Texts, std::string> read_texts(const std::filesystem::path& path) {
     return texts;
 }
 
-// Removes shortcuts for touch screens. In "Play or pause  (Space)" the shortcut follows two spaces; a text has one if
-// the English text has one.
+// Removes keyboard shortcuts from the texts, for touch screens. A shortcut follows two spaces, as in "Play or pause
+// (Space)". A translation is assumed to have one if the English text does.
 void remove_shortcuts(Texts& texts, const Texts& english) {
     constexpr std::string_view kShortcutStart = "  (";
     for (auto& [name, text] : texts) {
@@ -62,12 +62,12 @@ std::vector<std::filesystem::path> language_files(const std::filesystem::path& f
 std::variant<Languages, std::string> Languages::load(const std::filesystem::path& assets) {
     std::vector<Language> all;
     for (const auto& path : language_files(assets / "i18n")) {
-        auto read = read_texts(path);
-        if (auto* error = std::get_if<std::string>(&read)) {
+        auto result = read_texts(path);
+        if (auto* error = std::get_if<std::string>(&result)) {
             if (all.empty()) return std::move(*error);
             continue;
         }
-        auto& texts = std::get<Texts>(read);
+        auto& texts = std::get<Texts>(result);
         if (!all.empty()) texts.insert(all.front().catalog.all().begin(), all.front().catalog.all().end());
         Texts touch_texts = texts;
         remove_shortcuts(touch_texts, all.empty() ? texts : all.front().catalog.all());
@@ -90,7 +90,7 @@ const Language& Languages::get(std::string_view code) const {
     return found == nullptr ? all_.front() : *found;
 }
 
-const Language& Languages::after(std::string_view code) const {
+const Language& Languages::next_after(std::string_view code) const {
     const auto index = static_cast<std::size_t>(&get(code) - all_.data());
     return all_[(index + 1) % all_.size()];
 }
@@ -185,8 +185,8 @@ Glossary::Glossary(const render::Catalog& catalog) {
     std::ranges::sort(terms_, {}, [](const Term& term) { return term.forms.front(); });
 }
 
-std::optional<Glossary::Found> Glossary::at(std::string_view text, std::size_t byte) const {
-    Found found;
+std::optional<Glossary::Match> Glossary::term_at(std::string_view text, std::size_t byte) const {
+    Match found;
     for (const Term& term : terms_) {
         for (const std::string& form : term.forms) {
             const std::size_t earliest = byte + 1 > form.size() ? byte + 1 - form.size() : 0;

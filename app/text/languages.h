@@ -20,7 +20,7 @@ namespace app {
 struct Language {
     std::string code; // "en", "zh": the file's name; also used by lessons and settings
     render::Catalog catalog;
-    // For touch screens: without keyboard shortcuts, and with the texts of the keys that end in ".finger".
+    // The catalog for touch screens: it omits keyboard shortcuts and prefers the texts whose keys end in ".finger".
     render::Catalog touch_catalog;
 
     std::string_view name() const { return catalog.get("language.name"); }         // "English", "中文"
@@ -38,7 +38,7 @@ class Languages {
 
     const Language* find(std::string_view code) const;        // nullptr if there is none
     const Language& get(std::string_view code) const;         // English if there is none
-    const Language& after(std::string_view code) const;       // the next in all(); the first after the last
+    const Language& next_after(std::string_view code) const;  // the next in all(); the first after the last
     const Language& of_locale(std::string_view locale) const; // "zh_CN.UTF-8"; English if there is none
 
     std::string abbreviations() const; // "EN / 中"
@@ -50,9 +50,9 @@ class Languages {
     std::vector<Language> all_;
 };
 
-// Replaces ellipses and dashes with their Chinese forms if `language` is a code of Chinese. Unicode has one code for
-// each in all scripts, but Chinese centres them on the line. The program's fonts have the Chinese forms under codes of
-// their own; authors of texts type the ordinary characters.
+// Replaces ellipses and dashes with their Chinese forms if `language` is a Chinese language code. Unicode shares these
+// characters among all scripts, but Chinese centres them vertically. The program's fonts keep the Chinese forms at
+// separate code points, so that authors can type the ordinary characters.
 std::string with_chinese_punctuation(std::string_view text, std::string_view language);
 
 // The text of a lesson in this language, with the right punctuation.
@@ -72,13 +72,14 @@ class Glossary {
     // Sorted by name.
     std::span<const Term> all() const { return terms_; }
 
-    // The longest term that covers this byte of a text, and its position in the text.
-    struct Found {
+    // A term and its position in a text, in bytes.
+    struct Match {
         const Term* term = nullptr;
         std::size_t first = 0;
         std::size_t size = 0;
     };
-    std::optional<Found> at(std::string_view text, std::size_t byte) const;
+    // Returns the longest term that covers this byte of the text, if there is one.
+    std::optional<Match> term_at(std::string_view text, std::size_t byte) const;
 
   private:
     std::vector<Term> terms_;

@@ -13,25 +13,24 @@ using raft::Fact;
 using render::Catalog;
 
 // The group of which a majority is needed, if not all nodes are members.
-struct Members {
+struct QuorumGroup {
     int count = 0;
     std::string_view key;
 };
 
-std::optional<Members> members_of(const raft::Judgement& judgement) {
+std::optional<QuorumGroup> quorum_group_of(const raft::Judgement& judgement) {
     constexpr std::array kKeys{std::pair(Fact::Members, "why.members"), std::pair(Fact::OldMembers, "why.old_members"),
                                std::pair(Fact::NewMembers, "why.new_members")};
     for (const auto& [fact, key] : kKeys) {
-        if (const auto count = value_of(judgement, fact)) return Members{static_cast<int>(*count), key};
+        if (const auto count = value_of(judgement, fact)) return QuorumGroup{static_cast<int>(*count), key};
     }
     return std::nullopt;
 }
 
-// Returns the suffix of a text variant, for example if a list is empty or the same result has another reason. Empty for
-// the usual text.
+// Returns the key suffix of the text variant that fits the judgement, or "" for the usual text.
 std::string_view variant_of(const raft::Judgement& judgement) {
     const auto fact_is = [&](Fact fact, std::uint64_t value) { return value_of(judgement, fact) == value; };
-    if (members_of(judgement)) return ".members";
+    if (quorum_group_of(judgement)) return ".members";
     switch (judgement.rule) {
         case raft::Rule::ApplyWhatIsCommitted: return fact_is(Fact::LastApplied, 0) ? ".none" : "";
         case raft::Rule::StartElectionOnTimeout: return value_of(judgement, Fact::Votes) ? ".again" : "";
@@ -70,7 +69,7 @@ std::string_view variant_of(const raft::Judgement& judgement) {
 }
 
 // "ends with entry 3 of term 2", "is empty".
-std::string end_of_log(const raft::Judgement& judgement, Fact index, Fact term, const Catalog& catalog) {
+std::string log_end_text(const raft::Judgement& judgement, Fact index, Fact term, const Catalog& catalog) {
     const std::uint64_t last = value_of(judgement, index).value_or(0);
     if (last == 0) return std::string(catalog.get("why.log_is_empty"));
     return catalog.fill("why.log_ends", {{"index", std::to_string(last)},
@@ -78,7 +77,7 @@ std::string end_of_log(const raft::Judgement& judgement, Fact index, Fact term, 
 }
 
 // Fills the facts of the judgement into the text.
-std::string fill_facts(std::string text, const raft::Judgement& judgement, raft::NodeSet stores, int nodes,
+std::string fill_facts(std::string text, const raft::Judgement& judgement, raft::NodeSet holders, int nodes,
                        const Catalog& catalog) {
     const auto replace = [&text](std::string_view name, const std::string& value) {
         const std::string placeholder = "{" + std::string(name) + "}";
@@ -88,17 +87,17 @@ std::string fill_facts(std::string text, const raft::Judgement& judgement, raft:
         }
     };
     for (const raft::FactValue& fact : judgement.used_facts()) {
-        replace(raft::name_of(fact.fact()), names_a_node(fact.fact())
+        replace(raft::name_of(fact.fact()), is_node_fact(fact.fact())
                                                 ? node_name(static_cast<raft::NodeId>(fact.value()), catalog)
                                                 : std::to_string(fact.value()));
         if (fact.fact() == Fact::CurrentTerm) replace("next_term", std::to_string(fact.value() + 1));
-        if (fact.fact() == Fact::EntryIndex) replace("who_stores", spaced_names(stores));
+        if (fact.fact() == Fact::EntryIndex) replace("who_stores", spaced_names(holders));
     }
     if (value_of(judgement, Fact::CandidateIndex) && value_of(judgement, Fact::LastIndex)) {
-        replace("candidate_end", end_of_log(judgement, Fact::CandidateIndex, Fact::CandidateTerm, catalog));
-        replace("own_end", end_of_log(judgement, Fact::LastIndex, Fact::LastTerm, catalog));
+        replace("candidate_end", log_end_text(judgement, Fact::CandidateIndex, Fact::CandidateTerm, catalog));
+        replace("own_end", log_end_text(judgement, Fact::LastIndex, Fact::LastTerm, catalog));
     }
-    if (const auto members = members_of(judgement)) {
+    if (const auto members = quorum_group_of(judgement)) {
         replace("deciders", std::string(catalog.get(members->key)));
         replace("needed", std::to_string(raft::majority_of(members->count)));
         nodes = members->count;
@@ -108,16 +107,16 @@ std::string fill_facts(std::string text, const raft::Judgement& judgement, raft:
 }
 
 // Returns the clause about the second majority of a joint configuration, since the facts describe only one.
-std::string other_majority(const raft::Judgement& judgement, const Catalog& catalog) {
+std::string other_majority_clause(const raft::Judgement& judgement, const Catalog& catalog) {
     const bool is_old_majority = value_of(judgement, Fact::OldMembers).has_value();
     const bool is_new_majority = value_of(judgement, Fact::NewMembers).has_value();
-    const bool decides =
+    const bool rule_needs_majority =
         judgement.rule == raft::Rule::CommitOnlyCurrentTerm || judgement.rule == raft::Rule::LeadWithMajority;
-    if (!decides || !judgement.held || is_old_majority == is_new_majority) return {};
+    if (!rule_needs_majority || !judgement.held || is_old_majority == is_new_majority) return {};
     // The facts describe the majority that is harder to reach. With a rule disabled, it may not have been reached.
     const std::uint64_t agreeing =
         value_of(judgement, Fact::Stored).value_or(value_of(judgement, Fact::Votes).value_or(0));
-    const auto members = members_of(judgement);
+    const auto members = quorum_group_of(judgement);
     if (!members || std::cmp_less(agreeing, raft::majority_of(members->count))) return {};
     return other_majority_text(is_old_majority, catalog);
 }
@@ -147,12 +146,12 @@ std::string judgement_key(raft::Rule rule, bool held) {
     return "why." + std::string(raft::info(rule).id) + (held ? ".held" : ".failed");
 }
 
-std::string judgement_text(const raft::Judgement& judgement, raft::NodeSet stores, int nodes, const Catalog& catalog) {
+std::string judgement_text(const raft::Judgement& judgement, raft::NodeSet holders, int nodes, const Catalog& catalog) {
     const std::string key = judgement_key(judgement.rule, judgement.held);
     const std::string variant = key + std::string(variant_of(judgement));
     std::string text = fill_facts(std::string(catalog.get(catalog.contains(variant) ? variant : key)), judgement,
-                                  stores, nodes, catalog);
-    text += other_majority(judgement, catalog);
+                                  holders, nodes, catalog);
+    text += other_majority_clause(judgement, catalog);
     // An event of an imported trace may name the rule without all the facts that the text needs.
     return text.find('{') == std::string::npos ? text : std::string(catalog.get("why.not_told"));
 }
@@ -196,12 +195,12 @@ std::string citation_of(raft::Rule rule, const Catalog& catalog) {
                            : "§" + std::string(info.section));
 }
 
-std::string ignored_judgement_text(const raft::Judgement& judgement, raft::NodeSet stores, int nodes,
+std::string ignored_judgement_text(const raft::Judgement& judgement, raft::NodeSet holders, int nodes,
                                    const Catalog& catalog) {
     const std::string key = judgement_key(judgement.rule, judgement.held);
     const std::string ignored = key + ".ignored";
-    if (!catalog.contains(ignored)) return judgement_text(judgement, stores, nodes, catalog);
-    return fill_facts(std::string(catalog.get(ignored)), judgement, stores, nodes, catalog);
+    if (!catalog.contains(ignored)) return judgement_text(judgement, holders, nodes, catalog);
+    return fill_facts(std::string(catalog.get(ignored)), judgement, holders, nodes, catalog);
 }
 
 } // namespace app

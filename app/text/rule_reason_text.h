@@ -15,18 +15,18 @@ namespace app {
 // Returns whether the client's request was superseded by a later request of the same client.
 bool is_superseded_request(const raft::Judgement& judgement);
 
-// Example: "3 of 5 servers are known to store entry 3, and it is from its own term 2". `stores` holds the nodes that
+// Example: "3 of 5 servers are known to store entry 3, and it is from its own term 2". `holders` are the nodes that
 // store the entry, as far as the deciding node knows.
-std::string judgement_text(const raft::Judgement& judgement, raft::NodeSet stores, int nodes,
+std::string judgement_text(const raft::Judgement& judgement, raft::NodeSet holders, int nodes,
                            const render::Catalog& catalog);
 
 // Joint consensus needs two majorities, and a sentence names only the one that is harder to reach. If that one is
-// reached, so is the other, and this text says so: "; a majority of the old members agrees, too". `is_old_majority`
-// says that the named majority is that of the old members.
+// reached, so is the other, and this text says so: "; a majority of the old members agrees, too". `is_old_majority` is
+// true if the sentence names the majority of the old members.
 std::string other_majority_text(bool is_old_majority, const render::Catalog& catalog);
 
 // Like judgement_text, for a disabled rule whose violation had no effect.
-std::string ignored_judgement_text(const raft::Judgement& judgement, raft::NodeSet stores, int nodes,
+std::string ignored_judgement_text(const raft::Judgement& judgement, raft::NodeSet holders, int nodes,
                                    const render::Catalog& catalog);
 
 // Returns one clause per rule, saying that the rule is disabled and was violated.

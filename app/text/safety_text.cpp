@@ -19,10 +19,10 @@ using why::Win;
 // What the world shows about a property.
 struct Observation {
     std::string text;
-    bool complete = false; // True if no explanation needs to follow.
+    bool is_self_explanatory = false; // true if no explanation needs to follow
 };
 
-Observation complete_text(std::string text) {
+Observation self_explanatory(std::string text) {
     return {std::move(text), true};
 }
 
@@ -72,7 +72,7 @@ Observation observe_shared_entry(const sim::World& world, const Catalog& catalog
 }
 
 Observation observe_committed_entry(const Win& win, const Catalog& catalog) {
-    if (win.commit_index == 0) return complete_text(win_text("safety.see.nothing_committed", win, catalog));
+    if (win.commit_index == 0) return self_explanatory(win_text("safety.see.nothing_committed", win, catalog));
     const bool has_entry =
         win.log.last_index() >= win.commit_index && win.log.at(win.commit_index) == win.committed_entry;
     if (!has_entry || win.overlap().empty()) return {};
@@ -85,7 +85,7 @@ Observation observe_committed_entry(const Win& win, const Catalog& catalog) {
 
 Observation observe_applied_entry(const sim::World& world, const Catalog& catalog) {
     const auto applied = why::applied_entry(world);
-    if (!applied) return complete_text(std::string(catalog.get("safety.see.nothing_applied")));
+    if (!applied) return self_explanatory(std::string(catalog.get("safety.see.nothing_applied")));
     if (applied->nodes.empty()) return {};
     // A node may have been sent a snapshot instead.
     const bool covered = std::ranges::any_of(world.servers, [&](const sim::Server& server) {
@@ -101,13 +101,13 @@ Observation observe_applied_entry(const sim::World& world, const Catalog& catalo
 
 Observation observe(Property property, const sim::World& world, const Win* win, const Catalog& catalog) {
     const auto one_node_text = [&](std::string_view key) {
-        return complete_text(catalog.fill(key, {{"node", node_name(0, catalog)}}));
+        return self_explanatory(catalog.fill(key, {{"node", node_name(0, catalog)}}));
     };
     const bool one_node = world.node_count() == 1;
     if (property == Property::LogMatching)
         return one_node ? one_node_text("safety.see.one_log") : observe_shared_entry(world, catalog);
     if (property == Property::StateMachineSafety) return observe_applied_entry(world, catalog);
-    if (win == nullptr) return complete_text(std::string(catalog.get("safety.see.nobody_elected")));
+    if (win == nullptr) return self_explanatory(std::string(catalog.get("safety.see.nobody_elected")));
     if (property == Property::LeaderAppendOnly) return observe_leaders_log(world, *win, catalog);
     if (one_node) return one_node_text("safety.see.one_node");
     return property == Property::ElectionSafety ? observe_election(world, *win, catalog)
@@ -127,11 +127,11 @@ std::string names_of_rules(raft::RuleSet rules, const Catalog& catalog) {
 
 // For an imported trace, describes only what its events show, since it is unknown which rules its nodes follow.
 std::string imported_trace_text(Property property, const sim::World& world, const Win* win, const Catalog& catalog) {
-    const bool applied =
+    const bool knows_applied =
         property != Property::StateMachineSafety || sim::Capabilities(world).knows(sim::Detail::Applied);
     // The trace may begin after a leader was elected.
-    const bool elected = win != nullptr || !sim::leader_even_if_paused(world);
-    const bool known = elected && applied && why::can_be_judged(property, world);
+    const bool knows_election = win != nullptr || !sim::leader_even_if_paused(world);
+    const bool known = knows_election && knows_applied && why::can_be_judged(property, world);
     const std::string text = known ? observe(property, world, win, catalog).text : std::string();
     return text.empty() ? std::string(catalog.get("safety.see.not_told")) : text;
 }
@@ -153,7 +153,7 @@ std::string why_it_holds(Property property, const sim::World& world, const Win* 
         text += part;
     };
     if (disabled.empty()) {
-        if (!observation.complete) add(catalog.get(key_of(property, "because")));
+        if (!observation.is_self_explanatory) add(catalog.get(key_of(property, "because")));
     } else if (world.node_count() > 1) { // a single node cannot contradict another
         add(catalog.fill("safety.unguarded", {{"rules", names_of_rules(disabled, catalog)}}));
     }
@@ -174,17 +174,17 @@ ContradictionText text_of(const check::Violation& violation, const Catalog& cata
                                                                {"expected", expected},
                                                                {"found", found}});
     };
-    std::string_view second = "second";
+    std::string_view second_key = "second";
     if (violation.property == Property::LogMatching) {
         // Either two different entries at the same index, or two different entries before equal ones.
-        if (violation.found.term != violation.expected.term) second = "second.before";
+        if (violation.found.term != violation.expected.term) second_key = "second.before";
     } else if (violation.index != 0 && violation.found.term == 0) {
-        second = "second.nothing";
+        second_key = "second.nothing";
     }
     // The log of the node that first committed the entry may have changed since.
     const bool unknown =
         violation.other == raft::kNobody && catalog.contains(key_of(violation.property, "first.nobody"));
-    return {fill(unknown ? "first.nobody" : "first"), fill(second)};
+    return {fill(unknown ? "first.nobody" : "first"), fill(second_key)};
 }
 
 std::string text_of(const why::ClientsVerdict& verdict, const Catalog& catalog) {

@@ -1,4 +1,4 @@
-// Explains for the properties of Figure 3 why they hold in a run, or which two facts contradict them.
+// Explains why each property of Figure 3 holds in a run, or which two facts violate it.
 #pragma once
 
 #include <string>
@@ -23,7 +23,7 @@ struct ContradictionText {
 };
 ContradictionText text_of(const check::Violation& violation, const render::Catalog& catalog);
 
-// Says whether the clients' answers fit one order of their requests.
+// Describes whether the answers to the clients are linearizable.
 std::string text_of(const why::ClientsVerdict& verdict, const render::Catalog& catalog);
 
 // Describes a violation, in an imported trace, of a property that is not in Figure 3.

@@ -11,17 +11,18 @@
 namespace app {
 namespace {
 
-constexpr raft::Index kMaxEntries = 5; // A listener could not remember a longer list.
+constexpr raft::Index kMaxSpokenEntries = 5; // a listener could not remember a longer list
 
 std::string log_text(const sim::Server& server, const render::Catalog& catalog) {
     const raft::Log& log = sim::log_of(server);
     std::string entries;
     const raft::Index last = log.last_index();
-    const raft::Index covered = sim::snapshot_of(server).last_index();
-    for (raft::Index i = std::max(covered, last - std::min<raft::Index>(last, kMaxEntries)) + 1; i <= last; ++i)
+    const raft::Index snapshot_index = sim::snapshot_of(server).last_index();
+    for (raft::Index i = std::max(snapshot_index, last - std::min<raft::Index>(last, kMaxSpokenEntries)) + 1; i <= last;
+         ++i)
         entries += (entries.empty() ? "" : ", ") + render::short_command(log.at(i).command);
     std::string text;
-    if (covered > 0) text = ". " + catalog.fill("spoken.snapshot", {{"index", std::to_string(covered)}});
+    if (snapshot_index > 0) text = ". " + catalog.fill("spoken.snapshot", {{"index", std::to_string(snapshot_index)}});
     return entries.empty() ? text : text + ". " + catalog.fill("spoken.log", {{"entries", entries}});
 }
 

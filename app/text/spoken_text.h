@@ -14,7 +14,7 @@ namespace app {
 // exists.
 std::string spoken_text(const render::Target& target, const sim::World& world, const render::Catalog& catalog);
 
-// ", times out in 210 ms"; empty if its timer does not run.
+// Returns ", times out in 210 ms", or "" if the node's timer is not running.
 std::string spoken_timer(const sim::Server& server, sim::Time now, const render::Catalog& catalog);
 
 // The question or statement, and the state of each condition.

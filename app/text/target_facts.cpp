@@ -41,10 +41,10 @@ std::string endpoint_name(raft::NodeId node, raft::ClientId client, const Catalo
 // The paper's spelling: "prev_log_index" → "prevLogIndex".
 std::string paper_name(std::string_view name) {
     std::string text;
-    bool capital = false;
+    bool capitalize_next = false;
     for (const char character : name) {
-        if (character != '_') text += capital ? static_cast<char>(character - 'a' + 'A') : character;
-        capital = character == '_';
+        if (character != '_') text += capitalize_next ? static_cast<char>(character - 'a' + 'A') : character;
+        capitalize_next = character == '_';
     }
     return text;
 }
@@ -66,10 +66,10 @@ std::string entries_text(const raft::LogSlice& entries, const Catalog& catalog) 
 struct AddField {
     Lines& lines;
     const Catalog& catalog;
-    std::string_view body; // part of the catalogue's keys
+    std::string_view body_key; // identifies the message type in catalog keys
 
     std::string_view meaning(std::string_view name) const {
-        return catalog.get("means." + std::string(body) + "." + std::string(name));
+        return catalog.get("means." + std::string(body_key) + "." + std::string(name));
     }
     void operator()(std::string_view name, std::uint64_t number) const {
         add(lines, paper_name(name), std::to_string(number), meaning(name));
@@ -257,7 +257,7 @@ Lines client_lines(raft::ClientId id, const sim::World& world, const Catalog& ca
     return lines;
 }
 
-// Distinguishes whether this node knows that the entry is committed, or only the observer of the whole cluster.
+// Describes whether the entry is committed and, if so, whether this node knows it.
 std::string committed_text(sim::Commitment commitment, raft::NodeId node, const Catalog& catalog) {
     switch (commitment) {
         case sim::Commitment::Known: return yes_or_no(true, catalog);
@@ -299,7 +299,7 @@ Lines entry_lines(const render::EntryTarget& target, const sim::World& world, co
         add(lines, catalog.get("facts.client"),
             entry.client == 0 ? std::string(catalog.get("facts.no_client")) : std::to_string(entry.client));
     }
-    const sim::Commitment commitment = sim::Commitments(world).of(target.node, target.index);
+    const sim::Commitment commitment = sim::Commitments(world).status_of(target.node, target.index);
     add(lines, catalog.get("facts.committed"), committed_text(commitment, target.node, catalog));
     if (!sim::Capabilities(world).knows(sim::Detail::Applied)) return lines;
     add(lines, catalog.get("facts.applied"), yes_or_no(server.up && target.index <= server.node.last_applied, catalog));
@@ -412,21 +412,23 @@ std::vector<FactLine> node_change_lines(const why::Change& change, const Catalog
     add(std::string(catalog.get("facts.role")), state_of(change.before, catalog), state_of(change.after, catalog));
     add_number("currentTerm", before.current_term, after.current_term);
     add("votedFor", node_name(before.voted_for, catalog), node_name(after.voted_for, catalog));
-    const raft::Index covered = after.snapshot.last_index();
-    const bool replaced = covered > before.snapshot.last_index() && after.log == after.snapshot.covered();
-    if (covered > before.snapshot.last_index())
-        lines.push_back({std::string(catalog.get("facts.snapshot")), render::covered_text(covered)});
+    const raft::Index snapshot_index = after.snapshot.last_index();
+    const bool snapshot_replaced_log =
+        snapshot_index > before.snapshot.last_index() && after.log == after.snapshot.covered();
+    if (snapshot_index > before.snapshot.last_index())
+        lines.push_back({std::string(catalog.get("facts.snapshot")), render::covered_text(snapshot_index)});
     // When a snapshot replaces the log, the entries that it covers are not new entries.
     const raft::Index common_length = raft::first_difference(before.log, after.log) - 1;
-    if (replaced && common_length < before.log.last_index()) {
+    if (snapshot_replaced_log && common_length < before.log.last_index()) {
         lines.push_back({"log[]", "− " + entry_range(common_length + 1, before.log.last_index(), catalog)});
-    } else if (std::string text = change_of_log(before.log, after.log, catalog); !replaced && !text.empty()) {
+    } else if (std::string text = change_of_log(before.log, after.log, catalog);
+               !snapshot_replaced_log && !text.empty()) {
         lines.push_back({"log[]", std::move(text)});
     }
     add_number("commitIndex", before.commit_index, after.commit_index);
     add_number("lastApplied", before.last_applied, after.last_applied);
     add_number(std::string(catalog.get("facts.value")), before.machine.value, after.machine.value);
-    // Only a leader has matchIndex and nextIndex. Their initial values are no change worth showing.
+    // Only a leader has matchIndex and nextIndex. Their initialization is not shown as a change.
     if (before.role != raft::Role::Leader || after.role != raft::Role::Leader) return lines;
     for (raft::NodeId peer = 0; peer < after.options.nodes; ++peer) {
         const std::string subscript = "[" + node_name(peer, catalog) + "]";
@@ -437,8 +439,8 @@ std::vector<FactLine> node_change_lines(const why::Change& change, const Catalog
 }
 
 void remove_unknown(const sim::World& world, raft::NodeId node, sim::Time at, std::vector<FactLine>& lines) {
-    const bool is_first = node < raft::kMaxNodes && !sim::Capabilities(world).knew_state_before(node, at);
-    if (is_first) return lines.clear(); // The earlier state is unknown.
+    const bool is_first_report = node < raft::kMaxNodes && !sim::Capabilities(world).knew_state_before(node, at);
+    if (is_first_report) return lines.clear(); // The earlier state is unknown.
     using sim::Detail;
     constexpr std::array kDetails{std::pair(std::string_view("votedFor"), Detail::VotedFor),
                                   std::pair(std::string_view("commitIndex"), Detail::Commit),

@@ -25,11 +25,11 @@ std::string title_of(const render::Target& target, const sim::World& world, cons
 // Returns no lines if the target no longer exists, for example a message that has arrived.
 std::vector<FactLine> facts_of(const render::Target& target, const sim::World& world, const render::Catalog& catalog);
 
-// Returns the fields of a message and its send time, but not whether it arrives. `is_complete` says that all fields are
-// known, which may not be so in an imported trace.
+// Returns the fields of a message and its send time, but not whether it arrives. `is_complete` is true if all fields
+// are known, which may not be so in an imported trace.
 std::vector<FactLine> message_facts(const sim::InFlight& message, bool is_complete, const render::Catalog& catalog);
 
-// Describes a client's request and its result. `has_ended` says that it has ended by the displayed time.
+// Describes a client's request and its result. `has_ended` is true if the request has ended by the displayed time.
 std::vector<FactLine> operation_facts(const history::Operation& operation, bool has_ended,
                                       const render::Catalog& catalog);
 

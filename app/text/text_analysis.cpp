@@ -52,17 +52,17 @@ double reading_seconds(std::string_view text, int words_per_minute) {
 }
 
 std::vector<std::string_view> find_urls(std::string_view text) {
-    constexpr std::string_view kBegin = "https://";
+    constexpr std::string_view kScheme = "https://";
     const auto is_url_char = [](char c) { return c > ' ' && c <= '~' && c != '"' && c != '<' && c != '>'; };
     std::vector<std::string_view> found;
-    for (std::size_t at = text.find(kBegin); at != std::string_view::npos; at = text.find(kBegin)) {
+    for (std::size_t at = text.find(kScheme); at != std::string_view::npos; at = text.find(kScheme)) {
         text.remove_prefix(at);
         const auto end = std::ranges::find_if_not(text, is_url_char);
         std::string_view address = text.substr(0, static_cast<std::size_t>(end - text.begin()));
         text.remove_prefix(address.size());
         while (!address.empty() && std::string_view(".,;:!?)").find(address.back()) != std::string_view::npos)
             address.remove_suffix(1);
-        if (address.size() > kBegin.size()) found.push_back(address);
+        if (address.size() > kScheme.size()) found.push_back(address);
     }
     return found;
 }

@@ -18,7 +18,7 @@ std::string_view key_of(const sim::TimingWarning& warning) {
         case sim::TimingWarningKind::NobodyIsElected: return "setup.doubt_nobody";
         case sim::TimingWarningKind::VotesMayBeLate: return "setup.doubt_votes";
         case sim::TimingWarningKind::HeartbeatsLate: return "setup.doubt_heartbeats";
-        case sim::TimingWarningKind::OneLossIsEnough: return "setup.doubt_one_loss";
+        case sim::TimingWarningKind::OneLossCausesTimeout: return "setup.doubt_one_loss";
         case sim::TimingWarningKind::TimeoutsTooClose:
             return warning.timeout == 0 ? "setup.doubt_equal" : "setup.doubt_alike";
     }
@@ -66,18 +66,20 @@ void add_loss(const sim::World& world, const Catalog& catalog, std::vector<std::
     const auto lossy = links_where(world, [&](const DirectedLink& link) { return loss_of(link) > 0; });
     const std::uint8_t client_loss = network.client_loss_percent;
     if (lossy.empty() && client_loss == 0) return;
-    const int first = lossy.empty() ? 0 : loss_of(lossy.front());
-    const int count = world.node_count() * (world.node_count() - 1);
-    const bool all_equal = std::ranges::all_of(lossy, [&](const DirectedLink& link) { return loss_of(link) == first; });
+    const int first_loss = lossy.empty() ? 0 : loss_of(lossy.front());
+    const int link_count = world.node_count() * (world.node_count() - 1);
+    const bool all_equal =
+        std::ranges::all_of(lossy, [&](const DirectedLink& link) { return loss_of(link) == first_loss; });
     const auto percent = [](int value) {
         return std::pair<std::string, std::string>("percent", std::to_string(value));
     };
-    if (std::ssize(lossy) == count && all_equal && (count == 0 || first == client_loss)) {
+    if (std::ssize(lossy) == link_count && all_equal && (link_count == 0 || first_loss == client_loss)) {
         texts.push_back(catalog.fill("conditions.loss", {percent(client_loss)}));
         return;
     }
     if (!lossy.empty() && all_equal) {
-        texts.push_back(catalog.fill("conditions.loss_on", {percent(first), {"links", link_names(lossy, catalog)}}));
+        texts.push_back(
+            catalog.fill("conditions.loss_on", {percent(first_loss), {"links", link_names(lossy, catalog)}}));
     } else if (!lossy.empty()) {
         texts.push_back(catalog.fill("conditions.losses", {{"links", link_names(lossy, catalog)}}));
     }
@@ -96,20 +98,21 @@ void add_timing(const sim::World& world, const Catalog& catalog, std::vector<std
     if (timing.disk > 0) add("conditions.disk", render::milliseconds(timing.disk));
 }
 
-void add_slow_links(const sim::World& world, const Catalog& catalog, std::vector<std::string>& texts) {
-    const auto special = links_where(world, [&](const DirectedLink& link) {
+void add_link_latencies(const sim::World& world, const Catalog& catalog, std::vector<std::string>& texts) {
+    const auto custom_links = links_where(world, [&](const DirectedLink& link) {
         const sim::Range* range = world.network.latency(link.from, link.to);
         return range != nullptr && *range != world.config.timing.latency;
     });
-    if (special.empty()) return;
-    const sim::Range first = *world.network.latency(special.front().from, special.front().to);
-    const bool all_equal = std::ranges::all_of(
-        special, [&](const DirectedLink& link) { return *world.network.latency(link.from, link.to) == first; });
+    if (custom_links.empty()) return;
+    const sim::Range first_latency = *world.network.latency(custom_links.front().from, custom_links.front().to);
+    const bool all_equal = std::ranges::all_of(custom_links, [&](const DirectedLink& link) {
+        return *world.network.latency(link.from, link.to) == first_latency;
+    });
     if (all_equal) {
-        texts.push_back(catalog.fill("conditions.latency_on",
-                                     {{"time", render::milliseconds(first)}, {"links", link_names(special, catalog)}}));
+        texts.push_back(catalog.fill("conditions.latency_on", {{"time", render::milliseconds(first_latency)},
+                                                               {"links", link_names(custom_links, catalog)}}));
     } else {
-        texts.push_back(catalog.fill("conditions.latencies", {{"links", link_names(special, catalog)}}));
+        texts.push_back(catalog.fill("conditions.latencies", {{"links", link_names(custom_links, catalog)}}));
     }
 }
 
@@ -139,19 +142,20 @@ void add_clocks(const sim::World& world, const Catalog& catalog, std::vector<std
 
 // "client 3: 20 requests/s", "4 clients: 50 requests/s".
 void add_loads(const sim::World& world, const Catalog& catalog, std::vector<std::string>& texts) {
-    int clients = 0;
+    int client_count = 0;
     int rate = 0;
-    raft::ClientId last = 0;
+    raft::ClientId last_client = 0;
     for (const sim::Client& client : world.clients) {
         if (!client.load.is_active()) continue;
-        ++clients;
+        ++client_count;
         rate += client.load.per_second;
-        last = client.id;
+        last_client = client.id;
     }
-    if (clients == 0) return;
-    texts.push_back(catalog.fill(
-        clients == 1 ? "conditions.load" : "conditions.loads",
-        {{"client", std::to_string(last)}, {"count", std::to_string(clients)}, {"rate", std::to_string(rate)}}));
+    if (client_count == 0) return;
+    texts.push_back(catalog.fill(client_count == 1 ? "conditions.load" : "conditions.loads",
+                                 {{"client", std::to_string(last_client)},
+                                  {"count", std::to_string(client_count)},
+                                  {"rate", std::to_string(rate)}}));
 }
 
 // A membership change waits without end for a new server that does not reply.
@@ -207,7 +211,7 @@ std::vector<std::string> unusual_settings(const sim::World& world, const Catalog
         texts.emplace_back(catalog.get("conditions.by_hand"));
     } else {
         add_timing(world, catalog, texts);
-        add_slow_links(world, catalog, texts);
+        add_link_latencies(world, catalog, texts);
         add_clocks(world, catalog, texts);
     }
     add_loss(world, catalog, texts);
@@ -218,15 +222,15 @@ std::vector<std::string> unusual_settings(const sim::World& world, const Catalog
     return texts;
 }
 
-std::vector<std::string> obstructive_settings(const sim::World& world, bool elections, const Catalog& catalog) {
+std::vector<std::string> obstructive_settings(const sim::World& world, bool include_elections, const Catalog& catalog) {
     std::vector<std::string> texts;
     // CheckQuorum being enabled does not mean that a leader has stepped down.
     constexpr raft::RuleSet kHarmless{raft::Rule::BeginTermWithNoOp, raft::Rule::SendWhileWriting,
                                       raft::Rule::ReadIndex, raft::Rule::ReadByLease, raft::Rule::CheckQuorum};
     add_rules(world, catalog, texts);
-    if (elections) add_extensions(world, kHarmless, catalog, texts);
+    if (include_elections) add_extensions(world, kHarmless, catalog, texts);
     if (!sim::timing_warnings(world.config.timing, world.node_count()).empty()) add_timing(world, catalog, texts);
-    add_slow_links(world, catalog, texts);
+    add_link_latencies(world, catalog, texts);
     add_clocks(world, catalog, texts);
     add_loss(world, catalog, texts);
     return texts;

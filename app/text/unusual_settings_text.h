@@ -14,15 +14,17 @@ namespace app {
 // Describes what a timing makes unlikely or impossible.
 std::string timing_warning_text(const sim::TimingWarning& warning, const render::Catalog& catalog);
 
-// Returns the warnings about this timing in a running cluster. There are none if the timing alone does not decide: with
-// a per-link latency, a clock at another speed, a disabled rule, or in manual mode.
+// Returns the warnings about this timing in a running cluster. Returns none if more than the timing affects the
+// outcome: a per-link latency, a clock at another speed, a disabled rule, or manual mode.
 std::vector<sim::TimingWarning> timing_warnings(const sim::World& world, const sim::Timing& timing);
 
-// Returns no texts for a cluster with default timing and no loss.
+// Returns one text per unusual setting; none if all settings have their defaults.
 std::vector<std::string> unusual_settings(const sim::World& world, const render::Catalog& catalog);
 
-// Returns the unusual settings that can keep a message from arriving and, with `elections`, an election from being won.
-std::vector<std::string> obstructive_settings(const sim::World& world, bool elections, const render::Catalog& catalog);
+// Returns the unusual settings that can keep a message from arriving. If `include_elections` is true, also returns
+// those that can keep a candidate from winning.
+std::vector<std::string> obstructive_settings(const sim::World& world, bool include_elections,
+                                              const render::Catalog& catalog);
 
 // Returns whether any link has a latency other than the general one.
 bool has_link_latencies(const sim::World& world);

@@ -50,7 +50,7 @@ std::string fill(std::string text, const std::map<std::string, std::string>& val
 }
 
 // Returns the running leaders of the highest term. There can be several only if a rule is disabled.
-raft::NodeSet leaders(const sim::World& world) {
+raft::NodeSet highest_term_leaders(const sim::World& world) {
     raft::NodeSet all;
     const auto leader = sim::current_leader(world);
     for (const sim::Server& server : world.servers) {
@@ -62,9 +62,10 @@ raft::NodeSet leaders(const sim::World& world) {
     return all;
 }
 
-// "3 of 5 nodes run; a leader needs 3", for each majority that is needed.
-std::string running_text(const raft::Configuration& configuration, const sim::World& world, const Catalog& catalog) {
-    const auto majority_text = [&](raft::NodeSet members, std::string_view deciders) {
+// Returns "3 of 5 nodes run; a leader needs 3" for each majority that is needed.
+std::string running_count_text(const raft::Configuration& configuration, const sim::World& world,
+                               const Catalog& catalog) {
+    const auto majority_text = [&](raft::NodeSet members, std::string_view group_key) {
         const auto is_running = [&](const sim::Server& server) {
             return server.up && !server.paused && members.contains(server.node.id);
         };
@@ -73,23 +74,23 @@ std::string running_text(const raft::Configuration& configuration, const sim::Wo
                             {{"count", std::to_string(std::ranges::count_if(world.servers, is_running))},
                              {"majority", std::to_string(raft::majority_of(members.size()))},
                              {"nodes", std::to_string(members.size())},
-                             {"deciders", std::string(catalog.get(deciders))}});
+                             {"deciders", std::string(catalog.get(group_key))}});
     };
     if (!configuration.is_joint()) return majority_text(configuration.members, "why.members");
     return majority_text(configuration.old_members, "why.old_members") + " · " +
            majority_text(configuration.members, "why.new_members");
 }
 
-// Like running_text, for the whole cluster. During a membership change there is one line for each configuration in the
-// nodes' logs.
+// Like running_count_text, for the whole cluster. During a membership change there is one line for each configuration
+// in the nodes' logs.
 std::string running_members_text(const sim::World& world, const Catalog& catalog) {
     const std::vector<why::MembersInLogs> all = why::members_in_logs(world);
-    if (all.size() < 2) return running_text(why::deciding_members(world), world, catalog);
+    if (all.size() < 2) return running_count_text(why::deciding_members(world), world, catalog);
     std::string text;
     for (const auto& [configuration, nodes] : all) {
         text += (text.empty() ? "" : "\n") +
-                catalog.fill("ask.about_logs",
-                             {{"names", spaced_names(nodes)}, {"text", running_text(configuration, world, catalog)}});
+                catalog.fill("ask.about_logs", {{"names", spaced_names(nodes)},
+                                                {"text", running_count_text(configuration, world, catalog)}});
     }
     return text;
 }
@@ -127,29 +128,31 @@ struct ValuesOfClaim {
         return values;
     }
     ClaimValues operator()(const why::HasSteppedDown& claim) const {
-        const bool ignores =
+        const bool disregards_candidates =
             !why::is_true(claim, world) && world.config.options.extensions.contains(raft::Rule::DisregardCandidates);
-        return {{{"node", name(claim.node)}}, ignores ? std::string(catalog.get("ask.about_ignoring")) : std::string()};
+        return {{{"node", name(claim.node)}},
+                disregards_candidates ? std::string(catalog.get("ask.about_ignoring")) : std::string()};
     }
     ClaimValues operator()(const why::HasVote& claim) const {
-        const bool catches_up = !why::is_true(claim, world) &&
-                                !world.config.options.disabled_rules.contains(raft::Rule::CatchUpBeforeVoting);
+        const bool must_catch_up = !why::is_true(claim, world) &&
+                                   !world.config.options.disabled_rules.contains(raft::Rule::CatchUpBeforeVoting);
         return {{{"node", name(claim.node)}, {"leader", name(*why::present_leader(world))}},
-                catches_up ? std::string(catalog.get("ask.about_joining")) : std::string()};
+                must_catch_up ? std::string(catalog.get("ask.about_joining")) : std::string()};
     }
     ClaimValues operator()(const why::SurvivesFailure&) const {
-        std::string members = running_members_text(world, catalog);
+        std::string details = running_members_text(world, catalog);
         const auto leader = sim::current_leader(world);
         const auto is_changing_members = [](const raft::Node& node) { // A leadership transfer postpones the change.
             return !node.target_members.empty() && node.transfer.transferee == raft::kNobody;
         };
         const bool change_pending = leader && is_changing_members(world.servers[*leader].node);
-        const bool changes = std::ranges::any_of(world.servers, [&](const sim::Server& server) {
+        const bool has_uncommitted_configuration = std::ranges::any_of(world.servers, [&](const sim::Server& server) {
             return server.up && server.node.configuration_index > world.committed.index &&
-                   sim::holds(server.node.log, world.committed);
+                   sim::contains_entry(server.node.log, world.committed);
         });
-        if (change_pending || changes) members += "\n" + capitalized(std::string(catalog.get("ask.members_change")));
-        return {{{"count", std::to_string(why::failures_survived(world))}}, std::move(members)};
+        if (change_pending || has_uncommitted_configuration)
+            details += "\n" + capitalized(std::string(catalog.get("ask.members_change")));
+        return {{{"count", std::to_string(why::failures_survived(world))}}, std::move(details)};
     }
     ClaimValues operator()(const why::Leads& claim) const {
         return {{{"node", name(claim.node)}, {"term", std::to_string(world.servers[claim.node].node.current_term)}},
@@ -158,7 +161,7 @@ struct ValuesOfClaim {
     ClaimValues operator()(const why::HasLeader&) const {
         const auto leader = sim::current_leader(world);
         return {{{"node", name(leader.value_or(raft::kNobody))},
-                 {"names", spaced_names(leaders(world))},
+                 {"names", spaced_names(highest_term_leaders(world))},
                  {"term", std::to_string(leader ? world.servers[*leader].node.current_term : 0)}},
                 {}};
     }
@@ -187,8 +190,8 @@ struct ValuesOfClaim {
         std::string details = catalog.fill(
             "ask.about_request", {{"op", command_text(client.command)}, {"time", seconds_text(client.since)}});
         if (why::found_no_lease(world, client)) {
-            const bool given_up = world.servers[client.target].node.reads.lease_revoked;
-            details += " · " + std::string(catalog.get(given_up ? "ask.lease_given_up" : "ask.no_lease"));
+            const bool lease_revoked = world.servers[client.target].node.reads.lease_revoked;
+            details += " · " + std::string(catalog.get(lease_revoked ? "ask.lease_given_up" : "ask.no_lease"));
         }
         return {{{"client", std::to_string(claim.client)}, {"result", std::to_string(client.result)}},
                 std::move(details)};
@@ -205,15 +208,16 @@ struct ValuesOfClaim {
     }
 };
 
-std::string ask_key(const why::Claim& claim, std::string_view suffix) {
+std::string claim_key(const why::Claim& claim, std::string_view suffix) {
     return "ask." + std::string(why::name_of(claim)) + "." + std::string(suffix);
 }
 
-std::string_view question_form(const why::Claim& claim, const sim::World& world) {
+std::string_view question_suffix(const why::Claim& claim, const sim::World& world) {
     // A node cannot know that an uncommitted entry is committed.
-    const auto* known = std::get_if<why::KnowsCommitted>(&claim);
-    const bool not_yet =
-        known != nullptr && sim::Commitments(world).of(known->node, known->index) == sim::Commitment::NotCommitted;
+    const auto* knows_committed = std::get_if<why::KnowsCommitted>(&claim);
+    const bool not_yet = knows_committed != nullptr &&
+                         sim::Commitments(world).status_of(knows_committed->node, knows_committed->index) ==
+                             sim::Commitment::NotCommitted;
     if (not_yet) return "why_not_yet";
     const auto* committed = std::get_if<why::Committed>(&claim);
     if (committed == nullptr) return "why_not";
@@ -223,8 +227,8 @@ std::string_view question_form(const why::Claim& claim, const sim::World& world)
     return unnoticed ? "why_not_known" : "why_not";
 }
 
-// Returns the key suffix of the sentence that says that the claim is true.
-std::string_view statement_form(const why::Claim& claim, const sim::World& world) {
+// Returns the key suffix of the sentence that states that the claim is true.
+std::string_view statement_suffix(const why::Claim& claim, const sim::World& world) {
     const auto is_deposed = [&](raft::NodeId leader) { return why::later_term(world, leader) != 0; };
     // With a rule disabled, a node may consider an entry committed that can still be lost.
     const bool about_commitment =
@@ -234,19 +238,21 @@ std::string_view statement_form(const why::Claim& claim, const sim::World& world
         return is_deposed(leads->node) ? "so_over" : world.servers[leads->node].paused ? "so_paused" : "so";
     }
     if (std::holds_alternative<why::HasLeader>(claim)) {
-        return leaders(world).size() > 1 ? "so_several" : is_deposed(*sim::current_leader(world)) ? "so_over" : "so";
+        return highest_term_leaders(world).size() > 1    ? "so_several"
+               : is_deposed(*sim::current_leader(world)) ? "so_over"
+                                                         : "so";
     }
-    if (const auto* value = std::get_if<why::IsUpToDate>(&claim)) {
-        if (world.servers[value->node].node.last_applied < world.committed.index) return "so_equal";
+    if (const auto* up_to_date = std::get_if<why::IsUpToDate>(&claim)) {
+        if (world.servers[up_to_date->node].node.last_applied < world.committed.index) return "so_equal";
         return world.config.options.disabled_rules.empty() ? "so" : "so_without_rules";
     }
     if (const auto* votes = std::get_if<why::VotesFor>(&claim)) {
         const sim::Server& voter = world.servers[votes->node];
         if (voter.node.current_term < world.servers[votes->candidate].node.current_term) return "so_behind";
-        const bool writes =
+        const bool is_writing_vote =
             voter.node.voted_for == votes->candidate && voter.node.options.slow_disk &&
             !(voter.disk.voted_for == votes->candidate && voter.disk.current_term == voter.node.current_term);
-        return writes ? "so_writing" : "so";
+        return is_writing_vote ? "so_writing" : "so";
     }
     return "so";
 }
@@ -274,9 +280,9 @@ std::string change_text(const why::Finding& finding, const sim::InputSequence& s
 // Adds a warning if no leader can last with this timing, whatever else is missing.
 void add_timing_warnings(const sim::World& world, const Catalog& catalog, std::string& details) {
     for (const sim::TimingWarning& warning : timing_warnings(world, world.config.timing)) {
-        const bool decides = warning.kind == sim::TimingWarningKind::NobodyIsElected ||
-                             warning.kind == sim::TimingWarningKind::HeartbeatsLate;
-        if (decides) details += (details.empty() ? "" : " · ") + timing_warning_text(warning, catalog);
+        const bool prevents_stable_leader = warning.kind == sim::TimingWarningKind::NobodyIsElected ||
+                                            warning.kind == sim::TimingWarningKind::HeartbeatsLate;
+        if (prevents_stable_leader) details += (details.empty() ? "" : " · ") + timing_warning_text(warning, catalog);
     }
 }
 
@@ -284,7 +290,7 @@ void add_timing_warnings(const sim::World& world, const Catalog& catalog, std::s
 
 std::string question_text(const why::Claim& claim, const sim::World& world, const Catalog& catalog) {
     const ClaimValues values = std::visit(ValuesOfClaim{world, catalog}, claim);
-    return fill(std::string(catalog.get(ask_key(claim, question_form(claim, world)))), values.placeholders);
+    return fill(std::string(catalog.get(claim_key(claim, question_suffix(claim, world)))), values.placeholders);
 }
 
 Answer answer_to(const why::Claim& claim, const sim::World& world, const std::optional<why::Outlook>& outlook,
@@ -292,7 +298,7 @@ Answer answer_to(const why::Claim& claim, const sim::World& world, const std::op
     const ClaimValues values = std::visit(ValuesOfClaim{world, catalog}, claim);
     Answer answer{.is_true = why::is_true(claim, world)};
     answer.title = answer.is_true
-                       ? capitalized(fill(std::string(catalog.get(ask_key(claim, statement_form(claim, world)))),
+                       ? capitalized(fill(std::string(catalog.get(claim_key(claim, statement_suffix(claim, world)))),
                                           values.placeholders))
                        : question_text(claim, world, catalog);
     answer.details = values.details;
@@ -322,26 +328,26 @@ Answer answer_to(const why::Claim& claim, const sim::World& world, const std::op
         if (std::ranges::count(answer.conditions, condition_text.title, &ConditionText::title) > 0) continue;
         answer.conditions.push_back(std::move(condition_text));
         if (condition.needed == 0 || answer.needed != 0) continue;
-        answer.have = condition.have;
+        answer.satisfying_nodes = condition.have;
         answer.needed = condition.needed;
         answer.members = condition.members.empty() ? raft::NodeSet::first(world.node_count()) : condition.members;
-        answer.majority =
+        answer.majority_name =
             condition.of == raft::Quorum::Group::Members
                 ? std::string(catalog.get("why.majority"))
-                : catalog.fill("why.majority_of", {{"deciders", catalog.get(deciders_key(condition.of))}});
+                : catalog.fill("why.majority_of", {{"deciders", catalog.get(quorum_group_key(condition.of))}});
     }
     return answer;
 }
 
 FindingText finding_text(const why::Finding& finding, const why::Claim& claim, const sim::InputSequence& sequence,
                          int nodes, const Catalog& catalog) {
-    // The question may have its own text.
-    const std::string specific_key = ask_key(claim, finding.entry_lost ? "gone" : "not_within");
+    // A claim may have its own text for this outcome.
+    const std::string specific_key = claim_key(claim, finding.entry_lost ? "gone" : "not_within");
     const std::string never_text = catalog.fill(catalog.contains(specific_key) ? specific_key : "tried.not_within",
                                                 {{"time", seconds_text(why::kTrialDuration, 0)}});
-    std::string outcome = finding.by_now ? std::string(catalog.get(ask_key(claim, "by_now")))
+    std::string outcome = finding.by_now ? std::string(catalog.get(claim_key(claim, "by_now")))
                           : finding.reached
-                              ? catalog.fill(ask_key(claim, "then"), {{"time", seconds_text(*finding.reached)}})
+                              ? catalog.fill(claim_key(claim, "then"), {{"time", seconds_text(*finding.reached)}})
                               : never_text;
     if (finding.term_ended) outcome += catalog.get("ask.leader.over");
     if (finding.leader != raft::kNobody) {

@@ -18,10 +18,10 @@ struct Answer {
     std::vector<ConditionText> conditions;
     // For the first condition that needs a number of nodes: which nodes fulfil it, how many are needed, and out of
     // which members. `needed` is 0 if there is no such condition.
-    raft::NodeSet have;
+    raft::NodeSet satisfying_nodes;
     int needed = 0;
     raft::NodeSet members;
-    std::string majority; // The name of that majority: "majority of the new members".
+    std::string majority_name; // such as "majority of the new members"
 };
 
 // "Why is SET 3 not committed?"

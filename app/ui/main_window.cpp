@@ -73,10 +73,10 @@ class Window {
     ImVec2 size_;
     LessonFocus focus_;
 
-    std::optional<ManualMode> manual_mode_; // in manual mode
+    std::optional<ManualMode> manual_mode_;
     std::vector<Strip> above_;
     std::vector<Strip> below_;
-    std::optional<Strip> card_beside_; // the lesson card, if it is beside the stage
+    std::optional<Strip> card_beside_stage_; // the lesson card, if it is beside the stage
     std::optional<SidePanelPlan> side_;
     std::optional<ComparisonPlan> comparison_;
     bool timeline_closed_ = false; // by the user
@@ -127,8 +127,8 @@ std::optional<TimelinePlan> Window::timeline_plan(float available_height) const 
     if (!comparison_ && !focus_.timeline) return std::nullopt;
     constexpr float kPhoneSize = 42; // em; on a phone, two stages need all the space
     if (comparison_ && (context_.settings.panels_hidden || size_.x < kPhoneSize * style_.em)) return std::nullopt;
-    TimelinePlan plan =
-        comparison_ ? plan_timelines(style_, nodes, available_height) : plan_timeline(style_, nodes, size_.y);
+    TimelinePlan plan = comparison_ ? plan_comparison_timelines(style_, nodes, available_height)
+                                    : plan_timeline(style_, nodes, size_.y);
     if (plan.height <= 0) return std::nullopt;
     // While presenting, the lanes have their minimum height, so reserve space for branches that may be created.
     if (style_.presenting && !comparison_ && !context_.lesson_in_control())
@@ -158,14 +158,14 @@ void Window::lay_out_below() {
     }
     if (timeline_plan) {
         strips.push_back(make_strip("###timeline", *timeline_plan, background, Edge::Top, [this](const auto& plan) {
-            comparison_ ? timelines(style_, context_, plan, memory_.timeline, actions_)
+            comparison_ ? comparison_timelines(style_, context_, plan, memory_.timeline, actions_)
                         : timeline(style_, context_, memory_.timeline, actions_);
         }));
         strips.back().region = Region::Timeline;
         strips.back().highlighted = focus_.points_at(Panel::Timeline);
     } else if (timeline_closed_ && !comparison_) {
-        strips.push_back(make_strip("###closed_timeline", plan_closed_timeline(style_), background, Edge::Top,
-                                    [this](const auto&) { closed_timeline(style_, context_, actions_); }));
+        strips.push_back(make_strip("###closed_timeline", plan_collapsed_timeline(style_), background, Edge::Top,
+                                    [this](const auto&) { collapsed_timeline(style_, context_, actions_); }));
         strips.back().region = Region::Timeline;
     }
     if (timeline_plan && !comparison_) {
@@ -194,17 +194,17 @@ void Window::lay_out_card() {
     card.region = Region::LessonCard;
     if (!beside) return below_.push_back(std::move(card));
     card.width = space.width;
-    card_beside_ = std::move(card);
+    card_beside_stage_ = std::move(card);
 }
 
 // If a lesson highlights the side panel and space is tight, the panel is compact, because the lesson's text explains
 // it.
 void Window::lay_out_side_panel() {
     constexpr float kMinWidthBesideCard = 15; // em; three columns of numbers
-    const float remaining_width = card_beside_ ? size_.x - card_beside_->width : size_.x;
-    const float width = card_beside_ ? std::max(std::round(remaining_width / 2), kMinWidthBesideCard * style_.em)
-                                     : side_panel_width(style_, size_.x);
-    const bool small = card_beside_ || width >= size_.x;
+    const float remaining_width = card_beside_stage_ ? size_.x - card_beside_stage_->width : size_.x;
+    const float width = card_beside_stage_ ? std::max(std::round(remaining_width / 2), kMinWidthBesideCard * style_.em)
+                                           : side_panel_width(style_, size_.x);
+    const bool small = card_beside_stage_ || width >= size_.x;
     side_ = plan_side_panel(style_, focus_.tabs, context_, width, small && !focus_.pointed_tabs().empty());
 }
 
@@ -227,7 +227,7 @@ void Window::lay_out() {
     focus_ = std::move(layout.focus);
     // Three columns do not fit, so the side panel is hidden unless the lesson refers to it. If the user opens it, the
     // card moves below the stage.
-    if (card_beside_ && focus_.pointed_tabs().empty()) focus_.tabs = {};
+    if (card_beside_stage_ && focus_.pointed_tabs().empty()) focus_.tabs = {};
     memory_.tabs = layout.tabs;
     memory_.panel_collapsible = layout.panel_collapsible;
     memory_.panel_and_request_box_fit = layout.panel_and_request_box_fit;
@@ -242,14 +242,15 @@ void Window::lay_out() {
         lay_out_side_panel();
     }
     // A card directly below the stage needs no separator.
-    const bool card_alone = context_.lesson != nullptr && !card_beside_ && !side_ && !has_region(Region::Timeline);
+    const bool card_alone =
+        context_.lesson != nullptr && !card_beside_stage_ && !side_ && !has_region(Region::Timeline);
     if (card_alone) below_.back().edge = Edge::None;
 }
 
 bool Window::has_region(Region region) const {
     const auto matches = [region](const Strip& strip) { return strip.region == region; };
     return region == Region::Stage || (region == Region::SidePanel && side_) ||
-           (region == Region::LessonCard && card_beside_) || std::ranges::any_of(above_, matches) ||
+           (region == Region::LessonCard && card_beside_stage_) || std::ranges::any_of(above_, matches) ||
            std::ranges::any_of(below_, matches);
 }
 
@@ -395,20 +396,20 @@ void Window::draw_notice(float stage_width) {
     auto notice = plan_notice(style_, context_, stage_width);
     if (!notice) return;
     const float top = top_of_notice(*notice);
-    float middle = stage_width / 2;
+    float center_x = stage_width / 2;
     if (notice_covers_bar(style_) && top <= 0) {
         // On a phone in landscape orientation, most notices fit in the toolbar beside the playback buttons.
         constexpr float kMinWidth = 20; // em
-        const float buttons = playback_buttons_right(style_, plan_toolbar(style_, context_, size_.x));
-        const float available_width = size_.x - buttons;
+        const float buttons_right = playback_buttons_right(style_, plan_toolbar(style_, context_, size_.x));
+        const float available_width = size_.x - buttons_right;
         const auto beside =
             available_width < kMinWidth * style_.em ? std::nullopt : plan_notice(style_, context_, available_width);
         if (beside && !beside->button_below) {
             notice = beside;
-            middle = buttons + available_width / 2;
+            center_x = buttons_right + available_width / 2;
         }
     }
-    notice_card(style_, context_, *notice, {middle, top}, actions_);
+    notice_card(style_, context_, *notice, {center_x, top}, actions_);
 }
 
 void Window::draw() {
@@ -423,20 +424,21 @@ void Window::draw() {
     float y = 0;
     for (const Strip& strip : above_)
         y = draw_strip(strip, y).bottom();
-    const float middle = std::max(1.0F, size_.y - height_of(below_) - y);
+    const float middle_height = std::max(1.0F, size_.y - height_of(below_) - y);
     const bool side_below = side_ && side_->width >= size_.x; // as on a phone
-    const float stage_height = side_below ? std::round(0.5F * middle) : middle;
-    const float side = side_ && !side_below ? side_->width : 0;
-    const float stage_width = std::max(1.0F, size_.x - side - (card_beside_ ? card_beside_->width : 0));
+    const float stage_height = side_below ? std::round(0.5F * middle_height) : middle_height;
+    const float side_width = side_ && !side_below ? side_->width : 0;
+    const float stage_width =
+        std::max(1.0F, size_.x - side_width - (card_beside_stage_ ? card_beside_stage_->width : 0));
     draw_stage({0, y, stage_width, stage_height});
-    if (side_below) draw_side_panel({0, y + stage_height, size_.x, middle - stage_height});
-    if (side_ && !side_below) draw_side_panel({stage_width, y, side, middle});
-    memory_.card = {0, size_.y, size_.x, 0};
-    if (card_beside_) memory_.card = draw_strip(*card_beside_, y);
+    if (side_below) draw_side_panel({0, y + stage_height, size_.x, middle_height - stage_height});
+    if (side_ && !side_below) draw_side_panel({stage_width, y, side_width, middle_height});
+    memory_.card_rect = {0, size_.y, size_.x, 0};
+    if (card_beside_stage_) memory_.card_rect = draw_strip(*card_beside_stage_, y);
     y = size_.y - height_of(below_);
     for (const Strip& strip : below_) {
         const render::Rect rect = draw_strip(strip, y);
-        if (strip.region == Region::LessonCard) memory_.card = rect;
+        if (strip.region == Region::LessonCard) memory_.card_rect = rect;
         y = rect.bottom();
     }
     draw_dialog();

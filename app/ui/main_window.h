@@ -45,7 +45,7 @@ struct FrameMemory {
     TabSet tabs = TabSet::all();           // of the side panel
     bool panel_collapsible = false;        // see ResponsiveLayout
     bool panel_and_request_box_fit = true; // see ResponsiveLayout
-    render::Rect card;                     // the screen rectangle of the lesson card's strip; empty without a lesson
+    render::Rect card_rect;                // the screen rectangle of the lesson card's strip; empty without a lesson
 };
 
 // Call between ImGui::NewFrame and ImGui::Render.

@@ -27,9 +27,9 @@ constexpr float kMinTextWidthOnPhone = 11;
 constexpr float kProgressBarHeight = 0.22F;
 
 // Sizes of the last-run bar, in em.
-constexpr float kOfferMargin = 1.3F;  // left and right
-constexpr float kOfferPadding = 0.3F; // above and below
-constexpr float kOfferGap = 0.4F;     // between its buttons
+constexpr float kBarMargin = 1.3F;  // left and right
+constexpr float kBarPadding = 0.3F; // above and below
+constexpr float kBarGap = 0.4F;     // between its buttons
 
 // During a long seek, the progress is shown instead of the notice.
 bool shows_progress(const PanelContext& context) {
@@ -215,20 +215,20 @@ LastRunBarPlan plan_last_run_bar(const Style& style, const file::Scenario& recor
                                                                  {"time", seconds_text(recording.until.value_or(0))}});
     const float padding = ImGui::GetStyle().FramePadding.x * 2;
     const float buttons = text_width(style.text("app.continue_last")) + text_width(kDismiss) + padding * 2;
-    return {.height = std::round(ImGui::GetFrameHeight() + style.em * 2 * kOfferPadding),
-            .text = ellipsize(text, width - buttons - style.em * (2 * kOfferMargin + 1 + kOfferGap))};
+    return {.height = std::round(ImGui::GetFrameHeight() + style.em * 2 * kBarPadding),
+            .text = ellipsize(text, width - buttons - style.em * (2 * kBarMargin + 1 + kBarGap))};
 }
 
 void last_run_bar(const Style& style, const LastRunBarPlan& plan, Actions& actions) {
     const float em = style.em;
-    ImGui::SetCursorPos({em * kOfferMargin, std::round((plan.height - ImGui::GetFrameHeight()) / 2)});
+    ImGui::SetCursorPos({em * kBarMargin, std::round((plan.height - ImGui::GetFrameHeight()) / 2)});
     ImGui::AlignTextToFramePadding();
     text_colored(plan.text, style.theme.text);
     ImGui::SameLine(0, em);
     if (raised_button(style, style.imgui_label("app.continue_last", "continue_last").c_str())) {
         actions.emplace_back(ContinueLastRun{});
     }
-    ImGui::SameLine(0, em * kOfferGap);
+    ImGui::SameLine(0, em * kBarGap);
     if (flat_button(style, (std::string(kDismiss) + "###dismiss_last").c_str())) {
         actions.emplace_back(DismissLastRun{});
     }

@@ -12,8 +12,8 @@ namespace app {
 
 float height_of(const std::vector<Strip>& strips) {
     float height = 0;
-    for (const Strip& entry : strips)
-        height += entry.height;
+    for (const Strip& strip : strips)
+        height += strip.height;
     return height;
 }
 

@@ -13,8 +13,8 @@
 
 namespace app {
 
-// The regions of the window in the order in which they get the keyboard focus: the user's next action comes first,
-// then the stage.
+// The regions of the window, in the order in which they get the keyboard focus. The lesson card is first, because it
+// holds the user's next action.
 enum class Region { LessonCard, Stage, SidePanel, Branches, Timeline, TopBar };
 inline constexpr int kRegionCount = 6;
 

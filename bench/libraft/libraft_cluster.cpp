@@ -78,10 +78,10 @@ struct LibraftCluster::Impl {
     long now = 0;
     long next_tick = kHeartbeatMs;
     std::array<Server, kServers> servers;
-    std::vector<InFlight> messages; // a FIFO queue, since all have the same latency; its head is at `first`
-    std::size_t first = 0;
+    std::vector<InFlight> messages; // a FIFO queue, since all have the same latency
+    std::size_t queue_head = 0;
     std::vector<Completion> completions;
-    unsigned random = 1;
+    unsigned random_state = 1;
     bool answered = false;
     long long delivered = 0;
 
@@ -105,8 +105,8 @@ struct LibraftCluster::Impl {
     ~Impl() {
         for (Server& server : servers)
             raft_close(&server.node, [](raft*) {});
-        for (; first < messages.size(); ++first)
-            drop(messages[first].message);
+        for (; queue_head < messages.size(); ++queue_head)
+            drop(messages[queue_head].message);
         for (Server& server : servers)
             raft_free(server.configuration.base);
     }
@@ -143,18 +143,18 @@ struct LibraftCluster::Impl {
         server.io.truncate = [](raft_io*, raft_index) { return 0; };
         server.io.time = [](raft_io* io) { return static_cast<raft_time>(server_of(io).cluster->now); };
         server.io.random = [](raft_io* io, int min, int max) {
-            unsigned& state = server_of(io).cluster->random;
+            unsigned& state = server_of(io).cluster->random_state;
             state = state * 1664525U + 1013904223U;
             return min + static_cast<int>((state >> 8U) % static_cast<unsigned>(max - min));
         };
         server.fsm.version = 1;
         server.fsm.data = &server;
         server.fsm.apply = [](raft_fsm* fsm, const raft_buffer* buffer, void** result) {
-            auto* applied = static_cast<Server*>(fsm->data);
+            auto* target = static_cast<Server*>(fsm->data);
             long long number = 0;
             std::memcpy(&number, buffer->base, sizeof number);
-            applied->value += number;
-            *result = &applied->value;
+            target->value += number;
+            *result = &target->value;
             return 0;
         };
         check(raft_init(&server.node, &server.io, &server.fsm, id, server.address.c_str()));
@@ -205,16 +205,16 @@ struct LibraftCluster::Impl {
 
     // Plays the next event. Returns false if none is due by `until`.
     bool play_next(long until) {
-        const bool message_first = first < messages.size() && messages[first].due <= next_tick;
-        const long next = message_first ? messages[first].due : next_tick;
+        const bool message_first = queue_head < messages.size() && messages[queue_head].due <= next_tick;
+        const long next = message_first ? messages[queue_head].due : next_tick;
         if (next > until) return false;
         now = next;
         if (message_first) {
-            InFlight arrived = messages[first++];
+            InFlight arrived = messages[queue_head++];
             ++delivered;
-            if (first == messages.size() || first > 1000) {
-                messages.erase(messages.begin(), messages.begin() + static_cast<std::ptrdiff_t>(first));
-                first = 0;
+            if (queue_head == messages.size() || queue_head > 1000) {
+                messages.erase(messages.begin(), messages.begin() + static_cast<std::ptrdiff_t>(queue_head));
+                queue_head = 0;
             }
             Server& to = server(arrived.to);
             to.receive(&to.io, &arrived.message);

@@ -11,7 +11,7 @@ class LibraftCluster {
   public:
     static constexpr int kServers = 5;
 
-    // Runs until one of them leads.
+    // Runs the cluster until it has a leader.
     explicit LibraftCluster(int latency_ms);
     LibraftCluster(const LibraftCluster&) = delete;
     LibraftCluster& operator=(const LibraftCluster&) = delete;

@@ -12,9 +12,8 @@
 #include "raft/sim/trace.h"
 #include "raft/sim/world.h"
 
-namespace check {
 // The short names of moments and faults must not reach other files of a unity build.
-namespace aiming {
+namespace check::aiming {
 namespace {
 
 using raft::NodeId;
@@ -372,7 +371,9 @@ class Adversary {
 };
 
 } // namespace
-} // namespace aiming
+} // namespace check::aiming
+
+namespace check {
 
 void adapt_to_focus(Dice& dice, Focus focus, sim::Config& config) {
     using raft::Rule;

@@ -54,11 +54,11 @@ Entry entry_when_elected(const ElectedLeader& leader, Index index) {
 }
 
 // Returns whether this event of the node caused the violation.
-bool explains(NodeId node, const raft::NodeEvent& node_event, const Violation& violation) {
+bool is_cause_of(NodeId node, const raft::NodeEvent& node_event, const Violation& violation) {
     using enum raft::NodeEventKind;
     const auto is = [&](auto... kinds) { return ((node_event.kind == kinds) || ...); };
-    // A leader of a higher term may also lack an entry that is committed after its election: then the commit is the
-    // event.
+    // A leader of a higher term may lack an entry that is committed only after its election. In that case the commit is
+    // the event that violates the property.
     const bool is_other_node = node == violation.other && node != violation.node;
     if (violation.property == Property::LeaderCompleteness && is_other_node)
         return is(Commits, LearnsCommit, InstallsSnapshot);
@@ -125,16 +125,16 @@ Monitor::Monitor(const sim::World& world)
 
 // Records the votes, elected leaders and committed entries that exist when the monitor is created.
 void Monitor::assume_correct(const Context& context) {
-    const auto grant = [&](const raft::Message& message) {
+    const auto record_vote = [&](const raft::Message& message) {
         const auto* reply = std::get_if<raft::RequestVoteReply>(&message.body);
         if (reply != nullptr && reply->vote_granted) votes_.cast(message.term, message.from, message.to);
     };
     for (const sim::InFlight* in_flight : context.world.network.in_flight())
-        grant(in_flight->message);
+        record_vote(in_flight->message);
     for (const sim::Server& server : context.world.servers) {
         const Node& node = server.node;
         for (const auto& waiting : server.backlog)
-            grant(waiting.in_flight.message);
+            record_vote(waiting.in_flight.message);
         for (NodeId voter = 0; voter < node.options.nodes; ++voter) {
             if (node.votes_granted.contains(voter)) votes_.cast(node.current_term, voter, node.id);
         }
@@ -175,26 +175,26 @@ void Monitor::observe(const sim::World& world, const sim::TraceEvent& event) {
     if (changed && !sim::Capabilities(world).knows_all_events()) unattributed_.clear();
     for (std::size_t i = before; i < violations_.size(); ++i)
         unattributed_.push_back(i);
-    assign_event(event);
+    attribute_violations(event);
 }
 
-// A node has already taken its whole step when the first event of the step is reported, so a violation is found there.
-// This moves it to the first event of the step that explains it.
-void Monitor::assign_event(const sim::TraceEvent& event) {
+// A node has already completed its step when the step's first event is reported, so every violation is detected at that
+// event. This function attributes each violation to the first event of the step that can have caused it.
+void Monitor::attribute_violations(const sim::TraceEvent& event) {
     const auto* acted = std::get_if<sim::NodeActed>(&event.payload);
     next_step_event_ = acted != nullptr ? event.number + 1 : 0;
     step_cause_ = event.cause;
     if (acted == nullptr || unattributed_.empty()) return;
     std::erase_if(unattributed_, [&](std::size_t i) {
-        if (!explains(event.node, acted->event, violations_[i])) return false;
+        if (!is_cause_of(event.node, acted->event, violations_[i])) return false;
         violations_[i].event = event.number;
         return true;
     });
 }
 
-// A message makes a node's vote and promises binding, so they must be on its disk when it is sent. A slow disk that
-// wrote several changes at once may already be in a later term than the message: then the promise no longer matters.
-// The entries that a leader sends are no promise: some clusters let it write them at the same time.
+// Checks that a message promises nothing (a term, a vote or acknowledged entries) that is not on the sender's disk. A
+// slow disk that wrote several changes at once may already be in a later term than the message, and then the promise no
+// longer matters. With SendWhileWriting, a leader may send entries before they are on its disk.
 void Monitor::check_message(const Context& context, const sim::Server& server, const raft::Message& message) {
     NodeState& previous = states_[message.from];
     const raft::Disk& disk = server.disk;
@@ -216,16 +216,16 @@ void Monitor::check_message(const Context& context, const sim::Server& server, c
         if (same_term) stored = disk.voted_for != raft::kNobody;
     } else if (const auto* request = std::get_if<raft::AppendEntries>(&message.body);
                request != nullptr && !request->entries.empty() && same_term) {
-        const bool may_wait = context.world.config.options.extensions.contains(raft::Rule::SendWhileWriting);
-        stored = may_wait || disk.log.last_index() >= request->prev_log_index + request->entries.size();
+        const bool may_send_early = context.world.config.options.extensions.contains(raft::Rule::SendWhileWriting);
+        stored = may_send_early || disk.log.last_index() >= request->prev_log_index + request->entries.size();
     }
     if (stored || !can_judge(Property::StoredBeforeSent, context.world.config)) return;
     report(context,
            {.property = Property::StoredBeforeSent, .node = message.from, .other = message.to, .term = message.term});
 }
 
-// After a crash a node only knows what is on its disk. If it has sent more than that, keep this for comparison, so that
-// a disk that lost it is noticed.
+// After a crash a node knows only what is on its disk. If it had already sent a later term or a vote, later states are
+// compared with those instead, so that a disk that lost them is detected.
 void Monitor::handle_crash(const sim::Server& server) {
     NodeState& previous = states_[server.node.id];
     previous.role = Role::Follower;
@@ -323,7 +323,8 @@ void Monitor::check_configuration(const Context& context, const Node& node, Node
         newest = {index, raft::configuration_of(node.log.at(index).command)};
     }
     // Without a rule of Figure 2, entries may change after a snapshot has recorded their configuration.
-    if (node.configuration == newest.configuration || !node.options.disabled_rules.without(raft::kMemberGuards).empty())
+    if (node.configuration == newest.configuration ||
+        !node.options.disabled_rules.without(raft::kMembershipGuards).empty())
         return;
     report(context, {.property = Property::NodeInOrder,
                      .node = node.id,
@@ -356,10 +357,10 @@ void Monitor::check_vote(const Context& context, const Node& node, NodeState& pr
 }
 
 void Monitor::check_log(const Context& context, const Node& node, NodeState& previous) {
-    const Index changed = first_difference(node.log, previous.log);
+    const Index first_changed = first_difference(node.log, previous.log);
     const bool remains_leader =
         previous.role == Role::Leader && node.role == Role::Leader && previous.term == node.current_term;
-    const Index overwritten = remains_leader ? first_overwritten(previous.log, node.log, changed) : 0;
+    const Index overwritten = remains_leader ? first_overwritten(previous.log, node.log, first_changed) : 0;
     if (overwritten != 0) {
         report(context, {.property = Property::LeaderAppendOnly,
                          .node = node.id,
@@ -368,11 +369,11 @@ void Monitor::check_log(const Context& context, const Node& node, NodeState& pre
                          .expected = previous.log.at(overwritten),
                          .found = entry_or_none(node.log, overwritten)});
     }
-    for (Index index = std::max<Index>(changed, node.log.uniform_prefix_length()); index <= node.log.last_index();
+    for (Index index = std::max<Index>(first_changed, node.log.uniform_prefix_length()); index <= node.log.last_index();
          ++index)
         check_entry(context, node, index);
-    check_configuration(context, node, previous, changed);
-    previous.committed_prefix = std::min(previous.committed_prefix, changed - 1);
+    check_configuration(context, node, previous, first_changed);
+    previous.committed_prefix = std::min(previous.committed_prefix, first_changed - 1);
     previous.log = node.log;
 }
 
@@ -386,14 +387,14 @@ void Monitor::check_entry(const Context& context, const Node& node, Index index)
         if (server.node.id == node.id || index > log.last_index() || log.term_at(index) != entry.term) continue;
         const bool same_entry = may_be_same(log.at(index), entry);
         if (same_entry && same_previous_term(log, node.log, index)) continue;
-        const Index differs = same_entry ? index - 1 : index;
+        const Index differing_index = same_entry ? index - 1 : index;
         report(context, {.property = Property::LogMatching,
                          .node = node.id,
                          .other = server.node.id,
                          .term = node.current_term,
-                         .index = differs,
-                         .expected = log.at(differs),
-                         .found = node.log.at(differs)});
+                         .index = differing_index,
+                         .expected = log.at(differing_index),
+                         .found = node.log.at(differing_index)});
     }
 }
 

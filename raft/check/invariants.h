@@ -1,5 +1,5 @@
-// The safety monitor, which checks a run after each event: the five properties of the paper's Figure 3, and those that
-// they depend on. It keeps records of votes, leaders and committed entries.
+// The safety monitor, which checks a run after each event: the five properties of the paper's Figure 3, and the
+// properties on which those depend. It keeps records of votes, leaders and committed entries.
 #pragma once
 
 #include <algorithm>
@@ -180,7 +180,7 @@ class Monitor {
     void check_applied(const Context& context, const raft::Node& node, const NodeState& previous);
     void check_snapshot(const Context& context, const raft::Node& node, NodeState& previous);
     void check_majority(const Context& context, NodeId id);
-    void assign_event(const sim::TraceEvent& event);
+    void attribute_violations(const sim::TraceEvent& event);
     void report(const Context& context, Violation violation);
 
     // Checks of elected leaders.

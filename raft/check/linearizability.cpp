@@ -35,14 +35,14 @@ class Search {
   public:
     Search(std::span<const Operation> operations, std::int64_t initial) : operations_(operations) {
         for (const Operation& operation : operations)
-            answered_ += operation.answered != kNotAnswered ? 1U : 0U;
+            answered_count_ += operation.answered != kNotAnswered ? 1U : 0U;
         steps_.push_back({{std::vector<std::uint64_t>(operations.size() / kBits + 1), initial}, 0, 0, false});
     }
 
     // Depth-first search: applies the next operation that fits, or else goes back one step.
     SearchResult find_order() {
         while (!steps_.empty()) {
-            if (steps_.back().answered == answered_) return SearchResult::Found;
+            if (steps_.back().answered == answered_count_) return SearchResult::Found;
             if (visited_.size() > kMaxStates) return SearchResult::GaveUp;
             if (auto next = next_step(steps_.back())) {
                 if (visited_.insert(next->state).second) steps_.push_back(std::move(*next));
@@ -56,9 +56,9 @@ class Search {
   private:
     struct Step {
         State state;
-        std::size_t answered = 0;    // number of answered operations that have taken effect
-        std::size_t tried = 0;       // index of the next operation to try after this state
-        bool tried_answered = false; // all answered operations were tried; now try the unanswered ones
+        std::size_t answered = 0;       // number of answered operations that have taken effect
+        std::size_t next_operation = 0; // index of the next operation to try after this state
+        bool tried_answered = false;    // all answered operations were tried; now try the unanswered ones
     };
 
     bool is_applied(const State& state, std::size_t index) const {
@@ -79,14 +79,15 @@ class Search {
     std::optional<Step> next_step(Step& step) const {
         const std::uint64_t deadline = request_deadline(step.state);
         while (true) {
-            const bool exhausted = step.tried == operations_.size() || operations_[step.tried].requested >= deadline;
+            const bool exhausted =
+                step.next_operation == operations_.size() || operations_[step.next_operation].requested >= deadline;
             if (exhausted && step.tried_answered) return std::nullopt;
             if (exhausted) {
-                step.tried = 0;
+                step.next_operation = 0;
                 step.tried_answered = true;
                 continue;
             }
-            const std::size_t index = step.tried++;
+            const std::size_t index = step.next_operation++;
             const Operation& operation = operations_[index];
             const bool answered = operation.answered != kNotAnswered;
             if (answered == step.tried_answered || is_applied(step.state, index)) continue;
@@ -100,7 +101,7 @@ class Search {
     }
 
     std::span<const Operation> operations_;
-    std::size_t answered_ = 0;
+    std::size_t answered_count_ = 0;
     std::vector<Step> steps_;
     std::set<State> visited_;
 };
@@ -118,10 +119,10 @@ void ClientHistory::observe(const sim::TraceEvent& event) {
         return;
     }
     if (client_event->kind != Kind::Done && client_event->kind != Kind::Failed) return;
-    const auto same = [&](const Entry& other) {
+    const auto is_same_request = [&](const Entry& other) {
         return other.operation.client == client_event->client && other.operation.request == client_event->request;
     };
-    const auto entry = std::find_if(entries_.rbegin(), entries_.rend(), same);
+    const auto entry = std::find_if(entries_.rbegin(), entries_.rend(), is_same_request);
     if (entry == entries_.rend()) return; // the request was sent before this object received events
     if (client_event->kind == Kind::Failed) {
         entry->failed = true;

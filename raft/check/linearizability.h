@@ -27,8 +27,8 @@ struct Operation {
     friend bool operator==(const Operation&, const Operation&) = default;
 };
 
-// Collects the operations of a run from its events. Failed requests are left out because they must never take effect:
-// if one does, the results of the others no longer fit.
+// Collects the operations of a run from its events. Failed requests are left out because they must never take effect.
+// If one does, the other results cannot be explained and the check fails.
 class ClientHistory {
   public:
     void observe(const sim::TraceEvent& event);

@@ -21,7 +21,7 @@ enum class Property : std::uint8_t {
     LeaderCompleteness, // an entry committed in a term is in the log of every leader of a higher term (§5.4)
     StateMachineSafety, // no two servers ever apply different entries at the same index (§5.4.3)
 
-    // Properties that Figure 3's depend on.
+    // The properties on which those of Figure 3 depend.
     OneVotePerTerm,    // a node votes at most once in a term, crashes or not (§5.2)
     TermsOnlyGrow,     // a node's term never goes back, crashes or not (§5.1)
     ElectedByMajority, // every leader was voted for by a majority (§5.2)

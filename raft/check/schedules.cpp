@@ -21,7 +21,8 @@ using sim::kSecond;
 using sim::Time;
 
 constexpr Time kFaultPhaseDuration = 3 * kSecond;
-// An election needs one or two timeouts, and a few more if the vote is split. Then clients retry, and each has a queue.
+// An election needs one or two timeouts, and a few more if the vote is split. After that, the clients need time to
+// retry and to send their queued requests.
 constexpr Time kRecoveryDuration = 4 * kSecond;
 // A bare majority needs every vote, and perhaps only one of its nodes can win, so more elections fail.
 constexpr Time kBareRecoveryDuration = 6 * kSecond;
@@ -92,7 +93,7 @@ void add_at_random_time(Dice& dice, Schedule& schedule, const sim::Input& input)
         schedule.inputs.push_back({dice.between(Time{0}, kFaultPhaseDuration - 1), input});
 }
 
-void change_members(Dice& dice, Schedule& schedule) {
+void add_membership_changes(Dice& dice, Schedule& schedule) {
     const int nodes = schedule.config.options.nodes;
     if (dice.chance(50)) schedule.config.options.initial_members = random_members(dice, nodes);
     for (int i = dice.between(1, dice.chance(25) ? 40 : 8); i > 0; --i)
@@ -100,7 +101,7 @@ void change_members(Dice& dice, Schedule& schedule) {
 }
 
 // Raft's safety does not depend on clocks, but leases do. With leases, the clock drift stays within their margin.
-void set_clocks(Dice& dice, Schedule& schedule) {
+void add_clock_changes(Dice& dice, Schedule& schedule) {
     const int nodes = schedule.config.options.nodes;
     const bool lease = schedule.config.options.extensions.contains(raft::Rule::ReadByLease);
     const int slowest = lease ? 90 : sim::kSlowestClock;
@@ -111,8 +112,8 @@ void set_clocks(Dice& dice, Schedule& schedule) {
 }
 
 void add_scattered_faults(Dice& dice, Schedule& schedule) {
-    if (dice.chance(40)) change_members(dice, schedule);
-    if (dice.chance(25)) set_clocks(dice, schedule);
+    if (dice.chance(40)) add_membership_changes(dice, schedule);
+    if (dice.chance(25)) add_clock_changes(dice, schedule);
     const InputMix mix(dice);
     for (int i = dice.between(10, 70); i > 0; --i)
         add_at_random_time(dice, schedule, mix.next(dice, schedule.config.options.nodes));
@@ -123,7 +124,7 @@ void add_scattered_faults(Dice& dice, Schedule& schedule) {
 
 void add_aimed_faults(Dice& dice, Schedule& schedule) {
     constexpr std::array kFocuses{Focus::Log, Focus::Members, Focus::Snapshots, Focus::Reads, Focus::Transfers};
-    const bool tests_member_rules = schedule.config.options.disabled_rules.has_any(raft::kMemberGuards);
+    const bool tests_member_rules = schedule.config.options.disabled_rules.has_any(raft::kMembershipGuards);
     const Focus focus = tests_member_rules ? Focus::Members : kFocuses[dice.index(kFocuses.size())];
     adapt_to_focus(dice, focus, schedule.config);
     schedule.inputs = aimed_faults(dice, focus, schedule.config, kFaultPhaseDuration);
@@ -152,7 +153,7 @@ class ManualPlayer {
         }
     }
 
-    // Ends all faults, lets one node after the other start an election, and delivers every message.
+    // Ends all faults, makes each node in turn start an election, and delivers every message.
     void run_calm_phase() {
         schedule_.calm_from = world_.now;
         for (const sim::Input& input : recovery_inputs(schedule_.config))

@@ -10,7 +10,8 @@
 namespace check {
 namespace {
 
-// Limits with a margin: in 30,000 schedules the worst run had 13 elections, and 18 messages besides heartbeats.
+// These limits include a margin: in 30,000 schedules the worst run had 13 elections, and 18 messages besides
+// heartbeats.
 constexpr int kMaxElectionsInCalm = 26;
 constexpr std::uint64_t kMessagesPerRequest = 36;
 
@@ -97,20 +98,20 @@ Trial play(const Schedule& schedule, sim::Listener listener) {
     Trial trial;
     trial.end = sim::make_world(schedule.config);
     Collector collector(schedule, trial);
-    const bool listens = listener.trace_level() != raft::TraceLevel::Off;
+    const bool has_listener = listener.trace_level() != raft::TraceLevel::Off;
     const auto forward = [&](const sim::World& world, const sim::TraceEvent& event) {
         collector.observe(world, event);
-        if (listens) listener(world, event);
+        if (has_listener) listener(world, event);
     };
     sim::StepChecks checks;
     const sim::Listener all =
-        sim::Listener(forward, listens ? listener.trace_level() : raft::TraceLevel::Events).with(&checks);
+        sim::Listener(forward, has_listener ? listener.trace_level() : raft::TraceLevel::Events).with(&checks);
     bool is_stable = false;
     for (const sim::TimedInput& input : schedule.inputs) {
         sim::advance(trial.end, input.at, all);
         if (!is_stable && input.at >= schedule.stable_from) {
             is_stable = true;
-            trial.waiting = waiting_clients(trial.end);
+            trial.waiting_clients = waiting_clients(trial.end);
         }
         sim::apply(trial.end, input.input, all);
     }
@@ -140,7 +141,7 @@ std::optional<Finding> find_failure(const Schedule& schedule, const Trial& trial
         if (trial.elections_when_stable > 0) return at_end(kLivenessFindings[1]);
         return has_applied_final_request(trial.end) ? std::nullopt : std::optional(at_end(kLivenessFindings[3]));
     }
-    if (!trial.waiting.empty()) return at_end(kLivenessFindings[0]);
+    if (!trial.waiting_clients.empty()) return at_end(kLivenessFindings[0]);
     if (trial.elections_when_stable > 0 || trial.elections_in_calm > kMaxElectionsInCalm) {
         return at_end(kLivenessFindings[1]);
     }

@@ -20,9 +20,9 @@ inline constexpr std::string_view kNotLinearizable = "not_linearizable";
 // The finding that a step of a node failed a check of raft/step_check.
 inline constexpr std::string_view kWrongStep = "wrong_step";
 
-// The liveness failures, checked after all faults have ended. Every client must get an answer; there must not be more
-// elections than necessary, and none while there is a leader; no more messages than heartbeats and one request need;
-// and all nodes must end with the same log and state.
+// The ids of the liveness failures, which are checked after all faults have ended. In order: a client gets no answer;
+// there are too many elections, or any in the stable phase; more messages are sent than the heartbeats and one request
+// need; the nodes end with different logs or states.
 inline constexpr std::array<std::string_view, 4> kLivenessFindings{"unanswered", "elections_in_calm",
                                                                    "messages_in_peace", "not_of_one_mind"};
 
@@ -49,7 +49,7 @@ struct Trial {
     int elections_in_calm = 0;         // from Schedule::calm_from to Schedule::stable_from
     int elections_when_stable = 0;
     std::uint64_t messages_when_stable = 0;
-    std::vector<raft::ClientId> waiting; // clients still waiting at Schedule::stable_from
+    std::vector<raft::ClientId> waiting_clients; // clients still waiting at Schedule::stable_from
 };
 
 // Plays a schedule to its end and checks every step. `listener` also receives every event.

@@ -32,12 +32,12 @@ Index find_unapplied(const Node& node, ClientId client, RequestNumber request) {
 
 // Records that a request needs a reply. A request that is in the log several times gets one reply, so only its last
 // index is kept.
-void add_pending(Node& node, const PendingRequest& newest) {
+void add_pending(Node& node, const PendingRequest& request) {
     std::erase_if(node.pending_requests, [&](const PendingRequest& pending) {
-        return pending.client == newest.client && pending.request == newest.request;
+        return pending.client == request.client && pending.request == request.request;
     });
     node.pending_requests.insert(
-        std::ranges::upper_bound(node.pending_requests, newest.index, {}, &PendingRequest::index), newest);
+        std::ranges::upper_bound(node.pending_requests, request.index, {}, &PendingRequest::index), request);
 }
 
 // Returns the index of the new entry.
@@ -107,14 +107,14 @@ void handle(Node& node, const Message&, const ClientRequest& request, Effects& o
                                 .result = 0},
                                out);
     }
-    const FactValue found = applied              ? FactValue(Fact::AppliedRequest, session->request)
-                            : pending_index != 0 ? FactValue(Fact::EntryIndex, pending_index)
-                                                 : FactValue();
+    const FactValue duplicate_fact = applied              ? FactValue(Fact::AppliedRequest, session->request)
+                                     : pending_index != 0 ? FactValue(Fact::EntryIndex, pending_index)
+                                                          : FactValue();
     if (out.judge(Rule::AppendRequestOnce, !applied && pending_index == 0,
                   {{Fact::Client, request.client},
                    {Fact::Request, request.request},
                    {Fact::CurrentTerm, node.current_term},
-                   found})) {
+                   duplicate_fact})) {
         return append_request(node, request, out);
     }
     out.emit(NodeEventKind::RecognizesRetry, node.current_term, kNobody, pending_index);
@@ -200,7 +200,7 @@ void answer_installed(Node& node, Effects& out) {
 
 namespace {
 
-bool goes_to_follower(const Message& message) {
+bool is_replication_request(const Message& message) {
     return std::holds_alternative<AppendEntries>(message.body) || std::holds_alternative<InstallSnapshot>(message.body);
 }
 
@@ -262,10 +262,10 @@ void answer_reads(Node& node, Effects& out) {
 }
 
 void assign_rounds(Node& node, const Event& event, Effects& out) {
-    if (node.role == Role::Leader && std::ranges::any_of(out.messages, goes_to_follower)) ++node.reads.round;
+    if (node.role == Role::Leader && std::ranges::any_of(out.messages, is_replication_request)) ++node.reads.round;
     const auto* received = std::get_if<Received>(&event);
     for (Message& message : out.messages) {
-        if (goes_to_follower(message)) message.round = node.reads.round;
+        if (is_replication_request(message)) message.round = node.reads.round;
         if (is_replication_reply(message.body) && received != nullptr) message.round = received->message.round;
     }
 }

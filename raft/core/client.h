@@ -37,7 +37,7 @@ void answer_installed(Node& node, Effects& out);
 // by ReadIndex or ReadByLease in Options::extensions.
 bool try_handle_read(Node& node, const Received& event, const ClientRequest& request, Effects& out);
 
-// Records the round that a follower's reply in the leader's term confirms.
+// Records the heartbeat round that a follower confirms with this reply, which must be from the leader's current term.
 void record_read_round(Node& leader, const Message& reply);
 
 // Called at the end of a step. Answers the reads that are now confirmed and sets the round of outgoing messages. A

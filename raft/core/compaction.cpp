@@ -37,9 +37,10 @@ bool store_part(Node& node, NodeId from, const InstallSnapshot& request, Effects
 // InstallSnapshot step 6: if the log has the snapshot's last entry, the node keeps its log, including later entries.
 bool has_last_entry(const Node& node, const Snapshot& snapshot, Effects& out) {
     const Index last = snapshot.last_index();
-    const Term found = last <= node.log.last_index() ? node.log.term_at(last) : 0;
-    return out.judge(Rule::KeepLogAfterSnapshot, last <= node.commit_index || found == snapshot.last_term(),
-                     {{Fact::SnapshotIndex, last}, {Fact::EntryTerm, snapshot.last_term()}, {Fact::FoundTerm, found}});
+    const Term found_term = last <= node.log.last_index() ? node.log.term_at(last) : 0;
+    return out.judge(
+        Rule::KeepLogAfterSnapshot, last <= node.commit_index || found_term == snapshot.last_term(),
+        {{Fact::SnapshotIndex, last}, {Fact::EntryTerm, snapshot.last_term()}, {Fact::FoundTerm, found_term}});
 }
 
 // Handles a reply that requests `part`: the follower lacks it and all later parts.
@@ -55,11 +56,11 @@ void send_next_part(Node& node, NodeId to, std::uint64_t part, Effects& out) {
 } // namespace
 
 void take_snapshot(Node& node, Effects& out) {
-    // With disabled rules, applied entries may have been removed.
+    // With disabled rules, entries may have been removed from the log after they were applied.
     if (node.last_applied > node.log.last_index()) return;
-    const Index covered = node.snapshot.last_index();
-    if (!out.judge(Rule::TakeSnapshot, node.last_applied > covered,
-                   {{Fact::LastApplied, node.last_applied}, {Fact::SnapshotIndex, covered}})) {
+    const Index snapshot_index = node.snapshot.last_index();
+    if (!out.judge(Rule::TakeSnapshot, node.last_applied > snapshot_index,
+                   {{Fact::LastApplied, node.last_applied}, {Fact::SnapshotIndex, snapshot_index}})) {
         return;
     }
     node.snapshot = Snapshot(node.log, node.last_applied, node.machine, configuration_at(node, node.last_applied));
@@ -74,9 +75,9 @@ void send_snapshot(Node& node, NodeId to, Effects& out) {
         request.snapshot = transfer.snapshot;
         request.part = transfer.next_part;
     }
-    const Index covered = node.snapshot.last_index();
-    out.judge(Rule::SendSnapshot, node.next_index[to] <= covered,
-              {{Fact::NextIndex, node.next_index[to]}, {Fact::SnapshotIndex, covered}});
+    const Index snapshot_index = node.snapshot.last_index();
+    out.judge(Rule::SendSnapshot, node.next_index[to] <= snapshot_index,
+              {{Fact::NextIndex, node.next_index[to]}, {Fact::SnapshotIndex, snapshot_index}});
     out.emit(NodeEventKind::SendsSnapshot, node.current_term, to, request.snapshot.last_index());
     out.send(node.id, to, node.current_term, request);
 }
@@ -108,7 +109,7 @@ void handle(Node& node, const Message& message, const InstallSnapshot& request, 
     node.snapshot = snapshot;
     node.machine = snapshot.machine();
     node.commit_index = node.last_applied = last;
-    find_configuration(node);
+    refresh_configuration(node);
     out.persist = true;
     out.emit_entries(NodeEventKind::InstallsSnapshot, node.current_term, message.from, 1, last);
     answer_installed(node, out);
@@ -119,7 +120,7 @@ void handle(Node& node, const Message& message, const InstallSnapshotReply& repl
     if (!accept_reply(node, message, out)) return;
     if (reply.next_part != 0) return send_next_part(node, message.from, reply.next_part, out);
     if (!record_acknowledgment(node, message.from, reply.match_index, out)) return;
-    if (sends_rest_immediately(node, message.from)) send_append_entries(node, message.from, out);
+    if (should_send_remaining_entries(node, message.from)) send_append_entries(node, message.from, out);
 }
 
 } // namespace raft

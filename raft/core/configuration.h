@@ -101,9 +101,9 @@ constexpr Command command_of(const Configuration& configuration) {
     return {Op::Members, configuration.members.bits() | std::int64_t{configuration.old_members.bits()} << 16};
 }
 
-constexpr Configuration configuration_of(const Command& members) {
-    return {NodeSet(static_cast<std::uint16_t>(members.number)),
-            NodeSet(static_cast<std::uint16_t>(members.number >> 16))};
+constexpr Configuration configuration_of(const Command& command) {
+    return {NodeSet(static_cast<std::uint16_t>(command.number)),
+            NodeSet(static_cast<std::uint16_t>(command.number >> 16))};
 }
 
 } // namespace raft

@@ -39,7 +39,7 @@ class Effects {
     std::vector<NodeEvent> events;
     std::uint32_t event_count = 0; // the number of events emitted, whether recorded or not
 
-    // The rules whose conditions were true, and false, since the last clear_seen().
+    // The rules whose conditions were true (seen_held) or false (seen_failed) since the last clear_seen().
     RuleSet seen_held;
     RuleSet seen_failed;
 
@@ -76,7 +76,7 @@ class Effects {
         return held;
     }
 
-    // Marks a disabled rule as obeyed: ignoring it has had no effect since the last event.
+    // Withdraws the record that a disabled rule was ignored. Call it when the node acts as the rule requires anyway.
     void mark_obeyed(Rule rule) {
         if (!ignored_.contains(rule)) return;
         ignored_.erase(rule);
@@ -156,7 +156,7 @@ class Effects {
     NodeEvent* next_event(NodeEventKind kind, Term term) {
         ++event_count;
         if (trace_level_ != TraceLevel::Off) return &new_event(kind, term);
-        ignored_ = {}; // this event reports them
+        ignored_ = {}; // the ignored rules count as reported by this event
         return nullptr;
     }
 

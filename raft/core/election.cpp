@@ -15,8 +15,8 @@ namespace {
 void become_leader(Node& node, Effects& out) {
     node.role = Role::Leader;
     node.leader = node.id;
-    // If its own vote is on disk, so is its log.
-    const bool stored = !node.options.slow_disk || node.votes_granted.contains(node.id);
+    // The log is on disk if the node's vote for itself is, because the vote was written later.
+    const bool log_is_on_disk = !node.options.slow_disk || node.votes_granted.contains(node.id);
     node.votes_granted = {};
     node.votes_refused = {};
     node.pre_votes = {};
@@ -28,7 +28,7 @@ void become_leader(Node& node, Effects& out) {
         node.next_index[peer] = last + 1;
         node.match_index[peer] = 0;
     }
-    node.match_index[node.id] = stored ? last : 0;
+    node.match_index[node.id] = log_is_on_disk ? last : 0;
     out.emit(NodeEventKind::BecomesLeader, node.current_term);
     if (node.options.extensions.contains(Rule::BeginTermWithNoOp)) append_no_op(node, out);
 
@@ -47,14 +47,14 @@ void become_leader_if_elected(Node& node, Effects& out) {
 }
 
 // RequestVote step 1: the candidate's term must not be behind.
-bool is_in_current_term(const Node& node, const Message& message, Effects& out) {
+bool is_term_up_to_date(const Node& node, const Message& message, Effects& out) {
     return out.judge(Rule::VoteOnlyInCurrentTerm, message.term >= node.current_term,
                      {{Fact::MessageTerm, message.term}, {Fact::CurrentTerm, node.current_term}});
 }
 
 // RequestVote step 2: the candidate's log must not be behind. The log that ends in the later term is more up to date;
 // in the same term, the longer one (§5.4.1).
-bool is_up_to_date(const Node& node, const RequestVote& request, Effects& out) {
+bool is_log_up_to_date(const Node& node, const RequestVote& request, Effects& out) {
     const Log& log = node.log;
     return out.judge(
         Rule::VoteOnlyIfUpToDate,
@@ -68,14 +68,14 @@ bool is_up_to_date(const Node& node, const RequestVote& request, Effects& out) {
 // Returns the rule that forbids the vote, or nullopt if the vote is granted.
 std::optional<Rule> reason_to_refuse(const Node& node, const Message& message, const RequestVote& request,
                                      Effects& out) {
-    if (!is_in_current_term(node, message, out)) return Rule::VoteOnlyInCurrentTerm;
+    if (!is_term_up_to_date(node, message, out)) return Rule::VoteOnlyInCurrentTerm;
     if (!out.judge(Rule::VoteOncePerTerm, node.voted_for == kNobody || node.voted_for == message.from,
                    {{Fact::VotedFor, node.voted_for},
                     {Fact::Candidate, message.from},
                     {Fact::CurrentTerm, node.current_term}})) {
         return Rule::VoteOncePerTerm;
     }
-    if (!is_up_to_date(node, request, out)) return Rule::VoteOnlyIfUpToDate;
+    if (!is_log_up_to_date(node, request, out)) return Rule::VoteOnlyIfUpToDate;
     return std::nullopt;
 }
 
@@ -122,8 +122,8 @@ void handle(Node& node, const Message& message, const RequestVote& request, Effe
 }
 
 void handle(Node& node, const Message& message, const RequestVoteReply& reply, Effects& out) {
-    // A voter refuses a request from an earlier term with its own term, which may by now be the candidate's. That
-    // refusal belongs to a past election, and the voter may still vote for the candidate in this one.
+    // A voter that refuses a request from an earlier term replies with its own term, which may by now equal the
+    // candidate's. That refusal belongs to a past election, and the voter may still vote for the candidate in this one.
     const bool from_earlier_election = node.role == Role::Candidate && message.term == node.current_term &&
                                        reply.refused_by == Rule::VoteOnlyInCurrentTerm;
     if (from_earlier_election && !out.judge(Rule::CountOnlyCurrentVotes, false,
@@ -199,9 +199,10 @@ bool campaign_if_pre_vote_won(Node& node, Effects& out) {
 // Returns the rule that would forbid the vote, or nullopt if the node would grant it.
 std::optional<Rule> reason_to_refuse_pre_vote(const Node& node, const Received& event, const RequestPreVote& request,
                                               Effects& out) {
-    if (!is_in_current_term(node, event.message, out)) return Rule::VoteOnlyInCurrentTerm;
+    if (!is_term_up_to_date(node, event.message, out)) return Rule::VoteOnlyInCurrentTerm;
     if (disregards_candidate(node, event, out)) return Rule::DisregardCandidates;
-    if (!is_up_to_date(node, {.last_log_index = request.last_log_index, .last_log_term = request.last_log_term}, out))
+    if (!is_log_up_to_date(node, {.last_log_index = request.last_log_index, .last_log_term = request.last_log_term},
+                           out))
         return Rule::VoteOnlyIfUpToDate;
     return std::nullopt;
 }
@@ -226,7 +227,8 @@ void answer_pre_vote(const Node& node, const Received& event, const RequestPreVo
     const std::optional<Rule> refused_by = reason_to_refuse_pre_vote(node, event, request, out);
     out.emit(refused_by ? NodeEventKind::RefusesPreVote : NodeEventKind::GrantsPreVote, node.current_term,
              message.from);
-    // The reply's term updates a node that is behind. Otherwise it could request pre-votes forever.
+    // The reply carries this node's term, so that a requester with an older term adopts it. Otherwise the requester
+    // could ask for pre-votes forever.
     out.send(node.id, message.from, node.current_term,
              RequestPreVoteReply{.vote_granted = !refused_by, .refused_by = refused_by, .request_term = message.term});
 }

@@ -59,20 +59,20 @@ enum class NodeEventKind : std::uint8_t {
     // Snapshots.
     SendsSnapshot,
     InstallsSnapshot, // the snapshot replaces the node's log and state
-    NeedsNoSnapshot,  // the node already has all entries that it covers
+    NeedsNoSnapshot,  // the node already has all entries that the snapshot covers
     RefusesSnapshot,
     // Membership changes.
     ChangesMembers, // a leader starts a membership change
     UsesMembers,    // only in imported traces: the node switches to this configuration
     // Leadership transfer.
     TransfersLeadership, // a leader starts a transfer
-    RefusesRequest,      // during the transfer
+    RefusesRequest,      // a leader refuses a request during a transfer
     SendsTimeoutNow,     // the transferee has all entries
-    IgnoresTimeoutNow,   // it is stale, or the node may not start an election
+    IgnoresTimeoutNow,   // the message is stale, or the node may not start an election
     AbortsTransfer,      // no new leader was elected in time
     // Reads without a log entry.
     QueuesRead,  // the leader cannot answer a GET yet
-    AnswersRead, // from its own state
+    AnswersRead, // the leader answers a GET from its own state
     // Multi-part snapshots.
     ReceivesPart,
 };
@@ -171,13 +171,13 @@ inline constexpr auto kNodeEventNames = names_in_order<NodeEventKind>([](NodeEve
 // A value that a rule examined. The names are stable: files and translations use them.
 enum class Fact : std::uint8_t {
     MessageTerm, // the term that a message carries
-    CurrentTerm, // the node's own
+    CurrentTerm, // the node's own term
     VotedFor,    // a node number, or kNobody
     Candidate,   // a node number
     Leader,      // a node number
-    LastIndex,   // the log of the node that judges the rule
+    LastIndex,   // the end of the log of the node that judges the rule
     LastTerm,
-    CandidateIndex, // the candidate's log
+    CandidateIndex, // the end of the candidate's log
     CandidateTerm,
     PrevIndex, // AppendEntries' consistency check
     PrevTerm,
@@ -249,7 +249,7 @@ constexpr std::string_view name_of(Fact fact) {
 
 inline constexpr auto kFactNames = names_in_order<Fact>([](Fact fact) { return name_of(fact); });
 
-constexpr bool names_a_node(Fact fact) {
+constexpr bool is_node_fact(Fact fact) {
     return fact == Fact::VotedFor || fact == Fact::Candidate || fact == Fact::Leader || fact == Fact::Server;
 }
 
@@ -280,7 +280,7 @@ class FactValue {
     std::uint64_t word_ = ~std::uint64_t{0}; // none
 };
 
-// The values behind one judgement, in the order in which a sentence would name them.
+// The values that one judgement examined, in the order in which its explanation mentions them.
 struct FactList {
     FactValue a, b, c, d;
 };

@@ -18,10 +18,10 @@ void transfer_leadership(Node& node, const TransferRequested& request, Effects& 
 
 void try_send_timeout_now(Node& node, Effects& out) {
     LeadershipTransfer& transfer = node.transfer;
-    const Index stored = node.match_index[transfer.transferee];
-    if (transfer.timeout_now_sent || !out.judge(Rule::TransferOnlyWhenUpToDate, stored == node.log.last_index(),
+    const Index match_index = node.match_index[transfer.transferee];
+    if (transfer.timeout_now_sent || !out.judge(Rule::TransferOnlyWhenUpToDate, match_index == node.log.last_index(),
                                                 {{Fact::Server, transfer.transferee},
-                                                 {Fact::MatchIndex, stored},
+                                                 {Fact::MatchIndex, match_index},
                                                  {Fact::LastIndex, node.log.last_index()}})) {
         return;
     }
@@ -52,8 +52,9 @@ bool is_transfer_election(const Message& message, const RequestVote& request, Ef
     return out.judge(Rule::AnswerTransferee, request.leadership_transfer, {{Fact::Candidate, message.from}});
 }
 
-// A TimeoutNow from an earlier term is stale, because its sender is no longer the leader. One from a later term does
-// not get here; only a leader with an empty log sends it to a node that has not yet replied in its term.
+// A TimeoutNow from an earlier term is stale, because its sender is no longer the leader. One from a later term is
+// dropped before it gets here, once the node has adopted that term. This is rare: only a leader with an empty log sends
+// TimeoutNow to a node that has not yet replied in the leader's term.
 void handle(Node& node, const Message& message, const TimeoutNow&, Effects& out) {
     const bool is_leader = node.role == Role::Leader; // only possible with disabled rules
     const bool allowed = message.term == node.current_term && !is_leader && can_campaign(node);

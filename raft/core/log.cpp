@@ -59,24 +59,24 @@ bool operator==(const LogSlice& a, const LogSlice& b) {
 
 bool operator==(const Log& a, const Log& b) {
     if (a.size_ != b.size_) return false;
-    const Index same = shared_until(a, b);
-    return same_entries(a.entries().without_first(same), b.entries().without_first(same));
+    const Index shared = shared_until(a, b);
+    return same_entries(a.entries().without_first(shared), b.entries().without_first(shared));
 }
 
 Index shared_until(const Log& a, const Log& b) {
     const Index shorter = std::min(a.size_, b.size_);
     const LogChunk* common = LogChunk::last_common(a.last_.get(), b.last_.get());
     if (common != nullptr) return std::min<Index>(shorter, (common->number() + 1) * LogChunk::kEntries);
-    const Index equal = std::min(a.uniform_prefix_length(), b.uniform_prefix_length());
-    return equal > 0 && a.at(1) == b.at(1) ? equal : 0;
+    const Index uniform_length = std::min(a.uniform_prefix_length(), b.uniform_prefix_length());
+    return uniform_length > 0 && a.at(1) == b.at(1) ? uniform_length : 0;
 }
 
 Index first_difference(const Log& a, const Log& b) {
     const Index shorter = std::min(a.last_index(), b.last_index());
-    const Index same = shared_until(a, b);
-    const EntryRange entries_a = a.entries().first(shorter).without_first(same);
-    const EntryRange entries_b = b.entries().first(shorter).without_first(same);
-    Index index = same + 1;
+    const Index shared = shared_until(a, b);
+    const EntryRange entries_a = a.entries().first(shorter).without_first(shared);
+    const EntryRange entries_b = b.entries().first(shorter).without_first(shared);
+    Index index = shared + 1;
     for (auto x = entries_a.begin(), y = entries_b.begin(); x != entries_a.end() && *x == *y; ++x, ++y)
         ++index;
     return index;
@@ -101,7 +101,8 @@ std::size_t Log::uniform_prefix_length() const {
     return number == 0 ? 0 : std::min(size_, (number + 1) * LogChunk::kEntries);
 }
 
-// `chunk` holds the last entry, or represents the chunk that does.
+// Makes this a log of `size` entries that ends in `chunk`, which holds the last entry or represents the chunk that
+// does.
 void Log::end_at(std::size_t size, const LogChunkRef& chunk) {
     if (chunk->number() != LogChunk::number_of(size)) {
         *this = Log(Entry(chunk->at(size)), size);
@@ -135,8 +136,8 @@ void Log::append(const Entry& entry) {
     } else if (offset == last_->used_) {
         last_->add(entry);
     } else if (last_->entries_[offset] != entry) {
-        // Another log that shares this chunk has written a different entry after our last one. An equal entry, as in a
-        // replayed run, would be shared.
+        // Another log that shares this chunk has written a different entry after our last one, so we need our own copy.
+        // (If it is the same entry, as in a replayed run, we keep sharing the chunk.)
         fork_last_chunk();
         last_->add(entry);
     }
@@ -164,11 +165,11 @@ void Log::remove_from(Index first) {
 }
 
 void Log::share_with(const Log& other) {
-    const Index same = first_difference(*this, other) - 1;
-    if (same == shared_until(*this, other)) return;
+    const Index common_length = first_difference(*this, other) - 1;
+    if (common_length == shared_until(*this, other)) return;
     Log joined;
-    joined.append_slice(other.slice(1, same));
-    for (const Entry& entry : entries().without_first(same))
+    joined.append_slice(other.slice(1, common_length));
+    for (const Entry& entry : entries().without_first(common_length))
         joined.append(entry);
     *this = std::move(joined);
 }

@@ -79,9 +79,9 @@ std::optional<Configuration> next_configuration(const Node& node, Effects& out) 
     }
     if (!joining.empty()) {
         const NodeSet ready = joining.without(behind);
-        const bool joins = node.use_joint_consensus ? behind.empty() : !ready.empty();
-        const NodeId server = lowest_node(joins ? ready : behind);
-        if (!out.judge(Rule::CatchUpBeforeVoting, joins,
+        const bool can_join = node.use_joint_consensus ? behind.empty() : !ready.empty();
+        const NodeId server = lowest_node(can_join ? ready : behind);
+        if (!out.judge(Rule::CatchUpBeforeVoting, can_join,
                        {{Fact::Server, server},
                         {Fact::MatchIndex, node.match_index[server]},
                         {Fact::CommitIndex, node.commit_index}})) {
@@ -101,7 +101,7 @@ std::optional<Configuration> next_configuration(const Node& node, Effects& out) 
 // commits only entries of its own term by counting (§5.4.2), so it needs one to finish a change in its log. It must
 // also commit one before it starts a change; otherwise two leaders could commit different changes with disjoint
 // majorities (Ongaro on the raft-dev list, 2015).
-bool has_committed_in_term(Node& node, Effects& out) {
+bool ensure_committed_in_term(Node& node, Effects& out) {
     const Term committed = committed_term(node);
     if (out.judge(Rule::CommitBeforeChange, committed == node.current_term,
                   {{Fact::CommitIndex, node.commit_index},
@@ -125,7 +125,7 @@ bool advance_change(Node& node, Effects& out) {
     // The log must not grow during a leadership transfer, so the rest of the change waits until the transfer is
     // aborted.
     if (is_transferring(node) && configuration.contains(node.id)) return false;
-    if (!has_committed_in_term(node, out)) return false;
+    if (!ensure_committed_in_term(node, out)) return false;
     if (configuration.is_joint()) {
         if (!out.judge(Rule::EndJointConsensus, is_committed(),
                        {{Fact::EntryIndex, node.configuration_index}, {Fact::CommitIndex, node.commit_index}})) {
@@ -194,7 +194,8 @@ void change_members(Node& node, const MembershipChangeRequested& request, Effect
 void continue_membership_change(Node& node, Effects& out) {
     while (node.role == Role::Leader && advance_change(node, out)) {
     }
-    // If ignoring a disabled guard led to a change, its event has already reported that. Otherwise it had no effect.
+    // If ignoring a disabled guard led to a change, the event of that change has already reported it. Otherwise
+    // ignoring it had no effect.
     for (const Rule guard : {Rule::CommitBeforeChange, Rule::ChangeOneAtATime, Rule::CatchUpBeforeVoting})
         out.mark_obeyed(guard);
 }
@@ -213,7 +214,7 @@ bool can_campaign(const Node& node) {
            configuration_at(node, node.configuration_index - 1).configuration.contains(node.id);
 }
 
-void find_configuration(Node& node) {
+void refresh_configuration(Node& node) {
     const ConfigurationAt found = configuration_at(node, node.log.last_index());
     node.configuration = found.configuration;
     node.configuration_index = found.index;

@@ -27,9 +27,9 @@ bool can_campaign(const Node& node);
 ConfigurationAt configuration_at(const Node& node, Index index);
 
 // Sets the node's configuration to the newest one in its log, whether or not it is committed.
-void find_configuration(Node& node);
+void refresh_configuration(Node& node);
 
-// Like find_configuration, but reads only the newly appended entries from `first` on.
+// Like refresh_configuration, but reads only the newly appended entries from `first` on.
 void adopt_appended_configuration(Node& node, Index first);
 
 } // namespace raft

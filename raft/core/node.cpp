@@ -32,7 +32,7 @@ bool is_obsolete_after_term_change(const Message& message) {
 }
 
 // Lets the extensions handle a message before its term is examined. Returns whether one of them did.
-bool is_handled_by_extensions(Node& node, const Received& event, Effects& out) {
+bool try_handle_by_extension(Node& node, const Received& event, Effects& out) {
     if (const auto* request = std::get_if<RequestPreVote>(&event.message.body)) {
         answer_pre_vote(node, event, *request, out);
         return true;
@@ -52,7 +52,7 @@ bool is_handled_by_extensions(Node& node, const Received& event, Effects& out) {
 
 void on_event(Node& node, const Received& event, Effects& out) {
     const Message& message = event.message;
-    if (!node.options.extensions.empty() && is_handled_by_extensions(node, event, out)) [[unlikely]] {
+    if (!node.options.extensions.empty() && try_handle_by_extension(node, event, out)) [[unlikely]] {
         return;
     }
     if (adopt_higher_term(node, message, out) && is_obsolete_after_term_change(message)) return;
@@ -65,7 +65,7 @@ void on_event(Node& node, const Received& event, Effects& out) {
 // Only followers and candidates wait for an election timeout; a leader's timer is its heartbeat (§5.2).
 void on_event(Node& node, const TimerFired&, Effects& out) {
     const bool is_leader = node.role == Role::Leader;
-    const bool is_candidate = node.role == Role::Candidate; // Candidates: no majority in time (§5.2)
+    const bool is_candidate = node.role == Role::Candidate; // a candidate that won no majority in time (§5.2)
     const RuleSet extensions = node.options.extensions;
     assert((is_leader || can_campaign(node)) && "other nodes have no timer");
     if (is_leader && extensions.contains(Rule::CheckQuorum) && step_down_without_quorum(node, out)) return;
@@ -128,7 +128,7 @@ void step(Node& node, const Event& event, Effects& out) {
         continue_membership_change(node, out);
     }
     if (node.options.slow_disk && node.options.extensions.contains(Rule::SendWhileWriting)) [[unlikely]] {
-        send_while_writing(node, out);
+        report_send_while_writing(node, out);
     }
     if (!node.options.extensions.empty()) [[unlikely]] {
         finish_reads(node, event, out);
@@ -149,7 +149,7 @@ Node start_from(const Disk& disk, NodeId id, const Options& options) {
         node.machine = disk.snapshot.machine();
         node.commit_index = node.last_applied = disk.snapshot.last_index();
     }
-    find_configuration(node);
+    refresh_configuration(node);
     return node;
 }
 

@@ -132,7 +132,7 @@ struct Node {
     // Persistent state on all servers.
     Term current_term = 0;
     NodeId voted_for = kNobody;
-    Log log;           // of the entries that the snapshot covers, only the last term is still read
+    Log log;           // a node reads none of the entries that the snapshot covers, except the last one's term
     Snapshot snapshot; // covers only applied entries
     // The newest configuration in the log applies, whether or not it is committed (§6). Index 0 means the initial one.
     Configuration configuration;
@@ -183,8 +183,9 @@ struct Received {
     // The minimum election timeout has elapsed since the timer was armed, so the node no longer assumes that it has a
     // leader.
     bool election_timeout_elapsed = false;
-    // Used only for lease reads (thesis 6.4.1). On a leader: by its clock, no other leader can have been elected yet.
-    // On other nodes: a promise not to vote yet is still binding, even if the node has forgotten it.
+    // Used only for lease reads (thesis 6.4.1). On a leader, it means that by the leader's clock no other leader can
+    // have been elected yet. On another node, it means that its promise not to vote during the lease still holds, even
+    // if a restart made it forget that promise.
     bool lease = false;
 };
 struct TimerFired {}; // the election or heartbeat timer
@@ -200,7 +201,7 @@ struct MembershipChangeRequested { // only a leader acts on it (§6)
 
 struct TransferRequested { // asks a leader to transfer leadership to a member (thesis 3.10)
     NodeId to = kNobody;
-    std::uint32_t heartbeats = 0; // per election timeout: how long to wait before aborting
+    std::uint32_t heartbeats = 0; // how long to wait before aborting: the number of heartbeats in an election timeout
 };
 
 struct Stored { // a slow disk finished writing the state in `term`, with the log up to `last_index`

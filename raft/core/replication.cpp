@@ -50,12 +50,12 @@ AppendEntriesReply mismatch_reply(const Node& node, const AppendEntries& request
 
 // Returns the next_index to try after a rejection. If the leader has no entry of the conflicting term, none of the
 // follower's entries of that term can match (end of §5.3). The leader's entries of later terms cannot match either.
-Index next_to_try(const Node& node, const AppendEntriesReply& refusal) {
-    Index next = std::min(refusal.prev_log_index, refusal.last_log_index + 1);
-    if (refusal.conflict_term == 0 || next <= node.snapshot.last_index()) return next;
-    next = std::min(next, first_index_after_term(node, refusal.conflict_term, std::min(next, node.log.last_index())));
-    const bool has_term = next > 1 && node.log.term_at(next - 1) == refusal.conflict_term;
-    return has_term ? next : std::min(next, refusal.conflict_index);
+Index next_to_try(const Node& node, const AppendEntriesReply& rejection) {
+    Index next = std::min(rejection.prev_log_index, rejection.last_log_index + 1);
+    if (rejection.conflict_term == 0 || next <= node.snapshot.last_index()) return next;
+    next = std::min(next, first_index_after_term(node, rejection.conflict_term, std::min(next, node.log.last_index())));
+    const bool has_term = next > 1 && node.log.term_at(next - 1) == rejection.conflict_term;
+    return has_term ? next : std::min(next, rejection.conflict_index);
 }
 
 // Returns the term of the node's entry at prev_log_index, or 0 if there is none. Entries covered by a snapshot are
@@ -68,11 +68,11 @@ Term term_at_prev_index(const Node& node, const AppendEntries& request) {
 // AppendEntries step 2: returns whether the log has an entry at prev_log_index with prev_log_term.
 bool previous_matches(const Node& node, const AppendEntries& request, Effects& out) {
     const bool present = request.prev_log_index <= node.log.last_index();
-    const Term found = term_at_prev_index(node, request);
-    return out.judge(Rule::AppendOnlyIfPreviousMatches, present && found == request.prev_log_term,
+    const Term found_term = term_at_prev_index(node, request);
+    return out.judge(Rule::AppendOnlyIfPreviousMatches, present && found_term == request.prev_log_term,
                      {{Fact::PrevIndex, request.prev_log_index},
                       {Fact::PrevTerm, request.prev_log_term},
-                      {Fact::FoundTerm, found},
+                      {Fact::FoundTerm, found_term},
                       {Fact::LastIndex, node.log.last_index()}});
 }
 
@@ -102,7 +102,7 @@ void merge_entries(Node& node, const Message& message, const AppendEntries& requ
         out.emit(NodeEventKind::RemovesConflict, node.current_term, message.from, index);
         node.log.remove_from(index);
         if (node.configuration_index >= index) [[unlikely]] {
-            find_configuration(node);
+            refresh_configuration(node);
         }
         removed = true;
         out.persist = true;
@@ -172,13 +172,13 @@ Index quorum_match_index(const Node& node) {
                                     : new_index;
 }
 
-Quorum stored_by(const Node& node, Index index) {
-    return node.configuration.quorum(copies_of(node, index));
+Quorum storage_quorum(const Node& node, Index index) {
+    return node.configuration.quorum(nodes_storing(node, index));
 }
 
 } // namespace
 
-NodeSet copies_of(const Node& leader, Index index) {
+NodeSet nodes_storing(const Node& leader, Index index) {
     NodeSet nodes;
     for (NodeId node = 0; node < leader.options.nodes; ++node) {
         if (leader.match_index[node] >= index) nodes.insert(node);
@@ -282,10 +282,10 @@ void handle(Node& node, const Message& message, const AppendEntriesReply& reply,
 
     // Entries that did not fit into one message are sent once the follower acknowledges the previous batch.
     const bool bounded = node.options.max_entries != 0;
-    if (bounded && sends_rest_immediately(node, message.from)) send_append_entries(node, message.from, out);
+    if (bounded && should_send_remaining_entries(node, message.from)) send_append_entries(node, message.from, out);
 }
 
-void send_while_writing(const Node& node, Effects& out) {
+void report_send_while_writing(const Node& node, Effects& out) {
     if (node.role != Role::Leader) return;
     Index sent = 0;
     for (const Message& message : out.messages) {
@@ -309,29 +309,29 @@ void advance_commit_index(Node& node, Index first, Index last, Effects& out) {
     if (last <= node.commit_index) return; // these entries are already committed
 
     Index n = node.commit_index;
-    Quorum stored = stored_by(node, n + 1);
-    if (stored.is_reached()) { // otherwise nothing can be committed, so skip the search
+    Quorum quorum = storage_quorum(node, n + 1);
+    if (quorum.is_reached()) { // otherwise nothing can be committed, so skip the search
         n = quorum_match_index(node);
-        stored = stored_by(node, n);
+        quorum = storage_quorum(node, n);
     }
     // If no further entry has a majority, report the first uncommitted entry that gained a replica.
     const Index examined_index = n > node.commit_index ? n : std::max(first, node.commit_index + 1);
-    if (n <= node.commit_index) stored = stored_by(node, examined_index);
+    if (n <= node.commit_index) quorum = storage_quorum(node, examined_index);
     if (!out.judge(
             Rule::CommitOnlyOnMajority, n > node.commit_index,
-            {{Fact::EntryIndex, examined_index}, {Fact::Stored, stored.agreeing}, majority_fact(node, stored)})) {
+            {{Fact::EntryIndex, examined_index}, {Fact::Stored, quorum.agreeing}, majority_fact(node, quorum)})) {
         return out.emit(NodeEventKind::KeepsUncommitted, node.current_term, kNobody, examined_index);
     }
     if (n <= node.commit_index) { // CommitOnlyOnMajority is disabled: commit the entire log
         n = node.log.last_index();
-        stored = stored_by(node, n);
+        quorum = storage_quorum(node, n);
     }
 
     const Term term = node.log.term_at(n);
     if (!out.judge(Rule::CommitOnlyCurrentTerm, term == node.current_term,
                    {{Fact::EntryIndex, n},
-                    {Fact::Stored, stored.agreeing},
-                    majority_fact(node, stored),
+                    {Fact::Stored, quorum.agreeing},
+                    majority_fact(node, quorum),
                     {Fact::EntryTerm, term}})) {
         // Report the entry only if it has just gained a replica.
         if (first <= n && n <= last) out.emit(NodeEventKind::KeepsUncommitted, node.current_term, kNobody, n);

@@ -6,7 +6,7 @@
 namespace raft {
 
 // Returns whether the follower lacks entries and gets them now rather than with the next heartbeat.
-inline bool sends_rest_immediately(const Node& leader, NodeId follower) {
+inline bool should_send_remaining_entries(const Node& leader, NodeId follower) {
     return (leader.options.replicate == Replicate::AtOnce || leader.transfer.transferee == follower) &&
            leader.match_index[follower] < leader.log.last_index();
 }
@@ -31,13 +31,13 @@ void handle(Node& node, const Message& message, const AppendEntriesReply& reply,
 
 // A leader need not wait for its own disk before it sends entries (thesis 10.2.1). Emits an event if this step sends
 // entries that are not on disk yet.
-void send_while_writing(const Node& node, Effects& out);
+void report_send_while_writing(const Node& node, Effects& out);
 
 // Records that the leader's own disk holds its log up to `stored`.
 void count_own_log(Node& node, Index stored, Effects& out);
 
 // Returns the servers that the leader knows to store the entry, whether or not they are members.
-NodeSet copies_of(const Node& leader, Index index);
+NodeSet nodes_storing(const Node& leader, Index index);
 
 // Commits the entries that a majority stores, counting replicas only for entries of the leader's term. Called when the
 // leader learns that one more server stores the entries from `first` to `last`.

@@ -47,7 +47,7 @@ enum class Rule : std::uint8_t {
     SendSnapshot,
     InstallOnlyFromCurrentTerm,
     KeepLogAfterSnapshot,
-    // Membership changes: see kMemberRules.
+    // Membership changes: see kMembershipRules.
     ChangeOneAtATime,
     CommitBeforeChange,
     CatchUpBeforeVoting,
@@ -63,11 +63,11 @@ enum class Rule : std::uint8_t {
     InstallOnlyWhenComplete,
 };
 
-inline constexpr int kRuleCount = static_cast<int>(Rule::CommitOnlyCurrentTerm) + 1; // the rules of Figure 2
+inline constexpr int kFigure2RuleCount = static_cast<int>(Rule::CommitOnlyCurrentTerm) + 1;
 
-// The groups of rules. First come the boxes of Figure 2 and Clients (§8). Extensions come from other sections of the
-// paper or from Ongaro's thesis ("Consensus: Bridging Theory and Practice"). The rest are log compaction (§7 and Figure
-// 13), membership changes (§6) and leadership transfer.
+// The groups in which rules are displayed. The first six are the boxes of Figure 2, and Clients is §8. Extensions holds
+// the extensions from other sections of the paper, and Thesis those from Ongaro's thesis ("Consensus: Bridging Theory
+// and Practice"). The rest are log compaction (§7 and Figure 13), membership changes (§6) and leadership transfer.
 enum class Box : std::uint8_t {
     AllServers,
     Followers,
@@ -96,7 +96,7 @@ struct RuleInfo {
     RuleKind kind;
 };
 
-inline constexpr std::array<RuleInfo, kRuleCount> kRules{{
+inline constexpr std::array<RuleInfo, kFigure2RuleCount> kFigure2Rules{{
     {Rule::StepDownOnHigherTerm, "step_down_on_higher_term", Box::AllServers, 0, "5.1", RuleKind::Trigger},
     {Rule::ApplyWhatIsCommitted, "apply_what_is_committed", Box::AllServers, 0, "5.3", RuleKind::Trigger},
     {Rule::StartElectionOnTimeout, "start_election_on_timeout", Box::Followers, 0, "5.2", RuleKind::Trigger},
@@ -143,7 +143,7 @@ inline constexpr std::array<RuleInfo, 4> kSnapshotRules{{
 }};
 
 // Membership change rules (§6, and chapter 4 of the thesis). They apply once the members change.
-inline constexpr std::array<RuleInfo, 5> kMemberRules{{
+inline constexpr std::array<RuleInfo, 5> kMembershipRules{{
     {Rule::ChangeOneAtATime, "change_one_at_a_time", Box::Members, 0, "4.1", RuleKind::Guard},
     {Rule::CommitBeforeChange, "commit_before_change", Box::Members, 0, "4.1", RuleKind::Guard},
     {Rule::CatchUpBeforeVoting, "catch_up_before_voting", Box::Members, 0, "4.2.1", RuleKind::Guard},
@@ -168,13 +168,13 @@ inline constexpr std::array<RuleInfo, 1> kSnapshotPartRules{{
 
 // All rules, in the order of their enumerators.
 inline constexpr auto kAllRules = [] {
-    std::array<RuleInfo, kRules.size() + kExtensions.size() + kSnapshotRules.size() + kMemberRules.size() +
+    std::array<RuleInfo, kFigure2Rules.size() + kExtensions.size() + kSnapshotRules.size() + kMembershipRules.size() +
                              kTransferRules.size() + kSnapshotPartRules.size()>
         all{};
-    auto end = std::ranges::copy(kRules, all.begin()).out;
+    auto end = std::ranges::copy(kFigure2Rules, all.begin()).out;
     end = std::ranges::copy(kExtensions, end).out;
     end = std::ranges::copy(kSnapshotRules, end).out;
-    end = std::ranges::copy(kMemberRules, end).out;
+    end = std::ranges::copy(kMembershipRules, end).out;
     end = std::ranges::copy(kTransferRules, end).out;
     std::ranges::copy(kSnapshotPartRules, end);
     return all;
@@ -193,11 +193,11 @@ constexpr const RuleInfo& info(Rule rule) {
 }
 
 constexpr bool is_in_figure_2(Rule rule) {
-    return static_cast<std::size_t>(rule) < kRules.size();
+    return static_cast<std::size_t>(rule) < kFigure2Rules.size();
 }
 
 constexpr bool is_extension(Rule rule) {
-    return !is_in_figure_2(rule) && static_cast<std::size_t>(rule) < kRules.size() + kExtensions.size();
+    return !is_in_figure_2(rule) && static_cast<std::size_t>(rule) < kFigure2Rules.size() + kExtensions.size();
 }
 
 // Returns whether the user may disable the rule to see what breaks. This holds for the rules of Figure 2 and the guards
@@ -247,6 +247,6 @@ class RuleSet {
 };
 
 // The membership change rules that can be disabled.
-inline constexpr RuleSet kMemberGuards{Rule::ChangeOneAtATime, Rule::CommitBeforeChange, Rule::CatchUpBeforeVoting};
+inline constexpr RuleSet kMembershipGuards{Rule::ChangeOneAtATime, Rule::CommitBeforeChange, Rule::CatchUpBeforeVoting};
 
 } // namespace raft

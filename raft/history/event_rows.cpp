@@ -17,22 +17,22 @@ struct Rows {
     EventRow row_of(std::size_t highlight) const {
         const std::size_t row = all()[highlight].row;
         const std::size_t end = highlights.end_of_row(row);
-        const bool serves_load = all()[row].similar_step == SimilarStep::LoadReplication;
+        const bool replicates_load = all()[row].similar_step == SimilarStep::LoadReplication;
         if (end - row > 1 && expanded.contains(all()[row].number)) {
-            if (serves_load) return entry_of(highlight, row, end);
+            if (replicates_load) return load_entry_row(highlight, row, end);
             const sim::Time at = all()[highlight].at;
-            return {.from = at, .to = at, .first = highlight, .count = 1, .part_of_row = true};
+            return {.from = at, .to = at, .first = highlight, .count = 1, .is_child = true};
         }
-        return {
-            .from = all()[row].at,
-            .to = all()[end - 1].at,
-            .first = row,
-            .count = end - row,
-            .open = end == size() && (serves_load || all()[row].similar_step == SimilarStep::ElectionWithoutMajority)};
+        return {.from = all()[row].at,
+                .to = all()[end - 1].at,
+                .first = row,
+                .count = end - row,
+                .open = end == size() &&
+                        (replicates_load || all()[row].similar_step == SimilarStep::ElectionWithoutMajority)};
     }
 
     // One entry of a steady load: the highlights after a commit, up to and including the next commit.
-    EventRow entry_of(std::size_t highlight, std::size_t row, std::size_t end) const {
+    EventRow load_entry_row(std::size_t highlight, std::size_t row, std::size_t end) const {
         std::size_t first = highlight;
         while (first > row && !all()[first - 1].is(EventKind::Commit))
             --first;
@@ -43,7 +43,7 @@ struct Rows {
                 .to = all()[last].at,
                 .first = first,
                 .count = last + 1 - first,
-                .part_of_row = true,
+                .is_child = true,
                 .open = last + 1 == size() && !all()[last].is(EventKind::Commit)};
     }
 
@@ -95,7 +95,7 @@ struct Rows {
     }
 
     // The part of a row up to and including a time; the row must have begun by then.
-    EventRow until(EventRow row, sim::Time now) const {
+    EventRow part_until(EventRow row, sim::Time now) const {
         if (row.to <= now) return row;
         if (row.count == 0) {
             const auto later = highlights.rounds_between(now, row.to + 1);
@@ -109,8 +109,8 @@ struct Rows {
     }
 
     // The part of a row after a time.
-    EventRow after(EventRow row, sim::Time now) const {
-        const EventRow before = until(row, now);
+    EventRow part_after(EventRow row, sim::Time now) const {
+        const EventRow before = part_until(row, now);
         if (row.count == 0) {
             row.rounds -= before.rounds;
             row.from = highlights.rounds_between(now, sim::kNever).front();
@@ -132,12 +132,12 @@ RowsAround rows_around(const Highlights& highlights, sim::Time now, std::size_t 
     const std::optional<EventRow> current = rows.at(now);
     std::optional<EventRow> later = current ? rows.next(*current) : rows.first();
     if (current) {
-        found.rows.push_back(rows.until(*current, now));
+        found.rows.push_back(rows.part_until(*current, now));
         for (auto row = rows.previous(*current); row && found.rows.size() < before; row = rows.previous(*row))
             found.rows.push_back(*row);
         std::ranges::reverse(found.rows);
         found.past = found.rows.size();
-        if (current->to > now && !current->open) found.rows.push_back(rows.after(*current, now));
+        if (current->to > now && !current->open) found.rows.push_back(rows.part_after(*current, now));
     }
     for (; later && found.rows.size() - found.past < after; later = rows.next(*later))
         found.rows.push_back(*later);

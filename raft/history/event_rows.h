@@ -16,10 +16,10 @@ struct EventRow {
     sim::Time from = 0;    // time of its first event
     sim::Time to = 0;      // time of its last event; the arrow keys go there
     std::size_t first = 0; // its first highlight; for heartbeat rounds: the highlight after them
-    std::size_t count = 0; // number of highlights; 0: the row is heartbeat rounds
+    std::size_t count = 0; // number of highlights; 0 for a row of heartbeat rounds
     std::size_t rounds = 0;
-    bool part_of_row = false; // belongs to an expanded row: a single highlight, or one entry of a steady load
-    bool open = false;        // the last row, which repeats something and may still grow
+    bool is_child = false; // it is a child of an expanded row: a single highlight, or one entry of a steady load
+    bool open = false;     // it is the last row and groups a repeated step, so it may still grow
 
     friend bool operator==(const EventRow&, const EventRow&) = default;
 };

@@ -238,7 +238,7 @@ void Highlights::find_loads(const sim::World& world) {
     }
 }
 
-void Highlights::open(sim::Time at) {
+void Highlights::begin_moment(sim::Time at) {
     moment_ = {};
     moment_.at = at;
     moment_.summary = {.at = at, .leadership = cluster_.leadership(), .committed = committed_};
@@ -246,8 +246,8 @@ void Highlights::open(sim::Time at) {
 
 void Highlights::add(const sim::World& world, const Page& page, const Record& record) {
     if (record.at != moment_.at) {
-        close();
-        open(record.at);
+        finish_moment();
+        begin_moment(record.at);
     }
     const bool is_node_event = record.kind == Record::Kind::NodeEvent;
     if (is_node_event || record.kind == Record::Kind::Input) update_cluster(world, page, record);
@@ -261,7 +261,7 @@ void Highlights::add(const sim::World& world, const Page& page, const Record& re
     }
     if (is_minor(page, record) || is_routine(record)) return;
 
-    moment_.only_load = moment_.only_load && serves_load(page, record);
+    moment_.only_load = moment_.only_load && replicates_load(page, record);
     if (is_node_event) {
         moment_.nodes.insert(record.node);
     } else {
@@ -281,9 +281,10 @@ void Highlights::add(const sim::World& world, const Page& page, const Record& re
     highlight.similar_step = SimilarStep::Nothing;
     if (!is_node_event) return;
     const auto kind = static_cast<NodeEventKind>(record.subkind);
-    const bool by_leader = record.peer < raft::kMaxNodes && is_leader(cluster_.state(record.peer));
-    const bool follows = by_leader && (kind == NodeEventKind::AdoptsTerm || kind == NodeEventKind::StepsDown);
-    const bool without_majority = is_election_event(kind) && !follows && !cluster_.reaches_majority(record.node);
+    const bool peer_is_leader = record.peer < raft::kMaxNodes && is_leader(cluster_.state(record.peer));
+    const bool follows_leader =
+        peer_is_leader && (kind == NodeEventKind::AdoptsTerm || kind == NodeEventKind::StepsDown);
+    const bool without_majority = is_election_event(kind) && !follows_leader && !cluster_.reaches_majority(record.node);
     highlight.similar_step = without_majority ? SimilarStep::ElectionWithoutMajority : similar_step_of(kind);
 }
 
@@ -294,7 +295,7 @@ bool Highlights::is_routine(const Record& record) const {
            cluster_.reaches_majority(record.node);
 }
 
-bool Highlights::serves_load(const Page& page, const Record& record) const {
+bool Highlights::replicates_load(const Page& page, const Record& record) const {
     if (loads_.empty() || record.kind != Record::Kind::NodeEvent || record.last == 0) return false;
     switch (static_cast<NodeEventKind>(record.subkind)) {
         case NodeEventKind::AppendsRequest:
@@ -315,7 +316,7 @@ void Highlights::update_cluster(const sim::World& world, const Page& page, const
         const std::uint8_t before = cluster_.state(record.node);
         if (displayed_role(before) != displayed_role(record.state)) {
             moment_.highlight.kinds |= bit_of(EventKind::RoleChange);
-            if (is_leader(before)) moment_.leader_ends = true;
+            if (is_leader(before)) moment_.leadership_ends = true;
         }
         cluster_.set_node(record.node, record.state, record.term);
         cluster_.set_configuration(world.servers[record.node].node);
@@ -331,7 +332,7 @@ void Highlights::update_cluster(const sim::World& world, const Page& page, const
 }
 
 void Highlights::track_membership_change(const raft::Node& node, bool leading) {
-    if (!leading && changing_.contains(node.id)) moment_.highlight.abandons_change = node.id;
+    if (!leading && changing_.contains(node.id)) moment_.highlight.node_abandoning_change = node.id;
     if (leading && !node.target_members.empty() && node.target_members != node.configuration.members) {
         changing_.insert(node.id);
     } else {
@@ -339,7 +340,8 @@ void Highlights::track_membership_change(const raft::Node& node, bool leading) {
     }
 }
 
-// Such a candidate rarely wins and the leader often stays in place, so its election does not begin a period.
+// Returns whether the candidate challenges a working leader, either as a non-member or while the nodes disregard
+// candidates. It rarely wins and the leader often stays in place, so its election does not begin a period.
 bool Highlights::campaigns_against_live_leader(const sim::World& world, const Record& record) const {
     const Leadership leadership = cluster_.leadership();
     if (!sim::Capabilities(world).knows_configurations() || leadership.leader == raft::kNobody || leadership.paused ||
@@ -369,7 +371,7 @@ void Highlights::add_node_event(const sim::World& world, const Page& page, const
             const auto votes = cluster_.is_joint(record.node)
                                    ? std::nullopt
                                    : value_of(page.node_event_of(record).reason, raft::Fact::Votes);
-            moment_.highlight.wins = true;
+            moment_.highlight.wins_election = true;
             moment_.summary.wins.push_back({record.at, record.term, record.node, static_cast<int>(votes.value_or(0))});
             return;
         }
@@ -379,14 +381,14 @@ void Highlights::add_node_event(const sim::World& world, const Page& page, const
     }
 }
 
-void Highlights::close() {
+void Highlights::finish_moment() {
     if (moment_.at < 0 || moment_.weight == 0) return;
     moment_.summary.committed_after = committed_;
     periods_.add_moment(moment_.summary, cluster_);
     Highlight next = moment_.highlight;
     next.at = moment_.at;
     next.committed = static_cast<std::uint32_t>(committed_);
-    if (moment_.nodes.size() != 1 || moment_.other_events || moment_.repeated || moment_.leader_ends) {
+    if (moment_.nodes.size() != 1 || moment_.other_events || moment_.repeated || moment_.leadership_ends) {
         next.similar_step = SimilarStep::Nothing;
     }
     if (moment_.only_load) next.similar_step = SimilarStep::LoadReplication;
@@ -397,10 +399,10 @@ void Highlights::close() {
 
 bool Highlights::continues_row(const Highlight& next) const {
     if (all_.empty() || !is_same_step(all_.back(), next)) return false;
-    if (periods_.all().back().begins > all_.back().at) return false;
-    const bool continues =
+    if (periods_.all().back().start_time > all_.back().at) return false;
+    const bool spans_heartbeats =
         next.similar_step == SimilarStep::ElectionWithoutMajority || next.similar_step == SimilarStep::LoadReplication;
-    return continues || rounds_between(all_.back().at, next.at).size() < kMinRoundsPerRow;
+    return spans_heartbeats || rounds_between(all_.back().at, next.at).size() < kMinRoundsPerRow;
 }
 
 std::size_t Highlights::first_after(sim::Time at) const {

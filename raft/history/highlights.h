@@ -78,12 +78,12 @@ struct Highlight {
     raft::NodeId node = raft::kNobody;
     raft::NodeId peer = raft::kNobody;
     // A leader that steps down or stops before it has started all requested membership changes.
-    raft::NodeId abandons_change = raft::kNobody;
+    raft::NodeId node_abandoning_change = raft::kNobody;
     SimilarStep similar_step = SimilarStep::Nothing;
     std::uint8_t kinds = 0;       // a bit for each EventKind
     bool starts_election = false; // a node starts an election
     bool starts_pre_vote = false; // a node asks who would vote for it (Pre-Vote)
-    bool wins = false;            // a node wins an election
+    bool wins_election = false;   // a node wins an election
 
     bool is(EventKind kind) const { return (kinds >> static_cast<unsigned>(kind) & 1U) != 0; }
 };
@@ -101,7 +101,7 @@ class Highlights {
     // Adds the next record, with the world after it.
     void add(const sim::World& world, const Page& page, const Record& record);
     // Finishes the current moment, as if nothing more happened in it.
-    void close();
+    void finish_moment();
 
     // Sorted by time, at most one for each moment.
     const SharedList<Highlight>& all() const { return all_; }
@@ -124,18 +124,18 @@ class Highlights {
         sim::Time at = -1;
         int weight = 0; // of its most important event; 0: no event is worth a row
         Highlight highlight;
-        raft::NodeSet nodes;       // nodes with an event that is worth a row
-        bool other_events = false; // also an event of a client, or an input
-        bool repeated = false;     // the most important event repeats an earlier one
-        bool leader_ends = false;  // a leader steps down or stops: never hidden in a row with other moments
-        bool only_load = true;     // all events replicate requests of a steady load
+        raft::NodeSet nodes;          // nodes with an event that is worth a row
+        bool other_events = false;    // the moment also has a client event or an input
+        bool repeated = false;        // the most important event repeats an earlier one
+        bool leadership_ends = false; // a leader steps down or stops; such a moment always gets its own row
+        bool only_load = true;        // all events replicate requests of a steady load
         MomentSummary summary;
     };
 
-    void open(sim::Time at);
+    void begin_moment(sim::Time at);
     void find_loads(const sim::World& world);
     bool is_routine(const Record& record) const;
-    bool serves_load(const Page& page, const Record& record) const;
+    bool replicates_load(const Page& page, const Record& record) const;
     void update_cluster(const sim::World& world, const Page& page, const Record& record);
     void track_membership_change(const raft::Node& node, bool leading);
     bool campaigns_against_live_leader(const sim::World& world, const Record& record) const;

@@ -108,7 +108,7 @@ bool History::extend(const sim::InputSequence& inputs, sim::Time until, std::uin
         const Keyframe& keyframe = *keyframes_.back();
         if (keyframe.page.size() >= spacing && known_until() > keyframe.start.now()) add_keyframe();
     }
-    close(before);
+    finish_recording(before);
     return reached;
 }
 
@@ -116,16 +116,16 @@ void History::apply_input(const sim::TimedInput& input) {
     const std::uint64_t before = event_count();
     Writer writer{*this};
     newest_.apply_next(input, writer);
-    close(before);
+    finish_recording(before);
 }
 
-void History::close(std::uint64_t events_before) {
+void History::finish_recording(std::uint64_t events_before) {
     recorded_ += event_count() - events_before;
     highlights_ = derived_.highlights;
-    highlights_.close();
+    highlights_.finish_moment();
 }
 
-const History::Keyframe& History::keyframe_before(sim::Time t) const {
+const History::Keyframe& History::keyframe_at_or_before(sim::Time t) const {
     const auto after =
         std::ranges::upper_bound(keyframes_, t, {}, [](const auto& frame) { return frame->start.now(); });
     return **std::prev(after);
@@ -175,7 +175,7 @@ sim::Time History::event_before(sim::Time t) const {
 
 RuleUses History::rules_at(sim::Time t) const {
     if (t >= known_until()) return derived_.rules;
-    const Keyframe& keyframe = keyframe_before(t);
+    const Keyframe& keyframe = keyframe_at_or_before(t);
     RuleUses uses = keyframe.derived.rules;
     RuleReader reader = keyframe.derived.rule_reader;
     const Page& page = page_of(keyframe);

@@ -22,8 +22,8 @@
 
 namespace history {
 
-// Identifies a branch: no two branches have the same identity while either is held. The known past of a branch never
-// changes, so a value computed from events up to some time stays valid for this identity.
+// Identifies a branch. Two branches never have the same identity as long as a copy of it exists. The known past of a
+// branch never changes, so a value computed from the events up to some time stays valid for this identity.
 class Identity {
   public:
     Identity() = default; // of no branch
@@ -91,7 +91,7 @@ class EventRange {
         Iterator& go_to(std::uint64_t number);
 
         const History* history_ = nullptr;
-        const Page* page_ = nullptr; // has the event; for an iterator past the end, any page
+        const Page* page_ = nullptr; // the page that holds the event; any page for an iterator past the end
         std::uint64_t number_ = 0;
     };
 
@@ -170,7 +170,7 @@ class History {
     std::size_t keyframe_count() const { return keyframes_.size(); }
     const Keyframe& keyframe(std::size_t i) const { return *keyframes_[i]; }
     // The newest keyframe at or before a time.
-    const Keyframe& keyframe_before(sim::Time t) const;
+    const Keyframe& keyframe_at_or_before(sim::Time t) const;
     // The events from one of this history's keyframes to the next.
     const Page& page_of(const Keyframe& keyframe) const { return page_with(keyframe.page.first_number()); }
     // The number of events that are in memory.
@@ -194,7 +194,7 @@ class History {
     struct Writer;
     std::uint64_t keyframe_spacing() const;
     void add_keyframe();
-    void close(std::uint64_t events_before);
+    void finish_recording(std::uint64_t events_before);
     const Page& page_with(std::uint64_t number) const;
     const Page& page_at(std::size_t keyframe) const;
 
@@ -202,7 +202,7 @@ class History {
     std::vector<std::shared_ptr<Keyframe>> keyframes_; // forks share all but the newest one
     sim::Cursor newest_;
     DerivedData derived_;
-    Highlights highlights_;      // those of derived_, closed as if nothing more happened at the newest time
+    Highlights highlights_;      // a copy of derived_.highlights with the last moment finished
     std::uint64_t recorded_ = 0; // events that this history recorded itself rather than inherited
     // The inputs with which discarded pages are replayed; nullopt: all pages are kept.
     std::optional<std::vector<sim::TimedInput>> replay_inputs_;

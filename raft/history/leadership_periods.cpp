@@ -8,7 +8,7 @@
 
 namespace history {
 
-ClusterSummary::ClusterSummary(const sim::World& world) : count_(world.node_count()) {
+ClusterSummary::ClusterSummary(const sim::World& world) : node_count_(world.node_count()) {
     set_links(world);
     for (const sim::Server& server : world.servers) {
         set_node(server.node.id, state_of(server), server.node.current_term);
@@ -17,11 +17,11 @@ ClusterSummary::ClusterSummary(const sim::World& world) : count_(world.node_coun
 }
 
 void ClusterSummary::set_links(const sim::World& world) {
-    cuts_ = dead_ = sim::cuts_of(world);
-    groups_ = sim::groups_of(cuts_, count_);
-    for (raft::NodeId from = 0; from < count_; ++from) {
-        for (raft::NodeId to = 0; to < count_; ++to) {
-            if (from != to && world.network.link(from, to).loss_percent == 100) dead_.at(from)[to] = true;
+    cuts_ = dead_links_ = sim::cuts_of(world);
+    groups_ = sim::groups_of(cuts_, node_count_);
+    for (raft::NodeId from = 0; from < node_count_; ++from) {
+        for (raft::NodeId to = 0; to < node_count_; ++to) {
+            if (from != to && world.network.link(from, to).loss_percent == 100) dead_links_.at(from)[to] = true;
         }
     }
 }
@@ -36,7 +36,7 @@ raft::Term ClusterSummary::newest_term() const {
 
 Leadership ClusterSummary::leadership() const {
     Leadership found;
-    for (raft::NodeId id = 0; id < count_; ++id) {
+    for (raft::NodeId id = 0; id < node_count_; ++id) {
         const Record node{.term = nodes_.at(id).term, .state = nodes_.at(id).state};
         const bool is_leader = node.up() && node.role() == raft::Role::Leader;
         if (is_leader && (found.leader == raft::kNobody || node.term > found.term))
@@ -55,23 +55,23 @@ bool ClusterSummary::has_candidate(raft::Term term) const {
 
 bool ClusterSummary::reaches_majority(raft::NodeId node) const {
     raft::NodeSet reached;
-    for (raft::NodeId id = 0; id < count_; ++id) {
+    for (raft::NodeId id = 0; id < node_count_; ++id) {
         const Record other{.state = nodes_.at(id).state};
-        const bool linked = !dead_.at(node)[id] && !dead_.at(id)[node];
+        const bool linked = !dead_links_.at(node)[id] && !dead_links_.at(id)[node];
         if (other.up() && !other.paused() && linked) reached.insert(id);
     }
     return configurations_.at(node).quorum(reached).is_reached();
 }
 
 LeadershipPeriods::LeadershipPeriods(const ClusterSummary& cluster) {
-    all_.push_back({.newest = cluster.newest_term(),
+    all_.push_back({.newest_term = cluster.newest_term(),
                     .leadership = cluster.leadership(),
                     .groups = cluster.groups(),
                     .has_cuts = cluster.has_cuts()});
 }
 
-std::size_t LeadershipPeriods::at(sim::Time time) const {
-    const auto after = std::ranges::upper_bound(all_, time, {}, &LeadershipPeriod::begins);
+std::size_t LeadershipPeriods::index_at(sim::Time time) const {
+    const auto after = std::ranges::upper_bound(all_, time, {}, &LeadershipPeriod::start_time);
     assert(after != all_.begin());
     return static_cast<std::size_t>(after - all_.begin()) - 1;
 }
@@ -82,8 +82,8 @@ sim::Time LeadershipPeriods::no_leader_since(sim::Time at) const {
 }
 
 void LeadershipPeriods::begin_period(const MomentSummary& moment, const ClusterSummary& after) {
-    all_.push_back({.begins = moment.at,
-                    .newest = all_.back().newest,
+    all_.push_back({.start_time = moment.at,
+                    .newest_term = all_.back().newest_term,
                     .leadership = after.leadership(),
                     .groups = after.groups(),
                     .has_cuts = after.has_cuts(),
@@ -96,27 +96,27 @@ void LeadershipPeriods::add_moment(const MomentSummary& moment, const ClusterSum
     if (had_leader && after.leadership().leader == raft::kNobody) lost_leader_.push_back(moment.at);
     // An election ends with the moment at which it is won.
     if (const LeadershipPeriod& last = all_.back(); !last.wins.empty()) {
-        all_.push_back({.begins = last.wins.back().at + 1,
-                        .newest = last.newest,
+        all_.push_back({.start_time = last.wins.back().at + 1,
+                        .newest_term = last.newest_term,
                         .leadership = moment.leadership,
                         .groups = last.groups,
                         .has_cuts = last.has_cuts,
                         .committed = moment.committed});
     }
-    if (moment.election_term > all_.back().newest && moment.election_term > all_.back().leadership.term) {
+    if (moment.election_term > all_.back().newest_term && moment.election_term > all_.back().leadership.term) {
         begin_period(moment, after);
-        LeadershipPeriod& election = all_.change_back();
-        election.election = election.newest = moment.election_term;
+        LeadershipPeriod& election = all_.mutable_back();
+        election.election_term = election.newest_term = moment.election_term;
     } else if (moment.groups_changed) {
         begin_period(moment, after);
-        all_.change_back().groups_changed = true;
-    } else if (all_.back().election != 0 && !is_won && !after.has_candidate(all_.back().election)) {
+        all_.mutable_back().groups_changed = true;
+    } else if (all_.back().election_term != 0 && !is_won && !after.has_candidate(all_.back().election_term)) {
         begin_period(moment, after); // its last candidate has given up or stopped
-    } else if (all_.back().election == 0 && all_.back().leadership != after.leadership()) {
+    } else if (all_.back().election_term == 0 && all_.back().leadership != after.leadership()) {
         begin_period(moment, after);
         if (moment.committed_after > moment.committed && !is_won) { // a leader's last commit belongs to its own period
-            all_.change_back().begins = moment.at + 1;
-            all_.change_back().committed = moment.committed_after;
+            all_.mutable_back().start_time = moment.at + 1;
+            all_.mutable_back().committed = moment.committed_after;
         }
     }
     for (const LeadershipPeriod::Win& win : moment.wins)
@@ -126,12 +126,12 @@ void LeadershipPeriods::add_moment(const MomentSummary& moment, const ClusterSum
 void LeadershipPeriods::add_win(const LeadershipPeriod::Win& win, const MomentSummary& moment,
                                 const ClusterSummary& after) {
     for (std::size_t i = all_.size(); i-- > 0;) {
-        if (all_[i].election == win.term) return all_.change(i).wins.push_back(win);
+        if (all_[i].election_term == win.term) return all_.mutable_at(i).wins.push_back(win);
     }
     // The winner became a candidate while it was not expected to win, which did not begin an election period.
-    if (all_.back().begins != moment.at || all_.back().election != 0) begin_period(moment, after);
-    LeadershipPeriod& won = all_.change_back();
-    won.election = won.newest = win.term;
+    if (all_.back().start_time != moment.at || all_.back().election_term != 0) begin_period(moment, after);
+    LeadershipPeriod& won = all_.mutable_back();
+    won.election_term = won.newest_term = win.term;
     won.wins.push_back(win);
 }
 

@@ -53,10 +53,10 @@ class ClusterSummary {
         raft::Term term = 0;
     };
     std::array<Node, raft::kMaxNodes> nodes_{};
-    int count_ = 0;
+    int node_count_ = 0;
     std::array<raft::Configuration, raft::kMaxNodes> configurations_{}; // by node
     sim::Cuts cuts_{};
-    sim::Cuts dead_{}; // cut, or losing all messages
+    sim::Cuts dead_links_{}; // cut, or losing all messages
     sim::Groups groups_;
 };
 
@@ -68,15 +68,15 @@ struct LeadershipPeriod {
         int votes = 0; // 0: not known
     };
 
-    sim::Time begins = 0;
-    raft::Term election = 0;     // the term of the election; 0: the period is not an election
-    raft::Term newest = 0;       // the highest known term that had an election by the beginning of the period
-    Leadership leadership;       // at the beginning of the period
-    bool groups_changed = false; // the period began because links were cut or restored
-    sim::Groups groups;          // the groups of connected nodes since then
-    bool has_cuts = false;       // some links are cut
-    raft::Index committed = 0;   // highest index that any node knew to be committed before the period
-    std::vector<Win> wins = {};  // the election's winners; there may be several if a rule is disabled
+    sim::Time start_time = 0;
+    raft::Term election_term = 0; // the term of the election; 0: the period is not an election
+    raft::Term newest_term = 0;   // the highest known term that had an election by the beginning of the period
+    Leadership leadership;        // at the beginning of the period
+    bool groups_changed = false;  // the period began because links were cut or restored
+    sim::Groups groups;           // the groups of connected nodes since then
+    bool has_cuts = false;        // some links are cut
+    raft::Index committed = 0;    // highest index that any node knew to be committed before the period
+    std::vector<Win> wins = {};   // the election's winners; there may be several if a rule is disabled
 };
 
 // The changes at one moment.
@@ -100,8 +100,8 @@ class LeadershipPeriods {
 
     // Sorted by time, without gaps.
     const SharedList<LeadershipPeriod>& all() const { return all_; }
-    std::size_t at(sim::Time time) const;
-    // For a time without a leader: since when there has been none.
+    std::size_t index_at(sim::Time time) const;
+    // Given a time without a leader, returns when the cluster lost its last leader.
     sim::Time no_leader_since(sim::Time at) const;
 
   private:

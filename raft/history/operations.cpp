@@ -51,7 +51,7 @@ void LogOrder::add(const sim::World& world, const sim::ClientEvent& event) {
     }
 }
 
-const ClientOperations* Operations::of(raft::ClientId client) const {
+const ClientOperations* Operations::find(raft::ClientId client) const {
     const auto it = std::ranges::lower_bound(clients_, client, {}, &ClientOperations::client);
     return it != clients_.end() && it->client == client ? &*it : nullptr;
 }
@@ -59,7 +59,7 @@ const ClientOperations* Operations::of(raft::ClientId client) const {
 ClientOperations& Operations::find_or_add(raft::ClientId client) {
     auto it = std::ranges::lower_bound(clients_, client, {}, &ClientOperations::client);
     if (it == clients_.end() || it->client != client) {
-        it = clients_.insert(it, ClientOperations{.client = client, .all = {}, .incidents = {}});
+        it = clients_.insert(it, ClientOperations{.client = client, .all = {}, .unsuccessful = {}});
     }
     return *it;
 }
@@ -75,15 +75,15 @@ void Operations::add(const sim::World& world, const sim::TraceEvent& event) {
     }
     if (client_event->kind < sim::ClientEvent::Kind::Done) return; // the client repeats the same request
     // A request that was given up may still be answered later, which changes its outcome.
-    Operation& operation = operations.all.change_back();
+    Operation& operation = operations.all.mutable_back();
     operation.ended = event.at;
     operation.result = client_event->result;
     operation.state = sim::state_after(client_event->kind);
     const auto index = static_cast<std::uint32_t>(operations.all.size() - 1);
-    const bool noted = !operations.incidents.empty() && operations.incidents.back() == index;
-    const bool incident = operation.state != sim::Client::State::Done;
-    if (noted && !incident) operations.incidents.pop_back();
-    if (incident && !noted) operations.incidents.push_back(index);
+    const bool is_listed = !operations.unsuccessful.empty() && operations.unsuccessful.back() == index;
+    const bool is_unsuccessful = operation.state != sim::Client::State::Done;
+    if (is_listed && !is_unsuccessful) operations.unsuccessful.pop_back();
+    if (is_unsuccessful && !is_listed) operations.unsuccessful.push_back(index);
 }
 
 } // namespace history

@@ -26,8 +26,8 @@ struct Operation {
 // A client has one open request at a time (§8).
 struct ClientOperations {
     raft::ClientId client = 0;
-    SharedList<Operation> all;           // sorted by time
-    SharedList<std::uint32_t> incidents; // indexes into `all` of those that failed or whose outcome is unknown
+    SharedList<Operation> all;              // sorted by time
+    SharedList<std::uint32_t> unsuccessful; // indexes into `all` of those that failed or whose outcome is unknown
 };
 
 struct Answer {
@@ -78,7 +78,7 @@ class Operations {
 
     const std::vector<ClientOperations>& clients() const { return clients_; } // sorted by id
     // nullptr: the client never sent a request.
-    const ClientOperations* of(raft::ClientId client) const;
+    const ClientOperations* find(raft::ClientId client) const;
 
     const LogOrder& log_order() const { return log_order_; }
     // The time of answer number kSearchedAnswers; kNever: there are fewer.

@@ -29,13 +29,13 @@ std::uint16_t Traffic::NodeCounts::*counter_of(const raft::Body& body) {
 }
 
 // A stopped node shows what is on its disk.
-RoleSpan span_of(const sim::Server& server, const raft::Configuration& members, sim::Time from) {
+RoleSpan span_of(const sim::Server& server, const raft::Configuration& configuration, sim::Time from) {
     return {.from = from,
             .term = server.node.current_term,
             .role = server.up ? server.node.role : raft::Role::Follower,
             .up = server.up,
             .paused = server.paused,
-            .member = members.contains(server.node.id)};
+            .member = configuration.contains(server.node.id)};
 }
 
 bool is_same_state(const RoleSpan& a, const RoleSpan& b) {
@@ -58,9 +58,11 @@ bool may_change_members(const sim::TraceEvent& event) {
 } // namespace
 
 Outline::Outline(const sim::World& start)
-    : snapshots_(start.servers.size()), members_(sim::configuration_of(start)), time_mode_(start.config.time_mode) {
+    : snapshots_(start.servers.size()),
+      configuration_(sim::configuration_of(start)),
+      time_mode_(start.config.time_mode) {
     for (const sim::Server& server : start.servers)
-        lanes_.emplace_back().push_back(span_of(server, members_, start.now));
+        lanes_.emplace_back().push_back(span_of(server, configuration_, start.now));
     timings_.push_back({start.now, start.config.timing});
     update_groups(sim::groups_of(start), start.now);
 }
@@ -68,7 +70,7 @@ Outline::Outline(const sim::World& start)
 void Outline::add(const sim::World& world, const sim::TraceEvent& event) {
     if (const auto* message = std::get_if<sim::MessageEvent>(&event.payload)) return add_message(world, *message);
     if (const auto* applied = std::get_if<sim::InputApplied>(&event.payload)) add_input(world, event, *applied);
-    if (may_change_members(event)) update_members(world);
+    if (may_change_members(event)) update_configuration(world);
     if (event.node < lanes_.size()) update_state(world, event.node);
     const auto* acted = std::get_if<sim::NodeActed>(&event.payload);
     if (acted == nullptr) return;
@@ -91,20 +93,20 @@ void Outline::add(const sim::World& world, const sim::TraceEvent& event) {
     }
 }
 
-void Outline::update_members(const sim::World& world) {
-    const raft::Configuration members = sim::configuration_of(world);
-    if (std::exchange(members_, members) == members) return;
+void Outline::update_configuration(const sim::World& world) {
+    const raft::Configuration configuration = sim::configuration_of(world);
+    if (std::exchange(configuration_, configuration) == configuration) return;
     for (const sim::Server& server : world.servers)
         update_state(world, server.node.id);
 }
 
 void Outline::update_state(const sim::World& world, raft::NodeId node) {
     SharedList<RoleSpan>& lane = lanes_[node];
-    const RoleSpan next = span_of(world.servers[node], members_, world.now);
+    const RoleSpan next = span_of(world.servers[node], configuration_, world.now);
     if (is_same_state(lane.back(), next)) return;
     // Drop a span of zero length, which would be invisible.
     if (lane.back().from == world.now && lane.size() > 1) lane.pop_back();
-    lane.change_back().to = world.now;
+    lane.mutable_back().to = world.now;
     lane.push_back(next);
 }
 
@@ -131,7 +133,7 @@ void Outline::update_groups(const sim::Groups& groups, sim::Time at) {
             --line;
         const bool is_open = line > 0 && partition_lines_[line - 1].to == sim::kNever;
         const bool split = groups.by_node[lane] != groups.by_node[lane + 1];
-        if (is_open && !split) partition_lines_.change(line - 1).to = at;
+        if (is_open && !split) partition_lines_.mutable_at(line - 1).to = at;
         if (!is_open && split) partition_lines_.push_back({.above = static_cast<raft::NodeId>(lane), .from = at});
     }
 }
@@ -169,10 +171,11 @@ sim::Time Outline::won_at(raft::Term term) const {
 void Outline::add_commit(const sim::TraceEvent& event, const raft::NodeEvent& node_event) {
     const raft::Index first = node_event.first != 0 ? node_event.first : node_event.index;
     const auto entries = static_cast<std::uint32_t>(node_event.index - first + 1);
-    const bool joins =
+    const bool extends_burst =
         !commits_.empty() && commits_.back().node == event.node && event.at < commits_.back().from + kCommitBurstWindow;
-    if (!joins) return commits_.push_back({event.at, event.at, event.number, node_event.index, entries, event.node});
-    CommitBurst& last = commits_.change_back();
+    if (!extends_burst)
+        return commits_.push_back({event.at, event.at, event.number, node_event.index, entries, event.node});
+    CommitBurst& last = commits_.mutable_back();
     last.to = event.at;
     last.last = node_event.index;
     last.entries += entries;
@@ -184,24 +187,24 @@ void Outline::add_message(const sim::World& world, const sim::MessageEvent& even
     const raft::NodeId node = message.from < world.servers.size() ? message.from : message.to;
     const bool sent = event.kind == sim::MessageEvent::Kind::Sent;
     const auto counter = sent ? counter_of(message.body) : &Traffic::NodeCounts::lost;
-    const bool continues =
-        !traffic_.empty() && world.now < traffic_ends_ && traffic_.back().nodes[node].*counter < kMaxCount;
-    if (!continues) {
-        traffic_ends_ = world.now + std::max(kMinBucketDuration, kHeartbeatsPerBucket * world.config.timing.heartbeat);
-        traffic_.push_back({.from = world.now, .to = world.now, .sent_before = sent_});
+    const bool fits_in_bucket =
+        !traffic_.empty() && world.now < bucket_end_ && traffic_.back().nodes[node].*counter < kMaxCount;
+    if (!fits_in_bucket) {
+        bucket_end_ = world.now + std::max(kMinBucketDuration, kHeartbeatsPerBucket * world.config.timing.heartbeat);
+        traffic_.push_back({.from = world.now, .to = world.now, .sent_before = sent_count_});
     }
-    Traffic& traffic = traffic_.change_back();
+    Traffic& traffic = traffic_.mutable_back();
     ++(traffic.nodes[node].*counter);
     traffic.to = world.now;
-    if (sent) ++sent_;
+    if (sent) ++sent_count_;
 }
 
 std::uint64_t Outline::messages_before(sim::Time t) const {
     const auto after = std::ranges::lower_bound(traffic_, t, {}, &Traffic::from);
-    return after == traffic_.end() ? sent_ : after->sent_before;
+    return after == traffic_.end() ? sent_count_ : after->sent_before;
 }
 
-std::uint64_t Outline::messages(sim::Time from, sim::Time to) const {
+std::uint64_t Outline::message_count(sim::Time from, sim::Time to) const {
     return from < to ? messages_before(to) - messages_before(from) : 0;
 }
 

@@ -27,7 +27,8 @@ struct RoleSpan {
     bool member = true; // according to configuration_of()
 };
 
-// A partition between two nodes in adjacent lanes. While it lasts, no message passes between them.
+// A line between the lanes of two adjacent nodes that are in different partitions. While it lasts, no message passes
+// between them.
 struct PartitionLine {
     raft::NodeId above = 0; // the line is below this node's lane
     sim::Time from = 0;
@@ -102,7 +103,7 @@ class Outline {
     sim::Time won_at(raft::Term term) const;
 
     // Returns the number of messages sent in [from, to), accurate to one traffic bucket.
-    std::uint64_t messages(sim::Time from, sim::Time to) const;
+    std::uint64_t message_count(sim::Time from, sim::Time to) const;
 
   private:
     struct TimingChange {
@@ -114,7 +115,7 @@ class Outline {
         sim::Time at = 0;
     };
 
-    void update_members(const sim::World& world);
+    void update_configuration(const sim::World& world);
     void update_state(const sim::World& world, raft::NodeId node);
     void add_input(const sim::World& world, const sim::TraceEvent& event, const sim::InputApplied& applied);
     void update_groups(const sim::Groups& groups, sim::Time at);
@@ -131,11 +132,11 @@ class Outline {
     SharedList<Traffic> traffic_;
     SharedList<TimingChange> timings_;
     SharedList<Win> wins_; // the first win of each term, sorted by term
-    raft::Configuration members_;
+    raft::Configuration configuration_;
     sim::Groups groups_;
     sim::TimeMode time_mode_;
-    sim::Time traffic_ends_ = 0;
-    std::uint64_t sent_ = 0;
+    sim::Time bucket_end_ = 0;
+    std::uint64_t sent_count_ = 0;
 };
 
 } // namespace history

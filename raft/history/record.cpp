@@ -132,7 +132,7 @@ void Page::write_other(const sim::World& world, const sim::TraceEvent& event, Re
         *word++ = static_cast<std::uint64_t>(client->command.number);
         *word++ = client->request;
         *word++ = static_cast<std::uint64_t>(client->result);
-        words_.end_at(word);
+        words_.commit(word);
     } else {
         record.kind = Record::Kind::Input;
         const auto& applied = std::get<sim::InputApplied>(event.payload);
@@ -154,7 +154,7 @@ void Page::write_node_event(const sim::World& world, const raft::NodeEvent& even
     record.first = event.first != 0 ? event.first : event.index;
     record.rule = event.reason.rule;
     if (event.reason.held) record.flags |= Record::kHeld;
-    // An imported trace does not say to whom a leader sends.
+    // An imported trace does not report the configurations, from which the leader's receivers are derived.
     if (sim::Capabilities(world).knows_all_events())
         record.flags |= send_flags(world.servers[record.node].node, event.kind);
     if (event.repeated) record.state |= Record::kRepeated;
@@ -172,7 +172,7 @@ void Page::write_node_event(const sim::World& world, const raft::NodeEvent& even
         *word++ = event.ignored.bits();
     }
     if (is_about_entry(record)) word = write_entry(world.servers[record.node].node, event, word);
-    words_.end_at(word);
+    words_.commit(word);
 }
 
 void Page::write_message(const sim::World& world, const sim::MessageEvent& event, Record& record) {
@@ -198,7 +198,7 @@ void Page::write_message(const sim::World& world, const sim::MessageEvent& event
     *word++ = in_flight.id;
     if (sent) *word++ = static_cast<std::uint64_t>(in_flight.due);
     if (event.kind == sim::MessageEvent::Kind::Lost) *word++ = static_cast<std::uint64_t>(event.lost_by);
-    words_.end_at(word);
+    words_.commit(word);
 }
 
 raft::NodeEvent Page::node_event_of(const Record& record) const {
@@ -236,7 +236,7 @@ raft::NodeSet Page::holders_of(const Record& record) const {
     return set;
 }
 
-sim::ClientEvent Page::client_of(const Record& record) const {
+sim::ClientEvent Page::client_event_of(const Record& record) const {
     assert(record.kind == Record::Kind::Client);
     const std::uint64_t* word = &words_[record.word_offset];
     return {.kind = static_cast<sim::ClientEvent::Kind>(record.subkind),

@@ -32,12 +32,12 @@ class RecordWords {
         return words_[i];
     }
 
-    // Returns space for up to `max_words` words. Call end_at() afterwards with the end of what was written.
+    // Returns space for up to `max_words` words. Call commit() afterwards with the end of what was written.
     std::uint64_t* prepare(std::size_t max_words) {
         if (capacity_ - size_ < max_words) reallocate(std::max(2 * capacity_, size_ + max_words));
         return words_.get() + size_;
     }
-    void end_at(const std::uint64_t* end) {
+    void commit(const std::uint64_t* end) {
         size_ = static_cast<std::size_t>(end - words_.get());
         assert(size_ <= capacity_);
     }
@@ -171,8 +171,8 @@ class Page {
     const sim::Cuts& cuts_of(const Record& record) const { return inputs_[record.word_offset].cuts; }
     const sim::Groups& groups_of(const Record& record) const { return inputs_[record.word_offset].groups; }
     raft::NodeEvent node_event_of(const Record& record) const; // includes the entry that the event refers to, if any
-    raft::NodeSet holders_of(const Record& record) const;      // the nodes that had the entry, as far as the node knew
-    sim::ClientEvent client_of(const Record& record) const;
+    raft::NodeSet holders_of(const Record& record) const; // the nodes that stored the entry, as far as the node knew
+    sim::ClientEvent client_event_of(const Record& record) const;
 
     std::size_t memory_usage() const;
     // reserve_like() prepares for about as much data as `other` holds. Call shrink_to_fit() after the last write.

@@ -1,5 +1,5 @@
-// Replays a known time from the keyframe before it, in at most a millisecond. For data that a panel shows; drawing code
-// must not include this file.
+// Computes the world at a known time by replaying from the previous keyframe, which takes at most a millisecond. It is
+// meant for computing the data that a panel shows; drawing code must not include this file.
 #pragma once
 
 #include "raft/history/run.h"
@@ -7,7 +7,7 @@
 namespace history {
 
 inline sim::Cursor replay(const Run& run, BranchTime position) {
-    sim::Cursor cursor = run.history(position.branch).keyframe_before(position.at).start;
+    sim::Cursor cursor = run.history(position.branch).keyframe_at_or_before(position.at).start;
     cursor.play(run.inputs(position.branch), position.at);
     return cursor;
 }

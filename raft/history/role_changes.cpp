@@ -32,7 +32,7 @@ void RoleChanges::add_change(const Page& page, const Record& record, RoleState t
                        .rule = has_rule ? std::optional(record.rule) : std::nullopt});
 }
 
-const RoleChange* RoleChanges::last(raft::NodeId node, sim::Time at) const {
+const RoleChange* RoleChanges::last_change(raft::NodeId node, sim::Time at) const {
     const auto& changes = changes_[node];
     const auto after = std::ranges::upper_bound(changes, at, {}, &RoleChange::at);
     return after == changes.begin() ? nullptr : &*std::prev(after);

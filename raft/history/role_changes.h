@@ -32,9 +32,9 @@ class RoleChanges {
     // Adds the next record.
     void add(const Page& page, const Record& record);
 
-    const SharedList<RoleChange>& of(raft::NodeId node) const { return changes_[node]; }
+    const SharedList<RoleChange>& for_node(raft::NodeId node) const { return changes_[node]; }
     // The newest change at or before a time; nullptr: there is none.
-    const RoleChange* last(raft::NodeId node, sim::Time at) const;
+    const RoleChange* last_change(raft::NodeId node, sim::Time at) const;
 
     // The election won in the highest term up to and including a time; node is kNobody if no election was won.
     struct Win {

@@ -120,7 +120,7 @@ void RuleUses::add(raft::NodeId node, sim::Time at, const JudgedRules& judged) {
     }
 }
 
-RuleUse RuleUses::of(raft::Rule rule, std::optional<raft::NodeId> node) const {
+RuleUse RuleUses::use_of(raft::Rule rule, std::optional<raft::NodeId> node) const {
     const auto rule_index = static_cast<std::size_t>(rule);
     if (node) {
         const std::size_t i = static_cast<std::size_t>(*node) * raft::kAllRules.size() + rule_index;

@@ -22,7 +22,7 @@ namespace history {
 struct JudgedRules {
     raft::RuleSet held;    // the condition was true
     raft::RuleSet failed;  // the condition was false
-    raft::RuleSet ignored; // the disabled rules of both sets, which the node did not follow
+    raft::RuleSet ignored; // the rules in either set that are disabled, so that the node did not follow them
 
     raft::RuleSet all() const {
         raft::RuleSet rules = held;
@@ -94,7 +94,8 @@ struct RuleUse {
     friend bool operator==(const RuleUse&, const RuleUse&) = default;
 };
 
-// Counts for each node how often each rule was applied in a branch up to some time, and when last.
+// Counts, for each node, how often each rule was applied in a branch up to some time, and records when it was last
+// applied.
 class RuleUses {
   public:
     explicit RuleUses(int nodes = 0) : uses_(static_cast<std::size_t>(nodes) * raft::kAllRules.size()) {}
@@ -102,7 +103,7 @@ class RuleUses {
     void add(raft::NodeId node, sim::Time at, const JudgedRules& judged);
 
     // The use at one node, or (nullopt) at all nodes together.
-    RuleUse of(raft::Rule rule, std::optional<raft::NodeId> node) const;
+    RuleUse use_of(raft::Rule rule, std::optional<raft::NodeId> node) const;
 
     friend bool operator==(const RuleUses&, const RuleUses&) = default;
 

@@ -30,8 +30,8 @@ bool is_same(const RecordedEvent& ours, const RecordedEvent& theirs) {
     if (a.is(sim::MessageEvent::Kind::Lost)) return ours.page.lost_by(a) == theirs.page.lost_by(b);
     if (a.kind == Record::Kind::Input) return ours.page.input_of(a) == theirs.page.input_of(b);
     if (a.kind != Record::Kind::Client) return true;
-    const sim::ClientEvent our_event = ours.page.client_of(a);
-    const sim::ClientEvent their_event = theirs.page.client_of(b);
+    const sim::ClientEvent our_event = ours.page.client_event_of(a);
+    const sim::ClientEvent their_event = theirs.page.client_event_of(b);
     return our_event.request == their_event.request && our_event.command == their_event.command &&
            our_event.result == their_event.result;
 }
@@ -44,20 +44,21 @@ Run::Run(const sim::Config& config, std::vector<sim::TimedInput> inputs) : confi
 
 Run Run::with_inputs(BranchId branch, std::vector<sim::TimedInput> new_inputs) const {
     const sim::InputSequence old_inputs = inputs(branch);
-    std::size_t same = 0;
-    while (same < old_inputs.size() && same < new_inputs.size() && old_inputs[same] == new_inputs[same])
-        ++same;
+    std::size_t common_count = 0;
+    while (common_count < old_inputs.size() && common_count < new_inputs.size() &&
+           old_inputs[common_count] == new_inputs[common_count])
+        ++common_count;
     sim::Time diverges_at = history(branch).known_until() + 1;
-    if (same < old_inputs.size()) diverges_at = std::min(diverges_at, old_inputs[same].at);
-    if (same < new_inputs.size()) diverges_at = std::min(diverges_at, new_inputs[same].at);
+    if (common_count < old_inputs.size()) diverges_at = std::min(diverges_at, old_inputs[common_count].at);
+    if (common_count < new_inputs.size()) diverges_at = std::min(diverges_at, new_inputs[common_count].at);
     Run other(config_);
     other.max_events_ = max_events_;
     other.branches_.clear();
-    Branch& only = *other.branches_[other.add({.inputs = std::move(new_inputs)})];
-    const sim::InputSequence sequence(only.inputs);
-    only.history = diverges_at > 0 ? history(branch).fork(diverges_at - 1, sequence) : History(config_);
-    only.history->identity_ = only.identity;
-    only.history->extend(sequence, only.history->known_until(), 1); // inputs at the time at which it starts
+    Branch& root = *other.branches_[other.add({.inputs = std::move(new_inputs)})];
+    const sim::InputSequence sequence(root.inputs);
+    root.history = diverges_at > 0 ? history(branch).fork(diverges_at - 1, sequence) : History(config_);
+    root.history->identity_ = root.identity;
+    root.history->extend(sequence, root.history->known_until(), 1); // inputs at the time at which it starts
     return other;
 }
 
@@ -72,7 +73,7 @@ BranchId Run::add(Branch branch) {
 
 BranchId Run::add_root(std::vector<sim::TimedInput> inputs, std::string name) {
     const BranchId id = add({.name = std::move(name), .parent = std::nullopt, .inputs = std::move(inputs)});
-    open(id);
+    ensure_history(id);
     return id;
 }
 
@@ -183,17 +184,17 @@ BranchId Run::record(BranchTime position, const sim::Input& input, bool same_act
     const auto forks_later = [&](const std::unique_ptr<Branch>& other) {
         return other->parent == position.branch && other->forked_at >= position.at;
     };
-    const bool continues = position.at == known_until(position.branch) && inputs_after(position) == 0 &&
-                           std::ranges::none_of(branches_, forks_later);
-    const BranchId id = continues ? position.branch : fork(position);
-    History& history = open(id);
+    const bool extends_branch = position.at == known_until(position.branch) && inputs_after(position) == 0 &&
+                                std::ranges::none_of(branches_, forks_later);
+    const BranchId id = extends_branch ? position.branch : fork(position);
+    History& history = ensure_history(id);
     branches_[id]->inputs.push_back({position.at, input, same_action});
     history.apply_input(branches_[id]->inputs.back());
     history.extend(inputs(id), position.at, 1);
     return id;
 }
 
-History& Run::open(BranchId id) {
+History& Run::ensure_history(BranchId id) {
     Branch& branch = *branches_[id];
     if (branch.history) return *branch.history;
     // The parent nearly always knows the whole shared past.
@@ -223,11 +224,11 @@ sim::Time Run::known_until(BranchId id) const {
 }
 
 sim::Time Run::next_event(BranchTime position) const {
-    const History& known = history(position.branch);
-    assert(position.at <= known.known_until());
-    const std::uint64_t next = known.first_event_at(position.at + 1);
-    return next <= known.event_count() ? known.event(next).record.at
-                                       : known.newest().next_time(inputs(position.branch));
+    const History& branch_history = history(position.branch);
+    assert(position.at <= branch_history.known_until());
+    const std::uint64_t next = branch_history.first_event_at(position.at + 1);
+    return next <= branch_history.event_count() ? branch_history.event(next).record.at
+                                                : branch_history.newest().next_time(inputs(position.branch));
 }
 
 std::uint64_t Run::remaining_capacity() const {
@@ -238,7 +239,7 @@ std::uint64_t Run::remaining_capacity() const {
 }
 
 bool Run::play_towards(BranchTime position, std::uint64_t max_events) {
-    History& history = open(position.branch);
+    History& history = ensure_history(position.branch);
     if (position.at <= history.known_until()) return true;
     if (max_events_ == kUnlimited) history.discard_pages(inputs(position.branch));
     max_events = std::min(max_events, remaining_capacity());
@@ -249,12 +250,12 @@ const sim::World& Run::at(BranchTime position) {
     assert(position.at >= 0 && position.branch < branches_.size());
     while (!play_towards(position, ~std::uint64_t{0}) && !full()) {
     }
-    const History& known = history(position.branch);
-    if (position.at >= known.known_until()) return known.newest_world();
-    const sim::Cursor& keyframe = known.keyframe_before(position.at).start;
-    const bool continues = view_ && view_->branch == position.branch && view_->cursor.now() <= position.at &&
-                           view_->cursor.now() >= keyframe.now();
-    if (!continues) view_.emplace(View{position.branch, keyframe});
+    const History& branch_history = history(position.branch);
+    if (position.at >= branch_history.known_until()) return branch_history.newest_world();
+    const sim::Cursor& keyframe = branch_history.keyframe_at_or_before(position.at).start;
+    const bool can_reuse_view = view_ && view_->branch == position.branch && view_->cursor.now() <= position.at &&
+                                view_->cursor.now() >= keyframe.now();
+    if (!can_reuse_view) view_.emplace(View{position.branch, keyframe});
     view_->cursor.play(inputs(position.branch), position.at);
     return view_->cursor.world();
 }

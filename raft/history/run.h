@@ -24,8 +24,8 @@ struct BranchTime {
     friend bool operator==(const BranchTime&, const BranchTime&) = default;
 };
 
-// A run: a tree of branches that share the same start. Each branch is a list of inputs. Undo, redo, acting in the past,
-// a lesson's "what if" and comparison all refer to a position in this tree.
+// A run: a tree of branches that share the same start. Each branch is a list of inputs. Undo, redo, inputs in the past,
+// a lesson's "what if" and the comparison of branches all refer to positions in this tree.
 class Run {
   public:
     struct Branch {
@@ -91,8 +91,8 @@ class Run {
 
     // The branch must have been played or viewed before.
     const History& history(BranchId id) const { return *branches_[id]->history; }
-    // The time up to which the branch is known. Without a history of its own: what its ancestors know of the shared
-    // past.
+    // The time up to which the branch is known. If it has no history yet, this is as much of the shared past as its
+    // ancestors know.
     sim::Time known_until(BranchId id) const;
     // The time of the next event or input after a known position; kNever: nothing will ever happen again.
     sim::Time next_event(BranchTime position) const;
@@ -120,7 +120,7 @@ class Run {
     // The number of a branch's inputs up to and including a position.
     std::size_t inputs_until(BranchTime position) const;
     // The history of a branch. If there is none yet, creates it from what other branches know of the shared past.
-    History& open(BranchId id);
+    History& ensure_history(BranchId id);
     // How many events may still be recorded.
     std::uint64_t remaining_capacity() const;
 

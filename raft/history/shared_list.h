@@ -90,11 +90,11 @@ class SharedList {
     Slice slice(std::size_t first, std::size_t size) const { return {{this, first}, {this, first + size}}; }
 
     // A reference through which the element can be changed. Copies of the list keep the old value.
-    T& change(std::size_t i) {
+    T& mutable_at(std::size_t i) {
         assert(i < size_);
         return own_chunk_with(i)[i % kChunkSize];
     }
-    T& change_back() { return change(size_ - 1); }
+    T& mutable_back() { return mutable_at(size_ - 1); }
 
     void push_back(T value) {
         if (size_ % kBlockSize == 0) blocks_.push_back(std::make_shared<Block>());

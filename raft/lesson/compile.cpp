@@ -17,21 +17,21 @@ namespace {
 // the steps refer to.
 class Player {
   public:
-    explicit Player(const Setting& setting);
+    explicit Player(const WorldSetup& setup);
 
     const sim::World& world() const { return cursor_.world(); }
     const std::vector<sim::TimedInput>& inputs() const { return inputs_; }
-    StepProgress progress() const { return {cursor_.world(), happened_}; }
+    StepProgress progress() const { return {cursor_.world(), event_counter_}; }
 
     // Must be called for each condition before it is used.
-    void listen_for(const Condition& condition) { happened_.listen_for(condition); }
+    void listen_for(const Condition& condition) { event_counter_.listen_for(condition); }
 
     // Begins a step at the current time: resets the event counts and adds the step's inputs. They take effect 1 µs from
     // now at the earliest.
-    void begin(const std::vector<sim::TimedInput>& inputs);
+    void begin_step(const std::vector<sim::TimedInput>& inputs);
 
     // The time of the last input, if there is one that has not taken effect yet.
-    std::optional<sim::Time> last_pending_input() const;
+    std::optional<sim::Time> last_pending_input_time() const;
 
     // The inputs since the start of the step that had no effect.
     const std::vector<sim::TimedInput>& ineffective_inputs() const { return ineffective_inputs_; }
@@ -46,14 +46,14 @@ class Player {
   private:
     sim::Cursor cursor_;
     std::vector<sim::TimedInput> inputs_;
-    EventCounter happened_; // since the step began
+    EventCounter event_counter_; // since the step began
     std::vector<sim::TimedInput> ineffective_inputs_;
 };
 
-Player::Player(const Setting& setting) : cursor_(setting.config), inputs_(setting.inputs) {}
+Player::Player(const WorldSetup& setup) : cursor_(setup.config), inputs_(setup.inputs) {}
 
-void Player::begin(const std::vector<sim::TimedInput>& inputs) {
-    happened_.reset_counts();
+void Player::begin_step(const std::vector<sim::TimedInput>& inputs) {
+    event_counter_.reset_counts();
     ineffective_inputs_.clear();
     for (sim::TimedInput input : inputs) {
         input.at = cursor_.now() + std::max<sim::Time>(input.at, 1);
@@ -61,13 +61,13 @@ void Player::begin(const std::vector<sim::TimedInput>& inputs) {
     }
 }
 
-std::optional<sim::Time> Player::last_pending_input() const {
+std::optional<sim::Time> Player::last_pending_input_time() const {
     if (cursor_.inputs_applied() == inputs_.size()) return std::nullopt;
     return inputs_.back().at;
 }
 
 void Player::play(sim::Time until) {
-    const sim::Listener listener(happened_, raft::TraceLevel::Events);
+    const sim::Listener listener(event_counter_, raft::TraceLevel::Events);
     const sim::InputSequence sequence(inputs_);
     for (std::size_t next = cursor_.inputs_applied(); next < inputs_.size() && inputs_[next].at <= until; ++next) {
         cursor_.play(sequence.first(next), inputs_[next].at, listener);
@@ -98,15 +98,15 @@ std::string element_path(std::string_view list, std::size_t i) {
 
 // A question whose correct answer is not known yet.
 struct OpenQuestion {
-    std::size_t step = 0;   // index in the compiled lesson
-    std::size_t number = 0; // index in the chapter
+    std::size_t index_in_lesson = 0;
+    std::size_t index_in_chapter = 0;
 };
 
 // Compiles one chapter and appends it to the compiled lesson.
 class ChapterCompiler {
   public:
     ChapterCompiler(CompiledLesson& out, std::size_t chapter)
-        : out_(out), chapter_(out.lesson.chapters[chapter]), index_(chapter), hidden_(chapter_.hidden) {}
+        : out_(out), chapter_(out.lesson.chapters[chapter]), chapter_index_(chapter), hidden_(chapter_.hidden) {}
 
     void compile() {
         for (std::size_t s = 0; s < chapter_.episodes.size(); ++s) {
@@ -117,43 +117,45 @@ class ChapterCompiler {
     }
 
   private:
-    // Reports a defect in a step of this chapter. `part` is the field that is wrong.
-    void report(std::size_t number, const std::string& part, std::string message) {
-        const std::size_t before = out_.first_step(index_);
-        out_.defects.push_back(
-            {before + number, name_of_step(out_.lesson, index_, number) + ": " + part, std::move(message)});
+    // Reports a defect in a step. `step_index` is relative to this chapter, and `field_path` names the field that is
+    // wrong.
+    void report(std::size_t step_index, const std::string& field_path, std::string message) {
+        const std::size_t first_step_index = out_.first_step(chapter_index_);
+        out_.defects.push_back({first_step_index + step_index,
+                                name_of_step(out_.lesson, chapter_index_, step_index) + ": " + field_path,
+                                std::move(message)});
     }
     // Reports a defect in the world that begins with this step.
-    void report_world_defect(std::size_t number, const std::string& part, std::string message) {
-        if (number > 0) return report(number, part, std::move(message));
-        out_.defects.push_back(
-            {out_.first_step(index_), element_path("chapters", index_) + '.' + part, std::move(message)});
+    void report_world_defect(std::size_t step_index, const std::string& field_path, std::string message) {
+        if (step_index > 0) return report(step_index, field_path, std::move(message));
+        out_.defects.push_back({out_.first_step(chapter_index_),
+                                element_path("chapters", chapter_index_) + '.' + field_path, std::move(message)});
     }
 
-    void compile_episode(const Episode& episode, std::size_t end) {
-        Player player(episode.setting);
-        listen_for(player, episode.setting.begin);
-        for (std::size_t number = episode.first_step; number < end; ++number)
-            listen_for(player, chapter_.steps[number]);
+    void compile_episode(const Episode& episode, std::size_t end_step) {
+        Player player(episode.setup);
+        listen_for(player, episode.setup.begin);
+        for (std::size_t step_index = episode.first_step; step_index < end_step; ++step_index)
+            listen_for(player, chapter_.steps[step_index]);
         open_questions_.clear();
         stuck_ = false;
         const auto report_begin_defect = [&](std::string message) {
             report_world_defect(episode.first_step, "world.begin", std::move(message));
         };
-        if (episode.setting.begin) play(player, *episode.setting.begin, report_begin_defect);
-        if (const auto late = player.last_pending_input()) {
+        if (episode.setup.begin) play(player, *episode.setup.begin, report_begin_defect);
+        if (const auto late = player.last_pending_input_time()) {
             report_world_defect(episode.first_step, "world.inputs",
                                 "has an input at " + format_ms(*late) +
                                     ", expected none after the first beat begins, at " + format_ms(player.world().now));
         }
-        for (std::size_t number = episode.first_step; number < end; ++number)
-            compile_step(player, number);
+        for (std::size_t step_index = episode.first_step; step_index < end_step; ++step_index)
+            compile_step(player, step_index);
         for (const OpenQuestion& question : open_questions_) {
             if (stuck_) break;
-            report(question.number, "ask.decided_at",
+            report(question.index_in_chapter, "ask.decided_at",
                    "is no beat of the same world at or after this one, expected one");
         }
-        out_.episodes.push_back({episode.setting.config, player.inputs()});
+        out_.episodes.push_back({episode.setup.config, player.inputs()});
     }
 
     static void listen_for(Player& player, const std::optional<Until>& until) {
@@ -171,30 +173,31 @@ class ChapterCompiler {
 
     static std::vector<std::optional<raft::Command>> choice_commands(const Question& question,
                                                                      const sim::World& world) {
-        std::vector<std::optional<raft::Command>> entries(question.choices.size());
-        for (std::size_t i = 0; i < entries.size(); ++i) {
+        std::vector<std::optional<raft::Command>> commands(question.choices.size());
+        for (std::size_t i = 0; i < commands.size(); ++i) {
             const Choice& choice = question.choices[i];
             if (choice.kind != Choice::Kind::Entry) continue;
             const sim::Server& server = world.servers[choice.node];
             const raft::Log& log = server.up ? server.node.log : server.disk.log;
-            if (choice.index <= log.last_index()) entries[i] = log.at(choice.index).command;
+            if (choice.index <= log.last_index()) commands[i] = log.at(choice.index).command;
         }
-        return entries;
+        return commands;
     }
 
-    void compile_step(Player& player, std::size_t number) {
-        const Step& step = chapter_.steps[number];
+    void compile_step(Player& player, std::size_t step_index) {
+        const Step& step = chapter_.steps[step_index];
         for (const std::string& part : step.show)
             hidden_.erase(part);
         hidden_.insert(step.hide.begin(), step.hide.end());
 
-        CompiledStep compiled{.chapter = index_, .number = number, .episode = out_.episodes.size(), .question = {}};
+        CompiledStep compiled{
+            .chapter = chapter_index_, .index_in_chapter = step_index, .episode = out_.episodes.size(), .question = {}};
         compiled.hidden = hidden_;
         compiled.start = compiled.end = player.world().now;
         if (step.question) compiled.choice_commands = choice_commands(*step.question, player.world());
         if (stuck_) return out_.steps.push_back(compiled);
-        player.begin(step.inputs);
-        play_step(player, step, number);
+        player.begin_step(step.inputs);
+        play_step(player, step, step_index);
         compiled.end = player.world().now;
         compiled.condition_met_at = condition_met_at_.value_or(compiled.end);
         if (step.camera) compiled.camera = members(*step.camera, player.world());
@@ -202,20 +205,20 @@ class ChapterCompiler {
         if (stuck_) return;
 
         if (step.camera && compiled.camera.empty()) {
-            report(number, "camera", "looks at nobody at the beat's end, expected a node that is there");
+            report(step_index, "camera", "looks at nobody at the beat's end, expected a node that is there");
         }
-        check_inputs(player, step, compiled, number);
-        check_claims(player, step, number);
-        check_pointers(player, step, number);
-        if (step.question) open_questions_.push_back({out_.steps.size() - 1, number});
+        check_inputs(player, step, compiled, step_index);
+        check_claims(player, step, step_index);
+        check_pointers(player, step, step_index);
+        if (step.question) open_questions_.push_back({out_.steps.size() - 1, step_index});
         answer_questions(player, step);
     }
 
-    void play_step(Player& player, const Step& step, std::size_t number) {
+    void play_step(Player& player, const Step& step, std::size_t step_index) {
         condition_met_at_.reset();
-        const auto report_until_defect = [&](std::string message) { report(number, "until", std::move(message)); };
+        const auto report_until_defect = [&](std::string message) { report(step_index, "until", std::move(message)); };
         if (step.until) return play(player, *step.until, report_until_defect);
-        if (const auto last = player.last_pending_input()) player.play(*last);
+        if (const auto last = player.last_pending_input_time()) player.play(*last);
     }
 
     template <class ReportDefect>
@@ -235,36 +238,36 @@ class ChapterCompiler {
         }
         stuck_ = false;
         condition_met_at_ = player.world().now;
-        player.play(player.world().now + until.then);
+        player.play(player.world().now + until.extra_time);
     }
 
-    void check_inputs(const Player& player, const Step& step, const CompiledStep& compiled, std::size_t number) {
+    void check_inputs(const Player& player, const Step& step, const CompiledStep& compiled, std::size_t step_index) {
         for (std::size_t i = 0; i < step.inputs.size(); ++i) {
             if (compiled.start + step.inputs[i].at <= compiled.end) continue;
-            report(number, "inputs",
+            report(step_index, "inputs",
                    "has one after " + format_ms(step.inputs[i].at) + ", expected none after the beat's end, at " +
                        format_ms(compiled.end - compiled.start));
         }
         for (const sim::TimedInput& input : player.ineffective_inputs()) {
-            report(number, "inputs",
+            report(step_index, "inputs",
                    "has a \"" + std::string(sim::name_of(input.input)) + "\" after " +
                        format_ms(input.at - compiled.start) + " that changes nothing, expected inputs that do");
         }
     }
 
-    void check_claims(const Player& player, const Step& step, std::size_t number) {
+    void check_claims(const Player& player, const Step& step, std::size_t step_index) {
         for (std::size_t i = 0; i < step.expect.size(); ++i) {
             if (holds(step.expect[i], player.progress())) continue;
-            report(number, element_path("expect", i),
+            report(step_index, element_path("expect", i),
                    "is not true at the beat's end, at " + format_ms(player.world().now) + " of its world (" +
                        describe_actual(step.expect[i], player.progress()) + "), expected a true claim");
         }
     }
 
-    void check_pointers(const Player& player, const Step& step, std::size_t number) {
+    void check_pointers(const Player& player, const Step& step, std::size_t step_index) {
         for (std::size_t i = 0; i < step.pointers.size(); ++i) {
             if (!resolve(std::span(&step.pointers[i], 1), player.world()).empty()) continue;
-            report(number, element_path("point", i),
+            report(step_index, element_path("point", i),
                    "points at nothing at the beat's end, at " + format_ms(player.world().now) +
                        " of its world, expected something that is there");
         }
@@ -274,10 +277,10 @@ class ChapterCompiler {
     void answer_questions(const Player& player, const Step& step) {
         bool answered = false;
         for (const OpenQuestion& open : open_questions_) {
-            const Question& question = *chapter_.steps[open.number].question;
+            const Question& question = *chapter_.steps[open.index_in_chapter].question;
             if (question.decided_at != step.id) continue;
             if (answered) {
-                report(open.number, "ask.decided_at",
+                report(open.index_in_chapter, "ask.decided_at",
                        "is beat \"" + step.id +
                            "\", which answers another question already, expected a beat that answers one");
             }
@@ -285,7 +288,7 @@ class ChapterCompiler {
             answered = true;
         }
         std::erase_if(open_questions_, [&](const OpenQuestion& open) {
-            return chapter_.steps[open.number].question->decided_at == step.id;
+            return chapter_.steps[open.index_in_chapter].question->decided_at == step.id;
         });
     }
 
@@ -298,16 +301,16 @@ class ChapterCompiler {
             ++true_choices;
         }
         if (true_choices != 1) {
-            return report(open.number, "ask.choices",
+            return report(open.index_in_chapter, "ask.choices",
                           std::to_string(true_choices) + " of them come true at beat \"" + question.decided_at +
                               "\", expected exactly one");
         }
-        out_.steps[open.step].question = CompiledQuestion{correct, out_.steps.size() - 1};
+        out_.steps[open.index_in_lesson].question = CompiledQuestion{correct, out_.steps.size() - 1};
     }
 
     CompiledLesson& out_;
     const Chapter& chapter_;
-    const std::size_t index_;
+    const std::size_t chapter_index_;
     HiddenParts hidden_;
     std::vector<OpenQuestion> open_questions_;
     std::optional<sim::Time> condition_met_at_; // when the current step's condition became true
@@ -374,8 +377,8 @@ void check_text(const TextLocation& location, const Texts& texts, const std::vec
 }
 
 // Returns the name of the part that displays a pointer's target, or "" for nodes, which are always visible.
-struct PartThatShows {
-    std::string_view operator()(const PointNodes& pointer) const {
+struct PartNameOfPointer {
+    std::string_view operator()(const NodesPointer& pointer) const {
         switch (pointer.part) {
             case sim::NodePart::Node: break;
             case sim::NodePart::Timer: return "rings";
@@ -386,15 +389,15 @@ struct PartThatShows {
         }
         return {};
     }
-    std::string_view operator()(const PointEntry&) const { return "logs"; }
-    std::string_view operator()(const PointMessages& pointer) const {
+    std::string_view operator()(const EntryPointer&) const { return "logs"; }
+    std::string_view operator()(const MessagesPointer& pointer) const {
         const auto& type = pointer.message.type;
         const bool is_client_message = type == MessageType::ClientRequest || type == MessageType::ClientReply;
         return is_client_message ? "clients" : "messages";
     }
-    std::string_view operator()(const PointLink&) const { return "links"; }
-    std::string_view operator()(const PointClient&) const { return "clients"; }
-    std::string_view operator()(const PointPart& pointer) const { return pointer.name; }
+    std::string_view operator()(const LinkPointer&) const { return "links"; }
+    std::string_view operator()(const ClientPointer&) const { return "clients"; }
+    std::string_view operator()(const PartPointer& pointer) const { return pointer.name; }
 };
 
 void check_step(const Step& step, const HiddenParts& hidden, const TextLocation& location,
@@ -404,7 +407,7 @@ void check_step(const Step& step, const HiddenParts& hidden, const TextLocation&
                            "is missing, expected a few words for what the beat waits for"});
     }
     for (std::size_t i = 0; i < step.pointers.size(); ++i) {
-        if (!hidden.contains(std::visit(PartThatShows{}, step.pointers[i]))) continue;
+        if (!hidden.contains(std::visit(PartNameOfPointer{}, step.pointers[i]))) continue;
         defects.push_back({location.step, location.path + "point[" + std::to_string(i) + ']',
                            "points at what is hidden here, expected something that is shown"});
     }
@@ -420,7 +423,7 @@ CompiledLesson check(Lesson lesson) {
     });
     for (std::size_t i = 0; i < out.steps.size(); ++i) {
         const CompiledStep& compiled = out.steps[i];
-        const std::string name = name_of_step(checked, compiled.chapter, compiled.number);
+        const std::string name = name_of_step(checked, compiled.chapter, compiled.index_in_chapter);
         check_step(out.step(i), compiled.hidden, {i, name + ": "}, out.defects);
     }
     std::ranges::stable_sort(out.defects, {}, &Defect::step);

@@ -25,11 +25,11 @@ struct CompiledQuestion {
     std::size_t decided_at = 0; // index of the step at whose end the answer is known
 };
 
-// One step with its time range. `chapter`, `number` and `episode` are indexes into the lesson and the compiled lesson.
+// One step with its time range. `chapter` and `index_in_chapter` locate it in the lesson.
 struct CompiledStep {
     std::size_t chapter = 0;
-    std::size_t number = 0;  // in the chapter
-    std::size_t episode = 0; // in CompiledLesson::episodes
+    std::size_t index_in_chapter = 0;
+    std::size_t episode = 0; // index in CompiledLesson::episodes
 
     // The step plays its episode from `start` to `end`; if they are equal, no time passes. The next step of the episode
     // starts at this one's end, and its first inputs follow at least 1 µs later, so the world at `end` contains no
@@ -41,7 +41,8 @@ struct CompiledStep {
     raft::NodeSet camera; // the nodes to zoom in on, as of the end of the step; empty: show everything
     HiddenParts hidden;   // after `show` and `hide` of all steps up to this one
     std::optional<CompiledQuestion> question;
-    // For each choice that is a log entry: the entry's command when the question is asked, nullopt if there is none.
+    // One element per choice: if the choice is a log entry that exists when the question is asked, the entry's command;
+    // otherwise nullopt.
     std::vector<std::optional<raft::Command>> choice_commands;
 };
 
@@ -55,13 +56,13 @@ struct CompiledLesson {
     // time limit.
     std::vector<Defect> defects;
 
-    const Step& step(std::size_t i) const { return lesson.chapters[steps[i].chapter].steps[steps[i].number]; }
+    const Step& step(std::size_t i) const { return lesson.chapters[steps[i].chapter].steps[steps[i].index_in_chapter]; }
     const Chapter& chapter_of(std::size_t i) const { return lesson.chapters[steps[i].chapter]; }
 
-    // The first step of a chapter.
+    // Returns the index of the chapter's first step.
     std::size_t first_step(std::size_t chapter) const;
 
-    // The step with this id, if there is one.
+    // Returns the index of the step with this id, if there is one.
     std::optional<std::size_t> find_step(std::string_view id) const;
 };
 

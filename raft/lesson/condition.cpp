@@ -18,8 +18,8 @@ bool same_entry(const raft::Entry& a, const raft::Entry& b) {
 }
 
 template <class T>
-bool is_unset_or_equal(const std::optional<T>& condition, const T& found) {
-    return !condition || *condition == found;
+bool is_unset_or_equal(const std::optional<T>& expected, const T& actual) {
+    return !expected || *expected == actual;
 }
 
 bool matches_description(const NodesAre& condition, const sim::Server& server) {
@@ -33,8 +33,8 @@ bool matches_description(const NodesAre& condition, const sim::Server& server) {
         return false;
     if (condition.value && (!server.up || node.machine.value != *condition.value)) return false;
     if (!is_unset_or_equal(condition.commit, node.commit_index)) return false;
-    if (condition.committed && node.commit_index < *condition.committed) return false;
-    if (condition.stored && last < *condition.stored) return false;
+    if (condition.min_commit && node.commit_index < *condition.min_commit) return false;
+    if (condition.min_last_index && last < *condition.min_last_index) return false;
     if (!is_unset_or_equal(condition.uncommitted, last - std::min(node.commit_index, last))) return false;
     if (!is_unset_or_equal(condition.votes, static_cast<std::uint64_t>(node.votes_granted.size()))) return false;
     if (condition.log && !std::ranges::equal(node.log.entries(), condition.log->entries, same_entry)) return false;
@@ -105,13 +105,13 @@ struct Evaluate {
         return true;
     }
     bool operator()(const ClaimIs& condition) const {
-        // With a rule disabled, the UI does not offer this claim, but a lesson may still wait for it.
-        const bool is_always_valid = std::holds_alternative<why::SurvivesFailure>(condition.claim);
-        return (is_always_valid || why::is_applicable(condition.claim, progress.world)) &&
+        // The UI does not offer this claim while a rule is disabled, but a lesson may still wait for it.
+        const bool is_always_applicable = std::holds_alternative<why::SurvivesFailure>(condition.claim);
+        return (is_always_applicable || why::is_applicable(condition.claim, progress.world)) &&
                why::is_true(condition.claim, progress.world);
     }
     bool operator()(const Happened& condition) const {
-        const int count = progress.happened.count(condition);
+        const int count = progress.event_counts.count(condition);
         return condition.count ? count == *condition.count : count > 0;
     }
     bool operator()(const AllOf& condition) const {
@@ -239,7 +239,7 @@ bool is_event_name(std::string_view name) {
     const auto is_in = [&](const auto& names) { return std::ranges::find(names, name) != names.end(); };
     return is_in(raft::kNodeEventNames) || is_in(sim::kMessageEventNames) || is_in(sim::kClientEventNames) ||
            name == sim::kTimerFires || name == sim::kDiskWritten ||
-           sim::any_input_kind([&]<class Kind>(const Kind*) { return name == sim::InputForm<Kind>::kName; });
+           sim::any_input_kind([&]<class Kind>(const Kind*) { return name == sim::InputSchema<Kind>::kName; });
 }
 
 // --- Explaining a failure ---
@@ -297,8 +297,8 @@ std::string server_text(const NodesAre& condition, const sim::Server& server) {
     if (condition.term) parts.push_back("of term " + number(node.current_term));
     if (condition.voted_for) parts.push_back(vote_text(node));
     if (condition.value && server.up) parts.push_back("at value " + std::to_string(node.machine.value));
-    if (condition.commit || condition.committed) parts.push_back("commit index " + number(node.commit_index));
-    if (condition.stored) parts.push_back("last index " + number(last));
+    if (condition.commit || condition.min_commit) parts.push_back("commit index " + number(node.commit_index));
+    if (condition.min_last_index) parts.push_back("last index " + number(last));
     if (condition.uncommitted) {
         parts.push_back(number(last - std::min(node.commit_index, last)) + " uncommitted");
     }
@@ -365,9 +365,9 @@ struct DescribeActual {
         return "it lacks " + join(missing, ", ");
     }
     std::string operator()(const Happened& condition) const {
-        return condition.name + ": " + std::to_string(progress.happened.count(condition)) + " times";
+        return condition.name + ": " + std::to_string(progress.event_counts.count(condition)) + " times";
     }
-    std::string operator()(const AllOf& condition) const { return first_false(condition.parts); }
+    std::string operator()(const AllOf& condition) const { return describe_first_false(condition.parts); }
     std::string operator()(const AnyOf& condition) const {
         std::vector<std::string> parts;
         for (const Condition& part : condition.parts)
@@ -378,7 +378,7 @@ struct DescribeActual {
     std::string operator()(const Not& condition) const { return std::visit(*this, condition.part.front()); }
 
   private:
-    std::string first_false(const std::vector<Condition>& parts) const {
+    std::string describe_first_false(const std::vector<Condition>& parts) const {
         const auto failing =
             std::ranges::find_if(parts, [this](const Condition& part) { return !holds(part, progress); });
         return std::visit(*this, failing == parts.end() ? parts.front() : *failing);

@@ -35,13 +35,13 @@ struct NodesAre {
     std::optional<raft::Term> term;
     std::optional<raft::NodeId> voted_for; // kNobody: it has not voted in its term
     std::optional<std::int64_t> value;
-    std::optional<raft::Index> commit;        // the commit index
-    std::optional<raft::Index> committed;     // the minimum commit index
-    std::optional<raft::Index> stored;        // the minimum last index of the log
-    std::optional<std::uint64_t> uncommitted; // number of uncommitted entries
-    std::optional<std::uint64_t> votes;       // number of votes that a candidate has, its own included
-    std::optional<Log> log;                   // the whole log
-    std::optional<HasEntry> has_entry;        // one entry of the log
+    std::optional<raft::Index> commit; // the commit index
+    std::optional<raft::Index> min_commit;
+    std::optional<raft::Index> min_last_index; // the log's last index is at least this
+    std::optional<std::uint64_t> uncommitted;  // number of uncommitted entries
+    std::optional<std::uint64_t> votes;        // number of votes that a candidate has, its own included
+    std::optional<Log> log;                    // the whole log
+    std::optional<HasEntry> has_entry;         // one entry of the log
 
     friend bool operator==(const NodesAre&, const NodesAre&) = default;
 };
@@ -66,7 +66,7 @@ struct LogsAgree {
     friend bool operator==(const LogsAgree&, const LogsAgree&) = default;
 };
 
-// Matching messages are in flight and will arrive: `count` of them, or without a count at least one.
+// Matching messages are in flight and will arrive: exactly `count` of them, or at least one if `count` is unset.
 struct InFlight {
     MessagePattern message;
     std::optional<int> count;
@@ -79,8 +79,8 @@ struct LinksAre {
     friend bool operator==(const LinksAre&, const LinksAre&) = default;
 };
 
-// A matching event happened since the step began: `count` times, or without a count at least once. `name` is the name
-// of a trace event ("becomes_leader", "message_delivered", "client_done", "kill" …).
+// A matching event happened since the step began: exactly `count` times, or at least once if `count` is unset. `name`
+// is the name of a trace event ("becomes_leader", "message_delivered", "client_done", "kill" …).
 struct Happened {
     std::string name;
     std::optional<Group> node;
@@ -95,7 +95,7 @@ struct Happened {
     friend bool operator==(const Happened&, const Happened&) = default;
 };
 
-// One of the claims that "why not" can explain is true.
+// The claim is true. Any claim that "why not" can explain is allowed.
 struct ClaimIs {
     why::Claim claim;
     friend bool operator==(const ClaimIs&, const ClaimIs&) = default;
@@ -146,7 +146,7 @@ class EventCounter {
 // The current world, and the counts of events since the step began.
 struct StepProgress {
     const sim::World& world;
-    const EventCounter& happened;
+    const EventCounter& event_counts;
 };
 
 bool holds(const Condition& condition, const StepProgress& progress);
@@ -154,8 +154,8 @@ bool holds(const Condition& condition, const StepProgress& progress);
 // Returns whether the simulator has an event with this name.
 bool is_event_name(std::string_view name);
 
-// Explains to the author of a lesson why a condition does not hold, by the actual state in a few words: "A: follower,
-// of term 3", "becomes_leader: 2 times".
+// Describes the actual state in a few words, to show the author of a lesson why a condition does not hold: "A:
+// follower, of term 3", "becomes_leader: 2 times".
 std::string describe_actual(const Condition& condition, const StepProgress& progress);
 
 // All nodes in one line: "A: leader, term 2, log [1: SET 5], commit index 1; B: stopped, …".

@@ -76,8 +76,8 @@ Condition read_nodes_are(const Fields& fields, int nodes) {
     if (const Field vote = fields["voted_for"]; vote.present()) condition.voted_for = read_vote(vote, nodes);
     if (const Field value = fields["value"]; value.present()) condition.value = read_number(value);
     if (const Field commit = fields["commit"]; commit.present()) condition.commit = read_index(commit);
-    if (const Field committed = fields["committed"]; committed.present()) condition.committed = read_index(committed);
-    if (const Field stored = fields["stored"]; stored.present()) condition.stored = read_index(stored);
+    if (const Field committed = fields["committed"]; committed.present()) condition.min_commit = read_index(committed);
+    if (const Field stored = fields["stored"]; stored.present()) condition.min_last_index = read_index(stored);
     if (const Field uncommitted = fields["uncommitted"]; uncommitted.present())
         condition.uncommitted = read_index(uncommitted);
     if (const Field votes = fields["votes"]; votes.present()) {
@@ -103,7 +103,7 @@ Condition read_leader(const Fields& fields, int nodes) {
 }
 
 template <raft::Role kRole>
-Condition read_count(const Fields& fields, int) {
+Condition read_role_count(const Fields& fields, int) {
     constexpr std::string_view kKey = kRole == raft::Role::Leader ? "leaders" : "candidates";
     fields.allow_only({kKey});
     return RoleCount{kRole, static_cast<int>(fields[kKey].integer(0, raft::kMaxNodes))};
@@ -166,7 +166,7 @@ Condition read_claim(const Fields& fields, int nodes) {
 
 std::optional<raft::Rule> read_rule(const Field& field) {
     if (!field.present()) return std::nullopt;
-    const std::string expected = "a rule's id such as \"" + std::string(raft::kRules.front().id) + '"';
+    const std::string expected = "a rule's id such as \"" + std::string(raft::kFigure2Rules.front().id) + '"';
     const auto rule = raft::find_rule(field.name(expected));
     if (!rule) field.reject(expected);
     return rule;
@@ -175,9 +175,9 @@ std::optional<raft::Rule> read_rule(const Field& field) {
 Condition read_event(const Fields& fields, int nodes) {
     fields.allow_only({"event", "node", "peer", "index", "term", "rule", "held", "message", "client", "count"});
     Happened condition;
-    const Field name = fields["event"];
-    condition.name = name.name("the name of an event such as \"becomes_leader\"");
-    if (!is_event_name(condition.name)) name.reject("the name of an event such as \"becomes_leader\"");
+    const Field event_field = fields["event"];
+    condition.name = event_field.name("the name of an event such as \"becomes_leader\"");
+    if (!is_event_name(condition.name)) event_field.reject("the name of an event such as \"becomes_leader\"");
     if (const Field node = fields["node"]; node.present()) condition.node = read_group(node, nodes);
     if (const Field peer = fields["peer"]; peer.present()) condition.peer = peer.node(nodes);
     if (const Field index = fields["index"]; index.present()) condition.index = read_index(index);
@@ -235,8 +235,8 @@ constexpr std::array kConditionKinds{
     ConditionKind{"under_way", read_in_flight},
     ConditionKind{"links", read_links},
     ConditionKind{"leader", read_leader},
-    ConditionKind{"leaders", read_count<raft::Role::Leader>},
-    ConditionKind{"candidates", read_count<raft::Role::Candidate>},
+    ConditionKind{"leaders", read_role_count<raft::Role::Leader>},
+    ConditionKind{"candidates", read_role_count<raft::Role::Candidate>},
     ConditionKind{"client", read_client},
     ConditionKind{"nodes", read_nodes_are},
 };

@@ -10,7 +10,7 @@
 
 namespace lesson {
 
-// Reads a condition from a lesson file: an object with a key that says what kind it is ("nodes", "leader", "leaders",
+// Reads a condition from a lesson file: an object with a key that identifies its kind ("nodes", "leader", "leaders",
 // "candidates", "client", "logs", "under_way", "links", "event", "so", "all", "any", "not").
 Condition read_condition(const file::Field& field, int nodes);
 

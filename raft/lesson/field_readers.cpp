@@ -13,7 +13,7 @@ namespace {
 using file::Field;
 using file::Fields;
 
-// Messages have the same names as elsewhere in files.
+// Message types have the same names as in event files.
 constexpr auto kMessageTypes = [] {
     std::array<Keyword<MessageType>, raft::kBodyNames.size()> keywords{};
     for (std::size_t i = 0; i < keywords.size(); ++i)
@@ -28,7 +28,7 @@ constexpr std::array<Keyword<Group::Kind>, 4> kGroups{{
     {"majority", Group::Kind::Majority},
 }};
 
-constexpr std::array<Keyword<sim::NodePart>, 6> kParts{{
+constexpr std::array<Keyword<sim::NodePart>, 6> kNodeParts{{
     {"node", sim::NodePart::Node},
     {"ring", sim::NodePart::Timer},
     {"value", sim::NodePart::Value},
@@ -40,16 +40,16 @@ constexpr std::array<Keyword<sim::NodePart>, 6> kParts{{
 Pointer read_entry(const Field& field, int nodes) {
     const Fields fields(field);
     fields.allow_only({"nodes", "index"});
-    return PointEntry{read_group(fields["nodes"], nodes),
-                      static_cast<raft::Index>(fields["index"].integer(1, 1'000'000))};
+    return EntryPointer{read_group(fields["nodes"], nodes),
+                        static_cast<raft::Index>(fields["index"].integer(1, 1'000'000))};
 }
 
 Pointer read_link(const Field& field, int nodes) {
     if (field.list("a list of two nodes such as [\"A\", \"B\"]").size() != 2) {
         field.reject("a list of two nodes such as [\"A\", \"B\"]");
-        return PointLink{};
+        return LinkPointer{};
     }
-    const PointLink link{field.element(0).node(nodes), field.element(1).node(nodes)};
+    const LinkPointer link{field.element(0).node(nodes), field.element(1).node(nodes)};
     if (link.from == link.to) field.element(1).reject("another node than the first");
     return link;
 }
@@ -68,12 +68,12 @@ std::string read_name(const Field& field, std::span<const std::string_view> name
     return text;
 }
 
-Group read_group(const Field& field, int nodes, bool majority) {
-    const std::string expected = std::string("leader, running, all") + (majority ? ", majority" : "") +
+Group read_group(const Field& field, int nodes, bool allow_majority) {
+    const std::string expected = std::string("leader, running, all") + (allow_majority ? ", majority" : "") +
                                  " or the names of nodes such as \"AB\", from " + file::node_names(nodes);
     const std::string text = field.name(expected);
     const auto* group = std::ranges::find(kGroups, text, &Keyword<Group::Kind>::name);
-    if (group != kGroups.end() && (majority || group->value != Group::Kind::Majority)) return {group->value, {}};
+    if (group != kGroups.end() && (allow_majority || group->value != Group::Kind::Majority)) return {group->value, {}};
     const auto named = file::parse_nodes(text, nodes);
     if (!named) field.reject(expected);
     return {Group::Kind::Named, named.value_or(raft::NodeSet{})};
@@ -110,7 +110,7 @@ MessagePattern read_message_pattern(const Field& field, int nodes) {
     if (fields["client"].present()) {
         pattern.client = static_cast<raft::ClientId>(fields["client"].integer(1, sim::kMaxClientId));
     }
-    if (fields["entries"].present()) pattern.entries = fields["entries"].boolean();
+    if (fields["entries"].present()) pattern.has_entries = fields["entries"].boolean();
     if (fields["granted"].present()) pattern.granted = fields["granted"].boolean();
     return pattern;
 }
@@ -121,16 +121,16 @@ Pointer read_pointer(const Field& field, int nodes, const PartNames& parts) {
     const auto* members = field.present() ? std::get_if<file::JsonValue::Object>(&field.value()->value) : nullptr;
     if (members == nullptr || members->size() != 1) {
         field.problem().add(field.path(), "expected an object with exactly one key, what to point at");
-        return PointPart{};
+        return PartPointer{};
     }
-    for (const Keyword<sim::NodePart>& part : kParts) {
-        if (fields[part.name].present()) return PointNodes{part.value, read_group(fields[part.name], nodes)};
+    for (const Keyword<sim::NodePart>& part : kNodeParts) {
+        if (fields[part.name].present()) return NodesPointer{part.value, read_group(fields[part.name], nodes)};
     }
     if (fields["entry"].present()) return read_entry(fields["entry"], nodes);
-    if (fields["message"].present()) return PointMessages{read_message_pattern(fields["message"], nodes)};
+    if (fields["message"].present()) return MessagesPointer{read_message_pattern(fields["message"], nodes)};
     if (fields["link"].present()) return read_link(fields["link"], nodes);
-    if (fields["panel"].present()) return PointPart{read_name(fields["panel"], parts.to_point_at)};
-    return PointClient{static_cast<raft::ClientId>(fields["client"].integer(1, sim::kMaxClientId))};
+    if (fields["panel"].present()) return PartPointer{read_name(fields["panel"], parts.to_point_at)};
+    return ClientPointer{static_cast<raft::ClientId>(fields["client"].integer(1, sim::kMaxClientId))};
 }
 
 } // namespace lesson

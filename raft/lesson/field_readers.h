@@ -33,13 +33,13 @@ Value read_keyword(const file::Field& field, const std::array<Keyword<Value>, N>
     return found == keywords.end() ? keywords.front().value : found->value;
 }
 
-// Reads "AB", "leader", "running" or "all", and with `majority` also "majority".
-Group read_group(const file::Field& field, int nodes, bool majority = false);
+// Reads "AB", "leader", "running" or "all"; also "majority" if `allow_majority` is true.
+Group read_group(const file::Field& field, int nodes, bool allow_majority = false);
 
 // Reads one or more nodes: "AB".
 raft::NodeSet read_nodes(const file::Field& field, int nodes);
 
-// Reads a text by language: { "en": …, "zh": … }. A language that the lesson does not have is a problem, a missing
+// Reads a text by language: { "en": …, "zh": … }. A language that the lesson does not have is a problem; a missing
 // translation is not.
 Texts read_texts(const file::Field& field, const std::vector<std::string>& languages);
 

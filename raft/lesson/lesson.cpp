@@ -11,11 +11,11 @@ std::vector<Span> spans(std::string_view text) {
     std::vector<Span> spans;
     bool bold = false;
     while (true) {
-        const std::size_t mark = text.find(kBoldMarker);
-        const std::string_view piece = text.substr(0, mark);
+        const std::size_t marker = text.find(kBoldMarker);
+        const std::string_view piece = text.substr(0, marker);
         if (!piece.empty()) spans.push_back({piece, bold});
-        if (mark == std::string_view::npos) return spans;
-        text.remove_prefix(mark + kBoldMarker.size());
+        if (marker == std::string_view::npos) return spans;
+        text.remove_prefix(marker + kBoldMarker.size());
         bold = !bold;
     }
 }
@@ -27,11 +27,12 @@ std::string strip_markup(std::string_view text) {
     return result;
 }
 
-std::string name_of_step(const Lesson& lesson, std::size_t chapter, std::size_t number) {
-    std::size_t before = 0;
+std::string name_of_step(const Lesson& lesson, std::size_t chapter, std::size_t index_in_chapter) {
+    std::size_t earlier_steps = 0;
     for (std::size_t i = 0; i < chapter; ++i)
-        before += lesson.chapters[i].steps.size();
-    return "beat " + std::to_string(before + number + 1) + " '" + lesson.chapters[chapter].steps[number].id + "'";
+        earlier_steps += lesson.chapters[i].steps.size();
+    return "beat " + std::to_string(earlier_steps + index_in_chapter + 1) + " '" +
+           lesson.chapters[chapter].steps[index_in_chapter].id + "'";
 }
 
 } // namespace lesson

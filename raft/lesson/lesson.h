@@ -32,8 +32,8 @@ using HiddenParts = std::set<std::string, std::less<>>;
 
 // --- Texts ---
 
-// A text in all languages of a lesson.
-// The languages are in the order of Lesson::languages. Texts mark important words with **double stars**.
+// A text in all languages of a lesson, in the order of Lesson::languages. Bold words are marked with **double
+// asterisks**.
 class Texts {
   public:
     void add(std::string language, std::string text) { texts_.emplace_back(std::move(language), std::move(text)); }
@@ -69,10 +69,10 @@ struct Span {
     friend bool operator==(const Span&, const Span&) = default;
 };
 
-// Splits a text at its double stars.
+// Splits a text at its ** markers.
 std::vector<Span> spans(std::string_view text);
 
-// Removes the double stars from a text.
+// Removes the ** markers from a text.
 std::string strip_markup(std::string_view text);
 
 // --- Steps and chapters ---
@@ -83,7 +83,7 @@ struct Until {
     std::optional<sim::Time> time; // since the start of the step
     std::optional<Condition> condition;
 
-    sim::Time then = 0;                          // how much longer to play after the condition became true
+    sim::Time extra_time = 0;                    // how much longer to play after the condition became true
     sim::Time within = 5000 * sim::kMillisecond; // since the start of the step; a condition not met by then is a defect
 
     friend bool operator==(const Until&, const Until&) = default;
@@ -96,7 +96,7 @@ struct Choice {
     raft::NodeId node = 0;  // Node, Entry
     raft::Index index = 0;  // Entry
     Texts text;             // Text
-    Condition correct_when; // the choice is correct if this holds at the end of the step `decided_at`
+    Condition correct_when; // the choice is correct if this holds at the end of the step Question::decided_at
     friend bool operator==(const Choice&, const Choice&) = default;
 };
 
@@ -135,17 +135,17 @@ struct Step {
 };
 
 // The world in which steps play: the cluster at time 0, its inputs, and when the first step begins.
-struct Setting {
+struct WorldSetup {
     sim::Config config;
     std::vector<sim::TimedInput> inputs;
     std::optional<Until> begin; // nullopt: at time 0
 
-    friend bool operator==(const Setting&, const Setting&) = default;
+    friend bool operator==(const WorldSetup&, const WorldSetup&) = default;
 };
 
 // Consecutive steps that share a world.
 struct Episode {
-    Setting setting;
+    WorldSetup setup;
     std::size_t first_step = 0; // index in the chapter
 
     friend bool operator==(const Episode&, const Episode&) = default;
@@ -185,8 +185,8 @@ struct Defect {
     std::string message;  // "is …, expected …"
 };
 
-// A step's number and id: "beat 4 'after'". Steps are numbered from 1 across all chapters, as in `shot --beat`.
-std::string name_of_step(const Lesson& lesson, std::size_t chapter, std::size_t number);
+// Returns a step's number and id: "beat 4 'after'". Steps are numbered from 1 across all chapters, as in `shot --beat`.
+std::string name_of_step(const Lesson& lesson, std::size_t chapter, std::size_t index_in_chapter);
 
 // The location of a text, in the same form as in a Defect.
 struct TextLocation {
@@ -201,14 +201,14 @@ void for_each_text(const Lesson& lesson, const Visitor& visit) {
     if (!lesson.about.empty()) visit(TextLocation{0, "about"}, lesson.about);
     for (std::size_t i = 0; i < lesson.misconceptions.size(); ++i)
         visit(TextLocation{0, "misconceptions[" + std::to_string(i) + ']'}, lesson.misconceptions[i]);
-    std::size_t number = 0;
+    std::size_t step_index = 0;
     for (std::size_t c = 0; c < lesson.chapters.size(); ++c) {
         const Chapter& chapter = lesson.chapters[c];
-        visit(TextLocation{number, "chapters[" + std::to_string(c) + "].title"}, chapter.title);
-        for (std::size_t s = 0; s < chapter.steps.size(); ++s, ++number) {
+        visit(TextLocation{step_index, "chapters[" + std::to_string(c) + "].title"}, chapter.title);
+        for (std::size_t s = 0; s < chapter.steps.size(); ++s, ++step_index) {
             const Step& step = chapter.steps[s];
-            const auto visit_step_text = [&](const std::string& part, const Texts& texts) {
-                visit(TextLocation{number, name_of_step(lesson, c, s) + ": " + part}, texts);
+            const auto visit_step_text = [&](const std::string& field_path, const Texts& texts) {
+                visit(TextLocation{step_index, name_of_step(lesson, c, s) + ": " + field_path}, texts);
             };
             visit_step_text("text", step.text);
             if (!step.waits_for.empty()) visit_step_text("waits_for", step.waits_for);

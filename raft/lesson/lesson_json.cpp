@@ -118,7 +118,7 @@ Until read_until(const Field& field, int nodes) {
     const Fields fields(field);
     fields.allow_only({"when", "then", "within"});
     until.condition = read_condition(fields["when"], nodes);
-    if (fields["then"].present()) until.then = fields["then"].time(0, kMaxStepDuration);
+    if (fields["then"].present()) until.extra_time = fields["then"].time(0, kMaxStepDuration);
     if (fields["within"].present()) until.within = fields["within"].time(sim::kMillisecond, kMaxStepDuration);
     return until;
 }
@@ -167,17 +167,16 @@ void read_languages(const Field& field, std::vector<std::string>& languages) {
     }
 }
 
-Setting read_setting(const Field& field, sim::Timing& current_timing) {
+WorldSetup read_world_setup(const Field& field, sim::Timing& current_timing) {
     const Fields fields(field);
     fields.allow_only({"nodes", "seed", "timing", "replicate", "snapshot_every", "snapshot_parts", "rules_off",
                        "additions", "members", "disks", "inputs", "begin"});
-    Setting setting;
-    setting.config = file::read_config(fields);
-    current_timing = setting.config.timing;
-    setting.inputs =
-        file::read_inputs(fields["inputs"], setting.config.options.nodes, current_timing, file::kLessonFormat);
-    if (fields["begin"].present()) setting.begin = read_until(fields["begin"], setting.config.options.nodes);
-    return setting;
+    WorldSetup setup;
+    setup.config = file::read_config(fields);
+    current_timing = setup.config.timing;
+    setup.inputs = file::read_inputs(fields["inputs"], setup.config.options.nodes, current_timing, file::kLessonFormat);
+    if (fields["begin"].present()) setup.begin = read_until(fields["begin"], setup.config.options.nodes);
+    return setup;
 }
 
 // Checks that ids are unique.
@@ -197,32 +196,32 @@ class UniqueIds {
     std::vector<UsedId> used_;
 };
 
-Chapter read_chapter(const Field& field, const std::vector<std::string>& languages, const PartNames& names,
+Chapter read_chapter(const Field& field, const std::vector<std::string>& languages, const PartNames& part_names,
                      UniqueIds& step_ids) {
     const Fields fields(field);
     fields.allow_only({"id", "title", "world", "hide", "beats"});
     Chapter chapter;
     chapter.id = read_id(fields["id"]);
     chapter.title = read_texts(fields["title"], languages);
-    for (std::string& name : read_parts(fields["hide"], names))
+    for (std::string& name : read_parts(fields["hide"], part_names))
         chapter.hidden.insert(std::move(name));
 
     sim::Timing current_timing;
-    chapter.episodes.push_back({read_setting(fields["world"], current_timing), 0});
+    chapter.episodes.push_back({read_world_setup(fields["world"], current_timing), 0});
     const Field steps = fields["beats"];
     const std::size_t count = steps.list("a list of beats").size();
     if (count == 0) steps.reject("one beat or more");
     for (std::size_t i = 0; i < count && !field.problem().found(); ++i) {
         const Field step = steps.element(i);
-        const Fields parts(step);
-        if (const Field world = parts["world"]; world.present()) {
+        const Fields step_fields(step);
+        if (const Field world = step_fields["world"]; world.present()) {
             if (i == 0)
                 world.problem().add(world.path(), "stands in a chapter's first beat, expected it in the chapter");
-            chapter.episodes.push_back({read_setting(world, current_timing), i});
+            chapter.episodes.push_back({read_world_setup(world, current_timing), i});
         }
-        const int nodes = chapter.episodes.back().setting.config.options.nodes;
-        chapter.steps.push_back(read_step(step, {names, languages, nodes, current_timing}));
-        step_ids.add(parts["id"], chapter.steps.back().id);
+        const int nodes = chapter.episodes.back().setup.config.options.nodes;
+        chapter.steps.push_back(read_step(step, {part_names, languages, nodes, current_timing}));
+        step_ids.add(step_fields["id"], chapter.steps.back().id);
     }
     return chapter;
 }
@@ -234,7 +233,7 @@ void read_misconceptions(const Field& field, Lesson& lesson) {
         lesson.misconceptions.push_back(read_texts(field.element(i), lesson.languages));
 }
 
-void read_format(const Field& format, FirstProblem& problem) {
+void check_format(const Field& format, FirstProblem& problem) {
     if (format.integer(1, 1'000'000) > file::kLessonFormat) {
         problem.add(format.path(),
                     "is a newer format than this program knows, expected " + std::to_string(file::kLessonFormat));
@@ -253,7 +252,7 @@ std::variant<Lesson, file::Problem> read_lesson(std::string_view json_text, cons
 
     FirstProblem problem;
     const Fields fields(Field(&root, "", problem));
-    read_format(fields["raftarium"], problem);
+    check_format(fields["raftarium"], problem);
     fields.allow_only({"raftarium", "languages", "title", "about", "misconceptions", "topic", "order", "chapters"});
     Lesson lesson;
     read_languages(fields["languages"], lesson.languages);
@@ -287,16 +286,16 @@ bool is_lesson(std::string_view json_text) {
 
 namespace {
 
-class Translator {
+class TranslationReader {
   public:
-    Translator(Lesson& lesson, std::string language) : lesson_(lesson), language_(std::move(language)) {}
+    TranslationReader(Lesson& lesson, std::string language) : lesson_(lesson), language_(std::move(language)) {}
 
     void read(const Fields& fields) const {
         add(fields["title"], lesson_.title);
         add(fields["about"], lesson_.about);
         read_list(fields["misconceptions"], "no more texts than the lesson has", lesson_.misconceptions.size(),
                   [this](std::size_t i, const Field& text) { add(text, lesson_.misconceptions[i]); });
-        read_each(fields["chapters"], "chapter", [this](const std::string& id, const Field& field) {
+        read_by_id(fields["chapters"], "chapter", [this](const std::string& id, const Field& field) {
             const auto chapter = std::ranges::find(lesson_.chapters, id, &Chapter::id);
             if (chapter == lesson_.chapters.end()) return false;
             read_chapter(field, *chapter);
@@ -311,7 +310,7 @@ class Translator {
 
     // Reads an object whose keys are ids. `read_one` returns false if the lesson has no such id.
     template <class ReadOne>
-    void read_each(const Field& field, std::string_view kind_name, const ReadOne& read_one) const {
+    void read_by_id(const Field& field, std::string_view kind_name, const ReadOne& read_one) const {
         if (!field.present()) return;
         const Fields fields(field);
         const auto* members = std::get_if<file::JsonValue::Object>(&field.value()->value);
@@ -338,7 +337,7 @@ class Translator {
         const Fields fields(field);
         fields.allow_only({"title", "beats"});
         add(fields["title"], chapter.title);
-        read_each(fields["beats"], "beat of this chapter", [&](const std::string& id, const Field& step_field) {
+        read_by_id(fields["beats"], "beat of this chapter", [&](const std::string& id, const Field& step_field) {
             const auto step = std::ranges::find(chapter.steps, id, &Step::id);
             if (step == chapter.steps.end()) return false;
             read_step(step_field, *step);
@@ -362,12 +361,12 @@ class Translator {
 
     // Reads the translations of those choices that are texts, in order.
     void read_choices(const Field& field, std::vector<Choice>& choices) const {
-        std::vector<Choice*> texts;
+        std::vector<Choice*> text_choices;
         for (Choice& choice : choices) {
-            if (choice.kind == Choice::Kind::Text) texts.push_back(&choice);
+            if (choice.kind == Choice::Kind::Text) text_choices.push_back(&choice);
         }
-        read_list(field, "no more texts than the question has", texts.size(),
-                  [&](std::size_t i, const Field& text) { add(text, texts[i]->text); });
+        read_list(field, "no more texts than the question has", text_choices.size(),
+                  [&](std::size_t i, const Field& text) { add(text, text_choices[i]->text); });
     }
 
     Lesson& lesson_;
@@ -389,7 +388,7 @@ std::optional<file::Problem> add_translation(Lesson& lesson, std::string_view js
     }
     Lesson translated = lesson;
     translated.languages.push_back(language);
-    if (!problem.found()) Translator(translated, language).read(fields);
+    if (!problem.found()) TranslationReader(translated, language).read(fields);
     if (problem.found()) return *problem.get();
     lesson = std::move(translated);
     return std::nullopt;

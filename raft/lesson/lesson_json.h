@@ -13,9 +13,8 @@
 
 namespace lesson {
 
-// Reads a lesson, or returns the first problem of the file. Does not check whether the lesson makes sense; check()
-// in compile.h does.
-// `parts`: names of the parts of the user interface that a lesson may hide or point at.
+// Reads a lesson, or returns the first problem of the file. Does not check whether the lesson makes sense; check() in
+// compile.h does. `parts` names the parts of the user interface that a lesson may hide or point at.
 std::variant<Lesson, file::Problem> read_lesson(std::string_view json_text, const PartNames& parts);
 
 // True if the text is a lesson and not a scenario: a JSON object with "chapters".

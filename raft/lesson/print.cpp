@@ -55,7 +55,7 @@ std::string print(const CompiledLesson& compiled, std::string_view language, con
         text += labels.misconception + strip_markup(misconception.in(language)) + '\n';
     for (std::size_t i = 0; i < compiled.steps.size(); ++i) {
         const CompiledStep& step = compiled.steps[i];
-        if (step.number == 0) {
+        if (step.index_in_chapter == 0) {
             text += '\n' + std::to_string(step.chapter + 1) + ". " +
                     strip_markup(compiled.chapter_of(i).title.in(language)) + "\n\n";
         }

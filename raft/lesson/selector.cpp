@@ -37,7 +37,7 @@ struct Resolve {
         }
     }
 
-    void operator()(const PointNodes& pointer) const {
+    void operator()(const NodesPointer& pointer) const {
         for_each_member(pointer.group, [&](const sim::Server& server) {
             if (pointer.part == sim::NodePart::Node) return add(sim::NodeTarget{server.node.id});
             if (pointer.part == sim::NodePart::Timer && server.timer_due == sim::kNever) return;
@@ -45,23 +45,23 @@ struct Resolve {
             pointed.targets.emplace_back(sim::PartTarget{server.node.id, pointer.part});
         });
     }
-    void operator()(const PointEntry& pointer) const {
+    void operator()(const EntryPointer& pointer) const {
         for_each_member(pointer.group, [&](const sim::Server& server) {
             if (server.node.log.last_index() >= pointer.index) add(sim::EntryTarget{server.node.id, pointer.index});
         });
     }
-    void operator()(const PointMessages& pointer) const {
+    void operator()(const MessagesPointer& pointer) const {
         for (const sim::InFlight* in_flight : world.network.in_flight()) {
             if (matches(pointer.message, in_flight->message, world)) add(sim::MessageTarget{in_flight->id});
         }
     }
-    void operator()(const PointLink& pointer) const {
+    void operator()(const LinkPointer& pointer) const {
         add(sim::LinkTarget{std::min(pointer.from, pointer.to), std::max(pointer.from, pointer.to)});
     }
-    void operator()(const PointClient& pointer) const {
+    void operator()(const ClientPointer& pointer) const {
         if (sim::find_client(world, pointer.client) != nullptr) add(sim::ClientTarget{pointer.client});
     }
-    void operator()(const PointPart& pointer) const { pointed.parts.push_back(pointer.name); }
+    void operator()(const PartPointer& pointer) const { pointed.parts.push_back(pointer.name); }
     void add(const sim::Target& target) const { pointed.targets.emplace_back(target); }
 };
 
@@ -85,7 +85,7 @@ bool matches(const MessagePattern& pattern, const raft::Message& message, const 
     if (!endpoint_matches(pattern.from, message.from, world) || !endpoint_matches(pattern.to, message.to, world))
         return false;
     if (pattern.client && raft::client_of(message) != *pattern.client) return false;
-    if (pattern.entries && carries_entries(message) != pattern.entries) return false;
+    if (pattern.has_entries && carries_entries(message) != pattern.has_entries) return false;
     return !pattern.granted || is_granted(message) == pattern.granted;
 }
 

@@ -20,7 +20,7 @@ namespace lesson {
 struct Group {
     enum class Kind : std::uint8_t {
         Named,
-        Leader,   // the leader with the highest term that is up, if there is one
+        Leader,   // the highest-term leader among the nodes that are up, if there is one
         Running,  // all nodes that are up
         All,      // all nodes of the cluster
         Majority, // any majority of the cluster; only for conditions
@@ -54,49 +54,49 @@ struct MessagePattern {
     std::optional<Group> from; // the sending node; does not match messages from clients
     std::optional<Group> to;
     std::optional<raft::ClientId> client;
-    std::optional<bool> entries; // AppendEntries only: has at least one entry
-    std::optional<bool> granted; // replies only: vote granted, or entries accepted
+    std::optional<bool> has_entries; // AppendEntries only: has at least one entry
+    std::optional<bool> granted;     // replies only: vote granted, or entries accepted
 
     friend bool operator==(const MessagePattern&, const MessagePattern&) = default;
 };
 
 bool matches(const MessagePattern& pattern, const raft::Message& message, const sim::World& world);
 
-struct PointNodes {
+struct NodesPointer {
     sim::NodePart part = sim::NodePart::Node;
     Group group;
-    friend bool operator==(const PointNodes&, const PointNodes&) = default;
+    friend bool operator==(const NodesPointer&, const NodesPointer&) = default;
 };
-struct PointEntry {
+struct EntryPointer {
     Group group;
     raft::Index index = 0;
-    friend bool operator==(const PointEntry&, const PointEntry&) = default;
+    friend bool operator==(const EntryPointer&, const EntryPointer&) = default;
 };
-struct PointMessages { // all matching messages that are in flight
+struct MessagesPointer { // all matching messages that are in flight
     MessagePattern message;
-    friend bool operator==(const PointMessages&, const PointMessages&) = default;
+    friend bool operator==(const MessagesPointer&, const MessagesPointer&) = default;
 };
-struct PointLink {
+struct LinkPointer {
     raft::NodeId from = 0;
     raft::NodeId to = 0;
-    friend bool operator==(const PointLink&, const PointLink&) = default;
+    friend bool operator==(const LinkPointer&, const LinkPointer&) = default;
 };
-struct PointClient {
+struct ClientPointer {
     raft::ClientId client = 0;
-    friend bool operator==(const PointClient&, const PointClient&) = default;
+    friend bool operator==(const ClientPointer&, const ClientPointer&) = default;
 };
-struct PointPart { // a part of the user interface
+struct PartPointer { // a part of the user interface
     std::string name;
-    friend bool operator==(const PointPart&, const PointPart&) = default;
+    friend bool operator==(const PartPointer&, const PartPointer&) = default;
 };
 
 // The lesson's description of what a step points at ("the message from B to A"). resolve() finds the matching targets
 // in a world, so that the UI can highlight them.
-using Pointer = std::variant<PointNodes, PointEntry, PointMessages, PointLink, PointClient, PointPart>;
+using Pointer = std::variant<NodesPointer, EntryPointer, MessagesPointer, LinkPointer, ClientPointer, PartPointer>;
 
 struct PointedAt {
-    std::vector<sim::Spot> targets; // sorted by node or message
-    std::vector<std::string> parts; // names of parts of the user interface
+    std::vector<sim::TextTarget> targets; // sorted by node or message
+    std::vector<std::string> parts;       // names of parts of the user interface
     bool empty() const { return targets.empty() && parts.empty(); }
 
     friend bool operator==(const PointedAt&, const PointedAt&) = default;

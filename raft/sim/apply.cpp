@@ -33,24 +33,26 @@ void for_each_link(int nodes, std::optional<NodeId> from, std::optional<NodeId> 
 struct IsValid {
     const World& world;
 
-    bool node(NodeId id) const { return id < world.node_count() || id == kTheLeader; }
-    bool node(std::optional<NodeId> id) const { return !id || node(*id); }
-    bool link(std::optional<NodeId> from, std::optional<NodeId> to) const {
-        return node(from) && node(to) && !(from && to && *from == *to);
+    bool is_valid_node(NodeId id) const { return id < world.node_count() || id == kTheLeader; }
+    bool is_valid_node(std::optional<NodeId> id) const { return !id || is_valid_node(*id); }
+    bool is_valid_link(std::optional<NodeId> from, std::optional<NodeId> to) const {
+        return is_valid_node(from) && is_valid_node(to) && !(from && to && *from == *to);
     }
 
-    bool operator()(const Kill& input) const { return node(input.node); }
-    bool operator()(const Restart& input) const { return node(input.node); }
-    bool operator()(const Pause& input) const { return node(input.node); }
-    bool operator()(const Resume& input) const { return node(input.node); }
-    bool operator()(const FireTimer& input) const { return node(input.node); }
-    bool operator()(const Cut& input) const { return link(input.from, input.to); }
-    bool operator()(const RestoreLink& input) const { return link(input.from, input.to); }
+    bool operator()(const Kill& input) const { return is_valid_node(input.node); }
+    bool operator()(const Restart& input) const { return is_valid_node(input.node); }
+    bool operator()(const Pause& input) const { return is_valid_node(input.node); }
+    bool operator()(const Resume& input) const { return is_valid_node(input.node); }
+    bool operator()(const FireTimer& input) const { return is_valid_node(input.node); }
+    bool operator()(const Cut& input) const { return is_valid_link(input.from, input.to); }
+    bool operator()(const RestoreLink& input) const { return is_valid_link(input.from, input.to); }
     bool operator()(const Partition&) const { return true; }
-    bool operator()(const Isolate& input) const { return node(input.node); }
+    bool operator()(const Isolate& input) const { return is_valid_node(input.node); }
     bool operator()(const Heal&) const { return true; }
-    bool operator()(const Loss& input) const { return in_range(input.percent) && link(input.from, input.to); }
-    bool operator()(const Latency& input) const { return in_range(input.range, 0) && link(input.from, input.to); }
+    bool operator()(const Loss& input) const { return in_range(input.percent) && is_valid_link(input.from, input.to); }
+    bool operator()(const Latency& input) const {
+        return in_range(input.range, 0) && is_valid_link(input.from, input.to);
+    }
     bool operator()(const Duplicate& input) const { return in_range(input.percent); }
     bool operator()(const Deliver& input) const { return input.message > 0; }
     bool operator()(const Drop& input) const { return input.message > 0; }
@@ -65,16 +67,16 @@ struct IsValid {
                (!input.to || *input.to < world.node_count());
     }
     bool operator()(const SetTiming& input) const { return sim::valid(input.timing); }
-    bool operator()(const EndWrite& input) const { return node(input.node); }
+    bool operator()(const EndWrite& input) const { return is_valid_node(input.node); }
     bool operator()(const SetTimeMode&) const { return true; }
-    bool operator()(const TakeSnapshot& input) const { return node(input.node); }
+    bool operator()(const TakeSnapshot& input) const { return is_valid_node(input.node); }
     bool operator()(const SetClock& input) const {
-        return node(input.node) && input.percent >= kSlowestClock && input.percent <= kFastestClock;
+        return is_valid_node(input.node) && input.percent >= kSlowestClock && input.percent <= kFastestClock;
     }
     bool operator()(const ChangeMembers& input) const {
         return !input.members.empty() && input.members.without(raft::NodeSet::first(world.node_count())).empty();
     }
-    bool operator()(const TransferLeadership& input) const { return node(input.to); }
+    bool operator()(const TransferLeadership& input) const { return is_valid_node(input.to); }
     bool operator()(const SetSnapshotEvery& input) const { return input.count <= kMaxSnapshotInterval; }
 };
 

@@ -25,7 +25,7 @@ bool Capabilities::knows_log(NodeId node) const {
 }
 
 bool Capabilities::knows_all_fields(MessageId message) const {
-    return is_simulated() || trace_->complete[message - 1];
+    return is_simulated() || trace_->message_is_complete[message - 1];
 }
 
 std::string_view Capabilities::original_name(NodeId node) const {

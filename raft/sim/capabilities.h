@@ -1,5 +1,6 @@
-// What a run knows and what it allows. A simulated run knows and allows everything. An imported trace cannot be
-// changed, and knows only what it reports. Code above raft/check asks here, and not whether a run was imported.
+// Describes which facts about a run are known and which actions it allows. A simulated run knows and allows everything.
+// An imported trace cannot be changed, and only what it reports is known. Code in the layers above raft/check uses this
+// class instead of testing whether a run was imported.
 #pragma once
 
 #include <cstddef>
@@ -38,7 +39,7 @@ class Capabilities {
 
     // Whether the nodes run this program's engine. If not, a violation of any property is a bug for the user to see.
     bool trusts_nodes() const { return is_simulated(); }
-    // Whether the run has every event and its cause, so that a missing event did not happen.
+    // Whether every event and its cause are known, so that an event that is missing from the run did not happen.
     bool knows_all_events() const { return is_simulated(); }
     // Whether every rule that a node judged is known, and not only those that its events name.
     bool knows_all_rules() const { return is_simulated(); }

@@ -10,11 +10,11 @@
 
 namespace sim {
 
-// Deliver: a message arrives, or is lost if that is its fate. EndWrite: a slow disk finishes a write. FireTimer: a
-// timer expires. Retry: a client stops waiting.
+// The input is one of these. Deliver: a message arrives, or is lost if the network has already decided to lose it.
+// EndWrite: a slow disk finishes a write. FireTimer: a timer expires. Retry: a client stops waiting and retries.
 struct Choice {
     Input input;
-    std::uint64_t since = 0; // the number of the event since which it has been pending
+    std::uint64_t since = 0; // the number of the event that made this choice available
 
     friend bool operator==(const Choice&, const Choice&) = default;
 };

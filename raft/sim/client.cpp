@@ -5,7 +5,7 @@
 namespace sim {
 namespace {
 
-// Stale keys are purged once there are more than one per client plus this many.
+// Stale keys are purged once the queue holds more than two keys per client plus this many.
 constexpr std::size_t kStaleKeySlack = 16;
 
 } // namespace

@@ -89,7 +89,7 @@ struct SteadyLoad {
     }
 
     // Returns the number of requests that are due but not started.
-    std::uint64_t waiting(Time now) const {
+    std::uint64_t backlog(Time now) const {
         if (!is_active()) return 0;
         const auto elapsed = static_cast<std::uint64_t>(std::min(now, frozen_since) - since);
         const std::uint64_t due = elapsed * per_second / kSecond + 1;

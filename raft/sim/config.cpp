@@ -19,11 +19,11 @@ std::vector<TimingWarning> timing_warnings(const Timing& timing, int nodes) {
     }
 
     // The first of two heartbeats may come early and the second one late.
-    const Time drift = timing.latency.max - timing.latency.min;
-    if (timing.heartbeat + drift > timing.election.min) {
-        warn(TimingWarningKind::HeartbeatsLate, timing.heartbeat + drift, timing.election.min);
-    } else if (2 * timing.heartbeat + drift > timing.election.min) {
-        warn(TimingWarningKind::OneLossIsEnough, 2 * timing.heartbeat + drift, timing.election.min);
+    const Time jitter = timing.latency.max - timing.latency.min;
+    if (timing.heartbeat + jitter > timing.election.min) {
+        warn(TimingWarningKind::HeartbeatsLate, timing.heartbeat + jitter, timing.election.min);
+    } else if (2 * timing.heartbeat + jitter > timing.election.min) {
+        warn(TimingWarningKind::OneLossCausesTimeout, 2 * timing.heartbeat + jitter, timing.election.min);
     }
 
     const Time spread = timing.election.max - timing.election.min;

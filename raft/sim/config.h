@@ -103,11 +103,11 @@ inline raft::Options effective_options(const Config& config) {
 // Raft needs broadcast time ≪ election timeout (§5.6). These warnings derive from the numbers of a timing alone, so
 // they assume a network without loss and without per-link latencies.
 enum class TimingWarningKind : std::uint8_t {
-    NobodyIsElected,  // even the fastest reply to RequestVote takes longer than any candidate waits
-    VotesMayBeLate,   // the slowest reply takes longer than some candidates wait
-    HeartbeatsLate,   // a follower may time out between two heartbeats that both arrive
-    OneLossIsEnough,  // a follower may time out if a single heartbeat is lost
-    TimeoutsTooClose, // timeouts differ by less than a message may take, so elections may collide
+    NobodyIsElected,      // even the fastest reply to RequestVote takes longer than any candidate waits
+    VotesMayBeLate,       // the slowest reply takes longer than some candidates wait
+    HeartbeatsLate,       // a follower may time out between two heartbeats that both arrive
+    OneLossCausesTimeout, // a follower may time out if a single heartbeat is lost
+    TimeoutsTooClose,     // timeouts differ by less than a message may take, so elections may collide
 };
 
 struct TimingWarning {

@@ -25,17 +25,17 @@ bool Cursor::play_some(const InputSequence& inputs, Time until, std::uint64_t ma
     const std::uint64_t events_before = world_.events;
     do {
         // Skip idle time, which may last for hours.
-        const Time stride = std::max(world_.now + kStride, std::min(next_time(inputs), kLatest));
-        play(inputs, std::min(until, stride), listener);
+        const Time stride_end = std::max(world_.now + kStride, std::min(next_time(inputs), kLatest));
+        play(inputs, std::min(until, stride_end), listener);
     } while (world_.now < until && world_.events - events_before < max_events);
     return world_.now == until;
 }
 
 void Cursor::apply_next(const TimedInput& input, Listener listener) {
-    const bool continues = input.same_action && group_had_effect_;
+    const bool continues_group = input.same_action && group_had_effect_;
     const std::uint64_t events_before = world_.events;
-    apply(world_, input.input, listener, continues);
-    group_had_effect_ = continues || world_.events > events_before;
+    apply(world_, input.input, listener, continues_group);
+    group_had_effect_ = continues_group || world_.events > events_before;
     ++inputs_applied_;
 }
 

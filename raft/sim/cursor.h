@@ -26,8 +26,8 @@ class Cursor {
     // inputs, sorted by time; those already applied must be unchanged.
     void play(const InputSequence& inputs, Time until, Listener listener = {});
 
-    // Like play(), but may stop early after `max_events` events. It always plays at least one stride. Returns whether
-    // `until` was reached.
+    // Like play(), but may stop early after `max_events` events. It always advances by at least 20 ms, unless `until`
+    // comes first. Returns whether `until` was reached.
     bool play_some(const InputSequence& inputs, Time until, std::uint64_t max_events, Listener listener = {});
 
     // Applies the branch's next input at the current time.

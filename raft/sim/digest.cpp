@@ -51,9 +51,9 @@ class Digest {
     }
     void add(const raft::EntryRange& entries) { add_range(entries); }
     void add(const raft::Log& log) {
-        const std::size_t equal = log.uniform_prefix_length();
-        if (equal > 0) add_all(equal, log.at(1));
-        add(log.entries().without_first(equal));
+        const std::size_t uniform_length = log.uniform_prefix_length();
+        if (uniform_length > 0) add_all(uniform_length, log.at(1));
+        add(log.entries().without_first(uniform_length));
     }
     void add(const raft::LogSlice& slice) { add(slice.entries()); }
     void add(raft::NodeSet nodes) { add(nodes.bits()); }
@@ -103,31 +103,33 @@ class Digest {
     void add(const raft::Reads& reads) { add_fields<4>(reads); }
     void add(const raft::ClientSession& session) { add_fields<3>(session); }
     void add(const raft::StateMachine& machine) { add_fields<2>(machine); }
-    void add(const raft::PendingRequest& owed) { add_fields<3>(owed); }
+    void add(const raft::PendingRequest& pending) { add_fields<3>(pending); }
     // Options beyond Figure 2 are hashed only if they are in use.
     void add(const raft::Options& options) {
         const auto& [nodes, replicate, back_up, max_entries, snapshot_every, snapshot_parts, slow_disk, disabled_rules,
-                     extensions, first_members, heartbeats] = options;
+                     extensions, initial_members, heartbeats_in_timeout] = options;
         add_all(nodes, replicate, back_up, max_entries, slow_disk, disabled_rules);
         if (snapshot_every != 0) add(snapshot_every);
         if (snapshot_parts > 1) add(snapshot_parts);
-        if (!extensions.empty()) add_all(extensions, heartbeats);
-        if (!first_members.empty()) add(first_members);
+        if (!extensions.empty()) add_all(extensions, heartbeats_in_timeout);
+        if (!initial_members.empty()) add(initial_members);
     }
     void add(const raft::LeadershipTransfer& transfer) { add_fields<3>(transfer); }
     void add(const raft::Node::PreVotes& votes) { add_fields<2>(votes); }
     // Rounds of catching up and silent nodes are left out. They show in the log as soon as they decide something.
     void add(const raft::Node& node) {
-        const auto& [a, b, c, d, e, snapshot, configuration, configuration_index, f, g, h, i, j, k, receiving, l, m,
-                     pre_votes, n, o, answered, heartbeats, requested_members, jointly, heartbeats_per_round,
-                     catching_up, silence, transfer, reads, sending] = node;
+        const auto& [a, b, c, d, e, snapshot, configuration, configuration_index, f, g, h, i, j, k, incoming_snapshot,
+                     l, m, pre_votes, n, o, recently_active, heartbeats_since_check, target_members,
+                     use_joint_consensus, heartbeats_per_round, catching_up, silence, transfer, reads,
+                     outgoing_snapshots] = node;
         add_all(a, b, c, d, e, f, g, h, i, j, k, l, m, n, o);
-        if (!node.options.extensions.empty()) add_all(pre_votes, answered, heartbeats);
-        if (!requested_members.empty()) add_all(requested_members, jointly); // the configuration follows from the log
+        if (!node.options.extensions.empty()) add_all(pre_votes, recently_active, heartbeats_since_check);
+        if (!target_members.empty())
+            add_all(target_members, use_joint_consensus); // the configuration follows from the log
         if (is_transferring(node)) add(transfer);
         add(snapshot);
         if (reads.round != 0) add(reads);
-        if (node.options.snapshot_parts > 1) add_all(receiving, sending);
+        if (node.options.snapshot_parts > 1) add_all(incoming_snapshot, outgoing_snapshots);
     }
     void add(const raft::Disk& disk) {
         const auto& [term, vote, log, snapshot] = disk;
@@ -136,8 +138,8 @@ class Digest {
     // An absent snapshot is not hashed, nor are the contents of a snapshot in an imported trace.
     void add(const raft::Snapshot& snapshot) {
         if (snapshot && !is_imported_) add_all(snapshot.last_index(), snapshot.last_term(), snapshot.machine());
-        const raft::ConfigurationAt members = snapshot.configuration();
-        if (members.index != 0) add_all(members.index, command_of(members.configuration));
+        const raft::ConfigurationAt configuration = snapshot.configuration();
+        if (configuration.index != 0) add_all(configuration.index, command_of(configuration.configuration));
     }
 
     // Types of the simulator.
@@ -174,7 +176,7 @@ class Digest {
             add(*in_flight);
     }
     void add(const Network& network) {
-        network.each_part([this](const auto&... parts) { add_all(parts...); });
+        network.for_each_member([this](const auto&... parts) { add_all(parts...); });
     }
 
     // Nothing is hashed for a simulated run.

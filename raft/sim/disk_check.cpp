@@ -13,15 +13,15 @@ using raft::Rule;
 using raft::Term;
 
 // Each set lists the rules that a group of checks relies on. If one is disabled, those checks are skipped.
-constexpr raft::RuleSet kForOwnTerms{Rule::StepDownOnHigherTerm};
-constexpr raft::RuleSet kForEntryTerms{Rule::StepDownOnHigherTerm, Rule::AppendOnlyIfPreviousMatches,
-                                       Rule::RemoveConflicts};
-constexpr raft::RuleSet kForVotes{Rule::StepDownOnHigherTerm, Rule::VoteOnlyInCurrentTerm, Rule::VoteOncePerTerm};
-constexpr raft::RuleSet kForOneLeader{Rule::StepDownOnHigherTerm, Rule::VoteOncePerTerm,    Rule::CountOnlyCurrentVotes,
-                                      Rule::LeadWithMajority,     Rule::AppendOnlyAsLeader, Rule::ChangeOneAtATime,
-                                      Rule::CommitBeforeChange};
-constexpr raft::RuleSet kForMajority{Rule::VoteOnlyInCurrentTerm, Rule::VoteOnlyIfUpToDate,
-                                     Rule::AppendOnlyFromCurrentTerm, Rule::AppendMissing};
+constexpr raft::RuleSet kNodeTermRules{Rule::StepDownOnHigherTerm};
+constexpr raft::RuleSet kEntryTermRules{Rule::StepDownOnHigherTerm, Rule::AppendOnlyIfPreviousMatches,
+                                        Rule::RemoveConflicts};
+constexpr raft::RuleSet kVoteRules{Rule::StepDownOnHigherTerm, Rule::VoteOnlyInCurrentTerm, Rule::VoteOncePerTerm};
+constexpr raft::RuleSet kSingleLeaderRules{
+    Rule::StepDownOnHigherTerm, Rule::VoteOncePerTerm,  Rule::CountOnlyCurrentVotes, Rule::LeadWithMajority,
+    Rule::AppendOnlyAsLeader,   Rule::ChangeOneAtATime, Rule::CommitBeforeChange};
+constexpr raft::RuleSet kTermMajorityRules{Rule::VoteOnlyInCurrentTerm, Rule::VoteOnlyIfUpToDate,
+                                           Rule::AppendOnlyFromCurrentTerm, Rule::AppendMissing};
 
 // The entries of one term in one log.
 struct TermEntries {
@@ -71,22 +71,22 @@ class DiskCheck {
         : disks_(config.disks),
           nodes_(config.options.nodes),
           disabled_rules_(config.options.disabled_rules),
-          members_change_(
+          has_custom_members_(
               !config.options.initial_members.empty() ||
               std::ranges::any_of(disks_, [](const raft::Disk& disk) { return disk.log.may_have_configuration(); })) {}
 
     std::optional<DiskProblem> find_problem() const {
         if (disks_.empty()) return std::nullopt;
-        if (static_cast<int>(disks_.size()) != nodes_) return DiskProblem{.fault = DiskFault::Count};
+        if (static_cast<int>(disks_.size()) != nodes_) return DiskProblem{.fault = DiskFault::WrongDiskCount};
         for (NodeId node = 0; node < nodes_; ++node) {
             if (auto problem = check_terms(node)) return problem;
         }
         for (NodeId node = 0; node < nodes_; ++node) {
             if (auto problem = check_vote(node)) return problem;
         }
-        if (!are_enabled(kForVotes)) return std::nullopt;
+        if (!are_enabled(kVoteRules)) return std::nullopt;
         if (auto problem = check_highest_term()) return problem;
-        if (!are_enabled(kForEntryTerms) || !are_enabled(kForOneLeader)) return std::nullopt;
+        if (!are_enabled(kEntryTermRules) || !are_enabled(kSingleLeaderRules)) return std::nullopt;
         if (auto problem = check_log_matching()) return problem;
         return check_leaders();
     }
@@ -97,17 +97,17 @@ class DiskCheck {
     std::optional<DiskProblem> check_terms(NodeId node) const {
         const raft::Disk& disk = disks_[node];
         if (disk.current_term > kMaxTerm) return DiskProblem{.fault = DiskFault::TermTooLarge, .node = node};
-        Term newest = are_enabled({Rule::AppendOnlyAsLeader}) ? 1 : 0; // in term 0 no node leads
+        Term highest_term = are_enabled({Rule::AppendOnlyAsLeader}) ? 1 : 0; // in term 0 no node leads
         raft::Index index = 0;
         for (const raft::Entry& entry : disk.log.entries()) {
             ++index;
             if (entry.term > kMaxTerm) return DiskProblem{DiskFault::TermTooLarge, node, index};
-            if (entry.term < newest && are_enabled(kForEntryTerms))
-                return DiskProblem{DiskFault::EntryTerm, node, index};
-            newest = std::max(newest, entry.term);
+            if (entry.term < highest_term && are_enabled(kEntryTermRules))
+                return DiskProblem{DiskFault::InvalidEntryTerm, node, index};
+            highest_term = std::max(highest_term, entry.term);
         }
-        if (index > 0 && newest > disk.current_term && are_enabled(kForOwnTerms))
-            return DiskProblem{DiskFault::OwnTerm, node, index};
+        if (index > 0 && highest_term > disk.current_term && are_enabled(kNodeTermRules))
+            return DiskProblem{DiskFault::EntryNewerThanTerm, node, index};
         return std::nullopt;
     }
 
@@ -118,13 +118,13 @@ class DiskCheck {
         const auto make_problem = [&](DiskFault fault) {
             return DiskProblem{.fault = fault, .node = node, .other = candidate, .term = disk.current_term};
         };
-        if (candidate >= nodes_) return make_problem(DiskFault::VoteForNoNode);
-        if (!are_enabled(kForVotes)) return std::nullopt;
+        if (candidate >= nodes_) return make_problem(DiskFault::VoteForUnknownNode);
+        if (!are_enabled(kVoteRules)) return std::nullopt;
         if (disk.current_term == 0) return make_problem(DiskFault::VoteInTermZero);
         const raft::Disk& other = disks_[candidate];
         if (other.current_term < disk.current_term) return make_problem(DiskFault::CandidateBehind);
         if (other.current_term == disk.current_term && other.voted_for != candidate)
-            return make_problem(DiskFault::CandidateElsewhere);
+            return make_problem(DiskFault::CandidateVotedOtherwise);
         return std::nullopt;
     }
 
@@ -149,7 +149,8 @@ class DiskCheck {
         return std::nullopt;
     }
 
-    // Entries of a term are evidence of its leader.
+    // An entry proves that its term had a leader. Checks that each such term can have had exactly one, elected by a
+    // majority.
     std::optional<DiskProblem> check_leaders() const {
         const std::vector<TermEntries> runs = entries_by_term(disks_);
         const auto differs = [](const TermEntries& a, const TermEntries& b) {
@@ -160,12 +161,12 @@ class DiskCheck {
             return DiskProblem{
                 .fault = DiskFault::TwoLeaders, .node = other.node, .index = other.first, .other = conflict->node};
         }
-        if (!are_enabled(kForMajority) || members_change_) return std::nullopt;
+        if (!are_enabled(kTermMajorityRules) || has_custom_members_) return std::nullopt;
         for (const TermEntries& run : runs) {
             const auto reached = static_cast<int>(
                 std::ranges::count_if(disks_, [&](const raft::Disk& disk) { return disk.current_term >= run.term; }));
             if (reached >= raft::majority_of(nodes_)) continue;
-            return DiskProblem{.fault = DiskFault::TooFewReached,
+            return DiskProblem{.fault = DiskFault::TermWithoutMajority,
                                .node = run.node,
                                .index = run.first,
                                .term = run.term,
@@ -177,7 +178,7 @@ class DiskCheck {
     std::span<const raft::Disk> disks_;
     const int nodes_;
     const raft::RuleSet disabled_rules_;
-    const bool members_change_; // if so, a majority may be less than half of all nodes
+    const bool has_custom_members_; // if so, a majority may be less than half of all nodes
 };
 
 class VoteCompleter {

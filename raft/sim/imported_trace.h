@@ -87,8 +87,8 @@ struct ImportedTrace {
     std::array<Time, raft::kMaxNodes> log_known_from{}; // the same for its log
     std::vector<MinorityLeader> minority_leaders;       // sorted by term
     ReportedDetails details{};
-    std::vector<bool> complete; // whether all fields of a message are reported, indexed by id - 1
-    std::string text;           // the trace's source text: one JSON object per line
+    std::vector<bool> message_is_complete; // whether all fields of a message are reported, indexed by id - 1
+    std::string text;                      // the trace's source text: one JSON object per line
 
     // Returns the input with this event number, which must exist.
     const Input& input_at(std::uint64_t number) const {

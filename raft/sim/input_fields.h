@@ -32,7 +32,7 @@ Bounded(Integer&, std::int64_t, std::int64_t) -> Bounded<Integer>;
 // Each kind of input has a specialization with its name in files (kName), the oldest version of the scenario format
 // that has it (kFormat), and its fields (each_field).
 template <class>
-struct InputForm;
+struct InputSchema;
 
 struct NodeFields {
     static constexpr void each_field(auto& input, auto&& visit) {
@@ -58,74 +58,74 @@ struct MessageFields {
 };
 
 template <>
-struct InputForm<Kill> : NodeFields {
+struct InputSchema<Kill> : NodeFields {
     static constexpr std::string_view kName = "kill";
     static constexpr int kFormat = 1;
 };
 template <>
-struct InputForm<Restart> : NodeFields {
+struct InputSchema<Restart> : NodeFields {
     static constexpr std::string_view kName = "restart";
     static constexpr int kFormat = 1;
 };
 template <>
-struct InputForm<Pause> : NodeFields {
+struct InputSchema<Pause> : NodeFields {
     static constexpr std::string_view kName = "pause";
     static constexpr int kFormat = 1;
 };
 template <>
-struct InputForm<Resume> : NodeFields {
+struct InputSchema<Resume> : NodeFields {
     static constexpr std::string_view kName = "resume";
     static constexpr int kFormat = 1;
 };
 template <>
-struct InputForm<FireTimer> : NodeFields {
+struct InputSchema<FireTimer> : NodeFields {
     static constexpr std::string_view kName = "timeout";
     static constexpr int kFormat = 1;
 };
 template <>
-struct InputForm<EndWrite> : NodeFields {
+struct InputSchema<EndWrite> : NodeFields {
     static constexpr std::string_view kName = "written";
     static constexpr int kFormat = 1;
 };
 template <>
-struct InputForm<TakeSnapshot> : NodeFields {
+struct InputSchema<TakeSnapshot> : NodeFields {
     static constexpr std::string_view kName = "snapshot";
     static constexpr int kFormat = 5;
 };
 template <>
-struct InputForm<Isolate> : NodeFields {
+struct InputSchema<Isolate> : NodeFields {
     static constexpr std::string_view kName = "isolate";
     static constexpr int kFormat = 1;
 };
 template <>
-struct InputForm<Cut> : LinkFields {
+struct InputSchema<Cut> : LinkFields {
     static constexpr std::string_view kName = "cut";
     static constexpr int kFormat = 1;
 };
 template <>
-struct InputForm<RestoreLink> : LinkFields {
+struct InputSchema<RestoreLink> : LinkFields {
     static constexpr std::string_view kName = "mend";
     static constexpr int kFormat = 1;
 };
 template <>
-struct InputForm<Deliver> : MessageFields {
+struct InputSchema<Deliver> : MessageFields {
     static constexpr std::string_view kName = "deliver";
     static constexpr int kFormat = 1;
 };
 template <>
-struct InputForm<Drop> : MessageFields {
+struct InputSchema<Drop> : MessageFields {
     static constexpr std::string_view kName = "drop";
     static constexpr int kFormat = 1;
 };
 
 template <>
-struct InputForm<Copy> : MessageFields {
+struct InputSchema<Copy> : MessageFields {
     static constexpr std::string_view kName = "copy";
     static constexpr int kFormat = 1;
 };
 
 template <>
-struct InputForm<Delay> {
+struct InputSchema<Delay> {
     static constexpr std::string_view kName = "delay";
     static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
@@ -136,7 +136,7 @@ struct InputForm<Delay> {
 };
 
 template <>
-struct InputForm<Partition> {
+struct InputSchema<Partition> {
     static constexpr std::string_view kName = "partition";
     static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
@@ -146,14 +146,14 @@ struct InputForm<Partition> {
 };
 
 template <>
-struct InputForm<Heal> {
+struct InputSchema<Heal> {
     static constexpr std::string_view kName = "heal";
     static constexpr int kFormat = 1;
     static constexpr void each_field(auto&, auto&&) { static_assert(std::is_empty_v<Heal>); }
 };
 
 template <>
-struct InputForm<Request> {
+struct InputSchema<Request> {
     static constexpr std::string_view kName = "request";
     static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
@@ -165,7 +165,7 @@ struct InputForm<Request> {
 };
 
 template <>
-struct InputForm<Load> {
+struct InputSchema<Load> {
     static constexpr std::string_view kName = "load";
     static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
@@ -179,7 +179,7 @@ struct InputForm<Load> {
 };
 
 template <>
-struct InputForm<Retry> {
+struct InputSchema<Retry> {
     static constexpr std::string_view kName = "retry";
     static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
@@ -189,7 +189,7 @@ struct InputForm<Retry> {
 };
 
 template <>
-struct InputForm<Loss> {
+struct InputSchema<Loss> {
     static constexpr std::string_view kName = "loss";
     static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
@@ -201,7 +201,7 @@ struct InputForm<Loss> {
 };
 
 template <>
-struct InputForm<Latency> {
+struct InputSchema<Latency> {
     static constexpr std::string_view kName = "latency";
     static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
@@ -213,7 +213,7 @@ struct InputForm<Latency> {
 };
 
 template <>
-struct InputForm<Duplicate> {
+struct InputSchema<Duplicate> {
     static constexpr std::string_view kName = "duplicate";
     static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
@@ -223,7 +223,7 @@ struct InputForm<Duplicate> {
 };
 
 template <>
-struct InputForm<ChangeMembers> {
+struct InputSchema<ChangeMembers> {
     static constexpr std::string_view kName = "members";
     static constexpr int kFormat = 6;
     static constexpr void each_field(auto& input, auto&& visit) {
@@ -234,7 +234,7 @@ struct InputForm<ChangeMembers> {
 };
 
 template <>
-struct InputForm<TransferLeadership> {
+struct InputSchema<TransferLeadership> {
     static constexpr std::string_view kName = "hand_over";
     static constexpr int kFormat = 7;
     static constexpr void each_field(auto& input, auto&& visit) {
@@ -244,7 +244,7 @@ struct InputForm<TransferLeadership> {
 };
 
 template <>
-struct InputForm<SetClock> {
+struct InputSchema<SetClock> {
     static constexpr std::string_view kName = "clock";
     static constexpr int kFormat = 7;
     static constexpr void each_field(auto& input, auto&& visit) {
@@ -255,7 +255,7 @@ struct InputForm<SetClock> {
 };
 
 template <>
-struct InputForm<SetSnapshotEvery> {
+struct InputSchema<SetSnapshotEvery> {
     static constexpr std::string_view kName = "snapshot_every";
     static constexpr int kFormat = 9;
     static constexpr void each_field(auto& input, auto&& visit) {
@@ -265,7 +265,7 @@ struct InputForm<SetSnapshotEvery> {
 };
 
 template <>
-struct InputForm<SetTimeMode> {
+struct InputSchema<SetTimeMode> {
     static constexpr std::string_view kName = "pace";
     static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
@@ -276,7 +276,7 @@ struct InputForm<SetTimeMode> {
 
 // In a file, the fields of Timing appear directly next to "do".
 template <>
-struct InputForm<SetTiming> {
+struct InputSchema<SetTiming> {
     static constexpr std::string_view kName = "timing";
     static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
@@ -298,7 +298,7 @@ bool any_input_kind(Visit visit) {
 // Calls visit(name, field) for each field of an input.
 template <class Kind>
 constexpr void each_field(Kind& input, auto&& visit) {
-    InputForm<std::remove_const_t<Kind>>::each_field(input, visit);
+    InputSchema<std::remove_const_t<Kind>>::each_field(input, visit);
 }
 
 } // namespace sim

@@ -48,30 +48,30 @@ std::size_t size_of_split_vote(Inputs inputs) {
 // Matches the output of sim::inputs_for: a request reaches the leader if it has no new entry, its timer fires if it has
 // not sent the entry yet, one copy is delivered, all others are dropped, and the leader is killed.
 std::size_t size_of_kill_after_copy(Inputs inputs) {
-    std::size_t at = 0;
-    if (count_consecutive<Request>(inputs, 0) == 1 && count_consecutive<Deliver>(inputs, 1) > 0) at = 2;
-    const auto* fire = at < inputs.size() ? std::get_if<FireTimer>(&inputs[at]) : nullptr;
-    if (fire != nullptr) ++at;
-    if (count_consecutive<Deliver>(inputs, at) != 1) return 0;
-    ++at;
-    const std::size_t drops = count_consecutive<Drop>(inputs, at);
-    at += drops;
-    const auto* kill = at < inputs.size() ? std::get_if<Kill>(&inputs[at]) : nullptr;
+    std::size_t index = 0;
+    if (count_consecutive<Request>(inputs, 0) == 1 && count_consecutive<Deliver>(inputs, 1) > 0) index = 2;
+    const auto* fire = index < inputs.size() ? std::get_if<FireTimer>(&inputs[index]) : nullptr;
+    if (fire != nullptr) ++index;
+    if (count_consecutive<Deliver>(inputs, index) != 1) return 0;
+    ++index;
+    const std::size_t drops = count_consecutive<Drop>(inputs, index);
+    index += drops;
+    const auto* kill = index < inputs.size() ? std::get_if<Kill>(&inputs[index]) : nullptr;
     const bool is_other_node = kill != nullptr && fire != nullptr && fire->node != kill->node;
     if (kill == nullptr || is_other_node || (fire == nullptr && drops == 0)) return 0;
-    return at + 1;
+    return index + 1;
 }
 
 // Matches the output of sim::inputs_for: the leader is asked to change the membership, its messages are dropped and it
 // is isolated; then another node wins an election and is also asked to change the membership.
 std::size_t size_of_two_changes(Inputs inputs) {
-    std::size_t at = count_consecutive<ChangeMembers>(inputs, 0);
-    if (at != 1) return 0;
-    at += count_consecutive<Drop>(inputs, at);
-    if (count_consecutive<Isolate>(inputs, at) != 1 || count_consecutive_timers(inputs, at + 1) != 1) return 0;
-    at += 2;
-    at += count_consecutive<Deliver>(inputs, at);
-    return count_consecutive<ChangeMembers>(inputs, at) > 0 ? at + 1 : 0;
+    std::size_t index = count_consecutive<ChangeMembers>(inputs, 0);
+    if (index != 1) return 0;
+    index += count_consecutive<Drop>(inputs, index);
+    if (count_consecutive<Isolate>(inputs, index) != 1 || count_consecutive_timers(inputs, index + 1) != 1) return 0;
+    index += 2;
+    index += count_consecutive<Deliver>(inputs, index);
+    return count_consecutive<ChangeMembers>(inputs, index) > 0 ? index + 1 : 0;
 }
 
 struct NodeCollector {

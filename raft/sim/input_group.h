@@ -37,7 +37,7 @@ struct InputGroup {
         StopLoads,
         TakeSnapshots,
         SplitVote,          // a situation: several timers fire, and vote requests are delayed or delivered
-        KillAfterFirstCopy, // a situation: the leader is killed once one follower has its newest entry
+        KillAfterFirstCopy, // a situation: the leader is killed as soon as one follower has its newest entry
         TwoChanges,         // a situation: two leaders each change the membership
     };
     Kind kind = Kind::Single;
@@ -75,7 +75,7 @@ enum class InputMeaning : std::uint8_t {
     Disturbance,   // it makes the network behave in an unusual way that Raft does not notice
     Repair,        // it ends a fault
     Setting,       // it changes how the cluster works from then on
-    Maintenance,   // a node cleans up, and the cluster works as before
+    Maintenance,   // a node compacts its log, and the cluster works as before
     Trigger,       // an event that was due later, or is pending in manual mode, happens now
     ClientRequest, // a client sends requests
 };

@@ -24,13 +24,14 @@ std::optional<TransferObstacle> find_transfer_obstacle(const World& world, NodeI
 // Returns false if the leader would send nothing if its timer fired now: it has no followers, the heartbeat rule is
 // disabled, or it would step down because no majority has responded (thesis 6.2).
 inline bool would_send_heartbeat(const raft::Node& leader) {
-    const raft::Configuration& members = leader.configuration;
-    const raft::NodeSet all = members.members.union_with(members.old_members).union_with(leader.target_members);
-    if (all.without({leader.id}).empty()) return false;
+    const raft::Configuration& configuration = leader.configuration;
+    const raft::NodeSet replicas =
+        configuration.members.union_with(configuration.old_members).union_with(leader.target_members);
+    if (replicas.without({leader.id}).empty()) return false;
     if (leader.options.disabled_rules.contains(raft::Rule::HeartbeatWhenDue)) return false;
     const bool checks_quorum = leader.options.extensions.contains(raft::Rule::CheckQuorum) &&
                                leader.heartbeats_since_check + 1 >= leader.options.heartbeats_in_timeout;
-    return !checks_quorum || members.quorum(leader.recently_active.union_with({leader.id})).is_reached();
+    return !checks_quorum || configuration.quorum(leader.recently_active.union_with({leader.id})).is_reached();
 }
 
 } // namespace sim

@@ -32,7 +32,7 @@ bool has_lease(const World& world, raft::NodeId node) {
            to_node_time(server, world.now - server.lease.heard_at) < world.config.timing.election.min;
 }
 
-void update_lease(World& world, const raft::Event& event, raft::NodeId id, raft::Round round) {
+void update_lease(World& world, const raft::Event& event, raft::NodeId id, raft::Round round_before) {
     Server& server = world.servers[id];
     const raft::Node& node = server.node;
     Lease& lease = server.lease;
@@ -46,7 +46,7 @@ void update_lease(World& world, const raft::Event& event, raft::NodeId id, raft:
         lease.since = lease.renewal_sent_at;
         lease.renewal_round = 0;
     }
-    if (lease.renewal_round == 0 && node.reads.round != round) {
+    if (lease.renewal_round == 0 && node.reads.round != round_before) {
         lease.renewal_round = node.reads.round;
         lease.renewal_sent_at = world.now;
     }

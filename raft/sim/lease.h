@@ -38,8 +38,8 @@ Time lease_expiry(const World& world, raft::NodeId leader);
 // Returns the value of raft::Received::lease, which the node gets with each message.
 bool has_lease(const World& world, raft::NodeId node);
 
-// Updates the lease after a step of the node. `round` is the node's round before the step.
-void update_lease(World& world, const raft::Event& event, raft::NodeId node, raft::Round round);
+// Updates the lease after a step of the node. `round_before` is the node's read round before the step.
+void update_lease(World& world, const raft::Event& event, raft::NodeId node, raft::Round round_before);
 
 // Revokes all leases, because promises made under a different timing no longer hold.
 void revoke_leases(World& world);

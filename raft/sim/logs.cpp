@@ -13,11 +13,11 @@ namespace sim {
 Commitments::Commitments(const World& world) : world_(world) {
     if (world.committed.index == 0) return;
     for (const Server& server : world.servers) {
-        if (holds(log_of(server), world.committed)) committed_ = &log_of(server);
+        if (contains_entry(log_of(server), world.committed)) committed_ = &log_of(server);
     }
 }
 
-Commitment Commitments::of(raft::NodeId node, raft::Index index) const {
+Commitment Commitments::status_of(raft::NodeId node, raft::Index index) const {
     const Server& server = world_.servers[node];
     const raft::Log& log = log_of(server);
     assert(1 <= index && index <= log.last_index());
@@ -29,7 +29,7 @@ Commitment Commitments::of(raft::NodeId node, raft::Index index) const {
     };
     // An imported trace may not report the terms of some logs.
     const auto confirms = [&](const Server& other) {
-        const bool has_committed = index <= other.node.commit_index || holds(log_of(other), world_.committed);
+        const bool has_committed = index <= other.node.commit_index || contains_entry(log_of(other), world_.committed);
         return has_committed && index <= log_of(other).last_index() && agrees(log_of(other));
     };
     const bool committed =

@@ -22,8 +22,8 @@ inline raft::Index count_entries(const raft::Log& log, const raft::Snapshot& sna
     return log.last_index() - snapshot.last_index();
 }
 
-// An index and a term identify an entry uniquely (§5.3).
-inline bool holds(const raft::Log& log, const EntryId& entry) {
+// Returns whether the log has the entry. An index and a term identify an entry uniquely (§5.3).
+inline bool contains_entry(const raft::Log& log, const EntryId& entry) {
     return entry.index <= log.last_index() && log.term_at(entry.index) == entry.term;
 }
 
@@ -41,7 +41,7 @@ class Commitments {
     explicit Commitments(const World& world);
 
     // The node must hold the entry: in its log, or on its disk if it is stopped.
-    Commitment of(raft::NodeId node, raft::Index index) const;
+    Commitment status_of(raft::NodeId node, raft::Index index) const;
 
     // Returns a log that contains every committed entry, or nullptr if no node has one.
     const raft::Log* log() const { return committed_; }

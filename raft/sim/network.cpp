@@ -8,7 +8,7 @@
 namespace sim {
 namespace {
 
-constexpr std::uint8_t kNone = raft::kMaxNodes; // larger than any group number
+constexpr std::uint8_t kNoGroup = raft::kMaxNodes; // larger than any group number
 
 // Enough for the traffic of a few nodes, so that compaction is rare.
 constexpr std::size_t kMinCapacity = 32;
@@ -21,7 +21,7 @@ void flood_fill(const Cuts& cuts, std::size_t nodes, std::size_t node, std::uint
     groups.by_node[node] = group;
     for (std::size_t other = 0; other < nodes; ++other) {
         const bool connected = !cuts[node][other] || !cuts[other][node];
-        if (groups.by_node[other] == kNone && connected) flood_fill(cuts, nodes, other, group, groups);
+        if (groups.by_node[other] == kNoGroup && connected) flood_fill(cuts, nodes, other, group, groups);
     }
 }
 
@@ -37,9 +37,9 @@ Groups groups_of(const Cuts& cuts, int nodes) {
     const auto count = static_cast<std::size_t>(nodes);
     Groups groups{.count = 0, .by_node = {}};
     for (std::size_t node = 0; node < count; ++node)
-        groups.by_node[node] = kNone;
+        groups.by_node[node] = kNoGroup;
     for (std::size_t node = 0; node < count; ++node) {
-        if (groups.by_node[node] == kNone) flood_fill(cuts, count, node, groups.count++, groups);
+        if (groups.by_node[node] == kNoGroup) flood_fill(cuts, count, node, groups.count++, groups);
     }
     return groups;
 }
@@ -81,7 +81,7 @@ const MessagesInFlight::Slot* MessagesInFlight::search(MessageId id) const {
     return slot != slots_.end() && slot->in_flight.id == id ? &*slot : nullptr;
 }
 
-// Compacts only if at least half of the slots are removed, so that each message moves about once at most.
+// Compacts only if at least half of the slots are removed, so that on average a message is moved at most once.
 void MessagesInFlight::ensure_capacity() {
     if (count_ == 0) {
         slots_.clear();

@@ -279,9 +279,9 @@ class Network {
 
     // Calls visit(…) with every member that is part of the value, which is everything except the due queue.
     template <class Visit>
-    void each_part(Visit visit) const {
-        const auto& [client_loss, duplicate, links, latencies, messages, queue, stale_keys, next] = *this;
-        visit(client_loss, duplicate, links, latencies.size(), messages, next);
+    void for_each_member(Visit visit) const {
+        const auto& [client_loss, duplicate, links, latencies, messages, queue, stale_keys, next_id] = *this;
+        visit(client_loss, duplicate, links, latencies.size(), messages, next_id);
         for (const auto& [from, to, range] : latencies)
             visit(from, to, range);
     }

@@ -33,18 +33,18 @@ struct RecentElection {
 };
 
 // How the node responded to a candidate's latest vote request.
-struct RecentRequest {
+struct RecentVoteRequest {
     raft::Term term = 0;                  // the candidate's term; 0: no request since the process started
     bool answered = false;                // false: it ignored the request because it was the leader or knew one
     std::optional<raft::Rule> refused_by; // nullopt: it granted its vote or ignored the request
 
-    friend bool operator==(const RecentRequest&, const RecentRequest&) = default;
+    friend bool operator==(const RecentVoteRequest&, const RecentVoteRequest&) = default;
 };
 
 struct Recent {
     RecentCommit commit;
     RecentElection election;
-    std::array<RecentRequest, raft::kMaxNodes> requests; // by candidate
+    std::array<RecentVoteRequest, raft::kMaxNodes> vote_requests; // by candidate
     // The term in which it started an election because of a leadership transfer (thesis 3.10).
     raft::Term transfer_term = 0;
 

@@ -31,15 +31,15 @@ UnsavedState unsaved_state_of(const Server& server) {
     if (node.current_term != disk.current_term) unsaved.term = node.current_term;
     if (unsaved.term != 0 || node.voted_for != disk.voted_for) unsaved.voted_for = node.voted_for;
     const raft::Index min_last_index = std::min(node.log.last_index(), disk.log.last_index());
-    raft::Index same = min_last_index;
-    while (same > 0 && node.log.term_at(same) != disk.log.term_at(same))
-        --same; // two logs of the same node differ only after their common prefix
-    if (same < node.log.last_index()) {
-        unsaved.first = same + 1;
+    raft::Index common_length = min_last_index;
+    while (common_length > 0 && node.log.term_at(common_length) != disk.log.term_at(common_length))
+        --common_length; // two logs of the same node differ only after their common prefix
+    if (common_length < node.log.last_index()) {
+        unsaved.first = common_length + 1;
         unsaved.last = node.log.last_index();
     }
-    if (same < disk.log.last_index()) {
-        unsaved.restored_first = same + 1;
+    if (common_length < disk.log.last_index()) {
+        unsaved.restored_first = common_length + 1;
         unsaved.restored_last = disk.log.last_index();
     }
     return unsaved;
@@ -49,7 +49,7 @@ UnsavedState unsaved_state_of(const Server& server) {
 void record_vote_request(const raft::Event& event, const raft::Effects& effects, Recent& recent) {
     const auto* received = std::get_if<raft::Received>(&event);
     if (received == nullptr || !std::holds_alternative<raft::RequestVote>(received->message.body)) return;
-    RecentRequest& request = recent.requests[received->message.from];
+    RecentVoteRequest& request = recent.vote_requests[received->message.from];
     if (received->message.term < request.term) return; // an older request that was overtaken
     request = {.term = received->message.term};
     for (const raft::Message& message : effects.messages) {
@@ -122,13 +122,13 @@ void Simulator::catch_up(NodeId node) {
     const std::vector<Server::BacklogEntry> missed = std::exchange(server.backlog, {});
     auto next = missed.begin();
     while (true) {
-        const Time message = next == missed.end() ? kNever : next->arrived;
-        const Time write = unhandled_write_time(node);
-        const Time first = std::min({message, write, server.timer_due});
-        if (first > world_.now) return;
-        if (first == write) {
+        const Time message_time = next == missed.end() ? kNever : next->arrived;
+        const Time write_time = unhandled_write_time(node);
+        const Time earliest = std::min({message_time, write_time, server.timer_due});
+        if (earliest > world_.now) return;
+        if (earliest == write_time) {
             handle_finished_write(node);
-        } else if (first == message) {
+        } else if (earliest == message_time) {
             const Server::BacklogEntry& late = *next++;
             step(node, make_received(node, late.in_flight.message), late.cause);
         } else {
@@ -140,7 +140,7 @@ void Simulator::catch_up(NodeId node) {
 raft::Received Simulator::make_received(NodeId node, const raft::Message& message) const {
     const bool uses_leases = world_.servers[node].node.options.extensions.contains(raft::Rule::ReadByLease);
     return {.message = message,
-            .election_timeout_elapsed = is_timeout_over(world_, node),
+            .election_timeout_elapsed = has_election_timeout_elapsed(world_, node),
             .lease = uses_leases && has_lease(world_, node)};
 }
 
@@ -192,18 +192,18 @@ void Simulator::fire_timer(NodeId node, bool manual, std::uint64_t cause) {
 void Simulator::step(NodeId id, const raft::Event& event, std::uint64_t cause) {
     Server& server = world_.servers[id];
     cause_ = cause;
-    const raft::Role role = server.node.role;
+    const raft::Role role_before = server.node.role;
     const RecentElection votes{server.node.votes_granted, server.node.votes_refused};
-    const raft::Index committed = server.node.commit_index;
-    const std::int64_t value = server.node.machine.value;
-    const raft::Round round = server.node.reads.round;
+    const raft::Index commit_before = server.node.commit_index;
+    const std::int64_t value_before = server.node.machine.value;
+    const raft::Round round_before = server.node.reads.round;
     if (StepChecks* checks = listener_.step_checks()) [[unlikely]] {
         step_with(*checks, server.node, event);
     } else {
         step_check::asserted_step(server.node, event, effects_);
     }
     if (server.node.options.extensions.contains(raft::Rule::ReadByLease)) [[unlikely]] {
-        update_lease(world_, event, id, round);
+        update_lease(world_, event, id, round_before);
     }
 
     record_vote_request(event, effects_, server.recent);
@@ -216,12 +216,13 @@ void Simulator::step(NodeId id, const raft::Event& event, std::uint64_t cause) {
         server.disk.snapshot = server.node.snapshot;
     }
     const raft::Index commit_index = server.node.commit_index;
-    if (commit_index > committed) server.recent.commit = {world_.now, committed + 1, commit_index, value};
+    if (commit_index > commit_before)
+        server.recent.commit = {world_.now, commit_before + 1, commit_index, value_before};
     if (commit_index > world_.committed.index) {
         world_.committed = {commit_index, server.node.log.term_at(commit_index)};
     }
     if (effects_.arm_timer) arm(server, effects_.timer);
-    if (server.node.role != role) {
+    if (server.node.role != role_before) {
         server.role_since = world_.now;
         if (server.node.role == raft::Role::Leader) server.recent.election = election_won_by(event, id, votes);
         if (is_timeout_now(event)) server.recent.transfer_term = server.node.current_term;
@@ -375,24 +376,24 @@ void Simulator::drop(const InFlight& in_flight) {
 }
 
 // Loses a message while it is in flight, because of the newest input.
-void Simulator::lose_now(const InFlight& in_flight, LostBy by) {
+void Simulator::lose_now(const InFlight& in_flight, LostBy reason) {
     if (world_.losses.at != world_.now) world_.losses = {.at = world_.now, .messages = {}};
     world_.losses.messages.push_back(in_flight);
-    lose(in_flight, by, cause_);
+    lose(in_flight, reason, cause_);
 }
 
-void Simulator::lose(const InFlight& in_flight, LostBy by, std::uint64_t cause) {
-    emit_message(MessageEvent::Kind::Lost, in_flight.message.to, in_flight, cause, by);
+void Simulator::lose(const InFlight& in_flight, LostBy reason, std::uint64_t cause) {
+    emit_message(MessageEvent::Kind::Lost, in_flight.message.to, in_flight, cause, reason);
 }
 
 void Simulator::lose_on_cut_links() {
-    std::vector<MessageId> cut_off;
+    std::vector<MessageId> lost_ids;
     for (const InFlight* in_flight : world_.network.in_flight()) {
         const raft::Message& message = in_flight->message;
         if (message.from == raft::kClientSide || message.to == raft::kClientSide) continue;
-        if (!in_flight->lost && world_.network.link(message.from, message.to).cut) cut_off.push_back(in_flight->id);
+        if (!in_flight->lost && world_.network.link(message.from, message.to).cut) lost_ids.push_back(in_flight->id);
     }
-    for (const MessageId id : cut_off)
+    for (const MessageId id : lost_ids)
         lose_now(*world_.network.take(id), LostBy::Cut);
 }
 

@@ -75,11 +75,11 @@ class Simulator {
     void end_write(NodeId node);
     void end_write_manually(NodeId node);
 
-    // Messages.
-    // Reads `in_flight` only before anything new is sent.
+    // Delivers or loses a message that is due. Reads `in_flight` before it sends anything, because a send may overwrite
+    // it.
     void arrive(InFlight& in_flight);
     void drop(const InFlight& in_flight);    // on the user's request
-    void send_copy(raft::Message&& message); // on the user's request; only a cut can lose the copy
+    void send_copy(raft::Message&& message); // on the user's request; the copy is lost only if its link is cut
     void lose_on_cut_links();
 
     // Clients.
@@ -135,9 +135,9 @@ class Simulator {
         return draw(purpose, route.subject, 2 * route.earlier_count + (route.duplicate ? 1 : 0));
     }
     void transmit(raft::Message&& message, const Route& route);
-    void lose(const InFlight& in_flight, LostBy by, std::uint64_t cause);
-    void lose_now(const InFlight& in_flight, LostBy by);
-    // All of these return the number of the event.
+    void lose(const InFlight& in_flight, LostBy reason, std::uint64_t cause);
+    void lose_now(const InFlight& in_flight, LostBy reason);
+    // The emit functions return the number of the event.
     template <class Payload>
     std::uint64_t emit(NodeId node, const Payload& payload, std::uint64_t cause) {
         const std::uint64_t number = ++world_.events;
@@ -150,7 +150,7 @@ class Simulator {
                                LostBy lost_by = LostBy::Nothing);
 
     void apply_imported(NodeId node, const ImportedStep& step);
-    void apply_imported(NodeId node, const ImportedSend& sending);
+    void apply_imported(NodeId node, const ImportedSend& sent);
     void apply_imported(NodeId node, const ImportedMessageEnd& end);
     void apply_imported(NodeId node, const ImportedTimer& fired);
     void apply_imported(NodeId node, const ImportedInput& imported);
@@ -164,8 +164,8 @@ class Simulator {
     void wait_until(Client& client, Time due);
     void handle_reply(const raft::Message& message, const raft::ClientReply& reply);
     void follow_redirect(Client& client, const raft::ClientReply& reply);
-    void give_up(Client& client, NodeId by);
-    void finish_request(Client& client, ClientEvent::Kind kind, NodeId by);
+    void give_up(Client& client, NodeId responder);
+    void finish_request(Client& client, ClientEvent::Kind kind, NodeId responder);
 
     World& world_;
     Listener listener_;

@@ -17,7 +17,7 @@ NodeId random_other_node(const World& world, Client& client) {
     return other < client.target ? other : static_cast<NodeId>(other + 1);
 }
 
-// A request stays with one node only if the user addressed it to that node.
+// A retry goes to the same node only if the user addressed the request to that node.
 NodeId next_target(const World& world, Client& client) {
     return client.pinned_node ? *client.pinned_node : random_other_node(world, client);
 }
@@ -170,7 +170,7 @@ void Simulator::handle_reply(const raft::Message& message, const raft::ClientRep
             if (!is_waiting && client.state != Client::State::Unknown) return;
             client.result = reply.result;
             return finish_request(client, ClientEvent::Kind::Done, message.from);
-        // That node no longer has the entry, but a copy may survive elsewhere.
+        // The replying node no longer has the entry, but a copy may survive elsewhere.
         case raft::Outcome::Lost:
             if (is_current && client.pinned_node) return give_up(client, message.from);
             if (is_current) follow_redirect(client, reply);
@@ -194,7 +194,7 @@ void Simulator::follow_redirect(Client& client, const raft::ClientReply& reply) 
         client.backing_off = true;
         wait_until(client, world_.now + kNoLeaderBackoff);
         client.retry_cause = cause_;
-    } else if (may_redirect && !client.pinned_node) { // manual mode has no time in which to back off
+    } else if (may_redirect && !client.pinned_node) { // manual mode cannot back off, because time is frozen
         client.target = next_target(world_, client);
         send_request(client, ClientEvent::Kind::Retries);
     } else {
@@ -203,11 +203,12 @@ void Simulator::follow_redirect(Client& client, const raft::ClientReply& reply) 
 }
 
 // Client messages are never duplicated, so if every attempt was refused, none is still in flight.
-void Simulator::give_up(Client& client, NodeId by) {
-    finish_request(client, client.unrefused_attempts == 0 ? ClientEvent::Kind::Failed : ClientEvent::Kind::Unknown, by);
+void Simulator::give_up(Client& client, NodeId responder) {
+    finish_request(client, client.unrefused_attempts == 0 ? ClientEvent::Kind::Failed : ClientEvent::Kind::Unknown,
+                   responder);
 }
 
-void Simulator::finish_request(Client& client, ClientEvent::Kind kind, NodeId by) {
+void Simulator::finish_request(Client& client, ClientEvent::Kind kind, NodeId responder) {
     client.state = state_after(kind);
     client.ended = world_.now;
     wait_until(client, kNever);
@@ -216,7 +217,7 @@ void Simulator::finish_request(Client& client, ClientEvent::Kind kind, NodeId by
                               .client = client.id,
                               .request = client.request,
                               .command = client.command,
-                              .node = by,
+                              .node = responder,
                               .result = client.result,
                               .from_load = client.recent.from_load},
                   cause_);

@@ -59,8 +59,9 @@ void Simulator::begin_write(DiskWrite& write) {
     if (write.due < next_write_.due) next_write_ = {write.due, write.node};
 }
 
-// A message may depend on anything that the node has persisted, so it must not overtake a write. A leader's
-// AppendEntries may: it makes no promise, and the leader's term has been on disk since it requested votes.
+// A message may depend on anything that the node has persisted, so it must not overtake a write. With SendWhileWriting,
+// a leader's AppendEntries may overtake one: it promises nothing, and the leader's term has been on disk since it
+// requested votes.
 void Simulator::hold_messages(NodeId node) {
     const bool sends_entries_early = sends_while_writing(node);
     DiskWrite* write = newest_write(world_.writes, node);

@@ -40,7 +40,7 @@ std::optional<VoteRequest> last_vote_request(const World& world, NodeId candidat
     std::optional<VoteRequest> last;
     std::size_t messages = 0;
     const auto observe = [&](const raft::Message& message) {
-        const bool is_complete = trace.complete[messages++];
+        const bool is_complete = trace.message_is_complete[messages++];
         const auto* request = std::get_if<raft::RequestVote>(&message.body);
         if (request == nullptr || message.from != candidate || message.term == 0) return;
         if (!last || message.term > last->term) last = VoteRequest{message.term, std::nullopt};
@@ -88,15 +88,15 @@ void Simulator::apply_imported(NodeId id, const ImportedStep& step) {
         emit(id, NodeActed{reported.event, false, reported.has_rule}, cause_);
 }
 
-void Simulator::apply_imported(NodeId node, const ImportedSend& sending) {
+void Simulator::apply_imported(NodeId node, const ImportedSend& sent) {
     Network& network = world_.network;
-    InFlight& in_flight = network.send(raft::Message(sending.message), world_.now, sending.due, sending.lost, false);
-    in_flight.cut = sending.cut;
+    InFlight& in_flight = network.send(raft::Message(sent.message), world_.now, sent.due, sent.lost, false);
+    in_flight.cut = sent.cut;
     in_flight.sender_role = world_.servers[node].node.role;
-    if (sending.cut) in_flight.groups = groups_of(world_);
+    if (sent.cut) in_flight.groups = groups_of(world_);
     in_flight.cause = emit_message(MessageEvent::Kind::Sent, node, in_flight, cause_);
-    // The trace does not say where the message is or how long it travels.
-    if (sending.due == kNever) network.take(in_flight.id);
+    // If the trace reports no arrival or loss, the message's position is unknown, so it is not kept in flight.
+    if (sent.due == kNever) network.take(in_flight.id);
 }
 
 void Simulator::apply_imported(NodeId node, const ImportedMessageEnd& end) {

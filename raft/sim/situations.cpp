@@ -35,7 +35,7 @@ class DryRun {
 
     // Returns the newest matching message in flight, or nullptr.
     template <class Predicate>
-    const InFlight* newest(Predicate matches) const {
+    const InFlight* newest_message(Predicate matches) const {
         const InFlight* found = nullptr;
         for (const InFlight* in_flight : world_.network.in_flight()) {
             if (!in_flight->lost && matches(in_flight->message)) found = in_flight;
@@ -44,8 +44,8 @@ class DryRun {
     }
 
     // Returns the candidate's request to this voter, or nullptr if it is lost or has not been sent yet.
-    const InFlight* request_for_vote(NodeId candidate, NodeId voter) const {
-        return newest([&](const raft::Message& message) {
+    const InFlight* vote_request(NodeId candidate, NodeId voter) const {
+        return newest_message([&](const raft::Message& message) {
             return message.from == candidate && message.to == voter &&
                    std::holds_alternative<raft::RequestVote>(message.body);
         });
@@ -54,7 +54,7 @@ class DryRun {
     // Delivers the newest matching message. Returns whether there was one.
     template <class Predicate>
     bool deliver(Predicate matches) {
-        const InFlight* const message = newest(matches);
+        const InFlight* const message = newest_message(matches);
         if (message == nullptr) return false;
         add(Deliver{message->id});
         return true;
@@ -104,8 +104,8 @@ int votes_left(const World& world, raft::Term term) {
     }));
 }
 
-// Returns whether the election in this term ends without a leader. It does not if a candidate is paused or nothing ever
-// ends it.
+// Plays the election in this term on a copy of the world. Returns whether no leader is elected and fewer than a
+// majority of the members can still vote in the term.
 bool ends_without_leader(World world, raft::Term term) {
     bool elected = false;
     const auto listener = [&](const World&, const TraceEvent& event) {
@@ -126,7 +126,7 @@ bool ends_without_leader(World world, raft::Term term) {
 
 // Tries a split vote with this many candidates. The nodes with the most up-to-date logs become candidates, so that no
 // vote is refused because of a log (§5.4.1), and the other votes are divided among them.
-MaybeInputs split_among(DryRun dry_run, std::size_t candidates) {
+MaybeInputs try_split_vote(DryRun dry_run, std::size_t candidate_count) {
     std::vector<NodeId> voters = running_members(dry_run.world());
     const auto rank = [&](NodeId id) {
         const raft::Node& node = dry_run.node(id);
@@ -135,30 +135,30 @@ MaybeInputs split_among(DryRun dry_run, std::size_t candidates) {
     std::ranges::stable_sort(voters, std::greater{}, rank);
     const auto is_leader = [&](NodeId id) { return dry_run.node(id).role == raft::Role::Leader; };
     std::stable_partition(voters.begin(), voters.end(), [&](NodeId id) { return !is_leader(id); });
-    if (candidates > voters.size() || is_leader(voters[candidates - 1])) return std::nullopt;
+    if (candidate_count > voters.size() || is_leader(voters[candidate_count - 1])) return std::nullopt;
 
-    for (std::size_t i = 0; i < candidates; ++i)
+    for (std::size_t i = 0; i < candidate_count; ++i)
         dry_run.add(FireTimer{voters[i]});
     const raft::Term term = dry_run.node(voters.front()).current_term;
-    for (std::size_t i = 0; i < candidates; ++i) {
+    for (std::size_t i = 0; i < candidate_count; ++i) {
         const raft::Node& node = dry_run.node(voters[i]);
         if (node.role != raft::Role::Candidate || node.current_term != term) return std::nullopt;
     }
     if (has_later_term(dry_run.world(), term)) return std::nullopt;
     const bool manual = dry_run.world().config.time_mode == TimeMode::Manual;
-    for (std::size_t i = candidates; i < voters.size(); ++i) {
-        const InFlight* first = dry_run.request_for_vote(voters[i % candidates], voters[i]);
-        if (first == nullptr) continue;
+    for (std::size_t i = candidate_count; i < voters.size(); ++i) {
+        const InFlight* preferred_request = dry_run.vote_request(voters[i % candidate_count], voters[i]);
+        if (preferred_request == nullptr) continue;
         if (manual) {
-            dry_run.add(Deliver{first->id});
+            dry_run.add(Deliver{preferred_request->id});
             continue;
         }
-        // Delay the other requests past that one, if only slightly. input_group_of() recognises the situation by these
-        // delays.
-        const Time due = first->due;
-        for (std::size_t other = 0; other < candidates; ++other) {
-            const InFlight* request = dry_run.request_for_vote(voters[other], voters[i]);
-            if (other == i % candidates || request == nullptr) continue;
+        // Delay the other candidates' requests until after the preferred one, by at least 1 ms. input_group_of()
+        // recognises the situation by these delays.
+        const Time due = preferred_request->due;
+        for (std::size_t other = 0; other < candidate_count; ++other) {
+            const InFlight* request = dry_run.vote_request(voters[other], voters[i]);
+            if (other == i % candidate_count || request == nullptr) continue;
             dry_run.add(Delay{request->id, std::max<Time>(0, due - request->due) + kMillisecond});
         }
     }
@@ -173,7 +173,7 @@ MaybeInputs split_vote(const World& world) {
         const std::size_t voters = running_members(dry_run.world()).size();
         if (voters < std::max<std::size_t>(majority, 2)) return std::nullopt; // there is no majority to split
         for (std::size_t candidates = 2; candidates <= voters; ++candidates) {
-            if (MaybeInputs found = split_among(dry_run, candidates)) return found;
+            if (MaybeInputs found = try_split_vote(dry_run, candidates)) return found;
         }
         const auto leader = current_leader(dry_run.world());
         if (!leader) return std::nullopt;
@@ -183,11 +183,11 @@ MaybeInputs split_vote(const World& world) {
 
 // --- the leader's last copy -----------------------------------------------------------------------------------------
 
-bool stores(const raft::Node& node, raft::Index index, raft::Term term) {
+bool has_entry(const raft::Node& node, raft::Index index, raft::Term term) {
     return node.log.last_index() >= index && node.log.term_at(index) == term;
 }
 
-bool carries(const raft::Message& message, NodeId from, raft::Index index) {
+bool carries_entry(const raft::Message& message, NodeId from, raft::Index index) {
     const auto* append = std::get_if<raft::AppendEntries>(&message.body);
     return append != nullptr && message.from == from && append->prev_log_index < index &&
            index <= append->prev_log_index + append->entries.size();
@@ -199,7 +199,7 @@ int count_copies(const DryRun& dry_run, NodeId leader) {
     int count = 0;
     for (int i = 0; i < dry_run.world().node_count(); ++i) {
         const auto id = static_cast<NodeId>(i);
-        if (id != leader && stores(dry_run.node(id), node.log.last_index(), node.log.last_term())) ++count;
+        if (id != leader && has_entry(dry_run.node(id), node.log.last_index(), node.log.last_term())) ++count;
     }
     return count;
 }
@@ -218,8 +218,9 @@ void send_client_request(DryRun& dry_run, NodeId leader) {
 MaybeInputs kill_after_copy_to(DryRun dry_run, NodeId leader, NodeId follower) {
     const raft::Index index = dry_run.node(leader).log.last_index();
     const auto deliver = [&] {
-        return dry_run.deliver(
-            [&](const raft::Message& message) { return message.to == follower && carries(message, leader, index); });
+        return dry_run.deliver([&](const raft::Message& message) {
+            return message.to == follower && carries_entry(message, leader, index);
+        });
     };
     if (!deliver()) {
         dry_run.add(FireTimer{leader}); // sends the new entries
@@ -227,7 +228,7 @@ MaybeInputs kill_after_copy_to(DryRun dry_run, NodeId leader, NodeId follower) {
     }
     std::vector<MessageId> others;
     for (const InFlight* message : dry_run.world().network.in_flight()) {
-        if (carries(message->message, leader, index)) others.push_back(message->id);
+        if (carries_entry(message->message, leader, index)) others.push_back(message->id);
     }
     for (const MessageId message : others)
         dry_run.add(Drop{message});
@@ -267,15 +268,16 @@ void elect(DryRun& dry_run, NodeId candidate) {
 }
 
 // The leader removes a node and is isolated before any other node learns of that. The next leader removes the old one.
-MaybeInputs two_changes_with(DryRun dry_run, NodeId leader, NodeId next, NodeId removed) {
+MaybeInputs two_changes_with(DryRun dry_run, NodeId leader, NodeId next_leader, NodeId removed) {
     const raft::NodeSet members = dry_run.node(leader).configuration.members;
     dry_run.add(ChangeMembers{members.without({removed})});
     if (dry_run.node(leader).configuration.contains(removed)) return std::nullopt;
-    while (const InFlight* copy = dry_run.newest([&](const raft::Message& message) { return message.from == leader; }))
-        dry_run.add(Drop{copy->id});
+    while (const InFlight* in_flight =
+               dry_run.newest_message([&](const raft::Message& message) { return message.from == leader; }))
+        dry_run.add(Drop{in_flight->id});
     dry_run.add(Isolate{leader});
-    elect(dry_run, next);
-    if (dry_run.node(next).role != raft::Role::Leader) return std::nullopt;
+    elect(dry_run, next_leader);
+    if (dry_run.node(next_leader).role != raft::Role::Leader) return std::nullopt;
     dry_run.add(ChangeMembers{members.without({leader})});
     return dry_run.take_inputs();
 }
@@ -283,27 +285,29 @@ MaybeInputs two_changes_with(DryRun dry_run, NodeId leader, NodeId next, NodeId 
 MaybeInputs two_changes(const World& world) {
     const auto leader = current_leader(world);
     if (!leader) return std::nullopt;
-    const raft::Configuration& members = world.servers[*leader].node.configuration;
-    for (const NodeId next : running_nodes(world)) {
+    const raft::Configuration& configuration = world.servers[*leader].node.configuration;
+    for (const NodeId next_leader : running_nodes(world)) {
         for (const NodeId removed : running_nodes(world)) {
-            const bool are_distinct = next != *leader && removed != *leader && next != removed;
-            if (!are_distinct || members.is_joint() || !members.contains(removed) || !members.contains(next)) continue;
-            if (MaybeInputs found = two_changes_with(DryRun(world), *leader, next, removed)) return found;
+            const bool are_distinct = next_leader != *leader && removed != *leader && next_leader != removed;
+            if (!are_distinct || configuration.is_joint() || !configuration.contains(removed) ||
+                !configuration.contains(next_leader))
+                continue;
+            if (MaybeInputs found = two_changes_with(DryRun(world), *leader, next_leader, removed)) return found;
         }
     }
     return std::nullopt;
 }
 
 // Needs an odd number of members: with an even number, removing two turns no minority into a majority.
-MaybeInputs two_at_once(const World& world) {
+MaybeInputs remove_two_at_once(const World& world) {
     const auto leader = current_leader(world);
     if (!leader) return std::nullopt;
     const raft::Node& node = world.servers[*leader].node;
     const raft::NodeSet members = node.configuration.members;
     const bool is_settled = node.target_members.empty() && !node.configuration.is_joint() &&
                             node.configuration_index <= node.commit_index && !is_transferring(node);
-    const bool fits = members.contains(*leader) && members.size() >= 3 && members.size() % 2 == 1;
-    if (!is_settled || !fits || !has_committed_own_entry(node)) return std::nullopt;
+    const bool has_suitable_members = members.contains(*leader) && members.size() >= 3 && members.size() % 2 == 1;
+    if (!is_settled || !has_suitable_members || !has_committed_own_entry(node)) return std::nullopt;
     const Partition partition = partition_members(members, *leader, members.size() / 2, world.node_count());
     const ChangeMembers change{members_from(members, *leader, members.size() - 2)};
     DryRun dry_run(world);
@@ -335,7 +339,7 @@ MaybeInputs inputs_for(Situation situation, const World& world) {
         case Situation::KillAfterFirstCopy: return kill_after_first_copy(world);
         case Situation::DropInFlight: return drop_in_flight(world);
         case Situation::TwoChanges: return two_changes(world);
-        case Situation::TwoAtOnce: return two_at_once(world);
+        case Situation::RemoveTwoAtOnce: return remove_two_at_once(world);
     }
     return std::nullopt;
 }

@@ -16,11 +16,12 @@ enum class Situation : std::uint8_t {
     DropInFlight,       // every message in flight is lost
     TwoChanges,         // two leaders each change the membership, unaware of each other's change (§6)
     // A leader in the minority is asked to remove two nodes, which would make its side a majority (thesis 4.1).
-    TwoAtOnce,
+    RemoveTwoAtOnce,
 };
 
-// Returns the inputs in order, or nullopt if the situation cannot be created now. A leader that prevents a split vote
-// is killed. If the leader has no unreplicated entry, a client sends it a request.
+// Returns the inputs in order, or nullopt if the situation cannot be created now. For SplitVote, a leader that would
+// prevent it is killed first. For KillAfterFirstCopy, a client first sends a request if the leader has no unreplicated
+// entry.
 std::optional<std::vector<Input>> inputs_for(Situation situation, const World& world);
 
 } // namespace sim

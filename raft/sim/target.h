@@ -56,6 +56,6 @@ struct PartTarget {
 };
 
 // Anything that a text can refer to.
-using Spot = std::variant<Target, PartTarget>;
+using TextTarget = std::variant<Target, PartTarget>;
 
 } // namespace sim

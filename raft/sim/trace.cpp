@@ -17,7 +17,7 @@ struct EventName {
 } // namespace
 
 std::string_view name_of(const Input& input) {
-    return std::visit([]<class Kind>(const Kind&) { return InputForm<Kind>::kName; }, input);
+    return std::visit([]<class Kind>(const Kind&) { return InputSchema<Kind>::kName; }, input);
 }
 
 std::string_view name_of(const TraceEvent& event) {

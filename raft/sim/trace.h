@@ -174,7 +174,7 @@ class Listener {
 
     template <class Callable>
     requires(!std::is_same_v<std::remove_cvref_t<Callable>, Listener>)
-        // A lambda becomes a listener without being named one.
+        // The constructor is implicit, so that a lambda can be passed wherever a Listener is expected.
         // NOLINTNEXTLINE(google-explicit-constructor, bugprone-forwarding-reference-overload)
         Listener(Callable&& callable, raft::TraceLevel trace_level = raft::TraceLevel::Facts)
         : callable_(const_cast<void*>(static_cast<const void*>(std::addressof(callable)))),

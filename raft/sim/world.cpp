@@ -50,17 +50,17 @@ void advance(World& world, Time until, Listener listener) {
         return simulator.replay_imported(until);
     }
     while (true) {
-        const Time message = world.network.next_due();
+        const Time message_due = world.network.next_due();
         const NodeTimer timer = simulator.next_timer();
-        const Time retry = world.retries.next_due();
+        const Time retry_due = world.retries.next_due();
         const NodeTimer write = simulator.next_write();
-        const Time next = std::min({message, timer.due, retry, write.due});
+        const Time next = std::min({message_due, timer.due, retry_due, write.due});
         if (next > until || next == kNever) break;
 
         world.now = next;
         if (write.due == next) [[unlikely]] {
             simulator.end_write(write.node);
-        } else if (message == next) {
+        } else if (message_due == next) {
             simulator.arrive(world.network.take_next());
         } else if (timer.due == next) {
             simulator.fire_timer(timer.node);
@@ -114,13 +114,13 @@ const Client* find_client(const World& world, raft::ClientId id) {
 std::vector<raft::ClientId> free_clients(const World& world, std::size_t count) {
     std::vector<raft::ClientId> found;
     for (const Client& client : world.clients) {
-        const bool waits = client.state == Client::State::Waiting || !client.queued.empty();
-        if (!waits && !client.load.is_active() && found.size() < count) found.push_back(client.id);
+        const bool is_busy = client.state == Client::State::Waiting || !client.queued.empty();
+        if (!is_busy && !client.load.is_active() && found.size() < count) found.push_back(client.id);
     }
-    auto known = world.clients.begin(); // in order of their ids
+    auto existing = world.clients.begin(); // in order of their ids
     for (raft::ClientId next = 1; found.size() < count && next <= kMaxClientId; ++next) {
-        if (known != world.clients.end() && known->id == next) {
-            ++known;
+        if (existing != world.clients.end() && existing->id == next) {
+            ++existing;
         } else {
             found.push_back(next);
         }

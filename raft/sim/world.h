@@ -143,9 +143,9 @@ bool has_effect(const World& world, const Input& input);
 // Returns whether the server has a timer. A follower that is not a member has none, as it may not start an election.
 bool has_timer(const Server& server);
 
-// Returns the cluster's configuration as its leader sees it. If there is no leader, or a later one has committed
-// something, the running node with the most up-to-date log is used instead. If a trace reports no members, all of its
-// nodes are members.
+// Returns the cluster's configuration as its leader sees it. If there is no leader, or a leader of a later term has
+// committed an entry, returns the configuration of the running node with the most up-to-date log, or the last committed
+// one if that is newer. If a trace reports no members, all of its nodes are members.
 raft::Configuration configuration_of(const World& world);
 
 // Returns the leader with the highest term that is up and not paused.
@@ -172,16 +172,17 @@ std::uint64_t digest(const World& world);
 
 // Returns the write that the node's disk is performing, or nullptr.
 inline const DiskWrite* write_in_progress(const World& world, NodeId node) {
-    const auto busy = std::ranges::find_if(
+    const auto current = std::ranges::find_if(
         world.writes, [node](const DiskWrite& write) { return write.node == node && !write.written; });
-    return busy == world.writes.end() ? nullptr : &*busy;
+    return current == world.writes.end() ? nullptr : &*current;
 }
 
 // Returns the write that starts after the current one, or nullptr.
 inline const DiskWrite* queued_write(const World& world, NodeId node) {
-    const DiskWrite* busy = write_in_progress(world, node);
-    const auto next = std::ranges::find_if(
-        world.writes, [&](const DiskWrite& write) { return write.node == node && !write.written && &write != busy; });
+    const DiskWrite* current = write_in_progress(world, node);
+    const auto next = std::ranges::find_if(world.writes, [&](const DiskWrite& write) {
+        return write.node == node && !write.written && &write != current;
+    });
     return next == world.writes.end() ? nullptr : &*next;
 }
 
@@ -208,7 +209,7 @@ inline Time from_node_time(const Server& server, Time duration) {
 
 // Returns whether the minimum election timeout has passed since the node's timer was armed, which makes a follower's
 // last contact with its leader stale. In manual mode time is frozen, so only firing the node's timer ends the timeout.
-inline bool is_timeout_over(const World& world, NodeId node) {
+inline bool has_election_timeout_elapsed(const World& world, NodeId node) {
     const Server& server = world.servers[node];
     const bool manual = world.config.time_mode == TimeMode::Manual;
     const Time elapsed = manual ? server.frozen_timer.elapsed : world.now - server.timer_armed;

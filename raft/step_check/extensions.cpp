@@ -103,7 +103,7 @@ constexpr std::array kLeadershipChecks{
 } // namespace
 
 std::string_view check_configurations(const ObservedStep& step) {
-    if (kConsistencyRules.without(raft::kMemberGuards).has_any(step.before.options.disabled_rules)) return {};
+    if (kConsistencyRules.without(raft::kMembershipGuards).has_any(step.before.options.disabled_rules)) return {};
     if (step.received<raft::InstallSnapshot>() != nullptr) return {};
     if (step.after.snapshot.last_index() > step.before.snapshot.last_index() && !has_covered_configuration(step))
         return "a snapshot does not record the newest configuration that it covers";

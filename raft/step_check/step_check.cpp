@@ -214,8 +214,8 @@ struct MessageChecker {
         if (!request.snapshot || (request.snapshot != node().snapshot && !has_newer && !already_started)) {
             return "sends a snapshot that it does not have";
         }
-        const bool is_missing = node().next_index[to] <= request.snapshot.last_index();
-        return is_missing ? "" : "sends a snapshot to a node that does not need it";
+        const bool is_needed = node().next_index[to] <= request.snapshot.last_index();
+        return is_needed ? "" : "sends a snapshot to a node that does not need it";
     }
 
     std::string_view operator()(const raft::InstallSnapshotReply& reply) const {
@@ -267,8 +267,8 @@ struct MessageChecker {
         if (reply.outcome != raft::Outcome::Done) return {};
         const raft::ClientSession* session = raft::find_session(node().machine, reply.client);
         const bool applied = session != nullptr && session->request >= reply.request;
-        const bool newest = applied && session->request == reply.request;
-        if (applied && (!newest || session->result == reply.result)) return {};
+        const bool is_newest_request = applied && session->request == reply.request;
+        if (applied && (!is_newest_request || session->result == reply.result)) return {};
         if (const raft::Round round = round_of_read(reply); round != 0) return check_read(reply, round);
         return applied ? "replies with the wrong result" : "reports an unapplied request as done";
     }
@@ -278,8 +278,8 @@ std::string_view check_messages(const ObservedStep& step, const raft::Effects& o
     std::size_t replies = 0;
     for (const raft::Message& message : out.messages) {
         const bool to_client = message.to == raft::kClientSide;
-        const bool known = to_client || (message.to < step.after.options.nodes && message.to != step.after.id);
-        if (message.from != step.after.id || !known) return "sends from or to a node that does not exist";
+        const bool valid_receiver = to_client || (message.to < step.after.options.nodes && message.to != step.after.id);
+        if (message.from != step.after.id || !valid_receiver) return "sends from or to a node that does not exist";
         if (message.term != step.after.current_term) return "sends a term other than its current term";
         if (to_client != std::holds_alternative<raft::ClientReply>(message.body))
             return "confuses client messages and node messages";

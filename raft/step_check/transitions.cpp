@@ -187,7 +187,7 @@ struct LogChange {
         if (request == nullptr) return "the log changed without a cause";
         const bool is_read =
             step.receives_read() && step.is_enabled(raft::Rule::ReadIndex) && !raft::is_transferring(step.before);
-        // The read needs a committed entry.
+        // A read appends a no-op, because it needs a committed entry of the leader's term.
         const raft::Entry entry =
             is_read ? raft::Entry{node.current_term, {raft::Op::NoOp, 0}}
                     : raft::Entry{node.current_term, request->command, request->client, request->request};
@@ -277,11 +277,11 @@ constexpr std::array kCommitmentChecks{
               [](const ObservedStep& s) {
                   if (s.after.commit_index == s.before.commit_index) return true;
                   const bool appends = s.after.log.last_index() > s.before.log.last_index();
-                  const bool counts = appends || s.acknowledged() || s.completes_write();
-                  if (is_leader(s.after)) return counts;
+                  const bool may_gain_replica = appends || s.acknowledged() || s.completes_write();
+                  if (is_leader(s.after)) return may_gain_replica;
                   return s.received<raft::AppendEntries>() != nullptr ||
                          s.received<raft::InstallSnapshot>() != nullptr ||
-                         (s.changes_members() && counts); // a removed leader steps down in the same step
+                         (s.changes_members() && may_gain_replica); // a removed leader steps down in the same step
               }},
     StepCheck{"a leader committed an entry that no majority stores", kMajorityRules,
               [](const ObservedStep& s) {
@@ -298,8 +298,8 @@ constexpr std::array kCommitmentChecks{
     StepCheck{"a leader did not commit what a majority stores", kMajorityRules,
               [](const ObservedStep& s) {
                   if (!s.remains_leader() || s.after.match_index == s.before.match_index) return true;
-                  // The new configuration may be smaller. Entries that it already stores are committed on the next
-                  // reply.
+                  // The new configuration may be smaller. Entries that a majority of it already stores are not
+                  // committed until the next reply.
                   if (s.after.configuration_index > s.after.commit_index) return true;
                   const raft::Index stored = std::min(highest_majority_index(s.after, s.before.configuration),
                                                       highest_majority_index(s.after, s.after.configuration));
@@ -315,9 +315,9 @@ constexpr std::array kCommitmentChecks{
                   const auto* request = s.received<raft::AppendEntries>();
                   if (request == nullptr) return true;
                   if (!s.accepts_entries()) return s.after.commit_index == s.before.commit_index;
-                  const raft::Index known =
+                  const raft::Index expected_commit =
                       std::min(request->leader_commit, request->prev_log_index + request->entries.size());
-                  return s.after.commit_index == std::max(s.before.commit_index, known);
+                  return s.after.commit_index == std::max(s.before.commit_index, expected_commit);
               }},
     StepCheck{"a snapshot does not match the entries it covers, or its index decreased",
               {},
@@ -349,12 +349,13 @@ constexpr std::array kCommitmentChecks{
               [](const ObservedStep& s) {
                   if (!s.remains_leader()) return true;
                   const auto stored = s.acknowledged();
-                  const bool counts = stored && s.message->term == s.after.current_term;
+                  const bool is_current_acknowledgment = stored && s.message->term == s.after.current_term;
                   return all_peers(s.after, [&](raft::NodeId peer) {
                       if (!raft::replicates_to(s.before, peer)) return true;
                       const raft::Index known = s.before.match_index[peer];
-                      const raft::Index acknowledged_index =
-                          counts && s.message->from == peer ? std::min(*stored, s.after.log.last_index()) : 0;
+                      const raft::Index acknowledged_index = is_current_acknowledgment && s.message->from == peer
+                                                                 ? std::min(*stored, s.after.log.last_index())
+                                                                 : 0;
                       return s.after.match_index[peer] == std::max(known, acknowledged_index);
                   });
               }},
@@ -362,12 +363,12 @@ constexpr std::array kCommitmentChecks{
               {raft::Rule::CountOnlyCurrentReplies},
               [](const ObservedStep& s) {
                   if (!s.remains_leader()) return true;
-                  const bool replies = s.received<raft::AppendEntriesReply>() != nullptr ||
-                                       s.received<raft::InstallSnapshotReply>() != nullptr;
-                  const bool counts = replies && s.message->term == s.after.current_term;
+                  const bool is_reply = s.received<raft::AppendEntriesReply>() != nullptr ||
+                                        s.received<raft::InstallSnapshotReply>() != nullptr;
+                  const bool is_current_reply = is_reply && s.message->term == s.after.current_term;
                   return all_peers(s.after, [&](raft::NodeId peer) {
                       if (!raft::replicates_to(s.before, peer)) return true;
-                      if (!counts || s.message->from != peer)
+                      if (!is_current_reply || s.message->from != peer)
                           return s.after.next_index[peer] == s.before.next_index[peer];
                       return s.acknowledged() || s.after.next_index[peer] <= s.before.next_index[peer];
                   });

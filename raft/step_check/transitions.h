@@ -79,8 +79,8 @@ struct ObservedStep {
         return request != nullptr && request->command.op == raft::Op::Get && before.role == raft::Role::Leader &&
                raft::reads_without_entries(before.options);
     }
-    // Returns whether the node may have been leader at some point in the step. A removed node that needs no majority
-    // wins and steps down in the same step.
+    // Returns whether the node may have been leader at some point in the step. If a removed node needs no majority, it
+    // can win an election and step down in the same step.
     bool may_have_been_leader() const {
         const raft::RuleSet disabled = before.options.disabled_rules;
         if (received<raft::RequestVoteReply>() != nullptr && disabled.contains(raft::Rule::CountOnlyCurrentVotes))

@@ -68,7 +68,7 @@ struct IsTrue {
     const sim::Server& server(NodeId node) const { return world.servers[node]; }
 
     bool operator()(const Committed& claim) const {
-        return sim::Commitments(world).of(claim.node, claim.index) != sim::Commitment::NotCommitted;
+        return sim::Commitments(world).status_of(claim.node, claim.index) != sim::Commitment::NotCommitted;
     }
     bool operator()(const KnowsCommitted& claim) const {
         return server(claim.node).up && server(claim.node).node.commit_index >= claim.index;
@@ -86,7 +86,7 @@ struct IsTrue {
         if (voter.voted_for == claim.candidate && in_its_term) return true;
         // The voter may have moved on to a later term or stopped, but its earlier reply still counts.
         const bool counts = server(claim.candidate).up && candidate.role != raft::Role::Follower;
-        const sim::RecentRequest* request = request_of(world, candidate, claim.node);
+        const sim::RecentVoteRequest* request = request_of(world, candidate, claim.node);
         if (counts && request != nullptr && request->answered && !request->refused_by) return true;
         const bool only_current_votes =
             !world.config.options.disabled_rules.contains(raft::Rule::CountOnlyCurrentVotes);

@@ -54,7 +54,7 @@ std::size_t count_answers(const history::Operations& requests, sim::Time now) {
         const auto ended =
             std::ranges::upper_bound(client.all, now, {}, &history::Operation::ended) - client.all.begin();
         count += static_cast<std::size_t>(
-            ended - (std::ranges::lower_bound(client.incidents, ended) - client.incidents.begin()));
+            ended - (std::ranges::lower_bound(client.unsuccessful, ended) - client.unsuccessful.begin()));
     }
     return count;
 }

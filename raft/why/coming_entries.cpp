@@ -41,7 +41,7 @@ std::optional<Coming> coming_copy(const sim::World& world, const sim::Server& se
         if (leads_itself(server.node, one.term)) return false;
         const bool has_place = sent->prev_index < entry.index && entry.index <= sent->last_index();
         return has_place && sent->entries[entry.index - sent->prev_index - 1].term == entry.term &&
-               holds(server.node.log, sim::EntryId{sent->prev_index, sent->prev_term});
+               contains_entry(server.node.log, sim::EntryId{sent->prev_index, sent->prev_term});
     };
     return find_coming(world, leaves_it);
 }

@@ -73,9 +73,9 @@ struct ConditionsOf {
     Needs operator()(const IsUpToDate& claim) const {
         if (world.committed.index == 0) return {runs(world, claim.node)};
         // A node without the newest committed entry first needs the entry itself.
-        const bool has_it = holds(sim::log_of(world.servers[claim.node]), world.committed);
+        const bool has_it = contains_entry(sim::log_of(world.servers[claim.node]), world.committed);
         const auto leader = present_leader(world);
-        if (!has_it && leader && !holds(world.servers[*leader].node.log, world.committed)) {
+        if (!has_it && leader && !contains_entry(world.servers[*leader].node.log, world.committed)) {
             // Only with a rule switched off can a leader lack a committed entry.
             return {runs(world, claim.node),
                     {.need = Need::LeaderHasIt,

@@ -10,7 +10,7 @@ using raft::Index;
 // Returns the time at which the node won that term, or `fallback` if it is unknown.
 sim::Time won_at(const history::RoleChanges& roles, raft::NodeId node, raft::Term term, sim::Time fallback) {
     if (node >= raft::kMaxNodes) return fallback;
-    for (const history::RoleChange& move : roles.of(node)) {
+    for (const history::RoleChange& move : roles.for_node(node)) {
         if (move.to == history::RoleState::Leader && move.term == term && move.at <= fallback) return move.at;
     }
     return fallback;

@@ -58,7 +58,7 @@ void Course::start(const sim::World& world) {
         election.counted.insert(candidate.id); // even if its disk has not written that yet
         for (const sim::Server& voter : world.servers) {
             const raft::NodeId id = voter.node.id;
-            const sim::RecentRequest* request = request_of(world, candidate, id);
+            const sim::RecentVoteRequest* request = request_of(world, candidate, id);
             if (election.counted.contains(id) || request == nullptr) continue;
             // With a rule off, a vote may arrive and not count.
             const NoWinner missed =

@@ -19,7 +19,7 @@ using raft::Rule;
 const Log* log_with(const sim::World& world, const sim::EntryId& entry) {
     for (const sim::Server& server : world.servers) {
         const Log& log = sim::log_of(server);
-        if (holds(log, entry)) return &log;
+        if (contains_entry(log, entry)) return &log;
     }
     return nullptr;
 }

@@ -93,7 +93,7 @@ bool Goal::known(const sim::World& world, NodeId node) {
     const sim::Server& server = world.servers[node];
     const raft::Index until =
         std::holds_alternative<IsUpToDate>(claim_) ? server.node.last_applied : server.node.commit_index;
-    return server.up && until >= found_.index && holds(server.node.log, found_);
+    return server.up && until >= found_.index && contains_entry(server.node.log, found_);
 }
 
 // The client may send its next request at the same moment, so its recent requests are searched too.
@@ -121,7 +121,7 @@ bool Goal::arrived(const sim::World& world) const {
 bool Goal::is_entry_lost(const sim::World& world) const {
     return std::holds_alternative<IsSafe>(claim_) &&
            std::ranges::none_of(world.servers, [&](const sim::Server& server) {
-               return holds(sim::log_of(server), sim::EntryId{request_.index, request_.term});
+               return contains_entry(sim::log_of(server), sim::EntryId{request_.index, request_.term});
            });
 }
 

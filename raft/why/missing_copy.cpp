@@ -22,7 +22,7 @@ bool refuses_for_ever(const sim::World& world, const raft::Node& leader, raft::N
     const raft::Index next =
         is_off(world, raft::Rule::BackUpOnMismatch) ? leader.next_index[follower] - 1 : leader.match_index[follower];
     const raft::Index previous = std::min(next, leader.log.last_index());
-    return !holds(world.servers[follower].node.log, sim::EntryId{previous, leader.log.term_at(previous)});
+    return !contains_entry(world.servers[follower].node.log, sim::EntryId{previous, leader.log.term_at(previous)});
 }
 
 bool stays_behind(const sim::World& world, const raft::Node& leader, raft::NodeId follower) {
@@ -32,7 +32,7 @@ bool stays_behind(const sim::World& world, const raft::Node& leader, raft::NodeI
 
 bool lacks_what_is_covered(const sim::World& world, const raft::Node& leader, raft::NodeId follower) {
     const raft::Index covered = leader.snapshot.last_index();
-    return !holds(world.servers[follower].node.log, sim::EntryId{covered, leader.log.term_at(covered)});
+    return !contains_entry(world.servers[follower].node.log, sim::EntryId{covered, leader.log.term_at(covered)});
 }
 
 namespace {
@@ -69,7 +69,7 @@ Hindrance reason_without_acknowledgement(const sim::World& world, const raft::No
     auto request = coming_entry(world, leader, follower, index);
     if (request && request->waits_for_disk && way != Hindrance::None) request = std::nullopt;
     // With a rule switched off, two nodes may append different entries in the same place and term.
-    const bool has_it = holds(server.node.log, sim::EntryId{index, leader.log.term_at(index)}) &&
+    const bool has_it = contains_entry(server.node.log, sim::EntryId{index, leader.log.term_at(index)}) &&
                         server.node.log.at(index) == leader.log.at(index);
     if (runs && request && !refuses_for_ever(world, leader, follower)) {
         if (!returns) return back;

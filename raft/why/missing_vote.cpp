@@ -19,8 +19,8 @@ bool is_too_late(const sim::Server& candidate, sim::Time due) {
 
 } // namespace
 
-const sim::RecentRequest* request_of(const sim::World& world, const raft::Node& candidate, NodeId voter) {
-    const sim::RecentRequest& request = world.servers[voter].recent.requests[candidate.id];
+const sim::RecentVoteRequest* request_of(const sim::World& world, const raft::Node& candidate, NodeId voter) {
+    const sim::RecentVoteRequest& request = world.servers[voter].recent.vote_requests[candidate.id];
     return request.term == candidate.current_term ? &request : nullptr;
 }
 
@@ -37,7 +37,7 @@ Hindrance reason_without_reply(const sim::World& world, const raft::Node& candid
         return way_of(*request, Hindrance::SendersDisk);
     }
     // What has arrived is not kept away by a link that is cut since.
-    const sim::RecentRequest* request = request_of(world, candidate, voter);
+    const sim::RecentVoteRequest* request = request_of(world, candidate, voter);
     const Hindrance way = hindrance_between(world, candidate.id, voter);
     if (way != Hindrance::None && (request == nullptr || request->answered)) return way;
     const bool stays_behind = server.node.current_term < candidate.current_term &&
@@ -84,7 +84,7 @@ Hindrance reason_without_vote(const sim::World& world, const raft::Node& candida
     if (!world.servers[voter].up) return by == Hindrance::OtherVote ? by : Hindrance::Stopped;
     if (world.servers[voter].paused && is_of_leader(by)) return Hindrance::Paused; // it may be over when it goes on
     if (by == Hindrance::LaterTerm && cut) return Hindrance::CutLater;
-    const sim::RecentRequest* request = request_of(world, candidate, voter);
+    const sim::RecentVoteRequest* request = request_of(world, candidate, voter);
     const bool is_asked = coming_request(world, candidate, voter).has_value();
     if (request != nullptr && request->refused_by) return refused(request->refused_by);
     // What has become of the voter since it was asked, or since the request was lost, decided nothing.

@@ -6,7 +6,7 @@
 namespace why {
 
 // What the voter made of this candidate's request; nullptr: it did not get it since it last started.
-const sim::RecentRequest* request_of(const sim::World& world, const raft::Node& candidate, NodeId voter);
+const sim::RecentVoteRequest* request_of(const sim::World& world, const raft::Node& candidate, NodeId voter);
 
 // Why no reply of the voter is on its way to the candidate.
 Hindrance reason_without_reply(const sim::World& world, const raft::Node& candidate, NodeId voter);

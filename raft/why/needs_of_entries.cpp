@@ -51,7 +51,7 @@ Condition stored_by_majority(const sim::World& world, const raft::Node& leader, 
 raft::NodeSet holders(const sim::World& world, const sim::EntryId& entry) {
     raft::NodeSet all;
     for (const sim::Server& server : world.servers) {
-        if (holds(sim::log_of(server), entry)) all.insert(server.node.id);
+        if (contains_entry(sim::log_of(server), entry)) all.insert(server.node.id);
     }
     return all;
 }
@@ -83,7 +83,7 @@ Condition held_by_majority(const sim::World& world, const sim::EntryId& entry, c
         const auto comes = has_it ? std::nullopt : coming_copy(world, server, entry);
         const Hindrance kept = has_it || comes || led ? Hindrance::None : reason_without_entry(world, having, node);
         if (kept != Hindrance::None) held.without.push_back({node, kept});
-        if (has_it && server.up && !holds(server.disk.log, entry)) { // until then it does not count
+        if (has_it && server.up && !contains_entry(server.disk.log, entry)) { // until then it does not count
             held.have.remove(node);
             held.without.push_back({node, Hindrance::Disk});
         }
@@ -230,7 +230,7 @@ std::vector<Condition> needs_of_leader(const sim::World& world, NodeId node, raf
         // A leader that has the entry also has a change of members that comes with it.
         const raft::ConfigurationAt newest = newest_configuration(world.servers[node]);
         const bool changes =
-            newest.index != 0 && sim::Commitments(world).of(node, newest.index) == sim::Commitment::NotCommitted;
+            newest.index != 0 && sim::Commitments(world).status_of(node, newest.index) == sim::Commitment::NotCommitted;
         const raft::Configuration members = changes ? newest.configuration : deciding_members(world);
         needs.push_back(held_by_majority(world, entry, members, other.has_value()));
         if (!other) add_stopped_holders(world, holders(world, entry), needs);
@@ -269,13 +269,13 @@ sim::EntryId committed_request(const sim::World& world, const raft::Log& committ
 std::optional<Condition> committed_instead(const sim::World& world, NodeId node, raft::Index index) {
     const raft::Entry& entry = sim::log_of(world.servers[node]).at(index);
     const raft::Log* committed = sim::Commitments(world).log();
-    if (committed == nullptr || sim::Commitments(world).of(node, index) != sim::Commitment::NotCommitted)
+    if (committed == nullptr || sim::Commitments(world).status_of(node, index) != sim::Commitment::NotCommitted)
         return std::nullopt;
     // An entry goes with those before it: where one of them conflicts with a committed one, it is removed as well.
     const raft::Log& log = sim::log_of(world.servers[node]);
     const sim::EntryId newest{world.committed.index, committed->term_at(world.committed.index)};
     const bool has_place = world.committed.index >= index;
-    const bool conflicts = !has_place && newest.index > 0 && !holds(log, newest);
+    const bool conflicts = !has_place && newest.index > 0 && !contains_entry(log, newest);
     const bool taken = has_place || (conflicts && world.config.options.disabled_rules.empty());
     // The search takes long, and most entries are the only one with their request.
     const bool may_be = taken || is_applied(world, entry);

@@ -90,7 +90,7 @@ bool add_leader(const sim::World& world, std::vector<Condition>& needs, std::opt
 std::optional<NodeId> teller_of(const sim::World& world, NodeId node, const sim::EntryId& entry) {
     const auto tells = [&](const sim::Server& server) {
         const bool knows = server.up && !server.paused && server.node.role == raft::Role::Leader &&
-                           server.node.commit_index >= entry.index && holds(server.node.log, entry);
+                           server.node.commit_index >= entry.index && contains_entry(server.node.log, entry);
         return knows && replicates_to(server.node, node) &&
                server.node.current_term >= world.servers[node].node.current_term &&
                hindrance_to(world, server.node.id, node) == Hindrance::None;
@@ -105,12 +105,12 @@ std::optional<NodeId> teller_of(const sim::World& world, NodeId node, const sim:
 // since.
 std::optional<NodeId> is_being_told(const sim::World& world, NodeId node, const sim::EntryId& entry) {
     const raft::Node& receiver = world.servers[node].node;
-    if (!world.config.options.disabled_rules.empty() || !holds(receiver.log, entry)) return std::nullopt;
+    if (!world.config.options.disabled_rules.empty() || !contains_entry(receiver.log, entry)) return std::nullopt;
     const auto coming = find_coming(world, [&](const raft::Message& one) {
         const auto* request = std::get_if<raft::AppendEntries>(&one.body);
         return request != nullptr && one.to == node && one.term >= receiver.current_term &&
                request->leader_commit >= entry.index && request->prev_log_index >= entry.index &&
-               holds(receiver.log, sim::EntryId{request->prev_log_index, request->prev_log_term});
+               contains_entry(receiver.log, sim::EntryId{request->prev_log_index, request->prev_log_term});
     });
     return coming && !coming->waits_for_disk && !coming->is_there ? std::optional(coming->message->from) : std::nullopt;
 }
@@ -132,14 +132,14 @@ bool has_sent_all_before_fault(const sim::World& world, NodeId leader, NodeId fo
 
 std::vector<Condition> needs_to_know(const sim::World& world, NodeId node, raft::Index index) {
     Condition committed{.need = Need::IsCommitted, .index = index};
-    if (sim::Commitments(world).of(node, index) == sim::Commitment::NotCommitted) {
+    if (sim::Commitments(world).status_of(node, index) == sim::Commitment::NotCommitted) {
         std::vector<Condition> needs = needs_to_commit(world, node, index);
         const bool comes = std::ranges::find(needs, Status::Missing, &Condition::status) == needs.end();
         committed.status = comes ? Status::Waits : Status::Missing;
         // With a rule switched off, a node may have it in the place of an entry that was committed.
         const sim::EntryId entry{index, sim::log_of(world.servers[node]).term_at(index)};
         const bool seems_committed = std::ranges::any_of(world.servers, [&](const sim::Server& server) {
-            return server.up && server.node.commit_index >= index && holds(server.node.log, entry);
+            return server.up && server.node.commit_index >= index && contains_entry(server.node.log, entry);
         });
         if (!seems_committed) needs.insert(needs.begin(), committed);
         needs.insert(needs.begin(), runs(world, node));
@@ -152,7 +152,7 @@ std::vector<Condition> needs_to_know(const sim::World& world, NodeId node, raft:
     const sim::EntryId entry{index, sim::log_of(world.servers[node]).term_at(index)};
     for (const sim::Server& server : world.servers) {
         // With a rule switched off, another entry may have the same place and term.
-        const bool knows = server.up && server.node.commit_index >= index && holds(server.node.log, entry) &&
+        const bool knows = server.up && server.node.commit_index >= index && contains_entry(server.node.log, entry) &&
                            raft::may_be_same(server.node.log.at(index), sim::log_of(world.servers[node]).at(index));
         if (knows) committed.have.insert(server.node.id);
     }
@@ -177,7 +177,7 @@ std::vector<Condition> needs_to_know(const sim::World& world, NodeId node, raft:
         return needs;
     }
     const NodeId leader = *teller;
-    if (!holds(world.servers[leader].node.log, entry)) { // only possible with a rule switched off
+    if (!contains_entry(world.servers[leader].node.log, entry)) { // only possible with a rule switched off
         needs.back() = {.need = Need::LeaderHasIt,
                         .status = Status::Missing,
                         .peer = leader,
@@ -264,7 +264,7 @@ std::vector<Condition> needs_of_log(const sim::World& world, NodeId follower, st
         // In parts it may still send an earlier one.
         const raft::SnapshotTransfer* parts = snapshot_in_progress(leader, follower);
         const raft::Index begun = parts == nullptr ? 0 : parts->snapshot.last_index();
-        const bool has_that = holds(node.log, sim::EntryId{begun, leader.log.term_at(begun)});
+        const bool has_that = contains_entry(node.log, sim::EntryId{begun, leader.log.term_at(begun)});
         if (begun >= leader.next_index[follower] && !has_that) snapshot_comes.index = begun;
         // A snapshot that it lacks it gets whether or not its answers come back, unless further parts wait for them.
         const bool needs_no_answer = lacks_it && completes_snapshot(world, leader, follower);
@@ -287,7 +287,7 @@ std::vector<Condition> needs_of_log(const sim::World& world, NodeId follower, st
     }
     const raft::Index previous = std::min(leader.next_index[follower] - 1, leader.log.last_index());
     const sim::EntryId before{previous, leader.log.term_at(previous)};
-    const bool matches = holds(node.log, before);
+    const bool matches = contains_entry(node.log, before);
     // If the leader believes that the logs are equal, it neither backs up nor sends entries.
     const bool content = leader.match_index[follower] >= leader.log.last_index();
     bool takes_nothing = false;
@@ -327,7 +327,7 @@ std::vector<Condition> needs_of_log(const sim::World& world, NodeId follower, st
         needs.push_back(*kept);
         return needs;
     }
-    if (node.log.last_index() > last && sim::holds(node.log, {last, leader.log.last_term()})) {
+    if (node.log.last_index() > last && sim::contains_entry(node.log, {last, leader.log.last_term()})) {
         needs.push_back({.need = Need::ConflictComes,
                          .status = Status::Missing,
                          .node = follower,

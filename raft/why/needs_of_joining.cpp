@@ -56,7 +56,7 @@ std::vector<Condition> needs_to_join(const sim::World& world, NodeId server, Nod
         const Hindrance by = reason_without_copy(world, asked, node, last);
         // Where only its answers are kept away, what it lacks is not the point.
         const bool unheard = needs_repair(by) && hindrance_to(world, leader, node) == Hindrance::None;
-        const bool has_it = unheard || sim::holds(sim::log_of(one), {last, asked.log.term_at(last)});
+        const bool has_it = unheard || sim::contains_entry(sim::log_of(one), {last, asked.log.term_at(last)});
         needs.push_back({.need = Need::HasCaughtUp,
                          .which = has_it ? Case::Usual : Case::Lacks,
                          .status = passes(by) ? Status::Waits : Status::Missing,

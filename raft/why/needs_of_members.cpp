@@ -21,7 +21,7 @@ bool is_member_unknown_to(const sim::World& world, NodeId node, NodeId lacking) 
     return std::ranges::any_of(world.servers, [&](const sim::Server& server) {
         const raft::Index index = server.node.configuration_index;
         return index != 0 && server.node.configuration.contains(node) &&
-               !sim::holds(sim::log_of(world.servers[lacking]), {index, server.node.log.term_at(index)});
+               !sim::contains_entry(sim::log_of(world.servers[lacking]), {index, server.node.log.term_at(index)});
     });
 }
 
@@ -93,8 +93,8 @@ std::optional<Condition> left_unaware(const sim::World& world, NodeId node) {
     // Logs that have the newest committed entry have all before it.
     const raft::Log& log = sim::log_of(world.servers[node]);
     const raft::Index newest = world.committed.index;
-    if (sim::holds(log, {newest, committed->term_at(newest)})) return std::nullopt;
-    const bool knows = sim::holds(log, {removed, committed->term_at(removed)});
+    if (sim::contains_entry(log, {newest, committed->term_at(newest)})) return std::nullopt;
+    const bool knows = sim::contains_entry(log, {removed, committed->term_at(removed)});
     const raft::Index index = knows ? newest : removed;
     return Condition{
         .need = Need::IsMember, .which = Case::Left, .status = Status::Missing, .node = node, .index = index};

@@ -123,7 +123,7 @@ std::vector<Condition> needs_of_vote(const sim::World& world, NodeId voter, Node
                          .without = {{voter, ignores}}});
     }
 
-    const sim::RecentRequest* request = request_of(world, candidate_node, voter);
+    const sim::RecentVoteRequest* request = request_of(world, candidate_node, voter);
     const std::optional<raft::Rule> refused_by = request != nullptr ? request->refused_by : std::nullopt;
     const auto add = [&](raft::Rule rule, bool met, Condition condition) {
         // If the voter has refused, only the rule by which it did matters, and a log that it refuses in any term.

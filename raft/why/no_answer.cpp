@@ -44,7 +44,7 @@ std::vector<std::uint64_t> reasons_for_no_answer(const history::Run& run, histor
     const std::optional<history::RecordedEvent> asked = past.find(event.cause());
     // Its own asking is the cause only where nothing came since.
     if (event.record.kind != Record::Kind::Client || !asked || asked->record.kind != Record::Kind::Client) return {};
-    const ClientEvent done = event.page.client_of(event.record);
+    const ClientEvent done = event.page.client_event_of(event.record);
     const auto is_same = [done](const ClientEvent& one) {
         return one.client == done.client && one.request == done.request;
     };

@@ -159,7 +159,7 @@ std::vector<Condition> missing_later(const Claim& claim, const sim::World& now, 
         const raft::Log& before = now.servers[*leader].node.log;
         const raft::Log& after = later.servers[*leader].node.log;
         const sim::EntryId last{before.last_index(), before.last_term()};
-        const bool gets_all = sim::holds(sim::log_of(later.servers[*behind]), last);
+        const bool gets_all = sim::contains_entry(sim::log_of(later.servers[*behind]), last);
         const bool goes_on =
             replicates_to(later.servers[*leader].node, *behind) &&
             std::ranges::any_of(later.clients, [](const sim::Client& one) { return one.load.is_active(); });

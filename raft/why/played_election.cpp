@@ -203,8 +203,8 @@ NextCandidacy next_candidacy(const sim::World& world, raft::NodeId node) {
     return {.at = played.now, .told_by = told ? told_by : raft::kNobody, .refusers = refusals.of[node]};
 }
 
-std::optional<sim::RecentRequest> played_request(const sim::World& world, const raft::Node& candidate,
-                                                 raft::NodeId voter) {
+std::optional<sim::RecentVoteRequest> played_request(const sim::World& world, const raft::Node& candidate,
+                                                     raft::NodeId voter) {
     sim::World played = world;
     const auto request = coming_request(world, candidate, voter);
     if (!request) return std::nullopt;
@@ -212,7 +212,7 @@ std::optional<sim::RecentRequest> played_request(const sim::World& world, const 
     const sim::Time arrives = request->due == sim::kNever ? world.now : request->due;
     const sim::Time until = arrives + timing.latency.max + timing.disk + timing.election.max;
     // It may have taken no notice of an earlier copy.
-    played.servers[voter].recent.requests[candidate.id] = {};
+    played.servers[voter].recent.vote_requests[candidate.id] = {};
     while (request_of(played, candidate, voter) == nullptr) {
         const sim::Time next = sim::next_due(played);
         if (next == sim::kNever || next > until) return std::nullopt;

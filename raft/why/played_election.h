@@ -54,7 +54,7 @@ NextCandidacy next_candidacy(const sim::World& world, raft::NodeId node);
 
 // What the voter makes of a request of this candidate that is on its way, even if its answer comes too late to count;
 // nullopt: none arrives.
-std::optional<sim::RecentRequest> played_request(const sim::World& world, const raft::Node& candidate,
-                                                 raft::NodeId voter);
+std::optional<sim::RecentVoteRequest> played_request(const sim::World& world, const raft::Node& candidate,
+                                                     raft::NodeId voter);
 
 } // namespace why

@@ -59,7 +59,7 @@ void ReasonCollector::add_faults(sim::Time since, sim::Time moment,
 }
 
 sim::Time ReasonCollector::leadership_start() const {
-    const auto& changes = past_.history().roles().of(record_.node);
+    const auto& changes = past_.history().roles().for_node(record_.node);
     auto change = std::ranges::lower_bound(changes, number_, {}, &history::RoleChange::number);
     while (change != changes.begin() && past_.contains((--change)->number)) {
         if (change->to == history::RoleState::Leader) return change->at;

@@ -28,7 +28,7 @@ Hindrance known_leader(const sim::World& world, const raft::Node& candidate, raf
     if (sim::has_lease(world, voter)) {
         return server.lease.heard_at == server.up_since ? Hindrance::Restarted : Hindrance::HearsLeader;
     }
-    return knows_leader && !sim::is_timeout_over(world, voter) ? Hindrance::HearsLeader : Hindrance::None;
+    return knows_leader && !sim::has_election_timeout_elapsed(world, voter) ? Hindrance::HearsLeader : Hindrance::None;
 }
 
 Hindrance refusal(const sim::World& world, const raft::Node& candidate, raft::Term term, raft::NodeId voter) {

@@ -70,11 +70,11 @@ std::uint64_t waiting_read_of(const Past& past, const history::RecordedEvent& ev
 }
 
 std::uint64_t previous_attempt(const Past& past, const history::RecordedEvent& retry) {
-    const raft::RequestNumber request = retry.page.client_of(retry.record).request;
+    const raft::RequestNumber request = retry.page.client_event_of(retry.record).request;
     std::uint64_t found = 0;
     past.scan_backward(retry.number(), [&](const history::RecordedEvent& earlier) {
         if (earlier.record.kind != Record::Kind::Client || earlier.record.client != retry.record.client) return false;
-        const sim::ClientEvent client = earlier.page.client_of(earlier.record);
+        const sim::ClientEvent client = earlier.page.client_event_of(earlier.record);
         const bool sends =
             client.kind == sim::ClientEvent::Kind::Asks || client.kind == sim::ClientEvent::Kind::Retries;
         if (sends && client.request == request) found = earlier.number();

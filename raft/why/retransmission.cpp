@@ -13,7 +13,7 @@ namespace {
 
 // Returns whether the follower's log contains this entry of the leader.
 bool has_entry(const sim::World& world, const raft::Node& leader, raft::NodeId follower, raft::Index index) {
-    return sim::holds(world.servers[follower].node.log, {index, leader.log.term_at(index)});
+    return sim::contains_entry(world.servers[follower].node.log, {index, leader.log.term_at(index)});
 }
 
 } // namespace

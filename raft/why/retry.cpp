@@ -35,7 +35,7 @@ bool would_append_again(const sim::World& world, raft::NodeId node, raft::Index 
     const sim::Client* client = sim::find_client(world, entry.client);
     const bool waits = client != nullptr && client->state == sim::Client::State::Waiting;
     if (!waits || client->request != entry.request) return false;
-    if (sim::Commitments(world).of(node, index) != sim::Commitment::NotCommitted) return false;
+    if (sim::Commitments(world).status_of(node, index) != sim::Commitment::NotCommitted) return false;
     const auto asked = asked_again(world, *client);
     const bool lost = world.committed.index >= index; // another entry is committed in its place
     if (!asked || lost) return false;

@@ -71,7 +71,7 @@ raft::Log log_with(raft::Log log, const raft::SentEntries& sent) {
 // from another log. Returns nullopt if no log has that part.
 std::optional<raft::Log> log_after(const sim::World& world, const raft::SentEntries& sent) {
     const auto has_previous = [&](const sim::Server& server) {
-        return sim::holds(sim::log_of(server), {sent.prev_index, sent.prev_term});
+        return sim::contains_entry(sim::log_of(server), {sent.prev_index, sent.prev_term});
     };
     const auto found = std::ranges::find_if(world.servers, has_previous);
     return found == world.servers.end() ? std::nullopt : std::optional(log_with(sim::log_of(*found), sent));
@@ -87,8 +87,8 @@ void each_request_without(const sim::World& world, const sim::Server& server, co
             sent && message.to == server.node.id && message.term >= server.disk.current_term && !sent->entries.empty();
         if (!is_relevant) return false;
         const auto has_previous_but_not_entry = [&](const sim::Server& other) {
-            return sim::holds(sim::log_of(other), {sent->prev_index, sent->prev_term}) &&
-                   !sim::holds(sim::log_of(other), entry);
+            return sim::contains_entry(sim::log_of(other), {sent->prev_index, sent->prev_term}) &&
+                   !sim::contains_entry(sim::log_of(other), entry);
         };
         if (sent->prev_index >= entry.index && std::ranges::none_of(world.servers, has_previous_but_not_entry))
             return false;
@@ -181,7 +181,7 @@ Voters voters_for(const sim::World& world, const sim::Server& server, const sim:
 std::optional<Threat> threat_with_log(const sim::World& world, const sim::Server& server, const raft::Log& log) {
     raft::Node updated = server.node;
     updated.log = log;
-    raft::find_configuration(updated);
+    raft::refresh_configuration(updated);
     if (!can_campaign(updated)) return std::nullopt;
     const auto [now, after_crash] = voters_by_log(world, server.node.id, end_of(log));
     const Voters& voters = updated.configuration.quorum(now.nodes).is_reached() ? now : after_crash;
@@ -210,11 +210,11 @@ std::optional<Threat> threat_with_more_entries(const sim::World& world, const si
         const raft::Log& log = sim::log_of(sender);
         const bool sends = (sender.node.role == raft::Role::Leader || can_campaign(sender.node)) &&
                            replicates_to(sender.node, server.node.id) && sender.node.id != server.node.id;
-        if (!sends || !sim::holds(log, entry)) continue;
+        if (!sends || !sim::contains_entry(log, entry)) continue;
         for (raft::Index last = entry.index - 1; last > 0 && !threat;) {
             raft::Log prefix = log;
             prefix.remove_from(last + 1);
-            if (!sim::holds(server.node.log, {last, log.term_at(last)}))
+            if (!sim::contains_entry(server.node.log, {last, log.term_at(last)}))
                 threat = threat_with_log(world, server, prefix);
             last = std::max<raft::Index>(log.last_configuration_index(0, last), 1) - 1;
         }
@@ -268,10 +268,10 @@ std::optional<Threat> threat_by(const sim::World& world, const sim::Server& serv
 std::optional<Threat> threat_after_crash(const sim::World& world, const sim::Server& server,
                                          const sim::EntryId& entry) {
     for (const raft::Disk* disk : disks_of(world, server)) {
-        if (sim::holds(disk->log, entry) || disk->log == sim::log_of(server)) continue;
+        if (sim::contains_entry(disk->log, entry) || disk->log == sim::log_of(server)) continue;
         std::optional<Threat> threat = threat_by(world, restarted(server, *disk), entry);
         if (!threat) continue;
-        (sim::holds(sim::log_of(server), entry) ? threat->after_crash : threat->voters_crash) = true;
+        (sim::contains_entry(sim::log_of(server), entry) ? threat->after_crash : threat->voters_crash) = true;
         return threat;
     }
     return std::nullopt;
@@ -283,7 +283,7 @@ std::optional<Threat> threat_after_conflict(const sim::World& world, const sim::
     std::optional<Threat> threat;
     each_request_without(world, server, entry, [&](const raft::SentEntries& sent) {
         const raft::Log& current_log = sim::log_of(server);
-        if (threat || !sim::holds(current_log, {sent.prev_index, sent.prev_term})) return;
+        if (threat || !sim::contains_entry(current_log, {sent.prev_index, sent.prev_term})) return;
         raft::Disk after = server.disk;
         after.log = log_with(current_log, sent);
         const bool conflicts =
@@ -299,10 +299,11 @@ std::optional<Threat> threat_after_conflict(const sim::World& world, const sim::
 std::vector<Threat> threats_to(const sim::World& world, const sim::EntryId& entry) {
     std::vector<Threat> threats;
     for (const sim::Server& server : world.servers) {
-        const bool has_entry = sim::holds(sim::log_of(server), entry);
+        const bool has_entry = sim::contains_entry(sim::log_of(server), entry);
         auto threat = has_entry ? threat_after_conflict(world, server, entry) : threat_by(world, server, entry);
         if (!threat) threat = threat_after_crash(world, server, entry);
-        if (!threat && !sim::holds(server.disk.log, entry)) threat = threat_with_more_entries(world, server, entry);
+        if (!threat && !sim::contains_entry(server.disk.log, entry))
+            threat = threat_with_more_entries(world, server, entry);
         if (!threat && !has_entry) threat = threat_after_joint(world, server);
         if (threat) threats.push_back(*threat);
     }
@@ -314,7 +315,7 @@ bool is_committed_unnoticed(const sim::World& world, const sim::EntryId& entry) 
     // A node that commits the entry has it, and uses the configuration in its own log.
     const sim::Server* newest = nullptr;
     for (const sim::Server& server : world.servers) {
-        if (!sim::holds(server.disk.log, entry)) continue;
+        if (!sim::contains_entry(server.disk.log, entry)) continue;
         copies.insert(server.node.id);
         if (server.up && (newest == nullptr || end_of(server.node.log) > end_of(newest->node.log))) newest = &server;
     }

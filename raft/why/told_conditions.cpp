@@ -57,7 +57,7 @@ struct IsToldEnough {
         };
         // Where its place is committed, somebody must tell with which entry.
         const bool is_open = index <= world.committed.index && std::ranges::none_of(world.servers, tells_committed) &&
-                             sim::Commitments(world).of(node, index) == sim::Commitment::NotCommitted &&
+                             sim::Commitments(world).status_of(node, index) == sim::Commitment::NotCommitted &&
                              !taken_by(world, node, index);
         return sim::Capabilities(world).knows_log(node) && sim::Capabilities(world).knows(sim::Detail::Commit) &&
                sim::log_of(world.servers[node]).term_at(index) != 0 && !is_open;
@@ -187,10 +187,10 @@ struct ConditionsOfTold {
         Condition held{.need = Need::HeldByMajority, .index = index};
         for (const sim::Server& one : world.servers) {
             const NodeId node = one.node.id;
-            const bool has_no_term = sim::holds(sim::log_of(one), {index, 0});
+            const bool has_no_term = sim::contains_entry(sim::log_of(one), {index, 0});
             const bool is_told =
                 sim::Capabilities(world).knows_state(node) && sim::Capabilities(world).knows_log(node) && !has_no_term;
-            if (sim::holds(sim::log_of(one), {index, term})) {
+            if (sim::contains_entry(sim::log_of(one), {index, term})) {
                 held.have.insert(node);
             } else if (const Hindrance by = leader ? hindrance_between(world, *leader, node) : Hindrance::None;
                        !is_told || by != Hindrance::None) {
@@ -222,7 +222,7 @@ struct ConditionsOfTold {
             --own.index;
         raft::NodeSet copies;
         for (const sim::Server& one : world.servers) {
-            if (sim::holds(sim::log_of(one), {own.index, node.current_term})) copies.insert(one.node.id);
+            if (sim::contains_entry(sim::log_of(one), {own.index, node.current_term})) copies.insert(one.node.id);
         }
         own.status = node.configuration.quorum(copies).is_reached() ? Status::Met : Status::Waits;
         return {led, held, own};
@@ -232,7 +232,7 @@ struct ConditionsOfTold {
         const sim::EntryId entry{claim.index, sim::log_of(server(claim.node)).term_at(claim.index)};
         Condition known{.need = Need::IsCommitted, .index = claim.index};
         for (const sim::Server& one : world.servers) {
-            const bool knows = one.up && one.node.commit_index >= claim.index && holds(one.node.log, entry);
+            const bool knows = one.up && one.node.commit_index >= claim.index && contains_entry(one.node.log, entry);
             if (knows) known.have.insert(one.node.id);
         }
         if (!known.have.empty()) return {runs(world, claim.node), known};

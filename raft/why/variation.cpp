@@ -73,7 +73,7 @@ Variation make_variation(const std::vector<sim::TimedInput>& original, std::size
 
 sim::Cursor cursor_before(const history::Run& run, history::BranchId branch, sim::Time diverges_at) {
     if (diverges_at == 0) return sim::Cursor(run.config());
-    return run.history(branch).keyframe_before(diverges_at - 1).start;
+    return run.history(branch).keyframe_at_or_before(diverges_at - 1).start;
 }
 
 } // namespace why

@@ -58,12 +58,12 @@ std::vector<Point> box_outline(const Rect& rect, float rounding) {
 }
 
 std::vector<Line> hatch_circle(Point center, float radius, float pitch) {
-    constexpr float kHalf = std::numbers::sqrt2_v<float> / 2;
+    constexpr float kSin45 = std::numbers::sqrt2_v<float> / 2;
     std::vector<Line> lines;
     for (float offset = -std::floor(radius / pitch) * pitch; offset < radius; offset += pitch) {
-        const float half = std::sqrt(std::max(radius * radius - offset * offset, 0.0F));
-        const Point middle = center + Point{offset * kHalf, offset * kHalf};
-        const Point along{half * kHalf, -half * kHalf};
+        const float half_length = std::sqrt(std::max(radius * radius - offset * offset, 0.0F));
+        const Point middle = center + Point{offset * kSin45, offset * kSin45};
+        const Point along{half_length * kSin45, -half_length * kSin45};
         lines.push_back({middle - along, middle + along, {}});
     }
     return lines;

@@ -31,8 +31,8 @@ int segments_for(float radius, float fraction) {
     return std::clamp(static_cast<int>(std::ceil(full_circle_segments * fraction)), 6, 512);
 }
 
-// Visits the vector `arm` at `segments` positions while it turns clockwise by `fraction` of a full turn, without the
-// end. Rotates the previous vector each time: a sine per point would be most of the cost of a circle.
+// Rotates the vector `arm` clockwise by `fraction` of a full turn in `segments` steps, and calls `visit` before each
+// step. Each vector is computed from the previous one, because a sine per point would be most of the cost of a circle.
 template <class Visit>
 void for_each_rotation(Point arm, float fraction, int segments, Visit visit) {
     const float angle = kTurn * fraction / static_cast<float>(segments);
@@ -46,7 +46,8 @@ void for_each_rotation(Point arm, float fraction, int segments, Visit visit) {
 
 class Painter {
   public:
-    Painter(ImDrawList& draw, const PaintFonts& fonts, Point offset) : draw_(draw), fonts_(fonts), offset_(offset) {}
+    Painter(ImDrawList& draw_list, const PaintFonts& fonts, Point offset)
+        : draw_list_(draw_list), fonts_(fonts), offset_(offset) {}
 
     void operator()(const Line& line) {
         if (!is_visible(line.stroke)) return;
@@ -59,14 +60,14 @@ class Painter {
     }
 
     void operator()(const Polygon& polygon) {
-        trace(polygon.points);
+        set_path(polygon.points);
         // Stars are not convex. Arrow heads are triangles, for which the cheaper function is enough.
         if (polygon.fill.a > 0 && polygon.points.size() > 4) {
-            draw_.PathFillConcave(packed(polygon.fill));
+            draw_list_.PathFillConcave(packed(polygon.fill));
         } else if (polygon.fill.a > 0) {
-            draw_.PathFillConvex(packed(polygon.fill));
+            draw_list_.PathFillConvex(packed(polygon.fill));
         }
-        draw_.PathClear();
+        draw_list_.PathClear();
         if (is_visible(polygon.stroke)) stroke_path(polygon.points, polygon.stroke, true);
     }
 
@@ -78,8 +79,8 @@ class Painter {
         if (circle.hatched) {
             paint_lines(hatch_circle(circle.center, circle.radius, hatch_pitch(circle.stroke)), circle.stroke);
         } else if (circle.stroke.dash <= 0) {
-            trace_circle(circle.center, circle.radius - 0.5F, segments); // ImGui's own circles subtract 0.5, too
-            outlines::path(draw_, packed(circle.stroke.color), circle.stroke.width, ImDrawFlags_Closed);
+            set_circle_path(circle.center, circle.radius - 0.5F, segments); // ImGui's own circles subtract 0.5, too
+            outlines::path(draw_list_, packed(circle.stroke.color), circle.stroke.width, ImDrawFlags_Closed);
         } else {
             stroke_path(arc_points(circle.center, circle.radius, 0, 1),
                         with_fitted_dashes(circle.stroke, kTurn * circle.radius), false);
@@ -101,12 +102,12 @@ class Painter {
     void operator()(const Box& box) {
         const ImVec2 min = to_imgui({box.rect.x, box.rect.y});
         const ImVec2 max = to_imgui({box.rect.right(), box.rect.bottom()});
-        if (box.fill.a > 0) draw_.AddRectFilled(min, max, packed(box.fill), box.rounding);
+        if (box.fill.a > 0) draw_list_.AddRectFilled(min, max, packed(box.fill), box.rounding);
         if (!is_visible(box.stroke)) return;
         if (box.hatched) {
             paint_lines(hatch_box(box.rect, hatch_pitch(box.stroke)), box.stroke);
         } else if (box.stroke.dash <= 0) {
-            outlines::rect(draw_, min, max, packed(box.stroke.color), box.rounding, box.stroke.width);
+            outlines::rect(draw_list_, min, max, packed(box.stroke.color), box.rounding, box.stroke.width);
         } else {
             const std::vector<Point> outline = box_outline(box.rect, box.rounding);
             stroke_path(outline, box.stroke, true);
@@ -120,8 +121,8 @@ class Painter {
         const float shift = text.align == Align::Center ? width / 2 : width;
         const ImVec2 at = to_imgui({text.at.x - shift, text.at.y - fonts::kAscent * text.size});
         // Whole pixels keep the glyphs sharp.
-        draw_.AddText(font, fonts::imgui_size(text.size), ImVec2(std::round(at.x), std::round(at.y)),
-                      packed(text.color), text.text.data(), text.text.data() + text.text.size());
+        draw_list_.AddText(font, fonts::imgui_size(text.size), ImVec2(std::round(at.x), std::round(at.y)),
+                           packed(text.color), text.text.data(), text.text.data() + text.text.size());
     }
 
   private:
@@ -136,31 +137,32 @@ class Painter {
         return fonts_.regular;
     }
 
-    void trace(std::span<const Point> points) {
-        draw_.PathClear();
+    void set_path(std::span<const Point> points) {
+        draw_list_.PathClear();
         for (const Point p : points)
-            draw_.PathLineTo(to_imgui(p));
+            draw_list_.PathLineTo(to_imgui(p));
     }
 
-    void trace_circle(Point center, float radius, int segments) {
-        draw_.PathClear();
-        for_each_rotation({radius, 0}, 1, segments, [&](Point arm) { draw_.PathLineTo(to_imgui(center + arm)); });
+    void set_circle_path(Point center, float radius, int segments) {
+        draw_list_.PathClear();
+        for_each_rotation({radius, 0}, 1, segments, [&](Point arm) { draw_list_.PathLineTo(to_imgui(center + arm)); });
     }
 
     void fill_disk(Point center, float radius, Color color, int segments) {
-        trace_circle(center, radius, segments);
-        draw_.PathFillConvex(packed(color));
+        set_circle_path(center, radius, segments);
+        draw_list_.PathFillConvex(packed(color));
     }
 
     void stroke_path(std::span<const Point> points, const Stroke& stroke, bool closed) {
         if (stroke.dash <= 0) {
-            trace(points);
-            outlines::path(draw_, packed(stroke.color), stroke.width, closed ? ImDrawFlags_Closed : ImDrawFlags_None);
+            set_path(points);
+            outlines::path(draw_list_, packed(stroke.color), stroke.width,
+                           closed ? ImDrawFlags_Closed : ImDrawFlags_None);
             return;
         }
         for_each_dash(points, closed, stroke.dash, stroke.gap, [&](std::span<const Point> dash) {
-            trace(dash);
-            outlines::path(draw_, packed(stroke.color), stroke.width);
+            set_path(dash);
+            outlines::path(draw_list_, packed(stroke.color), stroke.width);
         });
     }
 
@@ -186,19 +188,19 @@ class Painter {
 
     void paint_lines(const std::vector<Line>& lines, const Stroke& stroke) {
         for (const Line& line : lines) {
-            draw_.AddLine(to_imgui(line.from), to_imgui(line.to), packed(stroke.color), stroke.width);
+            draw_list_.AddLine(to_imgui(line.from), to_imgui(line.to), packed(stroke.color), stroke.width);
         }
     }
 
-    ImDrawList& draw_;
+    ImDrawList& draw_list_;
     const PaintFonts& fonts_;
     Point offset_;
 };
 
 } // namespace
 
-void paint(const Scene& scene, ImDrawList& draw, const PaintFonts& fonts, Point offset) {
-    Painter painter(draw, fonts, offset);
+void paint(const Scene& scene, ImDrawList& draw_list, const PaintFonts& fonts, Point offset) {
+    Painter painter(draw_list, fonts, offset);
     for (const Shape& shape : scene.shapes)
         std::visit(painter, shape);
 }

@@ -15,6 +15,6 @@ struct PaintFonts {
 };
 
 // Adds `offset` to every point, for scenes that are laid out at the origin.
-void paint(const Scene& scene, ImDrawList& draw, const PaintFonts& fonts, Point offset = {});
+void paint(const Scene& scene, ImDrawList& draw_list, const PaintFonts& fonts, Point offset = {});
 
 } // namespace render

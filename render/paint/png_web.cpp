@@ -14,8 +14,8 @@ namespace render {
 std::variant<PngFile, std::string> encode_png(const Image& image) {
     assert(image.width > 0 && image.height > 0);
     PngFile file;
-    const auto write = [](void* to, void* data, int size) {
-        static_cast<PngFile*>(to)->bytes.append(static_cast<const char*>(data), static_cast<std::size_t>(size));
+    const auto write = [](void* context, void* data, int size) {
+        static_cast<PngFile*>(context)->bytes.append(static_cast<const char*>(data), static_cast<std::size_t>(size));
     };
     if (stbi_write_png_to_func(write, &file, image.width, image.height, 4, image.pixels.data(), image.width * 4) == 0) {
         return "out of memory";

@@ -31,10 +31,10 @@ Rect square_around(Point center, float radius) {
 
 void draw_arrow(const StageCanvas& canvas, Point from, Point tip) {
     const Color accent = canvas.theme.accent;
-    const float head = canvas.em(0.85F);
+    const float head_length = canvas.em(0.85F);
     canvas.scene.shapes.emplace_back(
-        Line{from, tip - direction(from, tip) * (0.8F * head), {accent, canvas.em(0.24F)}});
-    arrow_head(canvas.scene, from, tip, head, accent);
+        Line{from, tip - direction(from, tip) * (0.8F * head_length), {accent, canvas.em(0.24F)}});
+    draw_arrow_head(canvas.scene, from, tip, head_length, accent);
 }
 
 Rect arrow_box(const StageCanvas& canvas, Point from, Point tip) {

@@ -29,22 +29,22 @@ Rect node_bounds(const StageLayout& layout, const NodeLayout& node_layout) {
 }
 
 Viewport viewport_around(raft::NodeSet nodes, const StageLayout& layout, Rect area) {
-    Rect visible;
+    Rect bounds;
     bool has_node = false;
     for (std::size_t i = 0; i < layout.nodes.size(); ++i) {
         if (!nodes.contains(static_cast<raft::NodeId>(i))) continue;
-        const Rect node = node_bounds(layout, layout.nodes[i]);
-        visible = has_node ? union_of(visible, node) : node;
+        const Rect node_rect = node_bounds(layout, layout.nodes[i]);
+        bounds = has_node ? union_of(bounds, node_rect) : node_rect;
         has_node = true;
     }
     if (!has_node) return {area.center(), 1};
     const float margin = 2 * kMargin * layout.em;
-    const float fitting_zoom = std::min(area.width / (visible.width + margin), area.height / (visible.height + margin));
+    const float fitting_zoom = std::min(area.width / (bounds.width + margin), area.height / (bounds.height + margin));
     if (fitting_zoom < kMinUsefulZoom) return {area.center(), 1};
     const float zoom = std::min(fitting_zoom, kMaxZoom);
     const Point half_size{0.5F * area.width / zoom, 0.5F * area.height / zoom};
-    return {{std::clamp(visible.center().x, area.x + half_size.x, area.right() - half_size.x),
-             std::clamp(visible.center().y, area.y + half_size.y, area.bottom() - half_size.y)},
+    return {{std::clamp(bounds.center().x, area.x + half_size.x, area.right() - half_size.x),
+             std::clamp(bounds.center().y, area.y + half_size.y, area.bottom() - half_size.y)},
             zoom};
 }
 

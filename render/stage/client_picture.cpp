@@ -38,28 +38,28 @@ std::size_t client_capacity(const StageLayout& layout) {
 
 // The clients that the user has not hidden.
 std::vector<const sim::Client*> visible_clients(const sim::World& world, const View& view) {
-    std::vector<const sim::Client*> all;
-    all.reserve(world.clients.size());
+    std::vector<const sim::Client*> clients;
+    clients.reserve(world.clients.size());
     for (const sim::Client& client : world.clients) {
-        if (!is_hidden(view.hidden_clients, client)) all.push_back(&client);
+        if (!is_hidden(view.hidden_clients, client)) clients.push_back(&client);
     }
-    return all;
+    return clients;
 }
 
 // Returns the `capacity` clients with the highest priority. Clients with a steady load alternate quickly between
 // waiting and not waiting, so their order does not depend on their state.
-std::vector<const sim::Client*> highest_priority(std::vector<const sim::Client*> all, const View& view,
+std::vector<const sim::Client*> highest_priority(std::vector<const sim::Client*> clients, const View& view,
                                                  std::size_t capacity) {
-    if (all.size() <= capacity) return all;
-    const auto rank = [&](const sim::Client* c) {
-        const bool selected = view.selected == Target(ClientTarget{c->id});
-        const bool is_waiting = c->state == sim::Client::State::Waiting;
-        const int group = selected ? 0 : c->load.is_active() ? 2 : is_waiting ? 1 : 3;
-        return std::tuple(group, c->load.is_active() ? 0 : -std::max(c->since, c->ended), c->id);
+    if (clients.size() <= capacity) return clients;
+    const auto rank = [&](const sim::Client* client) {
+        const bool selected = view.selected == Target(ClientTarget{client->id});
+        const bool is_waiting = client->state == sim::Client::State::Waiting;
+        const int group = selected ? 0 : client->load.is_active() ? 2 : is_waiting ? 1 : 3;
+        return std::tuple(group, client->load.is_active() ? 0 : -std::max(client->since, client->ended), client->id);
     };
-    std::sort(all.begin(), all.end(), [&](const auto* a, const auto* b) { return rank(a) < rank(b); });
-    all.resize(capacity);
-    return all;
+    std::sort(clients.begin(), clients.end(), [&](const auto* a, const auto* b) { return rank(a) < rank(b); });
+    clients.resize(capacity);
+    return clients;
 }
 
 Point overflow_point(const StageLayout& layout) {
@@ -87,15 +87,15 @@ bool fits_in_column(const StageCanvas& canvas, const std::string& text, float si
     return text_width(text, crisp_size(canvas.em(size)), Weight::SemiBold) <= canvas.layout.client_column.width;
 }
 
-// Returns "SET 5 → C", or "SET 5 #2 → C" for a retried request. Text that is too wide for the column first loses
-// digits, then the node.
+// Returns "SET 5 → C", or "SET 5 #2 → C" for a retried request. If that is too wide for the column, the number is
+// abbreviated first, and then the node is omitted.
 std::string request_text(const StageCanvas& canvas, const sim::Client& client) {
-    const std::string number = number_suffix(canvas.world, client.id, client.request);
-    const std::string brief = brief_command(client.command) + number;
+    const std::string suffix = number_suffix(canvas.world, client.id, client.request);
+    const std::string brief = brief_command(client.command) + suffix;
     const auto with_node = [&](const std::string& command) {
         return canvas.catalog.fill("stage.client_request", {{"op", command}, {"node", node_name(client.target)}});
     };
-    std::string full = with_node(short_command(client.command) + number);
+    std::string full = with_node(short_command(client.command) + suffix);
     if (fits_in_column(canvas, full, kNormalText)) return full;
     return fits_in_column(canvas, with_node(brief), kSmallText) ? with_node(brief) : brief;
 }
@@ -237,11 +237,11 @@ std::vector<ClientPosition> push_apart(const Column& column, std::vector<ClientP
 } // namespace
 
 std::vector<ClientPosition> place_clients(const sim::World& world, const StageLayout& layout, const View& view) {
-    std::vector<const sim::Client*> all = visible_clients(world, view);
-    const std::size_t count = all.size();
+    std::vector<const sim::Client*> candidates = visible_clients(world, view);
+    const std::size_t count = candidates.size();
     std::size_t capacity = client_capacity(layout);
     if (count > capacity && capacity > 1) --capacity; // leave a slot for the number of clients that do not fit
-    const std::vector<const sim::Client*> clients = highest_priority(std::move(all), view, capacity);
+    const std::vector<const sim::Client*> clients = highest_priority(std::move(candidates), view, capacity);
 
     std::vector<ClientPosition> positions;
     positions.reserve(clients.size());
@@ -270,10 +270,10 @@ void draw_clients(const StageCanvas& canvas, const std::vector<ClientPosition>& 
             draw_client(canvas.for_target(ClientTarget{position.client}), *client, position.center);
         }
     }
-    const std::size_t hidden = visible_clients(canvas.world, canvas.view).size() - positions.size();
-    if (hidden == 0) return;
+    const std::size_t overflow_count = visible_clients(canvas.world, canvas.view).size() - positions.size();
+    if (overflow_count == 0) return;
     const Text overflow_label{overflow_point(canvas.layout),
-                              canvas.catalog.fill("stage.more_clients", {{"count", std::to_string(hidden)}}),
+                              canvas.catalog.fill("stage.more_clients", {{"count", std::to_string(overflow_count)}}),
                               crisp_size(canvas.em(kNormalText)),
                               Weight::SemiBold,
                               Align::Center,

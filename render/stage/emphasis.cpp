@@ -34,20 +34,20 @@ Color dimmed_text_color(Color text_color, const Theme& theme, std::initializer_l
 
 class IsVisible {
   public:
-    IsVisible(const VisibleParts& shows, const sim::World& world) : shows_(shows), world_(world) {}
+    IsVisible(const VisibleParts& visible, const sim::World& world) : visible_(visible), world_(world) {}
 
     bool operator()(const NodeTarget& node) const { return has_node(node.node); }
-    bool operator()(const LinkTarget& link) const { return shows_.links && has_node(link.from) && has_node(link.to); }
+    bool operator()(const LinkTarget& link) const { return visible_.links && has_node(link.from) && has_node(link.to); }
     bool operator()(const ClientTarget& client) const {
-        return shows_.clients && sim::find_client(world_, client.client) != nullptr;
+        return visible_.clients && sim::find_client(world_, client.client) != nullptr;
     }
     bool operator()(const EntryTarget& entry) const {
-        return shows_.logs && has_node(entry.node) && entry.index >= 1 &&
+        return visible_.logs && has_node(entry.node) && entry.index >= 1 &&
                entry.index <= log_of(world_.servers[entry.node]).last_index();
     }
     bool operator()(const MessageTarget& message) const {
         const sim::InFlight* found = world_.network.find(message.message);
-        return found != nullptr && is_message_visible(shows_, found->message);
+        return found != nullptr && is_message_visible(visible_, found->message);
     }
     bool operator()(const TimeTarget&) const { return false; }
     bool operator()(const Target& target) const { return std::visit(*this, target); }
@@ -57,11 +57,11 @@ class IsVisible {
         const sim::Server& server = world_.servers[part.node];
         switch (part.part) {
             case NodePart::Node: return true;
-            case NodePart::Timer: return shows_.rings;
-            case NodePart::Value: return shows_.values && server.up;
-            case NodePart::Term: return shows_.terms;
-            case NodePart::Votes: return shows_.roles && server.up && server.node.role == raft::Role::Candidate;
-            case NodePart::Log: return shows_.logs; // an empty log is shown as text
+            case NodePart::Timer: return visible_.rings;
+            case NodePart::Value: return visible_.values && server.up;
+            case NodePart::Term: return visible_.terms;
+            case NodePart::Votes: return visible_.roles && server.up && server.node.role == raft::Role::Candidate;
+            case NodePart::Log: return visible_.logs; // an empty log is shown as text
         }
         return false;
     }
@@ -69,7 +69,7 @@ class IsVisible {
   private:
     bool has_node(raft::NodeId node) const { return node < world_.servers.size(); }
 
-    const VisibleParts& shows_;
+    const VisibleParts& visible_;
     const sim::World& world_;
 };
 
@@ -102,8 +102,8 @@ bool is_client_message(const raft::Message& message) {
     return message.from == raft::kClientSide || message.to == raft::kClientSide;
 }
 
-bool is_message_visible(const VisibleParts& shows, const raft::Message& message) {
-    return is_client_message(message) ? shows.clients : shows.messages;
+bool is_message_visible(const VisibleParts& visible, const raft::Message& message) {
+    return is_client_message(message) ? visible.clients : visible.messages;
 }
 
 bool highlights_anything(const View& view, const sim::World& world) {

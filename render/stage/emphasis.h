@@ -16,7 +16,7 @@ bool is_highlighted(const View& view, raft::NodeId node, NodePart part);
 bool is_emphasized(const View& view, const sim::World& world, const Target& target);
 
 bool is_client_message(const raft::Message& message);
-bool is_message_visible(const VisibleParts& shows, const raft::Message& message);
+bool is_message_visible(const VisibleParts& visible, const raft::Message& message);
 
 // Returns whether at least one highlighted item is visible in this world.
 bool highlights_anything(const View& view, const sim::World& world);

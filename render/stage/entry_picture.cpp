@@ -15,7 +15,7 @@ namespace render {
 
 namespace {
 
-void draw_tick(const StageCanvas& canvas, Rect box, Color color) {
+void draw_check_mark(const StageCanvas& canvas, Rect box, Color color) {
     // Smaller in a flat box, to stay clear of the command.
     const float unit = std::min(canvas.em(0.11F), 0.062F * box.height);
     const Point at{box.right() - 4.6F * unit, box.y + 2.7F * unit};
@@ -80,7 +80,7 @@ EntryState entry_state(const StageCanvas& canvas, const sim::Commitments& commit
     const sim::Server& server = canvas.world.servers[entry.node];
     const sim::RecentCommit& commit = server.recent.commit;
     const bool recent = commit.first <= entry.index && entry.index <= commit.last;
-    return {commitments.of(entry.node, entry.index), server.up && entry.index <= server.node.last_applied,
+    return {commitments.status_of(entry.node, entry.index), server.up && entry.index <= server.node.last_applied,
             recent ? effect_progress(canvas.view, canvas.world.now, commit.at, kCommitDuration) : 1};
 }
 
@@ -98,24 +98,24 @@ void draw_full_entry(const StageCanvas& canvas, const raft::Entry& entry, EntryS
     draw_unfilled_part(canvas, state, grown(box, canvas.em(-0.05F)), canvas.em(0.14F), term);
     draw_text(canvas, box, short_command(entry.command), canvas.em(kNormalText * canvas.layout.lines.entry_text_scale),
               canvas.em(0.3F), style.text_color);
-    if (state.applied) draw_tick(canvas, box, style.text_color);
+    if (state.applied) draw_check_mark(canvas, box, style.text_color);
 }
 
 void draw_compact_entry(const StageCanvas& canvas, const raft::Entry& entry, EntryState state, Rect box) {
     const Theme& theme = canvas.theme;
     const TermColors& term = term_colors(theme, entry.term);
-    const float line = canvas.em(0.08F);
+    const float line_width = canvas.em(0.08F);
     const EntryStyle style = style_of(theme, state.commitment, term);
     canvas.scene.shapes.emplace_back(Box{
-        .rect = {box.x + line / 2, box.y + line / 2, box.width - line, box.height - line},
+        .rect = {box.x + line_width / 2, box.y + line_width / 2, box.width - line_width, box.height - line_width},
         .rounding = canvas.em(0.12F),
         .fill = style.fill,
-        .stroke = {term.fill, line, style.dashed ? canvas.em(0.22F) : 0, canvas.em(0.16F)},
+        .stroke = {term.fill, line_width, style.dashed ? canvas.em(0.22F) : 0, canvas.em(0.16F)},
     });
-    draw_unfilled_part(canvas, state, grown(box, -line), canvas.em(0.06F), term);
+    draw_unfilled_part(canvas, state, grown(box, -line_width), canvas.em(0.06F), term);
     const std::string text = entry.term == 0 ? "?" : std::to_string(entry.term); // 0: unknown in an imported trace
     draw_text(canvas, box, text, canvas.em(kNormalText), canvas.em(0.18F), style.text_color);
-    if (state.applied) draw_tick(canvas, box, style.text_color);
+    if (state.applied) draw_check_mark(canvas, box, style.text_color);
 }
 
 void draw_entry_focus(const StageCanvas& canvas, const EntryTarget& entry, Rect box, float margin) {

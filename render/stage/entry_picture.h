@@ -37,7 +37,7 @@ void draw_entry_focus(const StageCanvas& canvas, const EntryTarget& entry, Rect 
 // Returns the snapshot's value as "= 12", or "…" if an imported trace does not report it.
 std::string snapshot_text(const sim::World& world, const raft::Snapshot& snapshot);
 
-// Draws a snapshot at the beginning of a log: a pile of entries that have become one value.
+// Draws a snapshot at the beginning of a log, as a stack of cards with the value on top.
 void draw_snapshot(const StageCanvas& canvas, const raft::Snapshot& snapshot, Rect box);
 
 // Draws a snapshot in a table of logs, across all columns that it covers. `row` is the box of the node's first visible

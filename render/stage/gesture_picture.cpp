@@ -39,11 +39,11 @@ const HitArea* hit_area_of(const Scene& scene, const Target& target) {
 }
 
 // Uses the even-odd rule: a ray from an inside point crosses an odd number of edges.
-bool is_within(Point p, std::span<const Point> line) {
+bool is_within(Point p, std::span<const Point> polygon) {
     bool inside = false;
-    for (std::size_t i = 0; i < line.size(); ++i) {
-        const Point a = line[i];
-        const Point b = line[(i + 1) % line.size()];
+    for (std::size_t i = 0; i < polygon.size(); ++i) {
+        const Point a = polygon[i];
+        const Point b = polygon[(i + 1) % polygon.size()];
         if ((a.y > p.y) == (b.y > p.y)) continue;
         if (p.x < a.x + (b.x - a.x) * (p.y - a.y) / (b.y - a.y)) inside = !inside;
     }
@@ -61,11 +61,11 @@ std::vector<LinkTarget> links_crossed(const Scene& scene, Point from, Point to) 
     return links;
 }
 
-raft::NodeSet nodes_within(const Scene& scene, std::span<const Point> line) {
+raft::NodeSet nodes_within(const Scene& scene, std::span<const Point> lasso) {
     raft::NodeSet nodes;
     for (const HitArea& area : scene.hits) {
         const auto* node = std::get_if<NodeTarget>(&area.target);
-        if (node != nullptr && !area.rect && is_within(area.a, line)) nodes.insert(node->node);
+        if (node != nullptr && !area.rect && is_within(area.a, lasso)) nodes.insert(node->node);
     }
     return nodes;
 }
@@ -98,14 +98,14 @@ void draw_slash(Scene& scene, const GestureStyle& style, Point from, Point to, s
             scene.shapes.emplace_back(
                 Circle{.center = point, .radius = 0.32F * style.em, .fill = color, .stroke = {theme.background, 1}});
         } else {
-            cross(scene, point, 0.36F * style.em, {color, 0.16F * style.em});
+            draw_cross(scene, point, 0.36F * style.em, {color, 0.16F * style.em});
         }
     }
 }
 
-void draw_lasso(Scene& scene, const GestureStyle& style, std::span<const Point> line, raft::NodeSet nodes) {
+void draw_lasso(Scene& scene, const GestureStyle& style, std::span<const Point> lasso, raft::NodeSet nodes) {
     const Color color = style.theme.text;
-    std::vector<Point> points(line.begin(), line.end());
+    std::vector<Point> points(lasso.begin(), lasso.end());
     if (points.size() > 2) points.push_back(points.front());
     scene.shapes.emplace_back(
         Polyline{.points = std::move(points), .stroke = {color, 0.12F * style.em, 0.45F * style.em, 0.35F * style.em}});
@@ -197,11 +197,11 @@ void draw_add_to_selection_help(Scene& scene, const Theme& theme, Rect area, flo
 
 void draw_lasso_help(Scene& scene, const Theme& theme, Rect area, float em) {
     const FourNodes nodes(scene, theme, area, em);
-    const std::vector<Point> line{point_in(area, 0.68F, -0.08F), point_in(area, 1.0F, -0.1F),
-                                  point_in(area, 1.03F, 0.44F),  point_in(area, 1.0F, 1.0F),
-                                  point_in(area, 0.7F, 0.98F),   point_in(area, 0.64F, 0.5F)};
-    draw_lasso(scene, {theme, em}, line, nodes_within(scene, line));
-    draw_pointer(scene, theme, line.back(), em);
+    const std::vector<Point> lasso{point_in(area, 0.68F, -0.08F), point_in(area, 1.0F, -0.1F),
+                                   point_in(area, 1.03F, 0.44F),  point_in(area, 1.0F, 1.0F),
+                                   point_in(area, 0.7F, 0.98F),   point_in(area, 0.64F, 0.5F)};
+    draw_lasso(scene, {theme, em}, lasso, nodes_within(scene, lasso));
+    draw_pointer(scene, theme, lasso.back(), em);
 }
 
 void draw_slash_help(Scene& scene, const Theme& theme, Rect area, float em, bool restores) {
@@ -226,7 +226,7 @@ void draw_toggle_link_help(Scene& scene, const Theme& theme, Rect area, float em
     scene.shapes.emplace_back(Line{a, b, {theme.link, em * kLineWidth}});
     draw_example_node(scene, theme, 0, a, em, DisplayedRole::Leader);
     draw_example_node(scene, theme, 1, b, em);
-    cross(scene, between(a, b, 0.5F), em * 0.45F, {theme.trouble, em * 0.18F});
+    draw_cross(scene, between(a, b, 0.5F), em * 0.45F, {theme.trouble, em * 0.18F});
     draw_pointer(scene, theme, between(a, b, 0.5F) + Point{0.2F, 0.25F} * em, em);
 }
 
@@ -238,7 +238,7 @@ void draw_zoom_to_node_help(Scene& scene, const Theme& theme, Rect area, float e
     const Point from = small + Point{1.9F, 0} * em;
     const Point to = large - Point{2.7F, 0} * em;
     scene.shapes.emplace_back(Line{from, to, {theme.muted_text, em * kLineWidth}});
-    arrow_head(scene, from, to, em * 0.7F, theme.muted_text);
+    draw_arrow_head(scene, from, to, em * 0.7F, theme.muted_text);
     draw_example_node(scene, theme, 1, large, em * 2.2F);
 }
 
@@ -297,8 +297,8 @@ void draw_playhead(Scene& scene, const Theme& theme, Rect area, float x, float e
 // Draws an arrow with a head at one end or at both.
 void draw_arrow(Scene& scene, const Theme& theme, Point from, Point to, float em, bool two_heads) {
     scene.shapes.emplace_back(Line{from, to, {theme.text, em * 0.14F}});
-    arrow_head(scene, from, to, em * 0.8F, theme.text);
-    if (two_heads) arrow_head(scene, to, from, em * 0.8F, theme.text);
+    draw_arrow_head(scene, from, to, em * 0.8F, theme.text);
+    if (two_heads) draw_arrow_head(scene, to, from, em * 0.8F, theme.text);
 }
 
 void draw_scrub_help(Scene& scene, const Theme& theme, Rect area, float em) {
@@ -327,25 +327,25 @@ void draw_fit_help(Scene& scene, const Theme& theme, Rect area, float em) {
 
 // Messages to and from the node in the middle are emphasised.
 void draw_lane_filter_help(Scene& scene, const Theme& theme, Rect area, float em) {
-    const Rect right{area.x + em * 1.6F, area.y, area.width - em * 1.6F, area.height};
-    const auto lane = [&](int i) { return point_in(area, 0, 0.2F + 0.3F * static_cast<float>(i)).y; };
-    draw_lanes(scene, theme, right, em);
+    const Rect lanes_rect{area.x + em * 1.6F, area.y, area.width - em * 1.6F, area.height};
+    const auto lane_y = [&](int i) { return point_in(area, 0, 0.2F + 0.3F * static_cast<float>(i)).y; };
+    draw_lanes(scene, theme, lanes_rect, em);
     for (int i = 0; i < 3; ++i) {
-        write(scene, {area.x + em * 0.4F, lane(i) + em * 0.35F},
+        write(scene, {area.x + em * 0.4F, lane_y(i) + em * 0.35F},
               std::string(1, raft::name_of(static_cast<raft::NodeId>(i))),
               {.size = em, .weight = Weight::Bold, .align = Align::Center, .color = theme.text});
     }
-    const auto message = [&](float x, int from, int to, Color color) {
-        const Point start{right.x + right.width * x, lane(from)};
-        const Point end{start.x + right.width * 0.12F, lane(to)};
+    const auto draw_message = [&](float x, int from, int to, Color color) {
+        const Point start{lanes_rect.x + lanes_rect.width * x, lane_y(from)};
+        const Point end{start.x + lanes_rect.width * 0.12F, lane_y(to)};
         scene.shapes.emplace_back(Line{start, end, {color, em * 0.14F}});
-        arrow_head(scene, start, end, em * 0.6F, color);
+        draw_arrow_head(scene, start, end, em * 0.6F, color);
     };
-    message(0.25F, 0, 2, theme.border);
-    message(0.45F, 1, 2, theme.leader);
-    message(0.65F, 0, 1, theme.leader);
-    message(0.85F, 2, 0, theme.border);
-    draw_pointer(scene, theme, Point{area.x + em * 0.8F, lane(1) + em * 0.1F}, em); // next to the node's name
+    draw_message(0.25F, 0, 2, theme.border);
+    draw_message(0.45F, 1, 2, theme.leader);
+    draw_message(0.65F, 0, 1, theme.leader);
+    draw_message(0.85F, 2, 0, theme.border);
+    draw_pointer(scene, theme, Point{area.x + em * 0.8F, lane_y(1) + em * 0.1F}, em); // next to the node's name
 }
 
 void draw_pan_help(Scene& scene, const Theme& theme, Rect area, float em) {
@@ -387,7 +387,7 @@ void draw_mouse(Scene& scene, const Theme& theme, Point corner, Press press, flo
     const float half = body.width / 2;
     const Stroke edge{theme.text, em * 0.11F};
     scene.shapes.emplace_back(Box{.rect = body, .rounding = em * 0.7F, .fill = theme.surface, .stroke = edge});
-    const bool right = press == Press::RightClick || press == Press::RightDrag;
+    const bool is_right_button = press == Press::RightClick || press == Press::RightDrag;
     if (press == Press::Wheel) {
         scene.shapes.emplace_back(
             Box{.rect = {corner.x + half - em * 0.17F, corner.y + em * 0.3F, em * 0.34F, em * 0.8F},
@@ -397,7 +397,7 @@ void draw_mouse(Scene& scene, const Theme& theme, Point corner, Press press, flo
         return;
     }
     if (press == Press::None) return;
-    const float x = corner.x + (right ? half : 0);
+    const float x = corner.x + (is_right_button ? half : 0);
     const float inset = em * 0.13F;
     scene.shapes.emplace_back(Box{.rect = {x + inset, corner.y + inset, half - 2 * inset, em * 0.85F},
                                   .rounding = em * 0.25F,

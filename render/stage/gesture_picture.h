@@ -16,8 +16,8 @@ namespace render {
 
 std::vector<LinkTarget> links_crossed(const Scene& scene, Point from, Point to);
 
-// Returns the nodes whose center is inside the line, which is treated as a closed polygon.
-raft::NodeSet nodes_within(const Scene& scene, std::span<const Point> line);
+// Returns the nodes whose center is inside `lasso`, which is treated as a closed polygon.
+raft::NodeSet nodes_within(const Scene& scene, std::span<const Point> lasso);
 
 // Returns the position of a point along a link, as a fraction (0 to 1) from its first node; 0.5 if there is no such
 // link.
@@ -31,7 +31,7 @@ struct GestureStyle {
 // `links` are the links that will change. If `restores` is set, the slash restores them instead of cutting them.
 void draw_slash(Scene& scene, const GestureStyle& style, Point from, Point to, std::span<const LinkTarget> links,
                 bool restores);
-void draw_lasso(Scene& scene, const GestureStyle& style, std::span<const Point> line, raft::NodeSet nodes);
+void draw_lasso(Scene& scene, const GestureStyle& style, std::span<const Point> lasso, raft::NodeSet nodes);
 
 // A gesture in the help: the keys to hold, the mouse button, and the effect on a small stage or timeline.
 struct GestureHelp {

@@ -59,9 +59,9 @@ Stroke cut_stroke(const StageCanvas& canvas) {
     return {faded(canvas.theme.trouble, 0.6F), canvas.em(0.1F), canvas.em(0.19F), canvas.em(0.44F)};
 }
 
-void draw_cross(const StageCanvas& canvas, Point at) {
+void draw_cut_marker(const StageCanvas& canvas, Point at) {
     const float extent = canvas.em(0.31F);
-    cross(canvas.scene, at, extent, {canvas.theme.trouble, canvas.em(0.13F)});
+    draw_cross(canvas.scene, at, extent, {canvas.theme.trouble, canvas.em(0.13F)});
     canvas.space.occupy({at.x - extent, at.y - extent, 2 * extent, 2 * extent});
 }
 
@@ -73,11 +73,11 @@ void draw_one_way_cut(const StageCanvas& canvas, Point sender, Point receiver, f
     const Stroke working_line = working_stroke(canvas);
     const Point tip = sender - side_offset + along * canvas.em(0.15F);
     canvas.scene.shapes.emplace_back(Line{receiver - side_offset, tip + along * canvas.em(0.4F), working_line});
-    arrow_head(canvas.scene, receiver - side_offset, tip, canvas.em(0.75F), canvas.theme.muted_text);
+    draw_arrow_head(canvas.scene, receiver - side_offset, tip, canvas.em(0.75F), canvas.theme.muted_text);
     canvas.scene.shapes.emplace_back(Line{sender + side_offset, receiver + side_offset, cut_stroke(canvas)});
     for (const float side : {1.0F, -1.0F})
         canvas.space.add_line(sender + side_offset * side, receiver + side_offset * side);
-    draw_cross(canvas, between(sender, receiver, fraction) + side_offset);
+    draw_cut_marker(canvas, between(sender, receiver, fraction) + side_offset);
 }
 
 void draw_link(const StageCanvas& canvas, raft::NodeId a, raft::NodeId b, const CutPositions& cuts) {
@@ -96,7 +96,7 @@ void draw_link(const StageCanvas& canvas, raft::NodeId a, raft::NodeId b, const 
     }
     if (forward_cut && backward_cut) {
         canvas.scene.shapes.emplace_back(Line{ends.from, ends.to, cut_stroke(canvas)});
-        draw_cross(canvas, between(ends.from, ends.to, cuts.fraction(a, b)));
+        draw_cut_marker(canvas, between(ends.from, ends.to, cuts.fraction(a, b)));
     } else if (forward_cut) {
         draw_one_way_cut(canvas, ends.from, ends.to, cuts.fraction(a, b));
     } else if (backward_cut) {

@@ -31,12 +31,12 @@ float full_width(const StageCanvas& canvas, const sim::Server& server, raft::Ind
     constexpr float kPadding = 0.55F; // em
     const raft::Entry& entry = log_of(server).at(index);
     const raft::Snapshot& snapshot = sim::snapshot_of(server);
-    const bool covered = index == snapshot.last_index();
+    const bool is_snapshot = index == snapshot.last_index();
     const float size = crisp_size(canvas.em(kNormalText * canvas.layout.lines.entry_text_scale));
     const float command_width = text_width(
-        covered ? snapshot_text(canvas.world, snapshot) + "  " : short_command(entry.command), size, Weight::Bold);
+        is_snapshot ? snapshot_text(canvas.world, snapshot) + "  " : short_command(entry.command), size, Weight::Bold);
     const float caption_width =
-        text_width(covered ? covered_text(index) : std::to_string(index) + "·t" + std::to_string(entry.term),
+        text_width(is_snapshot ? covered_text(index) : std::to_string(index) + "·t" + std::to_string(entry.term),
                    crisp_size(small_text_size(canvas)), Weight::Regular);
     return std::max(command_width + canvas.em(kPadding), caption_width + canvas.em(0.1F));
 }
@@ -141,8 +141,9 @@ float compact_width(const StageCanvas& canvas) {
         max_term = std::max(max_term, log_of(server).last_term());
     const float term_width = text_width(std::to_string(max_term), crisp_size(canvas.em(kNormalText)), Weight::Bold);
     const float min_width = std::max(canvas.em(kCompactWidths.back()), term_width + canvas.em(0.2F));
-    const auto shows_all = [&](float entry) {
-        const LogLayout layout{.compact = true, .entry_width = entry, .gap = canvas.em(kCompactGap), .windows = {}};
+    const auto shows_all = [&](float cell_width) {
+        const LogLayout layout{
+            .compact = true, .entry_width = cell_width, .gap = canvas.em(kCompactGap), .windows = {}};
         for (std::size_t i = 0; i < canvas.layout.nodes.size(); ++i) {
             const sim::Server& server = canvas.world.servers[i];
             const raft::Index last = log_of(server).last_index();
@@ -151,8 +152,8 @@ float compact_width(const StageCanvas& canvas) {
         }
         return true;
     };
-    for (const float entry : kCompactWidths) {
-        if (canvas.em(entry) > min_width && shows_all(canvas.em(entry))) return canvas.em(entry);
+    for (const float cell_width : kCompactWidths) {
+        if (canvas.em(cell_width) > min_width && shows_all(canvas.em(cell_width))) return canvas.em(cell_width);
     }
     return min_width;
 }

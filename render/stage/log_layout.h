@@ -41,7 +41,8 @@ struct LogLayout {
     float gap = 0;         // between entries
     std::vector<LogWindow> windows;
 
-    // The width of a visible entry, its distance from the first one's left edge, and the width of the whole window.
+    // `width_of` returns the width of a visible entry, `left_of` its distance from the left edge of the first one, and
+    // `width` the width of the whole window.
     float width_of(const LogWindow& window, raft::Index index) const;
     float left_of(const LogWindow& window, raft::Index index) const;
     float width(const LogWindow& window) const;

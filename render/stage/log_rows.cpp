@@ -26,7 +26,8 @@ constexpr float kNameWidth = 1.5F;
 // After the entries, for the number of nodes that store the leader's newest entry.
 constexpr float kReplicaCountWidth = 3.2F;
 constexpr float kGap = 0.2F;
-constexpr float kPadding = 1.1F; // includes the tick, because the rows are too flat to have it above the command
+// Includes space for the check mark, because the rows are too flat to have it above the command.
+constexpr float kPadding = 1.1F;
 constexpr float kCompactGap = 0.06F;
 constexpr float kMaxCompactWidth = 1.9F;
 constexpr float kMinCompactWidth = 1.05F;
@@ -108,16 +109,17 @@ void draw_name(const Rows& rows, raft::NodeId node) {
 
 void draw_entry(const Rows& rows, const sim::Commitments& commitments, const EntryTarget& target,
                 const LogColumn& column) {
-    const StageCanvas& stage = rows.canvas;
+    const StageCanvas& base_canvas = rows.canvas;
     const StageCanvas canvas =
-        stage.for_target(stage.view.compared_with != nullptr ? Target(target) : NodeTarget{target.node});
+        base_canvas.for_target(base_canvas.view.compared_with != nullptr ? Target(target) : NodeTarget{target.node});
     const Rect box = rows.box(column, target.node);
-    if (stage.is_highlighted(target)) draw_halo(stage, grown(box, stage.em(0.08F)), stage.em(0.3F));
-    const raft::Entry& entry = sim::log_of(stage.world.servers[target.node]).at(target.index);
+    if (base_canvas.is_highlighted(target))
+        draw_halo(base_canvas, grown(box, base_canvas.em(0.08F)), base_canvas.em(0.3F));
+    const raft::Entry& entry = sim::log_of(base_canvas.world.servers[target.node]).at(target.index);
     const auto draw = rows.compact ? draw_compact_entry : draw_full_entry;
-    draw(canvas, entry, entry_state(stage, commitments, target), box);
-    draw_entry_focus(stage, target, box, stage.em(0.08F));
-    stage.scene.hits.push_back({.target = target, .a = {}, .b = {}, .radius = 0, .rect = box});
+    draw(canvas, entry, entry_state(base_canvas, commitments, target), box);
+    draw_entry_focus(base_canvas, target, box, base_canvas.em(0.08F));
+    base_canvas.scene.hits.push_back({.target = target, .a = {}, .b = {}, .radius = 0, .rect = box});
 }
 
 void draw_log(const Rows& rows, const sim::Commitments& commitments, raft::NodeId node) {
@@ -128,19 +130,21 @@ void draw_log(const Rows& rows, const sim::Commitments& commitments, raft::NodeI
     if (canvas.is_highlighted(node, NodePart::Log)) {
         const auto visible_count =
             std::ranges::count_if(rows.columns, [&](const LogColumn& column) { return column.index <= last; });
-        const LogColumn& end = rows.columns[static_cast<std::size_t>(std::max<std::ptrdiff_t>(visible_count, 1)) - 1];
-        const Rect log{left, rows.top(node), end.x + end.width - left, canvas.em(kEntryHeight)};
-        draw_halo(canvas, grown(log, canvas.em(0.1F)), canvas.em(0.3F));
+        const LogColumn& last_column =
+            rows.columns[static_cast<std::size_t>(std::max<std::ptrdiff_t>(visible_count, 1)) - 1];
+        const Rect log_rect{left, rows.top(node), last_column.x + last_column.width - left, canvas.em(kEntryHeight)};
+        draw_halo(canvas, grown(log_rect, canvas.em(0.1F)), canvas.em(0.3F));
     }
     draw_snapshot(canvas, node, rows.columns, rows.box(rows.columns.front(), node));
-    const raft::Index covered = sim::snapshot_of(canvas.world.servers[node]).last_index();
+    const raft::Index snapshot_index = sim::snapshot_of(canvas.world.servers[node]).last_index();
     for (const LogColumn& column : rows.columns) {
-        if (covered < column.index && column.index <= last) draw_entry(rows, commitments, {node, column.index}, column);
+        if (snapshot_index < column.index && column.index <= last)
+            draw_entry(rows, commitments, {node, column.index}, column);
     }
     const std::string replicas = newest_replica_count_text(canvas, node);
     if (replicas.empty() || last < rows.columns.front().index || last > rows.columns.back().index) return;
-    const LogColumn& end = rows.columns[last - rows.columns.front().index];
-    const float x = end.x + end.width + canvas.em(0.4F);
+    const LogColumn& last_column = rows.columns[last - rows.columns.front().index];
+    const float x = last_column.x + last_column.width + canvas.em(0.4F);
     const float size = small_text_size(canvas);
     if (x + text_width(replicas, crisp_size(size), Weight::SemiBold) > rows.area().right() + canvas.em(0.4F)) return;
     write(canvas.scene, {x, rows.baseline(node, size / canvas.em())}, replicas,
@@ -173,8 +177,8 @@ std::string index_text(const Rows& rows, const LogColumn& column, float size) {
 // Draws as many indexes as fit, at equal intervals.
 void draw_indices(const Rows& rows) {
     const StageCanvas& canvas = rows.canvas;
-    const float remark = small_text_size(canvas);
-    const float size = crisp_size(remark);
+    const float nominal_size = small_text_size(canvas);
+    const float size = crisp_size(nominal_size);
     const float widest = text_width(std::to_string(rows.columns.back().index), size, Weight::Regular);
     const float pitch = rows.columns.front().width + canvas.em(kCompactGap);
     const auto step = static_cast<raft::Index>(1 + (widest + canvas.em(0.15F)) / std::max(pitch, 1.0F));
@@ -182,7 +186,7 @@ void draw_indices(const Rows& rows) {
     for (const LogColumn& column : rows.columns) {
         if ((rows.columns.back().index - column.index) % step != 0) continue;
         write(canvas.scene, {column.x + column.width / 2, y}, index_text(rows, column, size),
-              {remark, Weight::Regular, Align::Center, canvas.theme.muted_text});
+              {nominal_size, Weight::Regular, Align::Center, canvas.theme.muted_text});
     }
 }
 

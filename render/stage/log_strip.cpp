@@ -49,7 +49,7 @@ Strip strip_of(const StageCanvas& canvas, raft::NodeId node, const LogLayout& la
             node,
             layout,
             window,
-            {left, node_layout.label.y + canvas.em(lines.strip), width, canvas.em(lines.entry_height)},
+            {left, node_layout.label.y + canvas.em(lines.entry_row), width, canvas.em(lines.entry_height)},
             sim::Commitments(canvas.world)};
 }
 
@@ -89,16 +89,16 @@ raft::Index highest_index(const LogLayout& layout) {
 // presenting, they keep their size and some are left out instead.
 float index_font_size(const Strip& strip) {
     const StageCanvas& canvas = strip.canvas;
-    const float remark = small_text_size(canvas);
-    if (!strip.layout.compact || canvas.view.presenting) return remark;
+    const float max_size = small_text_size(canvas);
+    if (!strip.layout.compact || canvas.view.presenting) return max_size;
     constexpr float kMinSize = 0.62F; // em
     const float pitch = strip.layout.entry_width + strip.layout.gap - canvas.em(0.14F);
     const float widest = text_width(std::to_string(highest_index(strip.layout)), 1, Weight::Regular);
-    const float max_size = std::clamp(pitch / widest, canvas.em(kMinSize), remark);
+    const float fitting_size = std::clamp(pitch / widest, canvas.em(kMinSize), max_size);
     // Use the nearest crisp size that is not wider.
     constexpr float kStep = 0.4F;
-    float size = max_size;
-    while (crisp_size(size) > max_size + 0.05F && size > canvas.em(kMinSize))
+    float size = fitting_size;
+    while (crisp_size(size) > fitting_size + 0.05F && size > canvas.em(kMinSize))
         size -= kStep;
     return std::max(size, canvas.em(kMinSize));
 }
@@ -120,10 +120,10 @@ float index_width(const Strip& strip, raft::Index index) {
 void draw_index_and_term(const Strip& strip, raft::Index index) {
     const StageCanvas& canvas = strip.canvas;
     const Rect box = strip.box(index);
-    const bool covered = index == strip.snapshot().last_index();
-    std::string text = covered ? covered_text(index) : std::to_string(index);
+    const bool is_snapshot = index == strip.snapshot().last_index();
+    std::string text = is_snapshot ? covered_text(index) : std::to_string(index);
     const raft::Term term = strip.log().term_at(index);
-    if (term != 0 && !covered) text += "·t" + std::to_string(term); // 0: not reported by an imported trace
+    if (term != 0 && !is_snapshot) text += "·t" + std::to_string(term); // 0: not reported by an imported trace
     const float size = index_font_size(strip);
     if (text_width(text, size, Weight::Regular) > box.width + canvas.em(0.2F)) text = std::to_string(index);
     write_over_links(canvas, {box.center().x, strip.baseline()}, std::move(text), index_text_style(strip, index));
@@ -134,9 +134,9 @@ Rect with_index_line(const Strip& strip, Rect box) {
     const StageCanvas& canvas = strip.canvas;
     const float padding = canvas.em(0.16F);
     const LabelLines& lines = canvas.layout.lines;
-    constexpr float kBelow = 0.52F;
+    constexpr float kBottomPadding = 0.52F;
     return {box.x - padding, box.y - canvas.em(0.16F), box.width + 2 * padding,
-            canvas.em(lines.index_line - lines.strip + kBelow)};
+            canvas.em(lines.index_line - lines.entry_row + kBottomPadding)};
 }
 
 void draw_entry_highlight(const Strip& strip, raft::Index index) {
@@ -184,12 +184,12 @@ void draw_full(const Strip& strip) {
         if (strip.canvas.is_highlighted(EntryTarget{strip.node, i})) draw_entry_highlight(strip, i);
     }
     draw_hidden_counts(strip);
-    bool first = true;
+    bool is_first_tally = true;
     for (raft::Index i = strip.window.first; i < strip.end(); ++i) {
         draw_entry(strip, i);
-        const bool tally = has_tally(strip.canvas, strip.node, i);
-        if (tally) draw_tally(strip.canvas, strip.node, i, strip.box(i), std::exchange(first, false));
-        if (!tally || !tally_replaces_index(strip.canvas.layout)) draw_index_and_term(strip, i);
+        const bool shows_tally = has_tally(strip.canvas, strip.node, i);
+        if (shows_tally) draw_tally(strip.canvas, strip.node, i, strip.box(i), std::exchange(is_first_tally, false));
+        if (!shows_tally || !tally_replaces_index(strip.canvas.layout)) draw_index_and_term(strip, i);
     }
 }
 
@@ -219,8 +219,8 @@ void draw_indices(const Strip& strip, const std::vector<raft::Index>& focused) {
     for (const raft::Index index : candidates) {
         const float x = strip.box(index).center().x;
         const bool touches = std::any_of(drawn.begin(), drawn.end(), [&](raft::Index other) {
-            const float widths = index_width(strip, index) + index_width(strip, other);
-            return std::abs(strip.box(other).center().x - x) < widths / 2 + gap;
+            const float total_width = index_width(strip, index) + index_width(strip, other);
+            return std::abs(strip.box(other).center().x - x) < total_width / 2 + gap;
         });
         if (touches) continue;
         write_over_links(canvas, {x, strip.baseline()}, std::to_string(index), index_text_style(strip, index));
@@ -262,7 +262,7 @@ void draw_empty(const StageCanvas& canvas, raft::NodeId node) {
     const float padding = canvas.em(0.35F);
     const float width = text_width(text, size, Weight::SemiBold) + 2 * padding;
     const float left = node_layout.side == Side::Right ? node_layout.label.x : node_layout.label.right() - width;
-    const Rect box{left, node_layout.label.y + canvas.em(lines.strip), width, canvas.em(lines.entry_height)};
+    const Rect box{left, node_layout.label.y + canvas.em(lines.entry_row), width, canvas.em(lines.entry_height)};
     draw_halo(canvas, box, canvas.em(0.45F));
     write(canvas.scene, {box.x + padding, box.center().y + 0.5F * kCapHeight * size}, text,
           {size, Weight::SemiBold, Align::Left, canvas.theme.text});
@@ -270,9 +270,9 @@ void draw_empty(const StageCanvas& canvas, raft::NodeId node) {
 
 } // namespace
 
-void draw_log(const StageCanvas& stage, raft::NodeId node, const LogLayout& layout) {
-    const StageCanvas canvas = stage.for_target(NodeTarget{node});
-    if (canvas.layout.lines.strip <= 0) return;
+void draw_log(const StageCanvas& base_canvas, raft::NodeId node, const LogLayout& layout) {
+    const StageCanvas canvas = base_canvas.for_target(NodeTarget{node});
+    if (canvas.layout.lines.entry_row <= 0) return;
     draw_joint_votes(canvas, node);
     if (layout.windows[node].visible_count == 0) return draw_empty(canvas, node);
     const Strip strip = strip_of(canvas, node, layout);

@@ -103,15 +103,15 @@ LinkPath link_path(raft::NodeId from, raft::NodeId to, const StageLayout& layout
     return avoid_nodes({a + along * inset + side_offset, b - along * inset + side_offset, {}}, from, to, layout);
 }
 
-std::optional<LinkPath> path_to_cross(const LinkPath& full_path, float fraction, raft::NodeId from, raft::NodeId to,
-                                      const StageLayout& layout) {
+std::optional<LinkPath> path_to_cut_marker(const LinkPath& full_path, float fraction, raft::NodeId from,
+                                           raft::NodeId to, const StageLayout& layout) {
     if (full_path.bulge == Point{}) return std::nullopt;
-    const Point cross = between(full_path.from, full_path.to, fraction);
+    const Point marker = between(full_path.from, full_path.to, fraction);
     const bool is_covered = std::any_of(layout.nodes.begin(), layout.nodes.end(), [&](const NodeLayout& node_layout) {
-        return distance(node_layout.center, cross) < layout.outer_radius() + kLinkMessageRadius * layout.em;
+        return distance(node_layout.center, marker) < layout.outer_radius() + kLinkMessageRadius * layout.em;
     });
     if (is_covered) return std::nullopt;
-    return avoid_nodes({full_path.from, cross, {}}, from, to, layout);
+    return avoid_nodes({full_path.from, marker, {}}, from, to, layout);
 }
 
 // --- Between a client and a node ---
@@ -251,8 +251,8 @@ ClientPath client_path_to(Point client, raft::NodeId node, const Surroundings& s
                           const std::vector<ClientPosition>& clients) {
     constexpr int kGoalPoints = 16;
     const Point center = layout.nodes[node].center;
-    const float start = client_radius(layout) + kClientMessageRadius * layout.em;
-    const float end = layout.outer_radius() + 1;
+    const float start_radius = client_radius(layout) + kClientMessageRadius * layout.em;
+    const float end_radius = layout.outer_radius() + 1;
     const Point towards = direction(client, center);
     std::vector<Point> path;
     // If no path has enough clearance, try again with less.
@@ -260,16 +260,16 @@ ClientPath client_path_to(Point client, raft::NodeId node, const Surroundings& s
         const Obstacles obstacles = obstacles_for(client, node, surroundings, layout, clients, clearance * layout.em);
         std::vector<Point> points;
         for (int i = 0; i < kGoalPoints; ++i) {
-            const Point p = on_circle(center, end, i, kGoalPoints);
+            const Point p = on_circle(center, end_radius, i, kGoalPoints);
             if (obstacles.is_clear(p, p)) points.push_back(p);
         }
         const std::size_t goal_count = points.size();
         points.insert(points.end(), obstacles.corners.begin(), obstacles.corners.end());
-        points.push_back(client - Point{start, 0});
+        points.push_back(client - Point{start_radius, 0});
         path = shortest_path(points, goal_count, center, obstacles);
         if (path.size() >= 2) return ClientPath(std::move(path));
     }
-    path = {client + towards * start, center - towards * end};
+    path = {client + towards * start_radius, center - towards * end_radius};
     return ClientPath(std::move(path));
 }
 

@@ -26,8 +26,8 @@ LinkPath link_path(raft::NodeId from, raft::NodeId to, const StageLayout& layout
 // Returns the path of a message that is lost after `fraction` of the full path. The cross of a cut link is on the link
 // itself, so a path that bends around a node is changed to end there. Returns nullopt if the full path applies, because
 // it is straight or a node covers the cross.
-std::optional<LinkPath> path_to_cross(const LinkPath& full_path, float fraction, raft::NodeId from, raft::NodeId to,
-                                      const StageLayout& layout);
+std::optional<LinkPath> path_to_cut_marker(const LinkPath& full_path, float fraction, raft::NodeId from,
+                                           raft::NodeId to, const StageLayout& layout);
 
 // The path of a message between a client and a node: a polyline from the client's circle to the node's ring. There is
 // no link to follow, so it avoids nodes and text.

@@ -84,19 +84,20 @@ bool shares_label(const LabeledMessage& message, const LabeledMessage& other, fl
            distance(message.position->at, other.position->at) < sharing_distance;
 }
 
-class Labels {
+class LabelPlacer {
   public:
-    Labels(const StageCanvas& canvas, const std::vector<LabeledMessage>& messages)
+    LabelPlacer(const StageCanvas& canvas, const std::vector<LabeledMessage>& messages)
         : canvas_(canvas), messages_(messages), size_(crisp_size(canvas.em(kNormalText))) {}
 
     void draw_arrows() {
-        std::vector<const LabeledMessage*> done;
+        std::vector<const LabeledMessage*> with_arrow;
         for (const LabeledMessage& message : messages_) {
             if (!canvas_.is_highlighted(MessageTarget{message.position->message->id})) continue;
-            const bool has_arrow = std::ranges::any_of(
-                done, [&](const LabeledMessage* other) { return shares_label(*other, message, sharing_distance()); });
+            const bool has_arrow = std::ranges::any_of(with_arrow, [&](const LabeledMessage* other) {
+                return shares_label(*other, message, sharing_distance());
+            });
             if (has_arrow) continue;
-            done.push_back(&message);
+            with_arrow.push_back(&message);
             point_at_message(canvas_, message.position->at, message.radius, [&](Point tail) {
                 return is_unambiguous({tail.x, tail.y, 0, 0}, message);
             });
@@ -164,8 +165,8 @@ class Labels {
         for (std::size_t i = 0; i < canvas_.layout.nodes.size(); ++i) {
             const auto node = static_cast<raft::NodeId>(i);
             if (node == content(message).from || node == content(message).to) continue;
-            const NodeLayout& position = canvas_.layout.nodes[i];
-            if (overlap(grown(box, offset), label_bounds(canvas_.layout, position))) return true;
+            const NodeLayout& node_layout = canvas_.layout.nodes[i];
+            if (overlap(grown(box, offset), label_bounds(canvas_.layout, node_layout))) return true;
         }
         return false;
     }
@@ -178,7 +179,7 @@ class Labels {
         const float min_offset = message.radius + canvas_.em(highlighted ? kMessageHalo + 0.1F : kDotGap);
         const Point at = message.position->at;
         const int steps = message.focused ? kDistanceStepsIfFocused : kDistanceSteps;
-        // Try the right side of the path first, at every distance: a label that changes sides is hard to read.
+        // Try the right-hand side of the path first, at every distance: a label that changes sides is hard to read.
         const Point right{-message.position->heading.y, message.position->heading.x};
         for (const bool on_right : {true, false}) {
             for (int step = 0; step < steps; ++step) {
@@ -249,7 +250,7 @@ class Labels {
 // any other and must not cover anything; otherwise it is left out. All messages of a kind use the same form, full or
 // brief, and repeated text of several similar messages is written once.
 void draw_message_labels(const StageCanvas& canvas, const std::vector<LabeledMessage>& messages) {
-    Labels labels(canvas, messages);
+    LabelPlacer labels(canvas, messages);
     labels.place_labels(true);
     labels.draw_arrows();
     labels.place_labels(false);
@@ -296,14 +297,14 @@ MessageStyle message_style(const StageCanvas& canvas, const sim::InFlight& in_fl
     return style;
 }
 
-// Returns how close a message is to being lost, from 0 to 1, where it is lost. Returns 0 for a message that will
-// arrive.
+// Returns how close a message is to being lost: 0 when it is sent, 1 where it is lost. Returns 0 for a message that
+// will arrive.
 float loss_progress(const MessagePosition& position) {
     if (position.just_lost) return 1;
     return position.message->lost ? position.progress : 0;
 }
 
-// Lost messages fade until they reach their end.
+// A lost message fades as it approaches the point where it is lost.
 float opacity_of(const MessagePosition& position) {
     return 1 - 0.75F * loss_progress(position);
 }
@@ -334,8 +335,8 @@ void draw_loss(const StageCanvas& canvas, const MessagePosition& position) {
     const float loss = loss_progress(position);
     if (loss < kCrossStart) return;
     const float growth = (loss - kCrossStart) / (1 - kCrossStart);
-    cross(canvas.scene, position.at, canvas.em(0.2F + 0.22F * growth),
-          {faded(canvas.theme.trouble, 0.4F + 0.6F * growth), canvas.em(0.15F)});
+    draw_cross(canvas.scene, position.at, canvas.em(0.2F + 0.22F * growth),
+               {faded(canvas.theme.trouble, 0.4F + 0.6F * growth), canvas.em(0.15F)});
 }
 
 void draw_dot(const StageCanvas& canvas, const MessagePosition& position, const MessageStyle& style) {

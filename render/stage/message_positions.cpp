@@ -30,7 +30,7 @@ constexpr float kEndGap = 1.1F; // in em; minimum distance of a waiting message 
 struct WaitingMessage {
     std::pair<std::size_t, std::size_t> endpoints;
     float length = 0; // of the path in pixels
-    float at = 0;     // distance from the sender in pixels
+    float offset = 0; // distance from the sender in pixels
 };
 
 std::size_t endpoint_of(raft::NodeId node) {
@@ -41,7 +41,7 @@ std::size_t endpoint_of(raft::NodeId node) {
 void space_out(std::span<WaitingMessage*> on_path, float em) {
     constexpr float kPitch = 1.35F;
     constexpr float kMaxPathFraction = 0.62F; // messages that have not left use at most this fraction of the path
-    std::ranges::stable_sort(on_path, {}, [](const WaitingMessage* message) { return message->at; });
+    std::ranges::stable_sort(on_path, {}, [](const WaitingMessage* message) { return message->offset; });
     const float length = on_path.front()->length;
     const auto gaps = static_cast<float>(std::max<std::size_t>(on_path.size(), 2) - 1);
     const float preferred_pitch = std::max(kMaxPathFraction * length - kEndGap * em, 0.0F) / gaps;
@@ -49,13 +49,13 @@ void space_out(std::span<WaitingMessage*> on_path, float em) {
     const float pitch = std::min(kPitch * em, std::max(preferred_pitch, std::min(max_pitch, 1.05F * em)));
     float min_distance = kEndGap * em;
     for (WaitingMessage* message : on_path) {
-        message->at = std::max(message->at, min_distance);
-        min_distance = message->at + pitch;
+        message->offset = std::max(message->offset, min_distance);
+        min_distance = message->offset + pitch;
     }
     float max_distance = std::max(length - kEndGap * em, 0.0F);
     for (auto message = on_path.rbegin(); message != on_path.rend(); ++message) {
-        (*message)->at = std::min((*message)->at, max_distance);
-        max_distance = (*message)->at - pitch;
+        (*message)->offset = std::min((*message)->offset, max_distance);
+        max_distance = (*message)->offset - pitch;
     }
 }
 
@@ -171,11 +171,11 @@ std::vector<MessagePosition> place_messages(const sim::World& world, const Stage
         const float length = length_of(content);
         waiting.push_back({.endpoints = {endpoint_of(content.from), endpoint_of(content.to)},
                            .length = std::max(length, 1.0F),
-                           .at = progress_of(*message, world.now) * length});
+                           .offset = progress_of(*message, world.now) * length});
     }
     space_out(waiting, layout.em);
 
-    auto next = waiting.begin();
+    auto next_waiting = waiting.begin();
     std::vector<MessagePosition> placed;
     placed.reserve(in_flight.size());
     for (const sim::InFlight* message : in_flight) {
@@ -189,14 +189,15 @@ std::vector<MessagePosition> place_messages(const sim::World& world, const Stage
                                  .is_waiting = message->due == sim::kNever};
         float fraction = position.progress;
         if (position.is_waiting && !message->lost) {
-            fraction = next->at / next->length;
-            ++next;
+            fraction = next_waiting->offset / next_waiting->length;
+            ++next_waiting;
         } else if (message->lost) {
-            const float end = loss_fraction(*message, context);
-            const auto shortened_path =
-                client_path == nullptr ? path_to_cross(path, end, content.from, content.to, layout) : std::nullopt;
+            const float loss_at = loss_fraction(*message, context);
+            const auto shortened_path = client_path == nullptr
+                                            ? path_to_cut_marker(path, loss_at, content.from, content.to, layout)
+                                            : std::nullopt;
             if (shortened_path) path = *shortened_path;
-            if (!shortened_path) fraction *= end;
+            if (!shortened_path) fraction *= loss_at;
         }
         set_position(position, fraction, client_path, path);
         placed.push_back(position);

@@ -51,7 +51,7 @@ class MessageTextBuilder {
         if (has_new_commit(request))
             return append_entries_texts("message.commit", {{"index", std::to_string(request.leader_commit)}});
         const std::string_view heartbeat = catalog_.get("message.heartbeat");
-        const std::string text = is_in_receivers_term() ? std::string(heartbeat) : joined(heartbeat, term());
+        const std::string text = is_in_receivers_term() ? std::string(heartbeat) : joined(heartbeat, term_text());
         return {text, text, MessagePriority::Routine};
     }
 
@@ -60,8 +60,8 @@ class MessageTextBuilder {
             const std::string text = catalog_.fill("message.newer_term", {{"term", std::to_string(message_.term)}});
             return {text, text, MessagePriority::Entry};
         }
-        const bool is_news = !reply.success || acknowledges_more(reply);
-        const MessagePriority priority = is_news ? MessagePriority::Entry : MessagePriority::Routine;
+        const bool changes_progress = !reply.success || acknowledges_more(reply);
+        const MessagePriority priority = changes_progress ? MessagePriority::Entry : MessagePriority::Routine;
         std::string text(catalog_.get("message.success"));
         if (!reply.success) {
             text = catalog_.fill("message.mismatch", {{"index", std::to_string(reply.prev_log_index)}});
@@ -73,8 +73,8 @@ class MessageTextBuilder {
     }
 
     MessageTexts operator()(const raft::InstallSnapshot& request) const {
-        const std::string covered = covered_text(request.snapshot.last_index());
-        std::string text = catalog_.fill("message.snapshot", {{"entries", covered}});
+        const std::string covered_range = covered_text(request.snapshot.last_index());
+        std::string text = catalog_.fill("message.snapshot", {{"entries", covered_range}});
         if (request.parts == 1 && sim::Capabilities(world_).knows_snapshot_contents()) {
             text = joined(text,
                           catalog_.fill("message.value", {{"value", short_number(request.snapshot.machine().value)}}));
@@ -134,16 +134,18 @@ class MessageTextBuilder {
         return std::string(first) + " · " + std::string(second);
     }
 
-    std::string term() const { return catalog_.fill("message.of_term", {{"term", std::to_string(message_.term)}}); }
+    std::string term_text() const {
+        return catalog_.fill("message.of_term", {{"term", std::to_string(message_.term)}});
+    }
 
-    // The term is left out if the receiver is in the same term.
+    // True if the receiver is a client or is in the message's term. The text then omits the term.
     bool is_in_receivers_term() const {
         return message_.to >= world_.servers.size() || world_.servers[message_.to].node.current_term == message_.term;
     }
 
     // The sender's term comes first: after an entry it could be mistaken for the entry's term.
     std::string with_term(std::string_view text) const {
-        return is_in_receivers_term() ? std::string(text) : joined(term(), text);
+        return is_in_receivers_term() ? std::string(text) : joined(term_text(), text);
     }
 
     MessageTexts append_entries_texts(std::string_view key, Values values) const {

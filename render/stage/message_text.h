@@ -8,8 +8,8 @@
 
 namespace render {
 
-// True if a client's request is shown with its number, which identifies a request that is sent several times (§8): the
-// client sent the request again without having been refused, so that several nodes may append it.
+// Returns whether a client's request is shown with its serial number (§8). This is the case if the client resent the
+// request without having been refused, so that several nodes may append it.
 inline bool shows_number(const sim::Client& client) {
     return client.unrefused_attempts > 1;
 }

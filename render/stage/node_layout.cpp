@@ -18,35 +18,35 @@ namespace {
 constexpr float kNarrowLabelWidth = 8.2F;   // in em; for two entries, while presenting
 constexpr float kMaxLabelWidth = 22.8F;     // in em; for six entries
 constexpr float kThreeEntriesWidth = 14.6F; // in em; for a label, while presenting
-constexpr float kGenerousHeight = 34;       // in em; on a shorter stage nothing is drawn larger than requested
-// The distance in em between any two of up to five nodes below which nothing is drawn larger than requested. More nodes
-// may be closer together.
-constexpr float kAmpleGap = 6.5F;
-constexpr float kMinAmpleGap = 1.7F;
+constexpr float kMinHeightToEnlarge = 34;   // in em; on a shorter stage nothing is drawn larger than requested
+// Nothing is drawn larger than requested unless any two nodes are at least this far apart, in em. This holds for up to
+// five nodes; more nodes may be closer together.
+constexpr float kGapToEnlarge = 6.5F;
+constexpr float kMinGapToEnlarge = 1.7F;
 constexpr float kWideGap = 11;              // in em, between just two nodes, whose messages all share one link
 constexpr float kPreferredRowWidth = 16.4F; // of log rows, in em; for three commands
 constexpr float kPresentingGap = 3.6F;      // in em; from a distance, large circles matter more than long links
 
 // Returns whether wider labels with more entries fit. Only then may everything be drawn larger than requested.
-bool may_be_enlarged(const StageLayout& layout, Rect area, float enlarged) {
-    if (area.height < kGenerousHeight * layout.em / enlarged) return false;
-    return layout.detail == Detail::OnlyName || labels_fit(layout, area, kPreferredLabelWidth);
+bool may_be_enlarged(const StageLayout& layout, Rect area, float font_scale) {
+    if (area.height < kMinHeightToEnlarge * layout.em / font_scale) return false;
+    return layout.detail == LabelDetail::OnlyName || labels_fit(layout, area, kPreferredLabelWidth);
 }
 
 // Widens the labels as far as possible, so that more entries are visible.
 void widen_labels(StageLayout& layout, int nodes, Rect area) {
     const float margin = kMargin * layout.em;
     const Rect bounds{area.x + margin, area.y, layout.client_column.x - margin - area.x - margin, area.height};
-    constexpr std::array kSteps{kMaxLabelWidth, 20.9F, 19.0F, 17.1F, kPreferredLabelWidth, 14.3F, 13.4F, 11.4F, 9.4F};
+    constexpr std::array kWidths{kMaxLabelWidth, 20.9F, 19.0F, 17.1F, kPreferredLabelWidth, 14.3F, 13.4F, 11.4F, 9.4F};
     for (std::size_t i = 0; i < layout.nodes.size(); ++i) {
         NodeLayout& node_layout = layout.nodes[i];
         if (node_layout.side == Side::Below) continue;
         const bool lowest = nodes % 2 == 1 && nodes > 1 && static_cast<int>(i) == (nodes + 1) / 2;
         const Rect narrow_label = node_layout.label;
-        for (const float step : kSteps) {
-            if (step * layout.em <= narrow_label.width) break;
-            if (step * layout.em > max_label_width(node_layout, layout, bounds)) continue;
-            set_label(node_layout, layout, lowest, step * layout.em);
+        for (const float width : kWidths) {
+            if (width * layout.em <= narrow_label.width) break;
+            if (width * layout.em > max_label_width(node_layout, layout, bounds)) continue;
+            set_label(node_layout, layout, lowest, width * layout.em);
             if (is_clear_of_all(i, layout)) break;
             node_layout.label = narrow_label;
         }
@@ -56,14 +56,14 @@ void widen_labels(StageLayout& layout, int nodes, Rect area) {
 // Moves the nodes to the middle of the stage and the clients near them, unless a log would show fewer entries.
 StageLayout center_nodes(StagePlan plan, StageLayout layout, int nodes, Rect area) {
     constexpr float kClientDistance = 9; // em; enough for messages to be visible
-    const bool only_names = plan.detail == Detail::OnlyName;
+    const bool only_names = plan.detail == LabelDetail::OnlyName;
     plan.centered = true;
     StageLayout centered = layout_for(plan, nodes, area);
-    const float label = (only_names ? kNameLabelWidth : kPreferredLabelWidth) * plan.em;
+    const float label_width = (only_names ? kNameLabelWidth : kPreferredLabelWidth) * plan.em;
     const Rect bounds{area.x, area.y, centered.client_column.x - area.x, area.height};
     const bool loses_entries =
         std::any_of(centered.nodes.begin(), centered.nodes.end(), [&](const NodeLayout& node_layout) {
-            return node_layout.side != Side::Below && max_label_width(node_layout, centered, bounds) < label;
+            return node_layout.side != Side::Below && max_label_width(node_layout, centered, bounds) < label_width;
         });
     if (loses_entries || !fits(centered, area)) return layout;
     float right = area.x;
@@ -71,14 +71,15 @@ StageLayout center_nodes(StagePlan plan, StageLayout layout, int nodes, Rect are
         const float right_edge = node_layout.center.x + centered.outer_radius();
         const bool label_on_right = node_layout.side == Side::Right;
         right = std::max({right, right_edge + kClientDistance * plan.em,
-                          label_on_right ? right_edge + (kLabelGap + 1.5F) * plan.em + label : area.x});
+                          label_on_right ? right_edge + (kLabelGap + 1.5F) * plan.em + label_width : area.x});
     }
     centered.client_column.x = std::min(centered.client_column.x, right);
     return centered;
 }
 
-// Moves the nodes towards the middle of the stage, as far as each log at the right keeps `label` em.
-void shift_to_middle(StageLayout& layout, Rect area, float label) {
+// Moves the nodes towards the middle of the stage, as far as possible while each label at the right can still be
+// `label_width` em wide.
+void shift_to_middle(StageLayout& layout, Rect area, float label_width) {
     const Rect bounds{area.x, area.y, layout.client_column.x - kMargin * layout.em - area.x, area.height};
     const auto [left, right] =
         std::ranges::minmax(layout.nodes, {}, [](const NodeLayout& node_layout) { return node_layout.center.x; });
@@ -86,7 +87,7 @@ void shift_to_middle(StageLayout& layout, Rect area, float label) {
     for (const NodeLayout& node_layout : layout.nodes) {
         if (node_layout.side == Side::Below) return;
         if (node_layout.side == Side::Right)
-            shift = std::min(shift, max_label_width(node_layout, layout, bounds) - label * layout.em);
+            shift = std::min(shift, max_label_width(node_layout, layout, bounds) - label_width * layout.em);
     }
     for (NodeLayout& node_layout : layout.nodes) {
         node_layout.center.x += std::max(shift, 0.0F);
@@ -94,16 +95,17 @@ void shift_to_middle(StageLayout& layout, Rect area, float label) {
     }
 }
 
-bool shows_only_names(const VisibleParts& shows) {
-    return !shows.roles && !shows.rings && !shows.logs;
+bool shows_only_names(const VisibleParts& visible) {
+    return !visible.roles && !visible.rings && !visible.logs;
 }
 
 // Returns a plan with rings but only names as labels. It is used in a comparison, where a table shows the logs, and if
 // nothing more fits.
-std::optional<StagePlan> plan_with_names(int nodes, Rect area, float font_size, bool clients) {
-    for (const float ring : {1.0F, 0.88F, 0.77F, 0.68F, 0.6F}) {
+std::optional<StagePlan> plan_with_names(int nodes, Rect area, float font_size, bool has_client_column) {
+    for (const float ring_scale : {1.0F, 0.88F, 0.77F, 0.68F, 0.6F}) {
         for (const float evenness : {0.0F, 0.35F, 0.7F, 1.0F}) {
-            const StagePlan plan{font_size, ring, evenness, Detail::WithoutLog, kNameLabelWidth, false, clients};
+            const StagePlan plan{font_size,       ring_scale, evenness,         LabelDetail::WithoutLog,
+                                 kNameLabelWidth, false,      has_client_column};
             if (fits(layout_for(plan, nodes, area), area)) return plan;
         }
     }
@@ -111,11 +113,12 @@ std::optional<StagePlan> plan_with_names(int nodes, Rect area, float font_size, 
 }
 
 // Like plan_with_names(), but with the names below the nodes. See StagePlan for `evenness` and `max_aspect`.
-std::optional<StagePlan> plan_upright_with_names(int nodes, Rect area, float font_size, bool clients, float evenness,
-                                                 float max_aspect) {
-    for (const float ring : {1.35F, 1.2F, 1.1F, 1.0F, 0.88F, 0.77F, 0.68F, 0.6F, 0.5F}) {
-        const StagePlan plan{font_size, ring, evenness, Detail::WithoutLog, kNameLabelWidth, false,
-                             clients,   true, false,    max_aspect};
+std::optional<StagePlan> plan_with_names_below(int nodes, Rect area, float font_size, bool has_client_column,
+                                               float evenness, float max_aspect) {
+    for (const float ring_scale : {1.35F, 1.2F, 1.1F, 1.0F, 0.88F, 0.77F, 0.68F, 0.6F, 0.5F}) {
+        const StagePlan plan{font_size,       ring_scale, evenness,          LabelDetail::WithoutLog,
+                             kNameLabelWidth, false,      has_client_column, true,
+                             false,           max_aspect};
         if (fits(layout_for(plan, nodes, area), area)) return plan;
     }
     return std::nullopt;
@@ -128,13 +131,13 @@ bool has_node_on_path(const StageLayout& layout) {
             const Point along = to.center - from.center;
             const float length = std::hypot(along.x, along.y);
             if (length < 1) continue;
-            const bool hidden = std::ranges::any_of(layout.nodes, [&](const NodeLayout& other) {
+            const bool is_blocked = std::ranges::any_of(layout.nodes, [&](const NodeLayout& other) {
                 const Point at = other.center - from.center;
                 const float projection = (at.x * along.x + at.y * along.y) / length;
                 const float side_distance = std::abs(at.x * along.y - at.y * along.x) / length;
                 return projection > 1 && projection < length - 1 && side_distance < layout.outer_radius();
             });
-            if (hidden) return true;
+            if (is_blocked) return true;
         }
     }
     return false;
@@ -144,16 +147,17 @@ bool has_node_on_path(const StageLayout& layout) {
 // and messages and two clients should be visible.
 float score_of(const StageLayout& layout, float font_size) {
     constexpr float kTwoClientsHeight = 13; // em
-    const float length = std::min(1.0F, layout.log_rows.width / (kPreferredRowWidth * layout.em));
+    const float row_width_ratio = std::min(1.0F, layout.log_rows.width / (kPreferredRowWidth * layout.em));
     const bool hides_client =
         layout.client_column.width > 0 && layout.client_column.height < kTwoClientsHeight * layout.em;
-    return layout.ring_radius / font_size * std::sqrt(length) * (has_node_on_path(layout) ? 0.5F : 1) *
+    return layout.ring_radius / font_size * std::sqrt(row_width_ratio) * (has_node_on_path(layout) ? 0.5F : 1) *
            (hides_client ? 0.93F : 1);
 }
 
-// Puts the log rows below or beside the nodes, whichever scores better. `detail` and `label` apply to the node labels.
-std::optional<StageLayout> split_for_logs(int nodes, Rect area, float em, bool clients, Detail detail, float label,
-                                          float max_aspect, float evenness) {
+// Puts the log rows below or beside the nodes, whichever scores better. `detail` and `label_width` apply to the node
+// labels.
+std::optional<StageLayout> split_for_logs(int nodes, Rect area, float em, bool has_client_column, LabelDetail detail,
+                                          float label_width, float max_aspect, float evenness) {
     constexpr float kMinRowWidth = 11; // in em
     const float margin = kMargin * em;
     const float height = log_rows_height(nodes) * em + margin;
@@ -173,9 +177,10 @@ std::optional<StageLayout> split_for_logs(int nodes, Rect area, float em, bool c
     std::optional<StageLayout> best;
     for (const Split& split : splits) {
         if (split.nodes.width <= 0 || split.nodes.height <= 0 || height > area.height) continue;
-        for (const float ring : {1.0F, 0.88F, 0.77F, 0.68F, 0.6F, 0.5F, 0.42F}) {
-            for (const bool upright : {false, true}) {
-                const StagePlan plan{em, ring, evenness, detail, label, false, clients, upright, false, max_aspect};
+        for (const float ring_scale : {1.0F, 0.88F, 0.77F, 0.68F, 0.6F, 0.5F, 0.42F}) {
+            for (const bool labels_below : {false, true}) {
+                const StagePlan plan{em,    ring_scale,        evenness,     detail, label_width,
+                                     false, has_client_column, labels_below, false,  max_aspect};
                 StageLayout layout = layout_for(plan, nodes, split.nodes);
                 layout.log_rows = split.logs;
                 if (best && score_of(layout, em) <= score_of(*best, em)) continue;
@@ -187,42 +192,46 @@ std::optional<StageLayout> split_for_logs(int nodes, Rect area, float em, bool c
 }
 
 // Lays out a small stage: nodes with their names and roles or only their initials, and all logs in rows of their own.
-std::optional<StageLayout> place_with_log_rows(int nodes, Rect area, float font_size, const VisibleParts& shows,
+std::optional<StageLayout> place_with_log_rows(int nodes, Rect area, float font_size, const VisibleParts& visible,
                                                bool presenting) {
     constexpr float kInitialLabelWidth = 1.7F;  // em
     constexpr float kMinScoreWithNames = 0.85F; // relative to the score of a layout with only initials
     constexpr float kMinVisibleGap = 1.6F;      // em between two nodes; larger nodes must not hide their messages
-    const bool clients = shows.client_column;
-    const auto split = [&](Detail detail, float em, float label) {
-        auto layout = split_for_logs(nodes, area, em, clients, detail, label, kRoundAspect, 0);
-        if (!layout) layout = split_for_logs(nodes, area, em, clients, detail, label, kRoundAspect, 0.35F);
-        return layout ? layout : split_for_logs(nodes, area, em, clients, detail, label, kAnyAspect, 1);
+    const bool has_client_column = visible.client_column;
+    const auto split = [&](LabelDetail detail, float em, float label_width) {
+        auto layout = split_for_logs(nodes, area, em, has_client_column, detail, label_width, kRoundAspect, 0);
+        if (!layout)
+            layout = split_for_logs(nodes, area, em, has_client_column, detail, label_width, kRoundAspect, 0.35F);
+        return layout ? layout : split_for_logs(nodes, area, em, has_client_column, detail, label_width, kAnyAspect, 1);
     };
-    auto names = split(Detail::WithoutLog, font_size, kNameLabelWidth);
-    for (const float text : {1.0F, 0.9F, 0.8F}) {
-        if (presenting && text < 1) break;
-        auto initials = split(Detail::OnlyInitial, text * font_size, kInitialLabelWidth);
-        const bool tight = initials && !has_gaps(*initials, kMinVisibleGap, 0);
-        if (names &&
-            (!initials || tight || score_of(*names, font_size) >= kMinScoreWithNames * score_of(*initials, font_size)))
-            return names;
-        if (initials) return initials;
+    auto with_names = split(LabelDetail::WithoutLog, font_size, kNameLabelWidth);
+    for (const float text_scale : {1.0F, 0.9F, 0.8F}) {
+        if (presenting && text_scale < 1) break;
+        auto with_initials = split(LabelDetail::OnlyInitial, text_scale * font_size, kInitialLabelWidth);
+        const bool tight = with_initials && !has_gaps(*with_initials, kMinVisibleGap, 0);
+        if (with_names &&
+            (!with_initials || tight ||
+             score_of(*with_names, font_size) >= kMinScoreWithNames * score_of(*with_initials, font_size)))
+            return with_names;
+        if (with_initials) return with_initials;
     }
-    return names;
+    return with_names;
 }
 
 // Returns a plan with labels below the nodes, including timers and logs. On a portrait screen they fit nowhere else.
-std::optional<StagePlan> plan_upright(int nodes, Rect area, float font_size, bool clients) {
+std::optional<StagePlan> plan_with_labels_below(int nodes, Rect area, float font_size, bool has_client_column) {
     struct Label {
-        Detail detail;
+        LabelDetail detail;
         float width;
     };
-    constexpr std::array kLabels{Label{Detail::Full, kMinLabelWidth}, Label{Detail::WithoutTimer, kMinLabelWidth},
-                                 Label{Detail::WithoutTimer, kNarrowLabelWidth}};
-    for (const float text : {1.0F, 0.92F, 0.84F}) {
+    constexpr std::array kLabels{Label{LabelDetail::Full, kMinLabelWidth},
+                                 Label{LabelDetail::WithoutTimer, kMinLabelWidth},
+                                 Label{LabelDetail::WithoutTimer, kNarrowLabelWidth}};
+    for (const float text_scale : {1.0F, 0.92F, 0.84F}) {
         for (const Label& label : kLabels) {
-            for (const float ring : {1.0F, 0.88F, 0.77F, 0.68F, 0.6F, 0.52F}) {
-                const StagePlan plan{text * font_size, ring, 1, label.detail, label.width, false, clients, true};
+            for (const float ring_scale : {1.0F, 0.88F, 0.77F, 0.68F, 0.6F, 0.52F}) {
+                const StagePlan plan{text_scale * font_size, ring_scale, 1, label.detail, label.width, false,
+                                     has_client_column,      true};
                 if (fits(layout_for(plan, nodes, area), area)) return plan;
             }
         }
@@ -232,8 +241,8 @@ std::optional<StagePlan> plan_upright(int nodes, Rect area, float font_size, boo
 
 bool is_phone(Rect area, float font_size) {
     // In em; a narrower portrait screen is a phone. Pictures of that size have small text.
-    const float widest = area.height > 1.2F * area.width ? 50 : 43;
-    return area.height > area.width && area.width < widest * font_size;
+    const float max_width = area.height > 1.2F * area.width ? 50 : 43;
+    return area.height > area.width && area.width < max_width * font_size;
 }
 
 // Returns true for a phone in landscape, or one on which a lesson's card leaves less height than width.
@@ -249,108 +258,118 @@ float max_aspect_for(int nodes) {
 
 // Tries the plans in order of preference: enlarged if there is plenty of space, then the requested size, then smaller
 // circles, and only then smaller text.
-StagePlan best_plan(int nodes, Rect area, float font_size, const VisibleParts& shows, const TextOptions& options) {
-    const bool only_names = shows_only_names(shows);
+StagePlan best_plan(int nodes, Rect area, float font_size, const VisibleParts& visible, const TextOptions& options) {
+    const bool only_names = shows_only_names(visible);
     // On a phone the ring shows the remaining time, and without logs there is space for large nodes.
     const bool narrow = area.width < 36 * font_size && area.height > 0.65F * area.width;
     const bool small = !options.presenting && is_small(area, font_size);
-    if ((narrow || small || is_phone(area, font_size)) && nodes > 2 && !shows.logs) {
-        const auto plan = plan_upright_with_names(nodes, area, font_size, shows.client_column, 0, kRoundAspect);
-        const auto sideways = small ? plan_with_names(nodes, area, font_size, shows.client_column) : std::nullopt;
-        if (sideways && (!plan || sideways->ring > plan->ring)) return *sideways;
+    if ((narrow || small || is_phone(area, font_size)) && nodes > 2 && !visible.logs) {
+        const auto plan = plan_with_names_below(nodes, area, font_size, visible.client_column, 0, kRoundAspect);
+        const auto labels_beside =
+            small ? plan_with_names(nodes, area, font_size, visible.client_column) : std::nullopt;
+        if (labels_beside && (!plan || labels_beside->ring_scale > plan->ring_scale)) return *labels_beside;
         if (plan) return *plan;
     }
     constexpr std::array kLargerScales{1.8F, 1.65F, 1.5F, 1.4F, 1.3F, 1.2F, 1.1F, 1.05F, 1.0F};
-    constexpr std::array kLargeRings{2.0F, 1.85F, 1.7F, 1.6F,  1.5F, 1.45F, 1.4F, 1.35F,
-                                     1.3F, 1.25F, 1.2F, 1.15F, 1.1F, 1.05F, 1.0F};
+    constexpr std::array kLargeRingScales{2.0F, 1.85F, 1.7F, 1.6F,  1.5F, 1.45F, 1.4F, 1.35F,
+                                          1.3F, 1.25F, 1.2F, 1.15F, 1.1F, 1.05F, 1.0F};
     constexpr std::array kSmallerScales{1.0F, 0.92F, 0.84F, 0.77F, 0.7F};
-    constexpr std::array kRings{1.0F, 0.88F, 0.77F, 0.68F, 0.6F};
-    constexpr float kMinRing = 0.52F; // only to avoid hiding the logs
+    constexpr std::array kRingScales{1.0F, 0.88F, 0.77F, 0.68F, 0.6F};
+    constexpr float kMinRingScale = 0.52F; // only to avoid hiding the logs
     constexpr std::array kEvenness{0.0F, 0.35F, 0.7F, 1.0F};
-    const float preferred_gap = nodes <= 2 ? kWideGap : kAmpleGap - 1.2F * static_cast<float>(std::max(nodes - 5, 0));
-    const float ample = options.presenting ? kPresentingGap : std::max(kMinAmpleGap, preferred_gap) / options.enlarged;
+    const float preferred_gap =
+        nodes <= 2 ? kWideGap : kGapToEnlarge - 1.2F * static_cast<float>(std::max(nodes - 5, 0));
+    const float min_gap =
+        options.presenting ? kPresentingGap : std::max(kMinGapToEnlarge, preferred_gap) / options.font_scale;
     // Larger circles fill the stage.
-    const float largest_ring = only_names || options.presenting ? 2.0F : 1.35F;
-    const float modest_ring = nodes == 5 ? 1.2F : nodes < 5 ? 1.1F : 1; // rarely costs a log an entry
+    const float max_ring_scale = only_names || options.presenting ? 2.0F : 1.35F;
+    // This size rarely reduces the number of visible log entries.
+    const float moderate_ring_scale = nodes == 5 ? 1.2F : nodes < 5 ? 1.1F : 1;
     // Enlarge circles before text.
-    const float ring_before_text = only_names ? 0 : options.presenting ? 1.5F : nodes <= 4 ? 1.2F : 0;
-    const Detail max_detail = only_names ? Detail::OnlyName : Detail::Full;
+    const float ring_scale_before_text = only_names ? 0 : options.presenting ? 1.5F : nodes <= 4 ? 1.2F : 0;
+    const LabelDetail max_detail = only_names ? LabelDetail::OnlyName : LabelDetail::Full;
     const float min_label_width = options.presenting ? kThreeEntriesWidth : kMinLabelWidth;
-    const auto plan_of = [&](Detail detail, float text, float ring, float evenness, float label, float max_aspect) {
-        return StagePlan{.em = text * font_size,
-                         .ring = ring,
+    const auto plan_of = [&](LabelDetail detail, float text_scale, float ring_scale, float evenness, float label_width,
+                             float max_aspect) {
+        return StagePlan{.em = text_scale * font_size,
+                         .ring_scale = ring_scale,
                          .evenness = evenness,
                          .detail = detail,
-                         .min_label_width = label,
-                         .clients = shows.client_column,
+                         .min_label_width = label_width,
+                         .has_client_column = visible.client_column,
                          .wide = options.presenting && nodes <= 5,
                          .max_aspect = max_aspect};
     };
     for (const float scale : kLargerScales) {
-        for (const float ring : kLargeRings) {
-            if (ring > largest_ring) continue;
-            if (scale > 1 && ring < ring_before_text) continue;
+        for (const float ring_scale : kLargeRingScales) {
+            if (ring_scale > max_ring_scale) continue;
+            if (scale > 1 && ring_scale < ring_scale_before_text) continue;
             for (const float evenness : {0.0F, 0.35F}) {
                 // Everything grows before the nodes move further apart than their logs allow.
-                const float label = scale > 1 ? std::max(min_label_width, kPreferredLabelWidth) : min_label_width;
-                const StagePlan plan = plan_of(max_detail, scale, ring, evenness, label, max_aspect_for(nodes));
+                const float label_width = scale > 1 ? std::max(min_label_width, kPreferredLabelWidth) : min_label_width;
+                const StagePlan plan =
+                    plan_of(max_detail, scale, ring_scale, evenness, label_width, max_aspect_for(nodes));
                 const StageLayout layout = layout_for(plan, nodes, area);
                 // Long logs matter more than large circles, except from a distance.
-                const bool logs_fit = options.presenting || ring <= modest_ring || max_detail == Detail::OnlyName ||
+                const bool logs_fit = options.presenting || ring_scale <= moderate_ring_scale ||
+                                      max_detail == LabelDetail::OnlyName ||
                                       labels_fit(layout, area, nodes <= 4 ? kPreferredLabelWidth : kMaxLabelWidth);
-                const bool may_grow = logs_fit && (scale <= 1 || may_be_enlarged(layout, area, options.enlarged));
-                if (may_grow && fits(layout, area) && has_gaps(layout, ample, ample)) return plan;
+                const bool may_grow = logs_fit && (scale <= 1 || may_be_enlarged(layout, area, options.font_scale));
+                if (may_grow && fits(layout, area) && has_gaps(layout, min_gap, min_gap)) return plan;
             }
         }
     }
-    const auto first_fitting = [&](Detail detail, float text, float ring, float label = kMinLabelWidth,
+    const auto first_fitting = [&](LabelDetail detail, float text_scale, float ring_scale,
+                                   float label_width = kMinLabelWidth,
                                    float max_aspect = kAnyAspect) -> std::optional<StagePlan> {
         for (const float evenness : kEvenness) {
             if (max_aspect <= kRoundAspect && evenness > 0.5F) break; // not round
-            const StagePlan plan = plan_of(detail, text, ring, evenness, label, max_aspect);
+            const StagePlan plan = plan_of(detail, text_scale, ring_scale, evenness, label_width, max_aspect);
             if (fits(layout_for(plan, nodes, area), area)) return plan;
         }
         return std::nullopt;
     };
-    for (const float ring : {1.2F, 1.15F, 1.1F, 1.05F, 1.0F, 0.94F, 0.88F, 0.82F}) {
-        if (ring > modest_ring) continue;
-        if (const auto plan = first_fitting(max_detail, 1, ring, min_label_width, max_aspect_for(nodes))) return *plan;
+    for (const float ring_scale : {1.2F, 1.15F, 1.1F, 1.05F, 1.0F, 0.94F, 0.88F, 0.82F}) {
+        if (ring_scale > moderate_ring_scale) continue;
+        if (const auto plan = first_fitting(max_detail, 1, ring_scale, min_label_width, max_aspect_for(nodes)))
+            return *plan;
     }
     if (is_phone(area, font_size) && !only_names) {
-        if (const auto plan = plan_upright(nodes, area, font_size, shows.client_column)) return *plan;
+        if (const auto plan = plan_with_labels_below(nodes, area, font_size, visible.client_column)) return *plan;
     }
-    for (const Detail detail : {max_detail, Detail::WithoutTimer, Detail::WithoutLog}) {
-        if (options.presenting && detail == Detail::WithoutTimer) {
+    for (const LabelDetail detail : {max_detail, LabelDetail::WithoutTimer, LabelDetail::WithoutLog}) {
+        if (options.presenting && detail == LabelDetail::WithoutTimer) {
             // From a distance, large circles matter more than a third entry.
-            for (const float ring : {1.0F, 0.88F, 0.77F}) {
-                for (const float label : {kMinLabelWidth, kNarrowLabelWidth}) {
-                    if (const auto plan = first_fitting(detail, 1, ring, label)) return *plan;
+            for (const float ring_scale : {1.0F, 0.88F, 0.77F}) {
+                for (const float label_width : {kMinLabelWidth, kNarrowLabelWidth}) {
+                    if (const auto plan = first_fitting(detail, 1, ring_scale, label_width)) return *plan;
                 }
             }
         }
-        for (const float text : kSmallerScales) {
-            if (options.presenting && text < 1) break;
-            for (const float ring : kRings) {
+        for (const float text_scale : kSmallerScales) {
+            if (options.presenting && text_scale < 1) break;
+            for (const float ring_scale : kRingScales) {
                 // Larger circles matter more than a line for the replicas of an entry.
-                if (options.presenting && detail == max_detail && ring < 0.77F) continue;
-                if (const auto plan = first_fitting(detail, text, ring)) return *plan;
+                if (options.presenting && detail == max_detail && ring_scale < 0.77F) continue;
+                if (const auto plan = first_fitting(detail, text_scale, ring_scale)) return *plan;
             }
         }
-        if (!options.presenting || detail != Detail::WithoutTimer) continue;
-        for (const float label : {kMinLabelWidth, kNarrowLabelWidth}) {
-            for (const float ring : {kRings.front(), kRings.back(), kMinRing}) {
-                if (const auto plan = first_fitting(detail, 1, ring, label)) return *plan;
+        if (!options.presenting || detail != LabelDetail::WithoutTimer) continue;
+        for (const float label_width : {kMinLabelWidth, kNarrowLabelWidth}) {
+            for (const float ring_scale : {kRingScales.front(), kRingScales.back(), kMinRingScale}) {
+                if (const auto plan = first_fitting(detail, 1, ring_scale, label_width)) return *plan;
             }
         }
     }
     if (options.presenting) {
-        if (const auto plan = plan_with_names(nodes, area, font_size, shows.client_column)) return *plan;
+        if (const auto plan = plan_with_names(nodes, area, font_size, visible.client_column)) return *plan;
     }
-    if (const auto plan = plan_upright_with_names(nodes, area, font_size, shows.client_column, 1, kAnyAspect)) {
+    if (const auto plan = plan_with_names_below(nodes, area, font_size, visible.client_column, 1, kAnyAspect)) {
         return *plan;
     }
     // Too small to be readable: shrink until it fits, or nearly so.
-    StagePlan plan{0.6F * font_size, kRings.back(), 1, Detail::WithoutLog, kMinLabelWidth, false, shows.client_column};
+    StagePlan plan{0.6F * font_size,     kRingScales.back(), 1, LabelDetail::WithoutLog, kMinLabelWidth, false,
+                   visible.client_column};
     while (plan.em > 0.22F * font_size && !fits(layout_for(plan, nodes, area), area))
         plan.em *= 0.85F;
     return plan;
@@ -358,10 +377,10 @@ StagePlan best_plan(int nodes, Rect area, float font_size, const VisibleParts& s
 
 } // namespace
 
-LabelLines label_lines(Detail detail, const VisibleParts& shows, bool presenting) {
+LabelLines label_lines(LabelDetail detail, const VisibleParts& visible, bool presenting) {
     // From a distance, the ring shows the remaining time better than a line of changing numbers.
-    const bool timer = detail == Detail::Full && shows.rings && !presenting;
-    const bool log = (detail == Detail::Full || detail == Detail::WithoutTimer) && shows.logs;
+    const bool timer = detail == LabelDetail::Full && visible.rings && !presenting;
+    const bool log = (detail == LabelDetail::Full || detail == LabelDetail::WithoutTimer) && visible.logs;
     LabelLines lines{.name = 1.1F, .height = 1.5F};
     float bottom = lines.height; // of the visible lines
     if (timer) {
@@ -369,16 +388,16 @@ LabelLines label_lines(Detail detail, const VisibleParts& shows, bool presenting
         bottom = 2.6F;
     }
     if (log) {
-        lines.strip = timer ? 2.55F : detail == Detail::Full ? 1.75F : 1.45F;
+        lines.entry_row = timer ? 2.55F : detail == LabelDetail::Full ? 1.75F : 1.45F;
         lines.entry_height = presenting ? 2.1F : 1.75F;
         if (presenting) lines.entry_text_scale = 1.3F;
-        lines.index_line = lines.strip + lines.entry_height + (presenting ? 0.97F : 0.82F);
-        bottom = lines.index_line + (detail == Detail::Full ? kTallyBelow + 0.55F : 0.2F);
+        lines.index_line = lines.entry_row + lines.entry_height + (presenting ? 0.97F : 0.82F);
+        bottom = lines.index_line + (detail == LabelDetail::Full ? kTallyBelow + 0.55F : 0.2F);
     }
-    if (detail == Detail::Full) lines.height = 6.9F;
-    if (detail == Detail::WithoutTimer) lines.height = 4.7F;
+    if (detail == LabelDetail::Full) lines.height = 6.9F;
+    if (detail == LabelDetail::WithoutTimer) lines.height = 4.7F;
     const float offset = (lines.height - bottom) / 2;
-    for (float* line : {&lines.name, &lines.timer, &lines.strip, &lines.index_line}) {
+    for (float* line : {&lines.name, &lines.timer, &lines.entry_row, &lines.index_line}) {
         if (*line > 0) *line += offset;
     }
     return lines;
@@ -386,7 +405,7 @@ LabelLines label_lines(Detail detail, const VisibleParts& shows, bool presenting
 
 Rect label_bounds(const StageLayout& layout, const NodeLayout& node_layout) {
     const LabelLines& lines = layout.lines;
-    if (lines.strip > 0) return node_layout.label;
+    if (lines.entry_row > 0) return node_layout.label;
     const float em = layout.em;
     const float width =
         std::min(node_layout.label.width, (lines.timer > 0 ? kMinLabelWidth : kNameLabelWidth + 0.8F) * em);
@@ -398,50 +417,50 @@ Rect label_bounds(const StageLayout& layout, const NodeLayout& node_layout) {
     return {left, top, width, bottom - top};
 }
 
-StageLayout layout_nodes(int nodes, Rect area, float font_size, const VisibleParts& shows,
+StageLayout layout_nodes(int nodes, Rect area, float font_size, const VisibleParts& visible,
                          const TextOptions& text_options) {
     assert(nodes >= 1);
-    const bool only_names = shows_only_names(shows);
-    const StagePlan plan = best_plan(nodes, area, font_size, shows, text_options);
+    const bool only_names = shows_only_names(visible);
+    const StagePlan plan = best_plan(nodes, area, font_size, visible, text_options);
     StageLayout layout = layout_for(plan, nodes, area);
     // On a phone, logs below the nodes push them apart, so that the ring is not round, and logs beside them leave space
     // only for small nodes.
-    const bool crowded = shows.logs && (plan.detail == Detail::WithoutLog || (nodes > 2 && plan.upright));
-    const bool small = shows.logs && nodes > 1 && !text_options.presenting && is_small(area, font_size);
-    auto rows =
-        crowded || small ? place_with_log_rows(nodes, area, font_size, shows, text_options.presenting) : std::nullopt;
-    if (rows && (crowded || rows->ring_radius > layout.ring_radius)) {
-        rows->lines = label_lines(rows->detail, shows, text_options.presenting);
-        rows->has_rings = shows.rings;
-        return *rows;
+    const bool crowded = visible.logs && (plan.detail == LabelDetail::WithoutLog || (nodes > 2 && plan.labels_below));
+    const bool small = visible.logs && nodes > 1 && !text_options.presenting && is_small(area, font_size);
+    auto with_log_rows =
+        crowded || small ? place_with_log_rows(nodes, area, font_size, visible, text_options.presenting) : std::nullopt;
+    if (with_log_rows && (crowded || with_log_rows->ring_radius > layout.ring_radius)) {
+        with_log_rows->lines = label_lines(with_log_rows->detail, visible, text_options.presenting);
+        with_log_rows->has_rings = visible.rings;
+        return *with_log_rows;
     }
     if (nodes <= 4 || only_names) {
         layout = center_nodes(plan, std::move(layout), nodes, area);
     } else {
         shift_to_middle(layout, area, text_options.presenting ? kThreeEntriesWidth : kMaxLabelWidth);
     }
-    if (layout.detail != Detail::OnlyName) widen_labels(layout, nodes, area);
-    layout.lines = label_lines(layout.detail, shows, text_options.presenting);
-    layout.has_rings = shows.rings;
+    if (layout.detail != LabelDetail::OnlyName) widen_labels(layout, nodes, area);
+    layout.lines = label_lines(layout.detail, visible, text_options.presenting);
+    layout.has_rings = visible.rings;
     return layout;
 }
 
 const StageLayout& LayoutCache::get(int nodes, Rect area, const View& view) {
     const TextOptions text_options{view.font_scale, view.presenting};
-    const bool same = nodes == nodes_ && area == area_ && view.font_size == font_size_ && view.visible == shows_ &&
+    const bool same = nodes == nodes_ && area == area_ && view.font_size == font_size_ && view.visible == visible_ &&
                       text_options == text_options_;
     if (same) return layout_;
     nodes_ = nodes;
     area_ = area;
     font_size_ = view.font_size;
-    shows_ = view.visible;
+    visible_ = view.visible;
     text_options_ = text_options;
-    layout_ = layout_nodes(nodes, area, font_size_, shows_, text_options_);
-    if (view.compared_with == nullptr || shows_.logs) return layout_;
+    layout_ = layout_nodes(nodes, area, font_size_, visible_, text_options_);
+    if (view.compared_with == nullptr || visible_.logs) return layout_;
     if (const auto plan = plan_with_names(nodes, area, font_size_, false)) {
         layout_ = layout_for(*plan, nodes, area);
-        layout_.lines = label_lines(layout_.detail, shows_);
-        layout_.has_rings = shows_.rings;
+        layout_.lines = label_lines(layout_.detail, visible_);
+        layout_.has_rings = visible_.rings;
     }
     return layout_;
 }

@@ -14,7 +14,7 @@ namespace render {
 enum class Side { Left, Right, Below }; // the side of a node on which its label is
 
 // The contents of the labels, from most to least space needed.
-enum class Detail { Full, WithoutTimer, WithoutLog, OnlyName, OnlyInitial };
+enum class LabelDetail { Full, WithoutTimer, WithoutLog, OnlyName, OnlyInitial };
 
 struct NodeLayout {
     Point center;
@@ -26,7 +26,7 @@ struct NodeLayout {
 struct LabelLines {
     float name = 0;
     float timer = 0;
-    float strip = 0;
+    float entry_row = 0;
     float entry_height = 0;
     float entry_text_scale = 1; // relative size of the command in an entry
     float index_line = 0;       // index and term below an entry
@@ -35,13 +35,13 @@ struct LabelLines {
 
 // Returns the lines for a level of detail. The height is enough for everything that the level allows; the visible lines
 // are centered in it.
-LabelLines label_lines(Detail detail, const VisibleParts& shows = {}, bool presenting = false);
+LabelLines label_lines(LabelDetail detail, const VisibleParts& visible = {}, bool presenting = false);
 
 struct StageLayout {
     float em = 16;          // of ordinary text on the stage
     float ring_radius = 57; // of the timer ring in pixels, to the middle of its stroke
     bool has_rings = true;
-    Detail detail = Detail::Full;
+    LabelDetail detail = LabelDetail::Full;
     LabelLines lines;
     std::vector<NodeLayout> nodes;
     Rect client_column; // at the right
@@ -55,16 +55,16 @@ struct StageLayout {
 // Returns the part of a label that is in use.
 Rect label_bounds(const StageLayout& layout, const NodeLayout& node_layout);
 
-// Options that balance text size against space. `enlarged` text (see View) may be more crowded, as if it had its
-// ordinary size. When presenting, text keeps its size and circles become smaller instead.
+// Options that balance text size against space. Text that the user has enlarged (View::font_scale) may be more crowded,
+// as if it had its ordinary size. When presenting, text keeps its size and circles become smaller instead.
 struct TextOptions {
-    float enlarged = 1;
+    float font_scale = 1;
     bool presenting = false;
 
     friend bool operator==(const TextOptions&, const TextOptions&) = default;
 };
 
-StageLayout layout_nodes(int nodes, Rect area, float font_size, const VisibleParts& shows = {},
+StageLayout layout_nodes(int nodes, Rect area, float font_size, const VisibleParts& visible = {},
                          const TextOptions& text_options = {});
 
 // Caches the result of layout_nodes() until one of its arguments changes.
@@ -76,7 +76,7 @@ class LayoutCache {
     int nodes_ = 0;
     Rect area_{};
     float font_size_ = 0;
-    VisibleParts shows_;
+    VisibleParts visible_;
     TextOptions text_options_;
     StageLayout layout_;
 };

@@ -92,28 +92,29 @@ struct RowText {
 template <class EdgeDistance>
 Row fitting_row(const StageCanvas& canvas, const RowText& text, float padding, EdgeDistance edge_distance) {
     const float radius = canvas.layout.body_radius();
-    const auto row_of = [&](const std::string& number, float size, float name) {
-        Row row{.name = {}, .number = number_of(number, size * kRowFontSize * radius, Weight::Bold)};
-        if (name <= 0) return row;
-        row.name = number_of(std::string(text.name), canvas.em(name), Weight::Regular);
+    const auto row_of = [&](const std::string& number, float scale, float name_size) {
+        Row row{.name = {}, .number = number_of(number, scale * kRowFontSize * radius, Weight::Bold)};
+        if (name_size <= 0) return row;
+        row.name = number_of(std::string(text.name), canvas.em(name_size), Weight::Regular);
         row.gap = kNameGap * radius;
         return row;
     };
     const auto fits = [&](const Row& row) {
         return std::hypot(row.width() / 2 + padding * radius, edge_distance(row.number.size)) <= kTextRadius * radius;
     };
-    for (const float name : {kNormalText, kSmallText}) {
-        if (canvas.em(name) > kMaxNameSize * radius || (name > kSmallText && !canvas.view.presenting)) continue;
-        for (const float size : {1.1F, 1.0F, 0.9F, 0.85F, 0.8F}) {
-            if (Row row = row_of(text.with_name, size, name); fits(row)) return row;
+    for (const float name_size : {kNormalText, kSmallText}) {
+        if (canvas.em(name_size) > kMaxNameSize * radius || (name_size > kSmallText && !canvas.view.presenting))
+            continue;
+        for (const float scale : {1.1F, 1.0F, 0.9F, 0.85F, 0.8F}) {
+            if (Row row = row_of(text.with_name, scale, name_size); fits(row)) return row;
         }
     }
     // Digits matter more than their size, as long as they can be read.
     const float min_size = canvas.em(canvas.view.presenting ? kNormalText : kSmallText);
     for (const std::string& number : text.without_name) {
-        for (const float size : {1.1F, 1.0F, 0.9F, 0.8F, 0.7F, 0.65F, 0.6F}) {
-            if (size * kRowFontSize * radius < min_size) break;
-            if (Row row = row_of(number, size, 0); fits(row)) return row;
+        for (const float scale : {1.1F, 1.0F, 0.9F, 0.8F, 0.7F, 0.65F, 0.6F}) {
+            if (scale * kRowFontSize * radius < min_size) break;
+            if (Row row = row_of(number, scale, 0); fits(row)) return row;
         }
     }
     return row_of(text.without_name.back(), 0.6F, 0);
@@ -148,12 +149,12 @@ std::optional<Columns> fitting_columns(const StageCanvas& canvas, const sim::Ser
     const std::string all_digits = short_number(server.node.machine.value);
     const bool fits_alone = text_width(all_digits, min_size, Weight::Bold) <= 1.7F * radius;
     for (const std::string& digits : {all_digits, brief_number(server.node.machine.value)}) {
-        for (const float size : {1.0F, 0.88F, 0.76F, 0.66F}) {
+        for (const float scale : {1.0F, 0.88F, 0.76F, 0.66F}) {
             Columns columns{
-                .term = number_of(brief_term(canvas, server), size * kColumnFontSize * radius, Weight::Bold),
+                .term = number_of(brief_term(canvas, server), scale * kColumnFontSize * radius, Weight::Bold),
                 .value = {}};
             columns.plate_width = std::max(columns.term.width + 2 * kTermPadding * radius, kMinPlateWidth * radius);
-            if (shows_value) columns.value = number_of(digits, size * kColumnFontSize * radius, Weight::Bold);
+            if (shows_value) columns.value = number_of(digits, scale * kColumnFontSize * radius, Weight::Bold);
             if (!shows_value && !server.up) columns.value.width = 0.4F * radius; // for the cross
             if (columns.value.width > 0) columns.gap = kGap * radius;
             const float half = columns.width() / 2;
@@ -213,15 +214,15 @@ void draw_number_halo(const StageCanvas& canvas, float width, Point center, floa
     draw_halo(canvas, Rect{center.x - half, center.y - extent, 2 * half, 2 * extent}, 0.2F * radius);
 }
 
-void write_row(const StageCanvas& canvas, const Row& row, Point center, Color name, Color number) {
+void write_row(const StageCanvas& canvas, const Row& row, Point center, Color name_color, Color number_color) {
     constexpr float kXHeight = 0.55F; // height of lowercase characters, relative to the font size
     const float left = center.x - row.width() / 2;
     if (!row.name.text.empty()) {
         write(canvas.scene, {left, center.y + 0.5F * kXHeight * row.name.size + 0.5F}, row.name.text,
-              {row.name.size, Weight::Regular, Align::Left, name});
+              {row.name.size, Weight::Regular, Align::Left, name_color});
     }
     write(canvas.scene, {left + row.name.width + row.gap, center.y + 0.5F * kCapHeight * row.number.size},
-          row.number.text, {row.number.size, Weight::Bold, Align::Left, number});
+          row.number.text, {row.number.size, Weight::Bold, Align::Left, number_color});
 }
 
 struct TermStyle {
@@ -285,9 +286,9 @@ void draw_value(const StageCanvas& canvas, raft::NodeId node, const Number& numb
     write_number(canvas, number, center + Point{previous_width / 2, 0}, canvas.theme.text);
 }
 
-void draw_cross(const StageCanvas& canvas, Point center) {
+void draw_stopped_marker(const StageCanvas& canvas, Point center) {
     const float radius = canvas.layout.body_radius();
-    cross(canvas.scene, center, 0.2F * radius, {canvas.theme.stopped, 0.09F * radius});
+    draw_cross(canvas.scene, center, 0.2F * radius, {canvas.theme.stopped, 0.09F * radius});
 }
 
 // Returns the value in the largest size that fits. In a small circle a long number loses digits rather than becoming
@@ -314,7 +315,7 @@ void draw_rows(const StageCanvas& canvas, raft::NodeId node) {
     draw_term_plate(canvas, node, above, term.width() + 2 * kRowPadding * radius, kRowPlateHalfHeight * radius);
     const Color color = term_style(canvas, server).text;
     write_row(canvas, term, above, color, color);
-    if (!server.up) return draw_cross(canvas, below);
+    if (!server.up) return draw_stopped_marker(canvas, below);
     if (!has_value(canvas, server)) return;
     const Row value = value_row(canvas, server);
     const bool highlighted = canvas.is_highlighted(node, NodePart::Value);
@@ -333,7 +334,7 @@ void draw_term_and_value(const StageCanvas& canvas, raft::NodeId node) {
     const std::optional<Columns> columns = with_term ? fitting_columns(canvas, server) : std::nullopt;
     if (!columns) {
         if (with_term) draw_term_below(canvas, node, center);
-        if (!server.up) return draw_cross(canvas, center);
+        if (!server.up) return draw_stopped_marker(canvas, center);
         if (!has_value(canvas, server)) return;
         const Number value = value_without_term(canvas, server);
         // Above a term, the value moves up a little, so that the term does not have to shrink.
@@ -342,12 +343,12 @@ void draw_term_and_value(const StageCanvas& canvas, raft::NodeId node) {
     }
     const float middle = center.y + kColumnY * radius;
     const float left = center.x - columns->width() / 2;
-    const Point term{left + columns->plate_width / 2, middle};
-    draw_term_plate(canvas, node, term, columns->plate_width, kPlateHalfHeight * radius);
-    write_number(canvas, columns->term, term, term_style(canvas, server).text);
-    const Point value{left + columns->width() - columns->value.width / 2, middle};
-    if (!server.up) return draw_cross(canvas, value);
-    if (has_value(canvas, server)) draw_value(canvas, node, columns->value, value, 0);
+    const Point term_center{left + columns->plate_width / 2, middle};
+    draw_term_plate(canvas, node, term_center, columns->plate_width, kPlateHalfHeight * radius);
+    write_number(canvas, columns->term, term_center, term_style(canvas, server).text);
+    const Point value_center{left + columns->width() - columns->value.width / 2, middle};
+    if (!server.up) return draw_stopped_marker(canvas, value_center);
+    if (has_value(canvas, server)) draw_value(canvas, node, columns->value, value_center, 0);
 }
 
 } // namespace render

@@ -40,8 +40,8 @@ void draw_timer_ring(const StageCanvas& canvas, raft::NodeId node) {
     const float radius = canvas.layout.ring_radius;
     const float width = canvas.layout.ring_width();
     canvas.scene.shapes.emplace_back(Circle{center, radius, kNone, {canvas.theme.ring_track, width}});
-    const bool has_time = server.timer_due != sim::kNever || server.frozen_timer.has_started();
-    if (!server.up || !has_time) return;
+    const bool has_deadline = server.timer_due != sim::kNever || server.frozen_timer.has_started();
+    if (!server.up || !has_deadline) return;
 
     // All nodes use the largest timeout as the full ring, so that different random timeouts look different.
     const sim::Timing& timing = canvas.world.config.timing;
@@ -89,25 +89,25 @@ void add_half_ellipse(std::vector<Point>& points, Point middle, float radius_x, 
     }
 }
 
-// Draws a drum at the lower left while the node's disk is writing.
+// Draws a disk (cylinder) icon at the lower left while the node's disk is writing.
 void draw_disk_icon(const StageCanvas& canvas, raft::NodeId node) {
     if (sim::write_in_progress(canvas.world, node) == nullptr) return;
-    const float ring = canvas.layout.ring_radius;
-    const float radius = 0.26F * ring;
+    const float ring_radius = canvas.layout.ring_radius;
+    const float radius = 0.26F * ring_radius;
     const Theme& theme = canvas.theme;
-    const Point at = canvas.layout_of(node).center + Point{-0.71F * ring, 0.71F * ring};
-    canvas.scene.shapes.emplace_back(Circle{at, radius, theme.text, {theme.background, 0.05F * ring}});
+    const Point at = canvas.layout_of(node).center + Point{-0.71F * ring_radius, 0.71F * ring_radius};
+    canvas.scene.shapes.emplace_back(Circle{at, radius, theme.text, {theme.background, 0.05F * ring_radius}});
 
     const float radius_x = 0.48F * radius;
     const float radius_y = 0.36F * radius_x;
     const Point top = at - Point{0, 0.42F * radius};
     const Point bottom = at + Point{0, 0.42F * radius};
-    Polygon drum{.points = {}, .fill = theme.surface, .stroke = {}};
-    add_half_ellipse(drum.points, bottom, radius_x, radius_y, 1);
+    Polygon cylinder{.points = {}, .fill = theme.surface, .stroke = {}};
+    add_half_ellipse(cylinder.points, bottom, radius_x, radius_y, 1);
     std::vector<Point> lid;
     add_half_ellipse(lid, top, radius_x, radius_y, -1);
-    drum.points.insert(drum.points.end(), lid.rbegin(), lid.rend());
-    canvas.scene.shapes.emplace_back(std::move(drum));
+    cylinder.points.insert(cylinder.points.end(), lid.rbegin(), lid.rend());
+    canvas.scene.shapes.emplace_back(std::move(cylinder));
     // The front edge of the lid, and a line below it.
     for (const float down : {0.0F, 0.42F}) {
         Polyline edge{{}, {theme.text, 0.12F * radius}};
@@ -118,10 +118,11 @@ void draw_disk_icon(const StageCanvas& canvas, raft::NodeId node) {
 
 // Draws a disc on the ring, in the given direction from the node's center, and returns the center of the disc.
 Point draw_icon_disc(const StageCanvas& canvas, raft::NodeId node, Point direction) {
-    const float ring = canvas.layout.ring_radius;
-    const Point at = canvas.layout_of(node).center + Point{0.71F * ring * direction.x, 0.71F * ring * direction.y};
+    const float ring_radius = canvas.layout.ring_radius;
+    const Point at =
+        canvas.layout_of(node).center + Point{0.71F * ring_radius * direction.x, 0.71F * ring_radius * direction.y};
     canvas.scene.shapes.emplace_back(
-        Circle{at, 0.26F * ring, canvas.theme.text, {canvas.theme.background, 0.05F * ring}});
+        Circle{at, 0.26F * ring_radius, canvas.theme.text, {canvas.theme.background, 0.05F * ring_radius}});
     return at;
 }
 
@@ -153,10 +154,11 @@ void draw_read_icon(const StageCanvas& canvas, raft::NodeId node) {
 
 // Draws two bars at the lower right.
 void draw_pause_icon(const StageCanvas& canvas, Point center) {
-    const float ring = canvas.layout.ring_radius;
-    const Point at = center + Point{0.71F * ring, 0.71F * ring};
-    const float radius = 0.26F * ring;
-    canvas.scene.shapes.emplace_back(Circle{at, radius, canvas.theme.text, {canvas.theme.background, 0.05F * ring}});
+    const float ring_radius = canvas.layout.ring_radius;
+    const Point at = center + Point{0.71F * ring_radius, 0.71F * ring_radius};
+    const float radius = 0.26F * ring_radius;
+    canvas.scene.shapes.emplace_back(
+        Circle{at, radius, canvas.theme.text, {canvas.theme.background, 0.05F * ring_radius}});
     for (const float side : {-1.0F, 1.0F}) {
         const Rect bar{at.x + side * 0.36F * radius - 0.16F * radius, at.y - 0.48F * radius, 0.32F * radius,
                        0.96F * radius};
@@ -168,8 +170,8 @@ void draw_pause_icon(const StageCanvas& canvas, Point center) {
 
 constexpr float kNodeHalo = 0.5F; // em; narrow enough not to touch the label
 
-// Draws rays around a node whose role changed or whose process started or stopped. The three marks stay distinguishable
-// in a still picture: rays for changes, a ring for selection, and a halo for highlighting.
+// Draws rays around a node whose role changed or whose process started or stopped. Changes use rays, selection a ring,
+// and highlighting a halo, so that the three can be distinguished in a still picture.
 void draw_pulse(const StageCanvas& canvas, raft::NodeId node, Color color) {
     constexpr int kRays = 24;
     const sim::Server& server = canvas.world.servers[node];
@@ -200,14 +202,14 @@ void draw_focus(const StageCanvas& canvas, raft::NodeId node) {
 }
 
 // A server that is not a voting member has a dotted border.
-Stroke border_of(const StageCanvas& canvas, DisplayedRole role, bool is_member, float emphasis) {
+Stroke border_of(const StageCanvas& canvas, DisplayedRole role, bool is_member, float extra_width) {
     const float unit = std::min(canvas.layout.body_radius() / 46, canvas.em(0.08F)); // not thicker on a larger stage
     const Color color = colors_of(canvas.theme, role).line;
     if (!is_member && role != DisplayedRole::Stopped) return {color, 3 * unit, 3 * unit, 5 * unit};
     switch (role) {
-        case DisplayedRole::Follower: return {color, (2.6F + emphasis) * unit};
-        case DisplayedRole::Candidate: return {color, (4 + emphasis) * unit, 8 * unit, 4.4F * unit};
-        case DisplayedRole::Leader: return {color, (5.2F + emphasis) * unit};
+        case DisplayedRole::Follower: return {color, (2.6F + extra_width) * unit};
+        case DisplayedRole::Candidate: return {color, (4 + extra_width) * unit, 8 * unit, 4.4F * unit};
+        case DisplayedRole::Leader: return {color, (5.2F + extra_width) * unit};
         case DisplayedRole::Stopped: return {color, 2.6F * unit};
     }
     return {};
@@ -267,7 +269,7 @@ DisplayedRole visible_role(const StageCanvas& canvas, const sim::Server& server)
     return canvas.view.visible.roles || role == DisplayedRole::Stopped ? role : DisplayedRole::Follower;
 }
 
-// Draws a database icon, a small drum above the value.
+// Draws a database icon, a small cylinder above the value.
 void draw_database(const StageCanvas& canvas, Point center) {
     constexpr int kSteps = 24;
     constexpr float kTurn = 6.2831853F;
@@ -305,7 +307,7 @@ void draw_inside(const StageCanvas& canvas, raft::NodeId node, DisplayedRole rol
         draw_vote_pips(canvas, node);
     }
     if (role == DisplayedRole::Leader && !draw_deciding_votes(canvas, node))
-        star(canvas.scene, center - Point{0, 0.61F * radius}, 0.19F * radius, canvas.theme.leader);
+        draw_star(canvas.scene, center - Point{0, 0.61F * radius}, 0.19F * radius, canvas.theme.leader);
 }
 
 void draw_name(const StageCanvas& canvas, raft::NodeId node, DisplayedRole role) {
@@ -316,7 +318,7 @@ void draw_name(const StageCanvas& canvas, raft::NodeId node, DisplayedRole role)
     const std::string name = node_name(node);
     const float gap = canvas.em(0.4F);
     const bool knows_role = canvas.view.visible.roles && sim::Capabilities(canvas.world).knows_state(node);
-    const bool role_fits = canvas.layout.detail != Detail::OnlyInitial; // otherwise only the circle shows the role
+    const bool role_fits = canvas.layout.detail != LabelDetail::OnlyInitial; // otherwise only the circle shows the role
     const bool shows_role = role_fits && (knows_role || role == DisplayedRole::Stopped);
     const std::string role_text =
         shows_role ? std::string(canvas.catalog.get(role_label_key(canvas.world, node))) : std::string();
@@ -356,8 +358,8 @@ std::string_view role_label_key(const sim::World& world, raft::NodeId node) {
     return is_being_removed(world, node) ? "role.leaves" : "role.no_member";
 }
 
-void draw_node(const StageCanvas& stage, raft::NodeId node) {
-    const StageCanvas canvas = stage.for_target(NodeTarget{node});
+void draw_node(const StageCanvas& base_canvas, raft::NodeId node) {
+    const StageCanvas canvas = base_canvas.for_target(NodeTarget{node});
     const sim::Server& server = canvas.world.servers[node];
     const DisplayedRole role = visible_role(canvas, server);
     const Point center = canvas.layout_of(node).center;

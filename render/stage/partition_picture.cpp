@@ -160,8 +160,8 @@ GroupDistances group_distances(const StageCanvas& canvas, const Groups& groups, 
     GroupDistances distances;
     distances.fill(kInfinity);
     for (std::size_t i = 0; i < canvas.layout.nodes.size(); ++i) {
-        float& group = distances[static_cast<std::size_t>(groups.by_node[i])];
-        group = std::min(group, distance_to_node(canvas.layout, canvas.layout.nodes[i], p));
+        float& nearest = distances[static_cast<std::size_t>(groups.by_node[i])];
+        nearest = std::min(nearest, distance_to_node(canvas.layout, canvas.layout.nodes[i], p));
     }
     return distances;
 }
@@ -239,7 +239,7 @@ std::vector<Point> smoothed(const StageCanvas& canvas, const Groups& groups, con
 // Extends a curve that ends near an earlier one so that they meet, because smoothing has moved both.
 void connect_ends(Curve& curve, const std::vector<Curve>& earlier, const Rect& area, float max_gap) {
     if (earlier.empty() || distance(curve.front(), curve.back()) < 1) return; // closed: it has no end
-    const auto to_nearest = [&](Point end) {
+    const auto nearest_point = [&](Point end) {
         Point nearest = end;
         float min_distance = max_gap;
         for (const Curve& other : earlier) {
@@ -254,8 +254,8 @@ void connect_ends(Curve& curve, const std::vector<Curve>& earlier, const Rect& a
     const auto at_edge = [&](Point p) {
         return std::min({p.x - area.x, p.y - area.y, area.right() - p.x, area.bottom() - p.y}) < 1;
     };
-    if (!at_edge(curve.front())) curve.insert(curve.begin(), to_nearest(curve.front()));
-    if (!at_edge(curve.back())) curve.push_back(to_nearest(curve.back()));
+    if (!at_edge(curve.front())) curve.insert(curve.begin(), nearest_point(curve.front()));
+    if (!at_edge(curve.back())) curve.push_back(nearest_point(curve.back()));
 }
 
 // Returns whether nothing is drawn in the box yet. The box may lie in space that is reserved for longer logs.
@@ -276,8 +276,8 @@ bool is_blank(const StageCanvas& canvas, const std::vector<Curve>& curves, const
         if (const auto* text = std::get_if<Text>(&shape)) return overlap(text_box(*text), box);
         if (const auto* filled = std::get_if<Box>(&shape)) return overlap(filled->rect, box);
         if (const auto* line = std::get_if<Line>(&shape)) return line_touches(box, line->from, line->to);
-        if (const auto* head = std::get_if<Polygon>(&shape))
-            return std::ranges::any_of(head->points, [&](Point p) { return box.contains(p); });
+        if (const auto* polygon = std::get_if<Polygon>(&shape))
+            return std::ranges::any_of(polygon->points, [&](Point p) { return box.contains(p); });
         const auto* circle = std::get_if<Circle>(&shape);
         return circle != nullptr && distance_to(box, circle->center) < circle->radius;
     };
@@ -353,10 +353,11 @@ std::vector<Curve> compute_partition_lines(const StageCanvas& canvas, const Grou
     return lines;
 }
 
-Rect draw_partition(const StageCanvas& stage, const Groups& groups, const std::vector<Curve>& partition_lines) {
+Rect draw_partition(const StageCanvas& base_canvas, const Groups& groups, const std::vector<Curve>& partition_lines) {
     if (partition_lines.empty()) return {};
-    const bool differs = stage.view.compared_with != nullptr && sim::groups_of(*stage.view.compared_with) != groups;
-    const StageCanvas canvas = stage.with_theme(differs ? stage.themes.normal : stage.themes.dimmed);
+    const bool differs =
+        base_canvas.view.compared_with != nullptr && sim::groups_of(*base_canvas.view.compared_with) != groups;
+    const StageCanvas canvas = base_canvas.with_theme(differs ? base_canvas.themes.normal : base_canvas.themes.dimmed);
     const Stroke stroke{faded(canvas.theme.trouble, 0.8F), canvas.em(0.17F), canvas.em(0.62F), canvas.em(0.5F)};
     for (const Curve& curve : partition_lines) {
         const float extent = canvas.em(0.25F);

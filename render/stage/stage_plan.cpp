@@ -30,9 +30,9 @@ Point on_ellipse(int node, int nodes, float evenness) {
     const float top = -std::cos(kPi / n);
     const float bottom = nodes % 2 == 1 ? 1 : -top;
     const float ellipse_y = 2 * (y - top) / (bottom - top) - 1;
-    const bool single = nodes % 2 == 1 && row == rows - 1;
-    const float wide_x = single ? 0 : std::copysign(std::pow(std::abs(x), 0.55F), x);
-    return {std::lerp(single ? 0 : x, wide_x, evenness), std::lerp(ellipse_y, even_y, evenness)};
+    const bool is_alone_in_row = nodes % 2 == 1 && row == rows - 1;
+    const float wide_x = is_alone_in_row ? 0 : std::copysign(std::pow(std::abs(x), 0.55F), x);
+    return {std::lerp(is_alone_in_row ? 0 : x, wide_x, evenness), std::lerp(ellipse_y, even_y, evenness)};
 }
 
 // Returns the height of a round ring of nodes relative to its width, in the coordinates of on_ellipse().
@@ -111,20 +111,22 @@ float max_label_width(const NodeLayout& node_layout, const StageLayout& layout, 
 StageLayout layout_for(const StagePlan& plan, int nodes, Rect area) {
     StageLayout layout;
     layout.em = plan.em;
-    layout.ring_radius = plan.ring * kRingInEm * plan.em;
+    layout.ring_radius = plan.ring_scale * kRingInEm * plan.em;
     layout.detail = plan.detail;
     const float margin = kMargin * plan.em;
-    const float column =
-        plan.clients ? std::clamp(0.2F * area.width, kMinClientColumnWidth * plan.em, kClientColumnWidth * plan.em) : 0;
-    layout.client_column = {area.right() - column - margin / 2, area.y + margin, column, area.height - 2 * margin};
-    const float left_padding = plan.centered ? column + margin / 2 : 0;
+    const float column_width = plan.has_client_column ? std::clamp(0.2F * area.width, kMinClientColumnWidth * plan.em,
+                                                                   kClientColumnWidth * plan.em)
+                                                      : 0;
+    layout.client_column = {area.right() - column_width - margin / 2, area.y + margin, column_width,
+                            area.height - 2 * margin};
+    const float left_padding = plan.centered ? column_width + margin / 2 : 0;
     const Rect bounds{area.x + margin + left_padding, area.y + margin,
-                      area.width - column - 2.5F * margin - left_padding, area.height - 2 * margin};
+                      area.width - column_width - 2.5F * margin - left_padding, area.height - 2 * margin};
 
     const float outer_radius = layout.outer_radius();
     const float label_height = label_lines(plan.detail).height * plan.em;
     const bool has_lowest = nodes % 2 == 1 && nodes > 1;
-    const bool label_below = plan.upright || (nodes == 1 && plan.detail == Detail::OnlyName);
+    const bool label_below = plan.labels_below || (nodes == 1 && plan.detail == LabelDetail::OnlyName);
     const float above = std::max(outer_radius, label_above(layout, false));
     const float below = label_below ? outer_radius + kLabelGap * plan.em + label_height
                                     : std::max(outer_radius, label_height - label_above(layout, has_lowest));
@@ -180,7 +182,7 @@ bool has_gaps(const StageLayout& layout, float same_row_gap, float other_gap) {
 }
 
 bool fits(const StageLayout& layout, Rect area) {
-    const float gap = layout.detail == Detail::OnlyInitial ? kTightGap : kMinGap;
+    const float gap = layout.detail == LabelDetail::OnlyInitial ? kTightGap : kMinGap;
     if (!is_inside(layout, area) || !has_gaps(layout, gap, 0.6F)) return false;
     for (std::size_t i = 0; i < layout.nodes.size(); ++i) {
         if (!is_clear_of_all(i, layout)) return false;

@@ -13,26 +13,27 @@ inline constexpr float kNameLabelWidth = 6.8F;       // for a name and the word 
 inline constexpr float kMinLabelWidth = 12.9F;       // for three entries, or the longest line of text
 inline constexpr float kPreferredLabelWidth = 15.2F; // used if the nodes keep enough distance
 inline constexpr float kRingInEm = 3.56F;            // radius of a timer ring next to text of full size
-// The value of `max_aspect` with which all links are about equally long, so that equal latencies look equally fast.
+// With this `max_aspect`, all links are about equally long, so that messages with equal latency move equally fast.
 inline constexpr float kRoundAspect = 1.2F;
 inline constexpr float kAnyAspect = 1000;
 
 // A candidate layout.
 struct StagePlan {
     float em = 16;
-    float ring = 1;     // relative to kRingInEm
-    float evenness = 0; // 0: nodes on an ellipse; 1: rows with equal distances
-    Detail detail = Detail::Full;
+    float ring_scale = 1; // relative to kRingInEm
+    float evenness = 0;   // 0: nodes on an ellipse; 1: rows with equal distances
+    LabelDetail detail = LabelDetail::Full;
     float min_label_width = kMinLabelWidth;
     bool centered = false;         // leave as much space at the left as the clients need at the right
-    bool clients = true;           // there is a column for clients
-    bool upright = false;          // labels are below the nodes, for a portrait screen
+    bool has_client_column = true; // there is a column for clients
+    bool labels_below = false;     // labels are below the nodes, for a portrait screen
     bool wide = false;             // the nodes are as far apart from left to right as labels and height allow
     float max_aspect = kAnyAspect; // maximum height of the ring of nodes, relative to that of a circle
 
-    float label_width() const { return detail == Detail::OnlyName ? kNameLabelWidth : min_label_width; }
+    float label_width() const { return detail == LabelDetail::OnlyName ? kNameLabelWidth : min_label_width; }
     float preferred_label_width() const {
-        return detail == Detail::OnlyName || detail == Detail::OnlyInitial ? label_width() : kPreferredLabelWidth;
+        return detail == LabelDetail::OnlyName || detail == LabelDetail::OnlyInitial ? label_width()
+                                                                                     : kPreferredLabelWidth;
     }
 };
 
@@ -48,8 +49,9 @@ bool has_gaps(const StageLayout& layout, float same_row_gap, float other_gap);
 // Returns whether every label can be `width` em wide.
 bool labels_fit(const StageLayout& layout, Rect area, float width);
 
-// max_label_width() returns the width in pixels that is available for the node's label; set_label() sets its width.
+// Returns the width in pixels that is available for the node's label.
 float max_label_width(const NodeLayout& node_layout, const StageLayout& layout, Rect bounds);
+// Positions the node's label and gives it `width` pixels. `lowest`: the node is alone in the bottom row.
 void set_label(NodeLayout& node_layout, const StageLayout& layout, bool lowest, float width);
 
 // Returns whether the node and its label touch no other node or label.

@@ -27,7 +27,7 @@ constexpr float kRowPitch = 1.05F;   // in em, between two dots if there are two
 constexpr float kRowStep = 1.25F;    // em from the upper to the lower row
 constexpr float kMarkExtent = 0.62F; // in em; how far the majority mark extends up and down
 
-bool is_counted(const StageCanvas& canvas, const sim::Server& server, raft::Index index) {
+bool is_counting_replicas(const StageCanvas& canvas, const sim::Server& server, raft::Index index) {
     const bool is_leader = server.up && server.node.role == raft::Role::Leader && canvas.view.visible.roles;
     if (!is_leader || index == 0 || canvas.world.node_count() < 2 ||
         !sim::Capabilities(canvas.world).knows(sim::Detail::Match)) {
@@ -41,23 +41,23 @@ bool is_counted(const StageCanvas& canvas, const sim::Server& server, raft::Inde
 
 // Only replicas on members count. In joint consensus, returns the majority that is further from being reached.
 raft::Quorum replication_quorum(const raft::Node& leader, raft::Index index) {
-    return leader.configuration.quorum(raft::copies_of(leader, index));
+    return leader.configuration.quorum(raft::nodes_storing(leader, index));
 }
 
 // Both majorities of joint consensus, the old members first.
 std::array<raft::Quorum, 2> both_quorums(const raft::Configuration& joint, raft::NodeSet agreeing) {
-    std::array both{raft::Configuration{joint.old_members, {}}.quorum(agreeing),
-                    raft::Configuration{joint.members, {}}.quorum(agreeing)};
-    both[0].group = raft::Quorum::Group::OldMembers;
-    both[1].group = raft::Quorum::Group::NewMembers;
-    return both;
+    std::array quorums{raft::Configuration{joint.old_members, {}}.quorum(agreeing),
+                       raft::Configuration{joint.members, {}}.quorum(agreeing)};
+    quorums[0].group = raft::Quorum::Group::OldMembers;
+    quorums[1].group = raft::Quorum::Group::NewMembers;
+    return quorums;
 }
 
-std::string quorum_text(const StageCanvas& canvas, const raft::Quorum& stored) {
-    const bool is_joint = stored.group != raft::Quorum::Group::Members;
-    const bool is_old = stored.group == raft::Quorum::Group::OldMembers;
+std::string quorum_text(const StageCanvas& canvas, const raft::Quorum& quorum) {
+    const bool is_joint = quorum.group != raft::Quorum::Group::Members;
+    const bool is_old = quorum.group == raft::Quorum::Group::OldMembers;
     return canvas.catalog.fill(is_joint ? (is_old ? "stage.copies_old" : "stage.copies_new") : "stage.copies",
-                               {{"count", std::to_string(stored.agreeing)}, {"nodes", std::to_string(stored.members)}});
+                               {{"count", std::to_string(quorum.agreeing)}, {"nodes", std::to_string(quorum.members)}});
 }
 
 // The dots of a tally, from the left.
@@ -69,19 +69,19 @@ struct Dots {
     Rect area() const { return {first.x - pitch / 2, first.y - pitch / 2, pitch * static_cast<float>(count), pitch}; }
 };
 
-void draw_dots(const StageCanvas& canvas, const Dots& dots, int stored, Color color) {
+void draw_dots(const StageCanvas& canvas, const Dots& dots, int filled_count, Color color) {
     const Theme& theme = canvas.theme;
     if (canvas.space.is_crossed(dots.area())) {
         canvas.scene.shapes.emplace_back(
             Box{.rect = dots.area(), .rounding = dots.pitch / 2, .fill = theme.background, .stroke = {}});
     }
-    const float line = 0.09F * dots.pitch;
+    const float line_width = 0.09F * dots.pitch;
     for (int i = 0; i < dots.count; ++i) {
-        const bool full = i < stored;
+        const bool is_filled = i < filled_count;
         canvas.scene.shapes.emplace_back(Circle{.center = dots.first + Point{dots.pitch * static_cast<float>(i), 0},
                                                 .radius = kDotRadius * dots.pitch,
-                                                .fill = full ? color : kNone,
-                                                .stroke = {full ? color : theme.muted_text, line}});
+                                                .fill = is_filled ? color : kNone,
+                                                .stroke = {is_filled ? color : theme.muted_text, line_width}});
     }
     const float majority = static_cast<float>(raft::majority_of(dots.count)) - 0.5F;
     const Point mark = dots.first + Point{dots.pitch * majority, 0};
@@ -93,17 +93,17 @@ void draw_dots(const StageCanvas& canvas, const Dots& dots, int stored, Color co
 // majority is still missing. Returns false if they do not fit; the lower row extends below the label.
 bool draw_two_tallies(const StageCanvas& canvas, raft::NodeId node, raft::NodeSet agreeing, Rect box) {
     const sim::Server& server = canvas.world.servers[node];
-    const std::array both = both_quorums(server.node.configuration, agreeing);
+    const std::array quorums = both_quorums(server.node.configuration, agreeing);
     const RoleColors colors = colors_of(canvas.theme, displayed_role_of(server));
     const Rect& label = canvas.layout_of(node).label;
     const float pitch = canvas.em(kRowPitch);
     const float size = crisp_size(small_text_size(canvas));
     const float gap = canvas.em(0.5F);
-    const float dots_width = pitch * static_cast<float>(std::max(both[0].members, both[1].members));
+    const float dots_width = pitch * static_cast<float>(std::max(quorums[0].members, quorums[1].members));
     float text_column_width = 0;
-    for (const raft::Quorum& stored : both)
+    for (const raft::Quorum& quorum : quorums)
         text_column_width =
-            std::max(text_column_width, text_width(quorum_text(canvas, stored), size, Weight::SemiBold));
+            std::max(text_column_width, text_width(quorum_text(canvas, quorum), size, Weight::SemiBold));
     const float width = dots_width + gap + text_column_width;
     const float top = label.y + canvas.em(canvas.layout.lines.index_line + kTallyBelow);
     const float left = std::clamp(box.center().x - width / 2, label.x, std::max(label.x, label.right() - width));
@@ -116,12 +116,12 @@ bool draw_two_tallies(const StageCanvas& canvas, raft::NodeId node, raft::NodeSe
 
     canvas.space.occupy(area);
     float y = top;
-    for (const raft::Quorum& stored : both) {
-        draw_dots(canvas, {{left + pitch / 2, y}, pitch, stored.members}, static_cast<int>(stored.agreeing),
+    for (const raft::Quorum& quorum : quorums) {
+        draw_dots(canvas, {{left + pitch / 2, y}, pitch, quorum.members}, static_cast<int>(quorum.agreeing),
                   colors.line);
-        write_over_links(canvas, {left + dots_width + gap, y + 0.5F * kCapHeight * size}, quorum_text(canvas, stored),
+        write_over_links(canvas, {left + dots_width + gap, y + 0.5F * kCapHeight * size}, quorum_text(canvas, quorum),
                          {small_text_size(canvas), Weight::SemiBold, Align::Left,
-                          stored.is_reached() ? colors.text : canvas.theme.text});
+                          quorum.is_reached() ? colors.text : canvas.theme.text});
         y += canvas.em(kRowStep);
     }
     return true;
@@ -130,11 +130,11 @@ bool draw_two_tallies(const StageCanvas& canvas, raft::NodeId node, raft::NodeSe
 } // namespace
 
 bool tally_replaces_index(const StageLayout& layout) {
-    return layout.detail != Detail::Full;
+    return layout.detail != LabelDetail::Full;
 }
 
 bool has_tally(const StageCanvas& canvas, raft::NodeId node, raft::Index index) {
-    return canvas.view.visible.logs && is_counted(canvas, canvas.world.servers[node], index);
+    return canvas.view.visible.logs && is_counting_replicas(canvas, canvas.world.servers[node], index);
 }
 
 std::string newest_replica_count_text(const StageCanvas& canvas, raft::NodeId node) {
@@ -151,17 +151,17 @@ void draw_joint_votes(const StageCanvas& canvas, raft::NodeId node) {
     draw_two_tallies(canvas, node, server.node.votes_granted, canvas.layout_of(node).label);
 }
 
-void draw_tally(const StageCanvas& canvas, raft::NodeId node, raft::Index index, Rect box, bool first) {
+void draw_tally(const StageCanvas& canvas, raft::NodeId node, raft::Index index, Rect box, bool is_first) {
     const sim::Server& server = canvas.world.servers[node];
-    const raft::Quorum stored = replication_quorum(server.node, index);
-    const int nodes = stored.members;
+    const raft::Quorum quorum = replication_quorum(server.node, index);
+    const int nodes = quorum.members;
     const Rect& label = canvas.layout_of(node).label;
     const bool replaces_index = tally_replaces_index(canvas.layout);
     const float index_baseline = label.y + canvas.em(canvas.layout.lines.index_line);
     const float y = replaces_index ? index_baseline - 0.5F * kCapHeight * small_text_size(canvas)
                                    : index_baseline + canvas.em(kTallyBelow);
 
-    const std::string text = quorum_text(canvas, stored);
+    const std::string text = quorum_text(canvas, quorum);
     const TextFormat style{small_text_size(canvas), Weight::SemiBold, Align::Left, canvas.theme.leader_text};
     const float size = crisp_size(style.size);
     const float width = text_width(text, size, style.weight);
@@ -171,8 +171,8 @@ void draw_tally(const StageCanvas& canvas, raft::NodeId node, raft::Index index,
     // Several tallies are drawn below their entries and must not touch each other. A single tally can use the whole
     // line. Joint consensus needs the whole line for one entry: the first, which is committed next.
     const bool joint = server.node.configuration.is_joint() && !replaces_index;
-    if (joint && (!first || draw_two_tallies(canvas, node, raft::copies_of(server.node, index), box))) return;
-    const bool has_whole_line = first && (joint || index == server.node.log.last_index()) && !replaces_index;
+    if (joint && (!is_first || draw_two_tallies(canvas, node, raft::nodes_storing(server.node, index), box))) return;
+    const bool has_whole_line = is_first && (joint || index == server.node.log.last_index()) && !replaces_index;
     const float available_width = has_whole_line ? label.width - width - gap : box.width;
     const float pitch = std::min(canvas.em(kPitch), available_width / static_cast<float>(nodes));
     if (pitch < canvas.em(kMinPitch)) {
@@ -182,8 +182,8 @@ void draw_tally(const StageCanvas& canvas, raft::NodeId node, raft::Index index,
     const float dots_width = pitch * static_cast<float>(nodes);
     float left = box.center().x - dots_width / 2;
     if (has_whole_line) left = std::clamp(left, label.x, std::max(label.x, label.right() - dots_width));
-    draw_dots(canvas, {{left + pitch / 2, y}, pitch, nodes}, static_cast<int>(stored.agreeing), canvas.theme.leader);
-    if (!first || replaces_index) return;
+    draw_dots(canvas, {{left + pitch / 2, y}, pitch, nodes}, static_cast<int>(quorum.agreeing), canvas.theme.leader);
+    if (!is_first || replaces_index) return;
     if (has_whole_line && left + dots_width + gap + width <= label.right()) {
         write_over_links(canvas, {left + dots_width + gap, baseline}, text, style);
     } else if (left - gap - width >= label.x) {
@@ -224,16 +224,16 @@ std::vector<Pips> pips_of(const StageCanvas& canvas, raft::NodeId node) {
     const raft::Configuration& configuration = canvas.world.servers[node].node.configuration;
     const raft::NodeSet members = configuration.members;
     const int nodes = members.size();
-    const float body = canvas.layout.body_radius();
+    const float body_radius = canvas.layout.body_radius();
     const Point center = canvas.layout_of(node).center;
     const auto pitch_of = [&](int count, float width) {
-        return std::min(0.3F * body, width * body / static_cast<float>(count));
+        return std::min(0.3F * body_radius, width * body_radius / static_cast<float>(count));
     };
     if (configuration.is_joint()) {
         const int old_count = configuration.old_members.size();
-        const float joint_pitch = std::min(0.24F * body, pitch_of(std::max(nodes, old_count), 0.98F));
+        const float joint_pitch = std::min(0.24F * body_radius, pitch_of(std::max(nodes, old_count), 0.98F));
         const float radius = 0.3F * joint_pitch;
-        const Point lower = center - Point{0, 0.48F * body + 1.2F * radius}; // just above the numbers
+        const Point lower = center - Point{0, 0.48F * body_radius + 1.2F * radius}; // just above the numbers
         const Point upper = lower - Point{0, 2.8F * radius};
         return {{configuration.old_members, old_count, old_count, joint_pitch, radius, upper, 1.2F},
                 {members, nodes, nodes, joint_pitch, radius, lower, 1.2F}};
@@ -243,12 +243,13 @@ std::vector<Pips> pips_of(const StageCanvas& canvas, raft::NodeId node) {
     constexpr int kMaxInOneRow = 5;
     const bool allows_one_row = !canvas.view.presenting || nodes <= kMaxInOneRow;
     if (allows_one_row && kRadiusPerPitch * pitch >= canvas.em(kMinRadius))
-        return {{members, nodes, nodes, pitch, kRadiusPerPitch * pitch, center - Point{0, 0.64F * body}, 1.9F}};
+        return {{members, nodes, nodes, pitch, kRadiusPerPitch * pitch, center - Point{0, 0.64F * body_radius}, 1.9F}};
     const int majority = raft::majority_of(nodes);
-    const float two_row_pitch = std::min(0.2F * body, pitch_of(majority, 1.14F));
+    const float two_row_pitch = std::min(0.2F * body_radius, pitch_of(majority, 1.14F));
     const float radius = 0.43F * two_row_pitch;
     // Place the lower row just above the numbers.
-    return {{members, nodes, majority, two_row_pitch, radius, center - Point{0, 0.44F * body + 3.5F * radius}, 1.3F}};
+    return {{members, nodes, majority, two_row_pitch, radius, center - Point{0, 0.44F * body_radius + 3.5F * radius},
+             1.3F}};
 }
 
 // Draws a bar through the granted votes of one row.
@@ -270,7 +271,7 @@ void draw_pips(const StageCanvas& canvas, const Pips& pips, raft::NodeSet granti
         const Point at = pips.at(i);
         if (i >= nodes - refused) {
             // A refusal is not a fault, so it does not have the colour of faults.
-            cross(canvas.scene, at, 0.75F * radius, {theme.muted_text, 0.4F * radius});
+            draw_cross(canvas.scene, at, 0.75F * radius, {theme.muted_text, 0.4F * radius});
             continue;
         }
         canvas.scene.shapes.emplace_back(Circle{

@@ -27,8 +27,8 @@ void draw_joint_votes(const StageCanvas& canvas, raft::NodeId node);
 // majority is reached. A majority alone does not commit an entry of an earlier term (§5.4.2): its dots are filled
 // beyond the mark, but the entry stays dashed.
 //
-// The entry must have a tally. `box` is the entry's box. `first` means that no earlier visible entry has a tally.
-void draw_tally(const StageCanvas& canvas, raft::NodeId node, raft::Index index, Rect box, bool first);
+// The entry must have a tally. `box` is the entry's box. `is_first` means that no earlier visible entry has a tally.
+void draw_tally(const StageCanvas& canvas, raft::NodeId node, raft::Index index, Rect box, bool is_first);
 
 // Draws the votes of a candidate: a pip for each node, filled (granted), empty (no reply yet) or crossed (refused), and
 // a mark where a majority is reached. A bar connects the granted votes; it crosses the mark when the candidate wins.
@@ -37,8 +37,8 @@ void draw_vote_pips(const StageCanvas& canvas, raft::NodeId node);
 // The same for a node that collects pre-votes. Its pips are grey, because nothing is decided yet.
 void draw_pre_vote_pips(const StageCanvas& canvas, raft::NodeId node);
 
-// Draws the votes that elected a leader for a short time, instead of its star, with a ring around the deciding vote.
-// Returns false if there is nothing to show.
+// For a short time after an election, draws the votes that elected the leader instead of its star, with a ring around
+// the deciding vote. Returns false if there is nothing to show.
 bool draw_deciding_votes(const StageCanvas& canvas, raft::NodeId leader);
 
 } // namespace render

@@ -87,8 +87,8 @@ class Rounds {
     bool fits(const MessageArrow& arrow);
 
   private:
-    static constexpr std::size_t kEnds = raft::kMaxNodes + 1; // all clients count as one end
-    static std::size_t end_of(raft::NodeId node) { return std::min<std::size_t>(node, raft::kMaxNodes); }
+    static constexpr std::size_t kEndpoints = raft::kMaxNodes + 1; // all clients count as one endpoint
+    static std::size_t endpoint_of(raft::NodeId node) { return std::min<std::size_t>(node, raft::kMaxNodes); }
 
     // The newest round of one category that a node sent, or that clients sent to it.
     struct Round {
@@ -96,30 +96,31 @@ class Rounds {
         bool fits = true;
     };
     bool round_fits(const MessageArrow& arrow);
-    std::optional<bool>& last_request(const MessageArrow& arrow, raft::NodeId from, raft::NodeId to);
+    std::optional<bool>& last_request_fits(const MessageArrow& arrow, raft::NodeId from, raft::NodeId to);
 
     const TimelineCanvas& canvas_;
-    std::array<std::array<Round, kEnds>, kMessageCategories> rounds_{};
-    // For each pair of ends: whether the last request between them was an arrow.
-    std::array<std::array<std::array<std::optional<bool>, kEnds>, kEnds>, kMessageCategories> last_requests_{};
+    std::array<std::array<Round, kEndpoints>, kMessageCategories> rounds_{};
+    // For each pair of endpoints: whether the last request between them was drawn as an arrow.
+    std::array<std::array<std::array<std::optional<bool>, kEndpoints>, kEndpoints>, kMessageCategories>
+        last_request_fits_{};
 };
 
 // Replies to heartbeats and to entries cannot be distinguished, so both requests count as one category.
-std::optional<bool>& Rounds::last_request(const MessageArrow& arrow, raft::NodeId from, raft::NodeId to) {
+std::optional<bool>& Rounds::last_request_fits(const MessageArrow& arrow, raft::NodeId from, raft::NodeId to) {
     const MessageCategory category =
         category_of(arrow) == MessageCategory::Entries ? MessageCategory::Heartbeat : category_of(arrow);
-    return last_requests_[static_cast<std::size_t>(category)][end_of(from)][end_of(to)];
+    return last_request_fits_[static_cast<std::size_t>(category)][endpoint_of(from)][endpoint_of(to)];
 }
 
 bool Rounds::fits(const MessageArrow& arrow) {
     if (is_routine_reply(arrow)) {
-        const std::optional<bool> request = last_request(arrow, arrow.to, arrow.from);
-        if (request) return *request;
+        const std::optional<bool> request_fits = last_request_fits(arrow, arrow.to, arrow.from);
+        if (request_fits) return *request_fits;
         // The request predates the messages that were read.
         if (category_of(arrow) != MessageCategory::Heartbeat) return true;
     }
     const bool as_arrow = round_fits(arrow);
-    if (!is_reply(arrow)) last_request(arrow, arrow.from, arrow.to) = as_arrow;
+    if (!is_reply(arrow)) last_request_fits(arrow, arrow.from, arrow.to) = as_arrow;
     return as_arrow;
 }
 
@@ -130,7 +131,7 @@ bool Rounds::round_fits(const MessageArrow& arrow) {
         return interval >= canvas_.em(min_heartbeat_width(canvas_.timeline.outline->node_count()));
     }
     const raft::NodeId node = arrow.from < raft::kMaxNodes ? arrow.from : arrow.to;
-    Round& round = rounds_[static_cast<std::size_t>(category)][end_of(node)];
+    Round& round = rounds_[static_cast<std::size_t>(category)][endpoint_of(node)];
     if (round.sent == arrow.sent) return round.fits;
     round.fits = !round.sent || canvas_.width_of(arrow.sent - *round.sent) >= canvas_.em(min_round_gap(category));
     round.sent = arrow.sent;
@@ -177,11 +178,11 @@ class MessageTicks {
     // The x coordinate of the last tick for each category and lane, to omit ticks that would cover it. Dimmed ticks are
     // tracked separately.
     using Positions = std::array<std::array<float, raft::kMaxNodes>, kMessageCategories>;
-    std::array<Positions, 2> last_{};
+    std::array<Positions, 2> last_x_{};
 };
 
 MessageTicks::MessageTicks(const TimelineCanvas& canvas) : canvas_(canvas) {
-    for (Positions& positions : last_) {
+    for (Positions& positions : last_x_) {
         for (auto& lanes : positions)
             lanes.fill(canvas.scene.area.x - canvas.lanes.width);
     }
@@ -194,9 +195,9 @@ void MessageTicks::draw(const MessageArrow& arrow) {
     const float width = std::max(1.0F, canvas_.em(category == MessageCategory::Heartbeat ? 0.07F : 0.11F));
     const float x = canvas_.x_of(arrow.sent);
     const bool is_dimmed = canvas_.filter.is_dimmed(arrow.from, arrow.to);
-    float& last = last_[is_dimmed ? 1 : 0][static_cast<std::size_t>(category)][node];
-    if (x - last < width) return;
-    last = x;
+    float& last_x = last_x_[is_dimmed ? 1 : 0][static_cast<std::size_t>(category)][node];
+    if (x - last_x < width) return;
+    last_x = x;
     const float y = canvas_.y_of(node);
     const float half = half_height(canvas_, category);
     // Ticks of clients are only above the lane.
@@ -228,8 +229,8 @@ struct Level {
 };
 constexpr int kSteps = 8;
 
-// The step for a number of messages per heartbeat interval. Any message gives at least step 1; twice as many are one
-// step more.
+// Returns the intensity step for `count` messages in `intervals` heartbeat intervals. Any message gives at least step
+// 1, and doubling the rate adds one step.
 int step_of(std::uint64_t count, double intervals) {
     if (count == 0) return 0;
     const double steps = 3 + std::log2(static_cast<double>(count) / std::max(intervals, 1.0));
@@ -304,15 +305,15 @@ void draw_density(const TimelineCanvas& canvas) {
         }
         // Extend the band to the next bucket, unless nothing was sent for a while.
         const sim::Time interval = canvas.timeline.outline->timing_at(traffic[first].from).heartbeat;
-        const sim::Time gap = traffic[next - 1].to + 2 * interval;
-        const sim::Time until = next < traffic.size() ? std::min(traffic[next].from, gap) : traffic[next - 1].to;
+        const sim::Time max_end = traffic[next - 1].to + 2 * interval;
+        const sim::Time band_end = next < traffic.size() ? std::min(traffic[next].from, max_end) : traffic[next - 1].to;
         const float left = canvas.clamped_x(traffic[first].from);
-        const float right = canvas.clamped_x(std::min(until, end));
+        const float right = canvas.clamped_x(std::min(band_end, end));
         if (right <= left) continue;
-        const double intervals = static_cast<double>(until - traffic[first].from) / static_cast<double>(interval);
+        const double intervals = static_cast<double>(band_end - traffic[first].from) / static_cast<double>(interval);
         for (std::size_t node = 0; node < canvas.timeline.outline->node_count(); ++node) {
             const SentCounts& counts = sent[node];
-            const Level level{(canvas.filter.heartbeats ? counts.heartbeats : 0) + counts.entries > 0,
+            const Level level{(canvas.filter.show_heartbeats ? counts.heartbeats : 0) + counts.entries > 0,
                               step_of(counts.entries, intervals), step_of(counts.lost, intervals)};
             bands[node].add(canvas, static_cast<raft::NodeId>(node), left, right, level);
         }
@@ -323,7 +324,7 @@ void draw_density(const TimelineCanvas& canvas) {
 
 // --- Arrows and losses ---
 
-// Distances between the centres of two crosses, as multiples of their size. Losses closer than the first are never
+// Distances between the centres of two crosses, as multiples of their half size. Losses closer than the first are never
 // drawn separately. Between the two values it depends on their times; see draw_losses.
 constexpr float kMinCrossDistance = 2;
 constexpr float kSeparateCrossDistance = 3;
@@ -336,7 +337,7 @@ bool is_visible(const TimelineCanvas& canvas, const MessageArrow& arrow) {
 struct ArrowStyle {
     float opacity;
     float width; // em
-    float head;
+    float head_length;
 };
 
 constexpr ArrowStyle kHighlighted{1, 0.2F, 0.75F};
@@ -404,11 +405,12 @@ void draw_arrow(const TimelineCanvas& canvas, const MessageArrow& arrow, const A
         stroke.dash = canvas.em(0.22F);
         stroke.gap = canvas.em(0.18F);
     }
-    const float head = arrives && !arrow.lost ? std::min(canvas.em(style.head), 0.4F * canvas.pitch()) : 0;
-    const Point body_end = head > 0 ? to - direction(start, end) * (0.7F * head) : to;
+    const float head_length =
+        arrives && !arrow.lost ? std::min(canvas.em(style.head_length), 0.4F * canvas.pitch()) : 0;
+    const Point body_end = head_length > 0 ? to - direction(start, end) * (0.7F * head_length) : to;
     canvas.scene.shapes.emplace_back(Line{from, body_end, stroke});
     if (!dimmed) canvas.add_item(item, from, to, canvas.em(0.35F));
-    if (head > 0) arrow_head(canvas.scene, start, end, head, color);
+    if (head_length > 0) draw_arrow_head(canvas.scene, start, end, head_length, color);
     if (arrives && arrow.lost) losses.push_back({end, arrow.ended, dimmed});
 }
 
@@ -435,7 +437,7 @@ std::vector<Loss> draw_arrows(const TimelineCanvas& canvas) {
             highlighted.push_back(&arrow); // drawn as an arrow even if its round does not fit
             continue;
         }
-        if (!canvas.filter.heartbeats && category_of(arrow) == MessageCategory::Heartbeat) continue;
+        if (!canvas.filter.show_heartbeats && category_of(arrow) == MessageCategory::Heartbeat) continue;
         if (fits) {
             draw_arrow(canvas, arrow, style_of(arrow), losses);
         } else {
@@ -472,7 +474,7 @@ void draw_losses(const TimelineCanvas& canvas, std::vector<Loss> losses) {
         if (has_cross(loss)) continue;
         crosses.push_back(loss);
         const Color color = faded(canvas.theme.trouble, loss.is_dimmed ? kDimmedOpacity : 1);
-        cross(canvas.scene, loss.at, half_size, {color, canvas.em(0.11F)});
+        draw_cross(canvas.scene, loss.at, half_size, {color, canvas.em(0.11F)});
     }
 }
 

@@ -26,10 +26,10 @@ struct Alarm {
 // The user's choice of messages on the timeline: which are shown, and which of them are dimmed.
 struct MessageFilter {
     raft::NodeSet nodes; // emphasise messages to and from these nodes and dim the others; empty: no message is dimmed
-    bool heartbeats = true; // show heartbeats and their replies
+    bool show_heartbeats = true; // includes their replies
 
-    bool is_active() const { return !nodes.empty() || !heartbeats; }
-    // True if a message between these ends is dimmed. One end may be a client.
+    bool is_active() const { return !nodes.empty() || !show_heartbeats; }
+    // True if a message between these endpoints is dimmed. One of them may be a client.
     bool is_dimmed(raft::NodeId from, raft::NodeId to) const { return !nodes.empty() && !has(from) && !has(to); }
 
     friend bool operator==(const MessageFilter&, const MessageFilter&) = default;
@@ -73,17 +73,18 @@ struct TimelineCanvas {
     float operations_height = 0; // height below `lanes` that is reserved for the clients' requests
     sim::Time from = 0;
     sim::Time to = 1;
-    sim::Time now = 0; // the current time
-    float size = 16;   // font size of ordinary text in pixels
+    sim::Time now = 0;    // the current time
+    float font_size = 16; // of ordinary text, in pixels
     MessageFilter filter{};
     std::span<const sim::Bookmark> bookmarks{};
     std::span<const Alarm> alarms{};
     std::vector<TimelineItemArea>* items = nullptr; // if set, receives the areas that react to the mouse
 
-    float em(float count = 1) const { return count * size; }
+    float em(float count = 1) const { return count * font_size; }
     float label_row_height() const { return em(1.15F); } // height of a row of text
     // The height of all rows of labels.
     float labels_height() const { return static_cast<float>(label_rows) * label_row_height(); }
+    // The vertical distance between two lanes.
     float pitch() const {
         return (lanes.height - labels_height()) /
                static_cast<float>(std::max<std::size_t>(timeline.outline->node_count(), 1));

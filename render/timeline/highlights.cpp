@@ -34,14 +34,14 @@ void draw_occurrence(const TimelineCanvas& canvas, const Occurrence& occurrence)
     const Rect rect{left - half, y - half, right - left + 2 * half, 2 * half};
     // Dim events after the current time.
     const Color color = occurrence.from > canvas.now ? faded(canvas.theme.accent, 0.45F) : canvas.theme.accent;
-    const float ring = std::max(1.0F, half * 0.35F);
+    const float ring_width = std::max(1.0F, half * 0.35F);
     // Draw a background first, because the lanes below have many colours.
-    canvas.scene.shapes.emplace_back(
-        Box{.rect = grown(rect, ring), .rounding = half + ring, .fill = canvas.theme.surface, .stroke = {}});
-    canvas.scene.shapes.emplace_back(Box{.rect = grown(rect, -ring / 2),
-                                         .rounding = half - ring / 2,
+    canvas.scene.shapes.emplace_back(Box{
+        .rect = grown(rect, ring_width), .rounding = half + ring_width, .fill = canvas.theme.surface, .stroke = {}});
+    canvas.scene.shapes.emplace_back(Box{.rect = grown(rect, -ring_width / 2),
+                                         .rounding = half - ring_width / 2,
                                          .fill = occurrence.condition_held ? color : canvas.theme.surface,
-                                         .stroke = {color, ring}});
+                                         .stroke = {color, ring_width}});
 }
 
 } // namespace
@@ -69,12 +69,12 @@ void draw_causes(const TimelineCanvas& canvas, std::span<const CausePoint> cause
 
 void draw_occurrences(const TimelineCanvas& canvas, std::span<const Occurrence> occurrences) {
     const sim::Time merge_distance = canvas.time_of(canvas.em(0.5F));
-    std::array<std::optional<Occurrence>, raft::kMaxNodes> open;
+    std::array<std::optional<Occurrence>, raft::kMaxNodes> pending;
     for (const Occurrence& occurrence : occurrences) {
         if (occurrence.node >= canvas.timeline.outline->node_count() || occurrence.to < canvas.from ||
             occurrence.from > canvas.to)
             continue;
-        std::optional<Occurrence>& last = open[occurrence.node];
+        std::optional<Occurrence>& last = pending[occurrence.node];
         const bool crosses_now = last && (last->to > canvas.now) != (occurrence.from > canvas.now);
         if (last && !crosses_now && last->condition_held == occurrence.condition_held &&
             occurrence.from - last->to < merge_distance) {
@@ -84,7 +84,7 @@ void draw_occurrences(const TimelineCanvas& canvas, std::span<const Occurrence> 
         if (last) draw_occurrence(canvas, *last);
         last = occurrence;
     }
-    for (const std::optional<Occurrence>& last : open) {
+    for (const std::optional<Occurrence>& last : pending) {
         if (last) draw_occurrence(canvas, *last);
     }
 }

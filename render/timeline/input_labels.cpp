@@ -16,80 +16,85 @@ class InputLabeler {
   public:
     InputLabeler(int nodes, const Catalog& catalog) : nodes_(nodes), catalog_(catalog) {}
 
-    std::string operator()(const sim::Kill& i) const { return with_node("timeline.kill", i.node); }
-    std::string operator()(const sim::Restart& i) const { return with_node("timeline.restart", i.node); }
-    std::string operator()(const sim::Pause& i) const { return with_node("timeline.pause", i.node); }
-    std::string operator()(const sim::Resume& i) const { return with_node("timeline.resume", i.node); }
-    std::string operator()(const sim::FireTimer& i) const { return with_node("timeline.timeout", i.node); }
-    std::string operator()(const sim::Isolate& i) const { return with_node("timeline.isolate", i.node); }
-    std::string operator()(const sim::Cut& i) const {
-        return with_link(i.both ? "timeline.cut" : "timeline.cut_one_way", i.from, i.to);
+    std::string operator()(const sim::Kill& input) const { return with_node("timeline.kill", input.node); }
+    std::string operator()(const sim::Restart& input) const { return with_node("timeline.restart", input.node); }
+    std::string operator()(const sim::Pause& input) const { return with_node("timeline.pause", input.node); }
+    std::string operator()(const sim::Resume& input) const { return with_node("timeline.resume", input.node); }
+    std::string operator()(const sim::FireTimer& input) const { return with_node("timeline.timeout", input.node); }
+    std::string operator()(const sim::Isolate& input) const { return with_node("timeline.isolate", input.node); }
+    std::string operator()(const sim::Cut& input) const {
+        return with_link(input.both ? "timeline.cut" : "timeline.cut_one_way", input.from, input.to);
     }
-    std::string operator()(const sim::RestoreLink& i) const {
-        return with_link(i.both ? "timeline.mend" : "timeline.mend_one_way", i.from, i.to);
+    std::string operator()(const sim::RestoreLink& input) const {
+        return with_link(input.both ? "timeline.mend" : "timeline.mend_one_way", input.from, input.to);
     }
-    std::string operator()(const sim::Partition& i) const {
+    std::string operator()(const sim::Partition& input) const {
         Groups groups;
         groups.count = 0;
         for (int node = 0; node < nodes_; ++node) {
-            const auto at = static_cast<std::size_t>(node);
-            const auto* const same = std::find(i.group.begin(), i.group.begin() + node, i.group[at]);
-            const auto first = static_cast<std::size_t>(same - i.group.begin());
-            groups.by_node[at] = first < at ? groups.by_node[first] : groups.count++;
+            const auto index = static_cast<std::size_t>(node);
+            const auto* const same = std::find(input.group.begin(), input.group.begin() + node, input.group[index]);
+            const auto first = static_cast<std::size_t>(same - input.group.begin());
+            groups.by_node[index] = first < index ? groups.by_node[first] : groups.count++;
         }
         return catalog_.fill("timeline.partition", {{"groups", group_names(groups, nodes_)}});
     }
     std::string operator()(const sim::Heal&) const { return std::string(catalog_.get("timeline.heal")); }
-    std::string operator()(const sim::Loss& i) const {
-        const bool none = i.percent == 0;
-        if (!i.from && !i.to) return percent(none ? "timeline.no_loss" : "timeline.loss", i.percent);
+    std::string operator()(const sim::Loss& input) const {
+        const bool none = input.percent == 0;
+        if (!input.from && !input.to) return percent(none ? "timeline.no_loss" : "timeline.loss", input.percent);
         return catalog_.fill(none ? "timeline.no_loss_link" : "timeline.loss_link",
-                             {{"link", link_text(i)}, {"percent", std::to_string(i.percent)}});
+                             {{"link", link_text(input)}, {"percent", std::to_string(input.percent)}});
     }
-    std::string operator()(const sim::Duplicate& i) const {
-        return percent(i.percent == 0 ? "timeline.no_duplicate" : "timeline.duplicate", i.percent);
+    std::string operator()(const sim::Duplicate& input) const {
+        return percent(input.percent == 0 ? "timeline.no_duplicate" : "timeline.duplicate", input.percent);
     }
-    std::string operator()(const sim::Latency& i) const {
-        if (i.from || i.to) {
-            return catalog_.fill("timeline.latency_link", {{"link", link_text(i)}, {"range", milliseconds(i.range)}});
+    std::string operator()(const sim::Latency& input) const {
+        if (input.from || input.to) {
+            return catalog_.fill("timeline.latency_link",
+                                 {{"link", link_text(input)}, {"range", milliseconds(input.range)}});
         }
-        return catalog_.fill("timeline.latency", {{"range", milliseconds(i.range)}});
+        return catalog_.fill("timeline.latency", {{"range", milliseconds(input.range)}});
     }
     std::string operator()(const sim::Deliver&) const { return std::string(catalog_.get("timeline.deliver")); }
-    std::string operator()(const sim::Delay& i) const {
-        return catalog_.fill("timeline.delay", {{"time", milliseconds(i.by)}});
+    std::string operator()(const sim::Delay& input) const {
+        return catalog_.fill("timeline.delay", {{"time", milliseconds(input.by)}});
     }
     std::string operator()(const sim::Copy&) const { return std::string(catalog_.get("timeline.copy")); }
     std::string operator()(const sim::Drop&) const { return std::string(catalog_.get("timeline.drop")); }
-    std::string operator()(const sim::Request& i) const {
-        return catalog_.fill("timeline.request", {{"op", short_command(i.command)}});
+    std::string operator()(const sim::Request& input) const {
+        return catalog_.fill("timeline.request", {{"op", short_command(input.command)}});
     }
-    std::string operator()(const sim::Load& i) const {
-        return catalog_.fill(i.per_second == 0 ? "timeline.end_load" : "timeline.load",
-                             {{"client", std::to_string(i.client)}, {"rate", std::to_string(i.per_second)}});
+    std::string operator()(const sim::Load& input) const {
+        return catalog_.fill(input.per_second == 0 ? "timeline.end_load" : "timeline.load",
+                             {{"client", std::to_string(input.client)}, {"rate", std::to_string(input.per_second)}});
     }
     std::string operator()(const sim::Retry&) const { return std::string(catalog_.get("timeline.retry")); }
-    std::string operator()(const sim::SetTiming& i) const {
-        return catalog_.fill("timeline.timing", {{"election", milliseconds(i.timing.election)},
-                                                 {"heartbeat", milliseconds(i.timing.heartbeat)},
-                                                 {"latency", milliseconds(i.timing.latency)}});
+    std::string operator()(const sim::SetTiming& input) const {
+        return catalog_.fill("timeline.timing", {{"election", milliseconds(input.timing.election)},
+                                                 {"heartbeat", milliseconds(input.timing.heartbeat)},
+                                                 {"latency", milliseconds(input.timing.latency)}});
     }
 
-    std::string operator()(const sim::TakeSnapshot& i) const { return with_node("timeline.snapshot", i.node); }
-    std::string operator()(const sim::SetSnapshotEvery& i) const {
-        return catalog_.fill(i.count == 0 ? "timeline.snapshots_by_hand" : "timeline.snapshot_every",
-                             {{"count", std::to_string(i.count)}});
+    std::string operator()(const sim::TakeSnapshot& input) const { return with_node("timeline.snapshot", input.node); }
+    std::string operator()(const sim::SetSnapshotEvery& input) const {
+        return catalog_.fill(input.count == 0 ? "timeline.snapshots_by_hand" : "timeline.snapshot_every",
+                             {{"count", std::to_string(input.count)}});
     }
-    std::string operator()(const sim::SetClock& i) const {
-        return catalog_.fill("timeline.clock", {{"node", name(i.node)}, {"percent", std::to_string(i.percent)}});
+    std::string operator()(const sim::SetClock& input) const {
+        return catalog_.fill("timeline.clock",
+                             {{"node", name(input.node)}, {"percent", std::to_string(input.percent)}});
     }
-    std::string operator()(const sim::ChangeMembers& i) const {
-        return catalog_.fill("timeline.members", {{"members", names_of(i.members)}});
+    std::string operator()(const sim::ChangeMembers& input) const {
+        return catalog_.fill("timeline.members", {{"members", names_of(input.members)}});
     }
-    std::string operator()(const sim::TransferLeadership& i) const { return with_node("timeline.hand_over", i.to); }
-    std::string operator()(const sim::EndWrite& i) const { return with_node("timeline.written", i.node); }
-    std::string operator()(const sim::SetTimeMode& i) const {
-        return std::string(catalog_.get(i.time_mode == sim::TimeMode::Manual ? "timeline.by_hand" : "timeline.timed"));
+    std::string operator()(const sim::TransferLeadership& input) const {
+        return with_node("timeline.hand_over", input.to);
+    }
+    std::string operator()(const sim::EndWrite& input) const { return with_node("timeline.written", input.node); }
+    std::string operator()(const sim::SetTimeMode& input) const {
+        return std::string(
+            catalog_.get(input.time_mode == sim::TimeMode::Manual ? "timeline.by_hand" : "timeline.timed"));
     }
 
   private:

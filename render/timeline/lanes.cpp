@@ -69,7 +69,7 @@ bool has_same_style(const history::RoleSpan& a, const history::RoleSpan& b) {
 
 // Merges a span into a segment that is too narrow to be visible. The segment takes the style of the longer of the two,
 // but a stopped or paused state always has priority, so that it remains visible.
-void join(Segment& segment, const history::RoleSpan& span, sim::Time duration, float right) {
+void merge_span(Segment& segment, const history::RoleSpan& span, sim::Time duration, float right) {
     const auto is_halted = [](const history::RoleSpan& role_span) { return !role_span.up || role_span.paused; };
     const bool same_priority = is_halted(span) == is_halted(*segment.span);
     if (same_priority ? duration > segment.duration : is_halted(span)) {
@@ -93,7 +93,7 @@ void draw_lane(const TimelineCanvas& canvas, const history::SharedList<history::
             segments.back().duration += to - from;
             segments.back().right = right;
         } else if (!segments.empty() && segments.back().right - segments.back().left < kMinWidth) {
-            join(segments.back(), *span, to - from, right);
+            merge_span(segments.back(), *span, to - from, right);
         } else {
             segments.push_back({&*span, to - from, canvas.clamped_x(from), right});
         }
@@ -148,9 +148,9 @@ void draw_lanes(const TimelineCanvas& canvas) {
         const float y = canvas.y_of(node);
         const NodeTarget target{node};
         const bool selected = canvas.view.selected == Target{target} || canvas.view.selected_nodes.contains(node);
-        const Rect name{canvas.scene.area.x, y - canvas.pitch() / 2,
-                        canvas.lanes.x - canvas.scene.area.x - canvas.em(0.3F), canvas.pitch()};
-        const Point middle{name.right() - canvas.em(0.9F), y};
+        const Rect name_rect{canvas.scene.area.x, y - canvas.pitch() / 2,
+                             canvas.lanes.x - canvas.scene.area.x - canvas.em(0.3F), canvas.pitch()};
+        const Point middle{name_rect.right() - canvas.em(0.9F), y};
         if (selected) {
             canvas.scene.shapes.emplace_back(Box{.rect = {middle.x - 0.7F * size, y - size / 2, 1.4F * size, size},
                                                  .rounding = 0.3F * size,
@@ -160,7 +160,7 @@ void draw_lanes(const TimelineCanvas& canvas) {
         write(canvas.scene, {middle.x, y + 0.36F * size}, node_name(node),
               {size, Weight::Bold, Align::Center, selected ? canvas.theme.surface : canvas.theme.text});
         draw_lane(canvas, canvas.timeline.outline->lane(node), y);
-        canvas.scene.hits.push_back({.target = target, .a = {}, .b = {}, .radius = 0, .rect = name});
+        canvas.scene.hits.push_back({.target = target, .a = {}, .b = {}, .radius = 0, .rect = name_rect});
     }
 }
 

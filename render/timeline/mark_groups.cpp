@@ -33,7 +33,7 @@ std::size_t size_of_first_action(std::span<const history::Mark* const> marks) {
     return size;
 }
 
-bool form_named_group(std::span<const history::Mark* const> marks) {
+bool is_one_input_group(std::span<const history::Mark* const> marks) {
     if (marks.size() == 1) return true; // the common case
     std::vector<sim::Input> inputs;
     for (const history::Mark* mark : marks)
@@ -44,10 +44,10 @@ bool form_named_group(std::span<const history::Mark* const> marks) {
 // Simultaneous input groups share a position, so only the most important one gets a label, with a count of the others.
 void label_most_important(std::span<MarkGroup> groups) {
     if (groups.size() < 2) return;
-    MarkGroup& first = *std::ranges::min_element(groups, {}, &MarkGroup::kind);
+    MarkGroup& most_important = *std::ranges::min_element(groups, {}, &MarkGroup::kind);
     for (MarkGroup& group : groups)
-        group.unlabeled = &group != &first;
-    first.merged_count = static_cast<std::uint32_t>(groups.size() - 1);
+        group.unlabeled = &group != &most_important;
+    most_important.merged_count = static_cast<std::uint32_t>(groups.size() - 1);
 }
 
 // Merges groups of one kind in one cell into the first visible one. Returns by how many the count of groups decreases.
@@ -76,7 +76,7 @@ InputTone tone_of(const sim::Input& input) {
     const sim::InputTraits traits = sim::traits_of(input);
     switch (traits.meaning) {
         case sim::InputMeaning::Fault:
-        case sim::InputMeaning::Disturbance: return InputTone::Trouble;
+        case sim::InputMeaning::Disturbance: return InputTone::Fault;
         case sim::InputMeaning::Repair:
         case sim::InputMeaning::Setting:
         case sim::InputMeaning::Maintenance: return InputTone::Harmless;
@@ -91,22 +91,23 @@ MarkGroups::MarkGroups(const TimelineCanvas& canvas) {
     const history::SharedList<history::Mark>& marks = canvas.timeline.outline->marks();
     // Read the entire first cell even if it begins before the visible range, so that scrolling does not change how
     // crowded it is.
-    const sim::Time cell = std::max<sim::Time>(1, canvas.time_of(canvas.em(kCellWidth)));
+    const sim::Time cell_duration = std::max<sim::Time>(1, canvas.time_of(canvas.em(kCellWidth)));
     const sim::Time end = std::min(canvas.to, canvas.timeline.to);
-    const auto first = std::ranges::lower_bound(marks, canvas.from / cell * cell, {}, &history::Mark::at);
+    const auto first =
+        std::ranges::lower_bound(marks, canvas.from / cell_duration * cell_duration, {}, &history::Mark::at);
     const auto last = std::ranges::upper_bound(marks, end, {}, &history::Mark::at);
     if (first >= last) return;
     marks_.reserve(static_cast<std::size_t>(last - first));
     raft::Term labeled_term = 0;
-    for (auto moment = first; moment != last;) {
-        const auto next = std::find_if(moment, last, [&](const history::Mark& mark) { return mark.at != moment->at; });
-        const std::size_t before = marks_.size();
-        for (auto mark = moment; mark != next; ++mark) {
+    for (auto batch = first; batch != last;) {
+        const auto next = std::find_if(batch, last, [&](const history::Mark& mark) { return mark.at != batch->at; });
+        const std::size_t first_input = marks_.size();
+        for (auto mark = batch; mark != next; ++mark) {
             if (mark->kind == history::Mark::Kind::ByUser) marks_.push_back(&*mark);
         }
-        const std::size_t inputs = marks_.size() - before;
-        add_simultaneous_inputs(std::span(marks_).subspan(before, inputs));
-        for (auto mark = moment; mark != next; ++mark) {
+        const std::size_t input_count = marks_.size() - first_input;
+        add_simultaneous_inputs(std::span(marks_).subspan(first_input, input_count));
+        for (auto mark = batch; mark != next; ++mark) {
             if (mark->kind == history::Mark::Kind::ByUser) continue;
             // A term that has been won is marked at its leader. Wins after the current time do not count, because the
             // past must look the same in every branch.
@@ -124,7 +125,7 @@ MarkGroups::MarkGroups(const TimelineCanvas& canvas) {
                                .last_term = mark->term,
                                .unlabeled = already_labeled});
         }
-        moment = next;
+        batch = next;
     }
     merge_crowded(canvas);
     std::erase_if(groups_, [&](const MarkGroup& group) { return group.marks.empty() || group.at < canvas.from; });
@@ -140,7 +141,7 @@ bool MarkGroups::try_join_last(const history::Mark& mark) {
 }
 
 void MarkGroups::add_simultaneous_inputs(std::span<const history::Mark* const> marks) {
-    const std::size_t before = groups_.size();
+    const std::size_t first_group = groups_.size();
     const auto add = [&](std::span<const history::Mark* const> inputs_of_group) {
         const MarkGroup::Kind kind = kind_of(inputs_of_group.back()->input);
         // In manual mode there is one such input for every message, so they are hidden.
@@ -151,26 +152,27 @@ void MarkGroups::add_simultaneous_inputs(std::span<const history::Mark* const> m
     while (!marks.empty()) {
         const auto action = marks.first(size_of_first_action(marks));
         marks = marks.subspan(action.size());
-        if (form_named_group(action)) {
+        if (is_one_input_group(action)) {
             add(action);
         } else {
             for (std::size_t i = 0; i < action.size(); ++i)
                 add(action.subspan(i, 1));
         }
     }
-    label_most_important(std::span(groups_).subspan(before));
+    label_most_important(std::span(groups_).subspan(first_group));
 }
 
 void MarkGroups::merge_crowded(const TimelineCanvas& canvas) {
-    const sim::Time cell = std::max<sim::Time>(1, canvas.time_of(canvas.em(kCellWidth)));
+    const sim::Time cell_duration = std::max<sim::Time>(1, canvas.time_of(canvas.em(kCellWidth)));
     const auto is_request = [](const MarkGroup& group) { return group.kind == MarkGroup::Kind::Request; };
     const auto is_manual = [](const MarkGroup& group) { return group.kind == MarkGroup::Kind::Manual; };
     const auto is_input = [](const MarkGroup& group) { return group.kind == MarkGroup::Kind::Input; };
     const auto is_term = [](const MarkGroup& group) { return group.is_term(); };
     std::vector<MarkGroup*> similar;
     for (auto first = groups_.begin(); first != groups_.end();) {
-        const auto next = std::find_if(first, groups_.end(),
-                                       [&](const MarkGroup& group) { return group.at / cell != first->at / cell; });
+        const auto next = std::find_if(first, groups_.end(), [&](const MarkGroup& group) {
+            return group.at / cell_duration != first->at / cell_duration;
+        });
         auto count = static_cast<std::size_t>(next - first);
         const auto merge = [&](const auto& matches) {
             if (count <= kMaxMarksPerCell) return;

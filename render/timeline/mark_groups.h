@@ -11,7 +11,7 @@
 namespace render {
 
 // The effect of an input on the cluster, which determines its colour.
-enum class InputTone : std::uint8_t { Client, Timer, Harmless, Trouble };
+enum class InputTone : std::uint8_t { Client, Timer, Harmless, Fault };
 InputTone tone_of(const sim::Input& input);
 
 struct MarkGroup {

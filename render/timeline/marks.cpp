@@ -106,14 +106,14 @@ std::optional<std::size_t> LabelPlacer::add(float x, float width) {
         if (find_conflict(label, nullptr) == nullptr || make_space(label)) return store(label);
     }
     // Otherwise use the lowest row further right, with a line from the mark.
-    const float now = canvas_.x_of(canvas_.now);
+    const float now_x = canvas_.x_of(canvas_.now);
     Label label{.stem = x, .row = 0, .box = box_at(x, width, 0), .is_adjacent = false};
     while (const Label* other = find_conflict(label, nullptr)) {
         const float from = other->row == 0 ? end_of(canvas_, other->box) : other->stem;
         label.box.x = std::max(from, label.box.x) + canvas_.em(kLabelGap + 0.05F);
         label.stem = label.box.x - canvas_.em(kLabelGap);
         if (label.box.x > x + canvas_.em(kMaxLabelDistance)) return std::nullopt;
-        if (x <= now && label.stem > now) return std::nullopt; // that space is for marks after the current time
+        if (x <= now_x && label.stem > now_x) return std::nullopt; // that space is for marks after the current time
     }
     if (label.box.right() > canvas_.scene.area.right()) return std::nullopt;
     return store(label);
@@ -161,7 +161,7 @@ ToneColors colors_of(const Theme& theme, InputTone tone) {
         case InputTone::Client: return {theme.client, theme.client_text};
         case InputTone::Timer: return {theme.candidate, theme.candidate_text};
         case InputTone::Harmless: return {theme.muted_text, theme.muted_text};
-        case InputTone::Trouble: return {theme.trouble, theme.trouble_text};
+        case InputTone::Fault: return {theme.trouble, theme.trouble_text};
     }
     return {};
 }
@@ -381,8 +381,8 @@ void draw_bookmark_flag(const TimelineCanvas& canvas, float x, float top) {
 void draw_mark(const TimelineCanvas& canvas, const MarkStyle& style, const std::vector<Rect>& labels) {
     const float x = canvas.x_of(style.at);
     // Start at the mark's own label or, if it has none, below the label rows.
-    const float own_top = style.box ? style.box->y : canvas.lanes.y + canvas.labels_height();
-    const float top = std::max(top_of_line(canvas, x, labels), own_top);
+    const float label_top = style.box ? style.box->y : canvas.lanes.y + canvas.labels_height();
+    const float top = std::max(top_of_line(canvas, x, labels), label_top);
     if (style.box) draw_label_connector(canvas, x, *style.box, style.line);
     if (style.spans_all_lanes) {
         draw_line(canvas, style, x, top);
@@ -391,13 +391,14 @@ void draw_mark(const TimelineCanvas& canvas, const MarkStyle& style, const std::
         draw_stem(canvas, style, x, top);
     }
     if (style.is_bookmark) draw_bookmark_flag(canvas, x, top);
-    const Point head{x, canvas.lanes.y};
-    const Point foot{x, canvas.lanes.y + canvas.labels_height()};
+    const Point rows_top{x, canvas.lanes.y};
+    const Point rows_bottom{x, canvas.lanes.y + canvas.labels_height()};
     const float radius = canvas.em(0.35F);
-    canvas.scene.hits.push_back({.target = TimeTarget{style.at}, .a = head, .b = foot, .radius = radius, .rect = {}});
+    canvas.scene.hits.push_back(
+        {.target = TimeTarget{style.at}, .a = rows_top, .b = rows_bottom, .radius = radius, .rect = {}});
     TimelineItem item = style.item;
     item.merged_count = style.merged_count;
-    canvas.add_item(item, style.box ? foot : head, foot, radius);
+    canvas.add_item(item, style.box ? rows_bottom : rows_top, rows_bottom, radius);
     if (style.box) canvas.add_item(item, *style.box);
 }
 
@@ -418,9 +419,9 @@ std::vector<Rect> draw_marks(const TimelineCanvas& canvas) {
     for (const MarkStyle& style : styles) {
         if (style.box) labels.push_back(*style.box);
     }
-    for (const bool alarms : {false, true}) {
+    for (const bool is_alarm_pass : {false, true}) {
         for (const MarkStyle& style : styles) {
-            if ((style.rank == kAlarmRank) == alarms) draw_mark(canvas, style, labels);
+            if ((style.rank == kAlarmRank) == is_alarm_pass) draw_mark(canvas, style, labels);
         }
     }
     return labels;
@@ -437,7 +438,7 @@ class CommitPainter {
     explicit CommitPainter(const TimelineCanvas& canvas)
         : canvas_(canvas), half_size_(std::clamp(0.17F * canvas.pitch(), 2.0F, canvas.em(0.42F))) {}
 
-    void add(raft::NodeId node, sim::Time from, sim::Time to, raft::Index entry, bool by_follower) {
+    void add(raft::NodeId node, sim::Time from, sim::Time to, raft::Index index, bool by_follower) {
         if (node >= canvas_.timeline.outline->node_count() || to < canvas_.from ||
             !canvas_.is_visible(std::max(from, canvas_.from)))
             return;
@@ -449,7 +450,7 @@ class CommitPainter {
                                canvas_.width_of(from - mark->to) < 1.5F * half;
         if (!continues) {
             flush(node);
-            mark = Mark{std::max(from, canvas_.from), from, by_follower, entry};
+            mark = Mark{std::max(from, canvas_.from), from, by_follower, index};
         }
         mark->to = std::min({to, canvas_.to, canvas_.timeline.to});
     }
@@ -464,7 +465,7 @@ class CommitPainter {
         sim::Time from = 0;
         sim::Time to = 0;
         bool by_follower = false;
-        raft::Index entry = 0;
+        raft::Index index = 0;
     };
 
     float half_size_of(bool by_follower) const { return by_follower ? 0.72F * half_size_ : half_size_; }
@@ -473,23 +474,23 @@ class CommitPainter {
         const float half = half_size_of(mark.by_follower);
         const Point a{canvas_.x_of(mark.from), canvas_.y_of(node)};
         const Point b{canvas_.x_of(mark.to), a.y};
-        const bool many = b.x - a.x > 0.5F;
+        const bool is_range = b.x - a.x > 0.5F;
         // Several commits are a thin line inside the lane's band, which remains visible.
-        const float half_height = (many ? 0.3F : 1.15F) * half;
+        const float half_height = (is_range ? 0.3F : 1.15F) * half;
         std::vector<Point> points{{a.x - half, a.y}, {a.x, a.y - half_height}};
-        if (many) points.push_back({b.x, b.y - half_height});
+        if (is_range) points.push_back({b.x, b.y - half_height});
         points.push_back({b.x + half, b.y});
-        if (many) points.push_back({b.x, b.y + half_height});
+        if (is_range) points.push_back({b.x, b.y + half_height});
         points.push_back({a.x, a.y + half_height});
         canvas_.scene.shapes.emplace_back(Polygon{.points = std::move(points),
                                                   .fill = faded(canvas_.theme.text, mark.from > canvas_.now ? 0.4F : 1),
-                                                  .stroke = {canvas_.theme.surface, (many ? 0 : 0.34F) * half}});
+                                                  .stroke = {canvas_.theme.surface, (is_range ? 0 : 0.34F) * half}});
         canvas_.scene.hits.push_back(
             {.target = TimeTarget{mark.from}, .a = a, .b = b, .radius = 1.5F * half, .rect = {}});
         canvas_.add_item({.kind = TimelineItem::Kind::Commit,
                           .at = mark.from,
                           .ended = mark.to,
-                          .target = EntryTarget{node, mark.entry}},
+                          .target = EntryTarget{node, mark.index}},
                          a, b, 1.5F * half);
     }
 
@@ -500,9 +501,9 @@ class CommitPainter {
 
 // Adds the leaders' commits from the outline. These are the only ones available if there are too many messages.
 void add_from_outline(const TimelineCanvas& canvas, CommitPainter& commits) {
-    const auto& all = canvas.timeline.outline->commits();
-    auto burst = std::ranges::lower_bound(all, canvas.from, {}, &history::CommitBurst::to);
-    for (; burst != all.end() && burst->from <= canvas.to; ++burst)
+    const auto& bursts = canvas.timeline.outline->commits();
+    auto burst = std::ranges::lower_bound(bursts, canvas.from, {}, &history::CommitBurst::to);
+    for (; burst != bursts.end() && burst->from <= canvas.to; ++burst)
         commits.add(burst->node, burst->from, burst->to, burst->last, false);
 }
 

@@ -37,21 +37,21 @@ float loss_fraction(const sim::Groups& groups, raft::NodeId from, raft::NodeId t
     return in_gap((lanes - 1) / 2);
 }
 
-MessageArrow arrow_of(const sim::InFlight& flight) {
-    const raft::Message& message = flight.message;
-    const sim::MessageSummary traits = sim::summarize(message.body);
-    return {.id = flight.id,
+MessageArrow arrow_of(const sim::InFlight& in_flight) {
+    const raft::Message& message = in_flight.message;
+    const sim::MessageSummary summary = sim::summarize(message.body);
+    return {.id = in_flight.id,
             .from = message.from,
             .to = message.to,
-            .sent = flight.sent,
-            .ended = flight.due,
+            .sent = in_flight.sent,
+            .ended = in_flight.due,
             .in_flight = true,
-            .lost = flight.lost,
-            .end_fraction = flight.lost ? loss_fraction(flight.groups, message.from, message.to) : 1,
-            .sender_role = flight.sender_role,
+            .lost = in_flight.lost,
+            .end_fraction = in_flight.lost ? loss_fraction(in_flight.groups, message.from, message.to) : 1,
+            .sender_role = in_flight.sender_role,
             .body = static_cast<std::uint8_t>(message.body.index()),
-            .carries_entries = carries_entries(message.body.index(), traits.last),
-            .positive = traits.positive};
+            .carries_entries = carries_entries(message.body.index(), summary.last),
+            .positive = summary.positive};
 }
 
 MessageArrow arrow_of(const sim::Groups& groups, const history::Page& page, const history::Record& record) {
@@ -102,8 +102,8 @@ class Reader {
   public:
     // Starts with the messages in flight in the world of a keyframe.
     explicit Reader(const sim::World& world) : nodes_(world.servers.size()) {
-        for (const sim::InFlight* flight : world.network.in_flight())
-            result_.arrows.push_back(arrow_of(*flight));
+        for (const sim::InFlight* in_flight : world.network.in_flight())
+            result_.arrows.push_back(arrow_of(*in_flight));
         groups_ = sim::groups_of(world);
     }
 
@@ -117,9 +117,9 @@ class Reader {
     }
 
     // Returns the result without messages and commits that ended before `from`.
-    Messages finish(sim::Time finish) && {
-        std::erase_if(result_.arrows, [finish](const MessageArrow& arrow) { return arrow.ended < finish; });
-        std::erase_if(result_.commits, [finish](const CommitMark& mark) { return mark.at < finish; });
+    Messages finish(sim::Time from) && {
+        std::erase_if(result_.arrows, [from](const MessageArrow& arrow) { return arrow.ended < from; });
+        std::erase_if(result_.commits, [from](const CommitMark& mark) { return mark.at < from; });
         return std::move(result_);
     }
 
@@ -163,7 +163,7 @@ class Reader {
 } // namespace
 
 Messages messages_between(const history::History& history, sim::Time from, sim::Time to) {
-    const history::History::Keyframe& keyframe = history.keyframe_before(from);
+    const history::History::Keyframe& keyframe = history.keyframe_at_or_before(from);
     Reader reader(keyframe.start.world());
     const history::EventRange events(history, keyframe.page.first_number(), history.first_event_at(to + 1));
     for (const auto& [page, record] : events)

@@ -124,24 +124,25 @@ class OperationPainter {
 
     void draw_bar(raft::ClientId client, const Operation& operation, float left, float right) const {
         const Rect rect{left, rect_.y, right - left, rect_.height};
-        const bool settled = operation.ended <= canvas_.now || operation.started > canvas_.now;
-        const bool trouble = settled && (operation.state == State::Failed || operation.state == State::Unknown);
-        const float line = std::min(canvas_.em(0.1F), 0.25F * rect_.height);
-        Stroke stroke{trouble ? canvas_.theme.trouble : canvas_.theme.client, line};
-        // It is not known when the operation took effect, or whether it did, so the bar has a dashed outline.
-        if (!settled || operation.state == State::Unknown) stroke.dash = stroke.gap = canvas_.em(0.25F);
-        const float inset = line / 2;
-        canvas_.scene.shapes.emplace_back(
-            Box{.rect = {rect.x + inset, rect.y + inset, std::max(rect.width - line, 0.5F), rect.height - line},
-                .rounding = std::min(0.25F * rect.height, 0.3F * rect.width),
-                .fill = canvas_.theme.surface,
-                .stroke = stroke});
+        const bool shows_outcome = operation.ended <= canvas_.now || operation.started > canvas_.now;
+        const bool is_failure =
+            shows_outcome && (operation.state == State::Failed || operation.state == State::Unknown);
+        const float line_width = std::min(canvas_.em(0.1F), 0.25F * rect_.height);
+        Stroke stroke{is_failure ? canvas_.theme.trouble : canvas_.theme.client, line_width};
+        // A dashed outline means that it is not known when, or whether, the operation took effect.
+        if (!shows_outcome || operation.state == State::Unknown) stroke.dash = stroke.gap = canvas_.em(0.25F);
+        const float inset = line_width / 2;
+        canvas_.scene.shapes.emplace_back(Box{
+            .rect = {rect.x + inset, rect.y + inset, std::max(rect.width - line_width, 0.5F), rect.height - line_width},
+            .rounding = std::min(0.25F * rect.height, 0.3F * rect.width),
+            .fill = canvas_.theme.surface,
+            .stroke = stroke});
         canvas_.scene.hits.push_back({.target = ClientTarget{client}, .a = {}, .b = {}, .radius = 0, .rect = rect});
         canvas_.add_item(item_of(client, operation), rect);
-        write_label(operation, rect, trouble);
+        write_label(operation, rect, is_failure);
     }
 
-    void write_label(const Operation& operation, const Rect& rect, bool trouble) const {
+    void write_label(const Operation& operation, const Rect& rect, bool is_failure) const {
         const float size = crisp_size(canvas_.em(canvas_.view.presenting ? kNormalText : kSmallText));
         if (rect.height < 1.2F * size || operation.started > canvas_.now) return;
         const float right = std::min(rect.right(), canvas_.clamped_x(canvas_.now)); // the rest is darkened
@@ -150,7 +151,7 @@ class OperationPainter {
             if (text_width(label, size, Weight::SemiBold) > available_width) continue;
             write(canvas_.scene, {(rect.x + right) / 2, rect.center().y + 0.5F * kCapHeight * size}, label,
                   {size, Weight::SemiBold, Align::Center,
-                   trouble ? canvas_.theme.trouble_text : canvas_.theme.client_text});
+                   is_failure ? canvas_.theme.trouble_text : canvas_.theme.client_text});
             return;
         }
     }
@@ -158,14 +159,15 @@ class OperationPainter {
     // Emphasises failed and possibly failed operations that are too short for their own bars.
     void draw_incidents(const history::ClientOperations& client) const {
         const auto requested_before = [&](std::uint32_t index, sim::Time at) { return client.all[index].started < at; };
-        float last = -1e9F;
-        auto next = std::lower_bound(client.incidents.begin(), client.incidents.end(), canvas_.from, requested_before);
-        for (; next != client.incidents.end(); ++next) {
+        float last_x = -1e9F;
+        auto next =
+            std::lower_bound(client.unsuccessful.begin(), client.unsuccessful.end(), canvas_.from, requested_before);
+        for (; next != client.unsuccessful.end(); ++next) {
             const Operation& operation = client.all[*next];
             if (!canvas_.is_visible(operation.started) || operation.ended > canvas_.now) break;
             const float left = left_of(operation);
-            if (right_of(operation) - left >= kMinBarWidth || left - last < kMinBarWidth) continue;
-            last = left;
+            if (right_of(operation) - left >= kMinBarWidth || left - last_x < kMinBarWidth) continue;
+            last_x = left;
             canvas_.scene.shapes.emplace_back(Box{.rect = {left, rect_.y, kMinBarGap, rect_.height},
                                                   .rounding = 0,
                                                   .fill = canvas_.theme.trouble,
@@ -236,9 +238,9 @@ float height_of_operations(const TimelineCanvas& canvas) {
 
 void draw_operations(const TimelineCanvas& canvas) {
     if (canvas.operations_height <= 0) return;
-    const float above = canvas.em(kTopMargin);
-    const Rect rect{canvas.lanes.x, canvas.lanes.bottom() + above, canvas.lanes.width,
-                    canvas.operations_height - above};
+    const float top_margin = canvas.em(kTopMargin);
+    const Rect rect{canvas.lanes.x, canvas.lanes.bottom() + top_margin, canvas.lanes.width,
+                    canvas.operations_height - top_margin};
     const Rows rows = rows_of(canvas);
     const auto count = static_cast<float>(std::max<std::size_t>(rows.size(), 1));
     const float pitch = std::min(rect.height / count, canvas.em(kRowHeight));

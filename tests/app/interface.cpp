@@ -234,10 +234,10 @@ void Interface::pause_at(sim::Time at) {
 }
 
 const Interface::Item* Interface::find(std::string_view id) const {
-    const std::string with_mark = "###" + std::string(id);
+    const std::string with_hashes = "###" + std::string(id);
     const std::string plain(id);
     const auto matches = [&](const Item& item) {
-        return item.label == id || item.id == ImHashStr(with_mark.c_str(), 0, item.seed) ||
+        return item.label == id || item.id == ImHashStr(with_hashes.c_str(), 0, item.seed) ||
                item.id == ImHashStr(plain.c_str(), 0, item.seed);
     };
     const auto inside = std::ranges::find_if(items_, [&](const Item& item) { return item.visible && matches(item); });
@@ -348,16 +348,16 @@ render::Point Interface::on_stage(const render::Target& target) {
 void Interface::key(ImGuiKey key, ImGuiKeyChord modifiers) {
     ImGui::SetCurrentContext(imgui_);
     ImGuiIO& io = ImGui::GetIO();
-    const auto press = [&](bool down) {
+    const auto set_modifiers = [&](bool down) {
         for (const ImGuiKey modifier : {ImGuiMod_Ctrl, ImGuiMod_Shift, ImGuiMod_Alt}) {
             if ((modifiers & modifier) != 0) io.AddKeyEvent(modifier, down);
         }
     };
-    press(true);
+    set_modifiers(true);
     io.AddKeyEvent(key, true);
     run_frames(2);
     io.AddKeyEvent(key, false);
-    press(false);
+    set_modifiers(false);
     run_frames(2);
 }
 

@@ -40,7 +40,7 @@ struct Setup {
     app::Settings settings;
     ImVec2 size{1600, 1000};
     bool offers_last_run = false;
-    std::filesystem::path folder; // for settings and recording; a fresh one if empty
+    std::filesystem::path folder; // for settings and autosaves; a fresh one if empty
     std::optional<sim::Time> at;  // the time at which the scenario is paused
     std::string lesson = {};      // the name of a shipped lesson to open instead of the scenario
     app::OpenDesktopDialog open_desktop_dialog = {};

@@ -21,12 +21,12 @@ bool has_violation(const std::vector<Violation>& violations, Property property) 
     return std::ranges::find(violations, property, &Violation::property) != violations.end();
 }
 
-struct Guard {
+struct RuleAndProperty {
     Rule rule;
     Property property;
 };
 
-class WithoutRule : public ::testing::TestWithParam<Guard> {};
+class WithoutRule : public ::testing::TestWithParam<RuleAndProperty> {};
 
 TEST_P(WithoutRule, property_is_violated_in_some_schedule) {
     constexpr std::uint64_t kMaxSchedules = 1000;
@@ -39,25 +39,25 @@ TEST_P(WithoutRule, property_is_violated_in_some_schedule) {
     ADD_FAILURE() << raft::info(rule).id << " is disabled, but " << id_of(property) << " still holds";
 }
 
-INSTANTIATE_TEST_SUITE_P(Guards, WithoutRule,
-                         ::testing::Values(Guard{Rule::VoteOncePerTerm, Property::ElectionSafety},
-                                           Guard{Rule::LeadWithMajority, Property::ElectionSafety},
-                                           Guard{Rule::CountOnlyCurrentVotes, Property::ElectionSafety},
-                                           Guard{Rule::AppendOnlyAsLeader, Property::LogMatching},
-                                           Guard{Rule::AppendOnlyIfPreviousMatches, Property::LogMatching},
-                                           Guard{Rule::RemoveConflicts, Property::LogMatching},
-                                           Guard{Rule::VoteOnlyIfUpToDate, Property::LeaderCompleteness},
-                                           Guard{Rule::AppendOnlyFromCurrentTerm, Property::LeaderCompleteness},
-                                           Guard{Rule::CommitOnlyOnMajority, Property::LeaderCompleteness},
-                                           Guard{Rule::CommitBeforeChange, Property::LeaderCompleteness},
-                                           Guard{Rule::ChangeOneAtATime, Property::LeaderCompleteness},
-                                           Guard{Rule::VoteOnlyIfUpToDate, Property::StateMachineSafety},
-                                           Guard{Rule::CommitOnlyOnMajority, Property::StateMachineSafety},
-                                           Guard{Rule::AppendOnlyIfPreviousMatches, Property::StateMachineSafety}),
-                         [](const auto& test) {
-                             return std::string(raft::info(test.param.rule).id) + "_guards_" +
-                                    std::string(id_of(test.param.property));
-                         });
+INSTANTIATE_TEST_SUITE_P(
+    Guards, WithoutRule,
+    ::testing::Values(RuleAndProperty{Rule::VoteOncePerTerm, Property::ElectionSafety},
+                      RuleAndProperty{Rule::LeadWithMajority, Property::ElectionSafety},
+                      RuleAndProperty{Rule::CountOnlyCurrentVotes, Property::ElectionSafety},
+                      RuleAndProperty{Rule::AppendOnlyAsLeader, Property::LogMatching},
+                      RuleAndProperty{Rule::AppendOnlyIfPreviousMatches, Property::LogMatching},
+                      RuleAndProperty{Rule::RemoveConflicts, Property::LogMatching},
+                      RuleAndProperty{Rule::VoteOnlyIfUpToDate, Property::LeaderCompleteness},
+                      RuleAndProperty{Rule::AppendOnlyFromCurrentTerm, Property::LeaderCompleteness},
+                      RuleAndProperty{Rule::CommitOnlyOnMajority, Property::LeaderCompleteness},
+                      RuleAndProperty{Rule::CommitBeforeChange, Property::LeaderCompleteness},
+                      RuleAndProperty{Rule::ChangeOneAtATime, Property::LeaderCompleteness},
+                      RuleAndProperty{Rule::VoteOnlyIfUpToDate, Property::StateMachineSafety},
+                      RuleAndProperty{Rule::CommitOnlyOnMajority, Property::StateMachineSafety},
+                      RuleAndProperty{Rule::AppendOnlyIfPreviousMatches, Property::StateMachineSafety}),
+    [](const auto& test) {
+        return std::string(raft::info(test.param.rule).id) + "_guards_" + std::string(id_of(test.param.property));
+    });
 
 // A step may emit several events. The violation refers to the one that caused it.
 TEST(Violation, refers_to_the_event_that_caused_it) {
@@ -103,11 +103,11 @@ TEST(Violation, refers_to_the_right_step_among_consecutive_steps) {
     std::vector<std::uint64_t> grants;
     sim::Cursor cursor(config);
     Monitor monitor(cursor.world());
-    const auto listen = [&](const sim::World& world, const sim::TraceEvent& event) {
+    const auto listener = [&](const sim::World& world, const sim::TraceEvent& event) {
         monitor(world, event);
         if (event.node == 3 && sim::name_of(event) == "grants_vote") grants.push_back(event.number);
     };
-    cursor.play(sim::InputSequence(inputs), 70 * sim::kMillisecond, sim::Listener(listen, raft::TraceLevel::Events));
+    cursor.play(sim::InputSequence(inputs), 70 * sim::kMillisecond, sim::Listener(listener, raft::TraceLevel::Events));
     std::vector<std::uint64_t> repeated_votes;
     for (const Violation& violation : monitor.violations()) {
         if (violation.node == 3) repeated_votes.push_back(violation.event);
@@ -194,7 +194,7 @@ void play_late_reply(ManualCluster& cluster) {
     cluster.drop([&](const raft::Message& message) { return !is_reply_from_b(message); });
     ASSERT_EQ(cluster.node(B).log.last_index(), 2U);
 
-    cluster.elect(C, "CDE"); // term 2; it overwrites A's log, which then ends with its first entry
+    cluster.elect(C, "CDE"); // term 2; C overwrites A's log, which then holds only C's entry
     cluster.send_request(C, 3);
     cluster.fire(C);
     cluster.deliver_within("AC");
@@ -206,7 +206,7 @@ void play_late_reply(ManualCluster& cluster) {
     cluster.send_request(A, 4);
     cluster.fire(A);
     cluster.deliver_within("AD");
-    cluster.deliver(is_reply_from_b); // and now they arrive
+    cluster.deliver(is_reply_from_b); // B's delayed replies finally arrive
     cluster.drop_all();
 
     cluster.crash(C);
@@ -244,7 +244,7 @@ void play_two_changes(ManualCluster& cluster) {
     ASSERT_TRUE(cluster.is_leader(C));
 }
 
-TEST(TwoAtOnce, situation_loses_a_committed_entry_only_without_change_one_at_a_time) {
+TEST(RemoveTwoAtOnce, situation_loses_a_committed_entry_only_without_change_one_at_a_time) {
     for (const int nodes : {3, 5, 7, 9}) {
         for (const bool disabled : {false, true}) {
             sim::Config config;
@@ -255,7 +255,7 @@ TEST(TwoAtOnce, situation_loses_a_committed_entry_only_without_change_one_at_a_t
             sim::apply(world, sim::FireTimer{0}, sim::Listener(monitor));
             sim::apply(world, sim::Request{1, std::nullopt, {raft::Op::Set, 5}}, sim::Listener(monitor));
             sim::advance(world, sim::kSecond, sim::Listener(monitor));
-            const auto inputs = sim::inputs_for(sim::Situation::TwoAtOnce, world);
+            const auto inputs = sim::inputs_for(sim::Situation::RemoveTwoAtOnce, world);
             ASSERT_TRUE(inputs);
             for (const sim::Input& input : *inputs)
                 sim::apply(world, input, sim::Listener(monitor));

@@ -19,10 +19,10 @@ TEST(Properties, ids_are_unique) {
 
 TEST(ElectionSafety, second_leader_of_a_term_is_detected) {
     TamperedCluster cluster;
-    cluster.lead(A, 2);
-    cluster.follow(A, 2);
+    cluster.make_leader(A, 2);
+    cluster.make_follower(A, 2);
     ASSERT_TRUE(cluster.violations_of(Property::ElectionSafety).empty());
-    cluster.lead(B, 2);
+    cluster.make_leader(B, 2);
     ASSERT_EQ(cluster.violations_of(Property::ElectionSafety).size(), 1U)
         << "even after the first leader has stepped down";
     EXPECT_EQ(cluster.violations_of(Property::ElectionSafety)[0], (Violation{.property = Property::ElectionSafety,
@@ -35,9 +35,9 @@ TEST(ElectionSafety, second_leader_of_a_term_is_detected) {
 
 TEST(ElectionSafety, leaders_of_different_terms_are_fine) {
     TamperedCluster cluster;
-    cluster.lead(A, 3);
-    cluster.lead(B, 2);
-    cluster.lead(C, 4);
+    cluster.make_leader(A, 3);
+    cluster.make_leader(B, 2);
+    cluster.make_leader(C, 4);
     EXPECT_TRUE(cluster.violations_of(Property::ElectionSafety).empty()) << "an old leader may not know yet";
 }
 
@@ -45,7 +45,7 @@ TEST(LeaderAppendOnly, deleted_entry_is_detected) {
     TamperedCluster cluster;
     cluster.append(A, set_entry(1, 5));
     cluster.append(A, set_entry(1, 6));
-    cluster.lead(A, 1);
+    cluster.make_leader(A, 1);
     cluster.change(A, [](raft::Node& node) { node.log.remove_from(2); });
     ASSERT_EQ(cluster.violations_of(Property::LeaderAppendOnly).size(), 1U);
     EXPECT_EQ(cluster.violations_of(Property::LeaderAppendOnly)[0].index, 2U);
@@ -56,7 +56,7 @@ TEST(LeaderAppendOnly, deleted_entry_is_detected) {
 TEST(LeaderAppendOnly, overwritten_entry_is_detected) {
     TamperedCluster cluster;
     cluster.append(A, set_entry(1, 5));
-    cluster.lead(A, 1);
+    cluster.make_leader(A, 1);
     cluster.change(A, [](raft::Node& node) {
         node.log.remove_from(1);
         node.log.append(set_entry(1, 7));
@@ -67,10 +67,10 @@ TEST(LeaderAppendOnly, overwritten_entry_is_detected) {
     EXPECT_EQ(cluster.violations_of(Property::LeaderAppendOnly)[0].found, set_entry(1, 7));
 }
 
-TEST(LeaderAppendOnly, followers_may_remove) {
+TEST(LeaderAppendOnly, followers_may_remove_entries) {
     TamperedCluster cluster;
     cluster.append(A, set_entry(1, 5));
-    cluster.lead(A, 1);
+    cluster.make_leader(A, 1);
     cluster.change(A, [](raft::Node& node) {
         node.role = Role::Follower;
         node.log.remove_from(1);
@@ -95,7 +95,7 @@ TEST(LogMatching, same_entry_after_different_entries_is_detected) {
     cluster.append(A, set_entry(1, 5));
     cluster.append(B, set_entry(2, 6));
     ASSERT_TRUE(cluster.violations_of(Property::LogMatching).empty())
-        << "different terms at one index are no contradiction";
+        << "different terms at one index are not a violation";
     cluster.append(A, set_entry(3, 7));
     cluster.append(B, set_entry(3, 7));
     ASSERT_EQ(cluster.violations_of(Property::LogMatching).size(), 1U);
@@ -119,9 +119,9 @@ TEST(LogMatching, change_in_the_middle_of_a_log_is_detected) {
 TEST(LeaderCompleteness, leader_without_a_committed_entry_is_detected) {
     TamperedCluster cluster;
     cluster.append(A, set_entry(1, 5));
-    cluster.lead(A, 1);
+    cluster.make_leader(A, 1);
     cluster.commit(A, 1);
-    cluster.lead(B, 2);
+    cluster.make_leader(B, 2);
     ASSERT_EQ(cluster.violations_of(Property::LeaderCompleteness).size(), 1U);
     EXPECT_EQ(cluster.violations_of(Property::LeaderCompleteness)[0].node, B);
     EXPECT_EQ(cluster.violations_of(Property::LeaderCompleteness)[0].other, A);
@@ -135,17 +135,17 @@ TEST(LeaderCompleteness, leader_with_all_committed_entries_is_fine) {
     for (const NodeId id : {A, B})
         cluster.append(id, set_entry(1, 5));
     cluster.append(A, set_entry(1, 6));
-    cluster.lead(A, 1);
+    cluster.make_leader(A, 1);
     cluster.commit(A, 1);
-    cluster.lead(B, 2);
+    cluster.make_leader(B, 2);
     EXPECT_TRUE(cluster.violations_of(Property::LeaderCompleteness).empty()) << "the second entry was never committed";
 }
 
 TEST(LeaderCompleteness, entry_committed_after_the_election_is_detected) {
     TamperedCluster cluster;
     cluster.append(A, set_entry(1, 5));
-    cluster.lead(A, 1);
-    cluster.lead(B, 2);
+    cluster.make_leader(A, 1);
+    cluster.make_leader(B, 2);
     ASSERT_TRUE(cluster.violations_of(Property::LeaderCompleteness).empty());
     cluster.commit(A, 1);
     ASSERT_EQ(cluster.violations_of(Property::LeaderCompleteness).size(), 1U)
@@ -153,12 +153,12 @@ TEST(LeaderCompleteness, entry_committed_after_the_election_is_detected) {
     EXPECT_EQ(cluster.violations_of(Property::LeaderCompleteness)[0].node, B);
 }
 
-TEST(LeaderCompleteness, leader_of_a_lower_term_needs_nothing_of_higher_terms) {
+TEST(LeaderCompleteness, leader_of_a_lower_term_may_lack_entries_committed_in_higher_terms) {
     TamperedCluster cluster;
     cluster.append(A, set_entry(3, 5));
-    cluster.lead(A, 3);
+    cluster.make_leader(A, 3);
     cluster.commit(A, 1);
-    cluster.lead(B, 2);
+    cluster.make_leader(B, 2);
     EXPECT_TRUE(cluster.violations_of(Property::LeaderCompleteness).empty());
 }
 
@@ -187,7 +187,7 @@ TEST(StateMachineSafety, another_entry_applied_after_a_restart_is_detected) {
     ASSERT_EQ(cluster.violations_of(Property::StateMachineSafety).size(), 1U);
 }
 
-TEST(StateMachineSafety, restarted_node_applies_the_same_again) {
+TEST(StateMachineSafety, restarted_node_may_apply_the_same_entries_again) {
     TamperedCluster cluster;
     cluster.append(A, set_entry(1, 5));
     cluster.commit(A, 1);
@@ -199,10 +199,10 @@ TEST(StateMachineSafety, restarted_node_applies_the_same_again) {
 TEST(Monitor, can_be_created_in_the_middle_of_a_run) {
     TamperedCluster cluster;
     cluster.append(A, set_entry(1, 5));
-    cluster.lead(A, 1);
+    cluster.make_leader(A, 1);
     cluster.commit(A, 1);
     Monitor late(cluster.world());
-    cluster.lead(B, 2);
+    cluster.make_leader(B, 2);
     const raft::NodeEvent node_event;
     const sim::InFlight vote(1, {.from = C, .to = B, .term = 2, .body = raft::RequestVoteReply{.vote_granted = true}});
     const sim::MessageEvent sent{sim::MessageEvent::Kind::Sent, vote};

@@ -14,7 +14,7 @@ constexpr sim::Time kMs = sim::kMillisecond;
 
 // The leader A is isolated, and the others elect a new leader as soon as they may. Meanwhile clients keep writing to
 // the newest leader and reading from A.
-Schedule cut_off_leader(int clock_of_leader, int clock_of_others, std::uint64_t seed) {
+Schedule isolated_leader_schedule(int clock_of_leader, int clock_of_others, std::uint64_t seed) {
     Schedule schedule;
     schedule.config.options.nodes = 3;
     schedule.config.options.replicate = raft::Replicate::AtOnce;
@@ -37,7 +37,7 @@ Schedule cut_off_leader(int clock_of_leader, int clock_of_others, std::uint64_t 
 
 bool reads_are_stale(int clock_of_leader, int clock_of_others) {
     for (std::uint64_t seed = 0; seed < 25; ++seed) {
-        const Schedule schedule = cut_off_leader(clock_of_leader, clock_of_others, seed);
+        const Schedule schedule = isolated_leader_schedule(clock_of_leader, clock_of_others, seed);
         const auto found = find_failure(schedule, play(schedule));
         if (!found) continue;
         EXPECT_EQ(found->failure_id, kNotLinearizable);

@@ -93,7 +93,7 @@ TEST(Linearizability, many_unanswered_commands_are_searched_quickly) {
     EXPECT_FALSE(is_linearizable(operations)) << "no sum of them is odd";
 }
 
-TEST(Linearizability, long_history_is_quick) {
+TEST(Linearizability, long_history_is_checked_quickly) {
     std::vector<Operation> operations;
     for (std::uint64_t i = 0; i < 2000; ++i)
         operations.push_back(completed(4 * i + 1, 4 * i + 7, {Op::Add, 1}, static_cast<std::int64_t>(i + 1)));

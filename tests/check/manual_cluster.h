@@ -41,7 +41,7 @@ class ManualCluster {
     }
     // Each request uses a new client, so that it does not wait for an earlier one.
     void send_request(NodeId id, std::int64_t number) {
-        apply(sim::Request{++clients_, id, {raft::Op::Set, number}});
+        apply(sim::Request{++client_count_, id, {raft::Op::Set, number}});
         deliver([](const raft::Message& message) { return message.from == raft::kClientSide; });
     }
 
@@ -105,7 +105,7 @@ class ManualCluster {
 
     sim::World world_;
     Monitor monitor_{world_};
-    raft::ClientId clients_ = 0;
+    raft::ClientId client_count_ = 0;
 };
 
 } // namespace check::testing

@@ -17,7 +17,7 @@ TEST(RandomSchedules, have_every_kind_of_input) {
             drawn.insert(sim::name_of(input.input));
     }
     sim::any_input_kind([&]<class Kind>(const Kind*) {
-        EXPECT_TRUE(drawn.contains(sim::InputForm<Kind>::kName)) << sim::InputForm<Kind>::kName;
+        EXPECT_TRUE(drawn.contains(sim::InputSchema<Kind>::kName)) << sim::InputSchema<Kind>::kName;
         return false;
     });
 }

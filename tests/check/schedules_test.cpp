@@ -59,7 +59,7 @@ void expect_correct_results(const Trial& trial, const raft::Node& leader) {
 }
 
 // A node's state equals the result of applying its log, even if it came from a snapshot.
-void expect_state_of_log(const sim::World& world) {
+void expect_state_matches_log(const sim::World& world) {
     for (const sim::Server& server : world.servers) {
         raft::StateMachine machine;
         for (const raft::Entry& entry : server.node.log.entries().first(server.node.last_applied))
@@ -82,9 +82,9 @@ TEST_P(Schedules, with_all_rules_are_safe_then_live) {
             FAIL() << describe(*shrink(schedule));
         }
         expect_no_entry_twice(trial.end);
-        expect_state_of_log(trial.end);
+        expect_state_matches_log(trial.end);
         const auto leader = sim::current_leader(trial.end);
-        ASSERT_TRUE(leader.has_value()) << "there is no leader after the calm";
+        ASSERT_TRUE(leader.has_value()) << "there is no leader after the calm phase";
         expect_correct_results(trial, trial.end.servers[*leader].node);
         if (HasFailure()) return;
     }
@@ -195,7 +195,7 @@ TEST(Schedule, every_rule_both_holds_and_fails) {
         held.insert_all(played.end.scratch.effects.seen_held);
         failed.insert_all(played.end.scratch.effects.seen_failed);
     }
-    for (const raft::RuleInfo& rule : raft::kRules) {
+    for (const raft::RuleInfo& rule : raft::kFigure2Rules) {
         EXPECT_TRUE(held.contains(rule.rule)) << rule.id;
         EXPECT_TRUE(failed.contains(rule.rule)) << rule.id;
     }

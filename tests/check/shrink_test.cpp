@@ -30,24 +30,24 @@ class Shrink : public ::testing::TestWithParam<Rule> {};
 TEST_P(Shrink, result_has_the_same_failure_and_is_minimal) {
     const Schedule original = failing_schedule(GetParam());
     const auto finding = find_failure(original, play(original));
-    const auto small = shrink(original);
-    ASSERT_TRUE(small.has_value());
-    EXPECT_EQ(small->finding.failure_id, finding->failure_id);
-    EXPECT_EQ(find_failure(small->schedule, play(small->schedule)), small->finding)
+    const auto shrunk = shrink(original);
+    ASSERT_TRUE(shrunk.has_value());
+    EXPECT_EQ(shrunk->finding.failure_id, finding->failure_id);
+    EXPECT_EQ(find_failure(shrunk->schedule, play(shrunk->schedule)), shrunk->finding)
         << "the reported finding is reproducible";
-    Schedule with_rule = small->schedule;
+    Schedule with_rule = shrunk->schedule;
     with_rule.config.options.disabled_rules = {};
     EXPECT_FALSE(find_failure(with_rule, play(with_rule))) << "the disabled rule is the cause";
-    EXPECT_LE(small->schedule.inputs.size(), original.inputs.size());
-    EXPECT_LE(small->schedule.config.options.nodes, original.config.options.nodes);
-    EXPECT_LE(small->schedule.until, original.until);
-    EXPECT_LE(small->schedule.inputs.size(), 20U);
-    for (std::size_t i = 0; i < small->schedule.inputs.size(); ++i) {
-        if (small->schedule.inputs[i].at >= small->schedule.calm_from) break;
-        Schedule reduced = small->schedule;
+    EXPECT_LE(shrunk->schedule.inputs.size(), original.inputs.size());
+    EXPECT_LE(shrunk->schedule.config.options.nodes, original.config.options.nodes);
+    EXPECT_LE(shrunk->schedule.until, original.until);
+    EXPECT_LE(shrunk->schedule.inputs.size(), 20U);
+    for (std::size_t i = 0; i < shrunk->schedule.inputs.size(); ++i) {
+        if (shrunk->schedule.inputs[i].at >= shrunk->schedule.calm_from) break;
+        Schedule reduced = shrunk->schedule;
         reduced.inputs.erase(reduced.inputs.begin() + static_cast<std::ptrdiff_t>(i));
         const auto remaining = find_failure(reduced, play(reduced));
-        EXPECT_TRUE(!remaining || remaining->failure_id != finding->failure_id) << "input " << i << " is of no use";
+        EXPECT_TRUE(!remaining || remaining->failure_id != finding->failure_id) << "input " << i << " is unnecessary";
     }
 }
 
@@ -79,9 +79,9 @@ TEST(Shrink, passing_schedule_is_not_shrunk) {
 }
 
 TEST(Shrink, stops_at_the_trial_limit) {
-    const auto small = shrink(failing_schedule(Rule::VoteOncePerTerm), 5);
-    ASSERT_TRUE(small.has_value());
-    EXPECT_LE(small->trials, 5);
+    const auto shrunk = shrink(failing_schedule(Rule::VoteOncePerTerm), 5);
+    ASSERT_TRUE(shrunk.has_value());
+    EXPECT_LE(shrunk->trials, 5);
 }
 
 } // namespace

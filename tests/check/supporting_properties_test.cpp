@@ -12,7 +12,7 @@ namespace {
 TEST(StateAfterSnapshot, must_equal_the_result_of_applying_the_entries) {
     for (const std::int64_t value : {5, 6}) {
         TamperedCluster cluster(1);
-        cluster.lead(A, 1);
+        cluster.make_leader(A, 1);
         cluster.append(A, set_entry(1, 5));
         cluster.change(A, [&](raft::Node& node) {
             node.commit_index = node.last_applied = 1;
@@ -53,9 +53,9 @@ TEST(OneVotePerTerm, vote_in_each_term_is_fine) {
 
 TEST(TermsOnlyGrow, term_forgotten_over_a_crash_is_detected) {
     TamperedCluster cluster;
-    cluster.follow(C, 3);
+    cluster.make_follower(C, 3);
     cluster.restart(C);
-    cluster.follow(C, 2);
+    cluster.make_follower(C, 2);
     ASSERT_EQ(cluster.violations().size(), 1U);
     EXPECT_EQ(cluster.violations()[0].property, Property::TermsOnlyGrow);
 }
@@ -63,7 +63,7 @@ TEST(TermsOnlyGrow, term_forgotten_over_a_crash_is_detected) {
 TEST(ElectedByMajority, leader_with_too_few_votes_is_detected) {
     TamperedCluster cluster(5);
     cluster.vote(B, 2, A);
-    cluster.lead_without_votes(A, 2);
+    cluster.make_leader_without_votes(A, 2);
     ASSERT_EQ(cluster.violations().size(), 1U);
     EXPECT_EQ(cluster.violations()[0].property, Property::ElectedByMajority);
     EXPECT_EQ(cluster.violations()[0].node, A);
@@ -74,15 +74,15 @@ TEST(ElectedByMajority, voters_now_in_a_later_term_still_count) {
     cluster.vote(B, 2, A);
     cluster.vote(C, 2, A);
     cluster.vote(B, 3, D);
-    cluster.follow(C, 4);
-    cluster.lead_without_votes(A, 2);
+    cluster.make_follower(C, 4);
+    cluster.make_leader_without_votes(A, 2);
     EXPECT_TRUE(cluster.violations().empty());
 }
 
 TEST(ElectedByMajority, votes_of_another_term_do_not_count) {
     TamperedCluster cluster(3);
     cluster.vote(B, 2, A);
-    cluster.lead_without_votes(A, 3);
+    cluster.make_leader_without_votes(A, 3);
     EXPECT_EQ(cluster.violations_of(Property::ElectedByMajority).size(), 1U);
 }
 
@@ -105,9 +105,9 @@ TEST(StoredByMajority, commit_without_majority_is_detected) {
     TamperedCluster cluster(4);
     cluster.append(A, set_entry(1, 5));
     cluster.append(B, set_entry(1, 5));
-    cluster.lead(A, 1);
+    cluster.make_leader(A, 1);
     cluster.commit(A, 1);
-    ASSERT_EQ(cluster.violations().size(), 1U) << "two of four are no majority";
+    ASSERT_EQ(cluster.violations().size(), 1U) << "two of four are not a majority";
     EXPECT_EQ(cluster.violations()[0].property, Property::StoredByMajority);
     EXPECT_EQ(cluster.violations()[0].index, 1U);
     EXPECT_EQ(cluster.violations()[0].expected, set_entry(1, 5));
@@ -117,7 +117,7 @@ TEST(StoredByMajority, committed_entry_that_a_disk_loses_is_detected) {
     TamperedCluster cluster;
     for (const NodeId id : {A, B})
         cluster.append(id, set_entry(1, 5));
-    cluster.lead(A, 1);
+    cluster.make_leader(A, 1);
     cluster.commit(A, 1);
     ASSERT_TRUE(cluster.violations().empty());
     cluster.change(B, [](raft::Node& node) { node.log.remove_from(1); });
@@ -127,18 +127,18 @@ TEST(StoredByMajority, committed_entry_that_a_disk_loses_is_detected) {
     EXPECT_EQ(cluster.violations()[0].other, A);
 }
 
-TEST(StoredByMajority, minority_may_lose_it) {
+TEST(StoredByMajority, minority_may_lose_a_committed_entry) {
     TamperedCluster cluster;
     for (const NodeId id : {A, B, C})
         cluster.append(id, set_entry(1, 5));
-    cluster.lead(A, 1);
+    cluster.make_leader(A, 1);
     cluster.commit(A, 1);
     cluster.change(C, [](raft::Node& node) { node.log.remove_from(1); });
     EXPECT_TRUE(cluster.violations().empty());
 }
 
 // The following tests cover messages that are sent before the write completes.
-raft::Message granting(NodeId voter, raft::Term term, NodeId candidate) {
+raft::Message vote_reply(NodeId voter, raft::Term term, NodeId candidate) {
     return {.from = voter, .to = candidate, .term = term, .body = raft::RequestVoteReply{.vote_granted = true}};
 }
 
@@ -146,7 +146,7 @@ TEST(StoredBeforeSent, vote_sent_before_it_is_written_is_detected) {
     TamperedCluster cluster;
     cluster.change_unstored(C, [](raft::Node& node) { node.current_term = 2, node.voted_for = A; });
     ASSERT_TRUE(cluster.violations().empty()) << "unwritten state is fine until it is sent";
-    cluster.send(granting(C, 2, A));
+    cluster.send(vote_reply(C, 2, A));
     ASSERT_EQ(cluster.violations().size(), 1U);
     EXPECT_EQ(cluster.violations()[0].property, Property::StoredBeforeSent);
     EXPECT_EQ(cluster.violations()[0].node, C);
@@ -155,18 +155,18 @@ TEST(StoredBeforeSent, vote_sent_before_it_is_written_is_detected) {
 
 TEST(StoredBeforeSent, unwritten_vote_in_a_written_term_is_detected) {
     TamperedCluster cluster;
-    cluster.follow(C, 2);
+    cluster.make_follower(C, 2);
     cluster.change_unstored(C, [](raft::Node& node) { node.voted_for = A; });
-    cluster.send(granting(C, 2, A));
+    cluster.send(vote_reply(C, 2, A));
     EXPECT_EQ(cluster.violations_of(Property::StoredBeforeSent).size(), 1U);
 }
 
 TEST(StoredBeforeSent, acknowledgment_and_candidacy_before_the_disk_has_them_are_detected) {
     TamperedCluster cluster;
-    cluster.follow(B, 1);
+    cluster.make_follower(B, 1);
     cluster.change_unstored(B, [](raft::Node& node) { node.log.append(set_entry(1, 5)); });
-    const raft::AppendEntriesReply accepts{.success = true, .prev_log_index = 0, .match_index = 1};
-    cluster.send({.from = B, .to = A, .term = 1, .body = accepts});
+    const raft::AppendEntriesReply acknowledgment{.success = true, .prev_log_index = 0, .match_index = 1};
+    cluster.send({.from = B, .to = A, .term = 1, .body = acknowledgment});
     EXPECT_EQ(cluster.violations_of(Property::StoredBeforeSent).size(), 1U);
     cluster.change_unstored(C, [](raft::Node& node) { node.current_term = 2, node.voted_for = C; });
     cluster.send({.from = C, .to = A, .term = 2, .body = raft::RequestVote{}});
@@ -177,7 +177,7 @@ TEST(StoredBeforeSent, acknowledgment_and_candidacy_before_the_disk_has_them_are
 TEST(StoredBeforeSent, unwritten_entries_are_detected_unless_send_while_writing_is_enabled) {
     for (const raft::RuleSet extensions : {raft::RuleSet(), raft::RuleSet{raft::Rule::SendWhileWriting}}) {
         TamperedCluster cluster(3, extensions);
-        cluster.lead(A, 1);
+        cluster.make_leader(A, 1);
         cluster.change_unstored(A, [](raft::Node& node) { node.log.append(set_entry(1, 5)); });
         const raft::AppendEntries request{.entries = cluster.world().servers[A].node.log.slice_from(1)};
         cluster.send({.from = A, .to = B, .term = 1, .body = request});
@@ -188,7 +188,7 @@ TEST(StoredBeforeSent, unwritten_entries_are_detected_unless_send_while_writing_
 TEST(StoredBeforeSent, disk_in_a_later_term_is_fine) {
     TamperedCluster cluster;
     cluster.change(C, [](raft::Node& node) { node.current_term = 3; });
-    cluster.send(granting(C, 2, A));
+    cluster.send(vote_reply(C, 2, A));
     EXPECT_TRUE(cluster.violations().empty()) << "it will never vote in that term again";
 }
 
@@ -203,7 +203,7 @@ TEST(OneVotePerTerm, unsent_vote_lost_in_a_crash_does_not_count) {
 TEST(ElectedByMajority, unsent_vote_does_not_count) {
     TamperedCluster cluster;
     cluster.change(C, [](raft::Node& node) { node.current_term = 2, node.voted_for = A; });
-    cluster.lead_without_votes(A, 2);
+    cluster.make_leader_without_votes(A, 2);
     EXPECT_EQ(cluster.violations_of(Property::ElectedByMajority).size(), 1U);
 }
 
@@ -212,7 +212,7 @@ TEST(NodeInOrder, decreasing_or_inconsistent_indexes_are_detected) {
         TamperedCluster cluster;
         for (const NodeId id : {A, B, C})
             cluster.append(id, set_entry(1, 5));
-        cluster.lead(A, 1);
+        cluster.make_leader(A, 1);
         cluster.change(A, before);
         EXPECT_TRUE(cluster.violations().empty());
         cluster.change(A, after);
@@ -246,10 +246,10 @@ TEST(NodeInOrder, restart_may_reset_the_indexes) {
     TamperedCluster cluster;
     for (const NodeId id : {A, B})
         cluster.append(id, set_entry(1, 5));
-    cluster.lead(A, 1);
+    cluster.make_leader(A, 1);
     cluster.commit(A, 1);
     cluster.restart(A);
-    cluster.follow(A, 1);
+    cluster.make_follower(A, 1);
     EXPECT_TRUE(cluster.violations().empty());
 }
 

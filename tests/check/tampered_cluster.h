@@ -40,14 +40,14 @@ class TamperedCluster {
         change(id, [&](raft::Node& node) { node.log.append(entry); });
     }
     // Makes `id` the leader, with the votes of all nodes that are in a lower term and are not leaders.
-    void lead(NodeId id, raft::Term term) {
+    void make_leader(NodeId id, raft::Term term) {
         for (NodeId voter = 0; voter < world_.node_count(); ++voter) {
             const raft::Node& node = world_.servers[voter].node;
             if (voter != id && node.role != Role::Leader && node.current_term < term) vote(voter, term, id);
         }
-        lead_without_votes(id, term);
+        make_leader_without_votes(id, term);
     }
-    void lead_without_votes(NodeId id, raft::Term term) {
+    void make_leader_without_votes(NodeId id, raft::Term term) {
         change(id, [&](raft::Node& node) {
             node.current_term = term;
             node.voted_for = id;
@@ -68,7 +68,7 @@ class TamperedCluster {
         const sim::InFlight sent(1, raft::Message(message));
         emit(message.from, sim::MessageEvent{sim::MessageEvent::Kind::Sent, sent});
     }
-    void follow(NodeId id, raft::Term term) {
+    void make_follower(NodeId id, raft::Term term) {
         change(id, [&](raft::Node& node) {
             node.current_term = term;
             node.role = Role::Follower;
@@ -99,9 +99,9 @@ class TamperedCluster {
     const sim::World& world() const { return world_; }
 
   private:
-    void emit(NodeId id, const decltype(sim::TraceEvent::payload)& what) {
+    void emit(NodeId id, const decltype(sim::TraceEvent::payload)& payload) {
         ++world_.events;
-        monitor_.observe(world_, {.at = world_.now, .number = world_.events, .node = id, .payload = what});
+        monitor_.observe(world_, {.at = world_.now, .number = world_.events, .node = id, .payload = payload});
     }
 
     sim::World world_;

@@ -56,7 +56,7 @@ class WorldInvariants {
         ASSERT_LE(node.commit_index, node.log.last_index());
         ASSERT_EQ(node.last_applied, node.commit_index) << "what is committed is applied in the same step";
         if (std::holds_alternative<sim::InputApplied>(event.payload)) {
-            previous.commit_index = node.commit_index; // perhaps a crash
+            previous.commit_index = node.commit_index; // an input may be a crash, which resets commit_index
         } else {
             ASSERT_GE(node.commit_index, previous.commit_index) << "commit_index never decreases";
             previous.commit_index = node.commit_index;

@@ -51,7 +51,7 @@ void for_each_kind(const std::variant<Kinds...>*, const auto& act) {
 
 TEST_F(Coverage, every_input_is_used_with_all_its_fields) {
     for_each_kind(static_cast<const sim::Input*>(nullptr), [&]<class Kind>(const Kind& input) {
-        expect("\"do\": \"" + std::string(sim::InputForm<Kind>::kName) + '"');
+        expect("\"do\": \"" + std::string(sim::InputSchema<Kind>::kName) + '"');
         sim::each_field(input, [&](std::string_view name, const auto&) { expect_name(name); });
     });
 }

@@ -52,7 +52,7 @@ std::string worlds_of(const std::string& name, const lesson::CompiledLesson& les
 
 std::string worlds_of(const std::string& name, const app::OpenedFile& opened) {
     if (const auto* scenario = std::get_if<file::Scenario>(&opened)) return worlds_of(name, *scenario);
-    if (const auto* events = std::get_if<app::RunOfEvents>(&opened)) return worlds_of(name, events->scenario);
+    if (const auto* events = std::get_if<app::EventFileRun>(&opened)) return worlds_of(name, events->scenario);
     if (const auto* lesson = std::get_if<lesson::CompiledLesson>(&opened)) return worlds_of(name, *lesson);
     return {};
 }

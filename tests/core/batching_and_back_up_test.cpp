@@ -35,7 +35,7 @@ TEST(MaxEntries, replicate_at_once_sends_next_batch_on_acknowledgment) {
     node.options.replicate = Replicate::AtOnce;
     node.next_index[B] = 2;
     const AppendEntriesReply first{.success = true, .prev_log_index = 1, .match_index = 3};
-    EXPECT_EQ(only<AppendEntries>(receive(node, B, 3, first)).prev_log_index, 3U);
+    EXPECT_EQ(only_message<AppendEntries>(receive(node, B, 3, first)).prev_log_index, 3U);
     EXPECT_TRUE(receive(node, B, 3, first).messages.empty()) << "a duplicated reply sends nothing";
     const AppendEntriesReply last{.success = true, .prev_log_index = 3, .match_index = 5};
     EXPECT_TRUE(receive(node, B, 3, last).messages.empty());
@@ -57,48 +57,49 @@ int count_rejections(const std::vector<Term>& follower_log, BackUp back_up) {
     int rejections = 0;
     AppendEntries request = sent_to<AppendEntries>(fire_timer(sender), B);
     while (rejections < 100) {
-        const auto reply = only<AppendEntriesReply>(receive(receiver, A, 8, request));
+        const auto reply = only_message<AppendEntriesReply>(receive(receiver, A, 8, request));
         const Effects out = receive(sender, B, 8, reply);
         if (reply.success) break;
         ++rejections;
-        request = only<AppendEntries>(out);
+        request = only_message<AppendEntries>(out);
     }
     EXPECT_EQ(first_difference(sender.log, receiver.log), 11U);
     EXPECT_EQ(sender.match_index[B], 10U);
     return rejections;
 }
 
-const std::vector<Term> kOneMissing{1, 1, 1, 4, 4, 5, 5, 6, 6};       // (a)
-const std::vector<Term> kManyMissing{1, 1, 1, 4};                     // (b)
-const std::vector<Term> kOneMore{1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6};    // (c)
-const std::vector<Term> kOtherTail{1, 1, 1, 4, 4, 4, 4};              // (e)
-const std::vector<Term> kOtherTerms{1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3}; // (f)
+const std::vector<Term> kOneMissing{1, 1, 1, 4, 4, 5, 5, 6, 6};             // (a)
+const std::vector<Term> kManyMissing{1, 1, 1, 4};                           // (b)
+const std::vector<Term> kOneExtra{1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6};         // (c)
+const std::vector<Term> kConflictingTail{1, 1, 1, 4, 4, 4, 4};              // (e)
+const std::vector<Term> kConflictingTerms{1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3}; // (f)
 
 TEST(BackUp, by_one_needs_a_rejection_per_entry) {
     EXPECT_EQ(count_rejections(kOneMissing, BackUp::ByOne), 1);
     EXPECT_EQ(count_rejections(kManyMissing, BackUp::ByOne), 1) << "a short log takes one step";
-    EXPECT_EQ(count_rejections(kOneMore, BackUp::ByOne), 0);
-    EXPECT_EQ(count_rejections(kOtherTail, BackUp::ByOne), 3);
-    EXPECT_EQ(count_rejections(kOtherTerms, BackUp::ByOne), 7);
+    EXPECT_EQ(count_rejections(kOneExtra, BackUp::ByOne), 0);
+    EXPECT_EQ(count_rejections(kConflictingTail, BackUp::ByOne), 3);
+    EXPECT_EQ(count_rejections(kConflictingTerms, BackUp::ByOne), 7);
 }
 
 TEST(BackUp, by_term_bypasses_the_conflicting_terms_at_once) {
     EXPECT_EQ(count_rejections(kOneMissing, BackUp::ByTerm), 1);
     EXPECT_EQ(count_rejections(kManyMissing, BackUp::ByTerm), 1);
-    EXPECT_EQ(count_rejections(kOneMore, BackUp::ByTerm), 0);
-    EXPECT_EQ(count_rejections(kOtherTail, BackUp::ByTerm), 2) << "one step to the end of its log, one for term 4";
-    EXPECT_EQ(count_rejections(kOtherTerms, BackUp::ByTerm), 1);
+    EXPECT_EQ(count_rejections(kOneExtra, BackUp::ByTerm), 0);
+    EXPECT_EQ(count_rejections(kConflictingTail, BackUp::ByTerm), 2)
+        << "one step to the end of its log, one for term 4";
+    EXPECT_EQ(count_rejections(kConflictingTerms, BackUp::ByTerm), 1);
 }
 
-TEST(BackUp, by_term_refusal_names_the_conflicting_term_and_its_first_index) {
-    Node node = follower(8, kOtherTerms);
+TEST(BackUp, by_term_rejection_reports_the_conflicting_term_and_its_first_index) {
+    Node node = follower(8, kConflictingTerms);
     node.options.back_up = BackUp::ByTerm;
     AppendEntries request{.prev_log_index = 10, .prev_log_term = 6, .leader_commit = 0, .entries = {}};
-    AppendEntriesReply reply = only<AppendEntriesReply>(receive(node, B, 8, request));
+    AppendEntriesReply reply = only_message<AppendEntriesReply>(receive(node, B, 8, request));
     EXPECT_EQ(reply.conflict_term, 3U);
     EXPECT_EQ(reply.conflict_index, 7U);
     request.prev_log_index = 12;
-    reply = only<AppendEntriesReply>(receive(node, B, 8, request));
+    reply = only_message<AppendEntriesReply>(receive(node, B, 8, request));
     EXPECT_EQ(reply.conflict_term, 0U) << "there is nothing at 12";
     EXPECT_EQ(reply.last_log_index, 11U);
 }
@@ -115,7 +116,7 @@ TEST(BackUp, by_term_retries_after_the_leaders_last_entry_of_that_term) {
                                                    .conflict_term = 2,
                                                    .conflict_index = 2});
     EXPECT_EQ(node.next_index[B], 4U);
-    EXPECT_EQ(only<AppendEntries>(out).prev_log_index, 3U);
+    EXPECT_EQ(only_message<AppendEntries>(out).prev_log_index, 3U);
 }
 
 TEST(BackUp, by_term_never_backs_up_below_match_index) {

@@ -23,29 +23,29 @@ TEST(AppendOnlyAsLeader, follower_redirects_to_the_leader) {
     const Node before = node;
     const Effects out = send_request(node, 1);
     EXPECT_TRUE(rule_failed(out, Rule::AppendOnlyAsLeader));
-    EXPECT_EQ(only<ClientReply>(out),
+    EXPECT_EQ(only_message<ClientReply>(out),
               (ClientReply{.client = kClient, .request = 1, .outcome = Outcome::NotLeader, .leader = C, .result = 0}));
     EXPECT_EQ(node, before);
 }
 
 TEST(AppendOnlyAsLeader, candidate_redirects_without_a_leader_hint) {
     Node node = candidate(3);
-    const auto reply = only<ClientReply>(send_request(node, 1));
+    const auto reply = only_message<ClientReply>(send_request(node, 1));
     EXPECT_EQ(reply.outcome, Outcome::NotLeader);
     EXPECT_EQ(reply.leader, kNobody);
 }
 
 TEST(AppendOnlyAsLeader, when_disabled_followers_append_on_their_own) {
-    Node node = without(Rule::AppendOnlyAsLeader, follower(3));
+    Node node = with_disabled(Rule::AppendOnlyAsLeader, follower(3));
     send_request(node, 1);
     EXPECT_EQ(node.log.last_index(), 1U);
 }
 
 TEST(AppendOnlyAsLeader, when_disabled_still_appends_nothing_in_term_zero) {
-    Node node = without(Rule::AppendOnlyAsLeader, Node{.options = {.nodes = 3}});
+    Node node = with_disabled(Rule::AppendOnlyAsLeader, Node{.options = {.nodes = 3}});
     const Effects out = receive(node, kClientSide, 0, ClientRequest{1, 1, {Op::Set, 5}});
     EXPECT_EQ(node.log.last_index(), 0U);
-    EXPECT_EQ(only<ClientReply>(out).outcome, Outcome::NotLeader);
+    EXPECT_EQ(only_message<ClientReply>(out).outcome, Outcome::NotLeader);
     EXPECT_TRUE(event_of(out, NodeEventKind::RedirectsClient).ignored.empty());
 }
 
@@ -80,7 +80,7 @@ TEST(AppendRequestOnce, retry_from_earlier_term_is_appended_again_and_answered_o
 
     const Effects committed = receive(
         node, B, 3, AppendEntriesReply{.success = true, .prev_log_index = 0, .match_index = 2, .last_log_index = 0});
-    EXPECT_EQ(only<ClientReply>(committed),
+    EXPECT_EQ(only_message<ClientReply>(committed),
               (ClientReply{.client = kClient, .request = 1, .outcome = Outcome::Done, .leader = A, .result = 4}));
     EXPECT_EQ(node.machine.value, 4) << "the second entry changes nothing";
     EXPECT_EQ(node.last_applied, 2U);
@@ -106,11 +106,11 @@ TEST(AppendRequestOnce, request_pending_since_earlier_term_is_answered_once) {
     EXPECT_EQ(node.pending_requests, (std::vector<PendingRequest>{{.index = 2, .client = kClient, .request = 1}}));
     const Effects out = receive(
         node, B, 4, AppendEntriesReply{.success = true, .prev_log_index = 0, .match_index = 2, .last_log_index = 0});
-    EXPECT_EQ(only<ClientReply>(out).result, 4);
+    EXPECT_EQ(only_message<ClientReply>(out).result, 4);
     EXPECT_TRUE(node.pending_requests.empty());
 }
 
-TEST(AppendRequestOnce, an_entry_of_a_newer_request_does_not_hide_the_retry) {
+TEST(AppendRequestOnce, retry_is_recognized_after_another_clients_request) {
     Node node = leader(3, {}, 3);
     send_request(node, 1, {Op::Add, 4});
     send_request(node, 1, {Op::Add, 9}, kClient + 1);
@@ -125,13 +125,13 @@ TEST(AppendRequestOnce, retry_of_applied_request_gets_the_original_result) {
     send_request(node, 1, {Op::Add, 10}, kClient + 1);
     const Effects out = send_request(node, 1, {Op::Add, 4});
     EXPECT_TRUE(rule_failed(out, Rule::AppendRequestOnce));
-    EXPECT_EQ(only<ClientReply>(out),
+    EXPECT_EQ(only_message<ClientReply>(out),
               (ClientReply{.client = kClient, .request = 1, .outcome = Outcome::Done, .leader = A, .result = 4}));
     EXPECT_EQ(node.machine.value, 14);
     EXPECT_EQ(node.log.last_index(), 2U);
 }
 
-TEST(AppendRequestOnce, same_number_of_another_client_is_another_request) {
+TEST(AppendRequestOnce, same_request_number_from_another_client_is_a_new_request) {
     Node node = leader(3);
     send_request(node, 1, {Op::Add, 1}, 1);
     send_request(node, 1, {Op::Add, 1}, 2);
@@ -139,7 +139,7 @@ TEST(AppendRequestOnce, same_number_of_another_client_is_another_request) {
 }
 
 TEST(AppendRequestOnce, when_disabled_retry_is_appended_twice_but_applied_once) {
-    Node node = without(Rule::AppendRequestOnce, leader(3, {}, 1));
+    Node node = with_disabled(Rule::AppendRequestOnce, leader(3, {}, 1));
     send_request(node, 1, {Op::Add, 4});
     send_request(node, 1, {Op::Add, 4});
     EXPECT_EQ(node.log.last_index(), 2U);
@@ -151,7 +151,7 @@ TEST(ClientReplies, applied_request_gets_its_result) {
     send_request(node, 1, {Op::Set, 5});
     const Effects out = receive(
         node, B, 3, AppendEntriesReply{.success = true, .prev_log_index = 0, .match_index = 1, .last_log_index = 0});
-    EXPECT_EQ(only<ClientReply>(out),
+    EXPECT_EQ(only_message<ClientReply>(out),
               (ClientReply{.client = kClient, .request = 1, .outcome = Outcome::Done, .leader = A, .result = 5}));
     EXPECT_TRUE(node.pending_requests.empty());
 }
@@ -187,7 +187,7 @@ TEST(ClientReplies, only_the_removed_entries_are_lost) {
     EXPECT_EQ(replies[0].client, kClient + 1);
     EXPECT_EQ(replies[0].outcome, Outcome::Lost);
     EXPECT_EQ(replies[1].client, kClient);
-    EXPECT_EQ(replies[1].outcome, Outcome::Done) << "a former leader answers, too, when it learns of the commitment";
+    EXPECT_EQ(replies[1].outcome, Outcome::Done) << "a former leader also replies once it learns of the commit";
 }
 
 TEST(ClientReplies, request_stays_pending_if_only_its_later_entry_is_removed) {

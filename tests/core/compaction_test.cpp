@@ -6,7 +6,7 @@ namespace raft::testing {
 namespace {
 
 // Returns a log of client requests, so that the state machine has sessions.
-Log log_of_client(Term term, Index count) {
+Log client_request_log(Term term, Index count) {
     Log log;
     for (Index index = 1; index <= count; ++index)
         log.append({term, {Op::Add, 1}, kClient, static_cast<RequestNumber>(index)});
@@ -84,11 +84,11 @@ TEST(Compaction, an_acknowledged_snapshot_counts_as_stored_and_the_rest_of_the_l
     node.next_index[B] = 1;
     const Effects out = receive(node, B, 2, InstallSnapshotReply{4});
     EXPECT_EQ(node.match_index[B], 4U);
-    EXPECT_EQ(only<AppendEntries>(out).entries.size(), 2U);
+    EXPECT_EQ(only_message<AppendEntries>(out).entries.size(), 2U);
 }
 
 TEST(Compaction, snapshot_replaces_a_log_that_lacks_its_last_entry) {
-    const Snapshot snapshot = snapshot_of(log_of_client(1, 4), 4);
+    const Snapshot snapshot = snapshot_of(client_request_log(1, 4), 4);
     for (const std::vector<Term>& log : {std::vector<Term>{}, {1, 1}, {1, 1, 2, 2, 2, 2}}) {
         Node node = follower(3, log);
         const Effects out = receive(node, B, 3, InstallSnapshot{snapshot});
@@ -96,21 +96,21 @@ TEST(Compaction, snapshot_replaces_a_log_that_lacks_its_last_entry) {
         EXPECT_EQ(node.machine, snapshot.machine());
         EXPECT_EQ(node.commit_index, 4U);
         EXPECT_TRUE(out.persist);
-        EXPECT_EQ(only<InstallSnapshotReply>(out).match_index, 4U);
+        EXPECT_EQ(only_message<InstallSnapshotReply>(out).match_index, 4U);
     }
 }
 
-TEST(Compaction, a_log_that_has_the_last_covered_entry_is_kept_with_what_follows) {
-    const Log log = log_of_client(1, 6);
+TEST(Compaction, log_that_has_the_snapshots_last_entry_is_kept) {
+    const Log log = client_request_log(1, 6);
     Node node = start_from({.current_term = 1, .log = log}, A, options_for(5));
     const Effects out = receive(node, B, 1, InstallSnapshot{snapshot_of(log, 4)});
     EXPECT_EQ(node.log, log);
     EXPECT_FALSE(node.snapshot);
-    EXPECT_EQ(only<InstallSnapshotReply>(out).match_index, 4U);
+    EXPECT_EQ(only_message<InstallSnapshotReply>(out).match_index, 4U);
 }
 
 TEST(Compaction, outdated_snapshot_changes_nothing) {
-    const Log log = log_of_client(1, 6);
+    const Log log = client_request_log(1, 6);
     Node node = start_from({.current_term = 1, .log = log, .snapshot = snapshot_of(log, 6)}, A, options_for(5));
     receive(node, B, 1, InstallSnapshot{snapshot_of(log, 4)});
     EXPECT_EQ(node.snapshot.last_index(), 6U);
@@ -119,25 +119,25 @@ TEST(Compaction, outdated_snapshot_changes_nothing) {
 
 TEST(Compaction, the_snapshot_of_an_old_leader_is_refused) {
     Node node = follower(3);
-    const Effects out = receive(node, B, 2, InstallSnapshot{snapshot_of(log_of_client(1, 4), 4)});
-    EXPECT_EQ(only<InstallSnapshotReply>(out).match_index, 0U);
+    const Effects out = receive(node, B, 2, InstallSnapshot{snapshot_of(client_request_log(1, 4), 4)});
+    EXPECT_EQ(only_message<InstallSnapshotReply>(out).match_index, 0U);
     EXPECT_EQ(out.messages.front().term, 3U);
     EXPECT_EQ(node.log.last_index(), 0U);
 }
 
 TEST(Compaction, entries_that_the_snapshot_covers_already_are_not_appended_again) {
-    const Log log = log_of_client(1, 6);
+    const Log log = client_request_log(1, 6);
     Node node = start_from({.current_term = 1, .log = log, .snapshot = snapshot_of(log, 4)}, A, options_for(5));
-    const Log longer = log_of_client(1, 7);
+    const Log longer = client_request_log(1, 7);
     const Effects out =
         receive(node, B, 1, AppendEntries{.prev_log_index = 2, .prev_log_term = 1, .entries = longer.slice_from(3)});
     EXPECT_EQ(node.log, longer);
-    EXPECT_EQ(only<AppendEntriesReply>(out).match_index, 7U);
+    EXPECT_EQ(only_message<AppendEntriesReply>(out).match_index, 7U);
 }
 
 // The node accepted a request as leader and was then partitioned. Another leader committed the entry and compacted it.
 TEST(Compaction, pending_request_is_answered_from_an_installed_snapshot) {
-    const Log log = log_of_client(1, 4);
+    const Log log = client_request_log(1, 4);
     Node node = follower(2, {1});
     node.log.append({1, {Op::Add, 1}, kClient, 4});
     node.pending_requests.push_back({2, kClient, 4});

@@ -57,7 +57,7 @@ TEST(StartElectionOnTimeout, candidate_knows_no_leader) {
 }
 
 TEST(StartElectionOnTimeout, when_disabled_waits_for_the_next_timeout) {
-    Node node = without(Rule::StartElectionOnTimeout, follower(3));
+    Node node = with_disabled(Rule::StartElectionOnTimeout, follower(3));
     const Node before = node;
     const Effects out = fire_timer(node);
     EXPECT_EQ(node, before);
@@ -78,14 +78,14 @@ TEST(HeartbeatWhenDue, leader_sends_to_every_follower) {
 }
 
 TEST(HeartbeatWhenDue, follower_has_no_heartbeat) {
-    Node node = without(Rule::StartElectionOnTimeout, follower(3));
+    Node node = with_disabled(Rule::StartElectionOnTimeout, follower(3));
     const Effects out = fire_timer(node);
     EXPECT_TRUE(rule_failed(out, Rule::HeartbeatWhenDue));
     EXPECT_TRUE(out.messages.empty());
 }
 
 TEST(HeartbeatWhenDue, when_disabled_stays_silent) {
-    Node node = without(Rule::HeartbeatWhenDue, leader(3));
+    Node node = with_disabled(Rule::HeartbeatWhenDue, leader(3));
     EXPECT_TRUE(fire_timer(node).messages.empty());
 }
 
@@ -101,7 +101,7 @@ TEST(StepDownOnHigherTerm, leader_becomes_follower_and_clears_leader_state) {
     EXPECT_EQ(node.next_index, (std::array<Index, kMaxNodes>{}));
     EXPECT_EQ(node.match_index, (std::array<Index, kMaxNodes>{}));
     EXPECT_TRUE(out.persist);
-    EXPECT_TRUE(out.arm_timer) << "a leader waited for no election timeout, a follower does";
+    EXPECT_TRUE(out.arm_timer) << "a leader has no election timer, but a follower needs one";
     EXPECT_EQ(out.timer, Timer::Election);
 }
 
@@ -121,7 +121,7 @@ TEST(StepDownOnHigherTerm, follower_adopts_the_term_and_may_vote_again) {
     EXPECT_EQ(node.voted_for, kNobody);
 }
 
-TEST(StepDownOnHigherTerm, every_kind_of_message_carries_its_term) {
+TEST(StepDownOnHigherTerm, applies_to_every_kind_of_message) {
     const std::vector<Body> bodies{RequestVote{}, RequestVoteReply{}, AppendEntries{}, AppendEntriesReply{}};
     for (const Body& body : bodies) {
         Node node = leader(3);
@@ -155,7 +155,7 @@ TEST(StepDownOnHigherTerm, own_or_lower_term_changes_nothing) {
 }
 
 TEST(StepDownOnHigherTerm, when_disabled_keeps_the_old_term) {
-    Node node = without(Rule::StepDownOnHigherTerm, leader(3));
+    Node node = with_disabled(Rule::StepDownOnHigherTerm, leader(3));
     receive(node, B, 5, RequestVoteReply{false});
     EXPECT_EQ(node.role, Role::Leader);
     EXPECT_EQ(node.current_term, 3U);
@@ -199,23 +199,23 @@ TEST(CountOnlyCurrentVotes, refusal_carries_its_reason) {
     Node voter = follower(3, {1, 2}, 5, B);
     Node node = candidate(3, {1});
     const Effects voted = receive(voter, A, 3, RequestVote{.last_log_index = 1, .last_log_term = 1});
-    const Effects out = receive(node, B, 3, only<RequestVoteReply>(voted));
+    const Effects out = receive(node, B, 3, only_message<RequestVoteReply>(voted));
     EXPECT_EQ(event_of(out, NodeEventKind::CountsRefusal).refused_by, Rule::VoteOnlyIfUpToDate);
 
     voter.voted_for = C;
-    EXPECT_EQ(
-        only<RequestVoteReply>(receive(voter, A, 3, RequestVote{.last_log_index = 9, .last_log_term = 9})).refused_by,
-        Rule::VoteOncePerTerm);
-    EXPECT_EQ(
-        only<RequestVoteReply>(receive(voter, A, 2, RequestVote{.last_log_index = 9, .last_log_term = 9})).refused_by,
-        Rule::VoteOnlyInCurrentTerm);
+    EXPECT_EQ(only_message<RequestVoteReply>(receive(voter, A, 3, RequestVote{.last_log_index = 9, .last_log_term = 9}))
+                  .refused_by,
+              Rule::VoteOncePerTerm);
+    EXPECT_EQ(only_message<RequestVoteReply>(receive(voter, A, 2, RequestVote{.last_log_index = 9, .last_log_term = 9}))
+                  .refused_by,
+              Rule::VoteOnlyInCurrentTerm);
 }
 
 TEST(CountOnlyCurrentVotes, refusal_of_earlier_request_does_not_affect_this_election) {
     Node voter = follower(4, {}, 5, B);
     Node node = candidate(4);
     const Effects reply_to_term_3 = receive(voter, A, 3, RequestVote{});
-    const Effects out = receive(node, B, 4, only<RequestVoteReply>(reply_to_term_3));
+    const Effects out = receive(node, B, 4, only_message<RequestVoteReply>(reply_to_term_3));
     EXPECT_TRUE(rule_failed(out, Rule::CountOnlyCurrentVotes));
     EXPECT_TRUE(has_event(out, NodeEventKind::IgnoresStaleReply));
     EXPECT_FALSE(node.votes_refused.contains(B));
@@ -235,7 +235,7 @@ TEST(CountOnlyCurrentVotes, duplicated_vote_counts_once) {
 }
 
 TEST(CountOnlyCurrentVotes, when_disabled_stale_votes_elect_a_leader) {
-    Node node = without(Rule::CountOnlyCurrentVotes, candidate(3));
+    Node node = with_disabled(Rule::CountOnlyCurrentVotes, candidate(3));
     receive(node, B, 2, RequestVoteReply{true});
     receive(node, C, 1, RequestVoteReply{true});
     EXPECT_EQ(node.role, Role::Leader);
@@ -284,7 +284,7 @@ TEST(LeadWithMajority, refusals_elect_no_leader) {
 }
 
 TEST(LeadWithMajority, when_disabled_own_vote_is_enough) {
-    Node node = without(Rule::LeadWithMajority, follower(3));
+    Node node = with_disabled(Rule::LeadWithMajority, follower(3));
     fire_timer(node);
     EXPECT_EQ(node.role, Role::Leader);
 }
@@ -307,7 +307,7 @@ TEST(FollowLeaderOfThisTerm, candidate_yields_to_the_elected_leader) {
     EXPECT_EQ(node.leader, B);
     EXPECT_EQ(node.voted_for, A) << "the vote of this term stays cast";
     EXPECT_EQ(node.votes_granted.size(), 0);
-    EXPECT_TRUE(only<AppendEntriesReply>(out).success);
+    EXPECT_TRUE(only_message<AppendEntriesReply>(out).success);
 }
 
 TEST(FollowLeaderOfThisTerm, follower_records_the_leader) {
@@ -327,7 +327,7 @@ TEST(FollowLeaderOfThisTerm, candidate_ignores_leader_of_an_earlier_term) {
 }
 
 TEST(FollowLeaderOfThisTerm, when_disabled_stays_candidate) {
-    Node node = without(Rule::FollowLeaderOfThisTerm, candidate(3));
+    Node node = with_disabled(Rule::FollowLeaderOfThisTerm, candidate(3));
     receive(node, B, 3, AppendEntries{});
     EXPECT_EQ(node.role, Role::Candidate);
 }
@@ -345,11 +345,11 @@ TEST(Election, four_nodes_two_candidates_split_the_vote_and_a_later_term_decides
     Cluster cluster(4);
     cluster.fire(A);
     cluster.fire(B);
-    // C hears A first, D hears B first; the rest arrives later.
-    const auto is_late = [](const Message& message) {
+    // C receives only A's request and D only B's.
+    const auto is_lost = [](const Message& message) {
         return (message.from == A && message.to == D) || (message.from == B && message.to == C);
     };
-    cluster.deliver_all(is_late);
+    cluster.deliver_all(is_lost);
     EXPECT_EQ(cluster.leader(), std::nullopt);
     EXPECT_EQ(cluster.node(A).votes_granted.size(), 2);
     EXPECT_EQ(cluster.node(B).votes_granted.size(), 2);

@@ -4,11 +4,11 @@
 namespace raft::testing {
 namespace {
 
-AppendEntriesReply acknowledged(Index match) {
+AppendEntriesReply acknowledgment(Index match) {
     return {.success = true, .prev_log_index = 0, .match_index = match, .last_log_index = match};
 }
 
-AppendEntries entries_of(const std::vector<Term>& terms, Index prev = 0, Index leader_commit = 0) {
+AppendEntries request_from_log(const std::vector<Term>& terms, Index prev = 0, Index leader_commit = 0) {
     return {.prev_log_index = prev,
             .prev_log_term = log_of(terms).term_at(prev),
             .leader_commit = leader_commit,
@@ -17,8 +17,8 @@ AppendEntries entries_of(const std::vector<Term>& terms, Index prev = 0, Index l
 
 TEST(KeepsUncommitted, is_emitted_for_the_acknowledged_entry) {
     Node node = leader(3, {3, 3, 3});
-    receive(node, B, 3, acknowledged(1));
-    const Effects out = receive(node, B, 3, acknowledged(2));
+    receive(node, B, 3, acknowledgment(1));
+    const Effects out = receive(node, B, 3, acknowledgment(2));
     const NodeEvent event = event_of(out, NodeEventKind::KeepsUncommitted);
     EXPECT_EQ(event.index, 2U);
     EXPECT_EQ(event.reason.facts[1], (FactValue{Fact::Stored, 2}));
@@ -27,20 +27,20 @@ TEST(KeepsUncommitted, is_emitted_for_the_acknowledged_entry) {
 TEST(KeepsUncommitted, is_not_emitted_for_committed_entries) {
     Node node = leader(3, {3, 3, 3});
     for (const NodeId peer : {B, C})
-        receive(node, peer, 3, acknowledged(2));
+        receive(node, peer, 3, acknowledgment(2));
     ASSERT_EQ(node.commit_index, 2U);
-    EXPECT_FALSE(has_event(receive(node, D, 3, acknowledged(1)), NodeEventKind::KeepsUncommitted));
-    EXPECT_FALSE(has_event(receive(node, D, 3, acknowledged(2)), NodeEventKind::KeepsUncommitted));
-    EXPECT_TRUE(has_event(receive(node, D, 3, acknowledged(3)), NodeEventKind::KeepsUncommitted));
+    EXPECT_FALSE(has_event(receive(node, D, 3, acknowledgment(1)), NodeEventKind::KeepsUncommitted));
+    EXPECT_FALSE(has_event(receive(node, D, 3, acknowledgment(2)), NodeEventKind::KeepsUncommitted));
+    EXPECT_TRUE(has_event(receive(node, D, 3, acknowledgment(3)), NodeEventKind::KeepsUncommitted));
 }
 
 TEST(KeepsUncommitted, is_repeated_for_an_earlier_term_only_if_the_entry_gains_a_replica) {
     Node node = leader(4, {1, 2});
     send_request(node, 1);
-    receive(node, B, 4, acknowledged(2));
-    EXPECT_TRUE(has_event(receive(node, C, 4, acknowledged(2)), NodeEventKind::KeepsUncommitted));
-    EXPECT_FALSE(has_event(receive(node, D, 4, acknowledged(1)), NodeEventKind::KeepsUncommitted));
-    EXPECT_TRUE(has_event(receive(node, D, 4, acknowledged(2)), NodeEventKind::KeepsUncommitted));
+    receive(node, B, 4, acknowledgment(2));
+    EXPECT_TRUE(has_event(receive(node, C, 4, acknowledgment(2)), NodeEventKind::KeepsUncommitted));
+    EXPECT_FALSE(has_event(receive(node, D, 4, acknowledgment(1)), NodeEventKind::KeepsUncommitted));
+    EXPECT_TRUE(has_event(receive(node, D, 4, acknowledgment(2)), NodeEventKind::KeepsUncommitted));
 }
 
 TEST(GrantsVote, marks_a_repeated_vote) {
@@ -75,14 +75,14 @@ TEST(StartsElection, reports_the_votes_of_the_failed_election) {
 }
 
 TEST(SkipsEntries, is_emitted_when_missing_entries_are_not_appended) {
-    Node node = without(Rule::AppendMissing, follower(3, {3}));
-    const Effects out = receive(node, B, 3, entries_of({3, 3, 3}, 0));
+    Node node = with_disabled(Rule::AppendMissing, follower(3, {3}));
+    const Effects out = receive(node, B, 3, request_from_log({3, 3, 3}, 0));
     EXPECT_FALSE(has_event(out, NodeEventKind::AcceptsHeartbeat));
     const NodeEvent skipped = event_of(out, NodeEventKind::SkipsEntries);
     EXPECT_EQ(skipped.first, 2U);
     EXPECT_EQ(skipped.index, 3U);
     EXPECT_TRUE(skipped.ignored.contains(Rule::AppendMissing));
-    EXPECT_TRUE(has_event(receive(node, B, 3, entries_of({3}, 0)), NodeEventKind::AcceptsHeartbeat))
+    EXPECT_TRUE(has_event(receive(node, B, 3, request_from_log({3}, 0)), NodeEventKind::AcceptsHeartbeat))
         << "nothing is missing";
 }
 
@@ -96,40 +96,40 @@ void expect_ignored(const Effects& out, Rule rule) {
 }
 
 TEST(IgnoresRule, is_emitted_when_a_step_has_no_other_event) {
-    Node without_election = without(Rule::StartElectionOnTimeout, follower(3));
+    Node without_election = with_disabled(Rule::StartElectionOnTimeout, follower(3));
     expect_ignored(fire_timer(without_election), Rule::StartElectionOnTimeout);
-    Node without_heartbeat = without(Rule::HeartbeatWhenDue, leader(3));
+    Node without_heartbeat = with_disabled(Rule::HeartbeatWhenDue, leader(3));
     expect_ignored(fire_timer(without_heartbeat), Rule::HeartbeatWhenDue);
-    Node without_match = without(Rule::MatchWhatIsAcknowledged, leader(3, {3}));
-    expect_ignored(receive(without_match, B, 3, acknowledged(1)), Rule::MatchWhatIsAcknowledged);
-    Node without_back_up = without(Rule::BackUpOnMismatch, leader(3, {3, 3}));
+    Node without_match = with_disabled(Rule::MatchWhatIsAcknowledged, leader(3, {3}));
+    expect_ignored(receive(without_match, B, 3, acknowledgment(1)), Rule::MatchWhatIsAcknowledged);
+    Node without_back_up = with_disabled(Rule::BackUpOnMismatch, leader(3, {3, 3}));
     expect_ignored(
         receive(without_back_up, B, 3, AppendEntriesReply{.success = false, .prev_log_index = 2, .last_log_index = 1}),
         Rule::BackUpOnMismatch);
-    Node without_removal = without(Rule::RemoveConflicts, follower(3, {1}));
-    expect_ignored(receive(without_removal, B, 3, entries_of({2})), Rule::RemoveConflicts);
+    Node without_removal = with_disabled(Rule::RemoveConflicts, follower(3, {1}));
+    expect_ignored(receive(without_removal, B, 3, request_from_log({2})), Rule::RemoveConflicts);
 }
 
 TEST(IgnoresRule, is_emitted_in_addition_to_other_events) {
-    Node without_commit = without(Rule::CommitWhatLeaderCommitted, follower(3, {3}));
-    const Effects heard = receive(without_commit, B, 3, entries_of({3}, 1, 1));
-    EXPECT_TRUE(has_event(heard, NodeEventKind::AcceptsHeartbeat));
-    expect_ignored(heard, Rule::CommitWhatLeaderCommitted);
-    Node without_apply = without(Rule::ApplyWhatIsCommitted, follower(3, {3}));
-    const Effects learned = receive(without_apply, B, 3, entries_of({3}, 1, 1));
-    EXPECT_TRUE(has_event(learned, NodeEventKind::LearnsCommit));
-    expect_ignored(learned, Rule::ApplyWhatIsCommitted);
+    Node without_commit = with_disabled(Rule::CommitWhatLeaderCommitted, follower(3, {3}));
+    const Effects heartbeat_step = receive(without_commit, B, 3, request_from_log({3}, 1, 1));
+    EXPECT_TRUE(has_event(heartbeat_step, NodeEventKind::AcceptsHeartbeat));
+    expect_ignored(heartbeat_step, Rule::CommitWhatLeaderCommitted);
+    Node without_apply = with_disabled(Rule::ApplyWhatIsCommitted, follower(3, {3}));
+    const Effects commit_step = receive(without_apply, B, 3, request_from_log({3}, 1, 1));
+    EXPECT_TRUE(has_event(commit_step, NodeEventKind::LearnsCommit));
+    expect_ignored(commit_step, Rule::ApplyWhatIsCommitted);
 }
 
 TEST(IgnoresRule, event_count_is_the_same_at_every_trace_level) {
-    for (const RuleInfo& rule : kRules) {
+    for (const RuleInfo& rule : kFigure2Rules) {
         for (const TraceLevel trace_level : {TraceLevel::Off, TraceLevel::Events, TraceLevel::Facts}) {
-            Node node = without(rule.rule, follower(0));
+            Node node = with_disabled(rule.rule, follower(0));
             Effects traced(TraceLevel::Facts);
             Effects out(trace_level);
             Node copy = node;
             const Message request{.from = kClientSide, .to = A, .term = 0, .body = ClientRequest{1, 1, {}}};
-            const Message entries{.from = B, .to = A, .term = 1, .body = entries_of({1, 1}, 0, 1)};
+            const Message entries{.from = B, .to = A, .term = 1, .body = request_from_log({1, 1}, 0, 1)};
             const auto step_both = [&](const Event& event) {
                 step(node, event, traced);
                 step(copy, event, out);

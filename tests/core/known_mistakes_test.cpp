@@ -5,16 +5,16 @@
 namespace raft::testing {
 namespace {
 
-AppendEntries append(Index prev, Term prev_term, Index commit, const std::vector<Term>& log) {
+AppendEntries append_entries(Index prev, Term prev_term, Index commit, const std::vector<Term>& log) {
     return {
         .prev_log_index = prev, .prev_log_term = prev_term, .leader_commit = commit, .entries = slice_after(prev, log)};
 }
 
-AppendEntriesReply matched(Index match) {
+AppendEntriesReply success_reply(Index match) {
     return {.success = true, .prev_log_index = 0, .match_index = match, .last_log_index = 0};
 }
 
-AppendEntriesReply refused(Index prev, Index last) {
+AppendEntriesReply mismatch_reply(Index prev, Index last) {
     return {.success = false, .prev_log_index = prev, .match_index = 0, .last_log_index = last};
 }
 
@@ -28,15 +28,15 @@ Node leader_with_progress(Index match, Index next, const std::vector<Term>& log)
 
 TEST(KnownMistake, short_request_decreases_commit_index) {
     Node node = follower(1, {1, 1});
-    receive(node, B, 1, append(2, 1, 2, {1, 1}));
+    receive(node, B, 1, append_entries(2, 1, 2, {1, 1}));
     ASSERT_EQ(node.commit_index, 2U);
-    receive(node, B, 1, append(0, 0, 3, {1}));
+    receive(node, B, 1, append_entries(0, 0, 3, {1}));
     EXPECT_EQ(node.commit_index, 2U) << "this request confirms only entry 1, but commit_index never decreases";
 }
 
 TEST(KnownMistake, follower_commits_entries_after_the_last_new_entry) {
     Node node = follower(2, {1, 1, 1});
-    receive(node, B, 2, append(1, 1, 3, {1}));
+    receive(node, B, 2, append_entries(1, 1, 3, {1}));
     EXPECT_EQ(node.commit_index, 1U) << "entries 2 and 3 were not compared with the leader's";
 }
 
@@ -44,9 +44,9 @@ TEST(KnownMistake, half_of_an_even_cluster_commits) {
     for (const int nodes : {2, 4, 6, 8}) {
         Node node = leader(3, {3}, nodes);
         for (NodeId peer = 1; peer < nodes / 2; ++peer)
-            receive(node, peer, 3, matched(1));
+            receive(node, peer, 3, success_reply(1));
         EXPECT_EQ(node.commit_index, 0U) << nodes / 2 << " of " << nodes;
-        receive(node, static_cast<NodeId>(nodes / 2), 3, matched(1));
+        receive(node, static_cast<NodeId>(nodes / 2), 3, success_reply(1));
         EXPECT_EQ(node.commit_index, 1U) << nodes / 2 + 1 << " of " << nodes;
     }
 }
@@ -62,68 +62,68 @@ TEST(KnownMistake, half_of_the_votes_elects_a_leader) {
     }
 }
 
-TEST(KnownMistake, match_index_is_assigned_by_a_late_success) {
+TEST(KnownMistake, late_success_lowers_match_index) {
     Node node = leader_with_progress(3, 4, {3, 3, 3});
-    receive(node, B, 3, matched(1));
-    EXPECT_EQ(node.match_index[B], 3U) << "an answer to an older request arrived late; it is only ever raised";
+    receive(node, B, 3, success_reply(1));
+    EXPECT_EQ(node.match_index[B], 3U) << "the reply to an older request arrived late; match_index never decreases";
     EXPECT_EQ(node.next_index[B], 4U);
 }
 
-TEST(KnownMistake, match_index_is_read_from_a_refusal) {
+TEST(KnownMistake, match_index_is_read_from_a_rejection) {
     Node node = leader(3, {3, 3});
     receive(node, B, 3,
             AppendEntriesReply{.success = false, .prev_log_index = 2, .match_index = 2, .last_log_index = 1});
     EXPECT_EQ(node.match_index[B], 0U) << "a rejection acknowledges nothing, whatever it contains";
 }
 
-TEST(KnownMistake, commit_index_advances_on_refusals) {
+TEST(KnownMistake, commit_index_advances_on_rejections) {
     Node node = leader(3, {3, 3});
     for (const NodeId peer : {B, C, D, E})
-        receive(node, peer, 3, refused(2, 1));
+        receive(node, peer, 3, mismatch_reply(2, 1));
     EXPECT_EQ(node.commit_index, 0U) << "four followers said that they do not have it";
 }
 
-TEST(KnownMistake, next_index_falls_to_match_index_by_a_refusal) {
+TEST(KnownMistake, rejection_lowers_next_index_to_match_index) {
     Node node = leader_with_progress(2, 4, {3, 3, 3});
-    receive(node, B, 3, refused(3, 1));
+    receive(node, B, 3, mismatch_reply(3, 1));
     EXPECT_EQ(node.match_index[B], 2U);
     EXPECT_EQ(node.next_index[B], 3U) << "a late rejection does not undo an acknowledgment";
-    receive(node, B, 3, refused(2, 0));
+    receive(node, B, 3, mismatch_reply(2, 0));
     EXPECT_EQ(node.next_index[B], 3U);
 }
 
-TEST(KnownMistake, back_up_is_overwritten_by_a_late_refusal) {
+TEST(KnownMistake, late_rejection_changes_next_index_again) {
     Node node = leader(3, {1, 1, 1, 3, 3});
-    receive(node, B, 3, refused(5, 2)); // the first probe: B's log ends at 2
+    receive(node, B, 3, mismatch_reply(5, 2)); // the first probe: B's log ends at 2
     ASSERT_EQ(node.next_index[B], 3U);
-    receive(node, B, 3, refused(5, 4)); // the reply to a heartbeat sent before backing up
-    EXPECT_EQ(node.next_index[B], 3U) << "neither forward again nor a second step for the same probe";
+    receive(node, B, 3, mismatch_reply(5, 4)); // the reply to a heartbeat sent before backing up
+    EXPECT_EQ(node.next_index[B], 3U) << "a second rejection of the same probe changes nothing";
 }
 
 TEST(KnownMistake, longer_log_wins_over_the_later_term) {
     Node voter = follower(5, {1, 1, 2});
-    EXPECT_TRUE(only<RequestVoteReply>(receive(voter, B, 5, RequestVote{2, 4})).vote_granted)
-        << "the last term decides, and only between equal ones the length (§5.4.1)";
+    EXPECT_TRUE(only_message<RequestVoteReply>(receive(voter, B, 5, RequestVote{2, 4})).vote_granted)
+        << "the last term decides; the length only breaks ties (§5.4.1)";
     Node other = follower(5, {4});
-    EXPECT_FALSE(only<RequestVoteReply>(receive(other, B, 5, RequestVote{9, 3})).vote_granted);
+    EXPECT_FALSE(only_message<RequestVoteReply>(receive(other, B, 5, RequestVote{9, 3})).vote_granted);
 }
 
 TEST(KnownMistake, equal_log_is_not_up_to_date_enough) {
     Node voter = follower(5, {1, 2});
-    EXPECT_TRUE(only<RequestVoteReply>(receive(voter, B, 5, RequestVote{2, 2})).vote_granted);
+    EXPECT_TRUE(only_message<RequestVoteReply>(receive(voter, B, 5, RequestVote{2, 2})).vote_granted);
 }
 
 TEST(KnownMistake, replies_from_an_earlier_term_are_counted) {
     Node node = leader(5, {3, 3, 5});
     for (const NodeId peer : {B, C, D})
-        receive(node, peer, 3, matched(3)); // entry 3 was a different entry in term 3
+        receive(node, peer, 3, success_reply(3)); // entry 3 was a different entry in term 3
     EXPECT_EQ(node.match_index[B], 0U);
     EXPECT_EQ(node.commit_index, 0U);
 }
 
 TEST(KnownMistake, rejection_from_an_earlier_term_decreases_next_index) {
     Node node = leader(5, {3, 3, 5});
-    receive(node, B, 3, refused(3, 1));
+    receive(node, B, 3, mismatch_reply(3, 1));
     EXPECT_EQ(node.next_index[B], 4U);
 }
 
@@ -134,7 +134,7 @@ TEST(KnownMistake, match_index_is_not_reset_by_an_election) {
     receive(node, C, 3, RequestVoteReply{true});
     ASSERT_EQ(node.role, Role::Leader);
     for (const NodeId peer : {B, C}) {
-        EXPECT_EQ(node.match_index[peer], 0U) << "of a log that may have changed since";
+        EXPECT_EQ(node.match_index[peer], 0U) << "the follower's log may have changed";
         EXPECT_EQ(node.next_index[peer], 3U);
     }
 }
@@ -160,7 +160,7 @@ TEST(KnownMistake, vote_is_lost_in_a_crash) {
     const Effects out = receive(node, B, 3, RequestVote{});
     ASSERT_TRUE(out.persist) << "before it answers";
     Node restarted = start_from({node.current_term, node.voted_for, node.log}, A, node.options);
-    EXPECT_FALSE(only<RequestVoteReply>(receive(restarted, C, 3, RequestVote{})).vote_granted);
+    EXPECT_FALSE(only_message<RequestVoteReply>(receive(restarted, C, 3, RequestVote{})).vote_granted);
 }
 
 TEST(KnownMistake, term_is_lost_in_a_crash) {
@@ -173,39 +173,39 @@ TEST(KnownMistake, term_is_lost_in_a_crash) {
 TEST(KnownMistake, vote_from_previous_term_prevents_voting) {
     Node node = follower(3);
     node.voted_for = C;
-    EXPECT_TRUE(only<RequestVoteReply>(receive(node, B, 4, RequestVote{})).vote_granted);
+    EXPECT_TRUE(only_message<RequestVoteReply>(receive(node, B, 4, RequestVote{})).vote_granted);
 }
 
 TEST(KnownMistake, old_heartbeat_cuts_off_newer_entries) {
     Node node = follower(3, {3, 3, 3});
     for (const Index end : {Index{0}, Index{1}, Index{2}})
-        receive(node, B, 3, append(0, 0, 0, std::vector<Term>(end, 3)));
+        receive(node, B, 3, append_entries(0, 0, 0, std::vector<Term>(end, 3)));
     EXPECT_EQ(terms_of(node.log), (std::vector<Term>{3, 3, 3})) << "only an entry that conflicts removes what follows";
 }
 
 TEST(KnownMistake, answer_to_a_heartbeat_acknowledges_the_whole_log) {
     Node node = follower(3, {1, 2, 2});
-    EXPECT_EQ(only<AppendEntriesReply>(receive(node, B, 3, append(1, 1, 0, {1}))).match_index, 1U)
+    EXPECT_EQ(only_message<AppendEntriesReply>(receive(node, B, 3, append_entries(1, 1, 0, {1}))).match_index, 1U)
         << "entries 2 and 3 were not compared with the leader's";
 }
 
 TEST(KnownMistake, entry_of_an_earlier_term_is_committed_by_counting) {
     Node node = leader(4, {2, 4});
     for (const NodeId peer : {B, C})
-        receive(node, peer, 4, matched(1));
+        receive(node, peer, 4, success_reply(1));
     EXPECT_EQ(node.commit_index, 0U) << "a majority stores entry 1, but a later leader may still replace it (Figure 8)";
     for (const NodeId peer : {B, C})
-        receive(node, peer, 4, matched(2));
+        receive(node, peer, 4, success_reply(2));
     EXPECT_EQ(node.commit_index, 2U);
 }
 
 TEST(KnownMistake, removed_request_gets_the_result_of_the_entry_that_replaced_it) {
     Node node = leader(3, {1});
     send_request(node, 1, {Op::Set, 5});
-    receive(node, B, 4, append(1, 1, 2, {1, 4}));
+    receive(node, B, 4, append_entries(1, 1, 2, {1, 4}));
     ASSERT_EQ(terms_of(node.log), (std::vector<Term>{1, 4}));
     EXPECT_TRUE(node.pending_requests.empty());
-    const Effects out = receive(node, B, 4, append(2, 4, 2, {1, 4}));
+    const Effects out = receive(node, B, 4, append_entries(2, 4, 2, {1, 4}));
     for (const ClientReply& reply : sent<ClientReply>(out))
         EXPECT_NE(reply.outcome, Outcome::Done) << "index 2 now holds a different entry";
 }
@@ -213,13 +213,13 @@ TEST(KnownMistake, removed_request_gets_the_result_of_the_entry_that_replaced_it
 TEST(KnownMistake, client_is_answered_before_its_entry_is_committed) {
     Node node = leader(3);
     EXPECT_TRUE(sent<ClientReply>(send_request(node, 1)).empty());
-    EXPECT_TRUE(sent<ClientReply>(receive(node, B, 3, matched(1))).empty());
-    EXPECT_EQ(sent<ClientReply>(receive(node, C, 3, matched(1))).size(), 1U);
+    EXPECT_TRUE(sent<ClientReply>(receive(node, B, 3, success_reply(1))).empty());
+    EXPECT_EQ(sent<ClientReply>(receive(node, C, 3, success_reply(1))).size(), 1U);
 }
 
 TEST(KnownMistake, leader_of_an_earlier_term_is_obeyed) {
     Node node = follower(4, {1});
-    const Effects out = receive(node, B, 3, append(0, 0, 1, {1, 3}));
+    const Effects out = receive(node, B, 3, append_entries(0, 0, 1, {1, 3}));
     EXPECT_EQ(node.log.last_index(), 1U);
     EXPECT_EQ(node.commit_index, 0U);
     EXPECT_FALSE(out.arm_timer) << "it does not postpone the election timeout";

@@ -7,17 +7,17 @@ namespace {
 
 using Terms = std::vector<Term>;
 
-AppendEntriesReply matched(Index match, Index prev = 0) {
+AppendEntriesReply success_reply(Index match, Index prev = 0) {
     return {.success = true, .prev_log_index = prev, .match_index = match, .last_log_index = 0};
 }
 
-AppendEntriesReply mismatch(Index prev, Index last) {
+AppendEntriesReply mismatch_reply(Index prev, Index last) {
     return {.success = false, .prev_log_index = prev, .match_index = 0, .last_log_index = last};
 }
 
 TEST(CountOnlyCurrentReplies, reply_of_this_term_counts) {
     Node node = leader(3, {1, 3});
-    const Effects out = receive(node, B, 3, matched(2, 2));
+    const Effects out = receive(node, B, 3, success_reply(2, 2));
     EXPECT_TRUE(rule_held(out, Rule::CountOnlyCurrentReplies));
     EXPECT_EQ(node.match_index[B], 2U);
 }
@@ -25,7 +25,7 @@ TEST(CountOnlyCurrentReplies, reply_of_this_term_counts) {
 TEST(CountOnlyCurrentReplies, reply_of_an_earlier_term_is_ignored) {
     Node node = leader(3, {1, 3});
     const Node before = node;
-    const Effects out = receive(node, B, 2, matched(2, 2));
+    const Effects out = receive(node, B, 2, success_reply(2, 2));
     EXPECT_TRUE(rule_failed(out, Rule::CountOnlyCurrentReplies));
     EXPECT_TRUE(has_event(out, NodeEventKind::IgnoresStaleReply));
     EXPECT_EQ(node, before) << "what it acknowledged may have been removed since";
@@ -34,20 +34,20 @@ TEST(CountOnlyCurrentReplies, reply_of_an_earlier_term_is_ignored) {
 TEST(CountOnlyCurrentReplies, only_leaders_count_replies) {
     for (Node node : {follower(3, {1}), candidate(3, {1})}) {
         const Node before = node;
-        EXPECT_TRUE(rule_failed(receive(node, B, 3, matched(1, 1)), Rule::CountOnlyCurrentReplies));
+        EXPECT_TRUE(rule_failed(receive(node, B, 3, success_reply(1, 1)), Rule::CountOnlyCurrentReplies));
         EXPECT_EQ(node, before);
     }
 }
 
 TEST(CountOnlyCurrentReplies, when_disabled_believes_old_replies) {
-    Node node = without(Rule::CountOnlyCurrentReplies, leader(3, {1, 3}));
-    receive(node, B, 2, matched(2, 2));
+    Node node = with_disabled(Rule::CountOnlyCurrentReplies, leader(3, {1, 3}));
+    receive(node, B, 2, success_reply(2, 2));
     EXPECT_EQ(node.match_index[B], 2U);
 }
 
 TEST(MatchWhatIsAcknowledged, success_moves_both_indexes) {
     Node node = leader(3, {1, 2, 3});
-    const Effects out = receive(node, B, 3, matched(2));
+    const Effects out = receive(node, B, 3, success_reply(2));
     EXPECT_TRUE(rule_held(out, Rule::MatchWhatIsAcknowledged));
     EXPECT_EQ(node.match_index[B], 2U);
     EXPECT_EQ(node.next_index[B], 3U);
@@ -55,25 +55,25 @@ TEST(MatchWhatIsAcknowledged, success_moves_both_indexes) {
 
 TEST(MatchWhatIsAcknowledged, late_success_moves_nothing_back) {
     Node node = leader(3, {1, 2, 3});
-    receive(node, B, 3, matched(3));
+    receive(node, B, 3, success_reply(3));
     const Node before = node;
-    const Effects out = receive(node, B, 3, matched(1));
+    const Effects out = receive(node, B, 3, success_reply(1));
     EXPECT_TRUE(rule_failed(out, Rule::MatchWhatIsAcknowledged));
     EXPECT_EQ(node, before);
 }
 
-TEST(MatchWhatIsAcknowledged, when_disabled_learns_nothing) {
-    Node node = without(Rule::MatchWhatIsAcknowledged, leader(3, {3}));
-    receive(node, B, 3, matched(1));
+TEST(MatchWhatIsAcknowledged, when_disabled_match_index_does_not_advance) {
+    Node node = with_disabled(Rule::MatchWhatIsAcknowledged, leader(3, {3}));
+    receive(node, B, 3, success_reply(1));
     EXPECT_EQ(node.match_index[B], 0U);
 }
 
 TEST(BackUpOnMismatch, failure_backs_up_by_one_and_retries_immediately) {
     Node node = leader(4, {1, 1, 2, 4});
-    const Effects out = receive(node, B, 4, mismatch(4, 9));
+    const Effects out = receive(node, B, 4, mismatch_reply(4, 9));
     EXPECT_TRUE(rule_held(out, Rule::BackUpOnMismatch));
     EXPECT_EQ(node.next_index[B], 4U);
-    const auto probe = only<AppendEntries>(out);
+    const auto probe = only_message<AppendEntries>(out);
     EXPECT_EQ(probe.prev_log_index, 3U);
     EXPECT_EQ(probe.prev_log_term, 2U);
     EXPECT_EQ(probe.entries, slice_after(3, {1, 1, 2, 4}));
@@ -81,20 +81,20 @@ TEST(BackUpOnMismatch, failure_backs_up_by_one_and_retries_immediately) {
 
 TEST(BackUpOnMismatch, backs_up_to_the_end_of_a_short_log_in_one_step) {
     Node node = leader(4, {1, 1, 2, 4});
-    const Effects out = receive(node, B, 4, mismatch(4, 1));
+    const Effects out = receive(node, B, 4, mismatch_reply(4, 1));
     EXPECT_EQ(node.next_index[B], 2U);
-    EXPECT_EQ(only<AppendEntries>(out).prev_log_index, 1U);
+    EXPECT_EQ(only_message<AppendEntries>(out).prev_log_index, 1U);
 }
 
 TEST(BackUpOnMismatch, empty_log_gets_everything) {
     Node node = leader(4, {1, 1, 2, 4});
-    EXPECT_EQ(only<AppendEntries>(receive(node, B, 4, mismatch(4, 0))).entries.size(), 4U);
+    EXPECT_EQ(only_message<AppendEntries>(receive(node, B, 4, mismatch_reply(4, 0))).entries.size(), 4U);
 }
 
 TEST(BackUpOnMismatch, duplicated_failure_steps_back_once) {
     Node node = leader(4, {1, 1, 2, 4});
-    receive(node, B, 4, mismatch(4, 9));
-    const Effects out = receive(node, B, 4, mismatch(4, 9));
+    receive(node, B, 4, mismatch_reply(4, 9));
+    const Effects out = receive(node, B, 4, mismatch_reply(4, 9));
     EXPECT_TRUE(rule_failed(out, Rule::BackUpOnMismatch));
     EXPECT_EQ(node.next_index[B], 4U);
     EXPECT_TRUE(out.messages.empty());
@@ -111,10 +111,10 @@ TEST(BackUpOnMismatch, stale_term_rejection_does_not_back_up) {
 
 TEST(BackUpOnMismatch, failure_older_than_a_success_is_ignored) {
     Node node = leader(4, {1, 1, 2, 4});
-    receive(node, B, 4, mismatch(4, 9));
-    receive(node, B, 4, matched(4, 3));
+    receive(node, B, 4, mismatch_reply(4, 9));
+    receive(node, B, 4, success_reply(4, 3));
     ASSERT_EQ(node.next_index[B], 5U);
-    const Effects out = receive(node, B, 4, mismatch(4, 9));
+    const Effects out = receive(node, B, 4, mismatch_reply(4, 9));
     EXPECT_TRUE(rule_failed(out, Rule::BackUpOnMismatch)) << "it names the newest probe, but entry 4 is known to match";
     EXPECT_EQ(node.next_index[B], 5U);
     EXPECT_EQ(node.match_index[B], 4U);
@@ -123,13 +123,13 @@ TEST(BackUpOnMismatch, failure_older_than_a_success_is_ignored) {
 TEST(BackUpOnMismatch, never_backs_up_below_match_index) {
     Node node = leader(4, {1, 1, 2, 4});
     node.match_index[B] = 2;
-    receive(node, B, 4, mismatch(4, 0));
+    receive(node, B, 4, mismatch_reply(4, 0));
     EXPECT_EQ(node.next_index[B], 3U);
 }
 
 TEST(BackUpOnMismatch, when_disabled_repeats_the_same_request_forever) {
-    Node node = without(Rule::BackUpOnMismatch, leader(4, {1, 4}));
-    const Effects out = receive(node, B, 4, mismatch(2, 0));
+    Node node = with_disabled(Rule::BackUpOnMismatch, leader(4, {1, 4}));
+    const Effects out = receive(node, B, 4, mismatch_reply(2, 0));
     EXPECT_EQ(node.next_index[B], 3U);
     EXPECT_TRUE(out.messages.empty());
 }
@@ -159,7 +159,7 @@ TEST(BackUpOnMismatch, every_log_of_figure_7_is_repaired) {
 
 TEST(CommitOnlyOnMajority, minority_keeps_the_entry_uncommitted) {
     Node node = leader(3, {3});
-    const Effects out = receive(node, B, 3, matched(1));
+    const Effects out = receive(node, B, 3, success_reply(1));
     EXPECT_TRUE(rule_failed(out, Rule::CommitOnlyOnMajority));
     EXPECT_EQ(node.commit_index, 0U);
     const NodeEvent event = event_of(out, NodeEventKind::KeepsUncommitted);
@@ -169,8 +169,8 @@ TEST(CommitOnlyOnMajority, minority_keeps_the_entry_uncommitted) {
 
 TEST(CommitOnlyOnMajority, majority_commits_and_applies) {
     Node node = leader(3, {3, 3});
-    receive(node, B, 3, matched(1));
-    const Effects out = receive(node, C, 3, matched(2));
+    receive(node, B, 3, success_reply(1));
+    const Effects out = receive(node, C, 3, success_reply(2));
     EXPECT_TRUE(rule_held(out, Rule::CommitOnlyOnMajority));
     EXPECT_EQ(node.commit_index, 1U) << "entry 2 is stored by two only";
     EXPECT_EQ(node.machine.value, 1);
@@ -181,35 +181,35 @@ TEST(CommitOnlyOnMajority, every_cluster_size_counts_its_majority) {
         Node node = leader(3, {3}, nodes);
         for (NodeId peer = 1; peer < majority_of(nodes); ++peer) {
             EXPECT_EQ(node.commit_index, 0U) << nodes;
-            receive(node, peer, 3, matched(1));
+            receive(node, peer, 3, success_reply(1));
         }
         EXPECT_EQ(node.commit_index, 1U) << nodes;
     }
 }
 
-TEST(CommitOnlyOnMajority, same_follower_twice_is_one_copy) {
+TEST(CommitOnlyOnMajority, duplicated_acknowledgment_counts_once) {
     Node node = leader(3, {3});
-    receive(node, B, 3, matched(1));
-    receive(node, B, 3, matched(1));
+    receive(node, B, 3, success_reply(1));
+    receive(node, B, 3, success_reply(1));
     EXPECT_EQ(node.commit_index, 0U);
 }
 
 TEST(CommitOnlyOnMajority, followers_learn_the_commit_index_from_the_next_request) {
     Node node = leader(3, {3}, 3);
-    receive(node, B, 3, matched(1));
+    receive(node, B, 3, success_reply(1));
     EXPECT_EQ(sent_to<AppendEntries>(fire_timer(node), C).leader_commit, 1U);
 }
 
 TEST(CommitOnlyOnMajority, when_disabled_commits_on_the_first_answer) {
-    Node node = without(Rule::CommitOnlyOnMajority, leader(3, {3}));
-    receive(node, B, 3, matched(1));
+    Node node = with_disabled(Rule::CommitOnlyOnMajority, leader(3, {3}));
+    receive(node, B, 3, success_reply(1));
     EXPECT_EQ(node.commit_index, 1U);
 }
 
 TEST(CommitOnlyCurrentTerm, entry_of_an_earlier_term_is_not_committed_by_counting) {
     Node node = leader(4, {1, 2});
-    receive(node, B, 4, matched(2, 2));
-    const Effects out = receive(node, C, 4, matched(2, 2));
+    receive(node, B, 4, success_reply(2, 2));
+    const Effects out = receive(node, C, 4, success_reply(2, 2));
     EXPECT_TRUE(rule_failed(out, Rule::CommitOnlyCurrentTerm));
     EXPECT_EQ(node.commit_index, 0U);
     EXPECT_TRUE(has_event(out, NodeEventKind::KeepsUncommitted));
@@ -218,24 +218,24 @@ TEST(CommitOnlyCurrentTerm, entry_of_an_earlier_term_is_not_committed_by_countin
 TEST(CommitOnlyCurrentTerm, entry_of_this_term_commits_all_before_it_as_well) {
     Node node = leader(4, {1, 2});
     send_request(node, 1);
-    receive(node, B, 4, matched(3));
-    const Effects out = receive(node, C, 4, matched(3));
+    receive(node, B, 4, success_reply(3));
+    const Effects out = receive(node, C, 4, success_reply(3));
     EXPECT_TRUE(rule_held(out, Rule::CommitOnlyCurrentTerm));
     EXPECT_EQ(node.commit_index, 3U);
     EXPECT_EQ(node.last_applied, 3U);
 }
 
 TEST(CommitOnlyCurrentTerm, when_disabled_counts_old_entries) {
-    Node node = without(Rule::CommitOnlyCurrentTerm, leader(4, {1, 2}));
-    receive(node, B, 4, matched(2, 2));
-    receive(node, C, 4, matched(2, 2));
+    Node node = with_disabled(Rule::CommitOnlyCurrentTerm, leader(4, {1, 2}));
+    receive(node, B, 4, success_reply(2, 2));
+    receive(node, C, 4, success_reply(2, 2));
     EXPECT_EQ(node.commit_index, 2U);
 }
 
 // Figure 8: the entry of term 2 reaches a majority under the leader of term 4, and can still be overwritten by the
 // entry of term 3.
 void play_figure_8(Cluster& cluster) {
-    const auto only_between = [](std::initializer_list<NodeId> group) {
+    const auto lose_all_except_within = [](std::initializer_list<NodeId> group) {
         return [nodes = std::vector(group)](const Message& message) {
             return std::ranges::count(nodes, message.from) == 0 || std::ranges::count(nodes, message.to) == 0;
         };
@@ -251,20 +251,20 @@ void play_figure_8(Cluster& cluster) {
     ASSERT_EQ(cluster.node(A).role, Role::Leader);
     cluster.request(A, 1, 2, {Op::Set, 2});
     cluster.fire(A);
-    cluster.deliver_all(only_between({A, B}));
+    cluster.deliver_all(lose_all_except_within({A, B}));
 
     cluster.fire(E); // (b) term 3: C and D elect E, which does not replicate its entry
-    cluster.deliver_all(only_between({C, D, E}));
+    cluster.deliver_all(lose_all_except_within({C, D, E}));
     ASSERT_EQ(cluster.node(E).role, Role::Leader);
     cluster.request(E, 2, 1, {Op::Set, 3});
 
     cluster.crash(A); // (c) term 4 or later: A is reelected and replicates its old entry to C
     while (cluster.node(A).role != Role::Leader) {
         cluster.fire(A);
-        cluster.deliver_all(only_between({A, B, C}));
+        cluster.deliver_all(lose_all_except_within({A, B, C}));
     }
     cluster.fire(A);
-    cluster.deliver_all(only_between({A, B, C}));
+    cluster.deliver_all(lose_all_except_within({A, B, C}));
     ASSERT_EQ(cluster.node(C).log.last_term(), 2U);
 }
 
@@ -289,7 +289,7 @@ TEST(CommitOnlyCurrentTerm, figure_8_when_disabled_commits_an_entry_that_is_late
     EXPECT_EQ(cluster.node(A).log.term_at(2), 3U) << "a committed entry is gone";
 }
 
-TEST(Leader, entries_of_a_rival_in_its_own_term_are_ignored) {
+TEST(Leader, append_entries_from_a_rival_of_the_same_term_is_ignored) {
     Node node = leader(3, {1, 3});
     const Node before = node;
     EXPECT_TRUE(receive(node, B, 3, AppendEntries{}).messages.empty());

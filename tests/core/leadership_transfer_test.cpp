@@ -61,7 +61,7 @@ TEST(LeadershipTransfer, leader_refuses_new_requests_but_recognizes_retries) {
     send_request(node, 1);
     checked_step(node, TransferRequested{B, 3});
     const Effects refused = send_request(node, 2);
-    EXPECT_EQ(only<ClientReply>(refused).outcome, Outcome::TransfersLeadership);
+    EXPECT_EQ(only_message<ClientReply>(refused).outcome, Outcome::TransfersLeadership);
     EXPECT_TRUE(has_event(refused, NodeEventKind::RefusesRequest));
     EXPECT_TRUE(rule_held(refused, Rule::RefuseDuringTransfer));
     const Effects retry = send_request(node, 1);
@@ -86,7 +86,7 @@ TEST(LeadershipTransfer, transfer_is_aborted_after_an_election_timeout) {
     checked_step(node, TransferRequested{B, 2});
     for (int heartbeat = 0; heartbeat < 2; ++heartbeat) {
         EXPECT_TRUE(rule_failed(fire_timer(node), Rule::AbortTransferOnTimeout));
-        EXPECT_EQ(only<ClientReply>(send_request(node, 1)).outcome, Outcome::TransfersLeadership);
+        EXPECT_EQ(only_message<ClientReply>(send_request(node, 1)).outcome, Outcome::TransfersLeadership);
     }
     const Effects out = fire_timer(node);
     EXPECT_TRUE(rule_held(out, Rule::AbortTransferOnTimeout));

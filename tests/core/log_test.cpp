@@ -15,7 +15,7 @@ using Terms = std::vector<Term>;
 constexpr Index kChunk = LogChunk::kEntries;
 
 // Returns the number of distinct chunks in these logs.
-std::size_t chunks(std::initializer_list<const Log*> logs) {
+std::size_t count_chunks(std::initializer_list<const Log*> logs) {
     LogMemory memory;
     for (const Log* log : logs)
         memory.add(*log);
@@ -34,7 +34,7 @@ Log long_log(Index count, Term term = 1) {
     return log;
 }
 
-TEST(Log, empty_ends_at_index_zero_in_term_zero) {
+TEST(Log, empty_log_ends_at_index_zero_in_term_zero) {
     const Log log;
     EXPECT_EQ(log.last_index(), 0U);
     EXPECT_EQ(log.last_term(), 0U);
@@ -104,7 +104,7 @@ TEST(Log, append_after_a_full_chunk_does_not_affect_copies) {
     copy.append(entry_of(3, kChunk + 1));
     EXPECT_EQ(log.at(kChunk + 1), entry_of(2, kChunk + 1));
     EXPECT_EQ(copy.at(kChunk + 1), entry_of(3, kChunk + 1));
-    EXPECT_EQ(chunks({&log, &copy}), 3U) << "the full one is shared";
+    EXPECT_EQ(count_chunks({&log, &copy}), 3U) << "the full one is shared";
 }
 
 TEST(Log, conflict_copies_one_chunk_regardless_of_length) {
@@ -112,7 +112,7 @@ TEST(Log, conflict_copies_one_chunk_regardless_of_length) {
     Log other = log;
     other.remove_from(99 * kChunk + 20);
     other.append(entry_of(2, other.last_index() + 1));
-    EXPECT_EQ(chunks({&log, &other}), 101U);
+    EXPECT_EQ(count_chunks({&log, &other}), 101U);
     EXPECT_EQ(shared_until(log, other), 99 * kChunk);
     EXPECT_EQ(first_difference(log, other), 99 * kChunk + 20);
 }
@@ -125,10 +125,10 @@ TEST(Log, replayed_appends_reuse_existing_chunks) {
     for (Index index = replayed.last_index() + 1; index <= 10 * kChunk; ++index)
         replayed.append(entry_of(1, index));
     EXPECT_EQ(replayed, log);
-    EXPECT_EQ(chunks({&log, &replayed}), 10U);
+    EXPECT_EQ(count_chunks({&log, &replayed}), 10U);
 }
 
-TEST(Log, append_slice_followers_share_the_leaders_memory) {
+TEST(Log, append_slice_shares_the_leaders_memory) {
     Log leader;
     Log follower;
     for (Index index = 1; index <= 5 * kChunk; ++index) {
@@ -136,7 +136,7 @@ TEST(Log, append_slice_followers_share_the_leaders_memory) {
         if (index % 7 == 0) follower.append_slice(leader.slice_from(follower.last_index() + 1));
     }
     EXPECT_EQ(follower.last_index(), 5 * kChunk - 5 * kChunk % 7);
-    EXPECT_EQ(chunks({&leader, &follower}), 5U);
+    EXPECT_EQ(count_chunks({&leader, &follower}), 5U);
 }
 
 TEST(Log, append_slice_after_a_conflict_shares_again) {
@@ -149,7 +149,7 @@ TEST(Log, append_slice_after_a_conflict_shares_again) {
     follower.remove_from(common + 1);
     follower.append_slice(leader.slice_from(common + 1));
     EXPECT_EQ(follower, leader);
-    EXPECT_EQ(chunks({&leader, &follower}), 4U);
+    EXPECT_EQ(count_chunks({&leader, &follower}), 4U);
 }
 
 TEST(Log, append_slice_copies_entries_if_the_prefix_differs) {
@@ -159,12 +159,12 @@ TEST(Log, append_slice_copies_entries_if_the_prefix_differs) {
     ASSERT_EQ(other.last_index(), 2 * kChunk);
     EXPECT_EQ(other.at(kChunk + 5).term, 1U);
     EXPECT_EQ(other.at(kChunk + 6).term, 2U);
-    Log elsewhere = log_of({1});
-    elsewhere.append_slice(leader.slice(5, 6));
-    EXPECT_EQ(elsewhere.at(3), leader.at(6)) << "entries can be appended at different indexes";
+    Log shifted = log_of({1});
+    shifted.append_slice(leader.slice(5, 6));
+    EXPECT_EQ(shifted.at(3), leader.at(6)) << "entries can be appended at different indexes";
 }
 
-TEST(Log, append_slice_skips_the_first) {
+TEST(Log, append_slice_skips_the_given_number_of_entries) {
     const Log leader = log_of({1, 1, 2, 2});
     Log follower = log_of({1, 1, 2});
     follower.append_slice(leader.slice_from(2), 2);
@@ -180,8 +180,8 @@ TEST(Log, share_with_keeps_entries_and_shares_the_common_prefix) {
     const Log before = log;
     log.share_with(other);
     EXPECT_EQ(log, before);
-    EXPECT_EQ(chunks({&log, &other}), 11U);
-    EXPECT_EQ(chunks({&before, &other}), 20U);
+    EXPECT_EQ(count_chunks({&log, &other}), 11U);
+    EXPECT_EQ(count_chunks({&before, &other}), 20U);
 }
 
 TEST(Log, remove_from_keeps_earlier_entries) {
@@ -242,7 +242,7 @@ TEST(Log, slice_outlives_the_log_and_its_changes) {
     EXPECT_EQ(slice.entries()[1], entry_of(2, 3));
 }
 
-TEST(Log, slice_may_end_earlier) {
+TEST(Log, slice_may_end_before_the_end_of_the_log) {
     const Log log = long_log(3 * kChunk);
     const LogSlice slice = log.slice(10, kChunk + 10);
     ASSERT_EQ(slice.size(), kChunk + 1);
@@ -267,26 +267,26 @@ class LogsAndVectors {
 
     explicit LogsAndVectors(std::uint32_t seed) : state_(seed) {}
 
-    void change() {
-        const std::size_t target = below(kLogs);
-        const std::size_t source = below(kLogs);
+    void apply_random_change() {
+        const std::size_t target = random_below(kLogs);
+        const std::size_t source = random_below(kLogs);
         Log& log = logs_[target];
         Vector& vector = vectors_[target];
-        switch (below(5)) {
+        switch (random_below(5)) {
             case 0:
                 log = logs_[source];
                 vector = vectors_[source];
                 break;
             case 1:
                 if (vector.empty()) return;
-                vector.resize(vector.size() - 1 - below(std::min<std::size_t>(vector.size(), 2 * kChunk)));
+                vector.resize(vector.size() - 1 - random_below(std::min<std::size_t>(vector.size(), 2 * kChunk)));
                 log.remove_from(vector.size() + 1);
                 break;
             case 2: append_some_of(source, log, vector); break;
             case 3: log.share_with(logs_[source]); break;
             default:
-                for (std::size_t count = below(2 * kChunk); count > 0; --count) {
-                    vector.push_back(entry_of(1 + below(200) / 199, vector.size() + 1));
+                for (std::size_t count = random_below(2 * kChunk); count > 0; --count) {
+                    vector.push_back(entry_of(1 + random_below(200) / 199, vector.size() + 1));
                     log.append(vector.back());
                 }
         }
@@ -311,8 +311,8 @@ class LogsAndVectors {
 
     void append_some_of(std::size_t other, Log& log, Vector& vector) {
         if (vectors_[other].empty()) return;
-        const std::size_t first = below(vectors_[other].size());
-        const std::size_t skip = below(vectors_[other].size() - first);
+        const std::size_t first = random_below(vectors_[other].size());
+        const std::size_t skip = random_below(vectors_[other].size() - first);
         const LogSlice slice = logs_[other].slice_from(first + 1);
         const Vector copied(vectors_[other].begin() + static_cast<std::ptrdiff_t>(first + skip), vectors_[other].end());
         if (vector.size() + copied.size() > 1000) return;
@@ -320,7 +320,7 @@ class LogsAndVectors {
         vector.insert(vector.end(), copied.begin(), copied.end());
     }
 
-    std::size_t below(std::size_t end) {
+    std::size_t random_below(std::size_t end) {
         state_ = state_ * 1664525U + 1013904223U;
         return (state_ >> 8U) % end;
     }
@@ -334,7 +334,7 @@ TEST(Log, random_changes_match_a_vector_model) {
     for (std::uint32_t seed = 0; seed < 40; ++seed) {
         LogsAndVectors model(seed);
         for (int i = 0; i < 60; ++i) {
-            model.change();
+            model.apply_random_change();
             model.expect_same();
         }
     }
@@ -343,17 +343,17 @@ TEST(Log, random_changes_match_a_vector_model) {
 // A log in an imported trace may begin with millions of unknown entries.
 TEST(Log, uniform_prefix_uses_little_memory_and_behaves_normally) {
     constexpr Index kMany = 47'000'001;
-    const Entry same = entry_of(0, 0);
-    Log log(same, kMany);
+    const Entry filler = entry_of(0, 0);
+    Log log(filler, kMany);
     EXPECT_EQ(log.last_index(), kMany);
-    EXPECT_EQ(log.at(1), same);
-    EXPECT_EQ(log.at(kMany / 2), same);
+    EXPECT_EQ(log.at(1), filler);
+    EXPECT_EQ(log.at(kMany / 2), filler);
     log.append(entry_of(5, 1));
     EXPECT_EQ(log.last_term(), 5U);
-    EXPECT_LE(chunks({&log}), 2U);
+    EXPECT_LE(count_chunks({&log}), 2U);
     EXPECT_EQ(log.entries().without_first(kMany - 1).size(), 2U);
 
-    Log other(same, kMany);
+    Log other(filler, kMany);
     EXPECT_EQ(first_difference(log, other), kMany + 1);
     other.append(entry_of(6, 1));
     EXPECT_EQ(first_difference(log, other), kMany + 1);
@@ -364,9 +364,9 @@ TEST(Log, uniform_prefix_uses_little_memory_and_behaves_normally) {
     other.remove_from(1000);
     EXPECT_EQ(other.last_index(), 999U);
     other.append(entry_of(7, 1));
-    EXPECT_EQ(other.at(999), same);
+    EXPECT_EQ(other.at(999), filler);
     EXPECT_EQ(other.at(1000), entry_of(7, 1));
-    EXPECT_EQ(log.at(1000), same) << "the other log is as it was";
+    EXPECT_EQ(log.at(1000), filler) << "the other log is as it was";
     EXPECT_EQ(first_difference(log, other), 1000U);
 }
 

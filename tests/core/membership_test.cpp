@@ -12,7 +12,7 @@ void send_heartbeats(Cluster& cluster, int times) {
         cluster.heartbeat(*cluster.leader());
 }
 
-int configurations_in(const Log& log) {
+int count_configurations(const Log& log) {
     int count = 0;
     for (const Entry& entry : log.entries())
         count += entry.command.op == Op::Members ? 1 : 0;
@@ -25,21 +25,22 @@ TEST(Quorum, is_a_majority_of_the_members) {
     EXPECT_TRUE(three.quorum(NodeSet{A, C}).is_reached());
 }
 
-TEST(Quorum, of_joint_consensus_needs_a_majority_of_both) {
+TEST(Quorum, joint_consensus_needs_a_majority_of_both_configurations) {
     const Configuration joint{NodeSet{C, D, E}, NodeSet{A, B, C}};
     EXPECT_FALSE(joint.quorum(NodeSet{A, B, C}).is_reached());
-    EXPECT_FALSE(joint.quorum(NodeSet{A, B, D}).is_reached()) << "three of the five, but one of the new ones";
+    EXPECT_FALSE(joint.quorum(NodeSet{A, B, D}).is_reached())
+        << "three of all five nodes, but only one of the new members";
     EXPECT_TRUE(joint.quorum(NodeSet{A, C, D}).is_reached());
 }
 
-TEST(Members, leave_one_at_a_time) {
+TEST(Members, are_removed_one_at_a_time) {
     Cluster cluster(5);
     cluster.elect(A);
     cluster.change_members(A, NodeSet{A, B, C});
     send_heartbeats(cluster, 8);
     EXPECT_EQ(cluster.node(A).configuration, (Configuration{NodeSet{A, B, C}, {}}));
     EXPECT_EQ(cluster.node(C).configuration, cluster.node(A).configuration);
-    EXPECT_EQ(configurations_in(cluster.node(A).log), 2);
+    EXPECT_EQ(count_configurations(cluster.node(A).log), 2);
 }
 
 TEST(Members, join_after_they_have_caught_up) {
@@ -55,7 +56,7 @@ TEST(Members, join_after_they_have_caught_up) {
     EXPECT_EQ(cluster.node(D).machine.value, 5);
 }
 
-TEST(Members, the_copy_of_a_learner_is_not_counted) {
+TEST(Members, replica_on_a_learner_is_not_counted) {
     Cluster cluster(5, Replicate::Heartbeat, {}, {}, 0, NodeSet{A, B, C});
     cluster.elect(A);
     cluster.change_members(A, NodeSet{A, B, C, D, E});
@@ -76,13 +77,13 @@ TEST(Members, the_vote_of_a_removed_server_is_not_counted) {
     send_heartbeats(cluster, 8);
     cluster.fire(B);
     const Term term = cluster.node(B).current_term;
-    const auto vote_of = [&](NodeId voter) {
+    const auto receive_vote_from = [&](NodeId voter) {
         cluster.receive({.from = voter, .to = B, .term = term, .body = RequestVoteReply{.vote_granted = true}});
     };
-    vote_of(D);
-    vote_of(E);
+    receive_vote_from(D);
+    receive_vote_from(E);
     EXPECT_EQ(cluster.node(B).role, Role::Candidate);
-    vote_of(C);
+    receive_vote_from(C);
     EXPECT_EQ(cluster.node(B).role, Role::Leader);
 }
 
@@ -100,7 +101,7 @@ TEST(Members, change_all_at_once_by_joint_consensus) {
 }
 
 // A, B and C are three of the five old and new members, but only A is one of the new ones.
-TEST(Members, the_joint_entry_is_not_committed_by_a_majority_of_all) {
+TEST(Members, joint_entry_is_not_committed_by_a_majority_of_all_nodes) {
     Cluster cluster(5, Replicate::Heartbeat, {}, {}, 0, NodeSet{A, B, C});
     cluster.elect(A);
     cluster.change_members(A, NodeSet{A, D, E}, false);
@@ -174,9 +175,9 @@ TEST(Members, new_leader_commits_an_entry_of_its_term_before_a_change) {
     EXPECT_EQ(cluster.node(A).log.at(2).command.op, Op::Members);
 }
 
-// Without the rule by which voters compare logs, an earlier leader may have removed committed entries.
+// With VoteOnlyIfUpToDate disabled, an earlier leader may have removed committed entries.
 TEST(Members, change_works_if_the_leader_has_lost_committed_entries) {
-    Node node = without(Rule::VoteOnlyIfUpToDate, leader(3, {1}, 3));
+    Node node = with_disabled(Rule::VoteOnlyIfUpToDate, leader(3, {1}, 3));
     node.commit_index = node.last_applied = 3;
     checked_step(node, MembershipChangeRequested{NodeSet{A, B}, true});
     EXPECT_EQ(terms_of(node.log), (std::vector<Term>{1, 3}));
@@ -189,13 +190,13 @@ TEST(ChangeOneAtATime, when_disabled_begins_the_next_change_before_the_last_is_c
     send_heartbeats(cluster, 1);
     cluster.out.set_trace_level(TraceLevel::Facts);
     cluster.change_members(A, NodeSet{A, B, C});
-    EXPECT_EQ(configurations_in(cluster.node(A).log), 2);
+    EXPECT_EQ(count_configurations(cluster.node(A).log), 2);
     EXPECT_TRUE(std::ranges::any_of(cluster.out.events, [](const NodeEvent& event) {
         return event.kind == NodeEventKind::AppendsRequest && event.ignored.contains(Rule::ChangeOneAtATime);
     }));
 }
 
-TEST(CommitBeforeChange, when_disabled_begins_without_an_entry_of_the_term) {
+TEST(CommitBeforeChange, when_disabled_starts_a_change_before_committing_an_entry_of_its_term) {
     Cluster cluster(3, Replicate::Heartbeat, {Rule::CommitBeforeChange});
     cluster.elect(A);
     cluster.change_members(A, NodeSet{A, B});

@@ -73,7 +73,7 @@ inline Node leader(Term term, const std::vector<Term>& log = {}, int nodes = 5, 
     return node;
 }
 
-inline Node without(Rule rule, Node node) {
+inline Node with_disabled(Rule rule, Node node) {
     node.options.disabled_rules.insert(rule);
     return node;
 }
@@ -121,14 +121,14 @@ std::vector<T> sent(const Effects& out) {
 
 // Expects the step to have sent exactly one message, of this type, and returns it.
 template <typename T>
-T only(const Effects& out) {
+T only_message(const Effects& out) {
     EXPECT_EQ(out.messages.size(), 1U);
     const std::vector<T> bodies = sent<T>(out);
     EXPECT_EQ(bodies.size(), 1U);
     return bodies.empty() ? T{} : bodies.front();
 }
 
-// The one message of this kind to `to`.
+// Returns the first message of this type that the step sent to `to`, and expects there to be one.
 template <typename T>
 T sent_to(const Effects& out, NodeId to) {
     const auto found = std::ranges::find_if(out.messages, [&](const Message& message) {

@@ -13,10 +13,11 @@ class RandomCluster {
   public:
     RandomCluster(std::uint64_t seed, RuleSet disabled_rules)
         : random_(seed),
-          cluster_(1 + static_cast<int>(below(kMaxNodes)), below(2) == 0 ? Replicate::Heartbeat : Replicate::AtOnce,
-                   disabled_rules, extensions_of(seed), static_cast<std::uint32_t>(below(4) * below(4))),
-          changes_members_(disabled_rules.has_any(kMemberGuards)) {
-        cluster_.out.set_trace_level(below(2) == 0 ? TraceLevel::Facts : TraceLevel::Off);
+          cluster_(1 + static_cast<int>(random_below(kMaxNodes)),
+                   random_below(2) == 0 ? Replicate::Heartbeat : Replicate::AtOnce, disabled_rules, extensions_of(seed),
+                   static_cast<std::uint32_t>(random_below(4) * random_below(4))),
+          changes_members_(disabled_rules.has_any(kMembershipGuards)) {
+        cluster_.out.set_trace_level(random_below(2) == 0 ? TraceLevel::Facts : TraceLevel::Off);
         for (NodeId id = 0; id < cluster_.size(); ++id)
             node(id).options.snapshot_parts = 1 + static_cast<std::uint32_t>(seed % 4);
     }
@@ -40,18 +41,18 @@ class RandomCluster {
         return extensions;
     }
 
-    std::uint64_t below(std::uint64_t limit) { return random_() % limit; }
-    NodeId any_node() { return static_cast<NodeId>(below(static_cast<std::uint64_t>(cluster_.size()))); }
+    std::uint64_t random_below(std::uint64_t limit) { return random_() % limit; }
+    NodeId any_node() { return static_cast<NodeId>(random_below(static_cast<std::uint64_t>(cluster_.size()))); }
 
     // Mostly delivers messages, in any order; some are lost and some duplicated.
     void random_action() {
-        const std::uint64_t roll = below(100);
+        const std::uint64_t roll = random_below(100);
         if (cluster_.in_flight.size() > 200) cluster_.in_flight.resize(100);
         if (roll < 70 && !cluster_.in_flight.empty()) {
-            const Message message = cluster_.pop_message(below(cluster_.in_flight.size()));
-            if (below(10) == 0) return;
-            if (below(10) == 0) cluster_.in_flight.push_back(message);
-            return cluster_.receive(message, below(2) == 0);
+            const Message message = cluster_.pop_message(random_below(cluster_.in_flight.size()));
+            if (random_below(10) == 0) return;
+            if (random_below(10) == 0) cluster_.in_flight.push_back(message);
+            return cluster_.receive(message, random_below(2) == 0);
         }
         if (roll < 79) return fire(any_node());
         if (roll < 80) {
@@ -65,11 +66,11 @@ class RandomCluster {
     }
 
     void request() {
-        const auto client = static_cast<ClientId>(1 + below(3));
-        if (below(3) != 0) ++requests_[client];
-        const auto op = static_cast<Op>(below(3));
+        const auto client = static_cast<ClientId>(1 + random_below(3));
+        if (random_below(3) != 0) ++requests_[client];
+        const auto op = static_cast<Op>(random_below(3));
         cluster_.request(any_node(), client, std::max<RequestNumber>(1, requests_[client]),
-                         {op, static_cast<std::int64_t>(below(10))});
+                         {op, static_cast<std::int64_t>(random_below(10))});
     }
 
     // Nodes that are not members have no timer.
@@ -81,12 +82,12 @@ class RandomCluster {
         NodeSet members;
         members.insert(any_node());
         for (NodeId node = 0; node < cluster_.size(); ++node) {
-            if (below(3) != 0) members.insert(node);
+            if (random_below(3) != 0) members.insert(node);
         }
-        cluster_.change_members(any_node(), members, below(2) == 0);
+        cluster_.change_members(any_node(), members, random_below(2) == 0);
     }
 
-    std::mt19937_64 random_; // its numbers are the same everywhere, unlike those of the distributions
+    std::mt19937_64 random_; // the same sequence on every platform, which the standard distributions do not guarantee
     Cluster cluster_;
     std::array<RequestNumber, 4> requests_{};
     bool changes_members_; // true if a membership rule is disabled
@@ -123,9 +124,9 @@ TEST(RandomCluster, nodes_agree_with_all_rules_enabled) {
     }
 }
 
-class StormWithout : public ::testing::TestWithParam<RuleInfo> {};
+class RandomClusterWithoutRule : public ::testing::TestWithParam<RuleInfo> {};
 
-TEST_P(StormWithout, one_disabled_rule_causes_no_undefined_behavior) {
+TEST_P(RandomClusterWithoutRule, one_disabled_rule_causes_no_undefined_behavior) {
     RuleSet disabled;
     disabled.insert(GetParam().rule);
     for (std::uint64_t seed = 0; seed < 40; ++seed) {
@@ -135,7 +136,7 @@ TEST_P(StormWithout, one_disabled_rule_causes_no_undefined_behavior) {
     }
 }
 
-INSTANTIATE_TEST_SUITE_P(Rules, StormWithout, ::testing::ValuesIn(kSwitchableRules),
+INSTANTIATE_TEST_SUITE_P(Rules, RandomClusterWithoutRule, ::testing::ValuesIn(kSwitchableRules),
                          [](const auto& test) { return std::string(test.param.id); });
 
 TEST(RandomCluster, disabling_all_rules_causes_no_undefined_behavior) {
@@ -165,7 +166,7 @@ TEST(RandomCluster, every_rule_both_holds_and_fails) {
         held.insert_all(simulation.cluster().out.seen_held);
         failed.insert_all(simulation.cluster().out.seen_failed);
     }
-    for (const RuleInfo& rule : kRules) {
+    for (const RuleInfo& rule : kFigure2Rules) {
         EXPECT_TRUE(held.contains(rule.rule)) << rule.id;
         EXPECT_TRUE(failed.contains(rule.rule)) << rule.id;
     }

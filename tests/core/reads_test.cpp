@@ -18,7 +18,7 @@ Node leader_with(RuleSet extensions) {
     return node;
 }
 
-Effects answer_round(Node& node, NodeId from, Round round) {
+Effects confirm_round(Node& node, NodeId from, Round round) {
     const Message message{.from = from,
                           .to = node.id,
                           .round = round,
@@ -42,9 +42,9 @@ TEST(ReadIndex, read_is_answered_without_an_entry_once_a_majority_confirms) {
     EXPECT_TRUE(has_event(send_request(node, 1, {Op::Get, 0}), NodeEventKind::QueuesRead));
     fire_timer(node);
     const Round round = node.reads.round;
-    EXPECT_FALSE(has_done_reply(answer_round(node, B, round)));
-    const Effects out = answer_round(node, C, round);
-    EXPECT_EQ(only<ClientReply>(out).result, 1) << "SET 1 is applied";
+    EXPECT_FALSE(has_done_reply(confirm_round(node, B, round)));
+    const Effects out = confirm_round(node, C, round);
+    EXPECT_EQ(only_message<ClientReply>(out).result, 1) << "SET 1 is applied";
     EXPECT_EQ(node.log.last_index(), 1U);
     EXPECT_FALSE(out.persist);
 }
@@ -68,7 +68,7 @@ TEST(ReadIndex, leader_alone_in_its_cluster_answers_at_once) {
     Node node = leader(3, {}, 1);
     node.options.extensions = kReadIndex;
     send_request(node, 1, {Op::Set, 7});
-    EXPECT_EQ(only<ClientReply>(send_request(node, 2, {Op::Get, 0})).result, 7);
+    EXPECT_EQ(only_message<ClientReply>(send_request(node, 2, {Op::Get, 0})).result, 7);
 }
 
 TEST(ReadIndex, deposed_leader_redirects_waiting_reads) {
@@ -83,7 +83,7 @@ TEST(ReadIndex, deposed_leader_redirects_waiting_reads) {
 TEST(ReadIndex, reads_of_a_follower_are_redirected) {
     Node node = follower(3);
     node.options.extensions = kReadIndex;
-    EXPECT_EQ(only<ClientReply>(send_request(node, 1, {Op::Get, 0})).outcome, Outcome::NotLeader);
+    EXPECT_EQ(only_message<ClientReply>(send_request(node, 1, {Op::Get, 0})).outcome, Outcome::NotLeader);
 }
 
 TEST(ReadByLease, answers_in_the_same_step) {
@@ -118,7 +118,7 @@ TEST(KnownMistake, read_is_confirmed_by_replies_to_an_earlier_round) {
     const Round before = node.reads.round;
     send_request(node, 1, {Op::Get, 0});
     for (const NodeId peer : {B, C, D, E})
-        EXPECT_FALSE(has_done_reply(answer_round(node, peer, before)))
+        EXPECT_FALSE(has_done_reply(confirm_round(node, peer, before)))
             << "since they answered, another leader may have been elected and may have committed more";
 }
 
@@ -130,11 +130,11 @@ TEST(KnownMistake, read_is_answered_before_an_entry_of_the_term_is_committed) {
         EXPECT_EQ(node.log.at(3).command.op, Op::NoOp) << "otherwise the read might wait forever";
         fire_timer(node);
         for (const NodeId peer : {B, C, D, E})
-            EXPECT_FALSE(has_done_reply(answer_round(node, peer, node.reads.round))) << "they have not stored entry 3";
+            EXPECT_FALSE(has_done_reply(confirm_round(node, peer, node.reads.round))) << "they have not stored entry 3";
         Effects out;
         for (const NodeId peer : {B, C})
             out = receive(node, peer, 3, AppendEntriesReply{.success = true, .match_index = 3});
-        EXPECT_EQ(only<ClientReply>(out).result, 2);
+        EXPECT_EQ(only_message<ClientReply>(out).result, 2);
     }
 }
 

@@ -12,7 +12,7 @@ namespace {
 
 TEST(Rules, ids_are_unique_and_snake_case) {
     std::set<std::string_view> ids;
-    for (const RuleInfo& rule : kRules) {
+    for (const RuleInfo& rule : kFigure2Rules) {
         EXPECT_TRUE(ids.insert(rule.id).second) << rule.id;
         EXPECT_EQ(rule.id.find_first_not_of("abcdefghijklmnopqrstuvwxyz_"), std::string_view::npos) << rule.id;
         EXPECT_FALSE(rule.section.empty()) << rule.id;
@@ -20,7 +20,7 @@ TEST(Rules, ids_are_unique_and_snake_case) {
 }
 
 TEST(Rules, numbers_match_the_numbered_lines_of_figure_2) {
-    for (const RuleInfo& rule : kRules) {
+    for (const RuleInfo& rule : kFigure2Rules) {
         const int lines = rule.box == Box::RequestVote ? 2 : rule.box == Box::AppendEntries ? 5 : 0;
         EXPECT_LE(rule.number, lines) << rule.id;
         EXPECT_EQ(rule.number == 0, lines == 0) << rule.id;
@@ -32,7 +32,7 @@ std::set<std::string_view> set_of(const std::array<std::string_view, N>& names) 
     return {names.begin(), names.end()};
 }
 
-TEST(Names, of_facts_and_events_are_unique) {
+TEST(Names, fact_and_event_names_are_unique) {
     EXPECT_EQ(set_of(kFactNames).size(), kFactNames.size());
     EXPECT_EQ(set_of(kNodeEventNames).size(), kNodeEventNames.size());
     EXPECT_EQ(name_of(Fact::Request), "request");
@@ -51,7 +51,7 @@ TEST(RuleSet, insert_and_erase_touch_one_rule) {
     EXPECT_TRUE(set.contains(Rule::CommitOnlyCurrentTerm));
 }
 
-Effects effects_without(Rule rule) {
+Effects effects_with_disabled(Rule rule) {
     Effects out(TraceLevel::Facts);
     const RuleSet disabled{rule};
     out.begin(disabled);
@@ -72,15 +72,15 @@ TEST(Judge, enabled_rule_returns_its_condition_and_records_both_outcomes) {
 }
 
 TEST(Judge, disabled_guard_always_passes_but_records_its_condition) {
-    Effects out = effects_without(Rule::VoteOncePerTerm);
+    Effects out = effects_with_disabled(Rule::VoteOncePerTerm);
     EXPECT_TRUE(out.judge(Rule::VoteOncePerTerm, false));
     EXPECT_TRUE(out.judge(Rule::VoteOncePerTerm, true));
     EXPECT_TRUE(out.seen_failed.contains(Rule::VoteOncePerTerm));
 }
 
 TEST(Judge, next_event_reports_an_ignored_rule) {
-    const auto ignored = [](Rule rule, bool held) {
-        Effects out = effects_without(rule);
+    const auto is_reported_as_ignored = [](Rule rule, bool held) {
+        Effects out = effects_with_disabled(rule);
         out.judge(rule, held);
         out.judge(Rule::AppendMissing, true);
         out.emit(NodeEventKind::AppendsEntries, 1);
@@ -88,21 +88,21 @@ TEST(Judge, next_event_reports_an_ignored_rule) {
         EXPECT_TRUE(out.events.back().ignored.empty()) << "the previous event has reported it";
         return out.events.front().ignored.contains(rule);
     };
-    EXPECT_TRUE(ignored(Rule::VoteOncePerTerm, false)) << "a guard that did not stop anything";
-    EXPECT_FALSE(ignored(Rule::VoteOncePerTerm, true));
-    EXPECT_TRUE(ignored(Rule::RemoveConflicts, true)) << "a trigger that started nothing";
-    EXPECT_FALSE(ignored(Rule::RemoveConflicts, false));
+    EXPECT_TRUE(is_reported_as_ignored(Rule::VoteOncePerTerm, false)) << "a guard that did not stop anything";
+    EXPECT_FALSE(is_reported_as_ignored(Rule::VoteOncePerTerm, true));
+    EXPECT_TRUE(is_reported_as_ignored(Rule::RemoveConflicts, true)) << "a trigger that started nothing";
+    EXPECT_FALSE(is_reported_as_ignored(Rule::RemoveConflicts, false));
 }
 
 TEST(Judge, disabled_trigger_never_fires_but_records_its_condition) {
-    Effects out = effects_without(Rule::RemoveConflicts);
+    Effects out = effects_with_disabled(Rule::RemoveConflicts);
     EXPECT_FALSE(out.judge(Rule::RemoveConflicts, true));
     EXPECT_FALSE(out.judge(Rule::RemoveConflicts, false));
     EXPECT_TRUE(out.seen_held.contains(Rule::RemoveConflicts));
 }
 
 TEST(Judge, disabled_rule_does_not_affect_others) {
-    Effects out = effects_without(Rule::RemoveConflicts);
+    Effects out = effects_with_disabled(Rule::RemoveConflicts);
     EXPECT_TRUE(out.judge(Rule::AppendMissing, true));
     EXPECT_FALSE(out.judge(Rule::VoteOncePerTerm, false));
 }

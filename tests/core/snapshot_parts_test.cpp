@@ -10,7 +10,7 @@ bool is_to_c(const Message& message) {
 }
 
 // A is the leader, and C lacks all five entries that its snapshot covers.
-Cluster cluster_without_c(std::uint32_t parts) {
+Cluster cluster_with_lagging_c(std::uint32_t parts) {
     Cluster cluster(3, Replicate::AtOnce);
     for (NodeId id = A; id <= C; ++id)
         cluster.node(id).options.snapshot_parts = parts;
@@ -31,7 +31,7 @@ void deliver_parts_before(Cluster& cluster, std::uint32_t part) {
 }
 
 TEST(SnapshotParts, snapshot_is_installed_when_its_last_part_arrives) {
-    Cluster cluster = cluster_without_c(3);
+    Cluster cluster = cluster_with_lagging_c(3);
     deliver_parts_before(cluster, 3);
     EXPECT_EQ(cluster.node(C).log.last_index(), 0U);
     EXPECT_EQ(cluster.node(C).machine, StateMachine());
@@ -41,7 +41,7 @@ TEST(SnapshotParts, snapshot_is_installed_when_its_last_part_arrives) {
 }
 
 TEST(SnapshotParts, a_follower_that_restarts_gets_all_parts_again) {
-    Cluster cluster = cluster_without_c(3);
+    Cluster cluster = cluster_with_lagging_c(3);
     deliver_parts_before(cluster, 3);
     cluster.crash(C);
     cluster.deliver_all();
@@ -52,7 +52,7 @@ TEST(SnapshotParts, a_follower_that_restarts_gets_all_parts_again) {
 
 // Otherwise a follower might never complete a snapshot if the leader takes snapshots faster than it sends them.
 TEST(SnapshotParts, leader_finishes_the_current_transfer_after_taking_a_newer_snapshot) {
-    Cluster cluster = cluster_without_c(3);
+    Cluster cluster = cluster_with_lagging_c(3);
     deliver_parts_before(cluster, 2);
     cluster.request(A, kClient, 6, {Op::Add, 1});
     cluster.deliver_all(is_to_c);
@@ -67,7 +67,7 @@ TEST(SnapshotParts, leader_finishes_the_current_transfer_after_taking_a_newer_sn
 }
 
 TEST(SnapshotParts, late_part_does_not_start_a_new_transfer) {
-    Cluster cluster = cluster_without_c(2);
+    Cluster cluster = cluster_with_lagging_c(2);
     deliver_parts_before(cluster, 2);
     const Message late = {.from = A, .to = C, .term = 1, .body = InstallSnapshot{cluster.node(A).snapshot, 2, 2}};
     cluster.deliver_all();
@@ -77,7 +77,7 @@ TEST(SnapshotParts, late_part_does_not_start_a_new_transfer) {
 }
 
 TEST(SnapshotParts, duplicated_part_does_not_duplicate_later_parts) {
-    Cluster cluster = cluster_without_c(3);
+    Cluster cluster = cluster_with_lagging_c(3);
     cluster.fire(A);
     const Message first = *std::ranges::find_if(cluster.in_flight, is_to_c);
     cluster.in_flight.push_back(first);

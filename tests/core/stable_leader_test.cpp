@@ -11,7 +11,7 @@ Node with_extension(Rule extension, Node node) {
     return node;
 }
 
-// Makes the node a follower that has recently heard from `leader`, unless an event reports an elapsed timeout.
+// Sets the node's leader. It counts as recently heard, except in receive_after_timeout().
 Node with_leader(NodeId leader, Node node) {
     node.leader = leader;
     return node;
@@ -74,25 +74,27 @@ TEST(PreVote, single_node_becomes_leader_immediately) {
 TEST(PreVote, granting_changes_no_state_and_is_not_binding) {
     Node node = with_extension(kPreVote, follower(3));
     const Node before = node;
-    EXPECT_TRUE(only<RequestPreVoteReply>(receive(node, B, 3, RequestPreVote{})).vote_granted);
-    EXPECT_TRUE(only<RequestPreVoteReply>(receive(node, C, 9, RequestPreVote{})).vote_granted);
+    EXPECT_TRUE(only_message<RequestPreVoteReply>(receive(node, B, 3, RequestPreVote{})).vote_granted);
+    EXPECT_TRUE(only_message<RequestPreVoteReply>(receive(node, C, 9, RequestPreVote{})).vote_granted);
     EXPECT_EQ(node, before);
-    EXPECT_TRUE(only<RequestVoteReply>(receive(node, D, 4, RequestVote{})).vote_granted);
+    EXPECT_TRUE(only_message<RequestVoteReply>(receive(node, D, 4, RequestVote{})).vote_granted);
 }
 
 TEST(PreVote, is_refused_by_a_node_that_hears_a_leader_and_by_the_leader) {
     Node node = with_extension(kPreVote, with_leader(B, follower(3)));
-    EXPECT_EQ(only<RequestPreVoteReply>(receive(node, C, 7, RequestPreVote{})).refused_by, Rule::DisregardCandidates);
-    EXPECT_TRUE(only<RequestPreVoteReply>(receive_after_timeout(node, C, 7, RequestPreVote{})).vote_granted);
-    Node current_leader = with_extension(kPreVote, leader(3));
-    EXPECT_EQ(only<RequestPreVoteReply>(receive_after_timeout(current_leader, C, 7, RequestPreVote{})).refused_by,
+    EXPECT_EQ(only_message<RequestPreVoteReply>(receive(node, C, 7, RequestPreVote{})).refused_by,
               Rule::DisregardCandidates);
+    EXPECT_TRUE(only_message<RequestPreVoteReply>(receive_after_timeout(node, C, 7, RequestPreVote{})).vote_granted);
+    Node current_leader = with_extension(kPreVote, leader(3));
+    EXPECT_EQ(
+        only_message<RequestPreVoteReply>(receive_after_timeout(current_leader, C, 7, RequestPreVote{})).refused_by,
+        Rule::DisregardCandidates);
     EXPECT_EQ(current_leader.role, Role::Leader);
 }
 
 TEST(PreVote, is_refused_to_a_log_that_is_behind) {
     Node node = with_extension(kPreVote, follower(3, {1, 2}));
-    EXPECT_EQ(only<RequestPreVoteReply>(receive(node, C, 3, RequestPreVote{5, 1})).refused_by,
+    EXPECT_EQ(only_message<RequestPreVoteReply>(receive(node, C, 3, RequestPreVote{5, 1})).refused_by,
               Rule::VoteOnlyIfUpToDate);
 }
 
@@ -100,7 +102,7 @@ TEST(PreVote, is_refused_to_a_log_that_is_behind) {
 TEST(PreVote, a_node_whose_term_is_behind_learns_it_from_the_refusal) {
     Node voter = with_extension(kPreVote, follower(5, {}, 5, B));
     const Effects refusal = receive(voter, A, 3, RequestPreVote{});
-    EXPECT_EQ(only<RequestPreVoteReply>(refusal).refused_by, Rule::VoteOnlyInCurrentTerm);
+    EXPECT_EQ(only_message<RequestPreVoteReply>(refusal).refused_by, Rule::VoteOnlyInCurrentTerm);
     Node node = with_extension(kPreVote, follower(3));
     fire_timer(node);
     receive(node, B, refusal.messages.front().term, refusal.messages.front().body);
@@ -133,9 +135,9 @@ TEST(DisregardCandidates, a_follower_that_hears_its_leader_keeps_term_and_vote) 
     EXPECT_EQ(node, before);
 }
 
-TEST(DisregardCandidates, after_an_election_timeout_of_silence_it_votes) {
+TEST(DisregardCandidates, follower_votes_after_an_election_timeout_without_a_leader) {
     Node node = with_extension(Rule::DisregardCandidates, with_leader(B, follower(3)));
-    EXPECT_TRUE(only<RequestVoteReply>(receive_after_timeout(node, C, 9, RequestVote{})).vote_granted);
+    EXPECT_TRUE(only_message<RequestVoteReply>(receive_after_timeout(node, C, 9, RequestVote{})).vote_granted);
     EXPECT_EQ(node.current_term, 9U);
 }
 

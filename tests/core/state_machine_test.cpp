@@ -49,7 +49,8 @@ TEST(StateMachine, retry_changes_nothing_and_repeats_the_answer) {
     StateMachine machine;
     EXPECT_EQ(apply(machine, client_entry(1, 1, {Op::Add, 5})).result, 5);
     apply(machine, client_entry(2, 1, {Op::Add, 10}));
-    EXPECT_EQ(apply(machine, client_entry(1, 1, {Op::Add, 5})).result, 5) << "as it was then, not as it would be now";
+    EXPECT_EQ(apply(machine, client_entry(1, 1, {Op::Add, 5})).result, 5)
+        << "the original result, not the current value";
     EXPECT_EQ(machine.value, 15);
 }
 
@@ -60,7 +61,7 @@ TEST(StateMachine, older_request_changes_nothing) {
     EXPECT_EQ(machine.value, 5);
 }
 
-TEST(StateMachine, same_number_of_another_client_is_another_request) {
+TEST(StateMachine, same_request_number_from_another_client_is_a_new_request) {
     StateMachine machine;
     apply(machine, client_entry(2, 1, {Op::Add, 1}));
     apply(machine, client_entry(1, 1, {Op::Add, 1}));

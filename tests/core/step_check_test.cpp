@@ -28,19 +28,19 @@ std::string_view error_after(const Node& before, const Message& message, Mistake
     return error_after(before, Event{Received{message}}, mistake);
 }
 
-AppendEntries append(Index prev, Term prev_term, Index commit, const std::vector<Term>& log) {
+AppendEntries append_entries(Index prev, Term prev_term, Index commit, const std::vector<Term>& log) {
     return {
         .prev_log_index = prev, .prev_log_term = prev_term, .leader_commit = commit, .entries = slice_after(prev, log)};
 }
 
-Node committed(Node node, Index index) {
+Node with_commit_index(Node node, Index index) {
     node.commit_index = node.last_applied = index;
     return node;
 }
 
 TEST(CheckNode, correct_steps_pass) {
     Node node = follower(1);
-    receive(node, B, 2, append(0, 0, 1, {1, 2}));
+    receive(node, B, 2, append_entries(0, 0, 1, {1, 2}));
     receive(node, C, 3, RequestVote{2, 2});
     fire_timer(node);
     for (const NodeId voter : {B, C})
@@ -82,23 +82,24 @@ TEST(CheckNode, leader_that_removes_an_entry_is_detected) {
 }
 
 TEST(CheckNode, decreasing_commit_index_is_detected) {
-    EXPECT_EQ(error_after(committed(follower(1, {1, 1}), 2), message_from(B, 1, append(0, 0, 3, {1})),
+    EXPECT_EQ(error_after(with_commit_index(follower(1, {1, 1}), 2), message_from(B, 1, append_entries(0, 0, 3, {1})),
                           [](Node& node, Effects&) { node.commit_index = 1; }),
               "commit_index decreased");
 }
 
 TEST(CheckNode, commit_index_beyond_what_the_leader_sent_is_detected) {
-    EXPECT_EQ(error_after(follower(1, {1, 1}), message_from(B, 1, append(0, 0, 2, {1})),
+    EXPECT_EQ(error_after(follower(1, {1, 1}), message_from(B, 1, append_entries(0, 0, 2, {1})),
                           [](Node& node, Effects&) { node.commit_index = node.last_applied = 2; }),
               "a follower did not advance commit_index to min(leader_commit, last new entry)");
 }
 
 TEST(CheckNode, commit_of_entry_from_earlier_term_is_detected) {
-    Node old = leader(3, {1});
-    old.match_index[B] = 1;
-    EXPECT_EQ(error_after(old, message_from(C, 3, AppendEntriesReply{.success = true, .match_index = 1}),
-                          [](Node& node, Effects&) { node.commit_index = node.last_applied = 1; }),
-              "a leader committed by counting an entry of another term");
+    Node leader_with_old_entry = leader(3, {1});
+    leader_with_old_entry.match_index[B] = 1;
+    EXPECT_EQ(
+        error_after(leader_with_old_entry, message_from(C, 3, AppendEntriesReply{.success = true, .match_index = 1}),
+                    [](Node& node, Effects&) { node.commit_index = node.last_applied = 1; }),
+        "a leader committed by counting an entry of another term");
 }
 
 TEST(CheckNode, commit_without_majority_is_detected) {
@@ -122,15 +123,16 @@ TEST(CheckNode, match_index_that_decreases_or_is_set_by_a_rejection_is_detected)
 }
 
 TEST(CheckNode, removal_of_matching_entries_is_detected) {
-    EXPECT_EQ(error_after(follower(1, {1, 1, 1}), message_from(B, 1, append(1, 1, 0, {1, 1})),
+    EXPECT_EQ(error_after(follower(1, {1, 1, 1}), message_from(B, 1, append_entries(1, 1, 0, {1, 1})),
                           [](Node& node, Effects&) { node.log.remove_from(3); }),
               "matching entries were removed, or conflicting ones kept");
 }
 
 TEST(CheckNode, removal_of_committed_entry_is_detected) {
-    EXPECT_EQ(error_after(committed(follower(2, {1, 1}), 2), message_from(B, 2, append(2, 1, 2, {1, 1})),
-                          [](Node& node, Effects&) { node.log.remove_from(2); }),
-              "a committed entry was removed");
+    EXPECT_EQ(
+        error_after(with_commit_index(follower(2, {1, 1}), 2), message_from(B, 2, append_entries(2, 1, 2, {1, 1})),
+                    [](Node& node, Effects&) { node.log.remove_from(2); }),
+        "a committed entry was removed");
 }
 
 TEST(CheckNode, log_that_changed_without_a_request_is_detected) {
@@ -142,7 +144,7 @@ TEST(CheckNode, log_that_changed_without_a_request_is_detected) {
 TEST(CheckNode, pending_request_without_its_entry_is_detected) {
     Node former_leader = follower(2, {1});
     former_leader.pending_requests.push_back({1, 0, 0});
-    EXPECT_EQ(error_after(former_leader, message_from(B, 2, append(0, 0, 0, {2})),
+    EXPECT_EQ(error_after(former_leader, message_from(B, 2, append_entries(0, 0, 0, {2})),
                           [](Node& node, Effects&) {
                               node.pending_requests.push_back({1, kClient, 1});
                           }),
@@ -150,13 +152,13 @@ TEST(CheckNode, pending_request_without_its_entry_is_detected) {
 }
 
 TEST(CheckNode, checks_that_require_a_disabled_rule_are_skipped) {
-    Node voted = without(Rule::VoteOncePerTerm, follower(3));
+    Node voted = with_disabled(Rule::VoteOncePerTerm, follower(3));
     voted.voted_for = C;
     receive(voted, B, 3, RequestVote{});
     EXPECT_EQ(voted.voted_for, B);
 
     // Still a candidate, it learns from the leader that it is the only member.
-    Node stubborn_candidate = without(Rule::FollowLeaderOfThisTerm, candidate(3));
+    Node stubborn_candidate = with_disabled(Rule::FollowLeaderOfThisTerm, candidate(3));
     Log log;
     log.append({.term = 3, .command = command_of({stubborn_candidate.votes_granted, {}})});
     receive(stubborn_candidate, B, 3, AppendEntries{.entries = log.slice_from(1)});
@@ -180,7 +182,7 @@ TEST(CheckEffects, unrecorded_vote_is_detected) {
 
 TEST(CheckEffects, acknowledgment_of_more_than_was_sent_is_detected) {
     EXPECT_EQ(
-        error_after(follower(1, {1, 1}), message_from(B, 1, append(0, 0, 0, {1})),
+        error_after(follower(1, {1, 1}), message_from(B, 1, append_entries(0, 0, 0, {1})),
                     [](Node&, Effects& out) { std::get<AppendEntriesReply>(out.messages[0].body).match_index = 2; }),
         "acknowledges entries that were not sent");
 }
@@ -262,7 +264,7 @@ TEST(CheckNode, election_on_a_stale_timeout_now_is_detected) {
 }
 
 TEST(CheckEffects, timer_that_is_not_armed_is_detected) {
-    EXPECT_EQ(error_after(follower(1), message_from(B, 1, append(0, 0, 0, {})),
+    EXPECT_EQ(error_after(follower(1), message_from(B, 1, append_entries(0, 0, 0, {})),
                           [](Node&, Effects& out) { out.arm_timer = false; }),
               "does not arm its timer");
 }

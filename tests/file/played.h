@@ -36,10 +36,10 @@ struct ClientRecord {
     sim::ClientEvent event;
 };
 
-class Played {
+class PlayedScenario {
   public:
-    explicit Played(const std::string& name)
-        : scenario_(read(shipped(name))), run_(scenario_.config, scenario_.inputs) {
+    explicit PlayedScenario(const std::string& name)
+        : scenario_(read(shipped_scenario(name))), run_(scenario_.config, scenario_.inputs) {
         sim::Cursor(scenario_.config)
             .play(sim::InputSequence(scenario_.inputs), end(),
                   [this](const sim::World&, const sim::TraceEvent& event) { record_event(event); });
@@ -53,7 +53,7 @@ class Played {
     const std::vector<NodeRecord>& node_events() const { return node_events_; }
     const std::vector<MessageRecord>& messages() const { return messages_; }
 
-    std::vector<NodeRecord> all(raft::NodeEventKind kind) const {
+    std::vector<NodeRecord> events_of_kind(raft::NodeEventKind kind) const {
         std::vector<NodeRecord> matching;
         for (const NodeRecord& record : node_events_) {
             if (record.event.kind == kind) matching.push_back(record);
@@ -61,15 +61,15 @@ class Played {
         return matching;
     }
 
-    std::vector<NodeRecord> all(raft::NodeEventKind kind, raft::NodeId node) const {
+    std::vector<NodeRecord> events_of_kind(raft::NodeEventKind kind, raft::NodeId node) const {
         std::vector<NodeRecord> matching;
-        for (const NodeRecord& record : all(kind)) {
+        for (const NodeRecord& record : events_of_kind(kind)) {
             if (record.node == node) matching.push_back(record);
         }
         return matching;
     }
 
-    std::vector<ClientRecord> all(sim::ClientEvent::Kind kind) const {
+    std::vector<ClientRecord> events_of_kind(sim::ClientEvent::Kind kind) const {
         std::vector<ClientRecord> matching;
         for (const ClientRecord& record : client_events_) {
             if (record.event.kind == kind) matching.push_back(record);
@@ -143,7 +143,7 @@ inline std::vector<raft::NodeId> leaders_of(const sim::World& world) {
     return leaders;
 }
 
-inline void expect_everywhere(const sim::World& world, std::int64_t value, raft::Index commit, raft::Term term) {
+inline void expect_all_nodes_have(const sim::World& world, std::int64_t value, raft::Index commit, raft::Term term) {
     for (const sim::Server& server : world.servers) {
         EXPECT_TRUE(server.up);
         EXPECT_EQ(server.node.machine.value, value) << raft::name_of(server.node.id);
@@ -155,8 +155,8 @@ inline void expect_everywhere(const sim::World& world, std::int64_t value, raft:
 }
 
 // Returns the event in which a leader committed the entry.
-inline NodeRecord commit_of(const Played& played, raft::Index index) {
-    for (const NodeRecord& commit : played.all(raft::NodeEventKind::Commits)) {
+inline NodeRecord commit_of(const PlayedScenario& played, raft::Index index) {
+    for (const NodeRecord& commit : played.events_of_kind(raft::NodeEventKind::Commits)) {
         if (commit.event.index >= index) return commit;
     }
     ADD_FAILURE() << "entry " << index << " is never committed";

@@ -30,13 +30,13 @@ inline Problem problem_of(std::string_view text) {
 }
 
 // The text of a scenario with these additional keys.
-inline std::string with(const std::string& keys) {
+inline std::string scenario_with(const std::string& keys) {
     return R"({"raftarium": 1, )" + keys + "}";
 }
 
 // The text of a scenario with one input at 5 ms.
-inline std::string with_input(const std::string& input) {
-    return with(R"("inputs": [{"at": 5, )" + input + "}]");
+inline std::string scenario_with_input(const std::string& input) {
+    return scenario_with(R"("inputs": [{"at": 5, )" + input + "}]");
 }
 
 inline std::string text_of(const std::filesystem::path& path) {
@@ -47,7 +47,8 @@ inline std::string text_of(const std::filesystem::path& path) {
     return text.str();
 }
 
-inline std::string shipped(const std::string& name) {
+// Returns the text of a scenario that comes with the program.
+inline std::string shipped_scenario(const std::string& name) {
     return text_of(tests::source_folder() / "assets" / "scenarios" / (name + ".json"));
 }
 

@@ -48,7 +48,7 @@ TEST_F(FontsInImGui, width_is_what_imgui_paints) {
     }
 }
 
-TEST_F(FontsInImGui, each_merged_face_has_ink_where_it_should) {
+TEST_F(FontsInImGui, each_merged_face_has_visible_glyphs) {
     for (const Face face : kTextFaces) {
         ImFontBaked* baked = load(face)->GetFontBaked(40);
         for (const ImWchar character : U"A节✕") {

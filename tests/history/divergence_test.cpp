@@ -40,13 +40,13 @@ TEST(Divergence, is_the_input_and_not_its_consequences) {
     run.at(history::BranchTime{other, 2 * kSecond});
     const std::optional<history::Divergence> divergence = history::find_divergence(run, 0, other, 2 * kSecond);
     ASSERT_TRUE(divergence);
-    EXPECT_EQ(divergence->at, quiet) << "and not with the heartbeat that stops at the cut";
+    EXPECT_EQ(divergence->at, quiet) << "at the input, not at the first heartbeat that the cut stops";
     EXPECT_FALSE(divergence->in_first);
     EXPECT_TRUE(divergence->in_second);
     EXPECT_EQ(run.common_until(0, other), quiet);
 }
 
-TEST(Divergence, input_without_effect_is_no_divergence) {
+TEST(Divergence, input_without_effect_is_not_a_divergence) {
     history::Run run(config_for(3));
     run.at(2 * kSecond);
     const history::BranchId other = run.fork({0, kSecond}, {{kSecond, Heal{}}});
@@ -123,18 +123,19 @@ TEST(Divergence, random_branches_diverge_at_their_first_different_event) {
 
         const std::vector<ObservedEvent> original = events_of(run, 0, kScenarioLength);
         const std::vector<ObservedEvent> forked = events_of(run, other, kScenarioLength);
-        std::size_t same = 0;
-        while (same < original.size() && same < forked.size() && original[same] == forked[same])
-            ++same;
+        std::size_t common_count = 0;
+        while (common_count < original.size() && common_count < forked.size() &&
+               original[common_count] == forked[common_count])
+            ++common_count;
         if (!divergence) {
-            EXPECT_EQ(same, original.size());
-            EXPECT_EQ(same, forked.size());
+            EXPECT_EQ(common_count, original.size());
+            EXPECT_EQ(common_count, forked.size());
             continue;
         }
         ++diverged;
         // find_divergence() compares more fields than this test, so it may find a difference earlier, but never later.
-        const Time first = std::min(same < original.size() ? original[same].at : kNever,
-                                    same < forked.size() ? forked[same].at : kNever);
+        const Time first = std::min(common_count < original.size() ? original[common_count].at : kNever,
+                                    common_count < forked.size() ? forked[common_count].at : kNever);
         EXPECT_LE(divergence->at, first);
         EXPECT_GE(divergence->at, fork_time);
         EXPECT_TRUE(divergence->in_first || divergence->in_second);

@@ -35,7 +35,7 @@ ObservedEvent observed_event_of(const history::Page& page, const history::Record
         case history::Record::Kind::Timer: observed.name = "timer_fires"; break;
         case history::Record::Kind::Disk: observed.name = "disk_written"; break;
         case history::Record::Kind::Client: {
-            const ClientEvent event = page.client_of(record);
+            const ClientEvent event = page.client_event_of(record);
             observed.name = name_of(TraceEvent{.payload = event});
             observed.client = event.client;
             observed.to = event.node;
@@ -47,7 +47,7 @@ ObservedEvent observed_event_of(const history::Page& page, const history::Record
 }
 
 // Returns the events that playing the branch emits between two times, without the fields that a record omits.
-std::vector<ObservedEvent> played(const history::Run& run, history::BranchId branch, Time from, Time to) {
+std::vector<ObservedEvent> played_events(const history::Run& run, history::BranchId branch, Time from, Time to) {
     std::vector<ObservedEvent> all;
     Cursor(run.config()).play(run.inputs(branch), to, [&](const World&, const TraceEvent& event) {
         if (event.at < from) return;
@@ -59,7 +59,7 @@ std::vector<ObservedEvent> played(const history::Run& run, history::BranchId bra
     return all;
 }
 
-std::vector<ObservedEvent> recorded(const history::History& history, Time from, Time to) {
+std::vector<ObservedEvent> recorded_events(const history::History& history, Time from, Time to) {
     std::vector<ObservedEvent> all;
     for (const auto& [page, record] : history.events(from, to))
         all.push_back(observed_event_of(page, record));
@@ -82,7 +82,8 @@ TEST(History, has_exactly_the_events_that_playing_emits) {
             Time to = random.between(0, kScenarioLength);
             if (from > to) std::swap(from, to);
             if (i == 0) from = 0;
-            ASSERT_EQ(recorded(run.history(0), from, to), played(run, 0, from, to)) << from << " to " << to;
+            ASSERT_EQ(recorded_events(run.history(0), from, to), played_events(run, 0, from, to))
+                << from << " to " << to;
         }
     }
 }
@@ -98,7 +99,8 @@ TEST(History, branch_has_the_events_of_its_parent_and_then_its_own) {
         const history::BranchId other = run.record({0, fork_time}, random_input(random, scenario.config.options.nodes));
         run.at(history::BranchTime{other, kScenarioLength});
         for (const Time from : {Time{0}, fork_time})
-            ASSERT_EQ(recorded(run.history(other), from, kScenarioLength), played(run, other, from, kScenarioLength));
+            ASSERT_EQ(recorded_events(run.history(other), from, kScenarioLength),
+                      played_events(run, other, from, kScenarioLength));
     }
 }
 
@@ -132,7 +134,9 @@ void expect_same(const history::Outline& actual, const history::Outline& other) 
     const auto span = [](const history::RoleSpan& s) {
         return std::tuple(s.from, s.to, s.term, s.role, s.up, s.paused);
     };
-    const auto partition_line = [](const history::PartitionLine& w) { return std::tuple(w.above, w.from, w.to); };
+    const auto partition_line = [](const history::PartitionLine& line) {
+        return std::tuple(line.above, line.from, line.to);
+    };
     const auto mark = [](const history::Mark& m) {
         return std::tuple(m.kind, m.at, m.number, m.node, m.term, m.input, m.groups, m.in_manual_mode);
     };
@@ -159,21 +163,22 @@ void expect_same(const history::Operations& actual, const history::Operations& o
         const history::ClientOperations& b = other.clients()[i];
         EXPECT_EQ(a.client, b.client);
         EXPECT_TRUE(std::ranges::equal(a.all, b.all)) << "operations of client " << a.client;
-        EXPECT_TRUE(std::ranges::equal(a.incidents, b.incidents)) << "incidents of client " << a.client;
+        EXPECT_TRUE(std::ranges::equal(a.unsuccessful, b.unsuccessful))
+            << "unsuccessful operations of client " << a.client;
     }
 }
 
 void expect_same(const history::Highlights& actual, const history::Highlights& other) {
     const auto highlight = [](const history::Highlight& h) {
         return std::tuple(h.at, h.number, h.row, h.term, h.first, h.last, h.committed, h.node, h.peer, h.similar_step,
-                          h.kinds, h.starts_election, h.wins);
+                          h.kinds, h.starts_election, h.wins_election);
     };
     const auto period = [](const history::LeadershipPeriod& p) {
         std::vector<std::tuple<Time, raft::Term, raft::NodeId, int>> wins;
         for (const history::LeadershipPeriod::Win& win : p.wins)
             wins.emplace_back(win.at, win.term, win.node, win.votes);
-        return std::tuple(p.begins, p.election, p.newest, p.leadership, p.groups_changed, p.groups, p.has_cuts,
-                          p.committed, wins);
+        return std::tuple(p.start_time, p.election_term, p.newest_term, p.leadership, p.groups_changed, p.groups,
+                          p.has_cuts, p.committed, wins);
     };
     EXPECT_TRUE(values(actual.all(), highlight) == values(other.all(), highlight)) << "highlights";
     EXPECT_TRUE(values(actual.periods().all(), period) == values(other.periods().all(), period)) << "periods";
@@ -184,19 +189,20 @@ void expect_same(const history::Highlights& actual, const history::Highlights& o
 void expect_same(const history::History& actual, const history::History& other) {
     ASSERT_EQ(actual.known_until(), other.known_until());
     EXPECT_EQ(actual.newest_world(), other.newest_world());
-    EXPECT_TRUE(recorded(actual, 0, actual.known_until()) == recorded(other, 0, other.known_until())) << "events";
+    EXPECT_TRUE(recorded_events(actual, 0, actual.known_until()) == recorded_events(other, 0, other.known_until()))
+        << "events";
     expect_same(actual.outline(), other.outline());
     expect_same(actual.operations(), other.operations());
     expect_same(actual.highlights(), other.highlights());
     for (NodeId node = 0; node < actual.newest_world().node_count(); ++node)
-        EXPECT_TRUE(std::ranges::equal(actual.roles().of(node), other.roles().of(node))) << "role changes";
+        EXPECT_TRUE(std::ranges::equal(actual.roles().for_node(node), other.roles().for_node(node))) << "role changes";
     EXPECT_EQ(actual.roles().highest_win(kNever), other.roles().highest_win(kNever));
     EXPECT_EQ(actual.rules(), other.rules());
     EXPECT_EQ(actual.violations(), other.violations());
 }
 
 // Returns a run with the same inputs, played from the beginning in one go.
-history::Run from_the_beginning(const history::Run& run, history::BranchId branch) {
+history::Run replay_from_start(const history::Run& run, history::BranchId branch) {
     history::Run straight(run.config(), run.inputs(branch).to_vector());
     straight.at(run.known_until(branch));
     return straight;
@@ -206,7 +212,7 @@ history::Run from_the_beginning(const history::Run& run, history::BranchId branc
 RandomScenario any_scenario(std::uint64_t seed) {
     RandomScenario scenario = seed % 3 == 0 ? random_manual_scenario(seed) : random_scenario(seed);
     if (seed % 3 == 1)
-        scenario.config.options.disabled_rules.insert(static_cast<raft::Rule>(seed / 3 % raft::kRuleCount));
+        scenario.config.options.disabled_rules.insert(static_cast<raft::Rule>(seed / 3 % raft::kFigure2RuleCount));
     return scenario;
 }
 
@@ -225,10 +231,10 @@ TEST(History, any_branch_derives_the_same_data_as_a_straight_run) {
             if (random.chance(50)) fork_time = run.history(branch).event_before(fork_time);
             const history::BranchId other = run.fork({branch, fork_time});
             run.at({other, fork_time});
-            expect_same(run.history(other), from_the_beginning(run, other).history(0));
+            expect_same(run.history(other), replay_from_start(run, other).history(0));
             run.record({other, fork_time}, random_input(random, scenario.config.options.nodes));
             run.at({other, kScenarioLength});
-            expect_same(run.history(other), from_the_beginning(run, other).history(0));
+            expect_same(run.history(other), replay_from_start(run, other).history(0));
             ASSERT_FALSE(HasFailure()) << "branch " << other << " forks at " << fork_time;
             violations += run.history(other).violations().size();
         }
@@ -249,9 +255,9 @@ TEST(History, long_run_is_unchanged_by_forks) {
     for (const Time fork_time : {9 * kSecond, kSecond, 5 * kSecond}) {
         const history::BranchId other = run.record({0, fork_time}, Kill{A});
         run.at({other, 10 * kSecond});
-        expect_same(run.history(other), from_the_beginning(run, other).history(0));
+        expect_same(run.history(other), replay_from_start(run, other).history(0));
     }
-    expect_same(run.history(0), from_the_beginning(run, 0).history(0));
+    expect_same(run.history(0), replay_from_start(run, 0).history(0));
 }
 
 // Many keyframes, with inputs on every page.
@@ -279,11 +285,12 @@ TEST(History, unlimited_run_keeps_only_the_events_that_are_read) {
     ASSERT_GT(history.keyframe_count(), 5U);
     const std::uint64_t before = history.stored_event_count();
     EXPECT_LT(before, history.event_count() / 4);
-    EXPECT_EQ(recorded(history, kSecond, kSecond + kMillisecond), played(run, 0, kSecond, kSecond + kMillisecond));
+    EXPECT_EQ(recorded_events(history, kSecond, kSecond + kMillisecond),
+              played_events(run, 0, kSecond, kSecond + kMillisecond));
     EXPECT_GT(history.stored_event_count(), before);
     EXPECT_LT(history.stored_event_count(), history.event_count() / 2);
-    EXPECT_EQ(history.rules_at(3 * kSecond), from_the_beginning(run, 0).history(0).rules_at(3 * kSecond));
-    expect_same(history, from_the_beginning(run, 0).history(0));
+    EXPECT_EQ(history.rules_at(3 * kSecond), replay_from_start(run, 0).history(0).rules_at(3 * kSecond));
+    expect_same(history, replay_from_start(run, 0).history(0));
 }
 
 TEST(History, runs_and_branches_made_from_an_unlimited_run_keep_as_little) {
@@ -299,8 +306,8 @@ TEST(History, runs_and_branches_made_from_an_unlimited_run_keep_as_little) {
     reduced.at(5 * kSecond);
     EXPECT_LT(reduced.history(0).stored_event_count(), reduced.history(0).event_count() / 4);
     EXPECT_LT(run.history(branch).stored_event_count(), run.history(branch).event_count() / 4);
-    expect_same(reduced.history(0), from_the_beginning(reduced, 0).history(0));
-    expect_same(run.history(branch), from_the_beginning(run, branch).history(0));
+    expect_same(reduced.history(0), replay_from_start(reduced, 0).history(0));
+    expect_same(run.history(branch), replay_from_start(run, branch).history(0));
 }
 
 TEST(History, rules_at_a_moment_are_those_of_a_run_that_ends_there) {
@@ -317,24 +324,24 @@ TEST(History, rules_at_a_moment_are_those_of_a_run_that_ends_there) {
 }
 
 TEST(History, reports_the_first_violation_of_each_property) {
-    int broken = 0;
+    int violated = 0;
     for (std::uint64_t seed = 1; seed < 90; seed += 3) {
         const RandomScenario scenario = any_scenario(seed);
         history::Run run(scenario.config, scenario.inputs);
         run.at(kScenarioLength);
         const history::History& history = run.history(0);
         for (const check::Violation* first : history.first_violations()) {
-            ++broken;
+            ++violated;
             EXPECT_EQ(history.first_violation(first->property, first->at), first);
             EXPECT_EQ(history.first_violation(first->property, first->at - 1), nullptr);
             for (const check::Violation& other : history.violations())
                 EXPECT_TRUE(other.property != first->property || other.at >= first->at);
         }
     }
-    EXPECT_GT(broken, 2);
+    EXPECT_GT(violated, 2);
 }
 
-// Two leaders of one term are possible.
+// With VoteOncePerTerm disabled, two leaders can be elected in one term.
 TEST(History, playing_stops_at_each_violation) {
     Config config = config_for(5);
     config.options.disabled_rules.insert(raft::Rule::VoteOncePerTerm);

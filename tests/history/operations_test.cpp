@@ -13,7 +13,7 @@ namespace {
 using OperationMap = std::map<std::pair<raft::ClientId, Time>, history::Operation>; // by client and start time
 
 // Builds the operations by playing the whole branch again.
-OperationMap played(const Config& config, const InputSequence& inputs, Time until) {
+OperationMap played_operations(const Config& config, const InputSequence& inputs, Time until) {
     OperationMap found;
     std::map<raft::ClientId, Time> newest;
     Cursor cursor(config);
@@ -35,7 +35,7 @@ OperationMap played(const Config& config, const InputSequence& inputs, Time unti
     return found;
 }
 
-OperationMap recorded(const history::History& history) {
+OperationMap recorded_operations(const history::History& history) {
     OperationMap found;
     for (const history::ClientOperations& client_operations : history.operations().clients()) {
         for (const history::Operation& operation : client_operations.all)
@@ -49,7 +49,9 @@ TEST(Operations, match_the_client_events_of_the_run) {
         const RandomScenario scenario = random_scenario(seed);
         history::Run run(scenario.config, scenario.inputs);
         run.at(kScenarioLength);
-        ASSERT_EQ(recorded(run.history(0)), played(scenario.config, run.inputs(0), kScenarioLength)) << seed;
+        ASSERT_EQ(recorded_operations(run.history(0)),
+                  played_operations(scenario.config, run.inputs(0), kScenarioLength))
+            << seed;
     }
 }
 
@@ -60,7 +62,9 @@ TEST(Operations, branch_has_the_inherited_operations_and_its_own) {
         run.at(kScenarioLength);
         const history::BranchId other = run.fork({0, kScenarioLength / 2}, {{kScenarioLength * 2 / 3, Heal{}}});
         run.at({other, kScenarioLength});
-        ASSERT_EQ(recorded(run.history(other)), played(scenario.config, run.inputs(other), kScenarioLength)) << seed;
+        ASSERT_EQ(recorded_operations(run.history(other)),
+                  played_operations(scenario.config, run.inputs(other), kScenarioLength))
+            << seed;
     }
 }
 

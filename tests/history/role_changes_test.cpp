@@ -23,7 +23,7 @@ TEST(RoleChanges, lead_to_the_state_that_each_node_has) {
         const history::RoleChanges& changes = run.history(0).roles();
         for (Time at = 0; at <= kScenarioLength; at += 41 * kMillisecond) {
             for (const Server& server : run.at(at).servers) {
-                const history::RoleChange* last = changes.last(server.node.id, at);
+                const history::RoleChange* last = changes.last_change(server.node.id, at);
                 ASSERT_EQ(last == nullptr ? history::RoleState::Follower : last->to, state_in(server))
                     << raft::name_of(server.node.id) << " at " << at << ", seed " << seed;
                 if (last == nullptr || !server.up) continue;

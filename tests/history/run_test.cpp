@@ -42,7 +42,7 @@ TEST(Run, world_at_the_time_of_an_input_includes_that_input) {
     }
 }
 
-TEST(Run, at_moments_far_apart_is_exact_in_any_order) {
+TEST(Run, distant_times_can_be_visited_in_any_order) {
     RandomScenario scenario{.config = config_for(5), .inputs = {}};
     for (Time t = 0; t < 60 * kSecond; t += 250 * kMillisecond)
         scenario.inputs.push_back({t, Request{1, std::nullopt, {raft::Op::Add, 1}}});
@@ -54,7 +54,7 @@ TEST(Run, at_moments_far_apart_is_exact_in_any_order) {
     }
 }
 
-TEST(Run, takes_inputs_in_order_of_time_and_then_as_given) {
+TEST(Run, sorts_inputs_by_time_and_keeps_the_order_of_ties) {
     const Config config = config_for(3);
     history::Run run(config, {{20, Kill{A}}, {10, Kill{B}}, {20, Restart{A}}, {10, Pause{B}}});
     EXPECT_EQ(run.inputs(0).to_vector(),
@@ -182,7 +182,7 @@ TEST(Run, identities_are_never_used_twice) {
 }
 
 // Nested branches at any time, with inputs at exactly the time of the fork.
-TEST(Run, any_tree_of_branches_is_exact_everywhere) {
+TEST(Run, every_position_in_a_random_tree_matches_a_straight_run) {
     for (std::uint64_t seed = 0; seed < 25; ++seed) {
         SCOPED_TRACE(seed);
         Random random(seed);
@@ -195,13 +195,13 @@ TEST(Run, any_tree_of_branches_is_exact_everywhere) {
             const Time t = random.between(0, kScenarioLength);
             if (random.chance(30)) {
                 const Input input = random_input(random, scenario.config.options.nodes);
-                const history::BranchId after = run.record({branch, t}, input);
+                const history::BranchId recorded_in = run.record({branch, t}, input);
                 std::vector<TimedInput> branch_inputs = inputs_by_branch[branch];
                 std::erase_if(branch_inputs, [&](const TimedInput& timed) { return timed.at > t; });
                 branch_inputs.push_back({t, input});
-                if (after == inputs_by_branch.size()) inputs_by_branch.emplace_back();
-                ASSERT_LT(after, inputs_by_branch.size());
-                inputs_by_branch[after] = branch_inputs;
+                if (recorded_in == inputs_by_branch.size()) inputs_by_branch.emplace_back();
+                ASSERT_LT(recorded_in, inputs_by_branch.size());
+                inputs_by_branch[recorded_in] = branch_inputs;
             }
             ASSERT_EQ(run.inputs(branch).to_vector(), inputs_by_branch[branch]);
             ASSERT_EQ(run.at(history::BranchTime{branch, t}), play({scenario.config, inputs_by_branch[branch]}, t))
@@ -219,12 +219,12 @@ TEST(Run, fork_before_drops_the_input_and_all_later_ones) {
         history::Run run(scenario.config, scenario.inputs);
         run.at(kScenarioLength);
         for (std::size_t i = 0; i < scenario.inputs.size(); ++i) {
-            const history::BranchId without = run.fork_before(0, i);
+            const history::BranchId forked = run.fork_before(0, i);
             std::vector<TimedInput> expected(scenario.inputs.begin(),
                                              scenario.inputs.begin() + static_cast<std::ptrdiff_t>(i));
-            ASSERT_EQ(run.inputs(without).to_vector(), expected);
+            ASSERT_EQ(run.inputs(forked).to_vector(), expected);
             const Time t = scenario.inputs[i].at + 100 * kMillisecond;
-            ASSERT_EQ(run.at(history::BranchTime{without, t}), play({scenario.config, expected}, t)) << i;
+            ASSERT_EQ(run.at(history::BranchTime{forked, t}), play({scenario.config, expected}, t)) << i;
         }
     }
 }

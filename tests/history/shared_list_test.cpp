@@ -22,7 +22,7 @@ TEST(SharedList, copies_keep_their_elements_at_any_length) {
             if (step % 97 == 0) copies.emplace_back(list, model);
             if (!model.empty()) {
                 const std::size_t i = step * 31 % model.size();
-                list.change(i)[0] = model[i] = step;
+                list.mutable_at(i)[0] = model[i] = step;
             }
             if (model.size() < length) {
                 list.push_back({step});

@@ -8,14 +8,14 @@
 namespace {
 
 using lesson_test::defects_of;
+using lesson_test::lesson_with_steps;
 using lesson_test::read;
 using lesson_test::step;
-using lesson_test::with_steps;
 
 constexpr sim::Time kMs = sim::kMillisecond;
 
 lesson::CompiledLesson compiled(const std::string& steps) {
-    lesson::CompiledLesson result = lesson::compile(read(with_steps(steps)));
+    lesson::CompiledLesson result = lesson::compile(read(lesson_with_steps(steps)));
     for (const lesson::Defect& defect : result.defects)
         ADD_FAILURE() << defect.location << ": " << defect.message;
     return result;
@@ -51,9 +51,9 @@ TEST(Compile, ends_a_step_at_the_microsecond_when_its_condition_becomes_true) {
 
 TEST(Compile, continues_for_the_given_time_after_the_condition) {
     const std::string until = R"("until": { "when": { "event": "sends_heartbeat" })";
-    const std::string waits = R"(, "waits_for": { "en": "x", "zh": "y" })";
-    const lesson::CompiledLesson at_once = compiled(step("a", until + " }" + waits));
-    const lesson::CompiledLesson later = compiled(step("a", until + ", \"then\": 7 }" + waits));
+    const std::string waits_for = R"(, "waits_for": { "en": "x", "zh": "y" })";
+    const lesson::CompiledLesson at_once = compiled(step("a", until + " }" + waits_for));
+    const lesson::CompiledLesson later = compiled(step("a", until + ", \"then\": 7 }" + waits_for));
     EXPECT_EQ(later.steps[0].end - at_once.steps[0].end, 7 * kMs);
 }
 
@@ -115,52 +115,54 @@ TEST(Compile, finds_steps_by_id_and_by_chapter) {
 }
 
 TEST(LessonDefects, include_a_condition_that_never_becomes_true) {
-    EXPECT_EQ(defects_of(with_steps(step("a", R"("until": { "when": { "leader": "B" }, "within": 300 },
+    EXPECT_EQ(defects_of(lesson_with_steps(step("a", R"("until": { "when": { "leader": "B" }, "within": 300 },
                                               "waits_for": { "en": "x", "zh": "y" })") +
-                                    "," + step("b", R"("expect": [{ "leader": "B" }])"))),
+                                           "," + step("b", R"("expect": [{ "leader": "B" }])"))),
               "beat 1 'a': until: is not met within 300 ms (B: follower), expected a condition that comes true; in the "
               "end: A: leader, term 1, log [], commit index 0; B: follower, term 1, log [], commit index 0; C: "
               "follower, term 1, log [], commit index 0\n");
 }
 
 TEST(LessonDefects, include_a_condition_that_is_true_from_the_start) {
-    EXPECT_EQ(defects_of(with_steps(step("a", R"("until": { "when": { "leader": "A" } },
+    EXPECT_EQ(defects_of(lesson_with_steps(step("a", R"("until": { "when": { "leader": "A" } },
                                               "waits_for": { "en": "x", "zh": "y" })"))),
               "beat 1 'a': until: is true when the beat begins, expected a condition to wait for\n");
 }
 
 TEST(LessonDefects, include_a_false_claim) {
-    const std::string found = defects_of(with_steps(step("a", R"("expect": [{ "leader": "A" }, { "leader": "B" }])")));
+    const std::string found =
+        defects_of(lesson_with_steps(step("a", R"("expect": [{ "leader": "A" }, { "leader": "B" }])")));
     EXPECT_EQ(found.substr(0, found.find(", at")), "beat 1 'a': expect[1]: is not true at the beat's end");
 }
 
 TEST(LessonDefects, describe_the_actual_state_for_each_kind_of_claim) {
-    const auto instead_of = [](const std::string& claim) {
-        const std::string found = defects_of(with_steps(step("a", "\"expect\": [" + claim + "]")));
+    const auto actual_state_for = [](const std::string& claim) {
+        const std::string found = defects_of(lesson_with_steps(step("a", "\"expect\": [" + claim + "]")));
         const std::size_t open = found.find('(');
         return found.substr(open + 1, found.rfind(')') - open - 1);
     };
-    EXPECT_EQ(instead_of(R"({ "nodes": "AB", "role": "leader", "term": 1 })"),
+    EXPECT_EQ(actual_state_for(R"({ "nodes": "AB", "role": "leader", "term": 1 })"),
               "A: leader, of term 1; B: follower, of term 1");
-    EXPECT_EQ(instead_of(R"({ "nodes": "B", "voted_for": "C", "value": 2, "commit": 1, "stored": 1 })"),
+    EXPECT_EQ(actual_state_for(R"({ "nodes": "B", "voted_for": "C", "value": 2, "commit": 1, "stored": 1 })"),
               "B: voted for A, at value 0, commit index 0, last index 0");
-    EXPECT_EQ(instead_of(R"({ "nodes": "C", "holds": { "index": 2, "entry": "1: SET 5" }, "log": ["1: SET 5"] })"),
-              "C: log [], no entry 2");
-    EXPECT_EQ(instead_of(R"({ "leaders": 2 })"), "in the role leader: 1");
-    EXPECT_EQ(instead_of(R"({ "client": 1, "state": "done" })"), "there is no client 1");
-    EXPECT_EQ(instead_of(R"({ "logs": "differ" })"), "A: []; B: []; C: []");
-    EXPECT_EQ(instead_of(R"({ "under_way": { "type": "RequestVote" } })"), "under way: 0");
-    EXPECT_EQ(instead_of(R"({ "links": ["A", "BC"] })"), "no link is cut");
-    EXPECT_EQ(instead_of(R"({ "event": "becomes_leader" })"), "becomes_leader: 0 times");
-    EXPECT_EQ(instead_of(R"({ "not": { "leader": "exists" } })"), "A: up");
-    EXPECT_EQ(instead_of(R"({ "all": [{ "leader": "A" }, { "candidates": 1 }] })"), "in the role candidate: 0");
-    EXPECT_EQ(instead_of(R"({ "any": [{ "leader": "B" }, { "candidates": 1 }] })"),
+    EXPECT_EQ(
+        actual_state_for(R"({ "nodes": "C", "holds": { "index": 2, "entry": "1: SET 5" }, "log": ["1: SET 5"] })"),
+        "C: log [], no entry 2");
+    EXPECT_EQ(actual_state_for(R"({ "leaders": 2 })"), "in the role leader: 1");
+    EXPECT_EQ(actual_state_for(R"({ "client": 1, "state": "done" })"), "there is no client 1");
+    EXPECT_EQ(actual_state_for(R"({ "logs": "differ" })"), "A: []; B: []; C: []");
+    EXPECT_EQ(actual_state_for(R"({ "under_way": { "type": "RequestVote" } })"), "under way: 0");
+    EXPECT_EQ(actual_state_for(R"({ "links": ["A", "BC"] })"), "no link is cut");
+    EXPECT_EQ(actual_state_for(R"({ "event": "becomes_leader" })"), "becomes_leader: 0 times");
+    EXPECT_EQ(actual_state_for(R"({ "not": { "leader": "exists" } })"), "A: up");
+    EXPECT_EQ(actual_state_for(R"({ "all": [{ "leader": "A" }, { "candidates": 1 }] })"), "in the role candidate: 0");
+    EXPECT_EQ(actual_state_for(R"({ "any": [{ "leader": "B" }, { "candidates": 1 }] })"),
               "B: follower; in the role candidate: 0");
 }
 
 TEST(LessonDefects, do_not_prevent_showing_every_step) {
-    const lesson::CompiledLesson lesson = lesson::compile(
-        read(with_steps(step("a", R"("until": { "when": { "leader": "B" }, "within": 300 })") + "," + step("b"))));
+    const lesson::CompiledLesson lesson = lesson::compile(read(
+        lesson_with_steps(step("a", R"("until": { "when": { "leader": "B" }, "within": 300 })") + "," + step("b"))));
     ASSERT_EQ(lesson.steps.size(), 2U);
     EXPECT_GT(lesson.steps[0].end, lesson.steps[0].start) << "it plays up to the time limit";
     EXPECT_EQ(lesson.steps[1].start, lesson.steps[0].end);
@@ -169,22 +171,24 @@ TEST(LessonDefects, do_not_prevent_showing_every_step) {
 }
 
 TEST(LessonDefects, include_a_camera_on_no_node) {
-    EXPECT_EQ(defects_of(with_steps(step("a", R"("inputs": [{ "after": 0, "do": "kill", "node": "A" }],
+    EXPECT_EQ(defects_of(lesson_with_steps(step("a", R"("inputs": [{ "after": 0, "do": "kill", "node": "A" }],
                                               "camera": "leader")"))),
               "beat 1 'a': camera: looks at nobody at the beat's end, expected a node that is there\n");
-    EXPECT_EQ(defects_of(with_steps(step("a", R"("camera": "AB")"))), "");
+    EXPECT_EQ(defects_of(lesson_with_steps(step("a", R"("camera": "AB")"))), "");
 }
 
 TEST(LessonDefects, include_a_pointer_at_nothing) {
-    const std::string found = defects_of(with_steps(step("a", R"("point": [{ "node": "A" }, { "client": 1 }])")));
+    const std::string found =
+        defects_of(lesson_with_steps(step("a", R"("point": [{ "node": "A" }, { "client": 1 }])")));
     EXPECT_EQ(found.substr(0, found.find(", at")), "beat 1 'a': point[1]: points at nothing at the beat's end");
 }
 
 TEST(LessonDefects, include_an_input_after_its_step_or_without_effect) {
-    EXPECT_EQ(defects_of(with_steps(step("a", R"("until": 5, "inputs": [{ "after": 6, "do": "kill", "node": "A" }])") +
-                                    "," + step("b", "\"until\": 5"))),
-              "beat 1 'a': inputs: has one after 6 ms, expected none after the beat's end, at 5 ms\n");
-    EXPECT_EQ(defects_of(with_steps(step("a", R"("until": 5, "inputs": [{ "after": 2, "do": "heal" }])"))),
+    EXPECT_EQ(
+        defects_of(lesson_with_steps(step("a", R"("until": 5, "inputs": [{ "after": 6, "do": "kill", "node": "A" }])") +
+                                     "," + step("b", "\"until\": 5"))),
+        "beat 1 'a': inputs: has one after 6 ms, expected none after the beat's end, at 5 ms\n");
+    EXPECT_EQ(defects_of(lesson_with_steps(step("a", R"("until": 5, "inputs": [{ "after": 2, "do": "heal" }])"))),
               "beat 1 'a': inputs: has a \"heal\" after 2 ms that changes nothing, expected inputs that do\n");
 }
 
@@ -196,9 +200,9 @@ TEST(LessonDefects, include_a_question_without_exactly_one_answer) {
                         { "node": "B", "right_when": )" +
                second + "}] }";
     };
-    EXPECT_EQ(defects_of(with_steps(step("a", question("a", R"({ "leader": "exists" })")))),
+    EXPECT_EQ(defects_of(lesson_with_steps(step("a", question("a", R"({ "leader": "exists" })")))),
               "beat 1 'a': ask.choices: 2 of them come true at beat \"a\", expected exactly one\n");
-    EXPECT_EQ(defects_of(with_steps(step("a", question("z", R"({ "leader": "B" })")))),
+    EXPECT_EQ(defects_of(lesson_with_steps(step("a", question("z", R"({ "leader": "B" })")))),
               "beat 1 'a': ask.decided_at: is no beat of the same world at or after this one, expected one\n");
 }
 
@@ -208,14 +212,14 @@ TEST(LessonDefects, include_a_step_that_answers_two_questions) {
     const std::string question = R"("ask": { "question": )" + texts + R"(, "why": )" + texts + R"(, "decided_at": "c",
         "choices": [{ "answer": "no", "right_when": { "nodes": "A", "up": false } },
                     { "answer": "yes", "right_when": { "nodes": "A", "up": true } }] })";
-    EXPECT_EQ(defects_of(with_steps(step("a", question) + "," + step("b", question) + "," + step("c"))),
+    EXPECT_EQ(defects_of(lesson_with_steps(step("a", question) + "," + step("b", question) + "," + step("c"))),
               "beat 2 'b': ask.decided_at: is beat \"c\", which answers another question already, expected a beat that "
               "answers one\n");
 }
 
 TEST(LessonDefects, include_a_text_that_is_missing_empty_too_long_or_badly_marked) {
     const auto with_text = [](const std::string& text) {
-        return defects_of(with_steps(R"({ "id": "a", "text": )" + text + " }"));
+        return defects_of(lesson_with_steps(R"({ "id": "a", "text": )" + text + " }"));
     };
     EXPECT_EQ(with_text(R"({ "en": "x" })"),
               "beat 1 'a': text.zh: is missing, expected the text in every language of the lesson\n");
@@ -227,19 +231,19 @@ TEST(LessonDefects, include_a_text_that_is_missing_empty_too_long_or_badly_marke
 }
 
 TEST(LessonDefects, include_a_waiting_step_without_waits_for) {
-    EXPECT_EQ(defects_of(with_steps(step("a", R"("until": { "when": { "event": "sends_heartbeat" } })"))),
+    EXPECT_EQ(defects_of(lesson_with_steps(step("a", R"("until": { "when": { "event": "sends_heartbeat" } })"))),
               "beat 1 'a': waits_for: is missing, expected a few words for what the beat waits for\n");
 }
 
 TEST(LessonDefects, include_a_pointer_at_a_hidden_part) {
-    EXPECT_EQ(defects_of(with_steps(step("a", R"("hide": ["rings"], "point": [{ "ring": "B" }])"))),
+    EXPECT_EQ(defects_of(lesson_with_steps(step("a", R"("hide": ["rings"], "point": [{ "ring": "B" }])"))),
               "beat 1 'a': point[0]: points at what is hidden here, expected something that is shown\n");
 }
 
 TEST(LessonDefects, exclude_a_pointer_at_a_node_message_while_clients_are_hidden) {
     for (const std::string type : {"RequestPreVote", "InstallSnapshotReply"}) {
-        const std::string text = defects_of(
-            with_steps(step("a", R"("hide": ["clients"], "point": [{ "message": { "type": ")" + type + R"(" } }])")));
+        const std::string text = defects_of(lesson_with_steps(
+            step("a", R"("hide": ["clients"], "point": [{ "message": { "type": ")" + type + R"(" } }])")));
         EXPECT_EQ(text.find("hidden"), std::string::npos) << text;
     }
 }
@@ -248,7 +252,7 @@ TEST(LessonDefects, are_listed_in_file_order) {
     std::string steps;
     for (int i = 0; i < 12; ++i)
         steps += (i == 0 ? "" : ",") + step("b" + std::to_string(i), R"("expect": [{ "leader": "B" }])");
-    const std::string text = defects_of(with_steps(steps));
+    const std::string text = defects_of(lesson_with_steps(steps));
     std::size_t at = 0;
     for (int i = 0; i < 12; ++i) {
         at = text.find("beat " + std::to_string(i + 1) + " 'b" + std::to_string(i) + "':", at);

@@ -41,11 +41,11 @@ class Story : public testing::Test {
         const lesson::Condition parsed =
             lesson::read_condition(file::Field(&std::get<file::JsonValue>(json), "", problem), 5);
         if (problem.found()) ADD_FAILURE() << condition << ": " << problem.get()->message;
-        lesson::EventCounter happened;
-        happened.listen_for(parsed);
+        lesson::EventCounter event_counter;
+        event_counter.listen_for(parsed);
         sim::Cursor cursor(kConfig);
-        cursor.play(sim::InputSequence(inputs), world.now, happened);
-        return lesson::holds(parsed, {cursor.world(), happened});
+        cursor.play(sim::InputSequence(inputs), world.now, event_counter);
+        return lesson::holds(parsed, {cursor.world(), event_counter});
     }
 
     lesson::PointedAt resolve_pointer(const std::string& pointer) const {
@@ -149,7 +149,7 @@ TEST_F(Story, conditions_combine) {
 }
 
 TEST_F(Story, pointers_resolve_to_existing_targets) {
-    using Targets = std::vector<sim::Spot>;
+    using Targets = std::vector<sim::TextTarget>;
     using sim::NodePart;
     using sim::Target;
     EXPECT_EQ(resolve_pointer(R"({ "node": "leader" })").targets, Targets{Target(sim::NodeTarget{1})});

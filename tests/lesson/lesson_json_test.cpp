@@ -7,12 +7,12 @@
 
 namespace {
 
+using lesson_test::lesson_with_steps;
 using lesson_test::read_error;
 using lesson_test::step;
-using lesson_test::with_steps;
 
 std::string error_with(const std::string& fields) {
-    return read_error(with_steps(step("b", fields)));
+    return read_error(lesson_with_steps(step("b", fields)));
 }
 
 std::string condition_error(const std::string& condition) {
@@ -26,7 +26,7 @@ std::string pointer_error(const std::string& pointer) {
 constexpr const char* kStepPath = "chapters[0].beats[0].";
 
 TEST(ReadLesson, accepts_a_valid_lesson) {
-    EXPECT_EQ(read_error(with_steps(step("one") + "," + step("two"))), "fine");
+    EXPECT_EQ(read_error(lesson_with_steps(step("one") + "," + step("two"))), "fine");
 }
 
 TEST(ReadLesson, rejects_a_file_that_is_not_a_lesson_object) {
@@ -40,7 +40,7 @@ TEST(ReadLesson, rejects_unknown_keys_at_every_level) {
     EXPECT_EQ(read_error(R"({ "raftarium": 1, "nodes": 5 })"),
               "nodes: unknown key, expected one of raftarium, languages, title, about, misconceptions, topic, order, "
               "chapters");
-    EXPECT_EQ(read_error(with_steps(step("b"), "\"colour\": 1, ")),
+    EXPECT_EQ(read_error(lesson_with_steps(step("b"), "\"colour\": 1, ")),
               "chapters[0].colour: unknown key, expected one of id, title, world, hide, beats");
     EXPECT_EQ(error_with("\"speeed\": 5"),
               std::string(kStepPath) +
@@ -53,7 +53,7 @@ TEST(ReadLesson, rejects_unknown_keys_at_every_level) {
 TEST(ReadLesson, rejects_a_lesson_without_chapters_steps_or_languages) {
     const std::string head = R"({ "raftarium": 1, "languages": ["en"], "title": { "en": "T" }, "chapters": )";
     EXPECT_EQ(read_error(head + "[] }"), "chapters: is a list, expected one chapter or more");
-    EXPECT_EQ(read_error(with_steps("")), "chapters[0].beats: is a list, expected one beat or more");
+    EXPECT_EQ(read_error(lesson_with_steps("")), "chapters[0].beats: is a list, expected one beat or more");
     EXPECT_EQ(read_error(R"({ "raftarium": 1, "languages": [], "title": { "en": "T" } })"),
               "languages: is a list, expected a list of one language or more");
     EXPECT_EQ(read_error(R"({ "raftarium": 1, "languages": ["en", "en"], "title": { "en": "T" } })"),
@@ -66,16 +66,18 @@ TEST(ReadLesson, rejects_texts_in_a_language_that_the_lesson_does_not_have) {
 }
 
 TEST(ReadLesson, rejects_duplicate_or_malformed_ids) {
-    EXPECT_EQ(read_error(with_steps(step("b") + "," + step("b"))),
+    EXPECT_EQ(read_error(lesson_with_steps(step("b") + "," + step("b"))),
               "chapters[0].beats[1].id: is \"b\", expected a name that no other has: chapters[0].beats[0].id has it");
-    EXPECT_NE(read_error(with_steps(step("big-one") + "," + step("Big one"))).find("no other has"), std::string::npos);
-    EXPECT_EQ(read_error(with_steps(step(" "))),
+    EXPECT_NE(read_error(lesson_with_steps(step("big-one") + "," + step("Big one"))).find("no other has"),
+              std::string::npos);
+    EXPECT_EQ(read_error(lesson_with_steps(step(" "))),
               "chapters[0].beats[0].id: is \" \", expected a name such as \"first-election\"");
 }
 
 TEST(ReadLesson, ids_in_capitals_or_with_blanks_mean_the_same_as_in_links) {
-    EXPECT_EQ(lesson_test::read(with_steps(step(" Big  One"))), lesson_test::read(with_steps(step("big-one"))));
-    EXPECT_EQ(read_error(with_steps(step("选举_1"))), "fine");
+    EXPECT_EQ(lesson_test::read(lesson_with_steps(step(" Big  One"))),
+              lesson_test::read(lesson_with_steps(step("big-one"))));
+    EXPECT_EQ(read_error(lesson_with_steps(step("选举_1"))), "fine");
 }
 
 TEST(ReadLesson, rejects_invalid_inputs_and_names_their_original_keys) {
@@ -168,7 +170,7 @@ TEST(ReadLesson, rejects_a_second_world_in_the_first_step) {
 }
 
 TEST(IsLesson, distinguishes_lessons_from_scenarios) {
-    EXPECT_TRUE(lesson::is_lesson(with_steps(step("b"))));
+    EXPECT_TRUE(lesson::is_lesson(lesson_with_steps(step("b"))));
     EXPECT_FALSE(lesson::is_lesson(R"({ "raftarium": 1, "nodes": 3 })"));
     EXPECT_FALSE(lesson::is_lesson("nothing"));
 }

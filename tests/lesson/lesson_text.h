@@ -22,10 +22,10 @@ inline lesson::PartNames parts() {
 }
 
 // One chapter over a world of three nodes in which A leads from about 120 ms on.
-inline std::string with_steps(const std::string& steps, const std::string& chapter = "") {
+inline std::string lesson_with_steps(const std::string& steps, const std::string& chapter_fields = "") {
     return R"({ "raftarium": 1, "languages": ["en", "zh"], "title": { "en": "T", "zh": "题" }, "chapters": [
       { "id": "c", "title": { "en": "C", "zh": "章" }, )" +
-           chapter + R"("world": { "nodes": 3, "seed": 1,
+           chapter_fields + R"("world": { "nodes": 3, "seed": 1,
         "inputs": [{ "at": 100, "do": "timeout", "node": "A" }], "begin": { "when": { "leader": "A" }, "then": 20 } },
         "beats": [)" +
            steps + "] } ] }";

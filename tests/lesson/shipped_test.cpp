@@ -47,7 +47,7 @@ lesson::CompiledLesson load_checked(const std::string& text) {
     return checked;
 }
 
-std::vector<std::string> shipped() {
+std::vector<std::string> shipped_lesson_names() {
     std::vector<std::string> names;
     for (const auto& entry : fs::directory_iterator(lessons_folder())) {
         if (entry.path().extension() == ".json") names.push_back(entry.path().stem().string());
@@ -114,7 +114,7 @@ TEST_P(Shipped, has_the_golden_world_after_every_step) {
     golden::expect("lesson", GetParam(), found.str());
 }
 
-TEST_P(Shipped, is_the_same_going_backward_as_going_forward) {
+TEST_P(Shipped, worlds_are_the_same_going_backward_and_forward) {
     std::vector<std::uint64_t> forward;
     for (std::size_t i = 0; i < lesson.steps.size(); ++i)
         forward.push_back(sim::digest(at_end(i)));
@@ -125,18 +125,18 @@ TEST_P(Shipped, is_the_same_going_backward_as_going_forward) {
 }
 
 TEST_P(Shipped, has_the_same_worlds_in_any_order_of_steps) {
-    std::vector<std::uint64_t> pinned;
+    std::vector<std::uint64_t> expected_digests;
     for (std::size_t i = 0; i < lesson.steps.size(); ++i)
-        pinned.push_back(direct_digest(i));
+        expected_digests.push_back(direct_digest(i));
     sim::Random random(7);
     const auto last = static_cast<std::int64_t>(lesson.steps.size()) - 1;
-    std::int64_t at = 0;
+    std::int64_t position = 0;
     for (int round = 0; round < 400; ++round) {
         const std::int64_t roll = random.between(0, 9);
-        if (roll < 5) at = std::min(at + 1, last);
-        if (roll >= 5 && roll < 9) at = std::max<std::int64_t>(at - 1, 0);
-        if (roll == 9) at = random.between(0, last);
-        const auto step = static_cast<std::size_t>(at);
+        if (roll < 5) position = std::min(position + 1, last);
+        if (roll >= 5 && roll < 9) position = std::max<std::int64_t>(position - 1, 0);
+        if (roll == 9) position = random.between(0, last);
+        const auto step = static_cast<std::size_t>(position);
         // The user takes over on a new branch, which must not change the lesson.
         if (random.chance(20)) {
             history::Run& run = runs[lesson.steps[step].episode];
@@ -144,7 +144,8 @@ TEST_P(Shipped, has_the_same_worlds_in_any_order_of_steps) {
             run.record({user_branch, lesson.steps[step].end}, sim::Kill{0});
             run.at({user_branch, lesson.steps[step].end + 300 * sim::kMillisecond});
         }
-        ASSERT_EQ(sim::digest(at_end(step)), pinned[step]) << "round " << round << ", step " << lesson.step(step).id;
+        ASSERT_EQ(sim::digest(at_end(step)), expected_digests[step])
+            << "round " << round << ", step " << lesson.step(step).id;
     }
 }
 
@@ -157,7 +158,7 @@ TEST_P(Shipped, steps_are_contiguous_and_never_go_back_in_time) {
     }
 }
 
-INSTANTIATE_TEST_SUITE_P(Lessons, Shipped, testing::ValuesIn(shipped()), [](const auto& instance) {
+INSTANTIATE_TEST_SUITE_P(Lessons, Shipped, testing::ValuesIn(shipped_lesson_names()), [](const auto& instance) {
     std::string name = instance.param;
     std::ranges::replace(name, '-', '_');
     return name;

@@ -8,15 +8,15 @@
 
 namespace {
 
+using lesson_test::lesson_with_steps;
 using lesson_test::read;
 using lesson_test::step;
-using lesson_test::with_steps;
 
 const char* const kCompleteTranslation = R"({ "raftarium": 1, "language": "de", "title": "Titel", "chapters": {
     "c": { "title": "Kapitel", "beats": { "b": { "text": "Worte." } } } } })";
 
 std::string translation_error(const std::string& text) {
-    lesson::Lesson lesson = read(with_steps(step("b")));
+    lesson::Lesson lesson = read(lesson_with_steps(step("b")));
     const lesson::Lesson before = lesson;
     const auto problem = lesson::add_translation(lesson, text);
     if (!problem) return "fine";
@@ -25,7 +25,7 @@ std::string translation_error(const std::string& text) {
 }
 
 TEST(Translation, adds_a_language_to_every_text) {
-    lesson::Lesson lesson = read(with_steps(step("b")));
+    lesson::Lesson lesson = read(lesson_with_steps(step("b")));
     ASSERT_EQ(lesson::add_translation(lesson, kCompleteTranslation), std::nullopt);
     EXPECT_EQ(lesson.languages, (std::vector<std::string>{"en", "zh", "de"}));
     EXPECT_EQ(lesson.title.in("de"), "Titel");
@@ -35,7 +35,7 @@ TEST(Translation, adds_a_language_to_every_text) {
 }
 
 TEST(Translation, missing_text_is_a_defect) {
-    lesson::Lesson lesson = read(with_steps(step("b")));
+    lesson::Lesson lesson = read(lesson_with_steps(step("b")));
     ASSERT_EQ(lesson::add_translation(lesson, R"({ "raftarium": 1, "language": "de", "title": "Titel" })"),
               std::nullopt);
     const auto defects = lesson::check(lesson).defects;
@@ -45,7 +45,7 @@ TEST(Translation, missing_text_is_a_defect) {
 }
 
 TEST(Translation, covers_the_misconceptions_of_a_lesson) {
-    std::string text = with_steps(step("b"));
+    std::string text = lesson_with_steps(step("b"));
     text.insert(text.find("\"chapters\""), R"("misconceptions": [ { "en": "Wrong.", "zh": "错。" } ], )");
     lesson::Lesson lesson = read(text);
     ASSERT_EQ(lesson::add_translation(lesson, R"({ "raftarium": 1, "language": "de", "misconceptions": ["Falsch."] })"),

@@ -13,7 +13,7 @@ constexpr double kPi = std::numbers::pi;
 using Triple = std::array<double, 3>;
 using Matrix = std::array<Triple, 3>;
 
-constexpr std::array<Matrix, 4> kVisions{{
+constexpr std::array<Matrix, 4> kVisionMatrices{{
     {{{1, 0, 0}, {0, 1, 0}, {0, 0, 1}}},
     {{{0.152286, 1.052583, -0.204868}, {0.114503, 0.786281, 0.099216}, {-0.003882, -0.048116, 1.051998}}},
     {{{0.367322, 0.860646, -0.227968}, {0.280085, 0.672501, 0.047413}, {-0.011820, 0.042940, 0.968881}}},
@@ -37,8 +37,8 @@ double linear(std::uint8_t component) {
 
 // L*, a*, b*.
 Triple lab_of(render::Color color, Vision vision) {
-    Triple perceived =
-        multiply(kVisions[static_cast<std::size_t>(vision)], {linear(color.r), linear(color.g), linear(color.b)});
+    Triple perceived = multiply(kVisionMatrices[static_cast<std::size_t>(vision)],
+                                {linear(color.r), linear(color.g), linear(color.b)});
     for (double& component : perceived)
         component = std::clamp(component, 0.0, 1.0);
     Triple xyz = multiply(kToXyz, perceived);
@@ -48,8 +48,8 @@ Triple lab_of(render::Color color, Vision vision) {
 }
 
 double hue_angle(double a, double b) {
-    const double turn = a == 0 && b == 0 ? 0 : std::atan2(b, a);
-    return turn < 0 ? turn + 2 * kPi : turn;
+    const double angle = a == 0 && b == 0 ? 0 : std::atan2(b, a);
+    return angle < 0 ? angle + 2 * kPi : angle;
 }
 
 } // namespace
@@ -68,11 +68,11 @@ double difference(render::Color first, render::Color second, Vision vision) {
     const double h2 = hue_angle(a2 * (1 + G), b2);
     const bool grey = C1 * C2 == 0;
     const double hue_difference = h2 - h1;
-    const double turn = grey                    ? 0
-                        : hue_difference > kPi  ? hue_difference - 2 * kPi
-                        : hue_difference < -kPi ? hue_difference + 2 * kPi
-                                                : hue_difference;
-    const double dH = 2 * std::sqrt(C1 * C2) * std::sin(turn / 2);
+    const double dh = grey                    ? 0
+                      : hue_difference > kPi  ? hue_difference - 2 * kPi
+                      : hue_difference < -kPi ? hue_difference + 2 * kPi
+                                              : hue_difference;
+    const double dH = 2 * std::sqrt(C1 * C2) * std::sin(dh / 2);
     const double L = (L1 + L2) / 2;
     const double C = (C1 + C2) / 2;
     double h = grey ? h1 + h2 : (h1 + h2) / 2;

@@ -14,7 +14,7 @@ ColorNames::ColorNames(const render::Theme& theme) {
 }
 
 void ColorNames::add(const std::string& prefix, const render::Theme& theme) {
-    const std::pair<const char*, render::Color> single[]{
+    const std::pair<const char*, render::Color> named_colors[]{
         {"background", theme.background},
         {"surface", theme.surface},
         {"sunken", theme.sunken},
@@ -41,7 +41,7 @@ void ColorNames::add(const std::string& prefix, const render::Theme& theme) {
         {"trouble_text", theme.trouble_text},
     };
     names_.emplace_back(prefix + "edge", render::mixed(theme.text, theme.background, 0.45F));
-    for (const auto& [name, color] : single)
+    for (const auto& [name, color] : named_colors)
         names_.emplace_back(prefix + name, color);
     for (std::size_t i = 0; i < theme.terms.size(); ++i) {
         const std::string name = prefix + "term_" + std::to_string(i + 1);

@@ -48,7 +48,7 @@ void expect_messages_avoid_circles(const Scene& scene, const sim::World& world) 
             const Point offset = area.a - circle.a;
             EXPECT_GE(std::hypot(offset.x, offset.y), circle.radius - kTolerance)
                 << "a message " << (is_client_message(message) ? "of a client" : "between nodes")
-                << " flies over another";
+                << " overlaps a circle that is not one of its endpoints";
         }
     }
 }
@@ -66,7 +66,7 @@ void expect_client_messages_avoid_text(const Scene& scene, const sim::World& wor
             const float x = std::max({bounds.x - area.a.x, area.a.x - bounds.right(), 0.0F});
             const float y = std::max({bounds.y - area.a.y, area.a.y - bounds.bottom(), 0.0F});
             EXPECT_GT(std::hypot(x, y), kDotRadius * area.radius - kTolerance)
-                << "a message of a client lies on \"" << text->text << "\"";
+                << "a client message overlaps \"" << text->text << "\"";
         }
     }
 }

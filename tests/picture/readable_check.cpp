@@ -125,13 +125,13 @@ void expect_no_line_through(const Scene& scene, std::size_t index) {
 // A range such as "8–8 ms" should be written as one number.
 void expect_no_degenerate_range(const std::string& text) {
     const std::string dash = "–";
-    const auto digit = [&](std::size_t at) { return (text[at] >= '0' && text[at] <= '9') || text[at] == '.'; };
+    const auto is_number_char = [&](std::size_t at) { return (text[at] >= '0' && text[at] <= '9') || text[at] == '.'; };
     for (std::size_t at = text.find(dash); at != std::string::npos; at = text.find(dash, at + 1)) {
         std::size_t first = at;
         std::size_t last = at + dash.size();
-        while (first > 0 && digit(first - 1))
+        while (first > 0 && is_number_char(first - 1))
             --first;
-        while (last < text.size() && digit(last))
+        while (last < text.size() && is_number_char(last))
             ++last;
         const std::string low = text.substr(first, at - first);
         const std::string high = text.substr(at + dash.size(), last - at - dash.size());
@@ -202,7 +202,7 @@ void expect_colors(const Scene& scene, const Theme& theme) {
     for (const Shape& shape : scene.shapes) {
         for (const Color color : colors_of(shape)) {
             EXPECT_TRUE(color.a == 0 || names.find(color))
-                << "no colour of the theme: " << int{color.r} << ' ' << int{color.g} << ' ' << int{color.b};
+                << "colour is not in the theme: " << int{color.r} << ' ' << int{color.g} << ' ' << int{color.b};
         }
     }
 }

@@ -25,9 +25,9 @@ class Printer {
 
     // For a long polyline, prints only the number of points and its ends.
     void operator()(const Polyline& line) {
-        constexpr std::size_t kLong = 8;
+        constexpr std::size_t kMaxPrintedPoints = 8;
         append("polyline");
-        if (line.points.size() > kLong) {
+        if (line.points.size() > kMaxPrintedPoints) {
             number(static_cast<float>(line.points.size()));
             append(" points");
             point(line.points.front());

@@ -74,24 +74,26 @@ void expect_roles(const Scene& scene, const HitAreas& hits, const sim::World& wo
     }
 }
 
-// A pile is three boxes of one size, each a little further to the left and down than the one before.
-int count_piles(const Scene& scene) {
+// A snapshot icon is a stack of three boxes of one size, each a little further to the left and down than the one
+// before.
+int count_snapshot_icons(const Scene& scene) {
     const auto is_stacked = [&](std::size_t i) {
         const auto* below = std::get_if<Box>(&scene.shapes[i - 1]);
         const auto* above = std::get_if<Box>(&scene.shapes[i]);
         return below != nullptr && above != nullptr && below->rect.width == above->rect.width &&
                above->rect.x < below->rect.x && above->rect.y > below->rect.y && above->rect.y < below->rect.bottom();
     };
-    int piles = 0;
+    int count = 0;
     for (std::size_t i = 2; i < scene.shapes.size(); ++i)
-        piles += is_stacked(i) && is_stacked(i - 1) ? 1 : 0;
-    return piles;
+        count += is_stacked(i) && is_stacked(i - 1) ? 1 : 0;
+    return count;
 }
 
 // The visible entries of each log are consecutive, and the hidden ones are counted.
 void expect_logs(const Scene& scene, const HitAreas& hits, const sim::World& world, const View& view) {
     const auto has_snapshot = [](const sim::Server& server) { return static_cast<bool>(snapshot_of(server)); };
-    EXPECT_GE(count_piles(scene), std::ranges::count_if(world.servers, has_snapshot)) << "a snapshot is not drawn";
+    EXPECT_GE(count_snapshot_icons(scene), std::ranges::count_if(world.servers, has_snapshot))
+        << "a snapshot is not drawn";
     for (std::size_t i = 0; i < world.servers.size(); ++i) {
         const auto node = static_cast<raft::NodeId>(i);
         const raft::Index last = log_of(world.servers[i]).last_index();
@@ -101,16 +103,16 @@ void expect_logs(const Scene& scene, const HitAreas& hits, const sim::World& wor
         }
         const std::set<raft::Index>& visible = hits.entries.at(node);
         EXPECT_EQ(*visible.rbegin() - *visible.begin() + 1, visible.size()) << "entries are missing in the middle";
-        const auto counted = [&](const char* key, raft::Index count) {
+        const auto shows_count = [&](const char* key, raft::Index count) {
             return count == 0 || shows_text(scene, view.catalog->fill(key, {{"count", std::to_string(count)}}));
         };
-        const raft::Index covered = snapshot_of(world.servers[i]).last_index();
-        const bool shows_start = *visible.begin() <= covered + 1;
-        const raft::Index hidden = *visible.begin() - 1 - covered;
-        EXPECT_TRUE(shows_start || (covered > 0 ? shows_text(scene, "+" + std::to_string(hidden))
-                                                : counted("stage.more_entries", hidden)))
+        const raft::Index snapshot_index = snapshot_of(world.servers[i]).last_index();
+        const bool shows_start = *visible.begin() <= snapshot_index + 1;
+        const raft::Index hidden = *visible.begin() - 1 - snapshot_index;
+        EXPECT_TRUE(shows_start || (snapshot_index > 0 ? shows_text(scene, "+" + std::to_string(hidden))
+                                                       : shows_count("stage.more_entries", hidden)))
             << "older entries are not counted";
-        EXPECT_TRUE(counted("stage.later_entries", last - *visible.rbegin())) << "newer entries are not counted";
+        EXPECT_TRUE(shows_count("stage.later_entries", last - *visible.rbegin())) << "newer entries are not counted";
     }
 }
 

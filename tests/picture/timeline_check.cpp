@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "render/timeline/arrows.h"
-#include "render/timeline_layout.h"
+#include "render/timeline_scene.h"
 #include "tests/picture/scene_checks.h"
 
 namespace picture_tests {
@@ -14,16 +14,16 @@ namespace {
 
 using namespace render;
 
-class Ruler {
+class TimeAxis {
   public:
-    Ruler(Rect lanes, sim::Time from, sim::Time to) : lanes_(lanes), from_(from), to_(to) {}
+    TimeAxis(Rect lanes, sim::Time from, sim::Time to) : lanes_(lanes), from_(from), to_(to) {}
 
     float x_of(sim::Time at) const {
         const double fraction =
             static_cast<double>(at - from_) / static_cast<double>(std::max<sim::Time>(to_ - from_, 1));
         return lanes_.x + static_cast<float>(fraction * static_cast<double>(lanes_.width));
     }
-    bool shows(sim::Time at) const { return at >= from_ && at <= to_; }
+    bool contains(sim::Time at) const { return at >= from_ && at <= to_; }
 
   private:
     Rect lanes_;
@@ -49,11 +49,11 @@ bool is_covered_by_earlier_mark(const Scene& scene, float x, float em) {
     });
 }
 
-void expect_marks(const Scene& scene, const Timeline& timeline, const Ruler& ruler, float em) {
+void expect_marks(const Scene& scene, const Timeline& timeline, const TimeAxis& axis, float em) {
     for (const HitArea& area : scene.hits) {
         const auto* mark = std::get_if<TimeTarget>(&area.target);
         if (mark == nullptr) continue;
-        const float x = ruler.x_of(mark->at);
+        const float x = axis.x_of(mark->at);
         EXPECT_NEAR(area.a.x, x, 0.6F) << "a mark is not at the position of its time";
         EXPECT_TRUE(is_drawn(scene, x)) << "a mark that is not drawn";
         const auto is_at_mark = [&](const auto& event) { return event.at == mark->at; };
@@ -62,8 +62,8 @@ void expect_marks(const Scene& scene, const Timeline& timeline, const Ruler& rul
             << "a mark without an event";
     }
     for (const history::Mark& mark : timeline.outline->marks()) {
-        if (mark.kind != history::Mark::Kind::Leader || !ruler.shows(mark.at) || mark.at > timeline.to) continue;
-        const float x = ruler.x_of(mark.at);
+        if (mark.kind != history::Mark::Kind::Leader || !axis.contains(mark.at) || mark.at > timeline.to) continue;
+        const float x = axis.x_of(mark.at);
         EXPECT_TRUE(is_drawn(scene, x) || is_covered_by_earlier_mark(scene, x, em)) << "a leader without a mark";
     }
 }
@@ -80,13 +80,13 @@ std::vector<Rect> rows_of(const Scene& scene) {
 // The path of a message from where it was sent to where it arrived or was lost.
 class ArrowPath {
   public:
-    ArrowPath(const std::vector<Rect>& rows, const Ruler& ruler, const MessageArrow& arrow) {
-        const auto height_of = [&](raft::NodeId end, raft::NodeId other) {
+    ArrowPath(const std::vector<Rect>& rows, const TimeAxis& axis, const MessageArrow& arrow) {
+        const auto y_of = [&](raft::NodeId end, raft::NodeId other) {
             return end < rows.size() ? rows[end].center().y : rows[other].center().y - 0.42F * rows[other].height;
         };
-        start_ = {ruler.x_of(arrow.sent), height_of(arrow.from, arrow.to)};
-        const float receiver = height_of(arrow.to, arrow.from);
-        end_ = {ruler.x_of(arrow.ended), start_.y + (receiver - start_.y) * arrow.end_fraction};
+        start_ = {axis.x_of(arrow.sent), y_of(arrow.from, arrow.to)};
+        const float receiver_y = y_of(arrow.to, arrow.from);
+        end_ = {axis.x_of(arrow.ended), start_.y + (receiver_y - start_.y) * arrow.end_fraction};
     }
 
     bool contains(const Line& line) const { return passes_through(line.from) && passes_through(line.to); }
@@ -141,7 +141,7 @@ std::vector<Cross> crosses_of(const Scene& scene) {
 
 // Crosses do not overlap. No message is lost on the lane of a node that it only passes, because it would seem to have
 // arrived there.
-void expect_crosses(const Scene& scene, const Timeline& timeline, const Ruler& ruler) {
+void expect_crosses(const Scene& scene, const Timeline& timeline, const TimeAxis& axis) {
     const std::vector<Rect> rows = rows_of(scene);
     const std::vector<Cross> crosses = crosses_of(scene);
     for (std::size_t i = 0; i < crosses.size(); ++i) {
@@ -150,7 +150,7 @@ void expect_crosses(const Scene& scene, const Timeline& timeline, const Ruler& r
     }
     for (const MessageArrow& arrow : timeline.messages.arrows) {
         if (!arrow.lost || arrow.ended == sim::kNever || arrow.from >= rows.size() || arrow.to >= rows.size()) continue;
-        const float y = ArrowPath(rows, ruler, arrow).end().y;
+        const float y = ArrowPath(rows, axis, arrow).end().y;
         for (std::size_t node = 0; node < rows.size(); ++node) {
             if (node == arrow.from || node == arrow.to) continue;
             EXPECT_GT(std::abs(y - rows[node].center().y), 0.25F * rows[node].height)
@@ -160,33 +160,33 @@ void expect_crosses(const Scene& scene, const Timeline& timeline, const Ruler& r
 }
 
 // Every partition is drawn as a dashed line for as long as it lasts.
-void expect_partition_lines(const Scene& scene, const Timeline& timeline, const Ruler& ruler) {
+void expect_partition_lines(const Scene& scene, const Timeline& timeline, const TimeAxis& axis) {
     const std::vector<Rect> rows = rows_of(scene);
     for (const history::PartitionLine& partition_line : timeline.outline->partition_lines()) {
         constexpr float kMinLength = 12; // in pixels; no dashes fit in a shorter line
         const sim::Time end = std::min(partition_line.to, timeline.to);
-        if (!ruler.shows(partition_line.from) || !ruler.shows(end) ||
-            ruler.x_of(end) - ruler.x_of(partition_line.from) < kMinLength)
+        if (!axis.contains(partition_line.from) || !axis.contains(end) ||
+            axis.x_of(end) - axis.x_of(partition_line.from) < kMinLength)
             continue;
         const float y = rows[partition_line.above].bottom();
         EXPECT_TRUE(std::ranges::any_of(scene.shapes, [&](const Shape& shape) {
             const auto* line = std::get_if<Line>(&shape);
             return line != nullptr && line->stroke.dash > 0 && std::abs(line->from.y - y) < 1 &&
-                   std::abs(line->to.y - y) < 1 && std::abs(line->from.x - ruler.x_of(partition_line.from)) < 1 &&
-                   std::abs(line->to.x - ruler.x_of(end)) < 1;
+                   std::abs(line->to.y - y) < 1 && std::abs(line->from.x - axis.x_of(partition_line.from)) < 1 &&
+                   std::abs(line->to.x - axis.x_of(end)) < 1;
         })) << "a partition without a line";
     }
 }
 
 // Every slanted line lies on the path of a message.
-void expect_arrows(const Scene& scene, const Timeline& timeline, const Ruler& ruler) {
+void expect_arrows(const Scene& scene, const Timeline& timeline, const TimeAxis& axis) {
     const std::vector<Rect> rows = rows_of(scene);
     ASSERT_EQ(rows.size(), timeline.outline->node_count());
     for (const Shape& shape : scene.shapes) {
         const auto* line = std::get_if<Line>(&shape);
         if (line == nullptr || !is_slanted(*line) || is_cross_stroke(*line)) continue;
         EXPECT_TRUE(std::ranges::any_of(timeline.messages.arrows, [&](const MessageArrow& arrow) {
-            return arrow.ended != sim::kNever && ArrowPath(rows, ruler, arrow).contains(*line);
+            return arrow.ended != sim::kNever && ArrowPath(rows, axis, arrow).contains(*line);
         })) << "an arrow without a message";
     }
 }
@@ -209,29 +209,29 @@ bool has_tick(const Scene& scene, const Rect& row, float x) {
 
 // A message that is not routine is never omitted, however many there are: it has an arrow or a tick, and a cross if it
 // was lost. The tick of a request also represents its reply.
-void expect_non_routine_messages(const Scene& scene, const Timeline& timeline, const Ruler& ruler) {
+void expect_non_routine_messages(const Scene& scene, const Timeline& timeline, const TimeAxis& axis) {
     const std::vector<Rect> rows = rows_of(scene);
     const std::vector<Cross> crosses = crosses_of(scene);
-    const auto any_line = [&](const auto& fits) {
+    const auto any_line = [&](const auto& predicate) {
         return std::ranges::any_of(scene.shapes, [&](const Shape& shape) {
             const auto* line = std::get_if<Line>(&shape);
-            return line != nullptr && fits(*line);
+            return line != nullptr && predicate(*line);
         });
     };
     const auto has_request_tick = [&](const MessageArrow& reply) {
         return is_reply(reply) && std::ranges::any_of(timeline.messages.arrows, [&](const MessageArrow& request) {
                    if (request.from != reply.to || request.to != reply.from || request.ended > reply.sent) return false;
                    const Rect& row = rows[request.from < rows.size() ? request.from : request.to];
-                   return has_tick(scene, row, ruler.x_of(request.sent));
+                   return has_tick(scene, row, axis.x_of(request.sent));
                });
     };
     for (const MessageArrow& arrow : timeline.messages.arrows) {
         if (is_routine(arrow) || arrow.ended == sim::kNever) continue;
-        if (!ruler.shows(arrow.sent) || !ruler.shows(arrow.ended) || arrow.ended > timeline.to) continue;
-        const ArrowPath path(rows, ruler, arrow);
+        if (!axis.contains(arrow.sent) || !axis.contains(arrow.ended) || arrow.ended > timeline.to) continue;
+        const ArrowPath path(rows, axis, arrow);
         const Rect& row = rows[arrow.from < rows.size() ? arrow.from : arrow.to];
         EXPECT_TRUE(any_line([&](const Line& line) { return path.contains(line) && path.starts_with(line); }) ||
-                    has_tick(scene, row, ruler.x_of(arrow.sent)) || has_request_tick(arrow))
+                    has_tick(scene, row, axis.x_of(arrow.sent)) || has_request_tick(arrow))
             << "message " << arrow.id << " is not drawn";
         if (!arrow.lost) continue;
         // One cross represents several messages that are lost close together.
@@ -246,14 +246,14 @@ void expect_non_routine_messages(const Scene& scene, const Timeline& timeline, c
 void expect_timeline(const Scene& scene, const Timeline& timeline, const View& view, sim::Time from, sim::Time to,
                      sim::Time now) {
     const Rect lanes = lanes_area(scene.area, view.font_size);
-    const Ruler ruler(lanes, from, to);
-    expect_marks(scene, timeline, ruler, view.font_size);
-    expect_arrows(scene, timeline, ruler);
-    expect_non_routine_messages(scene, timeline, ruler);
-    expect_crosses(scene, timeline, ruler);
-    expect_partition_lines(scene, timeline, ruler);
+    const TimeAxis axis(lanes, from, to);
+    expect_marks(scene, timeline, axis, view.font_size);
+    expect_arrows(scene, timeline, axis);
+    expect_non_routine_messages(scene, timeline, axis);
+    expect_crosses(scene, timeline, axis);
+    expect_partition_lines(scene, timeline, axis);
     if (now >= from && now <= to) {
-        EXPECT_TRUE(is_drawn(scene, ruler.x_of(now))) << "no playhead";
+        EXPECT_TRUE(is_drawn(scene, axis.x_of(now))) << "no playhead";
     }
 }
 

@@ -8,7 +8,7 @@
 #include "raft/sim/random.h"
 #include "render/picture.h"
 #include "render/stage_scene.h"
-#include "render/timeline_layout.h"
+#include "render/timeline_scene.h"
 #include "tests/picture/scene_checks.h"
 #include "tests/render/worlds.h"
 
@@ -117,16 +117,17 @@ TEST_P(AnyWorld, picture_matches_world_and_is_readable) {
             View view = render_tests::view(random.chance(50) ? "zh" : "en", random.chance(50));
             view.highlighted = {Target(NodeTarget{0}), Target(EntryTarget{0, 1}), PartTarget{0, NodePart::Log}};
             view.dim_rest = random.chance(50);
-            const std::size_t size = static_cast<std::size_t>(random.between(0, 2));
+            const std::size_t size_index = static_cast<std::size_t>(random.between(0, 2));
             const sim::Time from = std::max<sim::Time>(0, at - ms(400));
             const Timeline timeline = render_tests::timeline_of(run, from, at);
-            const Scene stage = stage_scene(world, view, kStages[size]);
-            const Scene timeline_picture = timeline_scene(timeline, view, kTimelines[size], from, at + ms(50), at);
+            const Scene stage = stage_scene(world, view, kStages[size_index]);
+            const Scene timeline_picture =
+                timeline_scene(timeline, view, kTimelines[size_index], from, at + ms(50), at);
             picture_tests::expect_stage(stage, world, view);
             picture_tests::expect_readable(stage, *view.theme);
             picture_tests::expect_timeline(timeline_picture, timeline, view, from, at + ms(50), at);
             picture_tests::expect_readable(timeline_picture, *view.theme);
-            ASSERT_FALSE(HasFailure()) << "seed " << seed << ", at " << at << ", size " << size;
+            ASSERT_FALSE(HasFailure()) << "seed " << seed << ", at " << at << ", size " << size_index;
         }
     }
 }

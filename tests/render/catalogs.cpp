@@ -20,11 +20,11 @@ render::Catalog read(const std::string& language) {
     const std::string separator = "\": \"";
     for (std::string line; std::getline(file, line);) {
         const std::size_t begin = line.find('"');
-        const std::size_t middle = line.find(separator);
+        const std::size_t separator_at = line.find(separator);
         const std::size_t end = line.rfind('"');
-        if (begin == std::string::npos || middle == std::string::npos) continue;
-        const std::size_t text = middle + separator.size();
-        texts[line.substr(begin + 1, middle - begin - 1)] = line.substr(text, end - text);
+        if (begin == std::string::npos || separator_at == std::string::npos) continue;
+        const std::size_t text_start = separator_at + separator.size();
+        texts[line.substr(begin + 1, separator_at - begin - 1)] = line.substr(text_start, end - text_start);
     }
     return render::Catalog(std::move(texts));
 }

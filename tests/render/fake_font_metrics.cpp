@@ -12,18 +12,18 @@ constexpr float kDigit = 0.63F;
 constexpr float kUppercase = 0.69F;
 constexpr float kLowercase = 0.57F;
 
-constexpr std::array<Run, 11> latin(float weight) {
-    return {{{' ', '/', weight * kPunctuation},
-             {'0', '9', weight * kDigit},
-             {':', '@', weight * kPunctuation},
-             {'A', 'Z', weight * kUppercase},
-             {'[', '`', weight * kPunctuation},
-             {'a', 'z', weight * kLowercase},
-             {'{', '~', weight * kPunctuation},
-             {0xA0, 0xBF, weight * kPunctuation},
-             {0xC0, 0x24F, weight * kLowercase},
-             {0x2010, 0x2BFF, weight * kDigit},
-             {0xFFFD, 0xFFFD, weight * kDigit}}};
+constexpr std::array<Run, 11> latin(float width_scale) {
+    return {{{' ', '/', width_scale * kPunctuation},
+             {'0', '9', width_scale * kDigit},
+             {':', '@', width_scale * kPunctuation},
+             {'A', 'Z', width_scale * kUppercase},
+             {'[', '`', width_scale * kPunctuation},
+             {'a', 'z', width_scale * kLowercase},
+             {'{', '~', width_scale * kPunctuation},
+             {0xA0, 0xBF, width_scale * kPunctuation},
+             {0xC0, 0x24F, width_scale * kLowercase},
+             {0x2010, 0x2BFF, width_scale * kDigit},
+             {0xFFFD, 0xFFFD, width_scale * kDigit}}};
 }
 
 constexpr std::array kRegular = latin(1);

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "render/stage_scene.h"
-#include "render/timeline_layout.h"
+#include "render/timeline_scene.h"
 #include "tests/golden.h"
 #include "tests/picture/scene_text.h"
 #include "tests/render/worlds.h"

@@ -90,7 +90,7 @@ TEST(Hit, message_is_easy_to_hit_and_its_link_stays_clickable) {
                 const Scene scene = stage_scene(world, view, area);
                 for (const float touch_size : {0.0F, 44.0F}) {
                     SCOPED_TRACE(testing::Message() << nodes << " nodes at " << at << " ms, " << area.width
-                                                    << " px, finger " << touch_size);
+                                                    << " px, touch size " << touch_size);
                     for (const HitArea& hit_area : scene.hits) {
                         if (std::holds_alternative<MessageTarget>(hit_area.target))
                             expect_easy_to_hit(scene, hit_area, touch_size);

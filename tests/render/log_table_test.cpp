@@ -44,7 +44,7 @@ bool has_bar_below(const Scene& scene, const Theme& theme, const Rect& rect) {
 // Expects each entry in a visible column to have one of the three styles, and a bar below it if it will be overwritten.
 void expect_cells(const LogTable& table, const sim::World& world, const View& view) {
     const sim::Commitments commitments(world);
-    const sim::AuthoritativeLog reference_log(world);
+    const sim::AuthoritativeLog authoritative_log(world);
     for (int i = 0; i < world.node_count(); ++i) {
         const auto node = static_cast<raft::NodeId>(i);
         const raft::Log& log = sim::log_of(world.servers[node]);
@@ -56,11 +56,11 @@ void expect_cells(const LogTable& table, const sim::World& world, const View& vi
             const Box* box = box_at(table.scene, *hit_area->rect);
             ASSERT_NE(box, nullptr);
             const TermColors& term = term_colors(*view.theme, log.term_at(index));
-            const sim::Commitment commitment = commitments.of(node, index);
+            const sim::Commitment commitment = commitments.status_of(node, index);
             EXPECT_EQ(box->stroke.dash > 0, commitment == sim::Commitment::NotCommitted);
             const Color filled = commitment == sim::Commitment::Known ? term.fill : pale_fill(*view.theme, term);
             EXPECT_EQ(box->fill, commitment == sim::Commitment::NotCommitted ? view.theme->surface : filled);
-            EXPECT_EQ(has_bar_below(table.scene, *view.theme, *hit_area->rect), reference_log.differs(node, index));
+            EXPECT_EQ(has_bar_below(table.scene, *view.theme, *hit_area->rect), authoritative_log.differs(node, index));
         }
     }
 }

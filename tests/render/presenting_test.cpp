@@ -8,7 +8,7 @@
 #include "render/picture.h"
 #include "render/stage_scene.h"
 #include "render/text_layout.h"
-#include "render/timeline_layout.h"
+#include "render/timeline_scene.h"
 #include "tests/picture/scene_checks.h"
 #include "tests/render/worlds.h"
 
@@ -62,7 +62,7 @@ void expect_large(const Scene& scene, float height) {
     for (const Shape& shape : scene.shapes) {
         const auto* text = std::get_if<Text>(&shape);
         if (text == nullptr) continue;
-        EXPECT_GE(text->size, (may_be_small(*text) ? kMinSmallText : kMinNormalText) * height)
+        EXPECT_GE(text->size, (may_be_small(*text) ? kMinSmallTextFraction : kMinNormalTextFraction) * height)
             << '"' << text->text << '"';
     }
 }
@@ -94,11 +94,11 @@ TEST_P(Presenting, text_is_readable_from_the_last_row) {
 
 // A node keeps its log beside it, however small its circle becomes.
 TEST_P(Presenting, no_node_loses_its_log) {
-    for (const float stage : {0.62F, 0.8F}) {
-        const Rect area{0, 0, screen_area().width, stage * screen_area().height};
+    for (const float stage_fraction : {0.62F, 0.8F}) {
+        const Rect area{0, 0, screen_area().width, stage_fraction * screen_area().height};
         const StageLayout layout = layout_nodes(nodes(), area, view("en").font_size, {}, {1.375F, true});
-        EXPECT_GE(layout.em, kMinNormalText * screen_area().height) << stage;
-        EXPECT_GT(layout.lines.strip, 0) << stage;
+        EXPECT_GE(layout.em, kMinNormalTextFraction * screen_area().height) << stage_fraction;
+        EXPECT_GT(layout.lines.entry_row, 0) << stage_fraction;
     }
 }
 

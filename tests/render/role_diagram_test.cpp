@@ -18,14 +18,14 @@ namespace {
 
 RoleDiagramOptions options_for(const history::Run& run, sim::Time at, float width, float em) {
     RoleDiagramOptions options{.area = {7, 3, width, role_diagram_height(run.config().options.nodes, width, em)},
-                               .moves = {},
+                               .role_changes = {},
                                .highlighted = {}};
-    const history::RoleChanges& moves = run.history(0).roles();
+    const history::RoleChanges& role_changes = run.history(0).roles();
     for (raft::NodeId node = 0; node < run.config().options.nodes; ++node) {
-        const history::RoleChange* last = moves.last(node, at);
+        const history::RoleChange* last = role_changes.last_change(node, at);
         if (last == nullptr) continue;
-        options.moves[node] = *last;
-        if (!options.highlighted || options.moves[*options.highlighted]->number < last->number)
+        options.role_changes[node] = *last;
+        if (!options.highlighted || options.role_changes[*options.highlighted]->number < last->number)
             options.highlighted = node;
     }
     return options;
@@ -41,7 +41,7 @@ Color background_at(const Scene& scene, Point at) {
 }
 
 TEST(RoleDiagram, shows_each_node_in_its_state_and_is_readable) {
-    std::map<DisplayedRole, int> seen;
+    std::map<DisplayedRole, int> role_counts;
     for (std::uint64_t seed = 1; seed <= 45; ++seed) {
         const sim::testing::RandomScenario scenario = sim::testing::random_scenario(seed);
         history::Run run(scenario.config, scenario.inputs);
@@ -61,7 +61,7 @@ TEST(RoleDiagram, shows_each_node_in_its_state_and_is_readable) {
                 ASSERT_NE(hit_area, scene.hits.end());
                 const DisplayedRole role = displayed_role_of(server);
                 EXPECT_EQ(background_at(scene, hit_area->a), colors_of(*view.theme, role).fill);
-                ++seen[role];
+                ++role_counts[role];
             }
             for (const HitArea& a : scene.hits) {
                 for (const HitArea& b : scene.hits)
@@ -72,7 +72,7 @@ TEST(RoleDiagram, shows_each_node_in_its_state_and_is_readable) {
     }
     for (const DisplayedRole role :
          {DisplayedRole::Follower, DisplayedRole::Candidate, DisplayedRole::Leader, DisplayedRole::Stopped})
-        EXPECT_GT(seen[role], 10);
+        EXPECT_GT(role_counts[role], 10);
 }
 
 bool has_trail(const Scene& scene, const Theme& theme) {
@@ -107,16 +107,16 @@ TEST(RoleDiagram, animation_follows_simulated_time_and_is_off_with_reduced_motio
     history::Run run = render_tests::with_leader_c();
     run.at(render_tests::ms(400));
     View view = render_tests::view();
-    const sim::Time won = run.at(render_tests::ms(400)).servers[2].role_since;
+    const sim::Time won_at = run.at(render_tests::ms(400)).servers[2].role_since;
     const auto scene_at = [&](sim::Time at) {
         const RoleDiagramOptions options = options_for(run, at, 480, view.font_size);
         return role_diagram(run.at(at), view, options);
     };
-    EXPECT_TRUE(has_trail(scene_at(won), *view.theme));
-    EXPECT_EQ(scene_at(won), scene_at(won));
-    EXPECT_FALSE(has_trail(scene_at(won + sim::kSecond / 10), *view.theme));
+    EXPECT_TRUE(has_trail(scene_at(won_at), *view.theme));
+    EXPECT_EQ(scene_at(won_at), scene_at(won_at));
+    EXPECT_FALSE(has_trail(scene_at(won_at + sim::kSecond / 10), *view.theme));
     view.reduced_motion = true;
-    EXPECT_FALSE(has_trail(scene_at(won), *view.theme));
+    EXPECT_FALSE(has_trail(scene_at(won_at), *view.theme));
 }
 
 } // namespace

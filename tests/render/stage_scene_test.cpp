@@ -49,11 +49,11 @@ Scene draw(history::Run& run, sim::Time at, const View& view = render_tests::vie
     return stage_scene(run.at(at), view, kArea);
 }
 
-TEST(Stage, same_moment_same_scene) {
+TEST(Stage, same_time_gives_same_scene) {
     history::Run run = render_tests::partitioned();
-    const Scene once = draw(run, ms(512));
+    const Scene first_scene = draw(run, ms(512));
     draw(run, ms(900));
-    EXPECT_TRUE(draw(run, ms(512)) == once);
+    EXPECT_TRUE(draw(run, ms(512)) == first_scene);
 }
 
 TEST(Stage, roles_differ_in_colour_and_shape) {
@@ -118,9 +118,9 @@ TEST(Stage, role_change_pulses_unless_motion_is_reduced) {
     history::Run run = render_tests::with_leader_c();
     View view = render_tests::view();
     view.speed = 0.05;
-    const std::size_t moving = draw(run, ms(101), view).shapes.size();
+    const std::size_t count_with_motion = draw(run, ms(101), view).shapes.size();
     view.reduced_motion = true;
-    EXPECT_EQ(draw(run, ms(101), view).shapes.size() + 24, moving);
+    EXPECT_EQ(draw(run, ms(101), view).shapes.size() + 24, count_with_motion);
 }
 
 TEST(Motion, effect_lasts_the_same_real_time_at_every_speed) {
@@ -168,27 +168,27 @@ TEST(Stage, nodes_links_messages_clients_and_entries_have_hit_areas) {
     const Point middle = (layout.nodes[0].center + layout.nodes[1].center) * 0.5F;
     EXPECT_EQ(hit_test(scene, middle), Target(LinkTarget{0, 1}));
     std::size_t messages = 0;
-    bool client = false;
-    bool entry = false;
+    bool has_client = false;
+    bool has_entry = false;
     for (const HitArea& area : scene.hits) {
         messages += std::holds_alternative<MessageTarget>(area.target) ? 1U : 0U;
-        client = client || area.target == Target(ClientTarget{1});
-        entry = entry || area.target == Target(EntryTarget{2, 1});
+        has_client = has_client || area.target == Target(ClientTarget{1});
+        has_entry = has_entry || area.target == Target(EntryTarget{2, 1});
     }
     EXPECT_EQ(messages, world.network.in_flight_count());
-    EXPECT_TRUE(client);
-    EXPECT_TRUE(entry);
+    EXPECT_TRUE(has_client);
+    EXPECT_TRUE(has_entry);
 }
 
 TEST(Stage, selection_is_visible) {
     history::Run run = render_tests::with_leader_c();
     View view = render_tests::view();
-    const std::size_t plain = draw(run, ms(200), view).shapes.size();
+    const std::size_t count_without_selection = draw(run, ms(200), view).shapes.size();
     view.selected = NodeTarget{1};
-    EXPECT_GT(draw(run, ms(200), view).shapes.size(), plain);
+    EXPECT_GT(draw(run, ms(200), view).shapes.size(), count_without_selection);
 }
 
-TEST(Stage, partition_is_drawn_and_named_until_it_heals) {
+TEST(Stage, partition_is_labeled_once_it_begins) {
     history::Run run = render_tests::partitioned();
     EXPECT_TRUE(has_text(draw(run, ms(310)), "partition A B | C D E"));
     EXPECT_FALSE(has_text(draw(run, ms(299)), "partition A B | C D E"));
@@ -210,10 +210,10 @@ TEST(Stage, uncommitted_entries_are_dashed) {
             return box != nullptr && box->stroke.dash > 0;
         });
     };
-    sim::Time stored = ms(150);
-    while (run.at(stored).servers[2].node.log.last_index() == 0)
-        stored += 100;
-    EXPECT_EQ(dashed_entries(stored), 1);
+    sim::Time stored_at = ms(150);
+    while (run.at(stored_at).servers[2].node.log.last_index() == 0)
+        stored_at += 100;
+    EXPECT_EQ(dashed_entries(stored_at), 1);
     EXPECT_EQ(dashed_entries(ms(400)), 0);
 }
 

@@ -36,17 +36,17 @@ void expect_well_formed(const std::string& svg) {
     EXPECT_TRUE(open.empty());
 }
 
-std::string picture_svg(Rect size) {
+std::string picture_svg(Rect area) {
     history::Run run = render_tests::partitioned();
     const View view = render_tests::view("zh", true);
-    return to_svg(picture(run.history(0), run.at(ms(620)), {.name = "A <& \"B\">", .narration = {}}, view, size), size,
+    return to_svg(picture(run.history(0), run.at(ms(620)), {.name = "A <& \"B\">", .narration = {}}, view, area), area,
                   view.theme->background);
 }
 
 TEST(Svg, picture_is_well_formed_at_every_size) {
-    for (const Rect size :
+    for (const Rect area :
          {Rect{0, 0, 320, 240}, Rect{0, 0, 1280, 800}, Rect{0, 0, 3840, 2160}, Rect{0, 0, 400, 1200}}) {
-        expect_well_formed(picture_svg(size));
+        expect_well_formed(picture_svg(area));
     }
 }
 

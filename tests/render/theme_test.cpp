@@ -98,22 +98,23 @@ TEST_P(ThemeTest, selection_outline_contrasts_with_its_surroundings) {
 TEST_P(ThemeTest, dimmed_text_stays_readable) {
     const Theme& theme = *GetParam();
     for (const float strength : {0.35F, 0.6F}) {
-        const Theme quiet = dimmed_theme(theme, strength);
-        for (const Color text_color : {quiet.text, quiet.muted_text, quiet.follower_text, quiet.candidate_text,
-                                       quiet.leader_text, quiet.client_text, quiet.trouble_text}) {
+        const Theme dimmed = dimmed_theme(theme, strength);
+        for (const Color text_color : {dimmed.text, dimmed.muted_text, dimmed.follower_text, dimmed.candidate_text,
+                                       dimmed.leader_text, dimmed.client_text, dimmed.trouble_text}) {
             EXPECT_GE(contrast(text_color, theme.background), 4.5);
-            EXPECT_GE(contrast(text_color, quiet.surface), 4.5);
+            EXPECT_GE(contrast(text_color, dimmed.surface), 4.5);
         }
-        for (const Color fill : {quiet.follower_fill, quiet.candidate_fill, quiet.leader_fill, quiet.stopped_fill}) {
-            EXPECT_GE(contrast(quiet.text, fill), 4.5);
-            EXPECT_GE(contrast(quiet.muted_text, fill), 4.5);
+        for (const Color fill :
+             {dimmed.follower_fill, dimmed.candidate_fill, dimmed.leader_fill, dimmed.stopped_fill}) {
+            EXPECT_GE(contrast(dimmed.text, fill), 4.5);
+            EXPECT_GE(contrast(dimmed.muted_text, fill), 4.5);
         }
         if (strength > 0.5F) continue; // only links are drawn at this strength
-        for (const TermColors& term : quiet.terms) {
+        for (const TermColors& term : dimmed.terms) {
             EXPECT_GE(contrast(term.on_fill, term.fill), 4.5);
             EXPECT_GE(contrast(term.on_fill, just_committed_fill(term)), 4.5);
-            EXPECT_GE(contrast(term.text, quiet.surface), 4.5);
-            EXPECT_GE(contrast(quiet.text, pale_fill(quiet, term)), 4.5);
+            EXPECT_GE(contrast(term.text, dimmed.surface), 4.5);
+            EXPECT_GE(contrast(dimmed.text, pale_fill(dimmed, term)), 4.5);
         }
     }
 }
@@ -122,7 +123,7 @@ TEST_P(ThemeTest, dimmed_text_stays_readable) {
 TEST_P(ThemeTest, terms_differ_from_each_other) {
     const Theme& theme = *GetParam();
     using picture_tests::Vision;
-    for (const Vision vision : {Vision::Ordinary, Vision::Protanopia, Vision::Deuteranopia, Vision::Tritanopia}) {
+    for (const Vision vision : {Vision::Normal, Vision::Protanopia, Vision::Deuteranopia, Vision::Tritanopia}) {
         for (std::size_t i = 0; i < theme.terms.size(); ++i) {
             for (std::size_t j = 0; j < i; ++j) {
                 EXPECT_GE(picture_tests::difference(theme.terms[i].fill, theme.terms[j].fill, vision), 13)
@@ -141,7 +142,7 @@ TEST_P(ThemeTest, terms_differ_from_roles_clients_and_faults) {
     const Theme& theme = *GetParam();
     for (const TermColors& term : theme.terms) {
         for (const Color other : {theme.candidate, theme.leader, theme.client, theme.trouble})
-            EXPECT_GE(picture_tests::difference(term.fill, other, picture_tests::Vision::Ordinary), 13);
+            EXPECT_GE(picture_tests::difference(term.fill, other, picture_tests::Vision::Normal), 13);
     }
 }
 

@@ -45,14 +45,14 @@ TEST(Timeline, role_spans_are_contiguous_and_cover_the_range) {
         for (std::size_t i = 1; i < lane.size(); ++i)
             EXPECT_EQ(lane[i].from, lane[i - 1].to);
     }
-    const history::SharedList<history::RoleSpan>& c = timeline.outline->lane(2);
-    EXPECT_EQ(c[0].role, raft::Role::Follower);
-    EXPECT_EQ(c[1].role, raft::Role::Candidate);
-    EXPECT_EQ(c[1].from, ms(100));
-    EXPECT_EQ(c[2].role, raft::Role::Leader);
-    EXPECT_FALSE(c[3].up);
-    EXPECT_EQ(c[3].from, ms(400));
-    EXPECT_EQ(c[3].to, ms(900));
+    const history::SharedList<history::RoleSpan>& lane_c = timeline.outline->lane(2);
+    EXPECT_EQ(lane_c[0].role, raft::Role::Follower);
+    EXPECT_EQ(lane_c[1].role, raft::Role::Candidate);
+    EXPECT_EQ(lane_c[1].from, ms(100));
+    EXPECT_EQ(lane_c[2].role, raft::Role::Leader);
+    EXPECT_FALSE(lane_c[3].up);
+    EXPECT_EQ(lane_c[3].from, ms(400));
+    EXPECT_EQ(lane_c[3].to, ms(900));
 }
 
 TEST(Timeline, has_an_arrow_for_each_message_with_its_end) {
@@ -109,9 +109,9 @@ TEST(Timeline, arrow_of_a_lost_message_ends_where_it_was_lost) {
 
 // With A B | C D E, no message gets past the partition line between B and C.
 TEST(Timeline, messages_end_at_the_partition_line_until_it_is_healed) {
-    sim::Partition groups;
-    groups.group = {0, 0, 1, 1, 1};
-    history::Run run = render_tests::with_leader_c({{ms(300), groups}, {ms(700), sim::Heal{}}});
+    sim::Partition partition;
+    partition.group = {0, 0, 1, 1, 1};
+    history::Run run = render_tests::with_leader_c({{ms(300), partition}, {ms(700), sim::Heal{}}});
     for (const sim::Time from : {ms(0), ms(450)}) {
         const Timeline timeline = render_tests::timeline_of(run, from, ms(900));
         ASSERT_EQ(timeline.outline->partition_lines().size(), 1U);
@@ -196,7 +196,7 @@ TEST(Timeline, long_range_has_no_individual_messages) {
     const Timeline timeline = render_tests::timeline_of(run, 0, 300 * sim::kSecond);
     EXPECT_FALSE(timeline.detailed);
     EXPECT_TRUE(timeline.messages.arrows.empty());
-    EXPECT_GT(timeline.outline->messages(0, 300 * sim::kSecond), 10'000U);
+    EXPECT_GT(timeline.outline->message_count(0, 300 * sim::kSecond), 10'000U);
 }
 
 TEST(Timeline, each_branch_has_its_own_roles) {

@@ -20,13 +20,13 @@ history::Run with_leader_c(std::vector<sim::TimedInput> inputs) {
 }
 
 history::Run partitioned() {
-    sim::Partition groups;
-    groups.group = {0, 0, 1, 1, 1, 1, 1, 1, 1};
-    return with_leader_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}, {ms(300), groups}});
+    sim::Partition partition;
+    partition.group = {0, 0, 1, 1, 1, 1, 1, 1, 1};
+    return with_leader_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}, {ms(300), partition}});
 }
 
 history::Run with_logs(const std::vector<std::vector<raft::Term>>& logs) {
-    sim::Config start = config(static_cast<int>(logs.size()));
+    sim::Config initial_config = config(static_cast<int>(logs.size()));
     for (const std::vector<raft::Term>& terms : logs) {
         raft::Disk disk;
         for (const raft::Term term : terms) {
@@ -34,9 +34,9 @@ history::Run with_logs(const std::vector<std::vector<raft::Term>>& logs) {
             disk.log.append({.term = term, .command = {raft::Op::Set, number}});
             disk.current_term = term;
         }
-        start.disks.push_back(std::move(disk));
+        initial_config.disks.push_back(std::move(disk));
     }
-    return history::Run(start, {});
+    return history::Run(initial_config, {});
 }
 
 const std::vector<std::vector<raft::Term>>& figure_7() {

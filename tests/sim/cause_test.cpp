@@ -15,10 +15,10 @@ const ObservedEvent& event_by_number(const std::vector<ObservedEvent>& events, s
 
 // Returns whether the event's cause is of a kind that can cause it.
 bool has_valid_cause(const std::vector<ObservedEvent>& events, const ObservedEvent& event) {
-    const bool caused = event.cause != 0;
-    if (caused && event.cause >= event.number) return false;
-    const std::string cause = caused ? event_by_number(events, event.cause).name : "";
-    const auto triggers_step = [&] {
+    const bool has_cause = event.cause != 0;
+    if (has_cause && event.cause >= event.number) return false;
+    const std::string cause = has_cause ? event_by_number(events, event.cause).name : "";
+    const auto cause_triggers_step = [&] {
         return cause == "message_delivered" || cause == "timer_fires" || cause == "restart" ||
                cause == "disk_written" || cause == "snapshot";
     };
@@ -32,7 +32,7 @@ bool has_valid_cause(const std::vector<ObservedEvent>& events, const ObservedEve
     if (event.name == "message_sent" && event.node == raft::kNobody) {
         return cause == "client_asks" || cause == "client_retries" || cause == "client_redirected";
     }
-    if (event.name == "timer_fires") return !caused || triggers_step() || cause == "timeout";
+    if (event.name == "timer_fires") return !has_cause || cause_triggers_step() || cause == "timeout";
     if (event.name == "client_asks") {
         const bool by_input = cause == "request" || cause == "load" || cause == "retry";
         return by_input || cause == "client_done" || cause == "client_failed" || cause == "client_unknown";
@@ -45,8 +45,8 @@ bool has_valid_cause(const std::vector<ObservedEvent>& events, const ObservedEve
     }
     const bool is_node_event = std::ranges::find(raft::kNodeEventNames, event.name) != raft::kNodeEventNames.end();
     if (event.name == "message_sent" && cause == "copy") return true;
-    if (is_node_event || event.name == "disk_written" || event.name == "message_sent") return triggers_step();
-    return !caused; // inputs
+    if (is_node_event || event.name == "disk_written" || event.name == "message_sent") return cause_triggers_step();
+    return !has_cause; // inputs
 }
 
 TEST(Causes, are_of_the_right_kind_in_every_run) {
@@ -65,7 +65,7 @@ TEST(Causes, are_of_the_right_kind_in_every_run) {
     }
 }
 
-// Listening changes nothing, so causes are the same with any listener.
+// A listener does not affect the run, so the causes are the same with or without one.
 TEST(Causes, are_the_same_with_and_without_a_listener) {
     for (std::uint64_t seed = 0; seed < 20; ++seed) {
         const auto no_op_listener = [](const World&, const TraceEvent&) {};

@@ -81,11 +81,11 @@ TEST(RequestQueue, diverging_copies_stay_independent) {
 TEST(RequestQueue, copy_that_appends_the_same_request_keeps_sharing_memory) {
     RequestQueue original;
     original.push_back({1, A, add(1)});
-    RequestQueue again = original;
+    RequestQueue copy = original;
     original.push_back({1, A, add(2)});
-    again.push_back({1, A, add(2)});
-    EXPECT_EQ(original, again);
-    EXPECT_EQ(original.shared_list(), again.shared_list());
+    copy.push_back({1, A, add(2)});
+    EXPECT_EQ(original, copy);
+    EXPECT_EQ(original.shared_list(), copy.shared_list());
 }
 
 TEST(Client, second_request_waits_for_the_first_to_end) {
@@ -226,8 +226,8 @@ TEST(Client, outcome_is_unknown_if_the_pinned_node_loses_the_entry_to_a_newer_le
     EXPECT_EQ(world.client(2).state, State::Done);
 }
 
-// Leader A is isolated with the client's request, and loses the entry to C, which has committed another one.
-WatchedWorld world_where_leader_lost(Request request) {
+// Leader A is isolated with the client's request. C is elected and commits another entry, which then replaces A's.
+WatchedWorld world_where_leader_lost_entry(Request request) {
     Config config = config_for(3);
     config.timing.election = {10 * kSecond, 20 * kSecond}; // no election without an input
     WatchedWorld world(config);
@@ -245,7 +245,7 @@ WatchedWorld world_where_leader_lost(Request request) {
 }
 
 TEST(Client, lost_request_is_resent_to_the_new_leader_with_the_same_number) {
-    WatchedWorld world = world_where_leader_lost({1, std::nullopt, add(3)});
+    WatchedWorld world = world_where_leader_lost_entry({1, std::nullopt, add(3)});
     world.advance(kSecond);
     EXPECT_EQ(world.client(1).state, State::Done);
     EXPECT_EQ(world.client(1).request, 1U);
@@ -269,7 +269,7 @@ TEST(Client, ignores_a_loss_reported_by_a_previous_target) {
     ASSERT_EQ(world.node(C).role, raft::Role::Leader);
     world.apply(Request{2, C, add(8)});
 
-    // A learns of the new term from the others' answers, but nothing of C's log.
+    // A learns of the new term from the others' replies, but receives none of C's entries.
     world.apply(Heal{});
     world.apply(Cut{C, A, false});
     while (world.client(1).target != C)
@@ -345,14 +345,14 @@ TEST(Client, entry_removed_on_the_pinned_node_may_survive_elsewhere) {
     EXPECT_EQ(world.client(1).state, State::Unknown);
 
     world.apply(Partition{.group = {1, 2, 1, 2, 2}});
-    world.apply(Kill{C});      // so that client 2 does not get through
-    world.apply(FireTimer{B}); // also term 2, in which D and E have voted already, so fire again
+    world.apply(Kill{C});      // so that client 2's request is never committed
+    world.apply(FireTimer{B}); // B starts term 2, in which D and E have already voted, so it needs a second election
     world.apply(FireTimer{B});
     world.advance(60 * kMillisecond);
     ASSERT_EQ(world.node(B).role, raft::Role::Leader);
     world.apply(Request{3, B, add(1)});
     world.advance(200 * kMillisecond);
-    EXPECT_EQ(world.node(B).machine.value, 8) << "7 of the request that A lost, and 1";
+    EXPECT_EQ(world.node(B).machine.value, 8) << "7 from the request that A lost, plus 1";
 }
 
 TEST(Client, waits_longer_when_latency_is_high) {

@@ -9,11 +9,11 @@ namespace sim::testing {
 namespace {
 
 Commitment commitment_of(const WatchedWorld& w, NodeId node, raft::Index index = 1) {
-    return Commitments(w.world).of(node, index);
+    return Commitments(w.world).status_of(node, index);
 }
 
 // Leader C has committed SET 5 and is the only node that knows it. All others hold the entry.
-WatchedWorld known_to_c_alone() {
+WatchedWorld world_where_only_c_knows_the_commit() {
     WatchedWorld w(config_for(5));
     w.elect(C);
     w.apply(Request{1, C, {raft::Op::Set, 5}});
@@ -35,7 +35,7 @@ TEST(Commitment, entry_is_not_committed_until_a_leader_counts_a_majority) {
 }
 
 TEST(Commitment, follower_learns_of_a_commit_later_than_the_leader) {
-    WatchedWorld w = known_to_c_alone();
+    WatchedWorld w = world_where_only_c_knows_the_commit();
     EXPECT_EQ(commitment_of(w, C), Commitment::Known);
     EXPECT_EQ(commitment_of(w, A), Commitment::NotKnownHere);
     w.advance(100 * kMillisecond);
@@ -43,7 +43,7 @@ TEST(Commitment, follower_learns_of_a_commit_later_than_the_leader) {
 }
 
 TEST(Commitment, entry_stays_committed_when_all_nodes_forget_it) {
-    WatchedWorld w = known_to_c_alone();
+    WatchedWorld w = world_where_only_c_knows_the_commit();
     w.apply(Kill{C});
     for (const NodeId node : {A, B, C, D, E})
         EXPECT_EQ(commitment_of(w, node), Commitment::NotKnownHere) << int{node};
@@ -71,7 +71,7 @@ TEST(Commitment, entry_that_conflicts_with_committed_entry_is_not_committed) {
 }
 
 TEST(Commitment, entry_before_the_last_committed_one_is_committed) {
-    WatchedWorld w = known_to_c_alone();
+    WatchedWorld w = world_where_only_c_knows_the_commit();
     w.advance(100 * kMillisecond);
     w.apply(Kill{A});
     w.apply(Request{1, C, {raft::Op::Set, 6}});

@@ -70,7 +70,7 @@ TEST(Determinism, observer_changes_nothing) {
     }
 }
 
-TEST(Determinism, advancing_in_small_steps_is_the_same) {
+TEST(Determinism, advancing_in_small_steps_gives_the_same_world) {
     for (std::uint64_t seed = 0; seed < 10; ++seed) {
         const RandomScenario scenario = random_scenario(seed);
         World world = play(scenario, kSecond);

@@ -87,7 +87,7 @@ TEST(Difference, message_ids_are_not_compared) {
     history::Run run(config_for(3), {{500 * kMs, Kill{C}}, {600 * kMs, FireTimer{A}}});
     run.at(2 * kSecond);
     const history::BranchId other = run.fork({0, kSecond}, {{kSecond, Request{1, C, {raft::Op::Get, 0}}}});
-    int same = 0;
+    int compared = 0;
     for (Time at = kSecond + 50 * kMs; at < kSecond + 450 * kMs; at += kMs) {
         const World original = run.at(at);
         const World forked = run.at(history::BranchTime{other, at});
@@ -95,10 +95,10 @@ TEST(Difference, message_ids_are_not_compared) {
             EXPECT_FALSE(differs(original, forked, MessageTarget{message->id}));
             const InFlight* same_id = forked.network.find(message->id);
             EXPECT_TRUE(same_id == nullptr || same_id->message != message->message);
-            ++same;
+            ++compared;
         }
     }
-    EXPECT_GT(same, 0);
+    EXPECT_GT(compared, 0);
 }
 
 } // namespace

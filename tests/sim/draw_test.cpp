@@ -25,7 +25,7 @@ Draw timeout_draw(std::uint64_t seed, NodeId node, Time at, std::uint32_t count 
 }
 
 // Pinned, so that a run stays the same across compilers and versions.
-TEST(ChancePinned, draws_are_the_same_everywhere) {
+TEST(PinnedDraws, are_the_same_on_every_platform) {
     std::vector<std::int64_t> drawn;
     for (Time at = 0; at < 8; ++at)
         drawn.push_back(timeout_draw(1, C, at).between(150, 300));
@@ -34,7 +34,7 @@ TEST(ChancePinned, draws_are_the_same_everywhere) {
 
 // 151,000 draws of 151 equally likely values: chi-square with 150 degrees of freedom stays under 208 for 999 of 1000
 // seeds. Each parameter of a draw is varied in turn.
-TEST(Chance, between_is_uniform_over_every_parameter) {
+TEST(Draw, between_is_uniform_over_every_parameter) {
     constexpr int kSpan = 151;
     constexpr int kDraws = kSpan * 1000;
     std::map<std::string, std::vector<int>> counts;
@@ -58,17 +58,17 @@ TEST(Chance, between_is_uniform_over_every_parameter) {
 }
 
 // With 3 · 2^62 values, scaling 64 bits without redrawing would make every third value twice as likely.
-TEST(Chance, between_has_no_bias_for_a_huge_span) {
+TEST(Draw, between_has_no_bias_for_a_huge_span) {
     const std::int64_t half = 3 * (std::int64_t{1} << 61);
     std::vector<int> residues(3);
     for (std::uint64_t seed = 0; seed < 60'000; ++seed) {
         const std::int64_t drawn = timeout_draw(seed, A, 0).between(-half, half - 1);
         ++residues[static_cast<std::size_t>((drawn % 3 + 3) % 3)];
     }
-    EXPECT_LT(chi_square(residues, 20'000), 13.8); // two degrees of freedom, one in a thousand
+    EXPECT_LT(chi_square(residues, 20'000), 13.8); // the critical value for two degrees of freedom at p = 0.001
 }
 
-TEST(Chance, between_reaches_both_ends_and_nothing_else) {
+TEST(Draw, between_reaches_both_ends_and_nothing_else) {
     std::set<std::int64_t> seen;
     for (Time at = 0; at < 1000; ++at)
         seen.insert(timeout_draw(1, A, at).between(-1, 2));
@@ -77,7 +77,7 @@ TEST(Chance, between_reaches_both_ends_and_nothing_else) {
 }
 
 // Draws that differ by one in any parameter are uncorrelated.
-TEST(Chance, neighbouring_draws_are_independent) {
+TEST(Draw, neighboring_draws_are_independent) {
     constexpr int kDraws = 100'000;
     std::map<std::string, std::vector<int>> pairs;
     const auto count = [&](const char* parameter, const Draw& a, const Draw& b) {
@@ -96,10 +96,11 @@ TEST(Chance, neighbouring_draws_are_independent) {
               Draw(3, DrawPurpose::Latency, DrawSubject::link(B, A), i));
     }
     for (const auto& [parameter, cells] : pairs)
-        EXPECT_LT(chi_square(cells, kDraws / 100.0), 149) << parameter; // 99 degrees of freedom, one in a thousand
+        EXPECT_LT(chi_square(cells, kDraws / 100.0), 149)
+            << parameter; // the critical value for 99 degrees of freedom at p = 0.001
 }
 
-TEST(Chance, chance_has_the_given_probability) {
+TEST(Draw, chance_has_the_given_probability) {
     for (const int percent : {0, 1, 30, 99, 100}) {
         int hits = 0;
         for (Time at = 0; at < 100'000; ++at)
@@ -120,7 +121,7 @@ TEST(DrawCounts, count_from_zero_at_each_moment) {
 // The draws for the messages on each link and the timers of each node, by time and by count at that time.
 struct DrawLog {
     using Key = std::tuple<int, int, Time, int>; // starts with (from, to) for a link, or (node, -1) for a timer
-    std::map<Key, std::pair<Time, bool>> all;    // due, lost
+    std::map<Key, std::pair<Time, bool>> draws;  // the due time, and whether the message is lost
     std::map<std::tuple<int, int, Time>, int> counts;
 
     void operator()(const World& world, const TraceEvent& event) {
@@ -129,20 +130,20 @@ struct DrawLog {
             const InFlight& sent = message->in_flight;
             const int from = sent.message.from;
             const int to = sent.message.to;
-            all[{from, to, event.at, counts[{from, to, event.at}]++}] = {sent.due, sent.lost};
+            draws[{from, to, event.at, counts[{from, to, event.at}]++}] = {sent.due, sent.lost};
         }
         for (const Server& server : world.servers) {
             if (server.timer == raft::Timer::Election)
-                all[{server.node.id, -1, server.timer_armed, 0}] = {server.timer_due, false};
+                draws[{server.node.id, -1, server.timer_armed, 0}] = {server.timer_due, false};
         }
     }
 
     // Expects the draws that both logs have to be equal, and returns their number.
     static int expect_same_draws(const DrawLog& first, const DrawLog& second, int except_from, int except_to) {
         int shared = 0;
-        for (const auto& [key, drawn] : first.all) {
-            const auto other = second.all.find(key);
-            if (other == second.all.end()) continue;
+        for (const auto& [key, drawn] : first.draws) {
+            const auto other = second.draws.find(key);
+            if (other == second.draws.end()) continue;
             if (std::get<0>(key) == except_from && std::get<1>(key) == except_to) continue;
             ++shared;
             EXPECT_EQ(drawn, other->second) << std::get<0>(key) << '-' << std::get<1>(key) << '@' << std::get<2>(key);
@@ -180,9 +181,10 @@ TEST(Branches, one_dropped_message_changes_no_other_draw) {
         const InFlight dropped = *world.network.in_flight().front();
         std::vector<TimedInput> inputs = kLossy;
         inputs.push_back({at, Drop{dropped.id}});
-        const DrawLog without = record_draws(config, inputs, 3 * kSecond);
+        const DrawLog with_drop = record_draws(config, inputs, 3 * kSecond);
 
-        EXPECT_GT(DrawLog::expect_same_draws(original, without, dropped.message.from, dropped.message.to), 100) << seed;
+        EXPECT_GT(DrawLog::expect_same_draws(original, with_drop, dropped.message.from, dropped.message.to), 100)
+            << seed;
     }
 }
 
@@ -195,11 +197,11 @@ TEST(Branches, client_requests_change_no_timeout) {
             requests.push_back({at * kMillisecond, Request{1, std::nullopt, {raft::Op::Add, 1}}});
         const DrawLog busy = record_draws(config, requests, 3 * kSecond);
         int timeouts = 0;
-        for (const auto& [key, drawn] : idle.all) {
+        for (const auto& [key, drawn] : idle.draws) {
             if (std::get<1>(key) != -1) continue;
             ++timeouts;
-            const auto other = busy.all.find(key);
-            ASSERT_NE(other, busy.all.end()) << "armed at the same moments";
+            const auto other = busy.draws.find(key);
+            ASSERT_NE(other, busy.draws.end()) << "armed at the same moments";
             EXPECT_EQ(drawn, other->second);
         }
         EXPECT_GT(timeouts, 100);

@@ -10,7 +10,7 @@
 namespace sim {
 namespace {
 
-std::vector<std::uint64_t> popped(DueQueue queue) {
+std::vector<std::uint64_t> pop_all(DueQueue queue) {
     std::vector<std::uint64_t> numbers;
     while (!queue.empty()) {
         numbers.push_back(queue.next().number);
@@ -19,7 +19,7 @@ std::vector<std::uint64_t> popped(DueQueue queue) {
     return numbers;
 }
 
-TEST(DueQueue, empty_is_never_due) {
+TEST(DueQueue, empty_queue_is_never_due) {
     const DueQueue queue;
     EXPECT_TRUE(queue.empty());
     EXPECT_EQ(queue.next().due, kNever);
@@ -30,14 +30,14 @@ TEST(DueQueue, equal_times_are_ordered_by_number) {
     for (const std::uint64_t number : {1, 2, 3})
         queue.push(10, number);
     queue.push(5, 4);
-    EXPECT_EQ(popped(queue), (std::vector<std::uint64_t>{4, 1, 2, 3}));
+    EXPECT_EQ(pop_all(queue), (std::vector<std::uint64_t>{4, 1, 2, 3}));
 }
 
 // Compares the queue with a std::set, for close and distant times and for large and small batches.
 TEST(DueQueue, random_times_are_popped_in_order) {
-    std::uint32_t drawn = 0;
+    std::uint32_t draw_count = 0;
     const auto draw = [&](std::int64_t min, std::int64_t max) {
-        return Draw(1, DrawPurpose::Latency, DrawSubject::node(0), 0, drawn++).between(min, max);
+        return Draw(1, DrawPurpose::Latency, DrawSubject::node(0), 0, draw_count++).between(min, max);
     };
     DueQueue queue;
     std::set<std::pair<Time, std::uint64_t>> expected;

@@ -16,14 +16,14 @@ raft::Entry set(raft::Term term, std::int64_t number) {
     return {.term = term, .command = {raft::Op::Set, number}};
 }
 
-sim::Config three_with_disks() {
+sim::Config three_nodes_with_disks() {
     return {.options = {.nodes = 3},
             .seed = 7,
             .disks = {disk(2, {set(1, 5), set(2, 6)}), disk(1, {set(1, 5)}), disk(2, {})}};
 }
 
 TEST(InitialDisks, start_every_node_from_its_own_disk_as_a_follower) {
-    const sim::World world = sim::make_world(three_with_disks());
+    const sim::World world = sim::make_world(three_nodes_with_disks());
     EXPECT_EQ(world.servers[0].node.current_term, 2U);
     EXPECT_EQ(world.servers[0].node.log.last_index(), 2U);
     EXPECT_EQ(world.servers[1].node.log.last_index(), 1U);
@@ -36,19 +36,19 @@ TEST(InitialDisks, start_every_node_from_its_own_disk_as_a_follower) {
 }
 
 TEST(InitialDisks, survive_a_crash) {
-    sim::World world = sim::make_world(three_with_disks());
+    sim::World world = sim::make_world(three_nodes_with_disks());
     sim::apply(world, sim::Kill{0});
     sim::apply(world, sim::Restart{0});
     EXPECT_EQ(world.servers[0].node.log.last_index(), 2U);
 }
 
 TEST(InitialDisks, are_used_when_replaying_an_earlier_time) {
-    history::Run forward(three_with_disks());
-    history::Run back(three_with_disks());
+    history::Run forward(three_nodes_with_disks());
+    history::Run back(three_nodes_with_disks());
     back.at(2 * sim::kSecond);
     for (const sim::Time t : {900, 600, 300, 0}) {
         const sim::World world = back.at(t * sim::kMillisecond);
-        EXPECT_EQ(sim::digest(world), sim::digest(history::Run(three_with_disks()).at(t * sim::kMillisecond)));
+        EXPECT_EQ(sim::digest(world), sim::digest(history::Run(three_nodes_with_disks()).at(t * sim::kMillisecond)));
     }
 }
 
@@ -67,9 +67,9 @@ TEST(InitialDisks, share_memory_for_identical_entries) {
 }
 
 TEST(InitialDisks, affect_the_digest) {
-    sim::Config other = three_with_disks();
+    sim::Config other = three_nodes_with_disks();
     other.disks[2].current_term = 3;
-    EXPECT_NE(sim::digest(sim::make_world(three_with_disks())), sim::digest(sim::make_world(other)));
+    EXPECT_NE(sim::digest(sim::make_world(three_nodes_with_disks())), sim::digest(sim::make_world(other)));
 }
 
 } // namespace

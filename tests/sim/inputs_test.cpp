@@ -8,7 +8,7 @@ constexpr NodeId kOutside = 5;
 
 TEST(Valid, nodes_must_exist_in_the_world) {
     const World world = make_world(config_for(5));
-    const std::vector<std::pair<Input, Input>> inside_and_outside{
+    const std::vector<std::pair<Input, Input>> valid_and_invalid{
         {Kill{E}, Kill{kOutside}},
         {Restart{E}, Restart{kOutside}},
         {Pause{E}, Pause{kOutside}},
@@ -25,7 +25,7 @@ TEST(Valid, nodes_must_exist_in_the_world) {
         {Latency{{0, 5}, E, {}}, Latency{{0, 5}, kOutside, {}}},
         {Request{1, E, {}}, Request{1, kOutside, {}}},
     };
-    for (const auto& [inside, outside] : inside_and_outside) {
+    for (const auto& [inside, outside] : valid_and_invalid) {
         EXPECT_TRUE(valid(world, inside)) << name_of(inside);
         EXPECT_FALSE(valid(world, outside)) << name_of(outside);
         EXPECT_FALSE(has_effect(world, outside)) << name_of(outside);
@@ -140,7 +140,7 @@ TEST(HasEffect, deliver_and_drop_need_a_message_in_flight) {
     EXPECT_FALSE(has_effect(world.world, Deliver{4}));
 }
 
-TEST(Deliver, timed_world_delivers_early) {
+TEST(Deliver, delivers_before_the_due_time_in_timed_mode) {
     WatchedWorld world(config_for(5));
     world.apply(FireTimer{A});
     const MessageId id = world.events_on_link(A, C, "message_sent").at(0).message;
@@ -171,7 +171,7 @@ TEST(CurrentLeader, is_the_leader_with_the_highest_term) {
     ASSERT_TRUE(leader.has_value());
     EXPECT_NE(*leader, A);
     world.apply(Kill{*leader});
-    EXPECT_EQ(current_leader(world.world), A) << "for the moment";
+    EXPECT_EQ(current_leader(world.world), A) << "until it learns of the newer term";
 }
 
 } // namespace

@@ -53,7 +53,7 @@ TEST(Load, stops_on_request_and_its_last_request_is_answered) {
 }
 
 // Requests that the cluster cannot keep up with are counted, not stored.
-TEST(Load, without_a_leader_waits_and_catches_up_afterwards) {
+TEST(Load, waits_without_a_majority_and_catches_up_afterwards) {
     WatchedWorld world(fast_config(3));
     world.elect(A);
     world.apply(Load{1, 20, {}, kAddOne});
@@ -62,16 +62,16 @@ TEST(Load, without_a_leader_waits_and_catches_up_afterwards) {
     world.apply(Pause{C});
     world.advance(2 * kSecond);
     EXPECT_EQ(world.client(1).state, Client::State::Waiting);
-    EXPECT_GE(world.client(1).load.waiting(world.world.now), 35U);
+    EXPECT_GE(world.client(1).load.backlog(world.world.now), 35U);
     EXPECT_TRUE(world.client(1).queued.empty());
     world.apply(Resume{B});
     world.apply(Resume{C});
     world.advance(7 * kSecond - 1);
-    EXPECT_EQ(world.client(1).load.waiting(world.world.now), 0U);
+    EXPECT_EQ(world.client(1).load.backlog(world.world.now), 0U);
     EXPECT_EQ(world.events_named("client_asks").size(), 200U) << "as many as without the pause";
 }
 
-TEST(Load, survives_the_leader_and_each_request_takes_effect_once) {
+TEST(Load, survives_a_leader_crash_and_each_request_takes_effect_once) {
     WatchedWorld world(fast_config(3));
     world.elect(A);
     world.apply(Load{1, 20, {}, kAddOne});
@@ -99,7 +99,7 @@ TEST(Load, user_request_goes_first_and_then_the_load_continues) {
     EXPECT_EQ(world.client(1).recent.past.front().command, kAddOne);
     world.advance(kSecond);
     EXPECT_EQ(world.node(A).machine.value, 101);
-    EXPECT_EQ(free_client(world.world), 2U) << "it is never free for a request of its own";
+    EXPECT_EQ(free_client(world.world), 2U) << "a client with a load is never free";
 }
 
 TEST(Load, in_manual_mode_sends_no_requests) {
@@ -110,7 +110,7 @@ TEST(Load, in_manual_mode_sends_no_requests) {
     world.apply(Load{1, 1000, {}, kAddOne});
     world.advance(kSecond);
     EXPECT_TRUE(world.events_named("client_asks").empty());
-    EXPECT_EQ(world.client(1).load.waiting(world.world.now), 1U) << "time is frozen";
+    EXPECT_EQ(world.client(1).load.backlog(world.world.now), 1U) << "time is frozen";
     for (const MessageId message : {1, 3}) {
         ASSERT_TRUE(has_effect(world.world, Retry{1}));
         world.apply(Retry{1});

@@ -36,7 +36,7 @@ TEST(LogConflicts, first_conflict_is_the_lowest_index_with_different_entries) {
 }
 
 TEST(LogConflicts, committed_entries_never_differ_from_the_authoritative_log) {
-    int wrong = 0;
+    int differing = 0;
     for (std::uint64_t seed = 1; seed <= 300; ++seed) {
         const World world = testing::play(testing::random_scenario(seed), 2 * kSecond);
         const AuthoritativeLog authoritative(world);
@@ -45,13 +45,13 @@ TEST(LogConflicts, committed_entries_never_differ_from_the_authoritative_log) {
             const auto node = static_cast<NodeId>(i);
             for (raft::Index index = 1; index <= log_of(world.servers[node]).last_index(); ++index) {
                 if (!authoritative.differs(node, index)) continue;
-                ++wrong;
-                EXPECT_EQ(commitments.of(node, index), Commitment::NotCommitted);
+                ++differing;
+                EXPECT_EQ(commitments.status_of(node, index), Commitment::NotCommitted);
                 EXPECT_TRUE(logs_conflict_at(world, index));
             }
         }
     }
-    EXPECT_GT(wrong, 5);
+    EXPECT_GT(differing, 5);
 }
 
 } // namespace

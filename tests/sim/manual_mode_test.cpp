@@ -109,7 +109,7 @@ TEST(ManualMode, request_fails_if_its_pinned_node_knows_no_leader) {
     world.apply(Request{1, A, {raft::Op::Set, 5}});
     world.apply(Deliver{first_message_to(world.world, A)});
     world.apply(Deliver{first_message_to(world.world, raft::kClientSide)});
-    EXPECT_EQ(world.client(1).state, Client::State::Failed) << "there is no timer by which it would ask again";
+    EXPECT_EQ(world.client(1).state, Client::State::Failed) << "manual mode has no timer that would make it retry";
 }
 
 // Delivers messages until none is in flight.

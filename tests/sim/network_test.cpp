@@ -4,16 +4,16 @@
 namespace sim::testing {
 namespace {
 
-constexpr Time kLong = 400 * kMillisecond;
+constexpr Time kRunDuration = 400 * kMillisecond;
 
-Config with_latency(Range latency, int nodes = 3) {
+Config config_with_latency(Range latency, int nodes = 3) {
     Config config = config_for(nodes);
     config.timing.latency = latency;
     return config;
 }
 
 TEST(Latency, every_message_takes_a_time_within_the_range) {
-    WatchedWorld world(with_latency({8 * kMillisecond, 15 * kMillisecond}));
+    WatchedWorld world(config_with_latency({8 * kMillisecond, 15 * kMillisecond}));
     world.elect(A);
     world.advance(2 * kSecond);
     Time min = kNever;
@@ -29,9 +29,9 @@ TEST(Latency, every_message_takes_a_time_within_the_range) {
 }
 
 TEST(Latency, every_message_arrives_when_it_is_due_in_order_of_time) {
-    WatchedWorld world(with_latency({1 * kMillisecond, 30 * kMillisecond}));
+    WatchedWorld world(config_with_latency({1 * kMillisecond, 30 * kMillisecond}));
     world.elect(A);
-    world.advance(kLong);
+    world.advance(kRunDuration);
     ASSERT_FALSE(world.events_named("message_delivered").empty());
     Time before = 0;
     for (const ObservedEvent& delivered : world.events_named("message_delivered")) {
@@ -42,7 +42,7 @@ TEST(Latency, every_message_arrives_when_it_is_due_in_order_of_time) {
 }
 
 TEST(Latency, messages_due_together_arrive_in_the_order_of_sending) {
-    WatchedWorld world(with_latency({10 * kMillisecond, 10 * kMillisecond}, 9));
+    WatchedWorld world(config_with_latency({10 * kMillisecond, 10 * kMillisecond}, 9));
     world.apply(FireTimer{A});
     world.advance(10 * kMillisecond);
     MessageId before = 0;
@@ -55,7 +55,7 @@ TEST(Latency, messages_due_together_arrive_in_the_order_of_sending) {
 }
 
 TEST(Latency, link_keeps_its_own_latency_until_one_is_set_for_all) {
-    WatchedWorld world(with_latency({10 * kMillisecond, 10 * kMillisecond}));
+    WatchedWorld world(config_with_latency({10 * kMillisecond, 10 * kMillisecond}));
     world.apply(Latency{{40 * kMillisecond, 40 * kMillisecond}, A, B});
     world.apply(FireTimer{A});
     EXPECT_EQ(world.events_on_link(A, B, "message_sent").at(0).due, 40 * kMillisecond);
@@ -67,17 +67,17 @@ TEST(Latency, link_keeps_its_own_latency_until_one_is_set_for_all) {
 }
 
 TEST(Loss, total_loss_on_one_link_does_not_affect_others) {
-    WatchedWorld world(with_latency({10 * kMillisecond, 10 * kMillisecond}));
+    WatchedWorld world(config_with_latency({10 * kMillisecond, 10 * kMillisecond}));
     world.apply(Loss{100, A, B});
     world.elect(A);
-    world.advance(kLong);
+    world.advance(kRunDuration);
     EXPECT_TRUE(world.events_on_link(A, B, "message_delivered").empty());
     EXPECT_FALSE(world.events_on_link(A, B, "message_lost").empty());
     EXPECT_TRUE(world.events_on_link(A, C, "message_lost").empty());
 }
 
-TEST(Loss, lost_message_ends_halfway) {
-    WatchedWorld world(with_latency({10 * kMillisecond, 10 * kMillisecond}));
+TEST(Loss, lost_message_disappears_halfway) {
+    WatchedWorld world(config_with_latency({10 * kMillisecond, 10 * kMillisecond}));
     world.apply(Loss{100, A, B});
     world.apply(FireTimer{A});
     world.advance(20 * kMillisecond);
@@ -182,7 +182,7 @@ TEST(Cut, clients_reach_every_node) {
 }
 
 // Lists the cut links as sender and receiver, e.g. "AB BA".
-std::string cuts(const World& world) {
+std::string cut_links_text(const World& world) {
     std::string text;
     for (NodeId from = 0; from < world.node_count(); ++from) {
         for (NodeId to = 0; to < world.node_count(); ++to) {
@@ -198,21 +198,21 @@ TEST(Partition, lets_links_work_within_groups_only) {
     WatchedWorld world(config_for(4));
     world.apply(Cut{A, B, true});
     world.apply(Partition{.group = {1, 1, 2, 3}});
-    EXPECT_EQ(cuts(world.world), "AC AD BC BD CA CB CD DA DB DC");
+    EXPECT_EQ(cut_links_text(world.world), "AC AD BC BD CA CB CD DA DB DC");
 }
 
 TEST(Isolate, node_loses_all_its_links_and_no_other) {
     WatchedWorld world(config_for(4));
     world.apply(Cut{A, B, false});
     world.apply(Isolate{C});
-    EXPECT_EQ(cuts(world.world), "AB AC BC CA CB CD DC");
+    EXPECT_EQ(cut_links_text(world.world), "AB AC BC CA CB CD DC");
 }
 
 TEST(Heal, every_link_works) {
     WatchedWorld world(config_for(4));
     world.apply(Partition{.group = {1, 1, 2, 3}});
     world.apply(Heal{});
-    EXPECT_EQ(cuts(world.world), "");
+    EXPECT_EQ(cut_links_text(world.world), "");
 }
 
 TEST(Heal, cluster_agrees_again) {
@@ -222,7 +222,7 @@ TEST(Heal, cluster_agrees_again) {
     world.apply(Request{1, B, {raft::Op::Set, 3}});
     world.advance(kSecond);
     const auto leader = current_leader(world.world);
-    ASSERT_TRUE(leader && *leader >= C) << "the majority has elected its own";
+    ASSERT_TRUE(leader && *leader >= C) << "the majority has elected its own leader";
     EXPECT_EQ(world.node(B).role, raft::Role::Leader) << "the old leader does not know";
     EXPECT_EQ(world.node(B).commit_index, 0U);
     world.apply(Request{2, *leader, {raft::Op::Set, 8}});

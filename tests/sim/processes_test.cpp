@@ -62,7 +62,7 @@ TEST(Kill, messages_from_it_still_arrive) {
     EXPECT_EQ(world.node(B).voted_for, A);
 }
 
-TEST(Kill, paused_process_loses_its_inbox_too) {
+TEST(Kill, paused_process_loses_its_backlog_too) {
     WatchedWorld world(config_for(3));
     world.apply(Pause{B});
     world.apply(FireTimer{A});
@@ -101,7 +101,7 @@ TEST(Pause, process_keeps_its_state_and_does_nothing) {
     EXPECT_TRUE(leader && *leader != A);
 }
 
-TEST(Pause, resumed_leader_steps_down_before_its_heartbeat_is_late) {
+TEST(Pause, resumed_leader_steps_down_when_it_handles_its_backlog) {
     WatchedWorld world(config_for(3));
     world.elect(A);
     world.apply(Pause{A});

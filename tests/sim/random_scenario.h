@@ -34,7 +34,8 @@ inline Partition random_partition(Random& random) {
     return partition;
 }
 
-// Returns an input of any kind except those generated below. A message id may refer to a message that is long gone.
+// Returns an input of one of the basic kinds; the functions below generate other kinds. A message id may refer to a
+// message that is long gone.
 inline Input random_input(Random& random, int nodes) {
     const auto chosen = static_cast<NodeId>(random.between(0, nodes - 1));
     const auto other = static_cast<NodeId>((chosen + 1) % nodes);

@@ -37,7 +37,7 @@ TEST(Random, between_reaches_both_ends_and_nothing_else) {
         EXPECT_NEAR(count, 1000, 120);
 }
 
-TEST(Random, between_equal_ends_is_that_value) {
+TEST(Random, between_with_equal_bounds_returns_that_value) {
     Random random(1);
     for (int i = 0; i < 10; ++i)
         EXPECT_EQ(random.between(7, 7), 7);

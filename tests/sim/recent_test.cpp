@@ -27,7 +27,7 @@ TEST(Recent, commit_is_recorded_with_the_previous_value) {
     EXPECT_GT(recent(world, B).commit.at, commits[1].at) << "a follower hears of it later";
 
     world.apply(Kill{A});
-    EXPECT_EQ(recent(world, A), Recent{}) << "the process is gone, and what it knew";
+    EXPECT_EQ(recent(world, A), Recent{}) << "a stopped process forgets its recent events";
     world.apply(Restart{A});
     EXPECT_EQ(recent(world, A), Recent{});
 }

@@ -1,4 +1,4 @@
-// Checks that each situation has come about once its inputs are applied.
+// Checks that applying the inputs for each situation creates that situation.
 #include "raft/sim/situations.h"
 
 #include <algorithm>
@@ -11,7 +11,7 @@ namespace {
 
 constexpr Time kMs = kMillisecond;
 
-World settled(int nodes, std::uint64_t seed = 3) {
+World settled_world(int nodes, std::uint64_t seed = 3) {
     Config config;
     config.options.nodes = static_cast<std::uint8_t>(nodes);
     config.seed = seed;
@@ -73,7 +73,7 @@ TEST(SplitVote, involves_only_members) {
 TEST(SplitVote, works_in_a_healthy_cluster) {
     for (int nodes = 3; nodes <= 9; ++nodes) {
         for (std::uint64_t seed = 1; seed <= 10; ++seed) {
-            const World world = settled(nodes, seed);
+            const World world = settled_world(nodes, seed);
             const auto inputs = inputs_for(Situation::SplitVote, world);
             ASSERT_TRUE(inputs) << nodes << " nodes, seed " << seed;
             expect_split(world, *inputs);
@@ -82,13 +82,13 @@ TEST(SplitVote, works_in_a_healthy_cluster) {
 }
 
 TEST(SplitVote, leaves_the_leader_alive_if_the_others_are_enough) {
-    const World world = settled(5);
+    const World world = settled_world(5);
     const auto inputs = inputs_for(Situation::SplitVote, world).value();
     EXPECT_TRUE(std::ranges::none_of(inputs, [](const Input& input) { return std::holds_alternative<Kill>(input); }));
 }
 
 TEST(SplitVote, with_two_nodes_needs_a_cluster_without_a_leader) {
-    EXPECT_FALSE(inputs_for(Situation::SplitVote, settled(2))) << "the leader would vote for the other one";
+    EXPECT_FALSE(inputs_for(Situation::SplitVote, settled_world(2))) << "the leader would vote for the other one";
     Config config;
     config.options.nodes = 2;
     const World fresh = make_world(config);
@@ -96,8 +96,8 @@ TEST(SplitVote, with_two_nodes_needs_a_cluster_without_a_leader) {
 }
 
 TEST(SplitVote, is_impossible_with_one_node_or_without_a_majority) {
-    EXPECT_FALSE(inputs_for(Situation::SplitVote, settled(1)));
-    World world = settled(5);
+    EXPECT_FALSE(inputs_for(Situation::SplitVote, settled_world(1)));
+    World world = settled_world(5);
     for (const NodeId node : {A, B, C})
         apply(world, Kill{node});
     EXPECT_FALSE(inputs_for(Situation::SplitVote, world));
@@ -116,9 +116,9 @@ TEST(SplitVote, works_in_random_worlds) {
 }
 
 void expect_one_copy(World world, const std::vector<Input>& inputs) {
-    const auto* last = std::get_if<Kill>(&inputs.back());
-    ASSERT_NE(last, nullptr);
-    const NodeId leader = last->node;
+    const auto* kill = std::get_if<Kill>(&inputs.back());
+    ASSERT_NE(kill, nullptr);
+    const NodeId leader = kill->node;
     apply_all(world, inputs);
     EXPECT_FALSE(world.servers[leader].up);
     const raft::Log& log = world.servers[leader].disk.log;
@@ -141,7 +141,7 @@ void expect_one_copy(World world, const std::vector<Input>& inputs) {
 TEST(KillAfterFirstCopy, works_in_a_healthy_cluster) {
     for (int nodes = 2; nodes <= 9; ++nodes) {
         for (std::uint64_t seed = 1; seed <= 10; ++seed) {
-            const World world = settled(nodes, seed);
+            const World world = settled_world(nodes, seed);
             const auto inputs = inputs_for(Situation::KillAfterFirstCopy, world);
             ASSERT_TRUE(inputs) << nodes << " nodes, seed " << seed;
             expect_one_copy(world, *inputs);
@@ -150,7 +150,7 @@ TEST(KillAfterFirstCopy, works_in_a_healthy_cluster) {
 }
 
 TEST(KillAfterFirstCopy, uses_an_existing_unreplicated_entry) {
-    World world = settled(5);
+    World world = settled_world(5);
     apply(world, Request{1, std::nullopt, {raft::Op::Set, 42}});
     apply(world, Deliver{world.network.next_id() - 1});
     const auto inputs = inputs_for(Situation::KillAfterFirstCopy, world).value();
@@ -160,17 +160,17 @@ TEST(KillAfterFirstCopy, uses_an_existing_unreplicated_entry) {
 }
 
 TEST(KillAfterFirstCopy, is_impossible_without_a_leader_or_a_reachable_follower) {
-    EXPECT_FALSE(inputs_for(Situation::KillAfterFirstCopy, settled(1)));
-    World world = settled(5);
+    EXPECT_FALSE(inputs_for(Situation::KillAfterFirstCopy, settled_world(1)));
+    World world = settled_world(5);
     apply(world, Kill{*current_leader(world)});
     EXPECT_FALSE(inputs_for(Situation::KillAfterFirstCopy, world));
-    World isolated = settled(3);
+    World isolated = settled_world(3);
     apply(isolated, Isolate{*current_leader(isolated)});
     EXPECT_FALSE(inputs_for(Situation::KillAfterFirstCopy, isolated));
 }
 
 TEST(DropInFlight, leaves_nothing_in_flight) {
-    World world = settled(5);
+    World world = settled_world(5);
     apply(world, FireTimer{*current_leader(world)});
     ASSERT_GT(world.network.in_flight_count(), 0U);
     const auto inputs = inputs_for(Situation::DropInFlight, world).value();
@@ -180,9 +180,9 @@ TEST(DropInFlight, leaves_nothing_in_flight) {
 }
 
 // Each change is either an entry in its leader's log or pending until the leader may start it.
-TEST(TwoChanges, let_two_leaders_change_the_members) {
+TEST(TwoChanges, two_leaders_each_start_a_membership_change) {
     for (int nodes = 3; nodes <= 9; ++nodes) {
-        World world = settled(nodes);
+        World world = settled_world(nodes);
         apply(world, Request{1, std::nullopt, {raft::Op::Set, 42}});
         advance(world, 1200 * kMs);
         const NodeId old_leader = *current_leader(world);
@@ -199,15 +199,15 @@ TEST(TwoChanges, let_two_leaders_change_the_members) {
     }
 }
 
-TEST(TwoChanges, need_an_entry_of_the_leaders_term) {
-    EXPECT_FALSE(inputs_for(Situation::TwoChanges, settled(5)));
+TEST(TwoChanges, requires_a_committed_entry_of_the_leaders_term) {
+    EXPECT_FALSE(inputs_for(Situation::TwoChanges, settled_world(5)));
 }
 
 TEST(Situations, computing_inputs_does_not_change_the_world) {
-    const World world = settled(5);
+    const World world = settled_world(5);
     const World before = world;
     for (const Situation situation : {Situation::SplitVote, Situation::KillAfterFirstCopy, Situation::DropInFlight,
-                                      Situation::TwoChanges, Situation::TwoAtOnce})
+                                      Situation::TwoChanges, Situation::RemoveTwoAtOnce})
         inputs_for(situation, world);
     EXPECT_EQ(world, before);
 }

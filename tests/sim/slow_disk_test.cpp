@@ -47,7 +47,7 @@ TEST(SlowDisk, candidate_asks_for_votes_when_its_own_is_stored) {
     EXPECT_EQ(watched.events_on_link(A, C, "message_sent").size(), 1U);
 }
 
-TEST(SlowDisk, voters_reply_waits_and_its_cause_is_the_step_that_sent_it) {
+TEST(SlowDisk, vote_reply_waits_for_the_disk_and_is_caused_by_the_request) {
     WatchedWorld watched(slow_config(3));
     watched.apply(FireTimer{A});
     watched.advance(21 * kMs);
@@ -107,7 +107,7 @@ TEST(SlowDisk, kill_reports_the_unwritten_entries) {
 }
 
 TEST(SlowDisk, node_events_say_whether_they_wait_for_the_disk) {
-    const auto waiting = [](Time disk) {
+    const auto events_waiting_for_disk = [](Time disk) {
         WatchedWorld watched(slow_config(3, disk));
         std::vector<std::string> names;
         const auto listener = [&](const World&, const TraceEvent& event) {
@@ -118,9 +118,10 @@ TEST(SlowDisk, node_events_say_whether_they_wait_for_the_disk) {
         advance(watched.world, 25 * kMs, listener);
         return names;
     };
-    EXPECT_EQ(waiting(20 * kMs), (std::vector<std::string>{"starts_election", "adopts_term", "grants_vote",
-                                                           "adopts_term", "grants_vote"}));
-    EXPECT_EQ(waiting(0), std::vector<std::string>{});
+    EXPECT_EQ(
+        events_waiting_for_disk(20 * kMs),
+        (std::vector<std::string>{"starts_election", "adopts_term", "grants_vote", "adopts_term", "grants_vote"}));
+    EXPECT_EQ(events_waiting_for_disk(0), std::vector<std::string>{});
 }
 
 TEST(SlowDisk, crash_after_the_write_loses_nothing) {
@@ -133,7 +134,7 @@ TEST(SlowDisk, crash_after_the_write_loses_nothing) {
     EXPECT_EQ(watched.node(B).voted_for, A);
 }
 
-TEST(SlowDisk, lone_node_leads_when_its_vote_is_stored) {
+TEST(SlowDisk, single_node_becomes_leader_when_its_vote_is_stored) {
     WatchedWorld watched(slow_config(1));
     watched.apply(FireTimer{A});
     watched.advance(20 * kMs - 1);
@@ -215,7 +216,7 @@ TEST(SendWhileWriting, the_leader_counts_only_what_is_on_its_disk) {
     EXPECT_EQ(watched.node(A).commit_index, 1U);
 }
 
-TEST(SlowDisk, leaders_entry_lost_with_the_crash_was_never_answered) {
+TEST(SlowDisk, entry_that_a_leader_loses_in_a_crash_was_never_answered) {
     WatchedWorld watched(slow_config(3));
     elect_a(watched);
     watched.apply(Request{1, A, {raft::Op::Set, 5}});
@@ -230,7 +231,8 @@ TEST(SlowDisk, leaders_entry_lost_with_the_crash_was_never_answered) {
 TEST(SlowDisk, keeps_the_order_of_all_messages) {
     WatchedWorld watched(slow_config(3));
     elect_a(watched);
-    // B writes for a vote in a new term; the heartbeat that it refuses meanwhile waits behind the vote's reply.
+    // B is writing its vote for a new term. Its rejection of a heartbeat that arrives meanwhile is sent after the vote
+    // reply.
     watched.apply(Cut{A, C, true});
     watched.apply(FireTimer{C});
     watched.advance(21 * kMs); // C has written and B has its request
@@ -276,7 +278,7 @@ TEST(SlowDisk, disk_keeps_writing_while_the_process_is_paused) {
     EXPECT_TRUE(watched.events_on_link(B, A, "message_sent").empty()) << "the process has not noticed";
     watched.apply(Resume{B});
     EXPECT_EQ(watched.events_on_link(B, A, "message_sent").size(), 2U)
-        << "the vote, and the answer to a heartbeat behind it";
+        << "the vote, followed by the reply to a heartbeat";
     EXPECT_FALSE(has_writes(watched.world, B));
 }
 
@@ -346,10 +348,10 @@ TEST(SlowDisk, pending_writes_are_copied_and_affect_the_digest) {
     ASSERT_FALSE(watched.world.writes.empty());
     World copy = watched.world;
     EXPECT_EQ(digest(copy), digest(watched.world));
-    World without = watched.world;
-    without.writes.clear();
-    EXPECT_NE(without, copy);
-    EXPECT_NE(digest(without), digest(copy));
+    World without_writes = watched.world;
+    without_writes.writes.clear();
+    EXPECT_NE(without_writes, copy);
+    EXPECT_NE(digest(without_writes), digest(copy));
     World later = watched.world;
     ++later.writes.front().due;
     EXPECT_NE(digest(later), digest(copy));

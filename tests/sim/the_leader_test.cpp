@@ -69,7 +69,7 @@ TEST(TheLeader, can_be_either_end_of_a_link) {
     EXPECT_FALSE(valid(world.world, Request{1, kTheLeader, {}})) << "a request to the leader names no node";
 }
 
-TEST(Timing, changed_while_nodes_run_changes_what_a_leader_sends) {
+TEST(Timing, change_during_a_run_updates_the_nodes_options) {
     WatchedWorld world(config_for(3));
     Timing timing;
     timing.max_entries = 3;

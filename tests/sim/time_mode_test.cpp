@@ -1,5 +1,5 @@
-// Manual mode freezes timers, messages and writes, which later resume where they stopped. Also tests the choices in
-// between.
+// Manual mode freezes timers, messages and writes, which later resume where they stopped. Also tests the choices that
+// manual mode offers.
 #include <map>
 #include <set>
 
@@ -25,7 +25,7 @@ std::vector<World> random_worlds() {
     return worlds;
 }
 
-Time later(Time due, Time by) {
+Time shifted(Time due, Time by) {
     return due == kNever ? kNever : due + by;
 }
 
@@ -38,7 +38,7 @@ void expect_same_but_later(const World& delayed, const World& other, Time by) {
         EXPECT_EQ(actual.disk, expected.disk);
         // A timer that expired while its process was paused is not frozen.
         const Time shift = expected.timer_due > other.now ? by : 0;
-        EXPECT_EQ(actual.timer_due, later(expected.timer_due, shift));
+        EXPECT_EQ(actual.timer_due, shifted(expected.timer_due, shift));
         if (expected.timer_due != kNever) {
             EXPECT_EQ(actual.timer_armed, expected.timer_armed + shift);
         }
@@ -52,10 +52,10 @@ void expect_same_but_later(const World& delayed, const World& other, Time by) {
         EXPECT_EQ(progress_at(*actual, delayed.now), progress_at(*expected, other.now));
     }
     for (std::size_t i = 0; i < other.clients.size(); ++i)
-        EXPECT_EQ(delayed.clients[i].retry_at, later(other.clients[i].retry_at, by));
+        EXPECT_EQ(delayed.clients[i].retry_at, shifted(other.clients[i].retry_at, by));
     for (std::size_t i = 0; i < other.writes.size(); ++i)
-        EXPECT_EQ(delayed.writes[i].due, later(other.writes[i].due, other.writes[i].written ? 0 : by));
-    EXPECT_EQ(next_due(delayed), later(next_due(other), by));
+        EXPECT_EQ(delayed.writes[i].due, shifted(other.writes[i].due, other.writes[i].written ? 0 : by));
+    EXPECT_EQ(next_due(delayed), shifted(next_due(other), by));
 }
 
 TEST(TimeMode, manual_mode_only_delays_later_events) {
@@ -119,14 +119,14 @@ TEST(TimeMode, messages_and_timers_from_manual_mode_get_their_full_time) {
         EXPECT_EQ(progress_at(*message, world.world.now).elapsed, 0);
     world.apply(SetTimeMode{TimeMode::Timed});
     const Timing& timing = world.world.config.timing;
-    std::set<Time> dues;
+    std::set<Time> due_times;
     for (const InFlight* message : world.world.network.in_flight()) {
         EXPECT_GE(message->due, world.world.now + timing.latency.min);
         EXPECT_LE(message->due, world.world.now + timing.latency.max);
         EXPECT_EQ(progress_at(*message, world.world.now).elapsed, 0);
-        dues.insert(message->due);
+        due_times.insert(message->due);
     }
-    EXPECT_EQ(dues.size(), 4U);
+    EXPECT_EQ(due_times.size(), 4U);
     EXPECT_GE(world.world.servers[A].timer_due, world.world.now + timing.election.min);
     world.advance(50 * kMs);
     EXPECT_EQ(current_leader(world.world), A);
@@ -181,7 +181,7 @@ TEST(Choices, list_everything_pending_and_each_has_an_effect) {
         {"timeout", {"timer_fires"}},
         {"written", {"disk_written"}},
         {"retry", {"client_retries", "client_asks"}}};
-    std::map<std::string, int> done;
+    std::map<std::string, int> count_by_kind;
     for (World& world : random_worlds()) {
         apply(world, SetTimeMode{TimeMode::Manual});
         const std::vector<Choice> next = choices(world);
@@ -201,11 +201,11 @@ TEST(Choices, list_everything_pending_and_each_has_an_effect) {
             const std::string kind(name_of(choice.input));
             EXPECT_EQ(names[0], kind);
             EXPECT_TRUE(expected_events.at(kind).contains(names[1])) << kind << " → " << names[1];
-            ++done[kind];
+            ++count_by_kind[kind];
         }
         if (HasFailure()) return;
     }
-    EXPECT_EQ(done.size(), expected_events.size());
+    EXPECT_EQ(count_by_kind.size(), expected_events.size());
 }
 
 TEST(Choices, always_taking_the_first_gives_a_working_cluster) {

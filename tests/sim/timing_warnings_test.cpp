@@ -11,7 +11,7 @@ namespace {
 
 constexpr Time kMs = kMillisecond;
 
-bool has(const std::vector<TimingWarning>& warnings, TimingWarningKind kind) {
+bool has_warning(const std::vector<TimingWarning>& warnings, TimingWarningKind kind) {
     return std::ranges::any_of(warnings, [&](const TimingWarning& warning) { return warning.kind == kind; });
 }
 
@@ -38,8 +38,9 @@ IdleStats run_ten_seconds(const Timing& timing, int nodes, std::uint64_t seed) {
         if (const auto* message = std::get_if<MessageEvent>(&event.payload)) {
             const raft::Message& delivered = message->in_flight.message;
             const auto* reply = std::get_if<raft::RequestVoteReply>(&delivered.body);
-            const bool vote = reply != nullptr && reply->vote_granted && message->kind == MessageEvent::Kind::Delivered;
-            if (!vote) return;
+            const bool is_delivered_vote =
+                reply != nullptr && reply->vote_granted && message->kind == MessageEvent::Kind::Delivered;
+            if (!is_delivered_vote) return;
             const raft::Node& candidate = current.servers[delivered.to].node;
             if (candidate.role == raft::Role::Candidate && delivered.term < candidate.current_term) ++stats.late_votes;
             return;
@@ -73,7 +74,7 @@ TEST(TimingWarnings, each_includes_its_numbers) {
     EXPECT_EQ(warnings, expected);
 }
 
-TEST(TimingWarnings, nobody_is_elected_holds_in_every_run) {
+TEST(TimingWarnings, no_leader_is_elected_in_any_run_with_that_warning) {
     Random random(7);
     int seen = 0;
     for (int round = 0; round < 250; ++round) {
@@ -84,7 +85,7 @@ TEST(TimingWarnings, nobody_is_elected_holds_in_every_run) {
             timing_of({min, max}, random.between(5, 100) * kMs, {latency, latency + random.between(0, 30) * kMs},
                       random.between(0, 3) == 0 ? random.between(1, 100) * kMs : 0);
         const int nodes = static_cast<int>(random.between(2, 9));
-        if (!has(timing_warnings(timing, nodes), TimingWarningKind::NobodyIsElected)) continue;
+        if (!has_warning(timing_warnings(timing, nodes), TimingWarningKind::NobodyIsElected)) continue;
         ++seen;
         EXPECT_EQ(run_ten_seconds(timing, nodes, 1 + static_cast<std::uint64_t>(round)).leaders, 0) << round;
     }
@@ -114,35 +115,35 @@ TEST(TimingWarnings, without_warnings_one_leader_is_elected_and_stays) {
 // For each warning: a run in which it comes true, and a nearby timing without the warning in which it does not.
 TEST(TimingWarnings, late_heartbeats_depose_a_healthy_leader) {
     const Timing late = timing_of({150 * kMs, 300 * kMs}, 152 * kMs, {8 * kMs, 15 * kMs});
-    ASSERT_TRUE(has(timing_warnings(late, 5), TimingWarningKind::HeartbeatsLate));
+    ASSERT_TRUE(has_warning(timing_warnings(late, 5), TimingWarningKind::HeartbeatsLate));
     int elections = 0;
     for (std::uint64_t seed = 1; seed <= 20; ++seed)
         elections += run_ten_seconds(late, 5, seed).elections_after_a_leader;
     EXPECT_GT(elections, 0);
 
     const Timing early = timing_of({150 * kMs, 300 * kMs}, 142 * kMs, {8 * kMs, 15 * kMs});
-    EXPECT_FALSE(has(timing_warnings(early, 5), TimingWarningKind::HeartbeatsLate));
+    EXPECT_FALSE(has_warning(timing_warnings(early, 5), TimingWarningKind::HeartbeatsLate));
     for (std::uint64_t seed = 1; seed <= 20; ++seed)
         EXPECT_EQ(run_ten_seconds(early, 5, seed).elections_after_a_leader, 0) << seed;
 }
 
 TEST(TimingWarnings, late_votes_reach_a_candidate_of_a_later_term) {
     const Timing late = timing_of({100 * kMs, 300 * kMs}, 20 * kMs, {45 * kMs, 90 * kMs});
-    ASSERT_TRUE(has(timing_warnings(late, 5), TimingWarningKind::VotesMayBeLate));
+    ASSERT_TRUE(has_warning(timing_warnings(late, 5), TimingWarningKind::VotesMayBeLate));
     int late_votes = 0;
     for (std::uint64_t seed = 1; seed <= 20; ++seed)
         late_votes += run_ten_seconds(late, 5, seed).late_votes;
     EXPECT_GT(late_votes, 0);
 
     const Timing early = timing_of({100 * kMs, 300 * kMs}, 20 * kMs, {20 * kMs, 49 * kMs});
-    EXPECT_FALSE(has(timing_warnings(early, 5), TimingWarningKind::VotesMayBeLate));
+    EXPECT_FALSE(has_warning(timing_warnings(early, 5), TimingWarningKind::VotesMayBeLate));
     for (std::uint64_t seed = 1; seed <= 20; ++seed)
         EXPECT_EQ(run_ten_seconds(early, 5, seed).late_votes, 0) << seed;
 }
 
 TEST(TimingWarnings, one_loss_is_enough_for_an_election) {
     const Timing timing = timing_of({150 * kMs, 300 * kMs}, 100 * kMs, {8 * kMs, 15 * kMs});
-    EXPECT_TRUE(has(timing_warnings(timing, 5), TimingWarningKind::OneLossIsEnough));
+    EXPECT_TRUE(has_warning(timing_warnings(timing, 5), TimingWarningKind::OneLossCausesTimeout));
     const auto elections_after_one_loss = [](const Timing& run_timing, std::uint64_t seed) {
         Config config;
         config.seed = seed;
@@ -169,15 +170,15 @@ TEST(TimingWarnings, one_loss_is_enough_for_an_election) {
         elections += std::max(0, elections_after_one_loss(timing, seed));
     EXPECT_GT(elections, 0);
 
-    const Timing often = timing_of({150 * kMs, 300 * kMs}, 70 * kMs, {8 * kMs, 15 * kMs});
-    EXPECT_FALSE(has(timing_warnings(often, 5), TimingWarningKind::OneLossIsEnough));
+    const Timing frequent_heartbeats = timing_of({150 * kMs, 300 * kMs}, 70 * kMs, {8 * kMs, 15 * kMs});
+    EXPECT_FALSE(has_warning(timing_warnings(frequent_heartbeats, 5), TimingWarningKind::OneLossCausesTimeout));
     for (std::uint64_t seed = 1; seed <= 40; ++seed)
-        EXPECT_LE(elections_after_one_loss(often, seed), 0) << seed;
+        EXPECT_LE(elections_after_one_loss(frequent_heartbeats, seed), 0) << seed;
 }
 
 TEST(TimingWarnings, identical_timeouts_split_the_vote) {
     const Timing identical = timing_of({150 * kMs, 150 * kMs}, 50 * kMs, {8 * kMs, 15 * kMs});
-    ASSERT_TRUE(has(timing_warnings(identical, 5), TimingWarningKind::TimeoutsTooClose));
+    ASSERT_TRUE(has_warning(timing_warnings(identical, 5), TimingWarningKind::TimeoutsTooClose));
     EXPECT_EQ(run_ten_seconds(identical, 5, 1).leaders, 0) << "all begin at the same moment, again and again";
 }
 

@@ -133,7 +133,7 @@ TEST(Contradiction, is_visible_at_both_sides) {
                     return side.index <= log.last_index() ? log.at(side.index) : raft::Entry();
                 };
                 if (violation.property == Property::ElectionSafety) {
-                    const auto role = history.roles().last(contradiction.first.node, contradiction.first.at);
+                    const auto role = history.roles().last_change(contradiction.first.node, contradiction.first.at);
                     EXPECT_TRUE((role->to == history::RoleState::Leader && role->term == violation.term) ||
                                 is_undone_at_once(schedule, contradiction.first, {"steps_down", "kill", "pause"}));
                     EXPECT_EQ(contradiction.second.node, violation.node);

@@ -156,7 +156,7 @@ std::string objection_to(const Condition& stated, const Moment& moment) {
     const bool met = stated.status == Status::Met;
     const auto log = [&](NodeId node) -> const raft::Log& { return moment.server(node).node.log; };
     const auto has = [&](NodeId node, raft::Index index, raft::Term term) {
-        return holds(log(node), sim::EntryId{index, term});
+        return contains_entry(log(node), sim::EntryId{index, term});
     };
     switch (stated.need) {
         case Need::Runs: {

@@ -23,8 +23,8 @@ class CopyChecker {
         if (!why::passes(hindrance) && follower_ != leader_ && is_counted_later()) return "and yet it is counted";
         const raft::Log& leader_log = moment_.server(leader_).node.log;
         const sim::EntryId entry{index_, leader_log.term_at(index_)};
-        const bool has_entry = holds(moment_.server(follower_).node.log, entry);
-        const bool on_disk = holds(moment_.server(follower_).disk.log, entry);
+        const bool has_entry = contains_entry(moment_.server(follower_).node.log, entry);
+        const bool on_disk = contains_entry(moment_.server(follower_).disk.log, entry);
         const auto carries = [this](const Message& message) { return carries_entry(message); };
         const auto answers = [this](const Message& message) { return is_reply(message); };
         const auto either = [this](const Message& message) { return carries_entry(message) || is_reply(message); };

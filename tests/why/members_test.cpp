@@ -227,7 +227,7 @@ TEST(MembersAnswers, find_threats_under_an_upcoming_configuration) {
     history::Run stopped = two_members({{309 * kMs, sim::Kill{kA}}});
     const raft::Node& alone = stopped.at(1000 * kMs).servers[kB].node;
     EXPECT_EQ(alone.role, raft::Role::Leader);
-    EXPECT_FALSE(sim::holds(alone.log, {3, 1})) << "the request";
+    EXPECT_FALSE(sim::contains_entry(alone.log, {3, 1})) << "the request";
 }
 
 // D does not know yet that it is a member. Once it does, the leader's heartbeats keep it from starting an election.

@@ -30,7 +30,7 @@ TEST(Threats, an_entry_without_threats_is_in_the_log_of_every_later_leader) {
             for (const sim::Server& server : world.servers) {
                 if (!server.up || server.node.role != raft::Role::Leader || server.role_since != world.now) continue;
                 for (const SafeEntry& known : safe) {
-                    EXPECT_TRUE(sim::holds(server.node.log, known.entry))
+                    EXPECT_TRUE(sim::contains_entry(server.node.log, known.entry))
                         << "entry " << known.entry.index << " of term " << known.entry.term << ", safe since "
                         << known.since << ", is lost at " << world.now << " with seed " << seed;
                 }

@@ -41,14 +41,16 @@ EGLDisplay open_display() {
 
 EGLContext make_context(EGLDisplay display) {
     if (eglBindAPI(EGL_OPENGL_API) != EGL_TRUE) return EGL_NO_CONTEXT;
-    constexpr std::array<EGLint, 5> kConfig{EGL_RENDERABLE_TYPE, EGL_OPENGL_BIT, EGL_SURFACE_TYPE, 0, EGL_NONE};
+    constexpr std::array<EGLint, 5> kConfigAttributes{EGL_RENDERABLE_TYPE, EGL_OPENGL_BIT, EGL_SURFACE_TYPE, 0,
+                                                      EGL_NONE};
     EGLConfig config = nullptr;
     EGLint count = 0;
-    if (eglChooseConfig(display, kConfig.data(), &config, 1, &count) != EGL_TRUE || count < 1) config = nullptr;
-    constexpr std::array<EGLint, 7> kContext{
+    if (eglChooseConfig(display, kConfigAttributes.data(), &config, 1, &count) != EGL_TRUE || count < 1)
+        config = nullptr;
+    constexpr std::array<EGLint, 7> kContextAttributes{
         EGL_CONTEXT_MAJOR_VERSION,           3,       EGL_CONTEXT_MINOR_VERSION, 3, EGL_CONTEXT_OPENGL_PROFILE_MASK,
         EGL_CONTEXT_OPENGL_CORE_PROFILE_BIT, EGL_NONE};
-    return eglCreateContext(display, config, EGL_NO_CONTEXT, kContext.data());
+    return eglCreateContext(display, config, EGL_NO_CONTEXT, kContextAttributes.data());
 }
 
 } // namespace

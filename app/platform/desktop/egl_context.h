@@ -10,10 +10,10 @@ class EglContext {
     EglContext& operator=(const EglContext&) = delete;
     ~EglContext();
 
-    bool current() const { return context_ != nullptr; }
+    bool is_current() const { return context_ != nullptr; }
 
   private:
-    // EGL's handles are pointers; void* keeps the EGL headers out of this one.
+    // EGL's handles are pointers; void* keeps the EGL headers out of this header.
     void* display_ = nullptr;
     void* context_ = nullptr;
 };

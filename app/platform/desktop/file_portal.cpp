@@ -74,7 +74,7 @@ bool add_folder(sd_bus_message* message, const std::string& folder) {
 
 bool add_filter(sd_bus_message* message, const FileDialogRequest& request) {
     constexpr const char* kType = "a(sa(us))";
-    const char* const kind = request.kind.c_str();
+    const char* const kind = request.file_type_name.c_str();
     // In the filters, 0 marks a pattern for file names.
     if (request.dialog == Dialog::Open) {
         return add_option(message, "filters", kType, 2, kind, 6, 0U, "*.json", 0U, "*.jsonl", 0U, "*.ndjson", 0U,
@@ -103,10 +103,10 @@ std::optional<std::string> chosen_path(sd_bus_message* response) {
         if (sd_bus_message_read(response, "s", &key) < 0) return std::nullopt;
         if (std::string_view(key) == "uris") {
             const char* uri = nullptr;
-            const bool read = sd_bus_message_enter_container(response, 'v', "as") >= 0 &&
-                              sd_bus_message_enter_container(response, 'a', "s") >= 0 &&
-                              sd_bus_message_read(response, "s", &uri) > 0;
-            return read ? path_of_uri(uri) : std::nullopt;
+            const bool has_uri = sd_bus_message_enter_container(response, 'v', "as") >= 0 &&
+                                 sd_bus_message_enter_container(response, 'a', "s") >= 0 &&
+                                 sd_bus_message_read(response, "s", &uri) > 0;
+            return has_uri ? path_of_uri(uri) : std::nullopt;
         }
         if (sd_bus_message_skip(response, "v") < 0 || sd_bus_message_exit_container(response) < 0) break;
     }
@@ -143,8 +143,8 @@ struct FilePortal::Connection {
 
     bool start(sd_bus* raw) {
         bus.reset(raw);
-        // Matches the responses to all requests: the object path of a request is certain only after the portal has
-        // returned it.
+        // Subscribes to the responses to all requests, because the object path of a request is not known until the
+        // portal returns it.
         return sd_bus_match_signal_async(bus.get(), nullptr, nullptr, nullptr, kRequest, "Response", on_response,
                                          nullptr, this) >= 0;
     }
@@ -218,7 +218,8 @@ struct FilePortal::Connection {
             connection.finish(FileDialogAnswer::Answer::Chosen, std::move(*chosen));
             return 0;
         }
-        // A desktop that cannot show the dialog sends the same code as when the user closes its window, only sooner.
+        // A desktop that cannot show the dialog sends the same code as when the user closes the dialog, but sooner than
+        // a user could.
         const bool failed = outcome == kChosen || (outcome == kEndedOtherwise &&
                                                    Clock::now() < connection.requested_at + kMinUserResponseTime);
         connection.finish(failed ? FileDialogAnswer::Answer::Unavailable : FileDialogAnswer::Answer::Cancelled);

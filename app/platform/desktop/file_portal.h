@@ -12,22 +12,22 @@
 
 namespace app {
 
-// If no dialog has opened after this time, the answer is Unavailable, and the program shows its own. The desktop's
-// dialog is closed if it opens later.
+// If no dialog has opened after this time, the answer is Unavailable and the program shows its built-in dialog. The
+// desktop's dialog is closed if it opens later.
 inline constexpr std::chrono::seconds kDialogTimeout{3};
 
 class FilePortal {
   public:
     // Connects to the session bus at the first request.
     FilePortal();
-    // Uses this socket instead of the session bus and closes it at the end. For tests.
+    // Uses this socket instead of the session bus, and closes it on destruction. For tests.
     explicit FilePortal(int socket, std::chrono::milliseconds timeout = kDialogTimeout);
     FilePortal(const FilePortal&) = delete;
     FilePortal& operator=(const FilePortal&) = delete;
     ~FilePortal();
 
-    // Opens a dialog and closes the previous one. `parent`: the id of the parent window for the portal, such as
-    // "x11:1a00007"; may be empty. Returns false if there is no portal.
+    // Opens a dialog and closes the previous one. `parent` is the portal's id of the parent window, such as
+    // "x11:1a00007", or empty. Returns false if there is no portal.
     bool ask(const FileDialogRequest& request, const std::string& parent);
 
     // Returns whether an answer from the desktop or the user is still pending. If so, poll take_answer frequently.

@@ -27,7 +27,8 @@ Arguments input_options(const FilmFormat& format, const char* source) {
     return {"-f", "rawvideo", "-pix_fmt", "rgb0", "-s", size, "-r", std::to_string(kFilmFrameRate), "-i", source};
 }
 
-// PowerPoint, Keynote and LibreOffice play H.264 with these colours.
+// Returns ffmpeg's output options. PowerPoint, Keynote and LibreOffice can play H.264 with this pixel format and colour
+// space.
 Arguments video_options() {
     return {"-vf", "vflip,scale=out_color_matrix=bt709", "-pix_fmt", "yuv420p", "-colorspace", "bt709"};
 }
@@ -101,9 +102,9 @@ class EncodedFilm : public FilmWriter {
     bool ended_ = false;
 };
 
-std::variant<std::unique_ptr<FilmWriter>, std::string> start(std::unique_ptr<OffscreenContext> context,
-                                                             const FilmFormat& format) {
-    auto painter = PixelPainter::start(format.width, format.height, format.background);
+std::variant<std::unique_ptr<FilmWriter>, std::string> start_film_writer(std::unique_ptr<OffscreenContext> context,
+                                                                         const FilmFormat& format) {
+    auto painter = PixelPainter::create(format.width, format.height, format.background);
     if (auto* error = std::get_if<std::string>(&painter)) return std::move(*error);
     auto file = AtomicFile::open(format.path);
     if (auto* error = std::get_if<std::string>(&file)) return std::move(*error);
@@ -120,13 +121,13 @@ std::variant<std::unique_ptr<FilmWriter>, std::string> start(std::unique_ptr<Off
 } // namespace
 
 std::variant<std::unique_ptr<FilmWriter>, std::string> film_in_window(const FilmFormat& format) {
-    return start(nullptr, format);
+    return start_film_writer(nullptr, format);
 }
 
 std::variant<std::unique_ptr<FilmWriter>, std::string> film_offscreen(const FilmFormat& format) {
     auto context = std::make_unique<OffscreenContext>();
-    if (!context->current()) return "no OpenGL 3.3 without a display, expected EGL with a driver";
-    return start(std::move(context), format);
+    if (!context->is_current()) return "no OpenGL 3.3 without a display, expected EGL with a driver";
+    return start_film_writer(std::move(context), format);
 }
 
 } // namespace app

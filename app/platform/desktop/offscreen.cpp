@@ -7,7 +7,7 @@
 namespace app {
 
 OffscreenContext::OffscreenContext() : egl_(std::make_unique<EglContext>()) {
-    if (egl_->current()) return;
+    if (egl_->is_current()) return;
     egl_.reset();
     auto window = Window::open({.width = 64, .height = 64, .title = "Raftarium", .visible = false});
     if (auto* opened = std::get_if<std::unique_ptr<Window>>(&window)) window_ = std::move(*opened);
@@ -16,7 +16,7 @@ OffscreenContext::OffscreenContext() : egl_(std::make_unique<EglContext>()) {
 std::variant<PictureBytes, std::string> paint_png(std::span<const render::Scene> scenes, int width, int height,
                                                   render::Color background) {
     const OffscreenContext context;
-    if (!context.current()) {
+    if (!context.is_current()) {
         return "no OpenGL 3.3 without a display, expected EGL with a driver; or name a .svg file";
     }
     return paint_picture(scenes, width, height, background);

@@ -18,7 +18,7 @@ namespace app {
 class OffscreenContext {
   public:
     OffscreenContext();
-    bool current() const { return egl_ != nullptr || window_ != nullptr; }
+    bool is_current() const { return egl_ != nullptr || window_ != nullptr; }
 
   private:
     std::unique_ptr<EglContext> egl_;

@@ -26,12 +26,12 @@ constexpr int kFramesToSettle = 6;
 constexpr double kFrameTime = 1.0 / 60;
 // Seconds after which a frame is painted even if more input is waiting.
 constexpr double kMaxUnpaintedTime = 0.1;
-// Seconds. Even if nothing moves, the program wakes up occasionally in case it missed an event.
+// The longest sleep, in seconds. Even if nothing moves, the program wakes up occasionally in case it missed an event.
 constexpr double kMaxSleep = 60;
 constexpr double kTextCursorBlink = 0.2;
 constexpr double kPortalPollInterval = 0.05; // seconds between two checks for the answer of the desktop's file dialog
 
-int report(const std::string& message) {
+int report_error(const std::string& message) {
     std::fprintf(stderr, "raftarium: %s\n", message.c_str());
     return kExitBadInput;
 }
@@ -40,10 +40,10 @@ void do_window_actions(Program& program, Window& window) {
     for (const WindowAction& action : program.take_window_actions()) {
         std::visit(raft::Overloaded{
                        [&](ToggleFullScreen) { window.toggle_full_screen(); }, [&](Quit) { window.request_close(); },
-                       [&](const OpenAddress& open) {
-                           if (open_address(open.address)) return;
+                       [&](const OpenUrl& open) {
+                           if (open_address(open.url)) return;
                            program.apply(ShowNotice{
-                               {.is_error = true, .key = "error.no_opener", .values = {{"what", open.address}}}});
+                               {.is_error = true, .key = "error.no_opener", .values = {{"what", open.url}}}});
                        }},
                    action);
     }
@@ -66,7 +66,7 @@ void draw(Program& program, Window& window, double seconds, const std::function<
 }
 
 void run(Program& program, Window& window, FilePortal& portal) {
-    double last = Window::seconds();
+    double last_frame_time = Window::seconds();
     int frames_left = kFramesToSettle;
     std::string title;
     while (!window.wants_close()) {
@@ -81,24 +81,24 @@ void run(Program& program, Window& window, FilePortal& portal) {
             // The run was paused, so this time does not advance it.
             const double now = Window::seconds();
             if (typing) frames_left = 1;
-            if (!minimized && program.idle(now - last)) frames_left = kFramesToSettle;
-            last = now;
+            if (!minimized && program.idle(now - last_frame_time)) frames_left = kFramesToSettle;
+            last_frame_time = now;
         } else {
-            window.wait_for_next_frame(last);
+            window.wait_for_next_frame(last_frame_time);
         }
         if (window.take_had_event()) frames_left = kFramesToSettle;
         if (auto answer = portal.take_answer()) {
             program.apply(std::move(*answer));
             frames_left = kFramesToSettle;
         }
-        if (auto dropped = window.take_dropped(); !dropped.empty()) {
+        if (auto dropped = window.take_dropped_files(); !dropped.empty()) {
             program.apply(OpenDropped{std::move(dropped)});
         }
         if (sleeps && frames_left <= 0) continue;
 
         const double now = Window::seconds();
-        draw(program, window, now - last);
-        last = now;
+        draw(program, window, now - last_frame_time);
+        last_frame_time = now;
         --frames_left;
         if (std::string new_title = program.window_title(); new_title != title)
             window.set_title(title = std::move(new_title));
@@ -113,31 +113,31 @@ int save_picture(Program& program, Window& window, const StartupRequest& request
         if (program.session().playing()) program.apply(PlayOrPause{});
         program.apply(GoTo{request.at.value_or(0)});
     }
-    const auto moving = [&] { return program.session().goal() || program.memory().camera.progress < 1; };
+    const auto moving = [&] { return program.session().seek_target() || program.memory().camera.progress < 1; };
     for (int frame = 0; frame < kFramesToSettle || moving(); ++frame) {
         window.wait(0);
         draw(program, window, kFrameTime);
     }
     std::variant<PictureBytes, std::string> png = "nothing was painted";
     draw(program, window, 0, [&png](int width, int height) { png = as_png(read_pixels(width, height)); });
-    if (const auto* error = std::get_if<std::string>(&png)) return report(*request.picture + ": " + *error);
+    if (const auto* error = std::get_if<std::string>(&png)) return report_error(*request.picture + ": " + *error);
     const auto problem = write_whole_file(*request.picture, std::get<PictureBytes>(png).bytes);
-    return problem ? report(*request.picture + ": " + problem->message) : kExitSuccess;
+    return problem ? report_error(*request.picture + ": " + problem->message) : kExitSuccess;
 }
 
 } // namespace
 
 int run_window(const StartupRequest& request) {
     auto startup = prepare_startup(request);
-    if (const auto* error = std::get_if<std::string>(&startup)) return report(*error);
+    if (const auto* error = std::get_if<std::string>(&startup)) return report_error(*error);
     const WindowGeometry placement = request.picture ? WindowGeometry{} : std::get<Startup>(startup).settings.window;
     auto opened = Window::open({.width = 1600, .height = 1000, .title = "Raftarium", .placement = placement});
-    if (const auto* error = std::get_if<std::string>(&opened)) return report(*error);
+    if (const auto* error = std::get_if<std::string>(&opened)) return report_error(*error);
     Window& window = *std::get<std::unique_ptr<Window>>(opened);
 
     FilePortal portal;
     std::get<Startup>(startup).paint_png = paint_picture;
-    std::get<Startup>(startup).start_film = film_in_window;
+    std::get<Startup>(startup).film_writer_factory = film_in_window;
     std::get<Startup>(startup).open_desktop_dialog = [&](const FileDialogRequest& dialog_request) {
         return portal.ask(dialog_request, window.window_id());
     };
@@ -146,7 +146,7 @@ int run_window(const StartupRequest& request) {
     if (request.picture) return save_picture(program, window, request);
     run(program, window, portal);
     program.apply(window.placement());
-    if (const auto problem = program.close()) return report("the run was not saved: " + problem->message);
+    if (const auto problem = program.close()) return report_error("the run was not saved: " + problem->message);
     return kExitSuccess;
 }
 

@@ -26,12 +26,13 @@ constexpr int kMinVisibleWidth = 120;
 constexpr int kMinWidth = 640;
 constexpr int kMinHeight = 400;
 constexpr int kDefaultRefreshRate = 60;
-// The program's own limit of the frame rate is a little above that of the screen, so that vsync sets the pace where the
-// driver has it.
+// The program's own frame rate limit is slightly above the screen's refresh rate, so that vsync sets the pace if the
+// driver supports it.
 constexpr double kFrameTimeFactor = 0.9;
 
-// The name of the entry in packaging/, by which a Wayland desktop finds the icon. The hint is GLFW_WAYLAND_APP_ID of
-// GLFW 3.4; the program may be built with an older GLFW and run with this one. An older one ignores it.
+// The name of the desktop entry in packaging/, by which a Wayland desktop finds the icon. The hint is
+// GLFW_WAYLAND_APP_ID of GLFW 3.4, given as a number because the program may be built against an older GLFW and run
+// with a newer one. Older versions ignore the hint.
 constexpr const char* kAppId = "org.raftarium.Raftarium";
 constexpr int kWaylandAppIdHint = 0x00026001;
 
@@ -59,7 +60,7 @@ std::span<GLFWmonitor* const> monitors() {
 }
 
 // The refresh period of the fastest screen, in seconds.
-double refresh_time() {
+double refresh_period() {
     int rate = 0;
     for (GLFWmonitor* const monitor : monitors()) {
         if (const GLFWvidmode* mode = glfwGetVideoMode(monitor)) rate = std::max(rate, mode->refreshRate);
@@ -139,7 +140,7 @@ std::variant<std::unique_ptr<Window>, std::string> Window::open(const WindowOpti
         // the window is minimised or hidden. Wayland shows only whole frames, so the program needs no vsync there.
         const bool on_wayland = window->window_id().empty();
         glfwSwapInterval(on_wayland ? 0 : 1);
-        window->min_frame_time_ = kFrameTimeFactor * refresh_time();
+        window->min_frame_time_ = kFrameTimeFactor * refresh_period();
     }
     return window;
 }
@@ -170,7 +171,7 @@ void Window::install_callbacks() {
     glfwSetWindowCloseCallback(window_, mark_event);
     glfwSetDropCallback(window_, [](GLFWwindow* window, int count, const char** paths) {
         owner(window).had_event_ = true;
-        owner(window).dropped_.insert(owner(window).dropped_.end(), paths, paths + count);
+        owner(window).dropped_files_.insert(owner(window).dropped_files_.end(), paths, paths + count);
     });
 }
 
@@ -197,9 +198,9 @@ void Window::wait(double timeout) {
     glfwWaitEventsTimeout(timeout);
 }
 
-void Window::wait_for_next_frame(double last) {
+void Window::wait_for_next_frame(double last_frame_time) {
     glfwPollEvents();
-    const double next = last + min_frame_time_;
+    const double next = last_frame_time + min_frame_time_;
     for (double now = seconds(); now < next; now = seconds())
         glfwWaitEventsTimeout(next - now);
 }
@@ -208,8 +209,8 @@ bool Window::take_had_event() {
     return std::exchange(had_event_, false);
 }
 
-std::vector<std::string> Window::take_dropped() {
-    return std::exchange(dropped_, {});
+std::vector<std::string> Window::take_dropped_files() {
+    return std::exchange(dropped_files_, {});
 }
 
 void Window::begin_frame() {
@@ -267,9 +268,9 @@ WindowGeometry Window::placement() const {
 
 void Window::toggle_full_screen() {
     if (glfwGetWindowMonitor(window_) != nullptr) {
-        const WindowGeometry& old = normal_placement_;
-        glfwSetWindowMonitor(window_, nullptr, old.x, old.y, old.width, old.height, GLFW_DONT_CARE);
-        if (old.maximized) glfwMaximizeWindow(window_);
+        const WindowGeometry& normal = normal_placement_;
+        glfwSetWindowMonitor(window_, nullptr, normal.x, normal.y, normal.width, normal.height, GLFW_DONT_CARE);
+        if (normal.maximized) glfwMaximizeWindow(window_);
         return;
     }
     normal_placement_ = placement();

@@ -26,7 +26,7 @@ struct ScreenArea {
     int height = 0;
 };
 
-// The area of the window that lies on this screen, in square units.
+// Returns the area of the window that lies on this screen, in square units.
 long overlap(const WindowGeometry& window, const ScreenArea& screen);
 
 // The saved placement, with its size limited to the screen. Returns nullopt if the title bar would not be visible, for
@@ -66,7 +66,7 @@ class Window {
     bool take_had_event();
 
     // Paths of the files dropped on the window since the last call.
-    std::vector<std::string> take_dropped();
+    std::vector<std::string> take_dropped_files();
 
     // Call begin_frame before ImGui::NewFrame, and present after the frame's contents. `before_swap` is called when the
     // frame is painted but not yet shown, and can read its pixels.
@@ -76,9 +76,9 @@ class Window {
     // Ends a frame without painting it, because another one follows immediately.
     void skip_frame();
 
-    // Sleeps until the next frame may begin; `last`: when the last one began. This limits the frame rate, since a
-    // driver may show frames without waiting for the screen (vsync). Events do not end the sleep.
-    void wait_for_next_frame(double last);
+    // Sleeps until the next frame may begin. `last_frame_time` is when the last one began. This limits the frame rate,
+    // since a driver may show frames without waiting for the screen (vsync). Events do not end the sleep.
+    void wait_for_next_frame(double last_frame_time);
     bool minimized() const;
 
     // The screen's DPI scale factor, in the window's units.
@@ -101,7 +101,7 @@ class Window {
     bool imgui_started_ = false;
     double min_frame_time_ = 0; // seconds between the starts of two frames
     bool had_event_ = true;
-    std::vector<std::string> dropped_;
+    std::vector<std::string> dropped_files_;
     WindowGeometry normal_placement_; // the last placement at which it was neither full screen nor maximised
 };
 

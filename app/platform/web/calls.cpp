@@ -27,8 +27,8 @@ void show_error(Page* page, app::Notice notice) {
 
 extern "C" {
 
-// `link`: the part of the page's address from the '#' on; may be empty. Returns null if the link cannot be opened; the
-// error was then passed to the script.
+// `link` is the part of the page's address from the '#' on; it may be empty. If the link cannot be opened, passes the
+// error to the script and returns null.
 EMSCRIPTEN_KEEPALIVE Page* raftarium_open(const char* link, bool dark, bool reduced_motion) {
     app::StartupRequest request;
     if (*link != 0) request.file = link;
@@ -70,10 +70,10 @@ EMSCRIPTEN_KEEPALIVE bool raftarium_closes(Page* page) {
            (view_state.panel_collapsed && view_state.panel_revealed) || ImGui::GetIO().WantTextInput;
 }
 
-// A touch that began at (x, y) has moved down by `down` pixels. Returns true if this only scrolls.
-EMSCRIPTEN_KEEPALIVE bool raftarium_scroll(Page* page, float x, float y, float down) {
+// Called when a touch that began at (x, y) has moved down by `delta_y` pixels. Returns true if this only scrolls.
+EMSCRIPTEN_KEEPALIVE bool raftarium_scroll(Page* page, float x, float y, float delta_y) {
     page->wake();
-    return app::scroll_by_touch({x, y}, down);
+    return app::scroll_by_touch({x, y}, delta_y);
 }
 
 // Sets whether the device is mainly used by touch.
@@ -87,17 +87,18 @@ EMSCRIPTEN_KEEPALIVE void raftarium_button(Page* page, int button, bool down) {
     page->wake();
 }
 
-// `pinches`: the event comes from a pinch gesture, which is passed on as Ctrl and the wheel.
-EMSCRIPTEN_KEEPALIVE void raftarium_wheel(Page* page, float x, float y, bool pinches) {
+// `is_pinch` is true for a pinch gesture, which is passed on as Ctrl and the wheel.
+EMSCRIPTEN_KEEPALIVE void raftarium_wheel(Page* page, float x, float y, bool is_pinch) {
     ImGuiIO& io = ImGui::GetIO();
-    if (pinches) io.AddKeyEvent(ImGuiMod_Ctrl, true);
+    if (is_pinch) io.AddKeyEvent(ImGuiMod_Ctrl, true);
     io.AddMouseWheelEvent(x, y);
-    if (pinches) io.AddKeyEvent(ImGuiMod_Ctrl, false);
+    if (is_pinch) io.AddKeyEvent(ImGuiMod_Ctrl, false);
     page->wake();
 }
 
-EMSCRIPTEN_KEEPALIVE bool raftarium_uses_movement(Page* page, float x, float y, float down) {
-    return app::consumes_scroll(page->program().view_state(), {x, y}, down);
+// Returns whether the program, rather than the embedding page, handles the wheel or a vertical swipe at (x, y).
+EMSCRIPTEN_KEEPALIVE bool raftarium_uses_movement(Page* page, float x, float y, float delta_y) {
+    return app::consumes_scroll(page->program().view_state(), {x, y}, delta_y);
 }
 
 // Returns whether Tab currently moves between the program's controls.
@@ -107,7 +108,7 @@ EMSCRIPTEN_KEEPALIVE bool raftarium_uses_tab(Page* page) {
            ImGui::GetIO().WantTextInput;
 }
 
-// The system changed between light and dark: the program follows, and the user may change it back.
+// Called when the system changes between light and dark. The program follows; the user may change it back.
 EMSCRIPTEN_KEEPALIVE void raftarium_system_theme(Page* page, bool dark) {
     page->program().follow_system_theme(dark);
     page->wake();
@@ -150,8 +151,8 @@ EMSCRIPTEN_KEEPALIVE void raftarium_chinese_fonts(Page* page, const char* regula
     static std::array<std::string, 2> font_data; // the fonts point into them
     const std::array paths{regular, bold};
     for (std::size_t i = 0; i < font_data.size(); ++i) {
-        auto read = app::read_whole_file(paths[i]);
-        if (auto* bytes = std::get_if<std::string>(&read)) font_data[i] = std::move(*bytes);
+        auto contents = app::read_whole_file(paths[i]);
+        if (auto* bytes = std::get_if<std::string>(&contents)) font_data[i] = std::move(*bytes);
     }
     fonts::provide(fonts::Face::CjkRegular, std::as_bytes(std::span(font_data[0])));
     fonts::provide(fonts::Face::CjkBold, std::as_bytes(std::span(font_data[1])));
@@ -167,20 +168,23 @@ EMSCRIPTEN_KEEPALIVE void raftarium_context_restored(Page* page) {
     page->on_context_restored();
 }
 
-// The page's address changed to another link.
+// Called when the page's address has changed to another link.
 EMSCRIPTEN_KEEPALIVE void raftarium_go(Page* page, const char* link) {
     page->program().apply(app::OpenLink{link});
     page->wake();
 }
 
+// Called when the browser cannot store the program's files.
 EMSCRIPTEN_KEEPALIVE void raftarium_not_kept(Page* page) {
     show_error(page, {.is_error = true, .key = "error.browser_keeps_nothing", .values = {}});
 }
 
+// Called when the browser cannot write to the clipboard.
 EMSCRIPTEN_KEEPALIVE void raftarium_not_copied(Page* page) {
     show_error(page, {.is_error = true, .key = "error.browser_copies_nothing", .values = {}});
 }
 
+// Called when the browser cannot read the file `name`.
 EMSCRIPTEN_KEEPALIVE void raftarium_not_read(Page* page, const char* name) {
     show_error(page, {.is_error = true, .key = "error.browser_cannot_read", .values = {{"name", name}}});
 }

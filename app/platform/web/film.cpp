@@ -80,7 +80,7 @@ FilmKinds film_kinds_in_page() {
 std::variant<std::unique_ptr<FilmWriter>, std::string> film_in_page(const FilmFormat& format) {
     const auto kind = film_kind(format.path);
     if (!kind || !can_record(*kind)) return std::string("this browser does not record this kind of film");
-    auto painter = PixelPainter::start(format.width, format.height, format.background);
+    auto painter = PixelPainter::create(format.width, format.height, format.background);
     if (auto* error = std::get_if<std::string>(&painter)) return std::move(*error);
     return std::make_unique<PageFilm>(std::get<std::unique_ptr<PixelPainter>>(std::move(painter)), *kind, format);
 }

@@ -11,7 +11,7 @@
 namespace app {
 namespace {
 
-std::string focused_label; // of the focused control in the last frame, with its id: "Continue###next"
+std::string focused_label; // the label of the focused control in the last frame, with its id: "Continue###next"
 
 bool has_scroll_bar(const ImGuiWindow& window) {
     return window.ScrollMax.y > 0 && (window.Flags & ImGuiWindowFlags_NoScrollWithMouse) == 0;
@@ -76,21 +76,22 @@ ImGuiKey key_of(std::string_view code) {
     return found == kNamed.end() ? ImGuiKey_None : found->second;
 }
 
-bool consumes_scroll(const ViewState& view_state, ImVec2 at, float down) {
+bool consumes_scroll(const ViewState& view_state, ImVec2 at, float delta_y) {
     if (view_state.line_tool != LineTool::None || view_state.drawing) return true;
     ImGuiWindow* window = nullptr;
     ImGui::FindHoveredWindowEx(at, false, &window, nullptr);
     for (; window != nullptr; window = window->ParentWindow) {
         if ((window->Flags & ImGuiWindowFlags_Popup) != 0) return true;
         if (std::string_view(window->Name).find("###timeline") != std::string_view::npos) return true; // it zooms
-        const bool can_scroll = down == 0 || (down > 0 ? window->Scroll.y < window->ScrollMax.y : window->Scroll.y > 0);
+        const bool can_scroll =
+            delta_y == 0 || (delta_y > 0 ? window->Scroll.y < window->ScrollMax.y : window->Scroll.y > 0);
         if (has_scroll_bar(*window) && can_scroll) return true;
         if ((window->Flags & ImGuiWindowFlags_ChildWindow) == 0) break;
     }
     return false;
 }
 
-bool scroll_by_touch(ImVec2 at, float down) {
+bool scroll_by_touch(ImVec2 at, float delta_y) {
     ImGuiWindow* window = nullptr;
     ImGui::FindHoveredWindowEx(at, false, &window, nullptr);
     if (window == nullptr || !ImGui::IsWindowContentHoverable(window, 0)) return false; // covered by a dialog or menu
@@ -100,7 +101,7 @@ bool scroll_by_touch(ImVec2 at, float down) {
     if (window == nullptr) return in_menu; // a swipe in a menu does not choose an entry
     // Several moves may arrive before the next frame applies the first one.
     const float current_y = window->ScrollTarget.y < FLT_MAX ? window->ScrollTarget.y : window->Scroll.y;
-    ImGui::SetScrollY(window, std::clamp(current_y - down, 0.0F, window->ScrollMax.y));
+    ImGui::SetScrollY(window, std::clamp(current_y - delta_y, 0.0F, window->ScrollMax.y));
     return true;
 }
 
@@ -111,8 +112,8 @@ void watch_controls() {
 std::string focused_control(const render::Catalog& catalog) {
     const ImGuiContext& imgui = *ImGui::GetCurrentContext();
     if (!imgui.NavCursorVisible || imgui.NavId == 0) focused_label.clear();
-    const std::size_t mark = focused_label.find("##");
-    if (mark != 0) return focused_label.substr(0, mark);
+    const std::size_t id_start = focused_label.find("##");
+    if (id_start != 0) return focused_label.substr(0, id_start);
     // An icon-only button is named by its help text.
     const std::string key = "help." + focused_label.substr(std::min(focused_label.size(), std::size_t{3}));
     return catalog.contains(key) ? std::string(catalog.get(key)) : std::string();

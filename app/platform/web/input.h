@@ -16,12 +16,12 @@ namespace app {
 ImGuiKey key_of(std::string_view code);
 
 // Returns whether the program handles the wheel, or a vertical swipe, at this point. If not, the embedding page
-// scrolls. `down` gives the direction; 0 means either.
-bool consumes_scroll(const ViewState& view_state, ImVec2 at, float down);
+// scrolls. The sign of `delta_y` gives the direction, positive for down; 0 means either.
+bool consumes_scroll(const ViewState& view_state, ImVec2 at, float delta_y);
 
-// Scrolls the window at `at` by `down` pixels. Returns true if the movement has no other effect, which is always the
-// case in a menu, even if nothing scrolls.
-bool scroll_by_touch(ImVec2 at, float down);
+// Scrolls the window at `at` to follow a touch that moved down by `delta_y` pixels. Returns true if the movement has no
+// other effect, which is always the case in a menu, even if nothing scrolls.
+bool scroll_by_touch(ImVec2 at, float delta_y);
 
 // Call once. Makes Dear ImGui report the labels of its controls.
 void watch_controls();

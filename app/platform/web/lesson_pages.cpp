@@ -6,16 +6,16 @@
 
 extern "C" {
 
-// `path`: of a lesson; `language`: its code; `program`: the address of the lesson in the program. Returns the HTML,
-// which is valid until the next call.
-EMSCRIPTEN_KEEPALIVE const char* raftarium_lesson_page(const char* path, const char* language, const char* program) {
+// Returns the HTML page of the lesson file at `path`; the result is valid until the next call. `language` is a language
+// code, and `lesson_url` opens the lesson in the program.
+EMSCRIPTEN_KEEPALIVE const char* raftarium_lesson_page(const char* path, const char* language, const char* lesson_url) {
     static std::string page;
     page.clear();
     const app::OpenedFile opened = app::open_file(path);
     const auto languages = app::Languages::load("/assets");
     const auto* lesson = std::get_if<lesson::CompiledLesson>(&opened);
     if (lesson != nullptr && std::holds_alternative<app::Languages>(languages))
-        page = app::lesson_page(*lesson, std::get<app::Languages>(languages).get(language), program);
+        page = app::lesson_page(*lesson, std::get<app::Languages>(languages).get(language), lesson_url);
     return page.c_str();
 }
 

@@ -19,7 +19,7 @@ namespace {
 
 // Frames to draw after the last event, because Dear ImGui needs several until its layout is stable.
 constexpr int kFramesToSettle = 6;
-// Seconds. Even if nothing moves, the page draws occasionally.
+// The longest sleep, in seconds. Even if nothing moves, the page draws occasionally.
 constexpr double kMaxSleep = 60;
 constexpr double kTextCursorBlink = 0.2;
 // The maximum number of frames that are computed without painting while input is pending.
@@ -28,11 +28,11 @@ constexpr int kMaxUnpaintedFrames = 8;
 } // namespace
 
 std::variant<std::unique_ptr<Page>, std::string> Page::open(const StartupRequest& request) {
-    auto read = prepare_startup(request);
-    if (auto* error = std::get_if<std::string>(&read)) return std::move(*error);
-    auto& startup = std::get<Startup>(read);
+    auto prepared = prepare_startup(request);
+    if (auto* error = std::get_if<std::string>(&prepared)) return std::move(*error);
+    auto& startup = std::get<Startup>(prepared);
     startup.paint_png = paint_picture;
-    startup.start_film = film_in_page;
+    startup.film_writer_factory = film_in_page;
     startup.film_kinds = film_kinds_in_page;
     startup.open_desktop_dialog = script::open_file_dialog;
     startup.share = script::share;
@@ -88,20 +88,20 @@ void Page::update_page() {
     const Session& session = program_.session();
     const std::size_t step = program_.lesson() == nullptr ? 0 : program_.lesson()->step() + 1;
     const history::Identity& run = session.run().identity(0);
-    const bool same_run = std::exchange(run_, run) == run;
+    const bool same_run = std::exchange(run_identity_, run) == run;
     const std::string& language = program_.settings().language;
     const bool same_language = std::exchange(language_, language) == language;
     if (std::exchange(step_, step) != step || !same_run || !same_language) {
         const ShareLink link = step == 0 ? ShareLink() : program_.link();
         if (std::string parameters = link.lesson.empty() ? std::string() : link_parameters(link);
-            parameters != address_) {
-            script::set_location(address_ = std::move(parameters));
+            parameters != link_parameters_) {
+            script::set_location(link_parameters_ = std::move(parameters));
         }
     }
     // The address names a lesson or scenario only until the user changes the run. From then on a reload must open the
     // saved run instead.
-    const std::size_t inputs = session.run().inputs(session.position().branch).size();
-    if (std::exchange(input_count_, inputs) != inputs && same_run && step == 0) script::set_location({});
+    const std::size_t input_count = session.run().inputs(session.position().branch).size();
+    if (std::exchange(input_count_, input_count) != input_count && same_run && step == 0) script::set_location({});
 }
 
 void Page::announce_focus() {
@@ -126,12 +126,12 @@ void Page::announce_focus() {
 void Page::do_window_actions() {
     for (const WindowAction& action : program_.take_window_actions()) {
         std::visit(raft::Overloaded{[](ToggleFullScreen) { script::toggle_full_screen(); }, [](Quit) {},
-                                    [](const OpenAddress& open) { script::open_address(open.address); }},
+                                    [](const OpenUrl& open) { script::open_address(open.url); }},
                    action);
     }
 }
 
-void Page::draw(double since_last, double seconds, int width, int height, float scale) {
+void Page::draw(double since_last, double run_seconds, int width, int height, float scale) {
     for (int unpainted = 0;; ++unpainted) {
         ImGuiIO& io = ImGui::GetIO();
         io.DisplaySize = {static_cast<float>(width), static_cast<float>(height)};
@@ -145,14 +145,14 @@ void Page::draw(double since_last, double seconds, int width, int height, float 
         ImGui::GetStyle().TouchExtraPadding = {padding, padding};
         io.MouseDoubleClickMaxDist = touched ? 20 * scale : 6;
         ImGui::NewFrame();
-        program_.frame(seconds);
+        program_.frame(run_seconds);
         do_window_actions();
         if (!program_.has_pending_input() || unpainted == kMaxUnpaintedFrames) break;
         ImGui::EndFrame();
         for (ImTextureData* texture : ImGui::GetPlatformIO().Textures) {
             if (texture->Status != ImTextureStatus_OK) ImGui_ImplOpenGL3_UpdateTexture(texture);
         }
-        since_last = seconds = 0;
+        since_last = run_seconds = 0;
     }
     ImGui::Render();
     const render::Color background = program_.theme().background;
@@ -168,9 +168,9 @@ double Page::frame(double now, int width, int height, float scale) {
     width_ = width;
     height_ = height;
     scale_ = scale;
-    const double since_last = last_ == 0 ? 0 : now - last_;
+    const double since_last = last_frame_time_ == 0 ? 0 : now - last_frame_time_;
     double elapsed = since_last;
-    last_ = now;
+    last_frame_time_ = now;
     if (was_idle_) { // the run was paused, so this time does not advance it
         if (program_.idle(elapsed)) wake();
         elapsed = 0;
@@ -183,9 +183,9 @@ double Page::frame(double now, int width, int height, float scale) {
         update_page();
     }
     const bool continues = frames_left_ > 0 || program_.has_pending_input();
-    const double idle = continues ? 0 : std::min(program_.seconds_until_change(), kMaxSleep);
-    was_idle_ = idle > 0;
-    return typing ? std::min(idle, kTextCursorBlink) : idle;
+    const double idle_seconds = continues ? 0 : std::min(program_.seconds_until_change(), kMaxSleep);
+    was_idle_ = idle_seconds > 0;
+    return typing ? std::min(idle_seconds, kTextCursorBlink) : idle_seconds;
 }
 
 } // namespace app

@@ -21,9 +21,9 @@ class Page {
     Page& operator=(const Page&) = delete;
     ~Page();
 
-    // Draws a frame if anything has changed. `width` and `height` in pixels; `scale`: pixels of the canvas per pixel of
-    // an ordinary screen; `now` in seconds. Returns the number of seconds until the next call, if no event arrives
-    // before.
+    // Draws a frame if anything has changed. `now` is in seconds, `width` and `height` are in pixels, and `scale` is
+    // the number of canvas pixels per CSS pixel. Returns the number of seconds until the next call, unless an event
+    // arrives first.
     double frame(double now, int width, int height, float scale);
 
     // Call after every event, so that the next few frames are drawn.
@@ -39,15 +39,16 @@ class Page {
 
   private:
     explicit Page(Startup startup);
-    // `since_last`: seconds since the last frame; `seconds`: the part of them by which the run advances.
-    void draw(double since_last, double seconds, int width, int height, float scale);
+    // `since_last` is the time since the last frame, in seconds; `run_seconds` is the part of it by which the run
+    // advances.
+    void draw(double since_last, double run_seconds, int width, int height, float scale);
     void do_window_actions();
     void update_page();
     void announce_focus();
 
     Program program_;
     render::PaintFonts fonts_;
-    double last_ = 0;
+    double last_frame_time_ = 0;
     int frames_left_ = 0;
     int width_ = 0;
     int height_ = 0;
@@ -71,10 +72,10 @@ class Page {
     Focus focus_;
     bool awaits_answer_ = false;  // a question was asked in the last frame, and its answer is not computed yet
     std::size_t input_count_ = 0; // of the current branch
-    history::Identity run_;
+    history::Identity run_identity_;
     std::string language_;
-    std::size_t step_ = 0; // of the current lesson, counted from 1; 0: no lesson
-    std::string address_;  // the position in the lesson, as link parameters; empty without a lesson
+    std::size_t step_ = 0;        // of the current lesson, counted from 1; 0: no lesson
+    std::string link_parameters_; // the position in the lesson, as link parameters; empty without a lesson
 };
 
 } // namespace app

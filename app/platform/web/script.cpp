@@ -42,7 +42,7 @@ namespace app::script {
 namespace {
 
 // Whether the page has passed a text that open_copied() has not seen yet.
-bool pasted = false;
+bool has_pasted_text = false;
 
 void set_clipboard(ImGuiContext& context, std::string_view text) {
     ImVector<char>& buffer = context.ClipboardHandlerData;
@@ -54,11 +54,11 @@ void set_clipboard(ImGuiContext& context, std::string_view text) {
 
 void set_pasted_text(std::string_view text) {
     set_clipboard(*ImGui::GetCurrentContext(), text);
-    pasted = true;
+    has_pasted_text = true;
 }
 
 bool open_copied() {
-    if (std::exchange(pasted, false)) return false;
+    if (std::exchange(has_pasted_text, false)) return false;
     raftarium_read_clipboard();
     return true;
 }
@@ -70,7 +70,7 @@ void connect_clipboard() {
         raftarium_copy(text);
     };
     platform.Platform_GetClipboardTextFn = [](ImGuiContext* context) -> const char* {
-        pasted = false;
+        has_pasted_text = false;
         return context->ClipboardHandlerData.empty() ? "" : context->ClipboardHandlerData.Data;
     };
 }

@@ -42,8 +42,8 @@ EMSCRIPTEN_KEEPALIVE void raftarium_worlds(const char* path) {
 
 // Computes the fingerprint of one branch of a scenario at a time in milliseconds. Branch 0 is the scenario itself.
 EMSCRIPTEN_KEEPALIVE void raftarium_branch_fingerprint(const char* path, int branch, const char* at) {
-    auto read = app::load_scenario(path);
-    auto* scenario = std::get_if<file::Scenario>(&read);
+    auto loaded = app::load_scenario(path);
+    auto* scenario = std::get_if<file::Scenario>(&loaded);
     if (scenario == nullptr) return app::script::announce("is refused", {});
     scenario->current_branch = static_cast<std::size_t>(branch);
     const std::vector<sim::TimedInput> inputs = file::current_inputs(*scenario);

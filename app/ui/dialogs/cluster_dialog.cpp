@@ -34,22 +34,22 @@ void field_label(const Style& style, std::string_view key) {
 }
 
 // A number field with two buttons that change it by one step. A narrow dialog has no space for the buttons.
-bool number_field(const Style& style, ClusterForm& draft, ClusterField field, const char* id, bool invalid) {
+bool number_field(const Style& style, ClusterForm& form, ClusterField field, const char* id, bool invalid) {
     ImGui::SetNextItemWidth(style.em * kFieldWidth);
     ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, invalid ? std::max(1.0F, 0.09F * style.em) : 0);
     ImGui::PushStyleColor(ImGuiCol_Border, to_u32(style.theme.trouble_text));
     const std::string name = std::string("###") + id;
-    const bool entered = ImGui::InputText(name.c_str(), &draft.text(field),
+    const bool entered = ImGui::InputText(name.c_str(), &form.text(field),
                                           ImGuiInputTextFlags_EnterReturnsTrue | ImGuiInputTextFlags_AutoSelectAll);
     ImGui::PopStyleColor();
     ImGui::PopStyleVar();
     if (is_narrow(style)) return entered;
-    const ImVec2 side{ImGui::GetFrameHeight(), ImGui::GetFrameHeight()};
+    const ImVec2 button_size{ImGui::GetFrameHeight(), ImGui::GetFrameHeight()};
     ImGui::PushItemFlag(ImGuiItemFlags_ButtonRepeat, true);
     for (const int direction : {-1, 1}) {
         ImGui::SameLine(0, style.em * 0.25F);
         const std::string button = std::string(direction < 0 ? "−###less_" : "+###more_") + id;
-        if (ImGui::Button(button.c_str(), side)) step_field(draft, field, direction);
+        if (ImGui::Button(button.c_str(), button_size)) step_field(form, field, direction);
     }
     ImGui::PopItemFlag();
     return entered;
@@ -73,7 +73,7 @@ bool segment_button(const Style& style, const std::string& label, bool selected)
 
 // The digit keys also select a number, unless the user is typing in a field. Returns whether one of the buttons has the
 // keyboard focus.
-bool node_count_row(const Style& style, ClusterForm& draft, bool focus) {
+bool node_count_row(const Style& style, ClusterForm& form, bool focus) {
     bool focused = false;
     field_label(style, "setup.nodes");
     for (int nodes = 1; nodes <= static_cast<int>(raft::kMaxNodes); ++nodes) {
@@ -83,32 +83,32 @@ bool node_count_row(const Style& style, ClusterForm& draft, bool focus) {
         const auto keypad_digit = static_cast<ImGuiKey>(ImGuiKey_Keypad0 + nodes);
         const bool pressed = ImGui::IsKeyPressed(digit, false) || ImGui::IsKeyPressed(keypad_digit, false);
         const bool typed = pressed && !ImGui::GetIO().WantTextInput;
-        if (typed) draft.nodes = nodes;
-        if (typed || (focus && draft.nodes == nodes)) ImGui::SetKeyboardFocusHere();
+        if (typed) form.nodes = nodes;
+        if (typed || (focus && form.nodes == nodes)) ImGui::SetKeyboardFocusHere();
         const std::string name = std::to_string(nodes);
-        if (segment_button(style, name + "###nodes_" + name, draft.nodes == nodes)) draft.nodes = nodes;
+        if (segment_button(style, name + "###nodes_" + name, form.nodes == nodes)) form.nodes = nodes;
         focused |= ImGui::IsItemFocused();
     }
     return focused;
 }
 
 // Selects the number of initial members. The other nodes are up, but cannot vote until they join.
-void members_row(const Style& style, ClusterForm& draft) {
-    if (draft.nodes < 2) return;
+void members_row(const Style& style, ClusterForm& form) {
+    if (form.nodes < 2) return;
     field_label(style, "setup.members");
-    const int selected = initial_members(draft);
-    for (int members = 1; members <= draft.nodes; ++members) {
+    const int selected = initial_members(form);
+    for (int members = 1; members <= form.nodes; ++members) {
         if (members > 1) ImGui::SameLine(0, style.em * 0.25F);
         if (ImGui::GetContentRegionAvail().x < button_width(style, "9")) ImGui::NewLine();
         const std::string name = std::to_string(members);
         // 0 means all nodes, even if the number of nodes changes later.
         if (segment_button(style, name + "###members_" + name, selected == members))
-            draft.members = members == draft.nodes ? 0 : members;
+            form.members = members == form.nodes ? 0 : members;
     }
     const std::string suffix(style.text("setup.members_unit"));
     const float used = ImGui::GetItemRectMax().x - ImGui::GetCursorScreenPos().x + style.em * 0.5F;
     const bool fits = used + ImGui::CalcTextSize(suffix.c_str()).x <= ImGui::GetContentRegionAvail().x;
-    if (selected < draft.nodes && fits) unit_label(style, suffix);
+    if (selected < form.nodes && fits) unit_label(style, suffix);
 }
 
 // The buttons of one field, wrapped onto as many lines as necessary.
@@ -130,12 +130,12 @@ class SegmentGroup {
     bool first_ = true;
 };
 
-void preset_row(const Style& style, ClusterForm& draft) {
+void preset_row(const Style& style, ClusterForm& form) {
     SegmentGroup presets(style, "setup.like");
     for (const ClusterPreset& preset : kClusterPresets) {
         const std::string key = "setup.like_" + std::string(preset.id);
-        if (presets.add(style.imgui_label(key, "like_" + std::string(preset.id)), matches_preset(draft, preset))) {
-            apply_preset(draft, preset);
+        if (presets.add(style.imgui_label(key, "like_" + std::string(preset.id)), matches_preset(form, preset))) {
+            apply_preset(form, preset);
         }
         item_tooltip(style, style.text(key + ".source"));
     }
@@ -163,21 +163,21 @@ void keep_leases_safe(raft::RuleSet& extensions, raft::Rule changed) {
 }
 
 // Toggles the extensions to Figure 2, individually or all at once.
-void extensions_row(const Style& style, ClusterForm& draft) {
+void extensions_row(const Style& style, ClusterForm& form) {
     SegmentGroup segments(style, "box.additions");
     raft::RuleSet all;
     for (const raft::RuleInfo& rule : raft::kExtensions) {
         all.insert(rule.rule);
-        const bool selected = draft.extensions.contains(rule.rule);
+        const bool selected = form.extensions.contains(rule.rule);
         if (segments.add(style.imgui_label("setup." + std::string(rule.id), rule.id), selected)) {
-            selected ? draft.extensions.erase(rule.rule) : draft.extensions.insert(rule.rule);
-            keep_leases_safe(draft.extensions, rule.rule);
+            selected ? form.extensions.erase(rule.rule) : form.extensions.insert(rule.rule);
+            keep_leases_safe(form.extensions, rule.rule);
         }
         item_tooltip(style, style.text("rule." + std::string(rule.id) + ".says"));
     }
-    const bool has_all = draft.extensions == all;
+    const bool has_all = form.extensions == all;
     if (segments.add(style.imgui_label("setup.all_additions", "all_additions"), has_all)) {
-        draft.extensions = has_all ? raft::RuleSet() : all;
+        form.extensions = has_all ? raft::RuleSet() : all;
     }
 }
 
@@ -197,16 +197,16 @@ void ClusterDialog::init(const PanelContext& context, Dialog dialog) {
     focus_requested_ = true;
     if (dialog == Dialog::Timing) {
         base_config_ = context.world.config;
-        draft_ = cluster_form_of({.config = base_config_});
+        form_ = cluster_form_of({.config = base_config_});
     } else {
         base_config_ = {};
-        draft_ = new_cluster_;
-        roll_seed(draft_);
+        form_ = last_cluster_form_;
+        randomize_seed(form_);
     }
 }
 
 std::variant<Cluster, ClusterFormProblem> ClusterDialog::parse() const {
-    return open_dialog_ == Dialog::Timing ? read_timing(draft_, base_config_) : read_cluster_form(draft_, base_config_);
+    return open_dialog_ == Dialog::Timing ? read_timing(form_, base_config_) : read_cluster_form(form_, base_config_);
 }
 
 bool ClusterDialog::draw_fields(const Style& style) {
@@ -214,7 +214,7 @@ bool ClusterDialog::draw_fields(const Style& style) {
     const auto* problem = std::get_if<ClusterFormProblem>(&before);
     bool entered = false;
     const auto field = [&](ClusterField form_field, const char* id) {
-        entered |= number_field(style, draft_, form_field, id, problem != nullptr && problem->field == form_field);
+        entered |= number_field(style, form_, form_field, id, problem != nullptr && problem->field == form_field);
     };
     const auto range = [&](std::string_view key, ClusterField min_field, ClusterField max_field, const char* min_id,
                            const char* max_id) {
@@ -234,8 +234,8 @@ bool ClusterDialog::draw_fields(const Style& style) {
     const bool focus = std::exchange(focus_requested_, false);
     choice_focused_ = false;
     if (open_dialog_ == Dialog::NewCluster) {
-        choice_focused_ = node_count_row(style, draft_, focus);
-        preset_row(style, draft_);
+        choice_focused_ = node_count_row(style, form_, focus);
+        preset_row(style, form_);
     } else if (focus) {
         ImGui::SetKeyboardFocusHere();
     }
@@ -254,19 +254,19 @@ bool ClusterDialog::draw_fields(const Style& style) {
     field_label(style, "setup.loss");
     field(ClusterField::Loss, "loss");
     unit_label(style, "%");
-    two_choice_row(style, "setup.replicate", draft_.replicate, "with_heartbeat", raft::Replicate::Heartbeat, "at_once",
+    two_choice_row(style, "setup.replicate", form_.replicate, "with_heartbeat", raft::Replicate::Heartbeat, "at_once",
                    raft::Replicate::AtOnce);
-    two_choice_row(style, "setup.back_up", draft_.back_up, "back_up_by_one", raft::BackUp::ByOne, "back_up_by_term",
+    two_choice_row(style, "setup.back_up", form_.back_up, "back_up_by_one", raft::BackUp::ByOne, "back_up_by_term",
                    raft::BackUp::ByTerm);
     snapshots();
     field_label(style, "setup.snapshot_parts");
     field(ClusterField::SnapshotParts, "snapshot_parts");
-    members_row(style, draft_);
-    extensions_row(style, draft_);
+    members_row(style, form_);
+    extensions_row(style, form_);
     field_label(style, "setup.seed");
     field(ClusterField::Seed, "seed");
     ImGui::SameLine(0, style.em * 0.5F);
-    if (ImGui::Button(style.imgui_label("setup.roll", "roll").c_str())) roll_seed(draft_);
+    if (ImGui::Button(style.imgui_label("setup.roll", "roll").c_str())) randomize_seed(form_);
     return entered;
 }
 
@@ -291,7 +291,7 @@ void ClusterDialog::show(const Style& style, const PanelContext& context, Dialog
     cancel_button(style, actions);
 
     // Messages go below the buttons, so that the buttons do not move.
-    if (is_new && draft_.extensions.contains(raft::Rule::ReadByLease)) {
+    if (is_new && form_.extensions.contains(raft::Rule::ReadByLease)) {
         const TextStyle text_style(style, kSmall);
         text_wrapped(style.text("setup.lease_needs"), style.theme.muted_text);
     }
@@ -312,7 +312,7 @@ void ClusterDialog::show(const Style& style, const PanelContext& context, Dialog
     if (cluster != nullptr && (pressed || entered)) {
         actions.emplace_back(ShowDialog{Dialog::None});
         if (is_new) {
-            new_cluster_ = draft_;
+            last_cluster_form_ = form_;
             actions.emplace_back(CreateCluster{cluster->config, cluster->loss_percent});
         } else {
             actions.emplace_back(ApplyInputs({sim::SetTiming{cluster->config.timing},

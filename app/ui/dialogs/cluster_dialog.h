@@ -24,8 +24,8 @@ class ClusterDialog {
 
     Dialog open_dialog_ = Dialog::None;
     sim::Config base_config_; // the settings without a field in the dialog
-    ClusterForm draft_;
-    ClusterForm new_cluster_ = cluster_form_of({}); // the form of the most recently started cluster
+    ClusterForm form_;
+    ClusterForm last_cluster_form_ = cluster_form_of({}); // the form of the most recently started cluster
     bool focus_requested_ = false;
     bool choice_focused_ = false; // one of the node count buttons has the keyboard focus
 };

@@ -33,8 +33,9 @@ bool is_listed(const std::filesystem::path& path, Dialog dialog) {
 
 // Adds the extension .json, so that the Open dialog lists the file.
 std::string with_extension(Dialog dialog, const std::string& path) {
-    const bool complete = dialog != Dialog::Save || path.empty() || std::filesystem::path(path).extension() == ".json";
-    return complete ? path : path + ".json";
+    const bool is_complete =
+        dialog != Dialog::Save || path.empty() || std::filesystem::path(path).extension() == ".json";
+    return is_complete ? path : path + ".json";
 }
 
 } // namespace
@@ -76,7 +77,7 @@ void FileDialog::read_folder() {
     if (folder.empty()) folder = std::filesystem::current_path(error);
     folder_ = folder;
     items_.clear();
-    each_entry(folder, [&](const std::filesystem::directory_entry& entry) {
+    for_each_entry(folder, [&](const std::filesystem::directory_entry& entry) {
         const std::string name = entry.path().filename().string();
         std::error_code ignored_error;
         const bool is_folder = entry.is_directory(ignored_error);

@@ -15,7 +15,7 @@ namespace app {
 struct FileDialogLabels {
     std::string_view title;
     std::string_view button;
-    std::string_view kind; // name of the accepted file type
+    std::string_view file_type_name; // name of the accepted file type
 };
 const FileDialogLabels* file_dialog_labels(Dialog dialog);
 

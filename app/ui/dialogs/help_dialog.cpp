@@ -29,8 +29,7 @@ void touch_gestures(const Style& style) {
     }
 }
 
-// The page that illustrates each mouse gesture.
-// Draws at ImGui's cursor, in the available width.
+// Draws the page that illustrates each mouse gesture, at ImGui's cursor and in the available width.
 void gestures_page(const Style& style) {
     if (style.touch_size > 0) return touch_gestures(style);
     const TextStyle text_style(style, kSmall);
@@ -79,8 +78,8 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 14> kLessonB
 const LibraryLesson* lesson_of(const Term& term, const LessonLibrary& lessons) {
     const auto* found = std::ranges::find(kLessonByTerm, term.id, &decltype(kLessonByTerm)::value_type::first);
     if (found == kLessonByTerm.end()) return nullptr;
-    const auto offered = std::ranges::find(lessons.lessons(), found->second, &LibraryLesson::name);
-    return offered == lessons.lessons().end() ? nullptr : &*offered;
+    const auto lesson = std::ranges::find(lessons.lessons(), found->second, &LibraryLesson::name);
+    return lesson == lessons.lessons().end() ? nullptr : &*lesson;
 }
 
 void glossary_entry(const Style& style, const Term& term, const LibraryLesson* lesson, Actions& actions) {
@@ -111,7 +110,7 @@ void glossary_entry(const Style& style, const Term& term, const LibraryLesson* l
 // The page that lists each term with its definition and the lesson that shows it best.
 void glossary_page(const Style& style, const LessonLibrary& lessons, Actions& actions) {
     const Glossary terms(style.catalog);
-    const std::size_t columns = dialog_columns(style, 20, 3); // read downwards
+    const std::size_t columns = dialog_columns(style, 20, 3); // filled column by column
     const std::size_t rows = (terms.all().size() + columns - 1) / columns;
     const TextStyle text_style(style, 0.9F * kSmall);
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {style.em * 0.4F, style.em * 0.1F});
@@ -134,7 +133,7 @@ void help_heading(const Style& style, std::string_view key) {
 
 void keys_page(const Style& style) {
     const std::vector<const CommandInfo*> commands = help_rows();
-    // Use several columns, read downwards, so that all rows fit in a small window.
+    // Use several columns, filled one after another, so that all rows fit in a small window.
     const std::size_t columns = dialog_columns(style, 20, 3);
     const std::size_t rows = (commands.size() + columns - 1) / columns;
     // Applies to the whole table, because ImGui also reads the padding at the start of each row.
@@ -354,8 +353,8 @@ void page_tabs(const Style& style, HelpPage current, Actions& actions) {
         const TextStyle title(style, kTitle, render::Weight::Bold);
         const ImVec2 corner = ImGui::GetCursorStartPos();
         const float left = corner.x + text_width(style.text("help.title")) + style.em;
-        const float close = ImGui::GetWindowWidth() - style.touch_size - style.em * 2;
-        if (left + total_width + 2 * count * padding.x <= close) ImGui::SetCursorPos({left, corner.y});
+        const float close_button_x = ImGui::GetWindowWidth() - style.touch_size - style.em * 2;
+        if (left + total_width + 2 * count * padding.x <= close_button_x) ImGui::SetCursorPos({left, corner.y});
     }
     const float spare_width = ImGui::GetContentRegionAvail().x - total_width;
     ImGui::PushStyleVar(ImGuiStyleVar_FramePadding,
@@ -396,8 +395,8 @@ void draw_help_window(const Style& style, HelpPage page, const LessonLibrary& le
     page_tabs(style, page, actions);
     {
         const DialogBody body(style);
-        int& last = *ImGui::GetStateStorage()->GetIntRef(ImGui::GetID("page"));
-        if (std::exchange(last, static_cast<int>(page)) != static_cast<int>(page)) ImGui::SetScrollY(0);
+        int& previous_page = *ImGui::GetStateStorage()->GetIntRef(ImGui::GetID("page"));
+        if (std::exchange(previous_page, static_cast<int>(page)) != static_cast<int>(page)) ImGui::SetScrollY(0);
         switch (page) {
             case HelpPage::Keys: keys_page(style); break;
             case HelpPage::Mouse: gestures_page(style); break;

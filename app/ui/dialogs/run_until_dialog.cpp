@@ -39,8 +39,8 @@ void RunUntilDialog::radio_button(const Style& style, Choice choice, const char*
     ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, std::max(1.0F, 0.09F * style.em));
     // The border makes the circle visible while it is not selected.
     ImGui::PushStyleColor(ImGuiCol_Border, to_u32(style.theme.muted_text));
-    if (just_opened_ && draft_.choice == choice) ImGui::SetKeyboardFocusHere();
-    if (ImGui::RadioButton(label.c_str(), draft_.choice == choice)) draft_.choice = choice;
+    if (just_opened_ && form_.choice == choice) ImGui::SetKeyboardFocusHere();
+    if (ImGui::RadioButton(label.c_str(), form_.choice == choice)) form_.choice = choice;
     choice_focused_ |= ImGui::IsItemFocused();
     ImGui::PopStyleColor();
     ImGui::PopStyleVar();
@@ -53,14 +53,14 @@ bool RunUntilDialog::number_field(const Style& style, std::string& text, Choice 
     ImGui::SetNextItemWidth(style.em * kNumberFieldWidth);
     const bool entered = ImGui::InputText((std::string("###") + id).c_str(), &text,
                                           ImGuiInputTextFlags_EnterReturnsTrue | ImGuiInputTextFlags_AutoSelectAll);
-    if (ImGui::IsItemActive()) draft_.choice = choice;
+    if (ImGui::IsItemActive()) form_.choice = choice;
     return entered;
 }
 
 bool RunUntilDialog::custom_condition(const Style& style) {
     ImGui::SetNextItemWidth(-1);
-    const bool entered = ImGui::InputText("###condition", &draft_.custom, ImGuiInputTextFlags_EnterReturnsTrue);
-    if (ImGui::IsItemActive()) draft_.choice = Choice::Custom;
+    const bool entered = ImGui::InputText("###condition", &form_.custom, ImGuiInputTextFlags_EnterReturnsTrue);
+    if (ImGui::IsItemActive()) form_.choice = Choice::Custom;
     const TextStyle text_style(style, kSmall);
     ImGui::AlignTextToFramePadding();
     text_colored(style.text("until.examples"), style.theme.muted_text);
@@ -70,8 +70,8 @@ bool RunUntilDialog::custom_condition(const Style& style) {
         ImGui::SameLine(0, style.em * 0.3F);
         if (ImGui::GetContentRegionAvail().x < width) ImGui::NewLine();
         if (!flat_button(style, label.c_str())) continue;
-        draft_.custom = example.condition;
-        draft_.choice = Choice::Custom;
+        form_.custom = example.condition;
+        form_.choice = Choice::Custom;
     }
     return entered;
 }
@@ -84,18 +84,18 @@ void RunUntilDialog::show(const Style& style, const PanelContext& context, Actio
     {
         const DialogBody body(style);
         radio_button(style, Choice::HasLeader, "somebody_leads");
-        radio_button(style, Choice::NobodyLeads, "nobody_leads");
+        radio_button(style, Choice::NoLeader, "nobody_leads");
         radio_button(style, Choice::Committed, "committed");
-        entered |= number_field(style, draft_.entry, Choice::Committed, "entry");
+        entered |= number_field(style, form_.entry, Choice::Committed, "entry");
         radio_button(style, Choice::Value, "value_everywhere");
-        entered |= number_field(style, draft_.value, Choice::Value, "value");
-        radio_button(style, Choice::Broken, "broken");
+        entered |= number_field(style, form_.value, Choice::Value, "value");
+        radio_button(style, Choice::PropertyViolated, "broken");
         radio_button(style, Choice::Custom, "own");
         entered |= custom_condition(style);
     }
     ImGui::Dummy({0, style.em * 0.2F});
 
-    const auto result = read_run_until_form(draft_, context.world.node_count());
+    const auto result = read_run_until_form(form_, context.world.node_count());
     const auto* target = std::get_if<SearchTarget>(&result);
     if (target == nullptr) {
         text_wrapped(text_of(std::get<Notice>(result), style.catalog), style.theme.trouble_text);

@@ -22,7 +22,7 @@ class RunUntilDialog {
     bool number_field(const Style& style, std::string& text, Choice choice, const char* id);
     bool custom_condition(const Style& style);
 
-    RunUntilForm draft_;
+    RunUntilForm form_;
     bool open_ = false;
     bool just_opened_ = false;    // in this frame
     bool choice_focused_ = false; // a radio button has the keyboard focus

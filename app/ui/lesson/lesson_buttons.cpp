@@ -32,13 +32,13 @@ struct RowButton {
 };
 
 bool row_button(const Style& style, const RowButton& button) {
-    const auto& [id, text, extent, arrow, primary, enabled] = button;
+    const auto& [id, text, button_size, arrow, primary, enabled] = button;
     const render::Theme& theme = style.theme;
     ImGui::BeginDisabled(!enabled);
     ImGui::PushStyleColor(ImGuiCol_Button, to_u32(primary ? theme.text : theme.sunken));
     ImGui::PushStyleColor(ImGuiCol_ButtonHovered, to_u32(primary ? theme.muted_text : theme.border));
     ImGui::PushStyleColor(ImGuiCol_ButtonActive, to_u32(primary ? theme.muted_text : theme.border));
-    const bool pressed = ImGui::Button(id, extent);
+    const bool pressed = ImGui::Button(id, button_size);
     ImGui::PopStyleColor(3);
     const ImU32 color = ImGui::GetColorU32(to_vec4(primary ? theme.surface : theme.text));
     ImGui::EndDisabled();
@@ -47,20 +47,20 @@ bool row_button(const Style& style, const RowButton& button) {
     const ImVec2 min = ImGui::GetItemRectMin();
     const ImVec2 max = ImGui::GetItemRectMax();
     const float middle = (min.y + max.y) / 2;
-    const float size = arrow == Arrow::None ? 0 : style.em * 0.5F;
+    const float arrow_size = arrow == Arrow::None ? 0 : style.em * 0.5F;
     const float gap = arrow == Arrow::None ? 0 : style.em * 0.5F;
-    const float left = (min.x + max.x - text_width(text) - size - gap) / 2;
-    const float text_x = std::round(arrow == Arrow::Before ? left + size + gap : left);
-    const float tip = arrow == Arrow::Before ? left : left + text_width(text) + gap + size;
-    const float back = arrow == Arrow::Before ? left + size : tip - size;
+    const float left = (min.x + max.x - text_width(text) - arrow_size - gap) / 2;
+    const float text_x = std::round(arrow == Arrow::Before ? left + arrow_size + gap : left);
+    const float tip_x = arrow == Arrow::Before ? left : left + text_width(text) + gap + arrow_size;
+    const float base_x = arrow == Arrow::Before ? left + arrow_size : tip_x - arrow_size;
     ImDrawList& draw = *ImGui::GetWindowDrawList();
     draw.AddText({text_x, std::round(middle - ImGui::GetTextLineHeight() / 2)}, color, text.data(),
                  text.data() + text.size());
     if (arrow == Arrow::None) return pressed;
-    const ImVec2 above{back, middle - size * 0.6F};
-    const ImVec2 below{back, middle + size * 0.6F};
+    const ImVec2 above{base_x, middle - arrow_size * 0.6F};
+    const ImVec2 below{base_x, middle + arrow_size * 0.6F};
     // ImGui smooths the edges only of triangles whose corners are in clockwise order.
-    draw.AddTriangleFilled(arrow == Arrow::Before ? below : above, {tip, middle},
+    draw.AddTriangleFilled(arrow == Arrow::Before ? below : above, {tip_x, middle},
                            arrow == Arrow::Before ? above : below, color);
     return pressed;
 }
@@ -82,14 +82,14 @@ bool is_finished(const LessonPlayer& lesson) {
 }
 
 // Returns the width left for the dots at the end of a lesson if the Explore button is beside the other buttons.
-float dots_beside_explore(const Style& style, const LessonButtonsPlan& plan, float row_width) {
+float dots_width_beside_explore(const Style& style, const LessonButtonsPlan& plan, float row_width) {
     return row_width - plan.total_width() - plan.gap - row_button_width(style, "lesson.explore") - style.em;
 }
 
 // On a phone the Explore button replaces Next, which has no use on the last step.
 bool explore_instead_of_next(const Style& style, const PanelContext& context, const LessonButtonsPlan& plan,
                              float row_width) {
-    return is_finished(*context.lesson) && dots_beside_explore(style, plan, row_width) < kMinDotsWidth * style.em;
+    return is_finished(*context.lesson) && dots_width_beside_explore(style, plan, row_width) < kMinDotsWidth * style.em;
 }
 
 // Returns the width of the rightmost button.
@@ -101,15 +101,15 @@ float last_button_width(const Style& style, const PanelContext& context, const L
 
 // Draws the button that opens a cluster without a lesson, with a hint if it fits. `right` is the button's right edge.
 void open_cluster_button(const Style& style, float right, float height, const render::Rect& row, Actions& actions) {
-    const float button = row_button_width(style, "lesson.open_cluster");
-    ImGui::SetCursorScreenPos({right - button, row.y});
+    const float width = row_button_width(style, "lesson.open_cluster");
+    ImGui::SetCursorScreenPos({right - width, row.y});
     if (row_button(style,
-                   {.id = "###open_cluster", .text = style.text("lesson.open_cluster"), .size = {button, height}})) {
+                   {.id = "###open_cluster", .text = style.text("lesson.open_cluster"), .size = {width, height}})) {
         actions.emplace_back(CreateCluster{});
     }
     const std::string_view text = style.text("lesson.live");
     const TextStyle text_style(style, kSmall);
-    const float left = right - button - style.em * 0.8F - text_width(text);
+    const float left = right - width - style.em * 0.8F - text_width(text);
     if (left < row.x + style.em * kDotsWidthAtStart) return;
     ImGui::SetCursorScreenPos({left, std::round(row.center().y - ImGui::GetTextLineHeight() / 2)});
     text_colored(text, style.theme.muted_text);
@@ -137,7 +137,8 @@ float width_for_dots(const Style& style, const PanelContext& context, const Less
     float max_width = row_width - plan.back_width - plan.gap - last_width - style.em * 2;
     if (offer == ClusterOffer::BesideBack) max_width = std::min(max_width, style.em * kDotsWidthAtStart);
     if (is_finished(*context.lesson) && !explore_instead_of_next(style, context, plan, row_width))
-        max_width = std::min({max_width, style.em * kDotsWidthAtEnd, dots_beside_explore(style, plan, row_width)});
+        max_width =
+            std::min({max_width, style.em * kDotsWidthAtEnd, dots_width_beside_explore(style, plan, row_width)});
     return max_width;
 }
 
@@ -195,9 +196,9 @@ void lesson_buttons(const Style& style, const PanelContext& context, const Lesso
     item_tooltip(style, style.text(asking ? "help.lesson_skip" : "help.lesson_continue"));
     if (!finished) return;
 
-    const float explore = row_button_width(style, "lesson.explore");
-    x -= plan.gap + explore;
-    explore_button(style, {x, row.y, explore, plan.height}, focus, actions);
+    const float explore_width = row_button_width(style, "lesson.explore");
+    x -= plan.gap + explore_width;
+    explore_button(style, {x, row.y, explore_width, plan.height}, focus, actions);
     const LibraryLesson* next_lesson = context.lessons.after(context.lesson_name);
     if (next_lesson == nullptr) return;
     const std::string text = style.catalog.fill(
@@ -214,8 +215,8 @@ void lesson_buttons(const Style& style, const PanelContext& context, const Lesso
 
 void exploring_row(const Style& style, const LessonButtonsPlan& plan, const render::Rect& row, bool focus,
                    Actions& actions) {
-    const float button = row.right() - plan.total_width();
-    ImGui::SetCursorScreenPos({button, row.y});
+    const float button_x = row.right() - plan.total_width();
+    ImGui::SetCursorScreenPos({button_x, row.y});
     if (focus) ImGui::SetKeyboardFocusHere();
     if (row_button(style, {.id = "###lesson_return",
                            .text = style.text("lesson.return"),
@@ -230,7 +231,7 @@ void exploring_row(const Style& style, const LessonButtonsPlan& plan, const rend
         text_colored(style.text("lesson.taken_over"), style.theme.text);
     }
     ImGui::SameLine(0, style.em * 0.6F);
-    const float available_width = button - style.em - ImGui::GetCursorScreenPos().x;
+    const float available_width = button_x - style.em - ImGui::GetCursorScreenPos().x;
     // Omit the hint if only one or two words of it would fit.
     constexpr float kMinHintWidth = 12; // em
     const std::string_view hint = style.text("lesson.taken_over_hint");

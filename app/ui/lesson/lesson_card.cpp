@@ -51,7 +51,7 @@ constexpr std::array kTextSizes{TextSize{kHugeText, 0.24F},
                                 TextSize{0.55F, 0.42F},
                                 TextSize{0.48F, kMaxHeightFractionForLargeText}};
 
-// The smallest text size. In presentation mode the text does not shrink; the card grows instead.
+// Returns the smallest text size. In presentation mode the text does not shrink below normal; the card grows instead.
 float min_text_size(const Style& style) {
     if (style.touch_size > 0) return kSmallText; // a phone's text is small already
     return style.presenting ? kNormalText : kTextSizes.back().em;
@@ -61,7 +61,7 @@ float card_width(const Style& style, float window_width) {
     return std::round(std::min(window_width - style.em * 1.6F, style.em * kMaxCardWidth));
 }
 
-// A question is never smaller than the answers below it.
+// On a touch screen, enlarges a question so that its text is not smaller than that of its choices.
 float text_size_of(const Style& style, const CardBody& body, float size) {
     return style.touch_size > 0 && !body.choices.empty() ? std::max(size, kNormalText) : size;
 }
@@ -80,8 +80,8 @@ float choice_width(const Style& style, std::string_view text) {
     return std::max(style.em * 4, text_width(text) + std::round(style.em * kDigitSize) + style.em * 1.9F);
 }
 
-// The positions of the choice buttons, followed by that of the remark that choices can also be clicked on the stage.
-// They fill rows from left to right.
+// The positions of the choice buttons, which fill rows from left to right. The last position is for the hint that
+// choices can also be clicked on the stage, if there is one.
 struct ChoiceLayout {
     std::vector<ImVec2> positions;
     float height = 0;
@@ -103,13 +103,13 @@ ChoiceLayout layout_choices(const Style& style, const CardBody& body, float widt
     };
     for (const std::string& choice : body.choices)
         add_item(choice_width(style, choice));
-    if (body.on_stage) add_item(text_width(style.text("lesson.on_stage")) + style.em * kChoiceGap);
+    if (body.has_stage_choices) add_item(text_width(style.text("lesson.on_stage")) + style.em * kChoiceGap);
     layout.height = y + ImGui::GetFrameHeight();
     return layout;
 }
 
-// Computes the positions of all parts from top to bottom. Without `body`, the card has only the row of buttons.
-LessonCardPlan layout_card(const Style& style, float window_width, std::optional<float> body) {
+// Computes the positions of all parts from top to bottom. Without `text_height`, the card has only the row of buttons.
+LessonCardPlan layout_card(const Style& style, float window_width, std::optional<float> text_height) {
     const float em = style.em;
     const float width = card_width(style, window_width);
     LessonCardPlan plan{.card = {std::round((window_width - width) / 2), std::round(em * kMarginTop), width, 0},
@@ -117,10 +117,10 @@ LessonCardPlan layout_card(const Style& style, float window_width, std::optional
     const float left = plan.card.x + std::round(em * kPaddingX);
     const float inner = width - 2 * std::round(em * kPaddingX);
     float y = plan.card.y + std::round(em * kPaddingY);
-    if (body) {
+    if (text_height) {
         const TextStyle text_style(style, kSmall);
         plan.chapter = {left, y, inner, ImGui::GetTextLineHeight()};
-        plan.text = {left, plan.chapter.bottom() + std::round(em * kRowGap / 2), inner, *body};
+        plan.text = {left, plan.chapter.bottom() + std::round(em * kRowGap / 2), inner, *text_height};
         y = plan.text.bottom() + std::round(em * kRowGap / 2);
     }
     plan.row = {left, y, inner, plan.buttons.height};
@@ -129,8 +129,8 @@ LessonCardPlan layout_card(const Style& style, float window_width, std::optional
     return plan;
 }
 
-float body_height(const Style& style, const CardBody& body, float min_size, float width) {
-    const float size = text_size_of(style, body, min_size);
+float body_height(const Style& style, const CardBody& body, float requested_size, float width) {
+    const float size = text_size_of(style, body, requested_size);
     float height = 0;
     for (const CardParagraph& paragraph : body.paragraphs) {
         if (height > 0) height += style.em * kParagraphGap;
@@ -184,7 +184,7 @@ void chapter_row(const Style& style, const PanelContext& context, float width) {
         ImGui::SetCursorScreenPos({std::round(corner.x + width - text_width(text)), corner.y});
         text_colored(text, style.theme.muted_text);
     };
-    if (lesson.asks() && std::isfinite(context.seconds_to_answer)) {
+    if (lesson.is_asking() && std::isfinite(context.seconds_to_answer)) {
         const std::string seconds = std::to_string(std::lround(std::ceil(context.seconds_to_answer)));
         draw_right_aligned(style.catalog.fill("lesson.waits_for_answer", {{"seconds", seconds}}));
     }
@@ -234,37 +234,37 @@ void step_dots(const Style& style, const LessonPlayer& lesson, ImVec2 size, Acti
 bool choice_button(const Style& style, std::size_t number, const std::string& text) {
     const std::string digit = std::to_string(number);
     const float em = style.em;
-    const float cap = std::round(em * kDigitSize);
+    const float key_cap_size = std::round(em * kDigitSize);
     const float width = choice_width(style, text);
     const bool pressed = ImGui::Button(("###choice" + digit).c_str(), {width, 0});
     const ImVec2 min = ImGui::GetItemRectMin();
     const float middle = std::round((min.y + ImGui::GetItemRectMax().y) / 2);
-    const float left = std::round(min.x + (width - text_width(text) - cap - em * 0.5F) / 2);
+    const float left = std::round(min.x + (width - text_width(text) - key_cap_size - em * 0.5F) / 2);
     ImDrawList& draw = *ImGui::GetWindowDrawList();
-    draw.AddText({left + cap + em * 0.5F, std::round(middle - ImGui::GetTextLineHeight() / 2)},
+    draw.AddText({left + key_cap_size + em * 0.5F, std::round(middle - ImGui::GetTextLineHeight() / 2)},
                  to_u32(style.theme.text), text.c_str());
-    draw.AddRectFilled({left, middle - cap / 2}, {left + cap, middle + cap / 2}, to_u32(style.theme.surface),
-                       em * 0.3F);
+    draw.AddRectFilled({left, middle - key_cap_size / 2}, {left + key_cap_size, middle + key_cap_size / 2},
+                       to_u32(style.theme.surface), em * 0.3F);
     const TextStyle text_style(style, kSmall, render::Weight::SemiBold);
-    draw.AddText(
-        {std::round(left + (cap - text_width(digit)) / 2), std::round(middle - ImGui::GetTextLineHeight() / 2)},
-        to_u32(style.theme.text), digit.c_str());
+    draw.AddText({std::round(left + (key_cap_size - text_width(digit)) / 2),
+                  std::round(middle - ImGui::GetTextLineHeight() / 2)},
+                 to_u32(style.theme.text), digit.c_str());
     return pressed;
 }
 
 void choice_buttons(const Style& style, const CardBody& body, float width, bool focus, Actions& actions) {
     const ImVec2 corner = ImGui::GetCursorPos();
     const ChoiceLayout layout = layout_choices(style, body, width);
-    const auto go_to = [&](std::size_t i) {
+    const auto move_cursor_to = [&](std::size_t i) {
         ImGui::SetCursorPos({corner.x + layout.positions[i].x, corner.y + layout.positions[i].y});
     };
     for (std::size_t i = 0; i < body.choices.size(); ++i) {
-        go_to(i);
+        move_cursor_to(i);
         if (focus && i == 0) ImGui::SetKeyboardFocusHere();
         if (choice_button(style, i + 1, body.choices[i])) actions.emplace_back(ChooseAnswer{i});
     }
-    if (!body.on_stage) return;
-    go_to(body.choices.size());
+    if (!body.has_stage_choices) return;
+    move_cursor_to(body.choices.size());
     ImGui::SetCursorPosX(ImGui::GetCursorPosX() + style.em * kChoiceGap);
     ImGui::AlignTextToFramePadding();
     text_colored(style.text("lesson.on_stage"), style.theme.muted_text);

@@ -16,9 +16,10 @@ namespace {
 // Menu items that select the messages that the timeline shows.
 void message_filter_items(const Style& style, const PanelContext& context, std::optional<raft::NodeId> node,
                           Actions& actions) {
-    const render::MessageFilter& messages = context.view_state.messages;
-    if (ImGui::MenuItem(style.imgui_label("menu.heartbeats", "heartbeats").c_str(), nullptr, messages.heartbeats)) {
-        actions.emplace_back(ShowHeartbeats{!messages.heartbeats});
+    const render::MessageFilter& messages = context.view_state.message_filter;
+    if (ImGui::MenuItem(style.imgui_label("menu.heartbeats", "heartbeats").c_str(), nullptr,
+                        messages.show_heartbeats)) {
+        actions.emplace_back(ShowHeartbeats{!messages.show_heartbeats});
     }
     const Submenu menu(style, style.imgui_label("menu.messages_of", "messages_of"));
     if (!menu) return;
@@ -75,9 +76,9 @@ void stage_context_menu(const Style& style, const PanelContext& context, Actions
     command_item(style, context, Command::Heal, actions, {.id = "stage_heal"});
     menu_separator();
     command_item(style, context, Command::SelectAll, actions, {.id = "select_all"});
-    draw_line_item(style, "menu.hint_slash", "Ctrl", LineTool::Cut, actions);
-    draw_line_item(style, "menu.hint_mend", "Ctrl Shift", LineTool::Heal, actions);
-    draw_line_item(style, "menu.hint_lasso", "Shift", LineTool::Select, actions);
+    line_tool_item(style, "menu.hint_slash", "Ctrl", LineTool::Cut, actions);
+    line_tool_item(style, "menu.hint_mend", "Ctrl Shift", LineTool::Heal, actions);
+    line_tool_item(style, "menu.hint_lasso", "Shift", LineTool::Select, actions);
     menu_separator();
     command_item(style, context, Command::Request, actions, {.id = "stage_request"});
     if (context.view_state.zoomed_node)

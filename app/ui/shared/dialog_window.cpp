@@ -13,9 +13,10 @@
 namespace app {
 namespace {
 
-constexpr float kMargin = 1;         // em, around the dialog
-constexpr float kPaddingY = 1.2F;    // em, within it
-constexpr float kTopFraction = 0.2F; // of the free height; the rest is for lines that appear while the user types
+constexpr float kMargin = 1;      // em, around the dialog
+constexpr float kPaddingY = 1.2F; // em, within it
+// The share of the free height above the dialog; the rest leaves space for lines that appear while the user types.
+constexpr float kTopFraction = 0.2F;
 
 // Returns a value that the current window keeps between frames.
 float& stored_float(const char* key) {

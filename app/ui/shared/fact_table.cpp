@@ -62,8 +62,8 @@ void set_next_window_beside(const Style& style, const render::Rect& item) {
         const float y = upwards ? item.y - gap : item.bottom() + gap;
         return ImGui::SetNextWindowPos({screen.x / 2, y}, ImGuiCond_Always, {0.5F, upwards ? 1.0F : 0.0F});
     }
-    // On the left the window does not cover the side panel. But it must fit there, or ImGui would move it onto the
-    // item.
+    // Prefer the left side, where the window does not cover the side panel, but only if it fits: otherwise ImGui would
+    // move it onto the item.
     const float left = item.x - gap;
     const float right = screen.x - item.right() - gap;
     const bool leftwards = left > right || (item.center().x > 0.4F * screen.x && left > kMaxMenuWidth * style.em);

@@ -30,10 +30,10 @@ sim::Partition suggested_partition(const PanelContext& context) {
     const sim::Groups groups = sim::groups_of(context.world);
     sim::Partition partition;
     for (raft::NodeId node = 0; node < nodes; ++node) {
-        bool first = node < nodes - raft::majority_of(nodes);
-        if (groups.count == 2) first = groups.by_node[node] == 0;
-        if (!selected.empty() && selected.size() < nodes) first = selected.contains(node);
-        partition.group[node] = first ? 0 : 1;
+        bool in_first_group = node < nodes - raft::majority_of(nodes);
+        if (groups.count == 2) in_first_group = groups.by_node[node] == 0;
+        if (!selected.empty() && selected.size() < nodes) in_first_group = selected.contains(node);
+        partition.group[node] = in_first_group ? 0 : 1;
     }
     return partition;
 }
@@ -51,20 +51,20 @@ void draw_column(const Style& style, ImVec2 corner, ImVec2 size, std::string_vie
     const float radius = kChipRadius * style.em;
     const float thickness = std::max(1.0F, 0.09F * style.em);
     const float x = corner.x + size.x / 2;
-    const ImVec2 at{x, corner.y + height * (static_cast<float>(row) + 0.5F)};
-    const ImVec2 other{x, corner.y + height * (1.5F - static_cast<float>(row))};
+    const ImVec2 node_center{x, corner.y + height * (static_cast<float>(row) + 0.5F)};
+    const ImVec2 slot_center{x, corner.y + height * (1.5F - static_cast<float>(row))};
     ImDrawList& draw = *ImGui::GetWindowDrawList();
-    draw.AddCircle(other, hovered ? radius : 0.12F * style.em, to_u32(theme.muted_text), 0, thickness);
-    draw.AddCircleFilled(at, radius, to_u32(is_leader ? theme.leader : theme.text));
+    draw.AddCircle(slot_center, hovered ? radius : 0.12F * style.em, to_u32(theme.muted_text), 0, thickness);
+    draw.AddCircleFilled(node_center, radius, to_u32(is_leader ? theme.leader : theme.text));
     const TextStyle text_style(style, kNormal, render::Weight::Bold);
-    draw.AddText({std::round(at.x - text_width(name) / 2), std::round(at.y - ImGui::GetTextLineHeight() / 2)},
-                 to_u32(theme.surface), name.data(), name.data() + name.size());
+    draw.AddText(
+        {std::round(node_center.x - text_width(name) / 2), std::round(node_center.y - ImGui::GetTextLineHeight() / 2)},
+        to_u32(theme.surface), name.data(), name.data() + name.size());
 }
 
 // Lets the user choose the two groups of a network partition: the nodes are in two rows, and a click moves a node to
-// the other row.
-// Call inside a menu, which keeps the choice while it is open. Initially the selected nodes form one group, or the
-// existing groups are shown.
+// the other row. Call inside a menu, which keeps the choice while it is open. The initial groups are those of
+// suggested_partition().
 void partition_chooser(const Style& style, const PanelContext& context, Actions& actions) {
     const sim::World& world = context.world;
     const int nodes = world.node_count();
@@ -136,18 +136,18 @@ void partition_items(const Style& style, const PanelContext& context, Actions& a
             ImGui::MenuItem(label.c_str(), std::string(style.text(reason)).c_str(), false, false);
         }
     }
-    draw_line_item(style, "menu.hint_slash", "Ctrl", LineTool::Cut, actions);
+    line_tool_item(style, "menu.hint_slash", "Ctrl", LineTool::Cut, actions);
     command_item(style, context, Command::Heal, actions, {.id = "heal"});
 }
 
 void process_items(const Style& style, const sim::World& world, Actions& actions) {
     const auto leader = sim::leader_even_if_paused(world);
-    const std::string kill = style.imgui_label("faults.kill_leader", "kill_leader");
+    const std::string kill_label = style.imgui_label("faults.kill_leader", "kill_leader");
     if (leader) {
         const std::string name = style.catalog.fill("facts.node_n", {{"node", node_name(*leader, style.catalog)}});
-        input_item(style, kill, world, sim::Kill{*leader}, actions, name.c_str());
+        input_item(style, kill_label, world, sim::Kill{*leader}, actions, name.c_str());
     } else {
-        ImGui::MenuItem(kill.c_str(), std::string(style.text("faults.no_leader")).c_str(), false, false);
+        ImGui::MenuItem(kill_label.c_str(), std::string(style.text("faults.no_leader")).c_str(), false, false);
     }
 
     std::vector<sim::Input> restarts;
@@ -166,7 +166,7 @@ void situation_items(const Style& style, Actions& actions) {
     constexpr std::array<std::pair<sim::Situation, std::string_view>, 5> kSituations{
         {{sim::Situation::SplitVote, "split_vote"},
          {sim::Situation::KillAfterFirstCopy, "kill_after_copy"},
-         {sim::Situation::TwoAtOnce, "two_at_once"},
+         {sim::Situation::RemoveTwoAtOnce, "two_at_once"},
          {sim::Situation::TwoChanges, "two_changes"},
          {sim::Situation::DropInFlight, "drop_in_flight"}}};
     for (const auto& [situation, id] : kSituations) {
@@ -203,9 +203,9 @@ void network_items(const Style& style, const PanelContext& context, Actions& act
 
 } // namespace
 
-void draw_line_item(const Style& style, std::string_view key, const char* keys, LineTool line, Actions& actions) {
+void line_tool_item(const Style& style, std::string_view key, const char* keys, LineTool tool, Actions& actions) {
     if (!ImGui::MenuItem(style.imgui_label(key, key).c_str(), visible_shortcut(style, keys))) return;
-    actions.emplace_back(SetLineTool{line});
+    actions.emplace_back(SetLineTool{tool});
     actions.emplace_back(ShowNotice{{.key = std::string(key), .values = {}}});
 }
 

@@ -10,8 +10,8 @@ namespace app {
 // Adds the items to the open menu.
 void faults_menu_items(const Style& style, const PanelContext& context, Actions& actions);
 
-// A menu item that makes the next drag on the stage draw `line`. With a mouse, the modifier `keys` starts such a line;
-// the item makes the modifier unnecessary, so that it works on a touch screen.
-void draw_line_item(const Style& style, std::string_view key, const char* keys, LineTool line, Actions& actions);
+// A menu item that makes the next drag on the stage use `tool`. With a mouse, holding the modifier `keys` selects that
+// tool; the item makes the modifier unnecessary, so that the tool works on a touch screen.
+void line_tool_item(const Style& style, std::string_view key, const char* keys, LineTool tool, Actions& actions);
 
 } // namespace app

@@ -60,7 +60,7 @@ void legend_line(const Style& style, render::LogMarker symbol, const std::string
 
 } // namespace
 
-void log_legend(const Style& style, const sim::World& world, bool progress) {
+void log_legend(const Style& style, const sim::World& world, bool shows_progress) {
     using render::LogMarker;
     const TextStyle text_style(style, kSmall);
     ImGui::Dummy({0, style.em * 0.3F});
@@ -68,7 +68,8 @@ void log_legend(const Style& style, const sim::World& world, bool progress) {
     if (sim::first_conflict(world) > 0)
         legend_line(style, LogMarker::Conflict, std::string(style.text("logs.key_conflict")));
     const auto leader = sim::leader_even_if_paused(world);
-    if (!progress || !leader || world.node_count() == 1 || !sim::Capabilities(world).knows(sim::Detail::Match)) return;
+    if (!shows_progress || !leader || world.node_count() == 1 || !sim::Capabilities(world).knows(sim::Detail::Match))
+        return;
     const std::string name = node_name(*leader, style.catalog);
     legend_line(style, LogMarker::Match, style.catalog.fill("logs.key_match", {{"leader", name}}));
     if (!sim::Capabilities(world).knows(sim::Detail::Next)) return;

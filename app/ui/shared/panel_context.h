@@ -41,7 +41,7 @@ struct PanelContext {
     double seconds_to_answer;     // until an unanswered question is skipped; infinity if it never is
     std::string_view lesson_name; // the open lesson's name in the library; may be empty
     const Settings& settings;
-    std::string_view suggested_path; // for the open file dialog
+    std::string_view suggested_path; // the initial path of a file dialog
     std::string saved_file;          // saving may overwrite this file without confirmation
     std::span<const RecentFile> recent_files;
     bool can_share = false; // the run can be shared as a link

@@ -49,14 +49,15 @@ void GlossaryTooltip::track_line(ImVec2 corner, std::string_view line) {
     const float height = ImGui::GetTextLineHeight();
     const bool outside = mouse.y < corner.y || mouse.y >= corner.y + height || mouse.x < corner.x;
     if (outside || mouse.x >= corner.x + exact_text_width(line) || !ImGui::IsWindowHovered()) return;
-    const auto found = glossary_.at(line, byte_at(line, mouse.x - corner.x));
+    const auto found = glossary_.term_at(line, byte_at(line, mouse.x - corner.x));
     if (!found) return;
     term_ = found->term->id;
     const float left = exact_text_width(line.substr(0, found->first));
     anchor_ = {corner.x + left, corner.y, exact_text_width(line.substr(found->first, found->size)), height};
     // In a narrow panel the tooltip is beside the whole panel, so that it does not cover the rest of the sentence.
-    const float panel = ImGui::GetWindowWidth();
-    if (panel < ImGui::GetIO().DisplaySize.x / 2) anchor_ = {ImGui::GetWindowPos().x, corner.y, panel, height};
+    const float panel_width = ImGui::GetWindowWidth();
+    if (panel_width < ImGui::GetIO().DisplaySize.x / 2)
+        anchor_ = {ImGui::GetWindowPos().x, corner.y, panel_width, height};
 }
 
 void GlossaryTooltip::show(const Style& style) {
@@ -146,22 +147,22 @@ void url_links(const Style& style, const render::Paragraph& paragraph, ImVec2 co
     const ImVec2 cursor = ImGui::GetCursorScreenPos();
     for (const render::Paragraph::Piece& piece : paragraph.pieces) {
         const render::Weight weight = piece.strong ? render::Weight::SemiBold : render::Weight::Regular;
-        for (const std::string_view address : find_urls(piece.text)) {
-            const auto before = static_cast<std::size_t>(address.data() - piece.text.data());
+        for (const std::string_view url : find_urls(piece.text)) {
+            const auto offset = static_cast<std::size_t>(url.data() - piece.text.data());
             const float left =
-                corner.x + piece.x + render::text_width(piece.text.substr(0, before), paragraph.size, weight);
-            const float width = render::text_width(address, paragraph.size, weight);
+                corner.x + piece.x + render::text_width(piece.text.substr(0, offset), paragraph.size, weight);
+            const float width = render::text_width(url, paragraph.size, weight);
             const float top = corner.y + static_cast<float>(piece.line) * paragraph.pitch;
             ImGui::SetCursorScreenPos({left, top});
             const std::string id = "###address" + std::to_string(++count);
             if (ImGui::InvisibleButton(id.c_str(), {width, paragraph.pitch}, ImGuiButtonFlags_EnableNav)) {
-                actions.emplace_back(OpenAddress{std::string(address)});
+                actions.emplace_back(OpenUrl{std::string(url)});
             }
             const bool hovered = ImGui::IsItemHovered();
             if (hovered) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
-            const float line = std::max(1.0F, std::round(style.em * (hovered ? 0.13F : 0.07F)));
+            const float thickness = std::max(1.0F, std::round(style.em * (hovered ? 0.13F : 0.07F)));
             const float bottom = std::round(top + paragraph.pitch * 0.84F);
-            ImGui::GetWindowDrawList()->AddRectFilled({left, bottom}, {left + width, bottom + line},
+            ImGui::GetWindowDrawList()->AddRectFilled({left, bottom}, {left + width, bottom + thickness},
                                                       to_u32(style.theme.accent));
             item_tooltip(style, style.text("help.address"));
         }

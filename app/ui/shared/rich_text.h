@@ -17,8 +17,8 @@
 
 namespace app {
 
-// Explains technical terms: a tooltip appears when one is hovered, in any text of the window.
-// ImGuiIO::UserData points to this object, so that every function that draws text can reach it.
+// Shows a tooltip that explains a technical term when the term is hovered in any text of the window. ImGuiIO::UserData
+// points to this object, so that every function that draws text can reach it.
 class GlossaryTooltip {
   public:
     // Call before each frame. `catalog` must be that of `language`.
@@ -59,9 +59,8 @@ void text_wrapped(std::string_view text, render::Color color);
 // The same with another width.
 void text_wrapped(std::string_view text, render::Color color, float width);
 
-// Makes the URLs in a drawn paragraph clickable and reachable with the keyboard.
-// `corner` is the paragraph's top left corner on the screen. `count` is the number of links in the window so far, which
-// makes their ids unique.
+// Makes the URLs in a drawn paragraph clickable and reachable with the keyboard. `corner` is the paragraph's top left
+// corner on the screen. `count` is the number of links in the window so far, which makes their ids unique.
 void url_links(const Style& style, const render::Paragraph& paragraph, ImVec2 corner, int& count, Actions& actions);
 
 } // namespace app

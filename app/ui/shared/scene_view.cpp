@@ -20,7 +20,7 @@ render::View view_of(const Style& style, const ViewState& view_state, double spe
                             .font_scale = style.text_scale,
                             .presenting = style.presenting,
                             .speed = speed,
-                            .paused_for = view_state.still_for,
+                            .seconds_paused = view_state.seconds_unchanged,
                             .reduced_motion = style.reduced_motion,
                             .selected = view_state.selected,
                             .selected_nodes = view_state.multi_selection,
@@ -42,7 +42,7 @@ void update_hover(const ViewState& view_state, Picture picture, bool under_mouse
         actions.emplace_back(Hover{target, picture});
 }
 
-void hide_other_messages(Picture picture, const ViewState& view_state, render::View& view) {
+void clear_foreign_message_highlights(Picture picture, const ViewState& view_state, render::View& view) {
     const auto is_message = [](const std::optional<render::Target>& target) {
         return target && std::holds_alternative<render::MessageTarget>(*target);
     };
@@ -123,8 +123,8 @@ KeyboardTargets navigate_scene(const Style& style, const render::Scene& scene, r
         was_focused && std::ranges::none_of(areas, [&](const auto* area) { return area->target == *last; });
     if (disappeared) focus_next_item();
     // Tab order: nodes first, then clients, messages and links.
-    constexpr std::array<std::size_t, 6> kOrder{0, 3, 2, 1, 4, 5}; // node, link, message, client, entry, moment
-    std::ranges::stable_sort(areas, {}, [&](const auto* area) { return kOrder[area->target.index()]; });
+    constexpr std::array<std::size_t, 6> kTabRank{0, 3, 2, 1, 4, 5}; // of node, link, message, client, entry, time
+    std::ranges::stable_sort(areas, {}, [&](const auto* area) { return kTabRank[area->target.index()]; });
     const auto is_newest = [&](const render::EntryTarget& entry) {
         return std::ranges::none_of(areas, [&](const auto* area) {
             const auto* other = std::get_if<render::EntryTarget>(&area->target);

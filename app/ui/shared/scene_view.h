@@ -1,4 +1,4 @@
-// What all views of a rendered scene share: their settings, the hovered item and keyboard navigation.
+// Code shared by all views of a rendered scene: their settings, the hovered item and keyboard navigation.
 #pragma once
 
 #include <optional>
@@ -16,15 +16,15 @@ namespace app {
 // The settings for rendering the run, on the stage and in the panels.
 render::View view_of(const Style& style, const ViewState& view_state, double speed, const LessonFocus& focus = {});
 
-// The hovered item is highlighted in all views that show it.
-// Every view except the stage calls this in each frame. `target` is the item under the mouse. If the view scrolls under
-// a stationary mouse, the new item is not hovered until the mouse moves.
+// Updates the hovered item, which is highlighted in all views that show it. Every view except the stage calls this in
+// each frame. `target` is the item under the mouse. If the view scrolls under a stationary mouse, the new item is not
+// hovered until the mouse moves.
 void update_hover(const ViewState& view_state, Picture picture, bool under_mouse,
                   const std::optional<render::Target>& target, Actions& actions);
 
 // Removes the highlight of a message that belongs to another view. When two branches are compared, the same message
 // number may denote different messages.
-void hide_other_messages(Picture picture, const ViewState& view_state, render::View& view);
+void clear_foreign_message_highlights(Picture picture, const ViewState& view_state, render::View& view);
 
 struct KeyboardTargets {
     std::optional<render::Target> focused; // the item with the keyboard focus
@@ -32,12 +32,11 @@ struct KeyboardTargets {
     std::optional<render::Target> pressed; // activated with Enter or Space
 };
 
-// Keyboard navigation in a scene: every item that reacts to the mouse can also be focused and activated with the
-// keyboard.
-// Call in the ImGui window that shows the scene, while keyboard navigation is on. `corner` is the scene's top left
-// corner on the screen. Tab stops at every node, client, message and link, and at the newest entry of each log; the
-// arrow keys also reach the other entries. `last` is the item that was focused in the last frame; if it no longer
-// exists, the focus moves to the first item.
+// Lets the keyboard focus and activate every item of a scene that reacts to the mouse. Call in the ImGui window that
+// shows the scene, while keyboard navigation is on. `corner` is the scene's top left corner on the screen. Tab stops at
+// every node, client, message and link, and at the newest entry of each log; the arrow keys also reach the other
+// entries. `last` is the item that was focused in the last frame; if it no longer exists, the focus moves to the first
+// item.
 KeyboardTargets navigate_scene(const Style& style, const render::Scene& scene, render::Point corner,
                                const std::optional<render::Target>& last);
 

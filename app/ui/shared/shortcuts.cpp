@@ -58,7 +58,7 @@ bool is_captured(ImGuiKey key, const ViewState& view_state) {
     // Escape may have closed the menu at the start of this frame.
     if (key == ImGuiKey_Escape) return view_state.menu_open || (typing && view_state.dialog == Dialog::None);
     const bool is_function_key = key >= ImGuiKey_F1 && key <= ImGuiKey_F12;
-    // A presentation remote has no other keys.
+    // Never capture these: a presentation remote has no other keys.
     const bool is_remote_key = key == ImGuiKey_PageUp || key == ImGuiKey_PageDown;
     if (is_function_key || is_remote_key) return false;
     if (typing && (modifiers & ImGuiMod_Ctrl) != 0) {
@@ -86,7 +86,7 @@ void handle_key(std::string key, bool repeated, CommandState state, Actions& act
 }
 
 template <class Visitor>
-void for_each_key_down(Visitor visit) {
+void for_each_pressed_key(Visitor visit) {
     for (int key = ImGuiKey_NamedKey_BEGIN; key < ImGuiKey_GamepadStart; ++key) {
         if (ImGui::IsKeyPressed(static_cast<ImGuiKey>(key))) visit(static_cast<ImGuiKey>(key));
     }
@@ -96,7 +96,7 @@ void for_each_key_down(Visitor visit) {
 
 Actions actions_of_keys(const CommandState& state) {
     Actions actions;
-    for_each_key_down([&](ImGuiKey key) {
+    for_each_pressed_key([&](ImGuiKey key) {
         const std::string name = chord_name(key);
         if (is_captured(key, state.view_state) || is_digit(name)) return; // digits are read as characters
         handle_key(name, !ImGui::IsKeyPressed(key, false), state, actions);
@@ -112,7 +112,7 @@ Actions actions_of_keys(const CommandState& state) {
 
 bool is_pressed(Command command) {
     bool found = false;
-    for_each_key_down([&](ImGuiKey key) {
+    for_each_pressed_key([&](ImGuiKey key) {
         const auto& keys = info(command).keys;
         found |= ImGui::IsKeyPressed(key, false) && std::ranges::find(keys, chord_name(key)) != keys.end();
     });

@@ -183,10 +183,11 @@ float em_for(float width, float height, float content_scale, const TextSizeSetti
         max_em = width / kOneMenuWidth;
     }
     em *= static_cast<float>(settings.percent) / 100;
-    const float limited = fonts::crisp_em(std::clamp(em, 6.0F, std::clamp(max_em, 6.0F, 96.0F)));
-    if (!settings.presenting) return limited;
+    const float clamped_em = fonts::crisp_em(std::clamp(em, 6.0F, std::clamp(max_em, 6.0F, 96.0F)));
+    if (!settings.presenting) return clamped_em;
     const float scale = static_cast<float>(std::max(settings.percent, 100)) / 100;
-    return render::presenting_em(std::min(render::kMinNormalText * height * scale, width / kMenuBarWidth), height);
+    return render::presenting_em(std::min(render::kMinNormalTextFraction * height * scale, width / kMenuBarWidth),
+                                 height);
 }
 
 } // namespace app

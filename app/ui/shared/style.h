@@ -1,4 +1,4 @@
-// What every panel needs for drawing: colours, texts, fonts and sizes.
+// The colors, texts, fonts and sizes that every panel needs for drawing.
 #pragma once
 
 #include <imgui.h>

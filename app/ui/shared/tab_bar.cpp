@@ -103,10 +103,10 @@ void tab_bar(const Style& style, const TabBarPlan& plan, Tab current, float heig
         const bool is_current = item.tab == current;
         const TextStyle text_style(style, kNormal, is_current ? render::Weight::Bold : render::Weight::SemiBold);
         // The first label is aligned with the panel's text.
-        const float before = std::min(plan.padding, item.x);
-        ImGui::SetCursorScreenPos({corner.x + item.x - before, corner.y});
+        const float left_padding = std::min(plan.padding, item.x);
+        ImGui::SetCursorScreenPos({corner.x + item.x - left_padding, corner.y});
         const std::string id = "###" + id_of(item.tab);
-        const ImVec2 size{before + item.width + plan.padding, height};
+        const ImVec2 size{left_padding + item.width + plan.padding, height};
         if (ImGui::InvisibleButton(id.c_str(), size, ImGuiButtonFlags_EnableNav)) {
             actions.emplace_back(ShowTab{item.tab});
         }

@@ -23,18 +23,18 @@ void draw_bar(ImDrawList& draw, ImVec2 center, float x, float size, ImU32 color)
 
 void draw_triangle(ImDrawList& draw, ImVec2 center, float x, float size, float direction, ImU32 color) {
     const float tip = x + direction * size * 0.45F;
-    const float back = x - direction * size * 0.45F;
-    draw.AddTriangleFilled({center.x + back, center.y - size * 0.5F}, {center.x + tip, center.y},
-                           {center.x + back, center.y + size * 0.5F}, color);
+    const float base = x - direction * size * 0.45F;
+    draw.AddTriangleFilled({center.x + base, center.y - size * 0.5F}, {center.x + tip, center.y},
+                           {center.x + base, center.y + size * 0.5F}, color);
 }
 
 // An open hand: four fingers, a thumb and the palm.
 void draw_hand(ImDrawList& draw, ImVec2 center, float size, ImU32 color) {
     const float width = std::max(1.5F, size * 0.2F);
     const float left = center.x - size * 0.3F;
-    const auto draw_finger = [&](float x, float top, float foot_x, float foot) {
+    const auto draw_finger = [&](float x, float top, float base_x, float base_y) {
         const ImVec2 tip{left + size * x, center.y + size * top};
-        draw.AddLine(tip, {left + size * foot_x, center.y + size * foot}, color, width);
+        draw.AddLine(tip, {left + size * base_x, center.y + size * base_y}, color, width);
         draw.AddCircleFilled(tip, width / 2, color, 12);
     };
     draw_finger(0, -0.38F, 0, 0.2F);
@@ -115,7 +115,8 @@ void pop_button_colors() {
     ImGui::PopStyleColor(4);
 }
 
-// After pressing a control, the user wants to see the result, which a tooltip could cover.
+// Returns whether the last item was clicked since the mouse entered it. Its tooltip is then suppressed, because it
+// could cover the result of the click.
 bool pressed_since_hovered() {
     const ImGuiContext& imgui = *ImGui::GetCurrentContext();
     const bool enabled = (imgui.LastItemData.ItemFlags & ImGuiItemFlags_Disabled) == 0;
@@ -252,8 +253,8 @@ void menu_separator() {
 }
 
 void push_popup_style(const Style& style, Popup popup) {
-    const float row = popup == Popup::Menu ? style.touch_size : 0;
-    const float spacing = std::max(style.em * kRowSpacing, std::ceil(row - ImGui::GetFontSize()));
+    const float min_row_height = popup == Popup::Menu ? style.touch_size : 0;
+    const float spacing = std::max(style.em * kRowSpacing, std::ceil(min_row_height - ImGui::GetFontSize()));
     // Whole pixels, like the window's size; otherwise a menu that fits could still scroll by a fraction of a pixel.
     ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding,
                         {std::round(style.em * 0.7F), std::max(std::round(style.em * 0.6F), std::ceil(spacing / 2))});

@@ -37,7 +37,7 @@ void current_request(const Style& style, const sim::Client& client) {
 
 void steady_load(const Style& style, const sim::Client& client, sim::Time now) {
     if (!client.load.is_active()) return;
-    const std::uint64_t waiting = client.load.waiting(now);
+    const std::uint64_t waiting = client.load.backlog(now);
     text_wrapped(style.catalog.fill(waiting == 0 ? "client.steady" : "client.steady_waiting",
                                     {{"op", command_text(client.load.command)},
                                      {"rate", std::to_string(client.load.per_second)},
@@ -198,10 +198,10 @@ void clients_table(const Style& style, const PanelContext& context, const Client
 // Buttons that affect many clients at once.
 void bulk_buttons(const Style& style, const PanelContext& context, const Clients& clients, Actions& actions) {
     std::vector<sim::Input> end_loads;
-    HideClients finished;
+    HideClients hide_finished;
     for (const sim::Client* client : clients) {
         if (client->load.is_active()) end_loads.emplace_back(sim::Load{client->id, 0});
-        if (render::can_be_hidden(*client)) finished.clients.push_back({client->id, client->request});
+        if (render::can_be_hidden(*client)) hide_finished.clients.push_back({client->id, client->request});
     }
     const TextStyle text_style(style, kSmall);
     const auto button = [&](std::string_view key, std::string_view id, std::size_t count, const Action& action) {
@@ -209,7 +209,8 @@ void bulk_buttons(const Style& style, const PanelContext& context, const Clients
         if (flat_button(style, label.c_str())) actions.push_back(action);
     };
     if (end_loads.size() > 1) button("client.end_loads", "end_loads", end_loads.size(), ApplyInputs{end_loads});
-    if (finished.clients.size() > 1) button("client.put_all_away", "put_all_away", finished.clients.size(), finished);
+    if (hide_finished.clients.size() > 1)
+        button("client.put_all_away", "put_all_away", hide_finished.clients.size(), hide_finished);
     const std::size_t hidden = context.world.clients.size() - clients.size();
     if (hidden > 0) button("client.show_all", "show_all", hidden, ShowAllClients{});
 }

@@ -54,8 +54,8 @@ TextStyle piece_style(const Style& style, bool small, bool strong) {
 void EventRowPainter::begin_frame(const Style& style, float width, sim::Time latest) {
     const TextStyle text_style(style, kSmall);
     // Wide enough for every time in the list.
-    const float time = std::max(app::text_width("00.000 s"), app::text_width(seconds_text(latest)));
-    const Layout layout{.width = width, .em = style.em, .time_width = time};
+    const float time_width = std::max(app::text_width("00.000 s"), app::text_width(seconds_text(latest)));
+    const Layout layout{.width = width, .em = style.em, .time_width = time_width};
     if (layout == layout_) return;
     layout_ = layout;
     for (auto& heights : height_cache_)
@@ -202,10 +202,10 @@ void EventRowPainter::draw(const Style& style, const ListedEvent& event, RowTime
     float y = corner.y + padding;
     std::optional<history::Tone> tone;
     float bar_from = y;
-    const float bar = corner.x + std::round(em * kBarX);
+    const float bar_x = corner.x + std::round(em * kBarX);
     const auto end_bar = [&](float to) {
         if (!tone) return;
-        draw_list.AddRectFilled({bar, bar_from}, {bar + std::round(em * kBarWidth), to},
+        draw_list.AddRectFilled({bar_x, bar_from}, {bar_x + std::round(em * kBarWidth), to},
                                 to_u32(color_of(style.theme, *tone)), em * kBarWidth / 2);
     };
     ImGui::PushID("###pieces");
@@ -298,7 +298,7 @@ void EventList::layout_rows(const Style& style, const PanelContext& context) {
         const float row = y + painter_.height_of_heading(style, event);
         row_layouts_.push_back(
             {y, row, row + painter_.height_of(style, event, row_time_of(i, events.past_count), expanded)});
-        y = row_layouts_.back().end;
+        y = row_layouts_.back().end_y;
     }
 }
 
@@ -311,7 +311,7 @@ void EventList::follow_current_row(const PanelContext& context, float available_
     float scroll = scroll_;
     const auto first_visible = std::ranges::find(rows, first_visible_, &ListedEvent::id);
     if (first_visible != rows.end()) {
-        scroll = row_layouts_[static_cast<std::size_t>(first_visible - rows.begin())].end - first_visible_end_;
+        scroll = row_layouts_[static_cast<std::size_t>(first_visible - rows.begin())].end_y - first_visible_end_;
     }
     const std::uint64_t current = events.past_count == 0 ? 0 : rows[events.past_count - 1].id;
     const bool time_jumped = context.session.now() != now_ && !context.session.playing();
@@ -322,33 +322,33 @@ void EventList::follow_current_row(const PanelContext& context, float available_
     if (current != current_row_ || time_jumped || branch_changed) {
         load_range_ = {};
         const bool has_later_events = events.past_count < rows.size();
-        const float min_scroll = layout.end - available_height * (has_later_events ? 1 - kMarginBelow : 1);
-        const float max_scroll = layout.heading - (events.past_count <= 1 ? 0 : available_height * kMarginAbove);
+        const float min_scroll = layout.end_y - available_height * (has_later_events ? 1 - kMarginBelow : 1);
+        const float max_scroll = layout.heading_y - (events.past_count <= 1 ? 0 : available_height * kMarginAbove);
         scroll = std::min(std::max(scroll, min_scroll), max_scroll);
     } else if (was_fully_visible_) {
-        const float fully_visible = std::min(std::max(scroll, layout.end - available_height), layout.row);
+        const float revealing_scroll = std::min(std::max(scroll, layout.end_y - available_height), layout.row_y);
         // Ignore fractions of a pixel, or rounding would keep the list from scrolling.
-        if (std::abs(fully_visible - scroll) > 1) scroll = fully_visible;
+        if (std::abs(revealing_scroll - scroll) > 1) scroll = revealing_scroll;
     }
     current_row_ = current;
     now_ = context.session.now();
-    scroll = std::round(std::clamp(scroll, 0.0F, std::max(0.0F, row_layouts_.back().end - available_height)));
+    scroll = std::round(std::clamp(scroll, 0.0F, std::max(0.0F, row_layouts_.back().end_y - available_height)));
     if (scroll != scroll_) ImGui::SetNextWindowScroll({-1, scroll});
 }
 
 void EventList::update_scroll_state(const EventListData& events, float available_height) {
     scroll_ = ImGui::GetScrollY();
     const RowLayout current = events.past_count == 0 ? RowLayout{} : row_layouts_[events.past_count - 1];
-    was_fully_visible_ = current.row >= scroll_ - 1 && current.end <= scroll_ + available_height + 1;
+    was_fully_visible_ = current.row_y >= scroll_ - 1 && current.end_y <= scroll_ + available_height + 1;
     // The user has scrolled near an end of the loaded rows: load more.
     if (scroll_ < available_height && events.past_count == load_range_.before) load_range_.before *= 2;
-    const bool near_end = scroll_ + 2 * available_height > row_layouts_.back().end;
+    const bool near_end = scroll_ + 2 * available_height > row_layouts_.back().end_y;
     if (near_end && events.rows.size() - events.past_count == load_range_.after) load_range_.after *= 2;
     const auto first =
-        std::ranges::find_if(row_layouts_, [&](const RowLayout& layout) { return layout.end > scroll_; });
+        std::ranges::find_if(row_layouts_, [&](const RowLayout& layout) { return layout.end_y > scroll_; });
     if (first == row_layouts_.end()) return;
     first_visible_ = events.rows[static_cast<std::size_t>(first - row_layouts_.begin())].id;
-    first_visible_end_ = first->end - scroll_;
+    first_visible_end_ = first->end_y - scroll_;
 }
 
 void EventList::show(const Style& style, const PanelContext& context, Actions& actions) {
@@ -362,13 +362,13 @@ void EventList::show(const Style& style, const PanelContext& context, Actions& a
     painter_.begin_frame(style, available.x - ImGui::GetStyle().ScrollbarSize, events.rows.back().at);
     layout_rows(style, context);
     follow_current_row(context, available.y);
-    ImGui::SetNextWindowContentSize({0, row_layouts_.back().end});
+    ImGui::SetNextWindowContentSize({0, row_layouts_.back().end_y});
     ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {0, 0});
     if (ImGui::BeginChild("###event_rows", available, ImGuiChildFlags_NavFlattened)) {
         update_scroll_state(events, available.y);
         for (std::size_t i = 0; i < row_layouts_.size(); ++i)
             draw_row(style, context, i, actions);
-        ImGui::SetCursorPos({0, row_layouts_.back().end});
+        ImGui::SetCursorPos({0, row_layouts_.back().end_y});
         ImGui::Dummy({0, 0});
     }
     ImGui::EndChild();
@@ -380,13 +380,13 @@ void EventList::draw_row(const Style& style, const PanelContext& context, std::s
     const ListedEvent& event = events.rows[i];
     const RowLayout& layout = row_layouts_[i];
     const RowTime when = row_time_of(i, events.past_count);
-    ImGui::SetCursorPos({0, layout.heading});
+    ImGui::SetCursorPos({0, layout.heading_y});
     const ImVec2 top = ImGui::GetCursorScreenPos();
-    const ImVec2 size{painter_.width(), layout.end - layout.row};
+    const ImVec2 size{painter_.width(), layout.end_y - layout.row_y};
     // With keyboard navigation every row needs its ImGui item, because the focus may move to any of them. Otherwise
     // invisible rows are skipped.
     const bool keyboard_navigation = (ImGui::GetIO().ConfigFlags & ImGuiConfigFlags_NavEnableKeyboard) != 0;
-    const bool visible = ImGui::IsRectVisible({size.x, layout.end - layout.heading + later_label_height_});
+    const bool visible = ImGui::IsRectVisible({size.x, layout.end_y - layout.heading_y + later_label_height_});
     if (!keyboard_navigation && !visible) return;
     if (!event.heading.empty()) painter_.draw_heading(style, event, top);
     if (i == events.past_count) {
@@ -394,7 +394,7 @@ void EventList::draw_row(const Style& style, const PanelContext& context, std::s
         const float y = std::round(top.y - later_label_height_ + style.em * 0.5F);
         draw_wrapped({top.x + style.em * 0.65F, y}, size.x, style.text("panel.still_to_come"), style.theme.muted_text);
     }
-    ImGui::SetCursorPos({0, layout.row});
+    ImGui::SetCursorPos({0, layout.row_y});
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     // The Tab key stops only at the current row; the arrow keys move on from there.
     ImGui::PushItemFlag(ImGuiItemFlags_NoTabStop, when != RowTime::Now);

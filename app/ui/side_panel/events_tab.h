@@ -70,8 +70,7 @@ class EventRowPainter {
 };
 
 // The list of events, grouped under headings, oldest first. The row of the current time is always visible; later events
-// that are already known are listed below it.
-// Keeps the heights of its rows and the scroll position between frames.
+// that are already known are listed below it. The object keeps the row heights and the scroll position between frames.
 class EventList {
   public:
     // Fills the rest of the current ImGui window.
@@ -84,9 +83,9 @@ class EventList {
   private:
     // Vertical positions, from the top of the list.
     struct RowLayout {
-        float heading = 0;
-        float row = 0; // below the heading
-        float end = 0;
+        float heading_y = 0;
+        float row_y = 0; // below the heading
+        float end_y = 0;
     };
 
     void layout_rows(const Style& style, const PanelContext& context);

@@ -38,7 +38,7 @@ void handle_wheel(const render::LogTable& table, Actions& actions) {
     if (all_visible || steps == 0) return;
     const auto columns = static_cast<raft::Index>(std::ceil(std::abs(steps)));
     const raft::Index first = steps < 0 ? table.first + columns : table.first - std::min(table.first, columns);
-    actions.emplace_back(logs_from(table, first));
+    actions.emplace_back(scroll_logs_to(table, first));
 }
 
 void handle_mouse(const ViewState& view_state, const LogTableParams& params, const render::LogTable& table,
@@ -50,9 +50,9 @@ void handle_mouse(const ViewState& view_state, const LogTableParams& params, con
     if (!under_mouse) return;
     handle_wheel(table, actions);
     if (!target) return;
-    const bool menu = ImGui::IsMouseClicked(ImGuiMouseButton_Right) && params.picture != Picture::ComparisonStage;
-    if (menu || ImGui::IsMouseClicked(ImGuiMouseButton_Left)) select_target(table, *target, actions);
-    if (menu) actions.emplace_back(OpenMenu{*target});
+    const bool opens_menu = ImGui::IsMouseClicked(ImGuiMouseButton_Right) && params.picture != Picture::ComparisonStage;
+    if (opens_menu || ImGui::IsMouseClicked(ImGuiMouseButton_Left)) select_target(table, *target, actions);
+    if (opens_menu) actions.emplace_back(OpenMenu{*target});
 }
 
 void handle_keys(const KeyboardTargets& keys, const ViewState& view_state, const LogTableParams& params,
@@ -76,7 +76,7 @@ void show_tooltip(const Style& style, const render::Target& target, const sim::W
 } // namespace
 
 // If the newest entries are visible, 0 makes the table follow new entries.
-ShowLogsFrom logs_from(const render::LogTable& table, raft::Index first) {
+ShowLogsFrom scroll_logs_to(const render::LogTable& table, raft::Index first) {
     const raft::Index visible_columns = table.last - table.first + 1;
     first = std::max<raft::Index>(first, 1);
     return {first + visible_columns > table.newest ? 0 : first};
@@ -85,9 +85,10 @@ ShowLogsFrom logs_from(const render::LogTable& table, raft::Index first) {
 render::LogTable log_table(const Style& style, const ViewState& view_state, const LogTableParams& params,
                            Actions& actions) {
     const ImVec2 corner = ImGui::GetCursorScreenPos();
-    render::LogTable table = render::log_table(
-        params.world, params.view,
-        {.area = {0, 0, params.size.x, params.size.y}, .from = view_state.logs_from, .show_numbers = params.numbers});
+    render::LogTable table = render::log_table(params.world, params.view,
+                                               {.area = {0, 0, params.size.x, params.size.y},
+                                                .from = view_state.logs_from,
+                                                .show_numbers = params.show_numbers});
     render::paint(table.scene, *ImGui::GetWindowDrawList(), style.fonts, {corner.x, corner.y});
     ImGui::InvisibleButton(params.id, params.size,
                            ImGuiButtonFlags_MouseButtonLeft | ImGuiButtonFlags_MouseButtonRight);
@@ -122,7 +123,7 @@ void logs_scrollbar(const Style& style, const render::LogTable& table, Actions& 
     const ImGuiID id = ImGui::GetID("###logs_scroll");
     ImGui::KeepAliveID(id);
     if (ImGui::ScrollbarEx(bar, id, ImGuiAxis_X, &first, visible, static_cast<ImS64>(table.newest), 0)) {
-        actions.emplace_back(logs_from(table, static_cast<raft::Index>(first) + 1));
+        actions.emplace_back(scroll_logs_to(table, static_cast<raft::Index>(first) + 1));
     }
     const std::string range_text = style.catalog.fill("logs.shown", {{"first", std::to_string(table.first)},
                                                                      {"last", std::to_string(table.last)},
@@ -139,11 +140,11 @@ void logs_scrollbar(const Style& style, const render::LogTable& table, Actions& 
 }
 
 // A button that scrolls to the first difference between the logs, if it is not visible.
-void conflict_button(const Style& style, raft::Index first, const render::LogTable& table, Actions& actions) {
-    if (first == 0 || (table.first <= first && first <= table.last)) return;
+void conflict_button(const Style& style, raft::Index conflict_index, const render::LogTable& table, Actions& actions) {
+    if (conflict_index == 0 || (table.first <= conflict_index && conflict_index <= table.last)) return;
     const std::string label =
-        style.catalog.fill("logs.conflict", {{"index", std::to_string(first)}}) + "###logs_conflict";
-    if (flat_button(style, label.c_str())) actions.emplace_back(logs_from(table, first - 1));
+        style.catalog.fill("logs.conflict", {{"index", std::to_string(conflict_index)}}) + "###logs_conflict";
+    if (flat_button(style, label.c_str())) actions.emplace_back(scroll_logs_to(table, conflict_index - 1));
 }
 
 } // namespace

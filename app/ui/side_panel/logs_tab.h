@@ -14,17 +14,17 @@ struct LogTableParams {
     Picture picture = Picture::Logs;
     const char* id = "###log_table";
     ImVec2 size;
-    bool numbers = true;
+    bool show_numbers = true;
 };
 
-// A widget that shows the table of all logs. It reacts to the mouse and the keyboard like the stage.
-// Draws at ImGui's cursor. The result says which columns are visible.
+// Draws the table of all logs at ImGui's cursor. It reacts to the mouse and the keyboard like the stage. The result
+// says which columns are visible.
 render::LogTable log_table(const Style& style, const ViewState& view_state, const LogTableParams& params,
                            Actions& actions);
 
 // Returns the action that scrolls the table to start at column `first`, or at an earlier one if too few columns would
 // follow to fill it.
-ShowLogsFrom logs_from(const render::LogTable& table, raft::Index first);
+ShowLogsFrom scroll_logs_to(const render::LogTable& table, raft::Index first);
 
 void logs_tab(const Style& style, const PanelContext& context, Actions& actions);
 

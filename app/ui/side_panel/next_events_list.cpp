@@ -19,7 +19,7 @@ void next_event_row(const Style& style, const NextEventsPlan& plan, const Manual
     const float em = style.em;
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     const float width = ImGui::GetContentRegionAvail().x;
-    const render::Target target = target_of(manual.next[index]);
+    const render::Target target = target_of(manual.choices[index]);
     const std::string id = "###next_" + std::to_string(index);
     if (ImGui::InvisibleButton(id.c_str(), {width, plan.row_height}, ImGuiButtonFlags_EnableNav)) {
         for (Action& action : trigger_event(manual, index, view_state))
@@ -29,9 +29,9 @@ void next_event_row(const Style& style, const NextEventsPlan& plan, const Manual
     const bool selected = index == manual.selected;
     const bool focused = view_state.keyboard_focus && ImGui::IsItemFocused(); // ImGui also focuses what was clicked
     // The mouse selects a row only while it moves, because rows may also move under a stationary mouse.
-    const ImVec2 moved = ImGui::GetIO().MouseDelta;
-    const bool selects = (hovered && (moved.x != 0 || moved.y != 0)) || focused;
-    if (selects && !selected) actions.emplace_back(SelectNext{manual.next[index].input});
+    const ImVec2 mouse_delta = ImGui::GetIO().MouseDelta;
+    const bool selects = (hovered && (mouse_delta.x != 0 || mouse_delta.y != 0)) || focused;
+    if (selects && !selected) actions.emplace_back(SelectNext{manual.choices[index].input});
     const bool right_clicked = hovered && ImGui::IsMouseClicked(ImGuiMouseButton_Right);
     if (right_clicked || (focused && menu_key_pressed())) actions.emplace_back(OpenMenu{target});
 
@@ -57,7 +57,7 @@ void next_event_row(const Style& style, const NextEventsPlan& plan, const Manual
 NextEventsPlan plan_next_events_list(const Style& style, const ManualMode& manual, const sim::World& world,
                                      float max_height) {
     NextEventsPlan plan;
-    for (const sim::Choice& choice : manual.next)
+    for (const sim::Choice& choice : manual.choices)
         plan.rows.push_back(next_event_text(choice, world, style.catalog));
     plan.row_height = std::max(std::round(style.em * 1.9F), style.touch_size);
     const float full_height =

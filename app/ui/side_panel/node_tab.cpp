@@ -90,7 +90,7 @@ void cluster_table(const Style& style, const ViewState& view_state, const sim::W
 
 namespace {
 
-constexpr ImGuiTableFlags kTable = ImGuiTableFlags_SizingStretchSame | ImGuiTableFlags_BordersInnerH;
+constexpr ImGuiTableFlags kTableFlags = ImGuiTableFlags_SizingStretchSame | ImGuiTableFlags_BordersInnerH;
 
 void heading(const Style& style, std::string_view key) {
     ImGui::Dummy({0, style.em * 0.4F});
@@ -192,11 +192,11 @@ void volatile_state(const Style& style, const sim::World& world, const sim::Serv
         lines.push_back({std::string(style.text("facts.members")), command_text(command_of(node.configuration))});
     }
     if (server.timer_due != sim::kNever && !server.paused) {
-        const bool is_leader = server.timer == raft::Timer::Heartbeat;
-        const sim::Time left = std::max<sim::Time>(0, server.timer_due - world.now);
+        const bool is_heartbeat_timer = server.timer == raft::Timer::Heartbeat;
+        const sim::Time remaining = std::max<sim::Time>(0, server.timer_due - world.now);
         const sim::Time duration = server.timer_due - server.timer_armed;
-        lines.push_back({std::string(style.text(is_leader ? "node.heartbeat_in" : "node.timeout_in")),
-                         style.catalog.fill("node.left_of", {{"left", render::milliseconds(left)},
+        lines.push_back({std::string(style.text(is_heartbeat_timer ? "node.heartbeat_in" : "node.timeout_in")),
+                         style.catalog.fill("node.left_of", {{"left", render::milliseconds(remaining)},
                                                              {"whole", render::milliseconds(duration)}})});
     }
     if (server.clock_percent != 100) {
@@ -259,9 +259,9 @@ void votes(const Style& style, const sim::World& world, const raft::Node& node) 
 }
 
 // Lists the nodes that store the newest entry that the leader knows to be committed.
-void nodes_with_committed(const Style& style, const raft::Node& leader) {
+void committed_entry_holders(const Style& style, const raft::Node& leader) {
     if (leader.commit_index == 0) return;
-    const raft::NodeSet holders = raft::copies_of(leader, leader.commit_index);
+    const raft::NodeSet holders = raft::nodes_storing(leader, leader.commit_index);
     // Without a quorum, the leader learned this commit index while it was a follower.
     if (!leader.configuration.quorum(holders).is_reached()) return;
     const TextStyle text_style(style, kSmall);
@@ -274,7 +274,7 @@ void nodes_with_committed(const Style& style, const raft::Node& leader) {
 void sessions(const Style& style, const raft::StateMachine& machine) {
     if (machine.sessions.empty()) return;
     heading(style, "node.sessions");
-    if (!ImGui::BeginTable("###sessions", 3, kTable)) return;
+    if (!ImGui::BeginTable("###sessions", 3, kTableFlags)) return;
     setup_columns({1, 1, 1});
     header_row(style, {style.text("node.client"), style.text("node.last_request"), style.text("node.answer")});
     for (const raft::ClientSession& session : machine.sessions) {
@@ -297,7 +297,7 @@ EntryState state_of(const Style& style, const sim::World& world, raft::NodeId no
     const bool knows_applied = sim::Capabilities(world).knows(sim::Detail::Applied);
     if (knows_applied && server.up && index <= server.node.last_applied)
         return {"node.applied", style.theme.leader_text};
-    switch (commitments.of(server.node.id, index)) {
+    switch (commitments.status_of(server.node.id, index)) {
         case sim::Commitment::Known: return {"node.committed", style.theme.leader_text};
         case sim::Commitment::NotKnownHere: return {"node.committed_unknown", style.theme.text};
         case sim::Commitment::NotCommitted: break;
@@ -308,25 +308,27 @@ EntryState state_of(const Style& style, const sim::World& world, raft::NodeId no
 // The widths of the columns other than the command. If the state column does not fit, the state is stacked below the
 // command in each row.
 struct LogColumns {
-    float number = 0; // index, term
-    float state = 0;
+    float number_width = 0; // index, term
+    float state_width = 0;
     bool stacked = false;
 };
 
 LogColumns columns_of_log(const Style& style, const sim::World& world, const raft::Log& log) {
-    float state = 0;
+    float state_width = 0;
     for (const char* key :
          {"node.applied", "node.committed", "node.committed_unknown", "node.uncommitted", "node.covered"})
-        state = std::max(state, text_width(style.text(key)));
+        state_width = std::max(state_width, text_width(style.text(key)));
     const raft::NodeSet all = raft::NodeSet::first(world.node_count());
-    const float command =
+    const float command_width =
         log.may_have_configuration() ? text_width(command_text(command_of(raft::Configuration{all, all}))) : 0;
     const TextStyle text_style(style, kSmall);
-    const float number =
+    const float number_width =
         std::max({text_width(style.text("facts.index")), text_width(style.text("facts.term")), text_width("0000")});
     const float gaps = ImGui::GetStyle().CellPadding.x * 8;
-    const float available_width = ImGui::GetContentRegionAvail().x - 2 * number - gaps;
-    return {.number = number, .state = state, .stacked = available_width < state + std::max(command, style.em * 5)};
+    const float available_width = ImGui::GetContentRegionAvail().x - 2 * number_width - gaps;
+    return {.number_width = number_width,
+            .state_width = state_width,
+            .stacked = available_width < state_width + std::max(command_width, style.em * 5)};
 }
 
 void log_row(const Style& style, const sim::World& world, raft::NodeId node, const sim::Commitments& commitments,
@@ -364,26 +366,26 @@ void log_table(const Style& style, const sim::World& world, const sim::Server& s
     if (log.last_index() == 0) {
         const TextStyle text_style(style, kSmall);
         const bool is_member = sim::configuration_of(world).contains(server.node.id);
-        const std::string_view empty = is_member ? "node.log_empty" : "node.log_empty_outside";
-        text_wrapped(style.text(sim::Capabilities(world).knows_all_entries() ? empty : "node.log_not_told"),
+        const std::string_view empty_key = is_member ? "node.log_empty" : "node.log_empty_outside";
+        text_wrapped(style.text(sim::Capabilities(world).knows_all_entries() ? empty_key : "node.log_not_told"),
                      style.theme.muted_text);
         return;
     }
     const LogColumns columns = columns_of_log(style, world, log);
-    constexpr ImGuiTableFlags kLogTable = ImGuiTableFlags_SizingFixedFit | ImGuiTableFlags_BordersInnerH;
-    if (!ImGui::BeginTable("###log", columns.stacked ? 3 : 4, kLogTable)) return;
+    constexpr ImGuiTableFlags kLogTableFlags = ImGuiTableFlags_SizingFixedFit | ImGuiTableFlags_BordersInnerH;
+    if (!ImGui::BeginTable("###log", columns.stacked ? 3 : 4, kLogTableFlags)) return;
     for (int i = 0; i < 2; ++i)
-        ImGui::TableSetupColumn("", ImGuiTableColumnFlags_WidthFixed, columns.number);
+        ImGui::TableSetupColumn("", ImGuiTableColumnFlags_WidthFixed, columns.number_width);
     setup_columns({1});
-    if (!columns.stacked) ImGui::TableSetupColumn("", ImGuiTableColumnFlags_WidthFixed, columns.state);
+    if (!columns.stacked) ImGui::TableSetupColumn("", ImGuiTableColumnFlags_WidthFixed, columns.state_width);
     header_row(style, {style.text("facts.index"), style.text("facts.term"), style.text("facts.command")});
     // The newest entry is on top, because changes happen there.
-    ImGuiListClipper rows;
+    ImGuiListClipper clipper;
     const raft::Snapshot& snapshot = sim::snapshot_of(server);
     const raft::Index covered = snapshot.last_index();
-    rows.Begin(static_cast<int>(log.last_index() - covered) + (snapshot ? 1 : 0));
-    while (rows.Step()) {
-        for (int row = rows.DisplayStart; row < rows.DisplayEnd; ++row) {
+    clipper.Begin(static_cast<int>(log.last_index() - covered) + (snapshot ? 1 : 0));
+    while (clipper.Step()) {
+        for (int row = clipper.DisplayStart; row < clipper.DisplayEnd; ++row) {
             const raft::Index index = log.last_index() - static_cast<raft::Index>(row);
             if (index > covered) {
                 log_row(style, world, server.node.id, commitments, index, columns.stacked);
@@ -398,7 +400,7 @@ void log_table(const Style& style, const sim::World& world, const sim::Server& s
 } // namespace
 
 void followers_table(const Style& style, const sim::World& world, const raft::Node& leader) {
-    if (!ImGui::BeginTable("###followers", 3, kTable)) return;
+    if (!ImGui::BeginTable("###followers", 3, kTableFlags)) return;
     setup_columns({1, 2, 2});
     header_row(style, {style.text("node.follower"), "nextIndex", "matchIndex"});
     for (int i = 0; i < world.node_count(); ++i) {
@@ -422,7 +424,7 @@ void node_tab_content(const Style& style, const sim::World& world, raft::NodeId 
         if (is_leader && sim::Capabilities(world).knows(sim::Detail::Match, id)) {
             heading(style, "node.followers");
             followers_table(style, world, server.node);
-            nodes_with_committed(style, server.node);
+            committed_entry_holders(style, server.node);
         }
     };
     name_and_role(style, world, id);

@@ -29,10 +29,10 @@ void handle_diagram_mouse(const ViewState& view_state, const render::Scene& scen
     const auto target = under_mouse ? render::hit_test(scene, {mouse.x - corner.x, mouse.y - corner.y}) : std::nullopt;
     update_hover(view_state, Picture::Roles, under_mouse, target, actions);
     if (!under_mouse) return;
-    const bool menu = ImGui::IsMouseClicked(ImGuiMouseButton_Right);
-    // A click beside the tokens clears the selection.
-    if (menu || ImGui::IsMouseClicked(ImGuiMouseButton_Left)) actions.emplace_back(Select{target});
-    if (menu && target) actions.emplace_back(OpenMenu{*target});
+    const bool opens_menu = ImGui::IsMouseClicked(ImGuiMouseButton_Right);
+    // A click on empty space clears the selection.
+    if (opens_menu || ImGui::IsMouseClicked(ImGuiMouseButton_Left)) actions.emplace_back(Select{target});
+    if (opens_menu && target) actions.emplace_back(OpenMenu{*target});
 }
 
 void handle_diagram_keys(const Style& style, const ViewState& view_state, const render::Scene& scene, ImVec2 corner,
@@ -60,17 +60,16 @@ void show_token_tooltip(const Style& style, const PanelContext& context, const r
     fact_tooltip(style, *view_state.hovered, context.world);
 }
 
-// A widget that shows the diagram of the roles. Its tokens react to the mouse and the keyboard like the nodes on the
-// stage. A text below it explains the latest role change.
-// Draws at ImGui's cursor, in the available width.
+// Draws the diagram of the roles at ImGui's cursor, in the available width. Its tokens react to the mouse and the
+// keyboard like the nodes on the stage. A text below it explains the latest role change.
 void role_diagram_widget(const Style& style, const PanelContext& context, Actions& actions) {
     const RolesData& roles = *context.data.roles;
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     const float width = ImGui::GetContentRegionAvail().x;
     const float height = std::round(render::role_diagram_height(context.world.node_count(), width, style.em));
-    const render::Scene scene =
-        render::role_diagram(context.world, view_of(style, context.view_state, context.session.speed()),
-                             {.area = {0, 0, width, height}, .moves = roles.moves, .highlighted = roles.node});
+    const render::Scene scene = render::role_diagram(
+        context.world, view_of(style, context.view_state, context.session.speed()),
+        {.area = {0, 0, width, height}, .role_changes = roles.transitions, .highlighted = roles.node});
     render::paint(scene, *ImGui::GetWindowDrawList(), style.fonts, {corner.x, corner.y});
     ImGui::InvisibleButton("###roles", {width, height},
                            ImGuiButtonFlags_MouseButtonLeft | ImGuiButtonFlags_MouseButtonRight);
@@ -117,7 +116,7 @@ void previous_next_buttons(const Style& style, const PanelContext& context, raft
     item_tooltip(style, style.text("rules.next"));
 }
 
-std::string never_text(const Style& style, const PanelContext& context) {
+std::string never_applied_text(const Style& style, const PanelContext& context) {
     if (const auto node = context.view_state.selected_node()) {
         return style.catalog.fill("rules.never_at_node", {{"node", node_name(*node, style.catalog)}});
     }
@@ -125,20 +124,19 @@ std::string never_text(const Style& style, const PanelContext& context) {
         style.text(sim::Capabilities(context.world).knows_all_rules() ? "rules.never" : "rules.not_told"));
 }
 
-void latest_use(const Style& style, const RulesData::Newest& newest, float available_width) {
+void latest_use(const Style& style, const RulesData::LatestUse& use, float available_width) {
     const TextStyle text_style(style, kSmall);
-    const Sentence& sentence = newest.sentence;
+    const Sentence& sentence = use.sentence;
     text_wrapped(sentence.title, style.theme.text, available_width);
-    const std::string_view fallback = style.text(newest.ignored ? "rules.ignored" : "rules.passed");
-    text_wrapped(newest.decided ? std::string_view(sentence.detail) : fallback, style.theme.muted_text,
-                 available_width);
+    const std::string_view fallback = style.text(use.ignored ? "rules.ignored" : "rules.passed");
+    text_wrapped(use.decided ? std::string_view(sentence.detail) : fallback, style.theme.muted_text, available_width);
 }
 
 void lesson_button(const Style& style, const PanelContext& context, raft::Rule rule, Actions& actions) {
     const RuleLesson rule_lesson = lesson_without(rule);
-    const auto& offered = context.lessons.lessons();
-    const auto lesson = std::ranges::find(offered, rule_lesson.lesson, &LibraryLesson::name);
-    if (rule_lesson.lesson.empty() || lesson == offered.end()) return;
+    const auto& lessons = context.lessons.lessons();
+    const auto lesson = std::ranges::find(lessons, rule_lesson.lesson, &LibraryLesson::name);
+    if (rule_lesson.lesson.empty() || lesson == lessons.end()) return;
     const std::string label =
         style.catalog.fill("rules.watch", {{"lesson", localized_text(lesson->title, style.language)}}) +
         "###rule_lesson";
@@ -162,11 +160,10 @@ RuleLesson lesson_without(raft::Rule rule) {
 
 namespace {
 
-// The details of a rule of Figure 2, expanded below its row: what it says, when and why it was last applied, and what
-// would go wrong without it.
-// Draws at ImGui's cursor.
+// Draws the details of a rule of Figure 2 at ImGui's cursor, below the rule's row: what it says, when and why it was
+// last applied, and what would go wrong without it.
 void rule_card(const Style& style, const PanelContext& context, raft::Rule rule, const history::RuleUse& use,
-               const std::optional<RulesData::Newest>& newest, Actions& actions) {
+               const std::optional<RulesData::LatestUse>& latest, Actions& actions) {
     const float em = style.em;
     const render::Theme& theme = style.theme;
     ImGui::Indent(em * 0.7F);
@@ -193,9 +190,10 @@ void rule_card(const Style& style, const PanelContext& context, raft::Rule rule,
     {
         const TextStyle text_style(style, kSmall);
         ImGui::AlignTextToFramePadding();
-        text_colored(!newest ? never_text(style, context) : seconds_text(newest->sentence.at), theme.muted_text);
+        text_colored(!latest ? never_applied_text(style, context) : seconds_text(latest->sentence.at),
+                     theme.muted_text);
     }
-    if (newest) latest_use(style, *newest, available_width);
+    if (latest) latest_use(style, *latest, available_width);
     ImGui::Dummy({0, em * 0.05F});
     {
         const TextStyle text_style(style, kSmall);
@@ -227,9 +225,9 @@ bool is_routine(raft::Rule rule, bool held) {
 
 // Decides which rules are highlighted.
 struct Highlight {
-    sim::Time newest = -1;  // when any rule was last applied, except routine results
-    sim::Time duration = 0; // how long a rule stays highlighted, in simulated time
-    bool paused = false;    // the run is paused: highlight only the rules that were applied last
+    sim::Time last_applied_at = -1; // when any rule was last applied, except routine results
+    sim::Time duration = 0;         // how long a rule stays highlighted, in simulated time
+    bool paused = false;            // the run is paused: highlight only the rules that were applied last
 };
 
 bool is_notable(raft::Rule rule, const history::RuleUse& use) {
@@ -241,14 +239,14 @@ Highlight highlight_of(const PanelContext& context, const RulesData& rules) {
                         .paused = !context.session.playing()};
     for (const raft::RuleInfo& rule : raft::kAllRules) {
         const history::RuleUse use = rules.use(rule.rule);
-        if (is_notable(rule.rule, use)) highlight.newest = std::max(highlight.newest, use.last());
+        if (is_notable(rule.rule, use)) highlight.last_applied_at = std::max(highlight.last_applied_at, use.last());
     }
     return highlight;
 }
 
 bool is_highlighted(const Highlight& highlight, sim::Time now, raft::Rule rule, const history::RuleUse& use) {
     if (!is_notable(rule, use)) return false;
-    return highlight.paused ? use.last() == highlight.newest && now - use.last() <= highlight.duration
+    return highlight.paused ? use.last() == highlight.last_applied_at && now - use.last() <= highlight.duration
                             : now - use.last() <= highlight.duration;
 }
 
@@ -318,8 +316,9 @@ RowExtent rule_row(const Style& style, const PanelContext& context, raft::Rule r
     const float em = style.em;
     const render::Theme& theme = style.theme;
     const bool disabled = context.world.config.options.disabled_rules.contains(rule);
-    const bool open = context.view_state.expanded_rule == rule;
-    const TextStyle text_style(style, kSmall, highlighted || open ? render::Weight::SemiBold : render::Weight::Regular);
+    const bool expanded = context.view_state.expanded_rule == rule;
+    const TextStyle text_style(style, kSmall,
+                               highlighted || expanded ? render::Weight::SemiBold : render::Weight::Regular);
     const float width = ImGui::GetContentRegionAvail().x;
     std::string name(style.text(rule_key(rule, context.world.config.options)));
     if (disabled) name += " · " + std::string(style.text("rules.off"));
@@ -352,8 +351,8 @@ RowExtent rule_row(const Style& style, const PanelContext& context, raft::Rule r
     return row;
 }
 
-// Rules that are not in Figure 2 are listed only where they matter. Pre-Vote also uses the rule that disregards
-// candidates.
+// Rules that are not in Figure 2 are listed only if the run can use them. DisregardCandidates is also listed with
+// Pre-Vote, which relies on it.
 bool is_relevant(raft::Rule rule, const raft::Options& options, const RulesData& rules) {
     if (raft::is_in_figure_2(rule) || options.disabled_rules.contains(rule)) return true;
     if (raft::is_extension(rule)) {
@@ -397,12 +396,12 @@ void RulesTab::show(const Style& style, const PanelContext& context, Actions& ac
             const RowExtent row = rule_row(style, context, info.rule, use, highlighted, actions);
             if (highlighted && !first_highlighted) first_highlighted = row;
             if (context.view_state.expanded_rule != info.rule) continue;
-            rule_card(style, context, info.rule, use, rules.newest, actions);
-            if (open_rule_ != info.rule) scroll_into_view({row.top, ImGui::GetCursorPosY() + style.em});
+            rule_card(style, context, info.rule, use, rules.latest_use, actions);
+            if (expanded_rule_ != info.rule) scroll_into_view({row.top, ImGui::GetCursorPosY() + style.em});
         }
     }
     ImGui::PopStyleVar();
-    open_rule_ = context.view_state.expanded_rule;
+    expanded_rule_ = context.view_state.expanded_rule;
     // When the user steps through a paused run, scroll to the first highlighted rule. During playback the list does not
     // move.
     const bool stepped = !context.session.playing() && now_ >= 0 && now_ != context.session.now();

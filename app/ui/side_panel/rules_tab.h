@@ -19,14 +19,14 @@ struct RuleLesson {
 };
 RuleLesson lesson_without(raft::Rule rule);
 
-// Remembers what the last frame showed, to scroll to the rules of each step and to a rule that is opened.
+// The Rules tab. It remembers the last frame's time and expanded rule, so that it can scroll when either changes.
 class RulesTab {
   public:
     void show(const Style& style, const PanelContext& context, Actions& actions);
 
   private:
     sim::Time now_ = -1;
-    std::optional<raft::Rule> open_rule_;
+    std::optional<raft::Rule> expanded_rule_;
 };
 
 } // namespace app

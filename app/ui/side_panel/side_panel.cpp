@@ -69,7 +69,7 @@ SidePanelPlan plan_side_panel(const Style& style, TabSet tabs, const PanelContex
     const bool violated = std::ranges::any_of(context.session.history().first_violations(), [&](const auto* violation) {
         return violation->at <= context.session.now();
     });
-    // The same applies on a phone, where the summary would displace an event.
+    // So does a user on a phone, where the summary would take the space of an event.
     const bool is_phone = width >= ImGui::GetIO().DisplaySize.x;
     const bool show_summary =
         plan.current_tab != Tab::Safety && ((preferred_tabs.contains(Tab::Safety) && !is_phone) || violated);

@@ -41,8 +41,8 @@ struct SidePanelMemory {
     RulesTab rules;
 };
 
-// Fills the current ImGui window, which must have the planned width. If `highlighted` is true, a lesson refers to the
-// panel, which then shows what the lesson is about.
+// Fills the current ImGui window, which must have the planned width. Set `highlighted` if a lesson points at the panel;
+// the Node tab then shows the leader by default.
 void side_panel(const Style& style, const PanelContext& context, const SidePanelPlan& plan, SidePanelMemory& memory,
                 bool highlighted, Actions& actions);
 

@@ -73,31 +73,31 @@ void condition_rows(const Style& style, const PanelContext& context, const Answe
 }
 
 // Draws a what-if experiment: the change, its result, and a button that shows it as a branch.
-void what_if_row(const Style& style, const TrialResult& tried, std::size_t number, Actions& actions) {
+void what_if_row(const Style& style, const TrialResult& trial, std::size_t number, Actions& actions) {
     const float em = style.em;
-    const why::Finding& finding = tried.finding;
+    const why::Finding& finding = trial.finding;
     const std::string label = style.imgui_label("why.see_it", "see_" + std::to_string(number));
     const float button_width = text_width(style.text("why.see_it")) + ImGui::GetStyle().FramePadding.x * 2 + em * 0.6F;
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     const float width = ImGui::GetContentRegionAvail().x;
     const float available_width = width - button_width - em * 1.4F;
-    float height = 0;
+    float title_height = 0;
     {
         const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
-        height = wrapped_height(tried.text.title, available_width);
+        title_height = wrapped_height(trial.text.title, available_width);
     }
     const TextStyle small(style, kSmall);
-    const float detail = tried.text.detail.empty() ? 0 : wrapped_height(tried.text.detail, available_width);
-    const float total_height = std::max(height + detail, ImGui::GetFrameHeight()) + em * 0.9F;
+    const float detail_height = trial.text.detail.empty() ? 0 : wrapped_height(trial.text.detail, available_width);
+    const float total_height = std::max(title_height + detail_height, ImGui::GetFrameHeight()) + em * 0.9F;
     ImDrawList& draw = *ImGui::GetWindowDrawList();
     draw.AddRectFilled(corner, {corner.x + width, corner.y + total_height}, to_u32(style.theme.leader_fill), em * 0.5F);
     {
         const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
-        draw_wrapped({corner.x + em * 0.7F, corner.y + em * 0.45F}, available_width, tried.text.title,
+        draw_wrapped({corner.x + em * 0.7F, corner.y + em * 0.45F}, available_width, trial.text.title,
                      style.theme.text);
     }
-    if (detail > 0) {
-        draw_wrapped({corner.x + em * 0.7F, corner.y + em * 0.45F + height}, available_width, tried.text.detail,
+    if (detail_height > 0) {
+        draw_wrapped({corner.x + em * 0.7F, corner.y + em * 0.45F + title_height}, available_width, trial.text.detail,
                      style.theme.muted_text);
     }
     ImGui::SetCursorScreenPos(
@@ -116,12 +116,12 @@ void what_if_section(const Style& style, const PanelData& data, Actions& actions
     heading(style, style.text("why.what_if"));
     std::vector<std::string_view> texts;
     for (std::size_t i = 0; i < data.trials->size(); ++i) {
-        const TrialResult& tried = (*data.trials)[i];
-        const bool happens_anyway = tried.finding.kind == why::Finding::Kind::ByItself;
-        if (tried.finding.reached && !happens_anyway) {
-            what_if_row(style, tried, i + 1, actions);
+        const TrialResult& trial = (*data.trials)[i];
+        const bool happens_anyway = trial.finding.kind == why::Finding::Kind::ByItself;
+        if (trial.finding.reached && !happens_anyway) {
+            what_if_row(style, trial, i + 1, actions);
         } else {
-            texts.push_back(tried.text.title);
+            texts.push_back(trial.text.title);
         }
     }
     for (const std::string_view text : texts)
@@ -148,42 +148,45 @@ void logs_of_claim(const Style& style, const PanelContext& context, Actions& act
 
 void answer_view(const Style& style, const PanelContext& context, const Answer& answer, Actions& actions) {
     title(style, answer.title);
-    std::istringstream about(answer.details);
-    for (std::string line; std::getline(about, line);)
+    std::istringstream details(answer.details);
+    for (std::string line; std::getline(details, line);)
         remark(style, line);
     gap(style, 0.3F);
     // On a phone only the top of the tab is visible, so unmet conditions come first.
     constexpr float kShortHeight = 22; // em
     const bool is_short = ImGui::GetWindowHeight() < kShortHeight * style.em;
     if (is_short) condition_rows(style, context, answer, ConditionFilter::Unmet, actions);
-    if (answer.needed > 0) majority_tally(style, {answer.have, answer.needed, answer.members, answer.majority});
+    if (answer.needed > 0)
+        majority_tally(style, {answer.satisfying_nodes, answer.needed, answer.members, answer.majority_name});
     condition_rows(style, context, answer, is_short ? ConditionFilter::Met : ConditionFilter::All, actions);
     what_if_section(style, context.data, actions);
     if (is_about_logs(*context.view_state.question)) logs_of_claim(style, context, actions);
 }
 
 void event_section(const Style& style, const ViewState& view_state, std::string_view key,
-                   const std::vector<Sentence>& all, Actions& actions) {
-    if (all.empty()) return;
+                   const std::vector<Sentence>& events, Actions& actions) {
+    if (events.empty()) return;
     heading(style, style.text(key));
     // The list begins with the nearest events; a button shows all of them.
     bool& show_all = *ImGui::GetStateStorage()->GetBoolRef(ImGui::GetID(key.data(), key.data() + key.size()));
-    const std::size_t count = show_all || all.size() <= kShortListSize + 1 ? all.size() : kShortListSize;
+    const std::size_t count = show_all || events.size() <= kShortListSize + 1 ? events.size() : kShortListSize;
     for (std::size_t i = 0; i < count; ++i) {
-        const std::string time = seconds_text(all[i].at);
+        const std::string time = seconds_text(events[i].at);
         const std::string id = "###" + std::string(key) + std::to_string(i + 1);
         const RowState row_state = evidence_row(style,
                                                 {.number = static_cast<int>(i) + 1,
-                                                 .title = all[i].title,
+                                                 .title = events[i].title,
                                                  .right_text = time,
                                                  .connects_to_next = i + 1 < count},
                                                 id.c_str());
-        if (all[i].node < raft::kMaxNodes) highlight(row_state, {render::NodeTarget{all[i].node}}, view_state, actions);
-        if (row_state.pressed) actions.emplace_back(GoTo{all[i].at});
+        if (events[i].node < raft::kMaxNodes)
+            highlight(row_state, {render::NodeTarget{events[i].node}}, view_state, actions);
+        if (row_state.pressed) actions.emplace_back(GoTo{events[i].at});
     }
-    if (all.size() <= kShortListSize + 1) return;
-    const std::string text = show_all ? std::string(style.text("why.fewer"))
-                                      : style.catalog.fill("why.more", {{"count", std::to_string(all.size() - count)}});
+    if (events.size() <= kShortListSize + 1) return;
+    const std::string text = show_all
+                                 ? std::string(style.text("why.fewer"))
+                                 : style.catalog.fill("why.more", {{"count", std::to_string(events.size() - count)}});
     if (flat_button(style, (text + "###more_" + std::string(key)).c_str())) show_all = !show_all;
 }
 
@@ -220,9 +223,9 @@ void question_buttons(const Style& style, const PanelContext& context, Actions& 
 void why_tab(const Style& style, const PanelContext& context, Actions& actions) {
     const WhyData& why = *context.data.why;
     // Scroll to the top if the question has changed.
-    const auto question = context.view_state.question_count;
-    int& last_question = *ImGui::GetStateStorage()->GetIntRef(ImGui::GetID("answer"));
-    if (std::exchange(last_question, question) != question) ImGui::SetScrollY(0);
+    const auto question_count = context.view_state.question_count;
+    int& last_question_count = *ImGui::GetStateStorage()->GetIntRef(ImGui::GetID("answer"));
+    if (std::exchange(last_question_count, question_count) != question_count) ImGui::SetScrollY(0);
     if (why.answer) {
         answer_view(style, context, *why.answer, actions);
     } else if (why.event) {

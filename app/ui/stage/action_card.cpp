@@ -23,7 +23,8 @@ namespace app {
 namespace {
 
 constexpr float kGap = 0.6F; // in em, between the window and its anchor, and around the window
-constexpr std::array kExtraDistances{0.0F, 5.0F, 10.0F}; // in em; between the nodes there may be no space nearby
+// In em; farther positions are tried too, because nodes may fill the space beside the anchor.
+constexpr std::array kExtraDistances{0.0F, 5.0F, 10.0F};
 constexpr float kNodeWeight = 100; // the cost of covering a node, relative to covering the same area of text
 
 struct Obstacle {
@@ -91,8 +92,8 @@ std::optional<ImVec2> find_free_position(const StageOnScreen& stage, const rende
 } // namespace
 
 void position_next_window(const Style& style, const StageOnScreen& stage, const render::Rect& anchor,
-                          const char* window) {
-    ImGuiWindow* const existing = ImGui::FindWindowByName(window);
+                          const char* window_name) {
+    ImGuiWindow* const existing = ImGui::FindWindowByName(window_name);
     // Dear ImGui hides a new window in its first frame, and knows its size in the second one.
     const ImVec2 size = existing == nullptr ? ImVec2() : ImGui::CalcWindowNextAutoFitSize(existing);
     const bool is_visible = existing != nullptr && existing->WasActive && !existing->Hidden;
@@ -127,7 +128,7 @@ void command_button(const Style& style, const PanelContext& context, Command com
     explain_disabled(style, outcome.why_not, actions);
     ImGui::SameLine(0, style.em * 0.4F);
     if (!pressed) return;
-    actions.emplace_back(CloseNodeCard{});
+    actions.emplace_back(CloseActionCard{});
     append(actions, std::move(outcome));
 }
 
@@ -148,7 +149,7 @@ void message_buttons(const Style& style, const sim::World& world, sim::MessageId
         explain_disabled(style, read_only_reason(world), actions);
         ImGui::SameLine(0, style.em * 0.4F);
         if (!pressed) return;
-        actions.emplace_back(CloseNodeCard{});
+        actions.emplace_back(CloseActionCard{});
         actions.emplace_back(ApplyInputs{input});
     };
     button("menu.drop", "drop_this", sim::Drop{message});
@@ -176,7 +177,7 @@ void question_buttons(const Style& style, const PanelContext& context, const ren
         const std::string label =
             question_text(claims[i], world, style.catalog) + "###card.why_" + std::to_string(i + 1);
         if (!(i == 0 ? primary_button(style, label.c_str()) : ImGui::Button(label.c_str()))) continue;
-        actions.emplace_back(CloseNodeCard{});
+        actions.emplace_back(CloseActionCard{});
         actions.emplace_back(AskWhyNot{claims[i]});
     }
 }
@@ -185,7 +186,7 @@ void question_buttons(const Style& style, const PanelContext& context, const ren
 
 void action_card(const Style& style, const PanelContext& context, const render::Target& target,
                  const StageOnScreen& stage, const render::Rect& anchor, Actions& actions) {
-    // Each target has its own window, so that the next card is positioned on its own.
+    // Each target has its own window, so that a new card does not inherit the previous card's position.
     const std::string name = "###card of " + title_of(target, context.world, style.catalog);
     position_next_window(style, stage, anchor, name.c_str());
     constexpr ImGuiWindowFlags kFlags = ImGuiWindowFlags_NoDecoration | ImGuiWindowFlags_NoMove |
@@ -219,7 +220,7 @@ void action_card(const Style& style, const PanelContext& context, const render::
     ImGui::PopStyleVar(2);
     ImGui::PopStyleColor();
     pop_popup_style();
-    if (!mouse_near && style.touch_size <= 0) actions.emplace_back(CloseNodeCard{});
+    if (!mouse_near && style.touch_size <= 0) actions.emplace_back(CloseActionCard{});
 }
 
 } // namespace app

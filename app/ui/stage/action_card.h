@@ -18,10 +18,10 @@ struct StageOnScreen {
 };
 
 // Positions a card or tooltip on the stage: beside its anchor, where it covers no node and as little text as possible.
-// It is the next ImGui window, has the name `window` and is sized to its contents. `anchor` is in scene
+// Call it before ImGui::Begin(window_name); the window must size itself to its contents. `anchor` is in scene
 // coordinates. An open window stays where it is, unless it grows beyond the stage.
 void position_next_window(const Style& style, const StageOnScreen& stage, const render::Rect& anchor,
-                          const char* window);
+                          const char* window_name);
 
 // The card that opens on a click on a node, an entry or a message. It offers the most common actions.
 // `anchor` is the target's rectangle in scene coordinates. The card closes when the mouse leaves both it and the

@@ -81,14 +81,14 @@ void unusual_settings_line(const Style& style, const UnusualSettingsPlan& plan, 
     const float height = ImGui::GetTextLineHeight() + em * 0.3F;
     float x = corner.x + std::round(std::max(em, (width - line_width(style, plan.visible)) / 2));
     const float left = x;
-    ImDrawList& draw = *ImGui::GetWindowDrawList();
+    ImDrawList& draw_list = *ImGui::GetWindowDrawList();
     for (const std::string& label : plan.visible) {
         const ImVec2 min{x, corner.y + std::round(em * 0.2F)};
         const ImVec2 max{x + badge_width(style, label), min.y + height};
-        draw.AddRectFilled(min, max, to_u32(style.theme.surface), height / 2);
-        outlines::rect(draw, min, max, to_u32(style.theme.trouble_text), height / 2);
-        draw.AddText({min.x + kBadgePadding * em, min.y + em * 0.15F}, to_u32(style.theme.text), label.data(),
-                     label.data() + label.size());
+        draw_list.AddRectFilled(min, max, to_u32(style.theme.surface), height / 2);
+        outlines::rect(draw_list, min, max, to_u32(style.theme.trouble_text), height / 2);
+        draw_list.AddText({min.x + kBadgePadding * em, min.y + em * 0.15F}, to_u32(style.theme.text), label.data(),
+                          label.data() + label.size());
         x = max.x + kBadgeGap * em;
     }
     // The tooltip lists all of them, also those that did not fit.

@@ -23,8 +23,8 @@ void scenario_hint(const Style& style, const ScenarioHintPlan& plan, Actions& ac
 // A line above the nodes with the settings that differ from the defaults, such as message loss.
 struct UnusualSettingsPlan {
     float height = 0;
-    float top_margin = 0;             // to keep free above the nodes: the height minus the stage's own margin
-    std::vector<std::string> visible; // those that fit; if some do not, the last text says how many
+    float top_margin = 0;             // space to keep free above the nodes: the height minus the stage's own margin
+    std::vector<std::string> visible; // the labels that fit; if some do not, the last one gives their number
     std::vector<std::string> all;
 };
 

@@ -40,9 +40,10 @@ void client_line(const Style& style, const sim::Client& client, ImVec2 corner, f
     const std::string id = std::to_string(client.id);
     const std::string op = command_text(client.command);
     const std::string state = state_text(style, client);
-    ImDrawList& draw = *ImGui::GetWindowDrawList();
+    ImDrawList& draw_list = *ImGui::GetWindowDrawList();
     const auto write = [&](float x, std::string_view label, render::Color color) {
-        draw.AddText({std::round(corner.x + x), corner.y}, to_u32(color), label.data(), label.data() + label.size());
+        draw_list.AddText({std::round(corner.x + x), corner.y}, to_u32(color), label.data(),
+                          label.data() + label.size());
     };
     const float op_x = style.em * 2.3F;
     const float state_x = std::max(op_x + text_width(op) + style.em, style.em * 8);
@@ -72,7 +73,7 @@ void compared_logs(const Style& style, const ViewState& view_state, const LogTab
     const float height = params.size.y - em * kClientLineHeight * clients >= full_height ? full_height : min_height;
     LogTableParams table = params;
     table.size = {params.size.x - em * kMargin, std::round(height)};
-    table.numbers = false;
+    table.show_numbers = false;
     log_table(style, view_state, table, actions);
     const TextStyle text_style(style, kSmall, render::Weight::SemiBold);
     float y = corner.y + height + em * 0.4F;
@@ -89,7 +90,7 @@ constexpr float kCloseButtonGap = 0.5F;  // em
 constexpr float kMinStageHeight = 14;    // em
 constexpr std::size_t kMaxRows = 7;      // a longer table would not be read
 
-struct Side {
+struct BranchHeader {
     const std::string& name;
     const char* button_id;
     Actions on_choose; // the actions that end the comparison and continue with this branch
@@ -101,19 +102,19 @@ float branch_header_height(const Style& style) {
     return std::round(std::max(kMinHeaderHeight * style.em, ImGui::GetFrameHeight() + kButtonPadding * style.em));
 }
 
-void branch_header(const Style& style, const Side& side, ImVec2 corner, ImVec2 size, Actions& actions) {
+void branch_header(const Style& style, const BranchHeader& header, ImVec2 corner, ImVec2 size, Actions& actions) {
     const float em = style.em;
-    const std::string label = style.imgui_label("compared.go_on", side.button_id);
+    const std::string label = style.imgui_label("compared.go_on", header.button_id);
     const float button_width = text_width(style.text("compared.go_on")) + 2 * ImGui::GetStyle().FramePadding.x;
     {
         const TextStyle text_style(style, kTitle, render::Weight::Bold);
         const float y = corner.y + std::round((size.y - ImGui::GetTextLineHeight()) / 2);
         ImGui::SetCursorScreenPos({corner.x + em, y});
-        text_colored(ellipsize(side.name, size.x - button_width - 3 * em), style.theme.text);
+        text_colored(ellipsize(header.name, size.x - button_width - 3 * em), style.theme.text);
     }
     ImGui::SetCursorScreenPos(
         {corner.x + size.x - em - button_width, corner.y + std::round((size.y - ImGui::GetFrameHeight()) / 2)});
-    if (ImGui::Button(label.c_str())) actions.insert(actions.end(), side.on_choose.begin(), side.on_choose.end());
+    if (ImGui::Button(label.c_str())) actions.insert(actions.end(), header.on_choose.begin(), header.on_choose.end());
 }
 
 // Draws the button that ends the comparison, in the upper right corner.
@@ -131,10 +132,10 @@ void other_stage(const Style& style, const PanelContext& context, const render::
     const ViewState& view_state = context.view_state;
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     const render::Scene scene = render::stage_scene(other.world, view, {0, 0, size.x, size.y}, layout_cache);
-    ImDrawList& draw = *ImGui::GetWindowDrawList();
-    draw.PushClipRect(corner, {corner.x + size.x, corner.y + size.y}, true);
-    render::paint(scene, draw, style.fonts, {corner.x, corner.y});
-    draw.PopClipRect();
+    ImDrawList& draw_list = *ImGui::GetWindowDrawList();
+    draw_list.PushClipRect(corner, {corner.x + size.x, corner.y + size.y}, true);
+    render::paint(scene, draw_list, style.fonts, {corner.x, corner.y});
+    draw_list.PopClipRect();
 
     ImGui::InvisibleButton("###world_beside", size,
                            ImGuiButtonFlags_MouseButtonLeft | ImGuiButtonFlags_MouseButtonRight);
@@ -159,9 +160,9 @@ void difference_row(const Style& style, ImVec2 corner, ImVec2 size, const Compar
     const float em = style.em;
     const float space = (size.x - middle_width) / 2 - 2 * em;
     const float y = corner.y + std::round((size.y - ImGui::GetTextLineHeight()) / 2);
-    ImDrawList& draw = *ImGui::GetWindowDrawList();
+    ImDrawList& draw_list = *ImGui::GetWindowDrawList();
     const auto write = [&](float x, const std::string& label, render::Color color) {
-        draw.AddText({std::round(x), y}, to_u32(color), label.data(), label.data() + label.size());
+        draw_list.AddText({std::round(x), y}, to_u32(color), label.data(), label.data() + label.size());
     };
     const std::string left_text = ellipsize(content.current, space);
     const std::string right_text = ellipsize(content.other, space);
@@ -175,9 +176,9 @@ void difference_table(const Style& style, const Comparison& comparison, const Co
                       float width) {
     const TextStyle text_style(style, kSmall, render::Weight::SemiBold);
     const float em = style.em;
-    ImDrawList& draw = *ImGui::GetWindowDrawList();
-    draw.AddRectFilled(corner, {corner.x + width, corner.y + plan.table_height()}, to_u32(style.theme.surface));
-    draw.AddRectFilled(corner, {corner.x + width, corner.y + plan.row_height}, to_u32(style.theme.sunken));
+    ImDrawList& draw_list = *ImGui::GetWindowDrawList();
+    draw_list.AddRectFilled(corner, {corner.x + width, corner.y + plan.table_height()}, to_u32(style.theme.surface));
+    draw_list.AddRectFilled(corner, {corner.x + width, corner.y + plan.row_height}, to_u32(style.theme.sunken));
     ComparedRow first{
         .label = comparison.divergence_text, .current = comparison.current_event, .other = comparison.other_event};
     if (!comparison.caught_up) {
@@ -186,24 +187,24 @@ void difference_table(const Style& style, const Comparison& comparison, const Co
         first = {.label = std::string(style.text("compared.same_so_far")), .current = {}, .other = {}};
     }
     float middle_width = text_width(first.label);
-    for (std::size_t i = 0; i < plan.rows; ++i)
+    for (std::size_t i = 0; i < plan.visible_rows; ++i)
         middle_width = std::max(middle_width, text_width(comparison.rows[i].label));
     middle_width += 2 * em;
     difference_row(style, corner, {width, plan.row_height}, first, middle_width);
-    const float line = std::max(1.0F, std::round(em / 15));
+    const float line_width = std::max(1.0F, std::round(em / 15));
     const float extent = std::min(width / 2 - em, 30 * em);
-    for (std::size_t i = 0; i < plan.rows; ++i) {
+    for (std::size_t i = 0; i < plan.visible_rows; ++i) {
         const float y = corner.y + plan.row_height * static_cast<float>(i + 1);
         if (i > 0) {
-            draw.AddRectFilled({corner.x + width / 2 - extent, y}, {corner.x + width / 2 + extent, y + line},
-                               to_u32(style.theme.border));
+            draw_list.AddRectFilled({corner.x + width / 2 - extent, y}, {corner.x + width / 2 + extent, y + line_width},
+                                    to_u32(style.theme.border));
         }
         difference_row(style, {corner.x, y}, {width, plan.row_height}, comparison.rows[i], middle_width);
     }
     if (plan.omitted_rows == 0) return;
-    const std::string more = style.catalog.fill("compared.more", {{"count", std::to_string(plan.omitted_rows)}});
-    difference_row(style, {corner.x, corner.y + plan.row_height * static_cast<float>(plan.rows + 1)},
-                   {width, plan.row_height}, {.label = more, .current = {}, .other = {}}, middle_width);
+    const std::string more_label = style.catalog.fill("compared.more", {{"count", std::to_string(plan.omitted_rows)}});
+    difference_row(style, {corner.x, corner.y + plan.row_height * static_cast<float>(plan.visible_rows + 1)},
+                   {width, plan.row_height}, {.label = more_label, .current = {}, .other = {}}, middle_width);
 }
 
 } // namespace
@@ -216,10 +217,11 @@ ComparisonPlan plan_comparison(const Style& style, const Comparison& comparison,
     const float space = size.y - plan.row_height - stages * (plan.header_height + style.em * kMinStageHeight);
     const auto fitting_rows = static_cast<std::size_t>(std::max(0.0F, space / plan.row_height));
     const std::size_t row_count = comparison.rows.size();
-    plan.rows = std::min({row_count, fitting_rows, kMaxRows});
+    plan.visible_rows = std::min({row_count, fitting_rows, kMaxRows});
     // The last row that fits says how many rows are left out.
-    if (plan.rows < row_count && plan.rows == fitting_rows && plan.rows > 0) --plan.rows;
-    plan.omitted_rows = fitting_rows == 0 ? 0 : row_count - plan.rows;
+    if (plan.visible_rows < row_count && plan.visible_rows == fitting_rows && plan.visible_rows > 0)
+        --plan.visible_rows;
+    plan.omitted_rows = fitting_rows == 0 ? 0 : row_count - plan.visible_rows;
     return plan;
 }
 
@@ -234,9 +236,9 @@ render::Scene comparison(const Style& style, const PanelContext& context, const 
     // The upper left corner of the other branch.
     const ImVec2 other_corner = plan.stacked ? ImVec2{corner.x, corner.y + plan.header_height + stage_size.y}
                                              : ImVec2{corner.x + branch_width, corner.y};
-    ImDrawList& draw = *ImGui::GetWindowDrawList();
+    ImDrawList& draw_list = *ImGui::GetWindowDrawList();
     for (const ImVec2 at : {corner, other_corner})
-        draw.AddRectFilled(at, {at.x + branch_width, at.y + plan.header_height}, to_u32(style.theme.surface));
+        draw_list.AddRectFilled(at, {at.x + branch_width, at.y + plan.header_height}, to_u32(style.theme.surface));
     const Actions stay{Compare{}};
     const Actions switch_branch{Compare{}, ShowBranch{compared.branch}};
     const float close_width = ImGui::GetFrameHeight() + kCloseButtonGap * style.em;
@@ -250,20 +252,20 @@ render::Scene comparison(const Style& style, const PanelContext& context, const 
     // If there is enough space, the logs are in a table beside the stage, else on the stage.
     const float logs_width = compared_logs_width(style, context.world.node_count(), stage_size);
     LessonFocus stage_focus = focus;
-    if (logs_width > 0) stage_focus.shows.logs = stage_focus.shows.clients = stage_focus.shows.client_column = false;
+    if (logs_width > 0) stage_focus.layers.logs = stage_focus.layers.clients = stage_focus.layers.client_column = false;
     // On a projector half the picture is too narrow for the clients. Their requests are in the table below.
-    if (style.presenting) stage_focus.shows.clients = stage_focus.shows.client_column = false;
-    const ImVec2 picture{stage_size.x - logs_width, stage_size.y};
+    if (style.presenting) stage_focus.layers.clients = stage_focus.layers.client_column = false;
+    const ImVec2 picture_size{stage_size.x - logs_width, stage_size.y};
     const float top = corner.y + plan.header_height;
     ImGui::SetCursorScreenPos({corner.x, top});
-    render::Scene scene = stage(style, context, stage_focus, picture, 0, memory, actions);
+    render::Scene scene = stage(style, context, stage_focus, picture_size, 0, memory, actions);
     render::View view = view_of(style, context.view_state, context.session.speed(), stage_focus);
     view.compared_with = &context.world;
-    hide_other_messages(Picture::ComparisonStage, context.view_state, view);
+    clear_foreign_message_highlights(Picture::ComparisonStage, context.view_state, view);
     ImGui::SetCursorScreenPos({other_corner.x, other_corner.y + plan.header_height});
-    other_stage(style, context, view, picture, other_layout_cache, actions);
+    other_stage(style, context, view, picture_size, other_layout_cache, actions);
     if (logs_width > 0) {
-        ImGui::SetCursorScreenPos({other_corner.x + picture.x, other_corner.y + plan.header_height});
+        ImGui::SetCursorScreenPos({other_corner.x + picture_size.x, other_corner.y + plan.header_height});
         compared_logs(style, context.view_state,
                       {.world = compared.world,
                        .view = view,
@@ -272,20 +274,20 @@ render::Scene comparison(const Style& style, const PanelContext& context, const 
                        .size = {logs_width, stage_size.y}},
                       actions);
         view.compared_with = &compared.world;
-        ImGui::SetCursorScreenPos({corner.x + picture.x, top});
+        ImGui::SetCursorScreenPos({corner.x + picture_size.x, top});
         compared_logs(style, context.view_state,
                       {.world = context.world, .view = view, .size = {logs_width, stage_size.y}}, actions);
     }
     difference_table(style, compared, plan, {corner.x, corner.y + size.y - plan.table_height()}, size.x);
 
-    const float line = std::max(1.0F, std::round(style.em / 15));
+    const float line_width = std::max(1.0F, std::round(style.em / 15));
     const auto border = to_u32(style.theme.border);
     for (const ImVec2 at : {corner, other_corner})
-        draw.AddRectFilled({at.x, at.y + plan.header_height - line}, {at.x + branch_width, at.y + plan.header_height},
-                           border);
-    const ImVec2 end = plan.stacked ? ImVec2{other_corner.x + branch_width, other_corner.y + line}
-                                    : ImVec2{other_corner.x + line, corner.y + plan.header_height + stage_size.y};
-    draw.AddRectFilled(other_corner, end, border);
+        draw_list.AddRectFilled({at.x, at.y + plan.header_height - line_width},
+                                {at.x + branch_width, at.y + plan.header_height}, border);
+    const ImVec2 end = plan.stacked ? ImVec2{other_corner.x + branch_width, other_corner.y + line_width}
+                                    : ImVec2{other_corner.x + line_width, corner.y + plan.header_height + stage_size.y};
+    draw_list.AddRectFilled(other_corner, end, border);
     return scene;
 }
 

@@ -20,9 +20,11 @@ struct ComparisonPlan {
     bool stacked = false;    // one above the other
     float header_height = 0; // of the row with the name of a branch
     float row_height = 0;
-    std::size_t rows = 0; // rows that fit, without the first one, which says where the branches diverge
+    std::size_t visible_rows = 0; // excludes the first row, which says where the branches diverge
     std::size_t omitted_rows = 0;
-    float table_height() const { return row_height * static_cast<float>(1 + rows + (omitted_rows > 0 ? 1 : 0)); }
+    float table_height() const {
+        return row_height * static_cast<float>(1 + visible_rows + (omitted_rows > 0 ? 1 : 0));
+    }
 };
 
 // `size` is that of the whole area. Most of it goes to the stages.

@@ -56,7 +56,7 @@ void messages_items(const Style& style, const sim::World& world, const std::vect
     item("menu.drop_messages", "drop_all", drop_all(messages));
 }
 
-// Offers clock speeds that are slightly off, and others with which a lease lasts too long.
+// Offers clock speeds that are slightly off, and extreme ones with which a lease lasts too long.
 void clock_menu(const Style& style, const sim::World& world, raft::NodeId node, Actions& actions) {
     constexpr std::array<int, 7> kSpeeds{25, 50, 90, 100, 110, 200, 400}; // percent
     const Submenu menu(style, node_item_label(style, "menu.clock", node));
@@ -92,7 +92,7 @@ std::string_view join_or_leave_key(const sim::World& world, raft::NodeId node) {
     const raft::Configuration configuration =
         leader ? world.servers[*leader].node.configuration : sim::configuration_of(world);
     const bool is_member = configuration.members.contains(node);
-    if (would_leave(world, {node})) return is_member ? "menu.leave" : "menu.stay_out";
+    if (includes_target_member(world, {node})) return is_member ? "menu.leave" : "menu.stay_out";
     return is_member ? "menu.stay" : configuration.contains(node) ? "menu.join_again" : "menu.join";
 }
 
@@ -155,16 +155,17 @@ void multi_selection_menu(const Style& style, const sim::World& world, raft::Nod
     item(Command::FireTimer, "timeout_all", to_each<sim::FireTimer>(world, nodes));
     item(Command::TakeSnapshot, "snapshot_all", to_each<sim::TakeSnapshot>(world, nodes));
     menu_separator();
-    item(Command::JoinOrLeave, would_leave(world, nodes) ? "leave_all" : "join_all", join_or_leave(world, nodes));
-    item(std::nullopt, "only_members", make_only_members(world, nodes, false));
-    item(std::nullopt, "only_members_jointly", make_only_members(world, nodes, true));
+    item(Command::JoinOrLeave, includes_target_member(world, nodes) ? "leave_all" : "join_all",
+         join_or_leave(world, nodes));
+    item(std::nullopt, "only_members", set_members(world, nodes, false));
+    item(std::nullopt, "only_members_jointly", set_members(world, nodes, true));
     menu_separator();
     item(Command::IsolateOrRejoin, "isolate_all", to_each<sim::Isolate>(world, nodes));
     item(Command::IsolateOrRejoin, "rejoin_all", rejoin_all(world, nodes));
 }
 
 // Shows the menu of a node, or that of all selected nodes if it is one of them.
-void nodes_menu(const Style& style, const PanelContext& context, raft::NodeId node, Actions& actions) {
+void node_or_selection_menu(const Style& style, const PanelContext& context, raft::NodeId node, Actions& actions) {
     const raft::NodeSet selection = context.view_state.multi_selection;
     if (selection.contains(node)) return multi_selection_menu(style, context.world, selection, actions);
     node_menu(style, context, node, actions);
@@ -264,7 +265,7 @@ void menu_header(const Style& style, const ViewState& view_state, const render::
 void context_menu(const Style& style, const PanelContext& context, Actions& actions) {
     const ViewState& view_state = context.view_state;
     const sim::World& world = context.world;
-    if (view_state.open_menu) ImGui::OpenPopup("###menu");
+    if (view_state.menu_requested) ImGui::OpenPopup("###menu");
     push_popup_style(style, Popup::Menu);
     const ImVec2 screen = ImGui::GetIO().DisplaySize;
     ImGui::SetNextWindowSizeConstraints({0, 0}, screen);
@@ -284,7 +285,7 @@ void context_menu(const Style& style, const PanelContext& context, Actions& acti
             menu_separator();
             std::visit(
                 raft::Overloaded{
-                    [&](const render::NodeTarget& t) { nodes_menu(style, context, t.node, actions); },
+                    [&](const render::NodeTarget& t) { node_or_selection_menu(style, context, t.node, actions); },
                     [&](const render::EntryTarget& t) { node_menu(style, context, t.node, actions); },
                     [&](const render::LinkTarget& t) { link_menu(style, world, t, actions); },
                     [&](const render::MessageTarget& t) { message_menu(style, world, t.message, actions); },

@@ -1,4 +1,4 @@
-// The context menu of a node, link, message, client, moment or the stage.
+// The context menu of a node, link, message, client, point in time, or the stage.
 #pragma once
 
 #include "app/actions/action.h"

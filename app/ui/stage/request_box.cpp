@@ -25,14 +25,14 @@ std::string client_count_label(const Style& style, int clients) {
 }
 
 // The selected client or clients, as the closed list shows them.
-std::string client_preview(const Style& style, const sim::World& world, const RequestForm& draft) {
-    if (!draft.client && draft.clients > 1) return client_count_label(style, draft.clients);
-    const std::vector<raft::ClientId> clients = clients_of(draft, world);
+std::string client_preview(const Style& style, const sim::World& world, const RequestForm& form) {
+    if (!form.client && form.client_count > 1) return client_count_label(style, form.client_count);
+    const std::vector<raft::ClientId> clients = clients_of(form, world);
     return clients.empty() ? std::string(style.text("app.nobody")) : client_name(clients.front(), style.catalog);
 }
 
 // Why the client cannot send a request at once; empty if it can.
-std::string client_remark(const Style& style, const sim::Client& client) {
+std::string client_status(const Style& style, const sim::Client& client) {
     if (client.load.is_active()) {
         return style.catalog.fill("client.load", {{"rate", std::to_string(client.load.per_second)}});
     }
@@ -42,26 +42,26 @@ std::string client_remark(const Style& style, const sim::Client& client) {
                                  : style.catalog.fill("client.queued", {{"count", queued}});
 }
 
-// The remark of a leader includes its term, to distinguish two leaders.
-std::string server_remark(const Style& style, const sim::World& world, raft::NodeId node) {
+// The status of a leader includes its term, to distinguish two leaders.
+std::string server_status(const Style& style, const sim::World& world, raft::NodeId node) {
     const sim::Server& server = world.servers[node];
     std::string role = role_label(style, world, node);
     if (!server.up || server.node.role != raft::Role::Leader) return role;
     return style.catalog.fill("request.leads", {{"role", role}, {"term", std::to_string(server.node.current_term)}});
 }
 
-// A list entry with a remark.
-bool list_item(const std::string& name, const std::string& id, const std::string& remark, bool selected) {
-    return ImGui::MenuItem((name + "###" + id).c_str(), remark.empty() ? nullptr : remark.c_str(), selected);
+// A list entry with a status text at its right.
+bool list_item(const std::string& name, const std::string& id, const std::string& status, bool selected) {
+    return ImGui::MenuItem((name + "###" + id).c_str(), status.empty() ? nullptr : status.c_str(), selected);
 }
 
-// The node that receives a request "to the leader" first. Without a running leader it is the node that the client asked
-// last.
-std::string leader_text(const Style& style, const sim::World& world, const RequestForm& draft) {
+// Returns the text that names the first receiver of a request "to the leader". Without a running leader, it is the node
+// that the client asked last.
+std::string leader_text(const Style& style, const sim::World& world, const RequestForm& form) {
     if (const auto leader = sim::current_leader(world)) {
         return style.catalog.fill("request.leader", {{"node", node_name(*leader, style.catalog)}});
     }
-    const std::vector<raft::ClientId> clients = clients_of(draft, world);
+    const std::vector<raft::ClientId> clients = clients_of(form, world);
     const sim::Client* client = clients.empty() ? nullptr : sim::find_client(world, clients.front());
     const raft::NodeId node = client == nullptr ? raft::NodeId{0} : client->target;
     const auto paused = sim::leader_even_if_paused(world);
@@ -78,24 +78,26 @@ std::string rate_text(const Style& style, int per_second, std::string_view key) 
     return style.catalog.fill(key, {{"rate", std::to_string(per_second)}});
 }
 
-// The drop-down lists for the client, the receiver and the rate. Each entry has a remark about its current state.
-void choose_client(const Style& style, const sim::World& world, RequestForm& draft, float width) {
-    if (!begin_combo(style, "###client", client_preview(style, world, draft).c_str(), width)) return;
+// The drop-down lists for the client, the receiver and the rate. Clients and nodes are listed with their current
+// status.
+void choose_client(const Style& style, const sim::World& world, RequestForm& form, float width) {
+    if (!begin_combo(style, "###client", client_preview(style, world, form).c_str(), width)) return;
     const raft::ClientId free_id = sim::free_client(world);
-    const bool is_automatic = !draft.client;
-    const std::string next = free_id == 0 ? std::string(style.text("app.nobody")) : client_name(free_id, style.catalog);
-    if (list_item(next, "client_free", std::string(style.text("request.next_free")),
-                  is_automatic && draft.clients == 1)) {
-        draft.client.reset();
-        draft.clients = 1;
+    const bool is_automatic = !form.client;
+    const std::string free_name =
+        free_id == 0 ? std::string(style.text("app.nobody")) : client_name(free_id, style.catalog);
+    if (list_item(free_name, "client_free", std::string(style.text("request.next_free")),
+                  is_automatic && form.client_count == 1)) {
+        form.client.reset();
+        form.client_count = 1;
     }
     for (const int count : kClientCounts) {
         if (!list_item(client_count_label(style, count), "clients_" + std::to_string(count),
-                       std::string(style.text("request.at_once")), is_automatic && draft.clients == count)) {
+                       std::string(style.text("request.at_once")), is_automatic && form.client_count == count)) {
             continue;
         }
-        draft.client.reset();
-        draft.clients = count;
+        form.client.reset();
+        form.client_count = count;
     }
     if (!world.clients.empty()) menu_separator();
     ImGuiListClipper clipper;
@@ -104,38 +106,37 @@ void choose_client(const Style& style, const sim::World& world, RequestForm& dra
         for (int i = clipper.DisplayStart; i < clipper.DisplayEnd; ++i) {
             const sim::Client& client = world.clients[static_cast<std::size_t>(i)];
             const std::string id = "client_" + std::to_string(client.id);
-            if (list_item(client_name(client.id, style.catalog), id, client_remark(style, client),
-                          draft.client == client.id)) {
-                draft.client = client.id;
+            if (list_item(client_name(client.id, style.catalog), id, client_status(style, client),
+                          form.client == client.id)) {
+                form.client = client.id;
             }
         }
     }
     end_combo();
 }
 
-void choose_target(const Style& style, const sim::World& world, RequestForm& draft, float width) {
-    const std::string leader = leader_text(style, world, draft);
-    const std::string preview = draft.to ? node_name(*draft.to, style.catalog) : leader;
+void choose_target(const Style& style, const sim::World& world, RequestForm& form, float width) {
+    const std::string leader = leader_text(style, world, form);
+    const std::string preview = form.to ? node_name(*form.to, style.catalog) : leader;
     if (!begin_combo(style, "###to", preview.c_str(), width)) return;
-    if (list_item(leader, "to_leader", {}, !draft.to)) draft.to.reset();
+    if (list_item(leader, "to_leader", {}, !form.to)) form.to.reset();
     menu_separator();
     for (const sim::Server& server : world.servers) {
         const std::string name = node_name(server.node.id, style.catalog);
-        if (list_item(name, "to_" + name, server_remark(style, world, server.node.id), draft.to == server.node.id))
-            draft.to = server.node.id;
+        if (list_item(name, "to_" + name, server_status(style, world, server.node.id), form.to == server.node.id))
+            form.to = server.node.id;
     }
     end_combo();
 }
 
-void choose_rate(const Style& style, RequestForm& draft, float width) {
-    if (!begin_combo(style, "###rate", rate_text(style, draft.per_second, "request.rate").c_str(), width)) return;
-    if (list_item(std::string(style.text("request.once")), "rate_once", {}, draft.per_second == 0))
-        draft.per_second = 0;
+void choose_rate(const Style& style, RequestForm& form, float width) {
+    if (!begin_combo(style, "###rate", rate_text(style, form.per_second, "request.rate").c_str(), width)) return;
+    if (list_item(std::string(style.text("request.once")), "rate_once", {}, form.per_second == 0)) form.per_second = 0;
     menu_separator();
     for (const int rate : kRates) {
         if (list_item(rate_text(style, rate, "client.load"), "rate_" + std::to_string(rate), {},
-                      draft.per_second == rate)) {
-            draft.per_second = rate;
+                      form.per_second == rate)) {
+            form.per_second = rate;
         }
     }
     end_combo();
@@ -165,9 +166,9 @@ void choose_op(const Style& style, raft::Op& op, float width) {
 
 // The field accepts any text: an invalid number is marked but not changed, and an operation may precede the number
 // ("add 5"). Returns whether the user pressed Enter in the field.
-bool number_field(const Style& style, const PanelContext& context, RequestForm& draft, float width) {
-    const bool has_number = draft.op != raft::Op::Get;
-    RequestForm effective = draft;
+bool number_field(const Style& style, const PanelContext& context, RequestForm& form, float width) {
+    const bool has_number = form.op != raft::Op::Get;
+    RequestForm effective = form;
     extract_typed_op(effective);
     const bool is_invalid = effective.op != raft::Op::Get && parse_number(effective.number).error != NumberError::None;
     ImGui::SetNextItemWidth(width);
@@ -175,20 +176,20 @@ bool number_field(const Style& style, const PanelContext& context, RequestForm& 
     ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, is_invalid ? std::max(1.0F, 0.09F * style.em) : 0);
     ImGui::PushStyleColor(ImGuiCol_Border, to_u32(style.theme.trouble_text));
     std::string typed; // GET has no number. If the user types one, the operation becomes SET.
-    ImGui::InputText("###number", has_number ? &draft.number : &typed, ImGuiInputTextFlags_AutoSelectAll);
+    ImGui::InputText("###number", has_number ? &form.number : &typed, ImGuiInputTextFlags_AutoSelectAll);
     ImGui::PopStyleColor();
     ImGui::PopStyleVar();
     if (!typed.empty()) {
-        draft.op = raft::Op::Set;
-        draft.number = typed;
+        form.op = raft::Op::Set;
+        form.number = typed;
     }
     // Do not change the text while the user types.
-    if (!ImGui::IsItemActive()) extract_typed_op(draft);
+    if (!ImGui::IsItemActive()) extract_typed_op(form);
     return enter_pressed() && ImGui::IsItemDeactivated();
 }
 
-std::string_view send_label_key(const RequestForm& draft) {
-    return draft.per_second == 0 ? "request.send" : "request.start";
+std::string_view send_label_key(const RequestForm& form) {
+    return form.per_second == 0 ? "request.send" : "request.start";
 }
 
 // The width that never changes: margins, arrow and button.
@@ -200,14 +201,14 @@ float fixed_width(const Style& style) {
 }
 
 // The request without the parts that are hidden.
-RequestForm visible_part(RequestForm draft, const RequestBoxPlan& plan) {
-    if (plan.client == 0) {
-        draft.client.reset();
-        draft.clients = 1;
+RequestForm visible_part(RequestForm form, const RequestBoxPlan& plan) {
+    if (plan.client_width == 0) {
+        form.client.reset();
+        form.client_count = 1;
     }
-    if (plan.rate == 0) draft.per_second = 0;
-    extract_typed_op(draft);
-    return draft;
+    if (plan.rate_width == 0) form.per_second = 0;
+    extract_typed_op(form);
+    return form;
 }
 
 } // namespace
@@ -220,41 +221,42 @@ float min_request_box_width(const Style& style) {
 RequestBoxPlan plan_request_box(const Style& style, const PanelContext& context, float width) {
     const float em = style.em;
     const float gap = ImGui::GetStyle().ItemSpacing.x;
-    const float above = std::round(em * 0.2F);
+    const float top_margin = std::round(em * 0.2F);
     const float fixed = fixed_width(style);
-    const float controls = em * (kOpWidth.preferred + kNumberWidth.preferred + kTargetWidth.preferred);
+    const float preferred_controls = em * (kOpWidth.preferred + kNumberWidth.preferred + kTargetWidth.preferred);
     const float available_width = width - em;
-    float remaining = available_width - fixed - controls;
+    float remaining = available_width - fixed - preferred_controls;
     RequestBoxPlan plan;
     for (const auto& [part_width, preferred] :
-         {std::pair(&plan.client, kClientWidth), std::pair(&plan.rate, kRateWidth)}) {
+         {std::pair(&plan.client_width, kClientWidth), std::pair(&plan.rate_width, kRateWidth)}) {
         if (remaining < em * preferred + gap) continue;
         *part_width = std::round(em * preferred);
         remaining -= *part_width + gap;
     }
     // 1: all parts have their preferred width; 0: all have the smallest width.
     const float min_controls = em * (kOpWidth.min + kNumberWidth.min + kTargetWidth.min);
-    const float fraction = std::clamp((available_width - fixed - min_controls) / (controls - min_controls), 0.0F, 1.0F);
+    const float fraction =
+        std::clamp((available_width - fixed - min_controls) / (preferred_controls - min_controls), 0.0F, 1.0F);
     const auto width_of = [&](const Width& range) {
         return std::round(em * (range.min + fraction * (range.preferred - range.min)));
     };
-    plan.op = width_of(kOpWidth);
-    plan.number = width_of(kNumberWidth);
-    plan.target = width_of(kTargetWidth);
-    float total = fixed + plan.op + plan.number + plan.target;
-    for (const float part_width : {plan.client, plan.rate})
+    plan.op_width = width_of(kOpWidth);
+    plan.number_width = width_of(kNumberWidth);
+    plan.target_width = width_of(kTargetWidth);
+    float total = fixed + plan.op_width + plan.number_width + plan.target_width;
+    for (const float part_width : {plan.client_width, plan.rate_width})
         total += part_width > 0 ? part_width + gap : 0;
     total = std::min(available_width, std::ceil(total));
     float height = std::round(ImGui::GetFrameHeight() + em * 0.8F);
-    if (const std::string_view problem_key =
-            validation_error(visible_part(context.view_state.draft, plan), context.world);
-        !problem_key.empty()) {
+    if (const std::string_view error_key =
+            validation_error(visible_part(context.view_state.request_form, plan), context.world);
+        !error_key.empty()) {
         const TextStyle text_style(style, kSmall);
-        plan.problem = style.text(problem_key);
-        height += std::round(wrapped_height(plan.problem, total - 2 * kMargin * em) + em * 0.3F);
+        plan.error = style.text(error_key);
+        height += std::round(wrapped_height(plan.error, total - 2 * kMargin * em) + em * 0.3F);
     }
-    plan.frame = {std::round((width - total) / 2), above, total, height};
-    plan.height = above + height + std::round(em * 0.7F);
+    plan.frame = {std::round((width - total) / 2), top_margin, total, height};
+    plan.height = top_margin + height + std::round(em * 0.7F);
     return plan;
 }
 
@@ -264,51 +266,51 @@ void request_box(const Style& style, const PanelContext& context, const RequestB
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     const ImVec2 top_left{corner.x + plan.frame.x, corner.y + plan.frame.y};
     const ImVec2 bottom_right{top_left.x + plan.frame.width, top_left.y + plan.frame.height};
-    ImDrawList& draw = *ImGui::GetWindowDrawList();
-    draw.AddRectFilled(top_left, bottom_right, to_u32(style.theme.surface), em * 0.75F);
-    outlines::rect(draw, top_left, bottom_right, to_u32(style.theme.border), em * 0.75F);
+    ImDrawList& draw_list = *ImGui::GetWindowDrawList();
+    draw_list.AddRectFilled(top_left, bottom_right, to_u32(style.theme.surface), em * 0.75F);
+    outlines::rect(draw_list, top_left, bottom_right, to_u32(style.theme.border), em * 0.75F);
 
     ImGui::SetCursorScreenPos({top_left.x + em * kMargin, std::round(top_left.y + em * 0.4F)});
-    RequestForm draft = context.view_state.draft;
-    if (plan.client > 0) {
-        choose_client(style, world, draft, plan.client);
+    RequestForm form = context.view_state.request_form;
+    if (plan.client_width > 0) {
+        choose_client(style, world, form, plan.client_width);
         ImGui::SameLine();
     }
-    choose_op(style, draft.op, plan.op);
+    choose_op(style, form.op, plan.op_width);
     ImGui::SameLine();
-    const bool entered = number_field(style, context, draft, plan.number);
+    const bool enter_was_pressed = number_field(style, context, form, plan.number_width);
     // On a phone the keyboard covers half of the window, so the layout must keep this box visible.
     const bool opens_keyboard = style.touch_size > 0 && ImGui::IsItemActivated();
     if (opens_keyboard && !context.view_state.request_revealed) actions.emplace_back(FocusRequestBox{});
     ImGui::SameLine();
     text_colored("→", style.theme.muted_text);
     ImGui::SameLine();
-    RequestForm effective = visible_part(draft, plan);
-    choose_target(style, world, effective, plan.target);
-    draft.to = effective.to;
-    if (plan.rate > 0) {
+    RequestForm effective = visible_part(form, plan);
+    choose_target(style, world, effective, plan.target_width);
+    form.to = effective.to;
+    if (plan.rate_width > 0) {
         ImGui::SameLine();
-        choose_rate(style, draft, plan.rate);
+        choose_rate(style, form, plan.rate_width);
     }
     ImGui::SameLine(0, em * kSendGap);
 
-    effective = visible_part(draft, plan);
+    effective = visible_part(form, plan);
     const std::vector<sim::Input> inputs = inputs_of(effective, world);
-    const bool possible =
+    const bool can_send =
         std::ranges::any_of(inputs, [&](const sim::Input& input) { return sim::has_effect(world, input); });
-    const bool pressed = primary_button(style, style.imgui_label(send_label_key(effective), "send").c_str(), possible);
-    if (!plan.problem.empty()) {
+    const bool pressed = primary_button(style, style.imgui_label(send_label_key(effective), "send").c_str(), can_send);
+    if (!plan.error.empty()) {
         const TextStyle text_style(style, kSmall);
         const float width = plan.frame.width - 2 * kMargin * em;
         draw_wrapped(
-            {top_left.x + em * kMargin, std::round(bottom_right.y - em * 0.4F - wrapped_height(plan.problem, width))},
-            width, plan.problem, style.theme.trouble_text);
+            {top_left.x + em * kMargin, std::round(bottom_right.y - em * 0.4F - wrapped_height(plan.error, width))},
+            width, plan.error, style.theme.trouble_text);
     }
-    const bool sent = possible && (pressed || entered);
-    if (sent) increment_value(draft);
-    if (draft != context.view_state.draft) actions.emplace_back(draft);
+    const bool sent = can_send && (pressed || enter_was_pressed);
+    if (sent) increment_value(form);
+    if (form != context.view_state.request_form) actions.emplace_back(form);
     if (sent) actions.emplace_back(ApplyInputs{inputs});
-    if (!possible && entered) actions.emplace_back(FocusRequestBox{}); // let the user correct the input
+    if (!can_send && enter_was_pressed) actions.emplace_back(FocusRequestBox{}); // let the user correct the input
 }
 
 } // namespace app

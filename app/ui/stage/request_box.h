@@ -15,12 +15,12 @@ struct RequestBoxPlan {
     float height = 0;   // including the margins above and below
     render::Rect frame; // relative to the upper left corner of the box's area
     // Widths of the parts; 0: hidden.
-    float client = 0;
-    float op = 0;
-    float number = 0;
-    float target = 0;
-    float rate = 0;
-    std::string problem; // what is wrong with the input, and what was expected; shown in a line of its own
+    float client_width = 0;
+    float op_width = 0;
+    float number_width = 0;
+    float target_width = 0;
+    float rate_width = 0;
+    std::string error; // what is wrong with the input, and what was expected; shown in a line of its own
 };
 
 // Returns the smallest width in which all required parts fit.

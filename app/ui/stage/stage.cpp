@@ -19,9 +19,9 @@
 
 namespace app {
 
-StageGesture::Kind StageGesture::kind_of(LineTool line) {
-    if (line == LineTool::None) return Kind::None;
-    return line == LineTool::Select ? Kind::Lasso : Kind::Slash;
+StageGesture::Kind StageGesture::kind_of(LineTool tool) {
+    if (tool == LineTool::None) return Kind::None;
+    return tool == LineTool::Select ? Kind::Lasso : Kind::Slash;
 }
 
 void StageGesture::begin(Kind kind, render::Point at, bool restores) {
@@ -132,7 +132,7 @@ void handle_keys(const KeyboardTargets& keys, const PanelContext& context, Actio
     const auto* node = std::get_if<render::NodeTarget>(&*keys.pressed);
     if (node == nullptr || !context.view_state.multi_selection.contains(node->node))
         actions.emplace_back(Select{keys.pressed});
-    const bool is_answer = context.lesson != nullptr && context.lesson->asks() &&
+    const bool is_answer = context.lesson != nullptr && context.lesson->is_asking() &&
                            choice_at(*context.lesson->content().question, *keys.pressed).has_value();
     if (!is_answer) actions.emplace_back(OpenMenu{*keys.pressed});
 }
@@ -163,8 +163,8 @@ StageGesture::Kind gesture_at(const render::Scene& scene, render::Point mouse) {
 bool deliver_clicked(const std::optional<render::Target>& target, const ManualMode* manual, const ViewState& view_state,
                      Actions& actions) {
     if (manual == nullptr || !target || !std::holds_alternative<render::MessageTarget>(*target)) return false;
-    for (std::size_t i = 0; i < manual->next.size(); ++i) {
-        if (target_of(manual->next[i]) != *target) continue;
+    for (std::size_t i = 0; i < manual->choices.size(); ++i) {
+        if (target_of(manual->choices[i]) != *target) continue;
         for (Action& action : trigger_event(*manual, i, view_state))
             actions.push_back(std::move(action));
         return true;
@@ -192,11 +192,12 @@ void handle_mouse(const render::Scene& scene, render::Point mouse, const PanelCo
         return;
     }
     if (ImGui::IsMouseClicked(ImGuiMouseButton_Left) && !deliver_clicked(target, manual, view_state, actions)) {
-        const bool message = target && std::holds_alternative<render::MessageTarget>(*target);
-        const bool entry = target && std::holds_alternative<render::EntryTarget>(*target);
-        actions.emplace_back(Select{.target = target, .opens_card = node != nullptr || entry || message});
+        const bool is_message = target && std::holds_alternative<render::MessageTarget>(*target);
+        const bool is_entry = target && std::holds_alternative<render::EntryTarget>(*target);
+        actions.emplace_back(Select{.target = target, .opens_card = node != nullptr || is_entry || is_message});
         // Pause, or the message would arrive before the user has read its card.
-        if (message && context.session.playing() && !context.lesson_in_control()) actions.emplace_back(PlayOrPause{});
+        if (is_message && context.session.playing() && !context.lesson_in_control())
+            actions.emplace_back(PlayOrPause{});
     }
     if (!target && ImGui::IsMouseClicked(ImGuiMouseButton_Right)) actions.emplace_back(OpenMenu{});
     if (!target) return;
@@ -256,10 +257,11 @@ render::Scene stage(const Style& style, const PanelContext& context, const Lesso
                                                               : condition.targets.front());
     }
     // Highlight the target of the selected next event.
-    if (manual && manual->chosen() != nullptr && !view.hovered) view.hovered = target_of(*manual->chosen());
+    if (manual && manual->selected_choice() != nullptr && !view.hovered)
+        view.hovered = target_of(*manual->selected_choice());
     if (context.data.comparison != nullptr) {
         view.compared_with = &context.data.comparison->world;
-        hide_other_messages(Picture::Stage, view_state, view);
+        clear_foreign_message_highlights(Picture::Stage, view_state, view);
     }
     const float top = std::min(top_margin, size.y / 2);
     render::Scene scene = render::stage_scene(world, view, {0, top, size.x, size.y - top}, memory.layout_cache);
@@ -267,10 +269,10 @@ render::Scene stage(const Style& style, const PanelContext& context, const Lesso
     const ImVec2 at = ImGui::GetIO().MousePos;
     const render::Point mouse{at.x - corner.x, at.y - corner.y};
     memory.gesture.update(style, world, mouse, scene, actions);
-    ImDrawList& draw = *ImGui::GetWindowDrawList();
-    draw.PushClipRect(corner, {corner.x + size.x, corner.y + size.y}, true);
-    render::paint(scene, draw, style.fonts, {corner.x, corner.y});
-    draw.PopClipRect();
+    ImDrawList& draw_list = *ImGui::GetWindowDrawList();
+    draw_list.PushClipRect(corner, {corner.x + size.x, corner.y + size.y}, true);
+    render::paint(scene, draw_list, style.fonts, {corner.x, corner.y});
+    draw_list.PopClipRect();
 
     ImGui::InvisibleButton("###world", size, ImGuiButtonFlags_MouseButtonLeft | ImGuiButtonFlags_MouseButtonRight);
     const bool under_mouse = ImGui::IsItemHovered();
@@ -302,7 +304,7 @@ render::Scene stage(const Style& style, const PanelContext& context, const Lesso
     }
     // The menu opens beside its target, unless it was requested in a list: then it opens there.
     const bool requested_here = under_mouse || view_state.keyboard_focus;
-    if (view_state.open_menu && requested_here && view_state.menu && view_state.menu->target) {
+    if (view_state.menu_requested && requested_here && view_state.menu && view_state.menu->target) {
         position_menu(style, on_screen, keys, *view_state.menu->target);
     }
     context_menu(style, context, actions);

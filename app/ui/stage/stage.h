@@ -19,7 +19,7 @@ class StageGesture {
   public:
     // Slash: the line through links. Lasso: the line around nodes.
     enum class Kind { None, Slash, Lasso };
-    static Kind kind_of(LineTool line);
+    static Kind kind_of(LineTool tool);
 
     bool active() const { return kind_ != Kind::None; }
     // If `restores` is set, the line restores links even without Shift.

@@ -18,11 +18,11 @@
 namespace app {
 namespace {
 
-constexpr std::size_t kMaxLines = 4;  // more lines would leave too little space for the timeline
+constexpr std::size_t kMaxRows = 4;   // more rows would leave too little space for the timeline
 constexpr float kMaxNameWidth = 22;   // em
 constexpr float kMinNameWidth = 4;    // em
 constexpr float kTitleGap = 0.4F;     // em
-constexpr float kButtonMargin = 0.2F; // em, above and below the buttons if only they fit
+constexpr float kButtonMargin = 0.2F; // em, above and below the buttons when the strip shows no rows
 
 std::string more_text(std::size_t omitted) {
     return "+" + std::to_string(omitted);
@@ -30,7 +30,7 @@ std::string more_text(std::size_t omitted) {
 
 // Describes the state at the latest simulated time of a branch. Empty if nothing has been simulated after the branch's
 // first own input.
-std::string outcome(const Style& style, const history::Run& run, history::BranchId branch) {
+std::string outcome_text(const Style& style, const history::Run& run, history::BranchId branch) {
     const std::optional<history::History>& history = run.branch(branch).history;
     const std::vector<sim::TimedInput>& inputs = run.branch(branch).inputs;
     if (!history || (!inputs.empty() && history->known_until() <= inputs.front().at)) return {};
@@ -52,7 +52,7 @@ std::vector<render::BranchLine> lines_of(const Style& style, const PanelContext&
     for (const BranchRow& row : plan.rows) {
         const bool is_current = row.branch == context.session.position().branch;
         lines.push_back({.name = ellipsize(branch_name(run, row.branch, style.catalog), style.em * kMaxNameWidth),
-                         .outcome = is_current ? std::string() : outcome(style, run, row.branch),
+                         .outcome = is_current ? std::string() : outcome_text(style, run, row.branch),
                          .parent = row.parent_row,
                          .fork_time = row.fork_time,
                          .known_until = run.known_until(row.branch),
@@ -107,22 +107,23 @@ std::optional<BranchStripPlan> plan_branch_strip(const Style& style, const Panel
                                                  float available_height) {
     const std::vector<BranchRow> tree = branch_tree(context.session, context.lesson != nullptr);
     if (tree.empty()) return std::nullopt;
-    // A line is far too thin for a touch target.
-    std::size_t fitting_lines = style.touch_size > 0 ? 0 : kMaxLines;
-    while (fitting_lines > 0 && std::round(render::branch_diagram_height(fitting_lines, style.em)) > available_height)
-        --fitting_lines;
-    if (fitting_lines < 2) {
+    // A row is far too thin for a touch target.
+    std::size_t fitting_rows = style.touch_size > 0 ? 0 : kMaxRows;
+    while (fitting_rows > 0 && std::round(render::branch_diagram_height(fitting_rows, style.em)) > available_height)
+        --fitting_rows;
+    if (fitting_rows < 2) {
         const BranchStripPlan buttons{.height = branch_buttons_height(style)};
         return buttons.height <= available_height ? std::optional(buttons) : std::nullopt;
     }
-    BranchStripPlan plan{.rows = nearest_branches(tree, context.session.position().branch, fitting_lines)};
-    plan.omitted = tree.size() - plan.rows.size();
+    BranchStripPlan plan{.rows = nearest_branches(tree, context.session.position().branch, fitting_rows)};
+    plan.omitted_count = tree.size() - plan.rows.size();
     plan.height = std::round(render::branch_diagram_height(plan.rows.size(), style.em));
     const TextStyle text_style(style, kSmall, render::Weight::Bold);
     plan.title_width = style.em * 1.8F + text_width(style.text("futures.title"));
     plan.title_width =
         std::max(plan.title_width, style.em * 1.4F + button_width(style, style.text("futures.compare_button")));
-    if (plan.omitted > 0) plan.title_width += kTitleGap * style.em + menu_button_width(style, more_text(plan.omitted));
+    if (plan.omitted_count > 0)
+        plan.title_width += kTitleGap * style.em + menu_button_width(style, more_text(plan.omitted_count));
     return plan;
 }
 
@@ -158,13 +159,14 @@ void BranchStrip::show(const Style& style, const PanelContext& context, const Br
         text_colored(style.text("futures.title"), style.theme.text);
     }
     const TextStyle text_style(style, kSmall);
-    const float frame = ImGui::GetFrameHeight();
-    if (plan.omitted > 0) {
+    const float frame_height = ImGui::GetFrameHeight();
+    if (plan.omitted_count > 0) {
         ImGui::SameLine(0, kTitleGap * style.em);
-        ImGui::SetCursorPosY(std::round(render::branch_row_rect(area, 0, style.em).center().y - frame / 2));
-        all_branches_menu(style, context, more_text(plan.omitted), actions);
+        ImGui::SetCursorPosY(std::round(render::branch_row_rect(area, 0, style.em).center().y - frame_height / 2));
+        all_branches_menu(style, context, more_text(plan.omitted_count), actions);
     }
-    ImGui::SetCursorPos({style.em, std::round(render::branch_row_rect(area, 1, style.em).center().y - frame / 2)});
+    ImGui::SetCursorPos(
+        {style.em, std::round(render::branch_row_rect(area, 1, style.em).center().y - frame_height / 2)});
     compare_button(style, context, actions);
     menu(style, context, actions);
 }
@@ -182,7 +184,7 @@ void BranchStrip::row(const Style& style, const PanelContext& context, history::
     if (right_clicked || by_key) open_menu(context, branch);
 }
 
-// A button with the name of the current branch. It opens the same menu as a line of the strip.
+// A button with the name of the current branch. It opens the same menu as a row of the strip.
 void BranchStrip::current_branch_button(const Style& style, const PanelContext& context) {
     const history::BranchId current = context.session.position().branch;
     const float available_width = ImGui::GetContentRegionAvail().x - ImGui::GetStyle().FramePadding.x * 2;
@@ -205,9 +207,9 @@ void BranchStrip::menu(const Style& style, const PanelContext& context, Actions&
     if (std::exchange(menu_requested_, false)) {
         ImGui::OpenPopup(kMenu);
         // Open the menu above the strip, so that it covers no branch.
-        const ImVec2 strip = ImGui::GetWindowPos();
-        const float x = context.view_state.keyboard_focus ? strip.x + style.em * 8 : ImGui::GetIO().MousePos.x;
-        ImGui::SetNextWindowPos({x, strip.y - style.em * 0.3F}, ImGuiCond_Appearing,
+        const ImVec2 strip_position = ImGui::GetWindowPos();
+        const float x = context.view_state.keyboard_focus ? strip_position.x + style.em * 8 : ImGui::GetIO().MousePos.x;
+        ImGui::SetNextWindowPos({x, strip_position.y - style.em * 0.3F}, ImGuiCond_Appearing,
                                 {x > ImGui::GetIO().DisplaySize.x / 2 ? 1.0F : 0.0F, 1});
     }
     push_popup_style(style, Popup::Menu);
@@ -218,7 +220,7 @@ void BranchStrip::menu(const Style& style, const PanelContext& context, Actions&
         return;
     }
     const history::BranchId current = context.session.position().branch;
-    const auto close = [&](const Action& action) {
+    const auto apply_and_close = [&](const Action& action) {
         actions.emplace_back(action);
         ImGui::CloseCurrentPopup();
         menu_branch_.reset();
@@ -236,13 +238,13 @@ void BranchStrip::menu(const Style& style, const PanelContext& context, Actions&
         const std::string default_name = name_by_user_action(run, branch, style.catalog);
         if (ImGui::InputTextWithHint("###future_name", default_name.c_str(), &new_name_,
                                      ImGuiInputTextFlags_EnterReturnsTrue)) {
-            close(RenameBranch{branch, new_name_});
+            apply_and_close(RenameBranch{branch, new_name_});
         }
     }
     menu_separator();
     if (ImGui::MenuItem(style.imgui_label("compared.go_on", "future_go_on").c_str(), nullptr, false,
                         branch != current)) {
-        close(ShowBranch{branch});
+        apply_and_close(ShowBranch{branch});
     }
     if (ImGui::MenuItem(style.imgui_label("futures.compare_button", "future_compare").c_str(),
                         style.touch_size > 0 ? nullptr : "=", false, branch != current)) {
@@ -257,7 +259,7 @@ void BranchStrip::menu(const Style& style, const PanelContext& context, Actions&
             ? std::string(style.text("futures.delete"))
             : style.catalog.fill("futures.delete_several", {{"count", std::to_string(deleted.size() - 1)}});
     if (ImGui::MenuItem((caption + "###future_delete").c_str(), nullptr, false, !cannot_delete))
-        close(DeleteBranch{branch});
+        apply_and_close(DeleteBranch{branch});
     ImGui::EndPopup();
     pop_popup_style();
 }

@@ -1,4 +1,4 @@
-// A strip above the timeline with a line for each branch of the run. The user can show, rename, compare and delete
+// A strip above the timeline with a row for each branch of the run. The user can show, rename, compare and delete
 // branches there.
 #pragma once
 
@@ -16,8 +16,8 @@ namespace app {
 
 struct BranchStripPlan {
     std::vector<BranchRow> rows; // the rows that fit; empty: there is only space for buttons
-    std::size_t omitted = 0;
-    float title_width = 0; // width of the title left of the lines
+    std::size_t omitted_count = 0;
+    float title_width = 0; // width of the title left of the rows
     float height = 0;
 };
 

@@ -5,7 +5,7 @@
 
 #include "app/ui/shared/scene_view.h"
 #include "app/ui/shared/widgets.h"
-#include "render/run_strip.h"
+#include "render/overview_strip.h"
 
 namespace app {
 namespace {
@@ -42,7 +42,7 @@ void overview_strip(const Style& style, const PanelContext& context, Actions& ac
     const ImVec2 size = ImGui::GetContentRegionAvail();
     const render::Rect area{0, 0, size.x, size.y};
     const sim::Time end = std::max(context.session.end(), sim::kMillisecond);
-    const render::Scene scene = render::run_strip_scene(
+    const render::Scene scene = render::overview_strip_scene(
         context.data.timeline, view_of(style, context.view_state, context.session.speed()), area,
         {.end = end,
          .visible_from = context.view_state.visible_from,
@@ -51,7 +51,7 @@ void overview_strip(const Style& style, const PanelContext& context, Actions& ac
          .bookmarks = context.session.bookmarks()});
     render::paint(scene, *ImGui::GetWindowDrawList(), style.fonts, {corner.x, corner.y});
     ImGui::InvisibleButton("###run_strip", size);
-    handle_mouse(context, render::run_strip_area(area, style.em), corner, end, actions);
+    handle_mouse(context, render::overview_strip_area(area, style.em), corner, end, actions);
     item_tooltip(style, style.text("panel.run_strip"));
 }
 

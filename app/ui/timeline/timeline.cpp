@@ -11,15 +11,15 @@
 #include "app/ui/shared/scene_view.h"
 #include "app/ui/shared/widgets.h"
 #include "app/ui/timeline/branch_strip.h"
-#include "render/timeline_layout.h"
+#include "render/timeline_scene.h"
 
 namespace app {
 namespace {
 
-constexpr float kMaxCardWidth = 30;   // em
-constexpr float kMinHintWidth = 18;   // em; a narrower space is left empty
-constexpr float kNameHeight = 1.5F;   // em; height of the name above each of two timelines
-constexpr float kClosedMargin = 0.2F; // em, above and below the buttons of the collapsed timeline
+constexpr float kMaxCardWidth = 30;      // em
+constexpr float kMinHintWidth = 18;      // em; a narrower space is left empty
+constexpr float kNameHeight = 1.5F;      // em; height of the name above each of two timelines
+constexpr float kCollapsedMargin = 0.2F; // em, above and below the buttons of the collapsed timeline
 
 void draw_sentence(const Style& style, const Sentence& sentence) {
     const float width = style.em * kMaxCardWidth;
@@ -86,15 +86,15 @@ struct TimelineSource {
 
 // Describes the message filter, with a button that shows all messages again.
 void filter_line(const Style& style, const ViewState& view_state, Actions& actions) {
-    if (!view_state.messages.is_active()) return;
+    if (!view_state.message_filter.is_active()) return;
     const TextStyle text_style(style, kSmall);
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     std::string label;
-    if (!view_state.messages.nodes.empty()) {
-        label =
-            style.catalog.fill("timeline.only_of", {{"nodes", listed_names(view_state.messages.nodes, style.catalog)}});
+    if (!view_state.message_filter.nodes.empty()) {
+        label = style.catalog.fill("timeline.only_of",
+                                   {{"nodes", listed_names(view_state.message_filter.nodes, style.catalog)}});
     }
-    if (!view_state.messages.heartbeats) {
+    if (!view_state.message_filter.show_heartbeats) {
         label += (label.empty() ? "" : " · ") + std::string(style.text("timeline.no_heartbeats"));
     }
     const std::string button = style.imgui_label("timeline.all_messages", "all_messages");
@@ -112,15 +112,15 @@ void filter_line(const Style& style, const ViewState& view_state, Actions& actio
 // The mark on the timeline that has the keyboard focus. Keyboard navigation knows only its time.
 std::optional<render::TimelineItem> mark_at(std::span<const render::TimelineItemArea> items,
                                             const render::Target& target) {
-    const auto* moment = std::get_if<render::TimeTarget>(&target);
+    const auto* time_target = std::get_if<render::TimeTarget>(&target);
     const auto found = std::ranges::find_if(items, [&](const render::TimelineItemArea& item_area) {
-        return moment != nullptr && item_area.item.at == moment->at &&
+        return time_target != nullptr && item_area.item.at == time_target->at &&
                item_area.item.kind >= render::TimelineItem::Kind::Commit;
     });
     return found == items.end() ? std::nullopt : std::optional(found->item);
 }
 
-// With keyboard navigation, the focused moment counts as hovered. Returns its rectangle on the screen.
+// With keyboard navigation, the focused mark counts as hovered. Returns its rectangle on the screen.
 std::optional<render::Rect> handle_keys(const Style& style, const PanelContext& context, const DrawnTimeline& drawn,
                                         TimelineState& state, Actions& actions) {
     const KeyboardTargets keys =
@@ -169,7 +169,7 @@ void draw_timeline(const Style& style, const PanelContext& context, const Timeli
     const bool is_highlighted = state.hovered && state.hovered->branch == source.branch;
     const TimelineCard* card = is_highlighted ? context.data.timeline_card : nullptr;
     render::View view = view_of(style, view_state, session.speed());
-    if (context.data.comparison != nullptr) hide_other_messages(source.picture, view_state, view);
+    if (context.data.comparison != nullptr) clear_foreign_message_highlights(source.picture, view_state, view);
     if (is_highlighted) view.hovered = state.hovered->item.target;
     std::vector<render::TimelineItemArea> items;
     std::span<const render::CausePoint> causes;
@@ -182,7 +182,7 @@ void draw_timeline(const Style& style, const PanelContext& context, const Timeli
     const std::vector<render::Alarm> alarms =
         is_current_branch ? alarms_of(style, session) : std::vector<render::Alarm>();
     const render::TimelineOptions options{
-        .filter = view_state.messages,
+        .filter = view_state.message_filter,
         .bookmarks = context.lesson_in_control() ? std::span<const sim::Bookmark>() : session.bookmarks(),
         .alarms = alarms,
         .causes = causes,
@@ -193,8 +193,8 @@ void draw_timeline(const Style& style, const PanelContext& context, const Timeli
                                view_state.visible_to, session.now(), options);
     render::paint(scene, *ImGui::GetWindowDrawList(), style.fonts, {corner.x, corner.y});
 
-    // Added before the lanes, because of two overlapping items the first gets the mouse. In a lesson, the lesson
-    // decides whether the timeline is open.
+    // The button is added before the lanes, because ImGui gives the mouse to the first of two overlapping items. In a
+    // lesson, the lesson decides whether the timeline is open.
     if (context.lesson == nullptr && context.data.comparison == nullptr) {
         ImGui::SetCursorScreenPos({corner.x + style.em * 0.3F, corner.y});
         // Keyboard navigation goes straight to the events; keyboard users close the timeline from the View menu.
@@ -211,9 +211,9 @@ void draw_timeline(const Style& style, const PanelContext& context, const Timeli
     handle_timeline_mouse(context, drawn, state, actions);
     const auto focused_rect = handle_keys(style, context, drawn, state, actions);
 
-    const bool mouse_rests =
+    const bool hover_delay_elapsed =
         view_state.hovered && view_state.hovered_in == Picture::Timeline && view_state.hovered_for >= kHoverDelay;
-    if (card == nullptr || !mouse_rests || view_state.menu_open || ImGui::IsAnyMouseDown()) return;
+    if (card == nullptr || !hover_delay_elapsed || view_state.menu_open || ImGui::IsAnyMouseDown()) return;
     const ImVec2 mouse = ImGui::GetIO().MousePos;
     draw_card(style, *card, focused_rect.value_or(render::Rect{mouse.x, mouse.y, 1, 1}));
 }
@@ -230,15 +230,15 @@ void dim_common_part(const Style& style, const PanelContext& context, const Comp
     const double fraction = static_cast<double>(diverges_at - view_state.visible_from) /
                             static_cast<double>(view_state.visible_to - view_state.visible_from);
     const float x = std::round(corner.x + lanes.x + lanes.width * static_cast<float>(std::min(fraction, 1.0)));
-    ImDrawList& draw = *ImGui::GetWindowDrawList();
+    ImDrawList& draw_list = *ImGui::GetWindowDrawList();
     render::Color cover = style.theme.background;
     cover.a = 150;
-    draw.AddRectFilled({corner.x + lanes.x, corner.y + lanes.y}, {x, corner.y + lanes.bottom()}, to_u32(cover));
+    draw_list.AddRectFilled({corner.x + lanes.x, corner.y + lanes.y}, {x, corner.y + lanes.bottom()}, to_u32(cover));
     if (!comparison.divergence || fraction > 1) return;
     const float dash = style.em * 0.3F;
     for (float y = corner.y + lanes.y; y < corner.y + lanes.bottom(); y += 2 * dash) {
-        draw.AddLine({x, y}, {x, std::min(y + dash, corner.y + lanes.bottom())}, to_u32(style.theme.text),
-                     std::max(1.0F, style.em * 0.09F));
+        draw_list.AddLine({x, y}, {x, std::min(y + dash, corner.y + lanes.bottom())}, to_u32(style.theme.text),
+                          std::max(1.0F, style.em * 0.09F));
     }
 }
 
@@ -250,7 +250,7 @@ sim::Time last_known_in_view(const Session& session, const ViewState& view_state
 } // namespace
 
 float filter_height(const Style& style, const ViewState& view_state) {
-    if (!view_state.messages.is_active()) return 0;
+    if (!view_state.message_filter.is_active()) return 0;
     return std::round(style.em * 1.2F + 2 * ImGui::GetStyle().FramePadding.y);
 }
 
@@ -259,8 +259,8 @@ TimelinePlan plan_timeline(const Style& style, int nodes, float window_height) {
     const float preferred = style.em * std::max(3.6F + 2.5F * static_cast<float>(nodes), 7.4F);
     const float min_height = style.em * (3.2F + 1.1F * static_cast<float>(nodes));
     // When presenting, the nodes need the space, and lanes of the minimum height are already readable.
-    const float share = style.presenting ? 0 : window_height * 0.26F;
-    return {.height = std::round(std::min(preferred, std::max(min_height, share)))};
+    const float max_height = style.presenting ? 0 : window_height * 0.26F;
+    return {.height = std::round(std::min(preferred, std::max(min_height, max_height)))};
 }
 
 void timeline(const Style& style, const PanelContext& context, TimelineState& state, Actions& actions) {
@@ -275,7 +275,7 @@ void timeline(const Style& style, const PanelContext& context, TimelineState& st
     }
 }
 
-TimelinePlan plan_timelines(const Style& style, int nodes, float height) {
+TimelinePlan plan_comparison_timelines(const Style& style, int nodes, float height) {
     struct Choice {
         int count;
         float max_fraction; // of the height
@@ -290,15 +290,15 @@ TimelinePlan plan_timelines(const Style& style, int nodes, float height) {
     return {};
 }
 
-void timelines(const Style& style, const PanelContext& context, const TimelinePlan& plan, TimelineState& state,
-               Actions& actions) {
+void comparison_timelines(const Style& style, const PanelContext& context, const TimelinePlan& plan,
+                          TimelineState& state, Actions& actions) {
     const Comparison& comparison = *context.data.comparison;
     filter_line(style, context.view_state, actions);
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     const ImVec2 size = ImGui::GetContentRegionAvail();
     const float name_height = std::round(style.em * kNameHeight);
     const float height_each = std::floor(size.y / static_cast<float>(plan.count));
-    const auto draw_one = [&](const std::string& label, const TimelineSource& source, float y) {
+    const auto draw_branch = [&](const std::string& label, const TimelineSource& source, float y) {
         {
             const TextStyle text_style(style, kSmall, render::Weight::SemiBold);
             ImGui::SetCursorScreenPos({corner.x + style.em, y + std::round(style.em * 0.3F)});
@@ -308,20 +308,20 @@ void timelines(const Style& style, const PanelContext& context, const TimelinePl
         draw_timeline(style, context, source, {size.x, height_each - name_height}, state, actions);
         dim_common_part(style, context, comparison, {corner.x, y + name_height}, {size.x, height_each - name_height});
     };
-    draw_one(comparison.current_name,
-             {context.session.position().branch, context.data.timeline, "###times", Picture::Stage}, corner.y);
+    draw_branch(comparison.current_name,
+                {context.session.position().branch, context.data.timeline, "###times", Picture::Stage}, corner.y);
     if (plan.count < 2) return;
-    draw_one(comparison.other_name,
-             {comparison.branch, context.data.comparison_timeline, "###times_beside", Picture::ComparisonStage},
-             corner.y + height_each);
+    draw_branch(comparison.other_name,
+                {comparison.branch, context.data.comparison_timeline, "###times_beside", Picture::ComparisonStage},
+                corner.y + height_each);
 }
 
-ClosedTimelinePlan plan_closed_timeline(const Style& style) {
-    return {std::round(ImGui::GetFrameHeight() + 2 * kClosedMargin * style.em)};
+CollapsedTimelinePlan plan_collapsed_timeline(const Style& style) {
+    return {std::round(ImGui::GetFrameHeight() + 2 * kCollapsedMargin * style.em)};
 }
 
-void closed_timeline(const Style& style, const PanelContext& context, Actions& actions) {
-    ImGui::SetCursorPos({style.em * 0.6F, std::round(kClosedMargin * style.em)});
+void collapsed_timeline(const Style& style, const PanelContext& context, Actions& actions) {
+    ImGui::SetCursorPos({style.em * 0.6F, std::round(kCollapsedMargin * style.em)});
     const std::string label = "▲  " + style.imgui_label("menu.timeline", "open_timeline");
     if (flat_button(style, label.c_str())) actions.emplace_back(ToggleTimeline{});
     item_tooltip(style, style.text("help.timeline"));

@@ -27,19 +27,19 @@ void timeline(const Style& style, const PanelContext& context, TimelineState& st
 
 // Plans two stacked timelines, or only the first one if both would make the stages too small. The height is 0 if there
 // is not enough space for even one.
-TimelinePlan plan_timelines(const Style& style, int nodes, float height);
+TimelinePlan plan_comparison_timelines(const Style& style, int nodes, float height);
 // Draws the timeline of the current branch, and below it that of the other branch. The part that both have in common is
 // dimmed.
-void timelines(const Style& style, const PanelContext& context, const TimelinePlan& plan, TimelineState& state,
-               Actions& actions);
+void comparison_timelines(const Style& style, const PanelContext& context, const TimelinePlan& plan,
+                          TimelineState& state, Actions& actions);
 
 // The thin strip that replaces the timeline while it is collapsed. The branches remain accessible from it.
-struct ClosedTimelinePlan {
+struct CollapsedTimelinePlan {
     float height = 0;
 };
-ClosedTimelinePlan plan_closed_timeline(const Style& style);
+CollapsedTimelinePlan plan_collapsed_timeline(const Style& style);
 
 // Fills the current ImGui window.
-void closed_timeline(const Style& style, const PanelContext& context, Actions& actions);
+void collapsed_timeline(const Style& style, const PanelContext& context, Actions& actions);
 
 } // namespace app

@@ -7,7 +7,7 @@
 #include "app/ui/shared/scene_view.h"
 #include "app/ui/shared/widgets.h"
 #include "render/scene.h"
-#include "render/timeline_layout.h"
+#include "render/timeline_scene.h"
 
 namespace app {
 namespace {
@@ -88,12 +88,12 @@ void press_item(const render::TimelineItem& item, Actions& actions) {
 
 void handle_press(const PanelContext& context, const MouseTarget& under_pointer, bool on_names, TimelineState& state,
                   Actions& actions) {
-    state.on_names = on_names;
-    state.holds_playhead = under_pointer.item.has_value();
+    state.pressed_on_names = on_names;
+    state.pressed_on_item = under_pointer.item.has_value();
     if (under_pointer.name) return press_name(*under_pointer.name, actions);
     if (on_names || ImGui::GetIO().KeyShift) return;
     if (ImGui::IsMouseDoubleClicked(ImGuiMouseButton_Left)) {
-        state.holds_playhead = true;
+        state.pressed_on_item = true;
         if (context.session.now() != state.time_before_press) actions.emplace_back(GoTo{state.time_before_press});
         return toggle_whole_run(context, state, actions);
     }
@@ -151,9 +151,9 @@ void handle_timeline_mouse(const PanelContext& context, const DrawnTimeline& dra
     if (hovered && ImGui::IsMouseClicked(ImGuiMouseButton_Left)) {
         handle_press(context, under_pointer, mouse.x < lanes.x, state, actions);
     }
-    if (ImGui::IsMouseDragging(ImGuiMouseButton_Left)) state.holds_playhead = false;
+    if (ImGui::IsMouseDragging(ImGuiMouseButton_Left)) state.pressed_on_item = false;
     const bool scrubbing =
-        is_dragged(ImGuiMouseButton_Left) && !io.KeyShift && !state.holds_playhead && !state.on_names;
+        is_dragged(ImGuiMouseButton_Left) && !io.KeyShift && !state.pressed_on_item && !state.pressed_on_names;
     if (scrubbing && at != context.session.now()) actions.emplace_back(GoTo{at});
 
     if (!hovered) {

@@ -19,8 +19,9 @@ struct TimelineState {
     std::optional<HoveredItem> hovered; // the item that is hovered or has the keyboard focus
 
     std::optional<history::BranchId> under_mouse; // the branch whose timeline is under the mouse
-    bool holds_playhead = false;     // the press was on an item: do not move the playhead until the mouse is dragged
-    bool on_names = false;           // the press was on the names of the lanes: do not move the playhead at all
+    // Also set by a double click; the playhead does not follow the mouse until it is dragged.
+    bool pressed_on_item = false;
+    bool pressed_on_names = false;   // the press was on the names of the lanes, so the playhead does not move at all
     sim::Time time_before_press = 0; // the current time before the press
     std::optional<ShowTimeRange> previous_range; // the range that the next double click returns to
 };

@@ -72,8 +72,8 @@ void topic_submenu(const Style& style, const PanelContext& context, std::string_
 void lesson_settings_items(const Style& style, const Settings& settings, Actions& actions) {
     menu_rows(
         style,
-        {{style.imgui_label("lesson.both_languages", "both_languages"), SwitchBothLanguages{}, settings.both_languages},
-         {style.imgui_label("lesson.ask_first", "ask_first"), SwitchAskFirst{}, settings.ask_first,
+        {{style.imgui_label("lesson.both_languages", "both_languages"), ToggleBothLanguages{}, settings.both_languages},
+         {style.imgui_label("lesson.ask_first", "ask_first"), ToggleAskFirst{}, settings.ask_first,
           std::string(style.text("help.ask_first"))}},
         actions);
     std::vector<MenuRow> speed_rows;
@@ -88,8 +88,7 @@ void lesson_settings_items(const Style& style, const Settings& settings, Actions
     submenu_of_rows(style, style.imgui_label("lesson.pace", "pace"), speed_rows, actions);
 }
 
-// The Lesson menu: the lessons and chapters with the progress in each, and the lesson settings.
-// Adds the items to the open menu.
+// Adds the items of the Lesson menu: the lessons and chapters with the progress in each, and the lesson settings.
 void lesson_menu_items(const Style& style, const PanelContext& context, Actions& actions) {
     if (context.lesson != nullptr && context.lesson->user_branch() && !context.lesson->taken_over()) {
         if (ImGui::MenuItem(style.imgui_label("app.own_future", "own_future").c_str())) {
@@ -119,14 +118,13 @@ void lesson_menu_items(const Style& style, const PanelContext& context, Actions&
 constexpr std::size_t kMaxTopLevelScenarios = 6; // the others are in a submenu
 constexpr float kPi = std::numbers::pi_v<float>;
 
-std::vector<MenuRow> scenario_rows(const Style& style, std::span<const LibraryScenario> offered) {
+std::vector<MenuRow> scenario_rows(const Style& style, std::span<const LibraryScenario> scenarios) {
     std::vector<MenuRow> rows;
-    for (const LibraryScenario& scenario : offered) {
-        const std::string scenario_hint = "scenario." + scenario.id + ".look";
-        rows.push_back(
-            {.label = scenario_title(style.catalog, scenario.id, scenario.name) + "###" + scenario.id,
-             .action = OpenScenario{scenario.path},
-             .tooltip = style.catalog.contains(scenario_hint) ? std::string(style.text(scenario_hint)) : ""});
+    for (const LibraryScenario& scenario : scenarios) {
+        const std::string hint_key = "scenario." + scenario.id + ".look";
+        rows.push_back({.label = scenario_title(style.catalog, scenario.id, scenario.name) + "###" + scenario.id,
+                        .action = OpenScenario{scenario.path},
+                        .tooltip = style.catalog.contains(hint_key) ? std::string(style.text(hint_key)) : ""});
     }
     return rows;
 }
@@ -161,12 +159,12 @@ void file_and_branch_submenus(const Style& style, const PanelContext& context, A
 void scenario_items(const Style& style, const PanelContext& context, Actions& actions) {
     command_item(style, context, Command::NewCluster, actions);
     menu_separator();
-    const std::span<const LibraryScenario> offered = context.scenarios;
-    const std::size_t first = std::min(offered.size(), kMaxTopLevelScenarios);
-    menu_rows(style, scenario_rows(style, offered.first(first)), actions);
+    const std::span<const LibraryScenario> scenarios = context.scenarios;
+    const std::size_t top_level_count = std::min(scenarios.size(), kMaxTopLevelScenarios);
+    menu_rows(style, scenario_rows(style, scenarios.first(top_level_count)), actions);
     submenu_of_rows(style, style.imgui_label("menu.more_scenarios", "more_scenarios"),
-                    scenario_rows(style, offered.subspan(first)), actions);
-    if (!offered.empty()) menu_separator();
+                    scenario_rows(style, scenarios.subspan(top_level_count)), actions);
+    if (!scenarios.empty()) menu_separator();
     command_item(style, context, Command::Open, actions);
     file_and_branch_submenus(style, context, actions);
     command_item(style, context, Command::Save, actions);
@@ -260,7 +258,8 @@ void menus(const Style& style, const PanelContext& context, Actions& actions) {
         ImGui::SameLine(0, 0);
     }
     if (flat_button(style, (style.languages.abbreviations() + "###language").c_str())) run(Command::Language);
-    item_tooltip(style, style.catalog.fill("help.language", {{"name", style.languages.after(style.language).name()}}));
+    item_tooltip(style,
+                 style.catalog.fill("help.language", {{"name", style.languages.next_after(style.language).name()}}));
     ImGui::SameLine(0, 0);
     if (theme_button(style)) run(Command::Theme);
     ImGui::SameLine(0, 0);
@@ -292,12 +291,12 @@ void combined_menu(const Style& style, const PanelContext& context, Actions& act
     if (context.view_state.panel_collapsed && !context.view_state.tabs.empty())
         section({"menu.panels", "panels", panel_items});
     menu_separator();
-    const std::string language = std::string(style.languages.after(style.language).name()) + "###language";
+    const std::string language = std::string(style.languages.next_after(style.language).name()) + "###language";
     command_item(style, context, Command::Language, actions, {.label = language});
     command_item(style, context, Command::Theme, actions, {.id = "theme"});
     const std::size_t before = actions.size();
     command_item(style, context, Command::Help, actions, {.id = "help"});
-    // A touch screen has no keys.
+    // On a touch screen, open the help at the gestures page instead of the keys page.
     if (style.touch_size > 0 && actions.size() > before) actions.emplace_back(ShowHelpPage{HelpPage::Mouse});
     ImGui::EndPopup();
     pop_popup_style();

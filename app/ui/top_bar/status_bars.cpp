@@ -17,10 +17,10 @@ std::vector<std::string> key_hints(const Style& style, const ManualMode& manual,
     std::vector<std::string> hints;
     if (manual.replays) {
         hints.emplace_back(style.text("hand.plays"));
-        if (!manual.next.empty()) hints.emplace_back(style.text("hand.others"));
-    } else if (const sim::Choice* selected = manual.chosen()) {
+        if (!manual.choices.empty()) hints.emplace_back(style.text("hand.others"));
+    } else if (const sim::Choice* selected = manual.selected_choice()) {
         hints.push_back(style.catalog.fill("hand.does", {{"what", next_event_text(*selected, world, style.catalog)}}));
-        if (manual.next.size() > 1) hints.emplace_back(style.text("hand.others"));
+        if (manual.choices.size() > 1) hints.emplace_back(style.text("hand.others"));
         if (std::holds_alternative<sim::Deliver>(selected->input)) hints.emplace_back(style.text("hand.drops"));
     } else {
         hints.emplace_back(style.text("keys.why_nothing_next"));
@@ -38,14 +38,14 @@ KeyDisplayPlan plan_key_display(const Style& style) {
 void key_display(const Style& style, const KeyDisplayPlan& plan, const ViewState& view_state) {
     const float y = std::round((plan.height - ImGui::GetTextLineHeight()) / 2);
     ImGui::SetCursorPos({std::round(style.em * kMargin), y});
-    const bool no_key = view_state.pressed.label.empty();
-    const bool recent = !no_key && view_state.pressed_for < kPressedSeconds;
+    const bool no_key = view_state.pressed_key.label.empty();
+    const bool recent = !no_key && view_state.seconds_since_key_press < kKeyDisplaySeconds;
     if (!no_key) {
-        key_cap(style, view_state.pressed.label);
+        key_cap(style, view_state.pressed_key.label);
         ImGui::SameLine(0, style.em * 0.6F);
     }
     const float available_width = ImGui::GetWindowWidth() - ImGui::GetCursorPosX() - style.em * kMargin;
-    const std::string_view text = style.text(no_key ? "app.no_key_yet" : view_state.pressed.catalog_key);
+    const std::string_view text = style.text(no_key ? "app.no_key_yet" : view_state.pressed_key.catalog_key);
     text_colored(ellipsize(text, available_width), recent ? style.theme.text : style.theme.muted_text);
 }
 

@@ -177,7 +177,7 @@ void playback_buttons(const Style& style, const PanelContext& context, const Too
         item_tooltip(style, style.text(button.text_key));
         explain_disabled(style, outcome.why_not, actions);
         if (pressed) append(actions, std::move(outcome));
-        if (button.icon != Icon::Forward || plan.steps == 0) continue;
+        if (button.icon != Icon::Forward || plan.step_menu == 0) continue;
         ImGui::SameLine(0, 0);
         step_menu(style, context, actions);
     }
@@ -190,14 +190,14 @@ ToolbarPlan preferred_plan(const Style& style, const Session& session, bool use_
                      .use_combined_menu = use_combined_menu};
     {
         const TextStyle text_style(style, kTitle, render::Weight::Bold);
-        plan.name = text_width(style.text("app.product"));
+        plan.product_name = text_width(style.text("app.product"));
     }
     plan.title = em * kTitleWidth; // fixed, so that the buttons never move
     plan.playback = playback_width(style, 6);
-    plan.steps = step_menu_width(style);
+    plan.step_menu = step_menu_width(style);
     plan.speed_label = text_width(style.text("app.speed")) + em * 1.4F;
     plan.slider = em * 12;
-    plan.speed = text_width("1/1000×") + em;
+    plan.speed_value = text_width("1/1000×") + em;
     {
         const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
         plan.time = std::max(text_width("t = 00.000 s"), text_width(time_label(session))) + em * 0.5F;
@@ -212,7 +212,7 @@ ToolbarPlan preferred_plan(const Style& style, const Session& session, bool use_
 } // namespace
 
 float playback_buttons_right(const Style& style, const ToolbarPlan& plan) {
-    return style.em * kLeftMargin + plan.name + plan.title + plan.gap + plan.playback + plan.steps;
+    return style.em * kLeftMargin + plan.product_name + plan.title + plan.gap + plan.playback + plan.step_menu;
 }
 
 // The parts have fixed widths, and the remaining width is the gap between them. In a narrow window the least important
@@ -230,13 +230,13 @@ ToolbarPlan plan_toolbar(const Style& style, const PanelContext& context, float 
         if (slack() < 0) plan.slider = std::max(em * 6, plan.slider + slack());
         if (slack() < 0) plan.seed = 0;
         if (slack() < 0) plan.speed_label = em * 0.6F;
-        if (slack() < 0 && style.presenting) plan.name = 0; // an audience does not need the program's name
+        if (slack() < 0 && style.presenting) plan.product_name = 0; // an audience does not need the program's name
         if (slack() < 0) plan.title = std::max(0.0F, plan.title + slack());
-        if (slack() < 0) plan.name = 0;
+        if (slack() < 0) plan.product_name = 0;
         if (slack() >= 0) break;
     }
     // With very large text in a small window, omit the controls that also have a shortcut.
-    for (float* part : {&plan.slider, &plan.speed_label, &plan.speed, &plan.steps}) {
+    for (float* part : {&plan.slider, &plan.speed_label, &plan.speed_value, &plan.step_menu}) {
         if (slack() < 0) *part = 0;
     }
     if (width < plan.total()) {
@@ -256,59 +256,59 @@ void toolbar(const Style& style, const PanelContext& context, const ToolbarPlan&
 
     // The two helpers below center a line of text or a framed widget vertically in the bar.
     float x = em * kLeftMargin;
-    const auto line_at = [&](float at) {
+    const auto position_text_at = [&](float at) {
         ImGui::SetCursorPos({std::round(at), std::round(middle - ImGui::GetTextLineHeight() / 2)});
     };
-    const auto frame_at = [&](float at) {
+    const auto position_widget_at = [&](float at) {
         ImGui::SetCursorPos({std::round(at), std::round(middle - ImGui::GetFrameHeight() / 2)});
     };
 
-    if (plan.name > 0) {
+    if (plan.product_name > 0) {
         const TextStyle text_style(style, kTitle, render::Weight::Bold);
-        line_at(x);
+        position_text_at(x);
         text_colored(style.text("app.product"), style.theme.text);
     }
-    x += plan.name;
+    x += plan.product_name;
     // Omit the title if only one or two characters would fit.
     const float available_width = plan.title - em * 0.8F;
     if (available_width > em * 3 || available_width >= text_width(title)) {
-        line_at(x + em * 0.8F);
+        position_text_at(x + em * 0.8F);
         text_colored(ellipsize(title, available_width), style.theme.muted_text);
     }
     x += plan.title + plan.gap;
 
-    frame_at(x);
+    position_widget_at(x);
     playback_buttons(style, context, plan, actions);
-    x += plan.playback + plan.steps;
+    x += plan.playback + plan.step_menu;
     if (plan.speed_label > em) {
         const TextStyle text_style(style, kSmall);
-        line_at(x + em * 1.4F);
+        position_text_at(x + em * 1.4F);
         text_colored(style.text("app.speed"), style.theme.muted_text);
     }
     x += plan.speed_label + em * 0.5F;
     if (plan.slider > 0) {
-        frame_at(x);
+        position_widget_at(x);
         speed_slider(style, session.speed(), plan.slider - em, actions);
         x += plan.slider - em * 0.2F;
     }
     {
         const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
-        line_at(x);
+        position_text_at(x);
         const bool slowed = context.speed < session.speed();
-        if (plan.speed > 0)
+        if (plan.speed_value > 0)
             text_colored(speed_name(context.speed), slowed ? style.theme.candidate_text : style.theme.text);
-        if (plan.speed > 0 && slowed) item_tooltip(style, style.text("help.slow_elections"));
-        x += plan.speed + plan.gap;
-        line_at(x);
+        if (plan.speed_value > 0 && slowed) item_tooltip(style, style.text("help.slow_elections"));
+        x += plan.speed_value + plan.gap;
+        position_text_at(x);
         if (plan.time > 0) text_colored(time_label(session), style.theme.text);
     }
     x += plan.time;
     if (plan.seed > 0) {
         const TextStyle text_style(style, kSmall);
-        line_at(x);
+        position_text_at(x);
         text_colored(fmt::format("{} {}", style.text("app.seed"), session.run().config().seed), style.theme.muted_text);
     }
-    frame_at(ImGui::GetWindowWidth() - em * kRightMargin - plan.menus);
+    position_widget_at(ImGui::GetWindowWidth() - em * kRightMargin - plan.menus);
     plan.use_combined_menu ? combined_menu(style, context, actions) : menus(style, context, actions);
 }
 

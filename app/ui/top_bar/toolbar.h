@@ -16,20 +16,22 @@ struct ToolbarPlan {
     float height = 0;
     bool use_combined_menu = false; // instead of separate menus
 
-    float name = 0;
+    float product_name = 0;
     float title = 0;
     float playback = 0;
     bool has_end_buttons = true; // the buttons that go to the start and to the end
-    float steps = 0;             // the menu beside the step button
+    float step_menu = 0;         // the menu beside the step button
     float speed_label = 0;
     float slider = 0;
-    float speed = 0;
+    float speed_value = 0;
     float time = 0;
     float seed = 0;
     float menus = 0;
     float gap = 0; // between the four groups
 
-    float total() const { return name + title + playback + steps + speed_label + slider + speed + time + seed + menus; }
+    float total() const {
+        return product_name + title + playback + step_menu + speed_label + slider + speed_value + time + seed + menus;
+    }
 };
 
 // Returns the x coordinate at which the playback buttons end.

@@ -77,25 +77,25 @@ namespace {
 Json why_json(const raft::Judgement& decision) {
     Json object = Json::object();
     for (const raft::FactValue& fact : decision.used_facts()) {
-        object.emplace(raft::name_of(fact.fact()), names_a_node(fact.fact())
+        object.emplace(raft::name_of(fact.fact()), is_node_fact(fact.fact())
                                                        ? node_json(static_cast<raft::NodeId>(fact.value()))
                                                        : Json(fact.value()));
     }
     return object;
 }
 
-Json undone_json(const sim::UnsavedState& undone) {
+Json undone_json(const sim::UnsavedState& unsaved) {
     Json object = Json::object();
     const auto add_nonzero = [&](std::string_view name, std::uint64_t number) {
         if (number != 0) object.emplace(name, number);
     };
-    add_nonzero("term", undone.term);
-    if (undone.voted_for != raft::kNobody) object.emplace("voted_for", node_json(undone.voted_for));
-    add_nonzero("entries_from", undone.first);
-    add_nonzero("entries_to", undone.last);
-    add_nonzero("back_from", undone.restored_first);
-    add_nonzero("back_to", undone.restored_last);
-    add_nonzero("messages", undone.messages);
+    add_nonzero("term", unsaved.term);
+    if (unsaved.voted_for != raft::kNobody) object.emplace("voted_for", node_json(unsaved.voted_for));
+    add_nonzero("entries_from", unsaved.first);
+    add_nonzero("entries_to", unsaved.last);
+    add_nonzero("back_from", unsaved.restored_first);
+    add_nonzero("back_to", unsaved.restored_last);
+    add_nonzero("messages", unsaved.messages);
     return object;
 }
 

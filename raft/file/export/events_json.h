@@ -19,8 +19,8 @@ namespace file {
 //   { "at": 0, "n": 0, "node": null, "event": "scenario", …, "scenario": { "raftarium": 1, … }, "cause": null }
 std::string write_events_header(const Scenario& scenario, sim::Time until);
 
-// Returns whether the text is a single event. A file that starts with one is an event file; its other events need not
-// be read.
+// Returns whether the text is a single event. A file that starts with one is an event file, so the caller need not read
+// the rest.
 bool is_event(std::string_view text);
 
 // Reads the scenario of an event file from the whole file or from its first line alone.

@@ -30,9 +30,9 @@ struct AddMessageField {
     void operator()(std::string_view, const raft::Snapshot& snapshot) const { add_snapshot(object, snapshot); }
     void operator()(std::string_view name, const raft::LogSlice& entries) const {
         if (entries.empty()) return;
-        const auto before = object.at("prev_log_index").get<raft::Index>();
-        object.emplace(std::string(name) + "_from", before + 1);
-        object.emplace(std::string(name) + "_to", before + entries.size());
+        const auto prev_log_index = object.at("prev_log_index").get<raft::Index>();
+        object.emplace(std::string(name) + "_from", prev_log_index + 1);
+        object.emplace(std::string(name) + "_to", prev_log_index + entries.size());
     }
 };
 

@@ -28,8 +28,8 @@ std::string host_of(const sim::TraceEvent& event) {
     if (message == nullptr)
         return event.node < raft::kMaxNodes ? std::string{raft::name_of(event.node)} : std::string();
     if (message->kind == Kind::Lost) return {};
-    const raft::Message& payload = message->in_flight.message;
-    return endpoint_name(payload, message->kind == Kind::Sent ? payload.from : payload.to);
+    const raft::Message& contents = message->in_flight.message;
+    return endpoint_name(contents, message->kind == Kind::Sent ? contents.from : contents.to);
 }
 
 std::string describe_message(const raft::Message& message) {

@@ -24,10 +24,11 @@ std::string write_list(std::string_view key, const Elements& elements, const ToJ
     return text + (first ? "]" : "\n  ]");
 }
 
-// `covered` is the last index that the snapshot replaces.
-Json log_json(const raft::Log& log, raft::Index covered) {
+// `snapshot_index` is the last index that the snapshot replaces.
+Json log_json(const raft::Log& log, raft::Index snapshot_index) {
     Json list = Json::array();
-    raft::Index index = std::max<raft::Index>(covered, log.uniform_prefix_length()); // these entries are unknown
+    // Entries up to here are unknown.
+    raft::Index index = std::max<raft::Index>(snapshot_index, log.uniform_prefix_length());
     for (const raft::Entry& entry : log.entries().without_first(index))
         list.push_back(entry_json(++index, entry));
     return list;
@@ -44,7 +45,7 @@ Json message_json(const sim::InFlight& in_flight) {
     return object;
 }
 
-// A leader's index for each peer, keyed by the peer's name.
+// Returns a leader's index for each peer, keyed by the peer's name.
 Json by_peer(const raft::Node& leader, const std::array<raft::Index, raft::kMaxNodes>& indexes) {
     Json object = Json::object();
     for (raft::NodeId peer = 0; peer < leader.options.nodes; ++peer) {
@@ -62,7 +63,7 @@ Json names_json(raft::NodeSet nodes) {
 }
 
 // Adds the fields that exist only while the node is up, including those of its role.
-void add_running(Json& object, const sim::Server& server) {
+void add_volatile_state(Json& object, const sim::Server& server) {
     const raft::Node& node = server.node;
     const bool election = server.timer == raft::Timer::Election;
     object.emplace("timer", Json{{"kind", election ? "election" : "heartbeat"}, {"due", time_json(server.timer_due)}});
@@ -80,12 +81,12 @@ void add_running(Json& object, const sim::Server& server) {
         if (is_transferring(node)) object.emplace("hands_over_to", node_json(node.transfer.transferee));
     }
     if (!server.paused) return;
-    Json missed = Json::array();
-    for (const sim::Server::BacklogEntry& backlog : server.backlog) {
-        missed.push_back(message_json(backlog.in_flight));
-        missed.back().emplace("arrived", time_json(backlog.arrived));
+    Json backlog_list = Json::array();
+    for (const sim::Server::BacklogEntry& entry : server.backlog) {
+        backlog_list.push_back(message_json(entry.in_flight));
+        backlog_list.back().emplace("arrived", time_json(entry.arrived));
     }
-    object.emplace("backlog", std::move(missed));
+    object.emplace("backlog", std::move(backlog_list));
 }
 
 // The node's pending disk writes, each with the messages held back until it completes. A write has no due time while it
@@ -126,7 +127,7 @@ Json server_json(const sim::World& world, const sim::Server& server) {
     const bool is_compacted = snapshot && sim::Capabilities(world).knows_snapshot_contents();
     if (is_compacted) add_snapshot(object["snapshot"], snapshot);
     object.emplace("log", log_json(sim::log_of(server), is_compacted ? snapshot.last_index() : 0));
-    if (up) add_running(object, server);
+    if (up) add_volatile_state(object, server);
     if (Json writes = writes_json(world, node.id); !writes.empty()) object.emplace("writes", std::move(writes));
     return object;
 }

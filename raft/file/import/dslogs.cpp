@@ -104,11 +104,13 @@ class LineText {
     std::optional<std::int64_t> number_after(std::string_view name) const {
         for (std::size_t at = text_.find(name); at != std::string::npos; at = text_.find(name, at + 1)) {
             const bool at_word_start = at == 0 || !is_word_character(text_[at - 1]);
-            std::size_t digits = at + name.size();
-            while (digits < text_.size() && (text_[digits] == ':' || text_[digits] == '=' || text_[digits] == ' '))
-                ++digits;
-            const std::size_t end = text_.find_first_not_of("0123456789", digits + (text_[digits] == '-' ? 1 : 0));
-            const std::string found = text_.substr(digits, end == std::string::npos ? end : end - digits);
+            std::size_t digits_begin = at + name.size();
+            while (digits_begin < text_.size() &&
+                   (text_[digits_begin] == ':' || text_[digits_begin] == '=' || text_[digits_begin] == ' '))
+                ++digits_begin;
+            const std::size_t end =
+                text_.find_first_not_of("0123456789", digits_begin + (text_[digits_begin] == '-' ? 1 : 0));
+            const std::string found = text_.substr(digits_begin, end == std::string::npos ? end : end - digits_begin);
             if (at_word_start && !found.empty() && found != "-" && found.size() < 16) return std::stoll(found);
         }
         return std::nullopt;
@@ -340,14 +342,15 @@ class DslogsConverter {
     // "-> S0 Sending PLI: 0 PLT: 0 N: 0 LC: 0 - []"
     void extract_message(const LineText& text, const DslogsLine& line) {
         const auto to = text.number_after("-> s");
-        const auto previous = text.number_after("pli");
-        const bool known = to && *to >= 0 && static_cast<std::size_t>(*to) < nodes_ && previous && *previous >= 0;
+        const auto prev_log_index = text.number_after("pli");
+        const bool known =
+            to && *to >= 0 && static_cast<std::size_t>(*to) < nodes_ && prev_log_index && *prev_log_index >= 0;
         if (!known || static_cast<std::size_t>(*to) == line.server) return;
         Json message{{"event", "message_sent"},
                      {"type", "AppendEntries"},
                      {"from", line.server},
                      {"to", *to},
-                     {"prev_log_index", *previous}};
+                     {"prev_log_index", *prev_log_index}};
         for (const auto& [name, key] : {std::pair("plt", "prev_log_term"), std::pair("lc", "leader_commit")}) {
             const auto value = text.number_after(name);
             if (value && *value >= 0) message[key] = *value;
@@ -362,12 +365,13 @@ class DslogsConverter {
     void extract_log(std::string_view text, Server& server, Json& state) {
         const std::size_t at = std::min(text.find("Log ("), text.find("LOG: ("));
         if (at == std::string_view::npos) return;
-        const std::string_view covered = text.substr(text.find('(', at) + 1);
+        const std::string_view after_parenthesis = text.substr(text.find('(', at) + 1);
         Json entries = parse_entries(text.substr(at));
         if (!entries.is_array()) return;
         constexpr std::size_t kMaxDigits = 15;
-        const std::uint64_t snapshot = std::strtoull(std::string(covered.substr(0, kMaxDigits)).c_str(), nullptr, 10);
-        const bool has_snapshot = !covered.starts_with('-') && snapshot > 0;
+        const std::uint64_t snapshot =
+            std::strtoull(std::string(after_parenthesis.substr(0, kMaxDigits)).c_str(), nullptr, 10);
+        const bool has_snapshot = !after_parenthesis.starts_with('-') && snapshot > 0;
         if (has_snapshot) state["snapshot"] = snapshot;
         // A program whose log starts with a dummy entry also keeps a dummy in place of the snapshot, with the
         // snapshot's term.

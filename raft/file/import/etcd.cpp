@@ -68,7 +68,8 @@ struct Node {
     LogTerms terms;
     raft::Term leader_term = 0;          // its term if it was leader in the previous event, otherwise 0
     std::optional<EtcdMessage> received; // entries or a snapshot that it has not acknowledged yet
-    std::vector<raft::Term> entry_terms;
+    // The terms of the entries in `received`.
+    std::vector<raft::Term> received_entry_terms;
 };
 
 class EtcdConverter {
@@ -82,15 +83,15 @@ class EtcdConverter {
         for (const EtcdEvent& event : events)
             add_names(event);
         Json head{{"event", "cluster"}, {"nodes", names_}, {"at", 0}};
-        Members first{.voters = {names_.begin(), names_.end()}, .old_voters = {}, .learners = {}};
+        Members initial{.voters = {names_.begin(), names_.end()}, .old_voters = {}, .learners = {}};
         for (const EtcdEvent& event : events) {
             const Members members = members_of(event);
             if (members.voters.empty()) continue;
-            if (members.voters != first.voters) head["members"] = first.voters = members.voters;
+            if (members.voters != initial.voters) head["members"] = initial.voters = members.voters;
             break;
         }
         for (const std::string& name : names_)
-            nodes_[name].members = first;
+            nodes_[name].members = initial;
         if (!omitted_names_.empty()) {
             std::string names;
             for (const std::string& name : omitted_names_)
@@ -217,15 +218,15 @@ class EtcdConverter {
         // A request that starts below the commit index is acknowledged without looking at its entries.
         const bool appends = !answer->reject && request.index >= node.commit && request.index <= node.terms.last();
         std::optional<std::uint64_t> first;
-        for (std::size_t i = 0; appends && i < node.entry_terms.size(); ++i) {
-            const auto changed = node.terms.set(request.index + i + 1, node.entry_terms[i]);
+        for (std::size_t i = 0; appends && i < node.received_entry_terms.size(); ++i) {
+            const auto changed = node.terms.set(request.index + i + 1, node.received_entry_terms[i]);
             if (!first) first = changed;
         }
         node.received.reset();
         return first;
     }
 
-    void write_state_changes(Node& node, const EtcdEvent& event, std::optional<std::uint64_t> changed) {
+    void write_state_changes(Node& node, const EtcdEvent& event, std::optional<std::uint64_t> first_changed) {
         const bool is_leader = event.role == "StateLeader";
         Json state = Json::object();
         state["term"] = event.term;
@@ -243,7 +244,7 @@ class EtcdConverter {
         }
         add_members(node, event, line);
         if (snapshot_) line["snapshot"] = *std::exchange(snapshot_, std::nullopt);
-        add_log(node, event.last_index, node.leader_term == event.term ? event.term : 0, changed, line);
+        add_log(node, event.last_index, node.leader_term == event.term ? event.term : 0, first_changed, line);
         state["commit"] = node.commit = event.commit;
         if (!node.last_state.contains("commit") || node.last_state["commit"] != state["commit"])
             line["commit"] = state["commit"];
@@ -255,21 +256,21 @@ class EtcdConverter {
 
     // Entries that a leader appends have its term. If the terms of new entries are unknown, only the last index is
     // written.
-    static void add_log(Node& node, std::uint64_t last, raft::Term leader_term, std::optional<std::uint64_t> changed,
-                        Json& line) {
+    static void add_log(Node& node, std::uint64_t last, raft::Term leader_term,
+                        std::optional<std::uint64_t> first_changed, Json& line) {
         LogTerms& terms = node.terms;
         const std::uint64_t written_last = std::exchange(node.written_last, last);
         terms.truncate(last);
-        if (last > terms.last() && !changed) changed = terms.last() + 1;
+        if (last > terms.last() && !first_changed) first_changed = terms.last() + 1;
         if (last > terms.last() + kMaxTrackedEntries) {
             terms.reset_to(last);
-            changed.reset();
+            first_changed.reset();
         }
         while (terms.last() < last)
             terms.set(terms.last() + 1, leader_term);
         Json list = Json::array();
-        bool needs_list = changed && *changed <= std::min(written_last, last);
-        for (std::uint64_t index = changed.value_or(last + 1); index <= last; ++index) {
+        bool needs_list = first_changed && *first_changed <= std::min(written_last, last);
+        for (std::uint64_t index = first_changed.value_or(last + 1); index <= last; ++index) {
             needs_list = needs_list || terms.at(index) != 0;
             list.push_back(terms.at(index) != 0 ? Json(terms.at(index)) : Json());
         }
@@ -353,7 +354,7 @@ class EtcdConverter {
         receiver.received.reset();
         if (has_entries || message.type == "MsgSnap") {
             receiver.received = message;
-            receiver.entry_terms = has_entries ? sent.entry_terms : std::vector<raft::Term>();
+            receiver.received_entry_terms = has_entries ? sent.entry_terms : std::vector<raft::Term>();
         }
         Json line = message_json(message);
         if (line.is_null()) return;

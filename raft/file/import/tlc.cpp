@@ -178,7 +178,7 @@ constexpr int kStepMs = 100; // ms between states; a specification has no notion
 struct TlcState {
     std::size_t line = 0;
     std::string action; // the action that led to this state
-    std::map<std::string, std::string, std::less<>> texts;
+    std::map<std::string, std::string, std::less<>> variable_texts;
     std::map<std::string, TlaValue, std::less<>> variables;
 
     const TlaValue* variable(std::initializer_list<std::string_view> names) const {
@@ -233,7 +233,7 @@ TlcTrace read_states(std::string_view text) {
         if (trace.states.empty()) return;
         const std::size_t equals = line.find(" = ");
         if (line.starts_with("/\\ ") && equals != std::string_view::npos) {
-            variable = &trace.states.back().texts[std::string(line.substr(3, equals - 3))];
+            variable = &trace.states.back().variable_texts[std::string(line.substr(3, equals - 3))];
             *variable = line.substr(equals + 3);
         } else if (line.starts_with("/\\ ")) {
             variable = nullptr; // a comment from some other tool
@@ -254,7 +254,7 @@ class TlcConverter {
             result_.notes.push_back("holds " + std::to_string(trace_.behaviors) + " error traces; the first is used");
         std::size_t skipped_lines = 0;
         for (TlcState& state : trace_.states) {
-            for (const auto& [name, text] : state.texts) {
+            for (const auto& [name, text] : state.variable_texts) {
                 auto value = parse_tla(text);
                 // TLC may print unrelated text after an empty line.
                 if (!value) value = parse_tla(std::string_view(text).substr(0, text.find("\n\n")));
@@ -445,13 +445,14 @@ class TlcConverter {
             const auto found = current.find(text);
             const std::size_t remaining = found == current.end() ? 0 : found->second.second;
             while (waiting.size() > remaining) {
-                Json end = std::move(waiting.front());
+                Json end_event = std::move(waiting.front());
                 waiting.pop_front();
-                if (end.is_null()) continue;
-                end["at"] = now_;
-                end["event"] = is_lost(state, end.value("to", ""), sends) ? "message_lost" : "message_delivered";
-                write(end);
-                arrived_.push_back(std::move(end));
+                if (end_event.is_null()) continue;
+                end_event["at"] = now_;
+                end_event["event"] =
+                    is_lost(state, end_event.value("to", ""), sends) ? "message_lost" : "message_delivered";
+                write(end_event);
+                arrived_.push_back(std::move(end_event));
             }
         }
         for (const auto& [text, message] : current) {
@@ -506,16 +507,16 @@ class TlcConverter {
         const TlaValue* entries = field({"mentries", "entries"});
         if (entries != nullptr) line["entries"] = log_json(*entries);
         if (line.contains("success") && line["success"] == false) add_rejected_index(line);
-        const bool lacks_answer = is_reply && !line.contains(is_vote ? "vote_granted" : "success");
-        return lacks_answer ? Json() : line;
+        const bool lacks_result = is_reply && !line.contains(is_vote ? "vote_granted" : "success");
+        return lacks_result ? Json() : line;
     }
 
     // If the rejected request has the same term as the reply, its previous entry did not match. Adds that index to the
     // reply.
     void add_rejected_index(Json& rejection) const {
         for (const Json& request : arrived_) {
-            const bool is_answered = request["from"] == rejection["to"] && request["to"] == rejection["from"];
-            if (is_answered && request.contains("prev_log_index") &&
+            const bool is_matching_request = request["from"] == rejection["to"] && request["to"] == rejection["from"];
+            if (is_matching_request && request.contains("prev_log_index") &&
                 request.value("term", Json()) == rejection["term"]) {
                 rejection["prev_log_index"] = request["prev_log_index"];
             }

@@ -14,10 +14,10 @@ namespace {
 constexpr std::string_view kFirstEvent = "cluster"; // the name of a trace's first event
 
 // Returns the event's name in lower case, or an empty string if the line has none.
-std::string kind_of(const Fields& line) {
+std::string event_name_of(const Fields& line) {
     const Field event = line["event"];
-    const auto* kind = event.present() ? std::get_if<std::string>(&event.value()->value) : nullptr;
-    return kind == nullptr ? std::string() : normalize_name(*kind);
+    const auto* name = event.present() ? std::get_if<std::string>(&event.value()->value) : nullptr;
+    return name == nullptr ? std::string() : normalize_name(*name);
 }
 
 // Returns whether some event has this name, ignoring case. Searches only the text just after each "event" key.
@@ -32,22 +32,23 @@ bool has_event(std::string_view text, std::string_view name) {
 
 // Returns the nodes that never report their state. For most files the scan ends after a few events.
 raft::NodeSet nodes_in_messages_only(std::string_view text, EventSplitter events, const TraceNames& names) {
-    raft::NodeSet silent;
+    raft::NodeSet message_only_nodes;
     for (int node = 0; node < names.count(); ++node)
-        silent.insert(static_cast<raft::NodeId>(node));
+        message_only_nodes.insert(static_cast<raft::NodeId>(node));
     if (!has_event(text, "message_sent")) return {};
-    for (EventText event = events.next(); !event.text.empty() && !silent.empty(); event = events.next()) {
+    for (EventText event = events.next(); !event.text.empty() && !message_only_nodes.empty(); event = events.next()) {
         if (event.text.find("\"message_") != std::string_view::npos) continue;
         const auto parsed = parse_json(event.text);
         const auto* value = std::get_if<JsonValue>(&parsed);
         if (value == nullptr || !std::holds_alternative<JsonValue::Object>(value->value)) return {};
         FirstProblem problem;
         const Fields fields(Field(value, "", problem, KeyMatching::Exact));
-        if (!reports_node_state(kind_of(fields))) continue;
+        if (!reports_node_state(event_name_of(fields))) continue;
         const Field node = fields["node"];
-        if (const auto named = node.present() ? names.find(*node.value()) : std::nullopt) silent.remove(*named);
+        if (const auto named = node.present() ? names.find(*node.value()) : std::nullopt)
+            message_only_nodes.remove(*named);
     }
-    return silent;
+    return message_only_nodes;
 }
 
 } // namespace
@@ -59,7 +60,7 @@ bool starts_trace(std::string_view event) {
     const auto* value = std::get_if<JsonValue>(&parsed);
     if (value == nullptr || !std::holds_alternative<JsonValue::Object>(value->value)) return false;
     FirstProblem problem;
-    return kind_of(Fields(Field(value, "", problem, KeyMatching::Exact))) == kFirstEvent;
+    return event_name_of(Fields(Field(value, "", problem, KeyMatching::Exact))) == kFirstEvent;
 }
 
 std::variant<Scenario, Problem> read_trace(std::string_view text) {
@@ -78,7 +79,7 @@ std::variant<Scenario, Problem> read_trace(std::string_view text) {
         FirstProblem problem;
         const Fields fields(Field(&value, "", problem, KeyMatching::Exact));
         if (!reader) {
-            if (kind_of(fields) != kFirstEvent) fields["event"].reject("\"cluster\" in the first line");
+            if (event_name_of(fields) != kFirstEvent) fields["event"].reject("\"cluster\" in the first line");
             reader.emplace(fields, reports_applied);
             reader->set_inferred_nodes(nodes_in_messages_only(text, events, reader->names()));
             if (fields["name"].present()) scenario.name = fields["name"].text("a text");

@@ -1,5 +1,5 @@
-// Reads an imported trace: a run that another program recorded in this program's event format (events_json.h). Any
-// event may be omitted. docs/events.md describes the format.
+// Reads an imported trace: a run that another program recorded in Raftarium's event format (events_json.h). Any event
+// may be omitted. docs/events.md describes the format.
 //
 //   { "event": "cluster", "nodes": ["n1", "n2", "n3"] }
 //   { "at": 151.2, "node": "n1", "event": "starts_election", "term": 1 }
@@ -22,7 +22,7 @@ inline constexpr std::string_view kTraceHint =
     "a line such as { \"event\": \"cluster\", \"nodes\": [1, 2, 3] }; "
     "raftarium convert makes one of dslogs, etcd and tlc logs";
 
-// Returns whether this event is the first event of a trace.
+// Returns whether the event marks the start of a trace.
 bool starts_trace(std::string_view event);
 
 // Reads and writes a trace that is embedded in a scenario as a list of its events.

@@ -50,7 +50,7 @@ std::size_t list_size(const Field& list, std::string_view expected) {
     return is_null(list) ? 0 : list.list(expected).size();
 }
 
-raft::Command read_trace_command(const Field& field, raft::RequestNumber& rest) {
+raft::Command read_trace_command(const Field& field, raft::RequestNumber& command_hash) {
     // Programs keep an entry without a command in place of a snapshot's last entry, so null contradicts no command.
     if (!field.present() || is_null(field)) return raft::kUnknownEntry.command;
     const auto* text = std::get_if<std::string>(&field.value()->value);
@@ -58,7 +58,7 @@ raft::Command read_trace_command(const Field& field, raft::RequestNumber& rest) 
     if (op.empty()) op = "–"; // reported, but empty
     if (const auto command = parse_command(op)) return *command;
     if (const auto members = parse_members(op); members && write_command(*members) == op) return *members;
-    rest = raft::foreign_command_hash(op);
+    command_hash = raft::foreign_command_hash(op);
     return raft::make_foreign_command(op);
 }
 
@@ -86,7 +86,7 @@ void set_entry(raft::Index index, const raft::Entry& entry, raft::Log& log) {
     log.append(entry);
 }
 
-// A log may have been compacted for years, so a prefix of unknown entries must take no memory.
+// The unknown prefix of a long-lived log can be huge, so it must take no memory.
 void fill_up_to(raft::Index last, raft::Log& log, const Field& field, WorkBudget& budget) {
     if (last <= log.last_index()) return;
     if (is_entirely_unknown(log)) {
@@ -98,7 +98,8 @@ void fill_up_to(raft::Index last, raft::Log& log, const Field& field, WorkBudget
         log.append(raft::kUnknownEntry);
 }
 
-void read_trace_log(const Field& field, raft::Index first, raft::Index covered, raft::Log& log, WorkBudget& budget) {
+void read_trace_log(const Field& field, raft::Index first, raft::Index snapshot_index, raft::Log& log,
+                    WorkBudget& budget) {
     raft::Index last = 0;
     if (number_in(*field.value())) {
         last = field.unsigned_integer(0, sim::kMaxTerm);
@@ -108,53 +109,53 @@ void read_trace_log(const Field& field, raft::Index first, raft::Index covered, 
         if (first > 1) fill_up_to(first - 1, log, field, budget);
         for (std::size_t i = 0; i < count && !field.problem().found(); ++i) {
             const raft::Index index = first + i;
-            if (index <= covered) continue;
+            if (index <= snapshot_index) continue;
             const raft::Entry entry = read_trace_entry(field.element(i));
             // An entry that is listed as unknown may have replaced the one that was known.
             if (entry == raft::kUnknownEntry && index <= log.last_index() && log.at(index) != entry)
                 log.remove_from(index);
             set_entry(index, entry, log);
         }
-        last = std::max({first + count, covered + 1, raft::Index{1}}) - 1;
+        last = std::max({first + count, snapshot_index + 1, raft::Index{1}}) - 1;
     }
     if (!field.problem().found() && last < log.last_index()) log.remove_from(last + 1);
 }
 
 void apply_snapshot(raft::Index last, raft::Index committed, raft::Log& log, const Field& field, WorkBudget& budget) {
     if (last <= committed && last <= log.last_index()) return;
-    const raft::Log before = log;
+    const raft::Log old_log = log;
     if (committed < log.last_index()) log.remove_from(committed + 1);
     constexpr raft::Index kMaxGap = 100'000;
     if (last > log.last_index() + kMaxGap) log = raft::Log();
     fill_up_to(last, log, field, budget);
-    for (raft::Index index = last + 1; index <= before.last_index(); ++index)
-        log.append(before.at(index));
+    for (raft::Index index = last + 1; index <= old_log.last_index(); ++index)
+        log.append(old_log.at(index));
 }
 
-raft::Index infer_snapshot_index(const Field& list, const raft::Log& before, raft::Index covered, raft::Index commit,
-                                 WorkBudget& budget) {
+raft::Index infer_snapshot_index(const Field& list, const raft::Log& old_log, raft::Index old_snapshot_index,
+                                 raft::Index commit, WorkBudget& budget) {
     const std::size_t count = list_size(list, "a list of entries");
     if (count == 0 || !starts_with_real_entry(list)) return 0;
     std::vector<raft::Entry> entries;
     for (std::size_t i = 0; i < count && !list.problem().found(); ++i)
         entries.push_back(read_trace_entry(list.element(i)));
-    // The program may have dropped the command of that entry.
+    // The program may have dropped the command of its snapshot's last entry.
     if (entries[0].command == raft::make_foreign_command("–")) entries[0].command = raft::kUnknownEntry.command;
     const auto matches_at = [&](raft::Index first) {
         if (first + count - 1 < commit) return false;
-        for (std::size_t i = first == 0 ? 1 : 0; i < count && first + i <= before.last_index(); ++i) {
+        for (std::size_t i = first == 0 ? 1 : 0; i < count && first + i <= old_log.last_index(); ++i) {
             if (!budget.charge_visit(1, list)) return true;
-            if (!raft::may_be_same(before.at(first + i), entries[i])) return false;
+            if (!raft::may_be_same(old_log.at(first + i), entries[i])) return false;
         }
         return true;
     };
-    for (raft::Index first = std::max<raft::Index>(covered, before.uniform_prefix_length());
-         first <= before.last_index(); ++first) {
+    for (raft::Index first = std::max<raft::Index>(old_snapshot_index, old_log.uniform_prefix_length());
+         first <= old_log.last_index(); ++first) {
         if (matches_at(first)) return first;
     }
     // The snapshot extends beyond the previous log.
-    const bool is_only_snapshot = count == 1 && commit > before.last_index();
-    return is_only_snapshot ? commit : covered;
+    const bool is_only_snapshot = count == 1 && commit > old_log.last_index();
+    return is_only_snapshot ? commit : old_snapshot_index;
 }
 
 } // namespace file

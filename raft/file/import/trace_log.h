@@ -27,7 +27,8 @@ class WorkBudget {
 // Reads an entry: a term, an object with "term" and "op", or null if it is unknown. The op is SET n, ADD n, GET or any
 // other value.
 raft::Entry read_trace_entry(const Field& field);
-raft::Command read_trace_command(const Field& field, raft::RequestNumber& rest);
+// Reads an op. For a command of another program, also stores the hash of its text in `command_hash`.
+raft::Command read_trace_command(const Field& field, raft::RequestNumber& command_hash);
 
 // Reads the value of a state machine.
 std::int64_t read_value(const Field& field);
@@ -36,9 +37,10 @@ std::int64_t read_value(const Field& field);
 std::size_t list_size(const Field& list, std::string_view expected);
 
 // Replaces the log from `first` on with the field's contents: a list of entries, or the index of the last entry.
-// Entries that are not listed are unknown. List elements up to index `covered` are placeholders for a snapshot and are
+// Entries that are not listed are unknown. List elements up to `snapshot_index` are placeholders for a snapshot and are
 // skipped.
-void read_trace_log(const Field& field, raft::Index first, raft::Index covered, raft::Log& log, WorkBudget& budget);
+void read_trace_log(const Field& field, raft::Index first, raft::Index snapshot_index, raft::Log& log,
+                    WorkBudget& budget);
 
 // Extends the log to `last` with unknown entries.
 void fill_up_to(raft::Index last, raft::Log& log, const Field& field, WorkBudget& budget);
@@ -53,8 +55,8 @@ void apply_snapshot(raft::Index last, raft::Index committed, raft::Log& log, con
 
 // Many programs keep the last entry of their snapshot at the start of their log, and the trace may not give its index.
 // Infers that index from the previous log and the commit index. Returns 0 if the list starts with a dummy entry, which
-// means that there is no snapshot yet. `covered` is the last index of the previous snapshot.
-raft::Index infer_snapshot_index(const Field& list, const raft::Log& before, raft::Index covered, raft::Index commit,
-                                 WorkBudget& budget);
+// means that there is no snapshot yet.
+raft::Index infer_snapshot_index(const Field& list, const raft::Log& old_log, raft::Index old_snapshot_index,
+                                 raft::Index commit, WorkBudget& budget);
 
 } // namespace file

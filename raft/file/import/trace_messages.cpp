@@ -13,7 +13,8 @@
 namespace file {
 namespace {
 
-// The key is the message's id, or else its type and both nodes. In that case the other fields identify the message.
+// The key is the message's id or, if it has none, its type and both nodes. Messages that share such a key are
+// distinguished by their other fields.
 std::string key_of(const Fields& line, const TraceNames& names) {
     if (line["message"].present()) return "id " + compact_json(*line["message"].value());
     const auto node = [&](std::string_view name) {
@@ -46,22 +47,21 @@ bool fields_agree(const JsonValue& sent, const JsonValue& end) {
         "conflict_index", "entries_from",  "entries_to",    "asked_in",       "last_included_index",
         "part",           "parts",         "next_part"};
     const auto same = [&](std::string_view key) {
-        const JsonValue* first_value = find_member(sent, key);
-        const JsonValue* second_value = find_member(end, key);
-        return first_value == nullptr || second_value == nullptr ||
-               compact_json(*first_value) == compact_json(*second_value);
+        const JsonValue* sent_value = find_member(sent, key);
+        const JsonValue* end_value = find_member(end, key);
+        return sent_value == nullptr || end_value == nullptr || compact_json(*sent_value) == compact_json(*end_value);
     };
     if (!std::ranges::all_of(kFields, same)) return false;
-    const JsonValue* first_value = find_member(sent, "entries");
-    const JsonValue* second_value = find_member(end, "entries");
-    if (first_value == nullptr || second_value == nullptr) return true;
-    const bool both_listed = std::holds_alternative<JsonValue::List>(first_value->value) &&
-                             std::holds_alternative<JsonValue::List>(second_value->value);
-    return both_listed ? compact_json(*first_value) == compact_json(*second_value)
-                       : number_of_entries(*first_value) == number_of_entries(*second_value);
+    const JsonValue* sent_entries = find_member(sent, "entries");
+    const JsonValue* end_entries = find_member(end, "entries");
+    if (sent_entries == nullptr || end_entries == nullptr) return true;
+    const bool both_listed = std::holds_alternative<JsonValue::List>(sent_entries->value) &&
+                             std::holds_alternative<JsonValue::List>(end_entries->value);
+    return both_listed ? compact_json(*sent_entries) == compact_json(*end_entries)
+                       : number_of_entries(*sent_entries) == number_of_entries(*end_entries);
 }
 
-// The limit for messages of one type between two nodes. Beyond it, the oldest are assumed to be lost.
+// The maximum number of messages in flight of one type between two nodes. Beyond it, the oldest are assumed to be lost.
 constexpr std::size_t kMaxInFlight = 1000;
 
 template <std::size_t Index = 0>
@@ -173,7 +173,7 @@ void read_body(const Fields& line, const raft::Log& log, raft::AppendEntries& ap
     EntriesReader{line, log, cluster.budget}.read(append);
 }
 
-// As in our own events, a rejection that names no entry means that the request's term was stale.
+// As in Raftarium's own events, a rejection without an index means that the request's term was stale.
 void read_body(const Fields& line, const raft::Log&, raft::AppendEntriesReply& reply, TraceCluster& cluster,
                bool& is_complete) {
     reply.success = line["success"].boolean();
@@ -211,15 +211,15 @@ sim::LostBy read_lost_by(const Field& field) {
     if (!field.present()) return sim::LostBy::Nothing;
     const std::string_view expected = "\"cut\", \"chance\", \"stopped\" or \"hand\"";
     const std::string name = field.name(expected);
-    const auto by = raft::value_named<sim::LostBy>(sim::kLostByNames, name);
-    if (!by || name.empty()) field.reject(expected);
-    return by.value_or(sim::LostBy::Nothing);
+    const auto lost_by = raft::value_named<sim::LostBy>(sim::kLostByNames, name);
+    if (!lost_by || name.empty()) field.reject(expected);
+    return lost_by.value_or(sim::LostBy::Nothing);
 }
 
 } // namespace
 
-raft::Message TraceMessages::read(const Fields& line, raft::NodeId from, const std::vector<TraceNode>& nodes,
-                                  TraceCluster& cluster) {
+raft::Message TraceMessages::read_message(const Fields& line, raft::NodeId from, const std::vector<TraceNode>& nodes,
+                                          TraceCluster& cluster) {
     const TraceNames& names = cluster.names;
     const Field to = line["to"].present() ? line["to"] : line["node"];
     raft::Message message{.from = from, .to = names.node(to)};
@@ -235,14 +235,14 @@ raft::Message TraceMessages::read(const Fields& line, raft::NodeId from, const s
     return message;
 }
 
-sim::ImportedSend TraceMessages::send(const Fields& line, raft::NodeId node, std::size_t event_index,
-                                      const std::vector<TraceNode>& nodes, TraceCluster& cluster) {
+sim::ImportedSend TraceMessages::read_send(const Fields& line, raft::NodeId node, std::size_t event_index,
+                                           const std::vector<TraceNode>& nodes, TraceCluster& cluster) {
     is_complete_.push_back(false);
     const bool has_id = line["message"].present();
     Queue& waiting = in_flight_[key_of(line, cluster.names)];
     waiting.push_back({is_complete_.size(), event_index, has_id ? JsonValue() : *line.as_field().value()});
     if (waiting.size() > kMaxInFlight) waiting.pop_front();
-    return {.message = read(line, node, nodes, cluster)};
+    return {.message = read_message(line, node, nodes, cluster)};
 }
 
 // Removes and returns the oldest send that agrees with every field of the line.
@@ -261,9 +261,10 @@ std::optional<TraceMessages::InFlight> TraceMessages::take_matching_send(const F
     return sent;
 }
 
-TraceMessages::CompletedMessage TraceMessages::complete(const Fields& line, bool lost, sim::Time at,
-                                                        std::vector<sim::ImportedEvent>& events,
-                                                        const std::vector<TraceNode>& nodes, TraceCluster& cluster) {
+TraceMessages::EndedMessage TraceMessages::read_delivery_or_loss(const Fields& line, bool lost, sim::Time at,
+                                                                 std::vector<sim::ImportedEvent>& events,
+                                                                 const std::vector<TraceNode>& nodes,
+                                                                 TraceCluster& cluster) {
     sim::ImportedMessageEnd end{.message = 0, .lost = lost};
     if (lost) end.lost_by = read_lost_by(line["lost_by"]);
     const auto sent = take_matching_send(line, cluster.names);
@@ -271,7 +272,7 @@ TraceMessages::CompletedMessage TraceMessages::complete(const Fields& line, bool
         is_complete_.push_back(false);
         end.message = is_complete_.size();
         const raft::NodeId from = cluster.names.node(line["from"]);
-        end.unreported = read(line, from, nodes, cluster);
+        end.unreported = read_message(line, from, nodes, cluster);
         return {end, end.unreported};
     }
     end.message = sent->number;

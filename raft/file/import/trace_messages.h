@@ -16,18 +16,19 @@ namespace file {
 class TraceMessages {
   public:
     // Reads a message that `node` sends. The send will be event number `event_index` of the trace, counted from 0.
-    sim::ImportedSend send(const Fields& line, raft::NodeId node, std::size_t event_index,
-                           const std::vector<TraceNode>& nodes, TraceCluster& cluster);
+    sim::ImportedSend read_send(const Fields& line, raft::NodeId node, std::size_t event_index,
+                                const std::vector<TraceNode>& nodes, TraceCluster& cluster);
 
-    struct CompletedMessage {
+    struct EndedMessage {
         sim::ImportedMessageEnd end;
         raft::Message message;
     };
     // Reads a delivery or loss at time `at`, and updates the matching send in `events`. The trace may omit the send.
-    CompletedMessage complete(const Fields& line, bool lost, sim::Time at, std::vector<sim::ImportedEvent>& events,
-                              const std::vector<TraceNode>& nodes, TraceCluster& cluster);
+    EndedMessage read_delivery_or_loss(const Fields& line, bool lost, sim::Time at,
+                                       std::vector<sim::ImportedEvent>& events, const std::vector<TraceNode>& nodes,
+                                       TraceCluster& cluster);
 
-    // For each message in order, whether the trace reported all its fields.
+    // Returns, for each message in order, whether the trace reported all its fields.
     std::vector<bool> take_complete_flags() { return std::move(is_complete_); }
 
   private:
@@ -40,8 +41,8 @@ class TraceMessages {
 
     std::optional<InFlight> take_matching_send(const Fields& line, const TraceNames& names);
 
-    raft::Message read(const Fields& line, raft::NodeId from, const std::vector<TraceNode>& nodes,
-                       TraceCluster& cluster);
+    raft::Message read_message(const Fields& line, raft::NodeId from, const std::vector<TraceNode>& nodes,
+                               TraceCluster& cluster);
 
     std::map<std::string, Queue> in_flight_; // keyed by id, or by type and both nodes
     std::vector<bool> is_complete_;          // one for each message so far

@@ -71,8 +71,8 @@ std::string TraceNames::expected() const {
 
 raft::NodeId TraceNames::node(const Field& field) const {
     const auto node = field.present() ? find(*field.value()) : std::nullopt;
-    const bool has_other_names = !node && field.present() && has_default_names_;
-    if (!node) field.reject(expected() + (has_other_names ? kNamesHint : ""));
+    const bool needs_hint = !node && field.present() && has_default_names_;
+    if (!node) field.reject(expected() + (needs_hint ? kNamesHint : ""));
     return node.value_or(0);
 }
 

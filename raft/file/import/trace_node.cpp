@@ -61,8 +61,8 @@ class StateDiff {
         while (first <= common_last && raft::may_be_same(before.at(first), after.at(first)))
             ++first;
         if (first <= before.last_index()) add(NodeEventKind::RemovesConflict).index = first;
-        // A leader creates entries only in its own term, so it had any older ones before the trace first reported its
-        // log.
+        // A leader creates entries only in its own term. So when the trace first reports its log, the entries of older
+        // terms were already there.
         const auto is_older = [&](raft::Term term) { return term != 0 && term < after_.current_term; };
         const bool had_older_entries = before.last_index() == 0 && before_.role == raft::Role::Leader;
         while (had_older_entries && first <= after.last_index() && is_older(after.term_at(first)))
@@ -141,7 +141,7 @@ std::optional<raft::Rule> read_rule(const Field& field) {
 }
 
 raft::FactValue read_fact(const Field& field, raft::Fact fact, const TraceNames& names) {
-    if (names_a_node(fact)) return {fact, names.node_or_nobody(field)};
+    if (is_node_fact(fact)) return {fact, names.node_or_nobody(field)};
     return {fact, field.unsigned_integer(0, sim::kMaxTerm)};
 }
 
@@ -288,7 +288,7 @@ std::vector<sim::ImportedStep::ReportedEvent> TraceNode::apply_line(const Fields
     return node_events;
 }
 
-// Applies an event to the node as our own implementation would: see replication.cpp and election.cpp.
+// Applies an event to the node as Raftarium's own Raft would: see replication.cpp and election.cpp.
 void TraceNode::apply_event(const Fields& line, raft::NodeEvent& node_event, const std::vector<TraceNode>& nodes,
                             TraceCluster& cluster) {
     const NodeEventKind kind = node_event.kind;
@@ -368,9 +368,9 @@ void TraceNode::apply_event(const Fields& line, raft::NodeEvent& node_event, con
 void TraceNode::apply_log_event(const Fields& line, raft::NodeEvent& node_event, const std::vector<TraceNode>& nodes,
                                 TraceCluster& cluster) {
     cluster.nodes_with_log.insert(node_.id);
-    const Field index = line["index"];
+    const Field index_field = line["index"];
     raft::Log& log = node_.log;
-    if (node_event.index == 0) return index.reject("the index of an entry, from 1");
+    if (node_event.index == 0) return index_field.reject("the index of an entry, from 1");
     if (node_event.kind == RemovesConflict) {
         if (node_event.index <= log.last_index()) log.remove_from(node_event.index);
         return;
@@ -379,7 +379,7 @@ void TraceNode::apply_log_event(const Fields& line, raft::NodeEvent& node_event,
         raft::Entry entry{.term = node_.current_term};
         if (line["entry_term"].present()) entry.term = line["entry_term"].unsigned_integer(0, sim::kMaxTerm);
         entry.command = read_trace_command(line["op"], entry.request);
-        fill_up_to(node_event.index - 1, log, index, cluster.budget);
+        fill_up_to(node_event.index - 1, log, index_field, cluster.budget);
         if (line.as_field().problem().found()) return;
         set_entry(node_event.index, entry, log);
         node_event.entry = entry;
@@ -390,17 +390,17 @@ void TraceNode::apply_log_event(const Fields& line, raft::NodeEvent& node_event,
     if (line["log"].present()) return; // the line lists the entries itself
     // Otherwise take the entries from the last message delivered to the node, or else from the peer's log.
     const raft::Log* const peer_log = node_event.peer < nodes.size() ? &nodes[node_event.peer].node().log : nullptr;
-    const raft::LogSlice& sent = received_.entries;
-    const raft::Index sent_end = received_.from == node_event.peer ? received_.first + sent.size() : 0;
-    fill_up_to(node_event.first - 1, log, index, cluster.budget);
+    const raft::LogSlice& received = received_.entries;
+    const raft::Index received_end = received_.from == node_event.peer ? received_.first + received.size() : 0;
+    fill_up_to(node_event.first - 1, log, index_field, cluster.budget);
     if (node_event.index >= node_event.first &&
-        !cluster.budget.charge_create(node_event.index - node_event.first + 1, index))
+        !cluster.budget.charge_create(node_event.index - node_event.first + 1, index_field))
         return;
     for (raft::Index i = node_event.first; i <= node_event.index; ++i) {
-        const bool was_sent = received_.first <= i && i < sent_end;
+        const bool was_received = received_.first <= i && i < received_end;
         const bool peer_has_entry = peer_log != nullptr && i <= peer_log->last_index();
         set_entry(i,
-                  was_sent         ? sent.entries()[i - received_.first]
+                  was_received     ? received.entries()[i - received_.first]
                   : peer_has_entry ? peer_log->at(i)
                                    : raft::kUnknownEntry,
                   log);
@@ -430,7 +430,7 @@ void TraceNode::read_state(const Fields& line, TraceCluster& cluster) {
     mark_reported(sim::Detail::Value, cluster);
 }
 
-// Reads the voting members, and the learners, which only receive the log (§6).
+// Reads the voting members (§6) and the learners, which receive the log but do not vote.
 void TraceNode::read_members(const Fields& line, const TraceNames& names) {
     raft::Configuration& configuration = node_.configuration;
     if (line["members"].present()) configuration = {names.members(line["members"]), {}};
@@ -467,16 +467,16 @@ void TraceNode::compact_up_to(raft::Index index, const Field& field, TraceCluste
 }
 
 // Up to the snapshot's last index, the node's log becomes the leader's.
-void TraceNode::install_snapshot(const raft::NodeEvent& node_event, const Field& index,
+void TraceNode::install_snapshot(const raft::NodeEvent& node_event, const Field& index_field,
                                  const std::vector<TraceNode>& nodes, TraceCluster& cluster) {
     const raft::Log* const peer_log = node_event.peer < nodes.size() ? &nodes[node_event.peer].node().log : nullptr;
     if (node_event.index > node_.commit_index && peer_log != nullptr && node_event.index <= peer_log->last_index())
         node_.log = *peer_log;
     if (node_event.index < node_.log.last_index()) node_.log.remove_from(node_event.index + 1);
-    fill_up_to(node_event.index, node_.log, index, cluster.budget);
-    commit(node_event.index, index, cluster);
-    apply_up_to(node_event.index, index, cluster);
-    compact_up_to(node_event.index, index, cluster);
+    fill_up_to(node_event.index, node_.log, index_field, cluster.budget);
+    commit(node_event.index, index_field, cluster);
+    apply_up_to(node_event.index, index_field, cluster);
+    compact_up_to(node_event.index, index_field, cluster);
 }
 
 // Reads what a candidate or leader knows about its peers.

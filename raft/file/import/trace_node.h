@@ -23,7 +23,7 @@ struct TraceCluster {
 };
 
 // The entries most recently delivered to a node. They are used if the trace reports only how many the node appended.
-struct SentEntries {
+struct ReceivedEntries {
     raft::NodeId from = raft::kNobody;
     raft::Index first = 0;
     raft::LogSlice entries;
@@ -49,7 +49,7 @@ class TraceNode {
     // Returns whether the trace reports the node's vote in every term.
     bool reports_votes() const { return votes_reported_ && !vote_missing_; }
 
-    void receive(SentEntries sent) { received_ = std::move(sent); }
+    void receive(ReceivedEntries entries) { received_ = std::move(entries); }
     // Resets the node to its persistent state when its process stops or restarts.
     void reset_volatile_state();
 
@@ -62,8 +62,8 @@ class TraceNode {
     // Reads the log, including its first index, which determines what the snapshot covers.
     void read_log(const Fields& line, TraceCluster& cluster);
     void compact_up_to(raft::Index index, const Field& field, TraceCluster& cluster);
-    void install_snapshot(const raft::NodeEvent& node_event, const Field& index, const std::vector<TraceNode>& nodes,
-                          TraceCluster& cluster);
+    void install_snapshot(const raft::NodeEvent& node_event, const Field& index_field,
+                          const std::vector<TraceNode>& nodes, TraceCluster& cluster);
     void become(raft::Role role);
     void apply_event(const Fields& line, raft::NodeEvent& node_event, const std::vector<TraceNode>& nodes,
                      TraceCluster& cluster);
@@ -77,11 +77,11 @@ class TraceNode {
     void apply_up_to(raft::Index index, const Field& field, TraceCluster& cluster);
 
     raft::Node node_;
-    SentEntries received_;
+    ReceivedEntries received_;
     raft::Index snapshot_index_ = 0; // the last index in its snapshot
     bool has_restarted_ = false;     // since its last line
     bool votes_reported_ = false;
-    bool vote_missing_ = false; // in at least one term
+    bool vote_missing_ = false; // true if the vote is unreported in at least one term
 };
 
 } // namespace file

@@ -49,7 +49,7 @@ sim::Partition read_partition(const Field& groups, const TraceNames& names) {
 }
 
 template <class Kind>
-Kind read_kind(const Fields& line, const TraceNames& names) {
+Kind read_input_of_kind(const Fields& line, const TraceNames& names) {
     if constexpr (std::is_same_v<Kind, sim::Partition>) {
         return read_partition(line["groups"], names);
     } else if constexpr (requires(Kind kind) { kind.both; }) {
@@ -67,7 +67,7 @@ std::optional<sim::Input> read_trace_input(std::string_view kind, const Fields& 
     std::optional<sim::Input> input;
     sim::any_input_kind([&]<class Kind>(const Kind*) {
         if constexpr (kIsImportable<Kind>) {
-            if (kind == sim::InputForm<Kind>::kName) input = read_kind<Kind>(line, names);
+            if (kind == sim::InputSchema<Kind>::kName) input = read_input_of_kind<Kind>(line, names);
         }
         return input.has_value();
     });
@@ -141,7 +141,7 @@ class VoteCounter {
     Elections elections_;
 };
 
-// Returns the leaders that cannot have had a majority. `nodes_reporting_votes`: the nodes whose every vote is in the
+// Returns the leaders that cannot have had a majority. `nodes_reporting_votes` are the nodes whose votes are all in the
 // trace. Votes are counted after the last line, because a voter's line may come after the leader's.
 std::vector<sim::MinorityLeader> find_minority_leaders(const sim::ImportedTrace& trace,
                                                        raft::NodeSet nodes_reporting_votes) {
@@ -163,13 +163,13 @@ constexpr std::size_t kMaxEvents = 300'000;
 // The clocks of threads or machines differ, so a line may be this much earlier than the previous one.
 constexpr sim::Time kMaxClockSkew = sim::kSecond;
 
-// Events of our own runs that are ignored in an imported trace: client events, disk events, and all inputs except those
-// for processes and links.
+// Returns whether an imported trace ignores this kind of event. These are the scenario header, client events, disk
+// events, and all inputs except those for processes and links.
 bool is_ignored_event(std::string_view kind) {
     return kind == "scenario" || kind == sim::kDiskWritten ||
            std::ranges::find(sim::kClientEventNames, kind) != sim::kClientEventNames.end() ||
            sim::any_input_kind(
-               [&]<class Kind>(const Kind*) { return !kIsImportable<Kind> && kind == sim::InputForm<Kind>::kName; });
+               [&]<class Kind>(const Kind*) { return !kIsImportable<Kind> && kind == sim::InputSchema<Kind>::kName; });
 }
 
 // Recognizes a client name such as "client 1", as our own runs write it.
@@ -207,12 +207,12 @@ bool reports_node_state(std::string_view kind) {
            raft::value_named<raft::NodeEventKind>(raft::kNodeEventNames, kind).has_value();
 }
 
-TraceReader::TraceReader(const Fields& first, bool reports_applied) {
+TraceReader::TraceReader(const Fields& header, bool reports_applied) {
     cluster_.reports_applied = reports_applied;
-    cluster_.names.read(first["nodes"]);
-    if (first["at"].present()) start_time_ = read_timestamp(first["at"]);
+    cluster_.names.read(header["nodes"]);
+    if (header["at"].present()) start_time_ = read_timestamp(header["at"]);
     raft::Options options{.nodes = static_cast<std::uint8_t>(std::max(cluster_.names.count(), 1))};
-    if (first["members"].present()) options.initial_members = cluster_.names.members(first["members"]);
+    if (header["members"].present()) options.initial_members = cluster_.names.members(header["members"]);
     for (raft::NodeId node = 0; node < options.nodes; ++node)
         nodes_.emplace_back(raft::start_from({}, node, options));
     trace_.known_from.fill(sim::kNever);
@@ -275,18 +275,18 @@ void TraceReader::read_line(const Fields& line) {
 void TraceReader::read_send(const Fields& line) {
     if (is_client(line["from"]) || is_client(line["to"])) return;
     const raft::NodeId node = cluster_.names.node(line["from"].present() ? line["from"] : line["node"]);
-    if (!inferred_.contains(node)) {
-        return add(node, line, messages_.send(line, node, trace_.events.size(), nodes_, cluster_));
+    if (!inferred_nodes_.contains(node)) {
+        return add(node, line, messages_.read_send(line, node, trace_.events.size(), nodes_, cluster_));
     }
     if (stopped_.at(node)) add_input(sim::Restart{node}, line);
-    sim::ImportedSend send = messages_.send(line, node, trace_.events.size() + 1, nodes_, cluster_);
+    sim::ImportedSend send = messages_.read_send(line, node, trace_.events.size() + 1, nodes_, cluster_);
     if (!line.as_field().problem().found()) add_step(node, line, nodes_[node].infer_from(send.message));
     add(node, line, std::move(send));
 }
 
 void TraceReader::read_delivery_or_loss(const Fields& line, bool lost) {
     if (is_client(line["from"]) || is_client(line["to"])) return;
-    auto [end, message] = messages_.complete(line, lost, now_, trace_.events, nodes_, cluster_);
+    auto [end, message] = messages_.read_delivery_or_loss(line, lost, now_, trace_.events, nodes_, cluster_);
     if (line.as_field().problem().found()) return;
     const auto* append = std::get_if<raft::AppendEntries>(&message.body);
     if (append != nullptr && !lost) {
@@ -367,20 +367,21 @@ void TraceReader::add_step(raft::NodeId id, const Fields& line,
     add(id, line, sim::ImportedStep{.state_index = trace_.states.size() - 1, .node_events = std::move(node_events)});
 }
 
-// Returns whether all commands are ours, in which case the state machine values can be computed.
+// Returns whether the logs contain commands and all of them are Raftarium's own, so that the state machine values can
+// be computed.
 bool TraceReader::values_are_known() const {
-    bool any = false;
+    bool has_entries = false;
     for (const TraceNode& node : nodes_) {
         if (node.node().log.uniform_prefix_length() > 0) return false;
         for (const raft::Entry& entry : node.node().log.entries()) {
             if (entry.command.op == raft::Op::Other) return false;
-            any = true;
+            has_entries = true;
         }
     }
-    return any;
+    return has_entries;
 }
 
-// Events do not record input groups.
+// A trace does not record input groups, so they are guessed.
 void TraceReader::guess_input_groups() {
     std::vector<sim::TimedInput> inputs;
     for (const sim::ImportedEvent& event : trace_.events) {
@@ -399,7 +400,7 @@ std::shared_ptr<const sim::ImportedTrace> TraceReader::finish(std::string text) 
     guess_input_groups();
     trace_.text = std::move(text);
     trace_.names = cluster_.names.all();
-    trace_.complete = messages_.take_complete_flags();
+    trace_.message_is_complete = messages_.take_complete_flags();
     const raft::NodeSet all = raft::NodeSet::first(static_cast<int>(nodes_.size()));
     if (cluster_.reports_applied) cluster_.details.at(static_cast<std::size_t>(sim::Detail::Applied)) = all;
     if (values_are_known()) cluster_.details.at(static_cast<std::size_t>(sim::Detail::Value)) = all;

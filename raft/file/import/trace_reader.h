@@ -30,11 +30,12 @@ bool reports_node_state(std::string_view kind);
 // Builds an imported trace line by line.
 class TraceReader {
   public:
-    // `first` is the first line, which lists the nodes. `reports_applied`: some line reports applied entries.
-    TraceReader(const Fields& first, bool reports_applied);
+    // `header` is the first line, which lists the nodes. `reports_applied` is true if some line reports applied
+    // entries.
+    TraceReader(const Fields& header, bool reports_applied);
 
     // Sets the nodes that never report their state. Their state is inferred from the messages that they send.
-    void set_inferred_nodes(raft::NodeSet nodes) { inferred_ = nodes; }
+    void set_inferred_nodes(raft::NodeSet nodes) { inferred_nodes_ = nodes; }
     const TraceNames& names() const { return cluster_.names; }
 
     // Reads the next event. Problems are recorded through its fields; after a problem, no further line may be read.
@@ -63,7 +64,7 @@ class TraceReader {
     TraceCluster cluster_;
     std::vector<TraceNode> nodes_;
     std::array<bool, raft::kMaxNodes> stopped_{};
-    raft::NodeSet inferred_;
+    raft::NodeSet inferred_nodes_;
     TraceMessages messages_;
     sim::ImportedTrace trace_;
     std::optional<sim::Time> start_time_; // the start time on the trace's clock

@@ -17,7 +17,7 @@ namespace file {
 namespace {
 
 constexpr std::int64_t kMaxEntries = 1'000'000;
-constexpr std::string_view kBackUps = "\"one\" or \"term\"";
+constexpr std::string_view kExpectedBackUp = "\"one\" or \"term\"";
 
 void add_timing(Json& object, const sim::Timing& timing, bool include_defaults) {
     object.emplace("election_ms", range_json(timing.election));
@@ -45,8 +45,8 @@ TimingChange read_timing(const Fields& fields) {
     const Field back_up = fields["back_up"];
     if (max_entries.present()) change.max_entries = static_cast<std::uint32_t>(max_entries.integer(0, kMaxEntries));
     if (back_up.present()) {
-        const std::string name = back_up.name(kBackUps);
-        if (name != "one" && name != "term") back_up.reject(kBackUps);
+        const std::string name = back_up.name(kExpectedBackUp);
+        if (name != "one" && name != "term") back_up.reject(kExpectedBackUp);
         change.back_up = name == "term" ? raft::BackUp::ByTerm : raft::BackUp::ByOne;
     }
     return change;
@@ -76,7 +76,7 @@ using sim::DiskFault;
 
 enum class DiskPart : std::uint8_t { All, Term, Vote, Entry };
 
-struct DiskMessage {
+struct DiskErrorMessage {
     DiskPart part = DiskPart::All;
     std::string description;
     std::string expected;
@@ -86,23 +86,23 @@ std::string node_name(raft::NodeId node) {
     return {raft::name_of(node)};
 }
 
-DiskMessage describe_disk_problem(const sim::Config& config, const sim::DiskProblem& problem) {
+DiskErrorMessage describe_disk_problem(const sim::Config& config, const sim::DiskProblem& problem) {
     const std::string term = "term " + std::to_string(problem.term);
     const std::string candidate = "is \"" + node_name(problem.other) + "\", ";
     switch (problem.fault) {
-        case DiskFault::Count: return {DiskPart::All, "are not as many as the nodes", "one for each"};
+        case DiskFault::WrongDiskCount: return {DiskPart::All, "are not as many as the nodes", "one for each"};
         case DiskFault::TermTooLarge:
             return {problem.index == 0 ? DiskPart::Term : DiskPart::Entry, "has too high a term",
                     "at most " + std::to_string(sim::kMaxTerm)};
-        case DiskFault::EntryTerm: return {DiskPart::Entry, "", "a term that is not below the one before"};
-        case DiskFault::OwnTerm: return {DiskPart::Term, "", "at least the term of the log's last entry"};
-        case DiskFault::VoteForNoNode:
+        case DiskFault::InvalidEntryTerm: return {DiskPart::Entry, "", "a term that is not below the one before"};
+        case DiskFault::EntryNewerThanTerm: return {DiskPart::Term, "", "at least the term of the log's last entry"};
+        case DiskFault::VoteForUnknownNode:
             return {DiskPart::Vote, candidate + "which the cluster does not have", "one of its nodes"};
         case DiskFault::VoteInTermZero:
             return {DiskPart::Vote, candidate + "but no node stands for election in term 0", "null or a term from 1"};
         case DiskFault::CandidateBehind:
             return {DiskPart::Vote, candidate + "which never reached " + term, "a node that stood for election in it"};
-        case DiskFault::CandidateElsewhere:
+        case DiskFault::CandidateVotedOtherwise:
             return {DiskPart::Vote, candidate + "which did not vote for itself in " + term,
                     "a node that stood for election in it"};
         case DiskFault::NoCandidate:
@@ -116,7 +116,7 @@ DiskMessage describe_disk_problem(const sim::Config& config, const sim::DiskProb
         case DiskFault::TwoLeaders:
             return {DiskPart::Entry, "follows another entry than the first of its term on " + node_name(problem.other),
                     "one leader in a term, which only appends"};
-        case DiskFault::TooFewReached:
+        case DiskFault::TermWithoutMajority:
             return {DiskPart::Entry,
                     "is of " + term + ", which " + std::to_string(problem.reached) + " of " +
                         std::to_string(config.options.nodes) + " nodes reached",
@@ -138,7 +138,7 @@ Field field_of(const Fields& disks, const sim::DiskProblem& problem, DiskPart pa
 
 // Reports an inconsistency in the disks, with its location in the file.
 void report_disk_problem(const Fields& disks, const sim::Config& config, const sim::DiskProblem& problem) {
-    const DiskMessage message = describe_disk_problem(config, problem);
+    const DiskErrorMessage message = describe_disk_problem(config, problem);
     const Field field = message.part == DiskPart::All ? disks.as_field() : field_of(disks, problem, message.part);
     if (message.description.empty()) return field.reject(message.expected);
     field.problem().add(field.path(), message.description + ", expected " + message.expected);
@@ -155,7 +155,7 @@ void read_log(const Field& field, raft::Log& log) {
     }
 }
 
-// Returns whether the file specifies the vote.
+// Reads one node's disk into `disk`. Returns whether the file specifies the vote.
 bool read_disk(const Field& field, int nodes, raft::Disk& disk) {
     const Fields fields(field);
     fields.allow_only({"term", "voted_for", "log"});
@@ -178,7 +178,7 @@ void read_disks(const Field& field, sim::Config& config) {
     const auto* members = std::get_if<JsonValue::Object>(&field.value()->value);
     if (members == nullptr) return;
     config.disks.resize(static_cast<std::size_t>(nodes));
-    raft::NodeSet named;
+    raft::NodeSet seen_nodes;
     raft::NodeSet known_votes;
     for (const JsonMember& member : *members) {
         const auto node = node_named(member.key, nodes);
@@ -186,11 +186,11 @@ void read_disks(const Field& field, sim::Config& config) {
             return field.problem().add(field.path() + '.' + printable(member.key),
                                        "unknown key, expected " + node_names(nodes));
         }
-        if (named.contains(*node)) {
+        if (seen_nodes.contains(*node)) {
             return field.problem().add(field.path() + '.' + printable(member.key),
                                        "the node stands twice, expected it once");
         }
-        named.insert(*node);
+        seen_nodes.insert(*node);
         if (fields[member.key].present() && read_disk(fields[member.key], nodes, config.disks[*node]))
             known_votes.insert(*node);
     }
@@ -220,19 +220,19 @@ std::string write_entry_text(const raft::Entry& entry) {
 }
 
 std::optional<raft::Entry> parse_entry(std::string_view text) {
-    const std::string typed = normalize_text(text);
-    const std::size_t colon = typed.find(':');
+    const std::string normalized = normalize_text(text);
+    const std::size_t colon = normalized.find(':');
     if (colon == std::string::npos) return std::nullopt;
     raft::Entry entry;
-    const char* end = typed.data() + colon;
-    const auto [stop, error] = std::from_chars(typed.data(), end, entry.term);
-    const std::string_view command_text = std::string_view(typed).substr(colon + 1);
+    const char* end = normalized.data() + colon;
+    const auto [parsed_end, error] = std::from_chars(normalized.data(), end, entry.term);
+    const std::string_view command_text = std::string_view(normalized).substr(colon + 1);
     std::optional<raft::Command> command = parse_members(command_text);
     if (!command) {
         command = normalize_name(command_text) == kNoOp ? raft::Command{raft::Op::NoOp, 0}
                                                         : parse_typed_command(command_text);
     }
-    if (error != std::errc{} || stop != end || !command) return std::nullopt;
+    if (error != std::errc{} || parsed_end != end || !command) return std::nullopt;
     if (entry.term == 0 || entry.term > sim::kMaxTerm) return std::nullopt;
     entry.command = *command;
     return entry;
@@ -289,9 +289,9 @@ sim::Config read_config(const Fields& fields) {
     if (nodes.present()) config.options.nodes = static_cast<std::uint8_t>(nodes.integer(1, raft::kMaxNodes));
     if (seed.present()) config.seed = seed.unsigned_integer(0);
     if (timing.present()) {
-        const Fields parts(timing);
-        parts.allow_only(kTimingKeys);
-        config.timing = read_timing(parts).applied_to(config.timing);
+        const Fields timing_fields(timing);
+        timing_fields.allow_only(kTimingKeys);
+        config.timing = read_timing(timing_fields).applied_to(config.timing);
     }
     if (fields["pace"].present()) config.time_mode = read_time_mode(fields["pace"]);
     const Field replicate = fields["replicate"];
@@ -317,18 +317,18 @@ sim::Config read_config(const Fields& fields) {
     }
     if (const Field members = fields["members"]; members.present()) {
         const int servers = config.options.nodes;
-        const raft::NodeSet first_members =
+        const raft::NodeSet initial_members =
             read_nodes(members, servers, "the names of the first members, such as \"ABC\", of ");
-        if (first_members != raft::NodeSet::first(servers)) config.options.initial_members = first_members;
+        if (initial_members != raft::NodeSet::first(servers)) config.options.initial_members = initial_members;
     }
     read_disks(fields["disks"], config);
     return config;
 }
 
 raft::NodeSet read_nodes(const Field& field, int nodes, std::string_view expected) {
-    const std::string names = std::string(expected) + node_names(nodes);
-    const auto parsed = parse_nodes(field.name(names), nodes);
-    if (!parsed) field.reject(names);
+    const std::string expected_with_names = std::string(expected) + node_names(nodes);
+    const auto parsed = parse_nodes(field.name(expected_with_names), nodes);
+    if (!parsed) field.reject(expected_with_names);
     return parsed.value_or(raft::NodeSet());
 }
 

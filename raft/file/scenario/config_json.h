@@ -47,7 +47,7 @@ TimingChange read_timing(const Fields& fields);
 void add_timing(Json& object, const sim::Timing& timing);
 void add_complete_timing(Json& object, const sim::Timing& timing);
 
-// [8, 15]
+// Returns the range in milliseconds: `[8, 15]`.
 Json range_json(const sim::Range& range);
 
 // Reads a range of link latencies. Unlike timers, which need at least a millisecond, a latency may be 0.

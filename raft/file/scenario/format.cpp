@@ -73,12 +73,13 @@ int first_format(const Scenario&) {
 
 struct ScenarioKey {
     // The oldest version that can represent the key's value in this scenario.
-    using Format = int (*)(const Scenario&);
+    using FormatFunction = int (*)(const Scenario&);
 
-    constexpr ScenarioKey(std::string_view key_name, Format key_format) : name(key_name), format(key_format) {}
+    constexpr ScenarioKey(std::string_view key_name, FormatFunction key_format_of)
+        : name(key_name), format_of(key_format_of) {}
 
     std::string_view name;
-    Format format;
+    FormatFunction format_of;
 };
 
 constexpr auto kScenarioKeys = std::to_array<ScenarioKey>({
@@ -118,11 +119,11 @@ std::span<const std::string_view> scenario_keys() {
 }
 
 int required_format(const Scenario& scenario) {
-    return newest_format(kScenarioKeys, [&](const ScenarioKey& key) { return key.format(scenario); });
+    return newest_format(kScenarioKeys, [&](const ScenarioKey& key) { return key.format_of(scenario); });
 }
 
 int required_format(const sim::Input& input) {
-    return std::visit([]<class Kind>(const Kind&) { return sim::InputForm<Kind>::kFormat; }, input);
+    return std::visit([]<class Kind>(const Kind&) { return sim::InputSchema<Kind>::kFormat; }, input);
 }
 
 } // namespace file

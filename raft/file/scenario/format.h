@@ -11,8 +11,8 @@
 
 namespace file {
 
-// Increases only when something that exists changes its meaning. A new key, input or rule counts as this version,
-// because an older program refuses it by name anyway.
+// Increase this only when an existing key, input or rule changes its meaning. Give a new one this version: an older
+// program rejects it anyway, because it does not know the name.
 inline constexpr int kNewestFormat = 9;
 inline constexpr int kLessonFormat = 1;
 

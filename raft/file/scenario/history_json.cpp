@@ -21,9 +21,9 @@ namespace {
 class BranchTimings {
   public:
     // `inputs` are those of the scenario itself or of one branch.
-    BranchTimings(std::size_t parent_index, sim::Time at, sim::Timing current_timing,
+    BranchTimings(std::size_t parent_index, sim::Time fork_at, sim::Timing current_timing,
                   const std::vector<sim::TimedInput>& inputs)
-        : parent_(parent_index), at_(at), changes_{{at, current_timing}} {
+        : parent_(parent_index), fork_time_(fork_at), changes_{{fork_at, current_timing}} {
         for (const sim::TimedInput& input : inputs) {
             if (update_timing(input.input, current_timing)) changes_.emplace_back(input.at, current_timing);
         }
@@ -31,23 +31,23 @@ class BranchTimings {
 
     // The branch that supplies the history before the fork.
     std::size_t parent() const { return parent_; }
-    sim::Time at() const { return at_; }
+    sim::Time fork_time() const { return fork_time_; }
 
     // The timing after all inputs up to and including `t`, which must not be before the fork.
-    const sim::Timing& until(sim::Time t) const {
+    const sim::Timing& timing_at(sim::Time t) const {
         const auto after = std::ranges::upper_bound(changes_, t, {}, &std::pair<sim::Time, sim::Timing>::first);
         return std::prev(after)->second;
     }
 
   private:
     std::size_t parent_;
-    sim::Time at_;
+    sim::Time fork_time_;
     std::vector<std::pair<sim::Time, sim::Timing>> changes_;
 };
 
 // Returns the branch that owns time `at` in the history of branch `index`: that branch itself or an ancestor.
 std::size_t owner_of(const std::vector<BranchTimings>& timings, std::size_t index, sim::Time at) {
-    while (at < timings[index].at())
+    while (at < timings[index].fork_time())
         index = timings[index].parent();
     return index;
 }
@@ -81,7 +81,7 @@ ScenarioBranch read_branch(const Field& field, const sim::Config& config, int fo
         branch.at = fields["at"].time(0, sim::kLatest);
         if (field.problem().found()) return branch;
         owner = owner_of(timings, *branch.parent, branch.at);
-        current_timing = timings[owner].until(branch.at);
+        current_timing = timings[owner].timing_at(branch.at);
     } else if (fields["at"].present()) {
         fields["at"].reject("nothing: a branch without a parent leaves none");
     }
@@ -166,8 +166,8 @@ std::vector<Checkpoint> read_checkpoints(const Field& list) {
     for (std::size_t i = 0; i < count && !list.problem().found(); ++i) {
         const Fields fields(list.element(i));
         fields.allow_only({"at", "world"});
-        const sim::Time min = checkpoints.empty() ? 0 : checkpoints.back().at;
-        checkpoints.push_back({fields["at"].time(min, sim::kLatest), read_hash(fields["world"])});
+        const sim::Time earliest = checkpoints.empty() ? 0 : checkpoints.back().at;
+        checkpoints.push_back({fields["at"].time(earliest, sim::kLatest), read_hash(fields["world"])});
     }
     return checkpoints;
 }
@@ -186,8 +186,8 @@ std::vector<sim::Bookmark> read_bookmarks(const Field& list) {
     for (std::size_t i = 0; i < count && !list.problem().found(); ++i) {
         const Fields fields(list.element(i));
         fields.allow_only({"at", "name"});
-        const sim::Time min = bookmarks.empty() ? 0 : bookmarks.back().at + 1; // at most one bookmark at each time
-        const sim::Time at = fields["at"].time(min, sim::kLatest);
+        const sim::Time earliest = bookmarks.empty() ? 0 : bookmarks.back().at + 1; // at most one bookmark at each time
+        const sim::Time at = fields["at"].time(earliest, sim::kLatest);
         bookmarks.push_back({at, fields["name"].present() ? fields["name"].text("a text") : std::string()});
     }
     return bookmarks;

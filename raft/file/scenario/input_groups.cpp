@@ -8,8 +8,8 @@
 namespace file {
 namespace {
 
-// Counts the leading FireTimer inputs up to the first node that repeats. The timer of "the leader" forms its own group,
-// because the leader may be one of the other nodes.
+// Counts the leading FireTimer inputs up to the first node that repeats. An input that names "the leader" instead of a
+// node forms its own group, because the leader may be a node that another input names.
 std::size_t count_timers(std::span<const sim::Input> inputs) {
     raft::NodeSet fired;
     std::size_t count = 0;

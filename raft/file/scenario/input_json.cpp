@@ -49,7 +49,7 @@ void read_group(const Field& field, int nodes, std::uint8_t number, sim::Partiti
 }
 
 // Renumbers the groups in the order of their first nodes, so that equal partitions compare equal.
-void number_groups(sim::Partition& partition, int nodes) {
+void renumber_groups(sim::Partition& partition, int nodes) {
     const auto old = partition.group;
     std::uint8_t next = 0;
     for (int node = 0; node < nodes; ++node) {
@@ -70,7 +70,7 @@ void read_groups(const Field& field, int nodes, sim::Partition& partition) {
     for (std::size_t node = 0; node < static_cast<std::size_t>(nodes); ++node) {
         if ((assigned >> node & 1U) == 0) partition.group[node] = number++;
     }
-    number_groups(partition, nodes);
+    renumber_groups(partition, nodes);
 }
 
 struct ReadField {
@@ -147,7 +147,7 @@ std::vector<std::string_view> keys_of() {
 }
 
 template <class Kind>
-sim::Input read_kind(const Fields& fields, int nodes, int format) {
+sim::Input read_input_of_kind(const Fields& fields, int nodes, int format) {
     static const std::vector<std::string_view> kKeys = keys_of<Kind>();
     allow_input_keys(fields, kKeys, format);
     Kind input{};
@@ -177,7 +177,7 @@ TimingChange read_timing_input(const Fields& fields, int format) {
 std::string expected_input_names() {
     std::string list;
     sim::any_input_kind([&]<class Kind>(const Kind*) {
-        list += (list.empty() ? "one of " : ", ") + std::string(sim::InputForm<Kind>::kName);
+        list += (list.empty() ? "one of " : ", ") + std::string(sim::InputSchema<Kind>::kName);
         return false;
     });
     return list;
@@ -190,12 +190,12 @@ ParsedInput read_input(const Field& field, int nodes, int format) {
     const Field kind = fields["do"];
     const std::string name = kind.name(expected_input_names());
     const bool known = sim::any_input_kind([&]<class Kind>(const Kind*) {
-        if (name != sim::InputForm<Kind>::kName) return false;
+        if (name != sim::InputSchema<Kind>::kName) return false;
         if constexpr (std::is_same_v<Kind, sim::SetTiming>) {
             parsed.timing = read_timing_input(fields, format);
             parsed.input.input = sim::SetTiming{};
         } else {
-            parsed.input.input = read_kind<Kind>(fields, nodes, format);
+            parsed.input.input = read_input_of_kind<Kind>(fields, nodes, format);
         }
         return true;
     });
@@ -325,10 +325,10 @@ ParsedInput read_relative_input(const Field& field, int nodes) {
 }
 
 // The inputs of a group must be adjacent and have the same time.
-void check_input_group(const std::vector<ParsedInput>& parsed, const Field& newest) {
+void check_input_group(const std::vector<ParsedInput>& parsed, const Field& last_element) {
     const sim::TimedInput& input = parsed.back().input;
     if (!input.same_action || (parsed.size() > 1 && parsed[parsed.size() - 2].input.at == input.at)) return;
-    Fields(newest)[kSameAction].reject("an input of the same time before it");
+    Fields(last_element)[kSameAction].reject("an input of the same time before it");
 }
 
 template <class Read>

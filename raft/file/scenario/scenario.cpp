@@ -100,52 +100,53 @@ std::string write_scenario(const Scenario& scenario, int format) {
     const sim::Config& config = scenario.config;
     const int nodes = config.options.nodes;
     std::string text = "{\n  \"raftarium\": " + std::to_string(format);
-    const auto line = [&text](std::string_view key, std::string_view value) {
+    const auto add_key = [&text](std::string_view key, std::string_view value) {
         text.append(",\n  \"").append(key).append("\": ").append(value);
     };
-    if (!scenario.name.empty()) line("name", in_quotes(scenario.name));
-    line("nodes", std::to_string(nodes));
-    line("seed", std::to_string(config.seed));
+    if (!scenario.name.empty()) add_key("name", in_quotes(scenario.name));
+    add_key("nodes", std::to_string(nodes));
+    add_key("seed", std::to_string(config.seed));
     Json timing = Json::object();
     add_timing(timing, config.timing);
-    line("timing", one_line(timing));
-    if (config.time_mode == sim::TimeMode::Manual) line("pace", in_quotes(name_of(config.time_mode)));
-    if (config.options.replicate == raft::Replicate::AtOnce) line("replicate", "\"at_once\"");
-    if (config.options.snapshot_every != 0) line("snapshot_every", std::to_string(config.options.snapshot_every));
-    if (config.options.snapshot_parts != 1) line("snapshot_parts", std::to_string(config.options.snapshot_parts));
-    if (!config.options.disabled_rules.empty()) line("rules_off", one_line(rules_json(config.options.disabled_rules)));
-    if (!config.options.extensions.empty()) line("additions", one_line(rules_json(config.options.extensions)));
+    add_key("timing", one_line(timing));
+    if (config.time_mode == sim::TimeMode::Manual) add_key("pace", in_quotes(name_of(config.time_mode)));
+    if (config.options.replicate == raft::Replicate::AtOnce) add_key("replicate", "\"at_once\"");
+    if (config.options.snapshot_every != 0) add_key("snapshot_every", std::to_string(config.options.snapshot_every));
+    if (config.options.snapshot_parts != 1) add_key("snapshot_parts", std::to_string(config.options.snapshot_parts));
+    if (!config.options.disabled_rules.empty())
+        add_key("rules_off", one_line(rules_json(config.options.disabled_rules)));
+    if (!config.options.extensions.empty()) add_key("additions", one_line(rules_json(config.options.extensions)));
     if (!config.options.initial_members.empty() && !config.imported)
-        line("members", in_quotes(raft::names_of(config.options.initial_members)));
-    if (!config.disks.empty()) line("disks", write_disks(config.disks));
-    if (config.imported) line("told", write_embedded_trace(config.imported));
+        add_key("members", in_quotes(raft::names_of(config.options.initial_members)));
+    if (!config.disks.empty()) add_key("disks", write_disks(config.disks));
+    if (config.imported) add_key("told", write_embedded_trace(config.imported));
 
-    line("inputs", "[");
+    add_key("inputs", "[");
     for (std::size_t i = 0; i < scenario.inputs.size(); ++i) {
         text += (i == 0 ? "\n    " : ",\n    ") + write_input(scenario.inputs[i], nodes, format);
     }
     text += scenario.inputs.empty() ? "]" : "\n  ]";
     if (!scenario.branches.empty()) {
-        line("branches", "[");
+        add_key("branches", "[");
         for (std::size_t i = 0; i < scenario.branches.size(); ++i)
             text += (i == 0 ? "\n    " : ",\n    ") + write_branch(scenario.branches[i], nodes, format);
         text += "\n  ]";
     }
-    if (scenario.current_branch != 0) line("shown", std::to_string(scenario.current_branch));
+    if (scenario.current_branch != 0) add_key("shown", std::to_string(scenario.current_branch));
     if (!scenario.checkpoints.empty()) {
-        line("checkpoints", "[");
+        add_key("checkpoints", "[");
         for (std::size_t i = 0; i < scenario.checkpoints.size(); ++i)
             text += (i == 0 ? "\n    " : ",\n    ") + write_checkpoint(scenario.checkpoints[i]);
         text += "\n  ]";
     }
     if (!scenario.bookmarks.empty()) {
-        line("bookmarks", "[");
+        add_key("bookmarks", "[");
         for (std::size_t i = 0; i < scenario.bookmarks.size(); ++i)
             text += (i == 0 ? "\n    " : ",\n    ") + write_bookmark(scenario.bookmarks[i]);
         text += "\n  ]";
     }
-    if (scenario.until) line("until", write_milliseconds(*scenario.until));
-    if (scenario.now) line("now", write_milliseconds(*scenario.now));
+    if (scenario.until) add_key("until", write_milliseconds(*scenario.until));
+    if (scenario.now) add_key("now", write_milliseconds(*scenario.now));
     return text + "\n}\n";
 }
 

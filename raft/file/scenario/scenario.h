@@ -20,7 +20,7 @@ namespace file {
 // A branch shares the history of its parent up to and including the time `at`.
 struct ScenarioBranch {
     std::string name;
-    std::optional<std::size_t> parent; // 0 is the scenario itself, n its nth branch; nullopt: no parent
+    std::optional<std::size_t> parent; // 0: the scenario's own inputs; n: its nth branch; nullopt: no parent
     sim::Time at = 0;                  // the time of the fork
     std::vector<sim::TimedInput> inputs;
 
@@ -41,7 +41,7 @@ struct Scenario {
     sim::Config config;
     std::vector<sim::TimedInput> inputs; // sorted by time; ties are in file order
     std::optional<sim::Time> until;
-    std::optional<sim::Time> now;         // the time on display when the run was saved
+    std::optional<sim::Time> now;         // the playback position when the run was saved
     std::vector<ScenarioBranch> branches; // each comes after its parent
     std::size_t current_branch = 0;       // 0: the scenario's own inputs, 1: the first branch …
     std::vector<Checkpoint> checkpoints;  // only in a recording; sorted by time

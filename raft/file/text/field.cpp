@@ -14,8 +14,8 @@ namespace {
 template <class Integer>
 bool read_digits(std::string_view digits, Integer& number) {
     const char* end = digits.data() + digits.size();
-    const auto [stop, error] = std::from_chars(digits.data(), end, number);
-    return error == std::errc{} && stop == end;
+    const auto [parsed_end, error] = std::from_chars(digits.data(), end, number);
+    return error == std::errc{} && parsed_end == end;
 }
 
 // Also accepts "1.0" for 1.
@@ -32,13 +32,13 @@ std::optional<Integer> parse_integer(const JsonValue* value) {
     return result;
 }
 
-// Keys for which null is meaningful: no node, or no number.
-constexpr std::array<std::string_view, 9> kMayBeNull{"voted_for", "parent",  "leader",  "peer",   "op",
-                                                     "log",       "entries", "granted", "refused"};
+// Keys for which null is meaningful: no node, no parent, an empty command or an empty list.
+constexpr std::array<std::string_view, 9> kNullableKeys{"voted_for", "parent",  "leader",  "peer",   "op",
+                                                        "log",       "entries", "granted", "refused"};
 
 bool is_missing(const JsonMember& member, std::string_view key) {
     return std::holds_alternative<std::nullptr_t>(member.value.value) &&
-           std::ranges::find(kMayBeNull, key) == kMayBeNull.end();
+           std::ranges::find(kNullableKeys, key) == kNullableKeys.end();
 }
 
 const std::string kEmptyText;
@@ -117,11 +117,12 @@ sim::Time Field::time(sim::Time min, sim::Time max) const {
 
 sim::Range Field::range(sim::Time min, sim::Time max) const {
     constexpr std::string_view kExpected = "a list of two numbers of ms, the least and the most";
-    const JsonValue::List& ends = list(kExpected);
-    if (ends.size() != 2) {
-        if (&ends != &kEmptyList) {
-            problem_->add(path_, "has " + std::to_string(ends.size()) + (ends.size() == 1 ? " element" : " elements") +
-                                     ", expected " + std::string(kExpected));
+    const JsonValue::List& bounds = list(kExpected);
+    if (bounds.size() != 2) {
+        if (&bounds != &kEmptyList) {
+            problem_->add(path_, "has " + std::to_string(bounds.size()) +
+                                     (bounds.size() == 1 ? " element" : " elements") + ", expected " +
+                                     std::string(kExpected));
         }
         return {min, min};
     }

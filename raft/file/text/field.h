@@ -76,7 +76,7 @@ class Fields {
         allow_only(std::span(keys.begin(), keys.size()));
     }
 
-    // A null value counts as a missing key, except for keys where null is meaningful (no node, no number).
+    // A null value counts as a missing key, except for keys where null is meaningful, such as "voted_for" and "log".
     Field operator[](std::string_view key) const;
     const Field& as_field() const { return object_; }
 

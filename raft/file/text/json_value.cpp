@@ -29,10 +29,10 @@ class Tidier {
 
     std::string tidy() {
         while (!rest_.empty()) {
-            if (rest_.front() == '#' || (is_at_line_start() && is_fence(line()))) {
-                rest_.remove_prefix(line().size());
+            if (rest_.front() == '#' || (is_at_line_start() && is_fence(rest_of_line()))) {
+                rest_.remove_prefix(rest_of_line().size());
             } else if (rest_.starts_with("//")) {
-                copy(line().size());
+                copy(rest_of_line().size());
             } else if (rest_.starts_with("/*")) {
                 copy(end_of("*/", 2));
             } else if (rest_.front() == '"') {
@@ -52,7 +52,7 @@ class Tidier {
         return last == std::string::npos || output_[last] == '\n';
     }
 
-    std::string_view line() const { return rest_.substr(0, rest_.find('\n')); }
+    std::string_view rest_of_line() const { return rest_.substr(0, rest_.find('\n')); }
 
     // Returns the position after the next `terminator`, or the end of the text.
     std::size_t end_of(std::string_view terminator, std::size_t from) const {
@@ -75,10 +75,11 @@ class Tidier {
     // Records the next token. Blanks out the preceding comma if it turns out to be a trailing comma.
     void on_token(char next) {
         const bool closes = next == ']' || next == '}' || next == '\0';
-        const bool follows_value = before_comma_ != '[' && before_comma_ != '{' && before_comma_ != ',';
+        const bool follows_value =
+            token_before_comma_ != '[' && token_before_comma_ != '{' && token_before_comma_ != ',';
         if (last_token_ == ',' && closes && follows_value) output_[comma_offset_] = ' ';
         if (next == ',') {
-            before_comma_ = last_token_;
+            token_before_comma_ = last_token_;
             comma_offset_ = output_.size();
         }
         last_token_ = next;
@@ -87,25 +88,25 @@ class Tidier {
     void consume_character() {
         const raft::Character character = raft::first_character(rest_);
         if (is_typographic_quote(character.code) && consume_typographic_string(character.bytes)) return;
-        const char plain = to_ascii(character.code);
-        if (plain == '\0') {
+        const char ascii = to_ascii(character.code);
+        if (ascii == '\0') {
             on_token('?');
             return copy(character.bytes);
         }
-        if (kWhitespace.find(plain) == std::string_view::npos) on_token(plain);
-        output_ += plain;
+        if (kWhitespace.find(ascii) == std::string_view::npos) on_token(ascii);
+        output_ += ascii;
         rest_.remove_prefix(character.bytes);
     }
 
     // Converts a string in typographic quotes. To be unambiguous, it must contain no ASCII quote and end on the same
     // line.
-    bool consume_typographic_string(std::size_t first) {
-        std::size_t end = first;
+    bool consume_typographic_string(std::size_t content_begin) {
+        std::size_t end = content_begin;
         while (end < rest_.size() && rest_[end] != '"' && rest_[end] != '\n') {
             const raft::Character character = raft::first_character(rest_.substr(end));
             if (is_typographic_quote(character.code)) {
                 on_token('"');
-                output_.append(1, '"').append(rest_.substr(first, end - first)).append(1, '"');
+                output_.append(1, '"').append(rest_.substr(content_begin, end - content_begin)).append(1, '"');
                 rest_.remove_prefix(end + character.bytes);
                 return true;
             }
@@ -117,7 +118,7 @@ class Tidier {
     std::string_view rest_;
     std::string output_;
     char last_token_ = '['; // '"' stands for a string and '?' for any non-ASCII character
-    char before_comma_ = '[';
+    char token_before_comma_ = '[';
     std::size_t comma_offset_ = 0;
 };
 
@@ -137,7 +138,7 @@ bool is_fence(std::string_view line) {
 
 namespace {
 
-// "line 3, column 5" of the byte at `offset`; columns count characters.
+// Returns the position of the byte at `offset` as "line 3, column 5". Columns count characters.
 std::string line_and_column(std::string_view text, TextPosition begin, std::size_t offset) {
     const std::string_view before = text.substr(0, std::min(offset, text.size()));
     const auto lines = static_cast<std::size_t>(std::ranges::count(before, '\n'));
@@ -186,7 +187,7 @@ class TreeBuilder {
     bool end_array() { return close(); }
 
     bool key(std::string& key) {
-        auto& object = std::get<JsonValue::Object>(open_.back()->value);
+        auto& object = std::get<JsonValue::Object>(open_containers_.back()->value);
         const bool is_duplicate =
             std::ranges::any_of(object, [&](const JsonMember& member) { return member.key == key; });
         object.push_back({key, {}});
@@ -212,14 +213,14 @@ class TreeBuilder {
     }
 
     JsonValue* insert(JsonValue&& value) {
-        if (open_.empty()) return &(root = std::move(value));
-        if (auto* list = std::get_if<JsonValue::List>(&open_.back()->value))
+        if (open_containers_.empty()) return &(root = std::move(value));
+        if (auto* list = std::get_if<JsonValue::List>(&open_containers_.back()->value))
             return &list->emplace_back(std::move(value));
-        return &(std::get<JsonValue::Object>(open_.back()->value).back().value = std::move(value));
+        return &(std::get<JsonValue::Object>(open_containers_.back()->value).back().value = std::move(value));
     }
 
     bool count_value() {
-        if (++count_ <= kMaxValues) return true;
+        if (++value_count_ <= kMaxValues) return true;
         return fail("scenario", "too many values, expected at most " + std::to_string(kMaxValues));
     }
 
@@ -229,23 +230,23 @@ class TreeBuilder {
     }
 
     bool open(JsonValue&& container) {
-        if (open_.size() >= kMaxDepth) {
+        if (open_containers_.size() >= kMaxDepth) {
             return fail(path(), "too deeply nested, expected at most " + std::to_string(kMaxDepth) + " levels");
         }
         // The parent receives no other value until this container is closed, so the pointer stays valid.
-        open_.push_back(insert(std::move(container)));
+        open_containers_.push_back(insert(std::move(container)));
         return count_value();
     }
 
     bool close() {
-        open_.pop_back();
+        open_containers_.pop_back();
         return true;
     }
 
     // Returns the path of the most recently started value.
     std::string path() const {
         std::string path;
-        for (const JsonValue* container : open_) {
+        for (const JsonValue* container : open_containers_) {
             if (const auto* list = std::get_if<JsonValue::List>(&container->value)) {
                 path += '[' + std::to_string(list->empty() ? 0 : list->size() - 1) + ']';
             } else if (const auto& object = std::get<JsonValue::Object>(container->value); !object.empty()) {
@@ -257,8 +258,8 @@ class TreeBuilder {
 
     std::string_view text_;
     TextPosition begin_;
-    std::vector<JsonValue*> open_;
-    std::size_t count_ = 0;
+    std::vector<JsonValue*> open_containers_;
+    std::size_t value_count_ = 0;
 };
 
 void build_tree(std::string_view text, TreeBuilder& builder) {
@@ -301,10 +302,10 @@ std::variant<JsonValue, Problem> parse_json(std::string_view text, TextPosition 
     // not retry.
     const char unexpected = builder.error_character;
     if (unexpected == '\0' || unexpected == '{' || unexpected == '[') return result_of(std::move(builder));
-    const std::string tidy = tidy_json(text);
-    TreeBuilder second(tidy, begin);
-    build_tree(tidy, second);
-    return result_of(std::move(second));
+    const std::string tidied = tidy_json(text);
+    TreeBuilder retry_builder(tidied, begin);
+    build_tree(tidied, retry_builder);
+    return result_of(std::move(retry_builder));
 }
 
 JsonValue::Object::const_iterator find_key(const JsonValue::Object& object, std::string_view key) {
@@ -322,7 +323,7 @@ std::string describe(const JsonValue& value) {
 
 namespace {
 
-struct Append {
+struct AppendJson {
     std::string& text;
 
     void operator()(std::nullptr_t) const { text += "null"; }
@@ -352,7 +353,7 @@ struct Append {
 
 std::string compact_json(const JsonValue& value) {
     std::string text;
-    std::visit(Append{text}, value.value);
+    std::visit(AppendJson{text}, value.value);
     return text;
 }
 

@@ -12,20 +12,20 @@ std::string scalar(const Json& value) {
 }
 
 void append(std::string& text, const Json& value) {
-    const bool object = value.is_object();
-    if ((!object && !value.is_array()) || value.empty()) {
+    const bool is_object = value.is_object();
+    if ((!is_object && !value.is_array()) || value.empty()) {
         text += scalar(value);
         return;
     }
-    text += object ? "{ " : "[";
+    text += is_object ? "{ " : "[";
     bool first = true;
     for (const auto& [key, element] : value.items()) {
         if (!first) text += ", ";
         first = false;
-        if (object) text += in_quotes(key) + ": ";
+        if (is_object) text += in_quotes(key) + ": ";
         append(text, element);
     }
-    text += object ? " }" : "]";
+    text += is_object ? " }" : "]";
 }
 
 } // namespace

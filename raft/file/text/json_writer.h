@@ -18,10 +18,10 @@ std::string one_line(const Json& value);
 // Returns the text as a quoted and escaped JSON string.
 std::string in_quotes(std::string_view text);
 
-// "B"; null for kNobody.
+// Returns the node's name, such as "B", or null for kNobody.
 Json node_json(raft::NodeId node);
 
-// Milliseconds; null for sim::kNever.
+// Returns the time in milliseconds, or null for sim::kNever.
 Json time_json(sim::Time time);
 
 } // namespace file

@@ -72,7 +72,7 @@ std::variant<std::string, DecimalError> scaled_integer(std::string_view number, 
     std::string& digits = decimal.digits;
     digits.erase(0, digits.find_first_not_of('0'));
     if (digits.empty()) return "0";
-    std::int64_t zeros = decimal.exponent - decimal.decimals + scale; // to append
+    std::int64_t zeros = decimal.exponent - decimal.decimals + scale; // the number of zeros to append
     while (digits.back() == '0') {
         digits.pop_back();
         ++zeros;

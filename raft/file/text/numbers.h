@@ -1,5 +1,5 @@
-// Converts JSON numbers, and times to and from the decimal milliseconds that files use. All conversions are exact and
-// use no floating point.
+// Exact conversions without floating point: JSON numbers to integers, and times to and from the decimal milliseconds
+// that files use.
 #pragma once
 
 #include <cstddef>

@@ -52,9 +52,9 @@ std::size_t end_of_quoted(std::string_view text, std::size_t at) {
 // Returns the end of the line on which the object at the start of the text closes. If the text stops looking like an
 // object, returns the end of its first line, so that a truncated event does not swallow the next one.
 std::size_t end_of_event(std::string_view text) {
-    const std::size_t first_end = std::min(text.find('\n'), text.size());
-    if (!text.starts_with('{')) return first_end;
-    constexpr std::string_view kOutsideQuotes = " \t\r\n{}[]:,+-.0123456789Etruefalsn";
+    const std::size_t first_line_end = std::min(text.find('\n'), text.size());
+    if (!text.starts_with('{')) return first_line_end;
+    constexpr std::string_view kAllowedOutsideQuotes = " \t\r\n{}[]:,+-.0123456789Etruefalsn";
     std::string open_brackets;
     char last = '\0';
     for (std::size_t i = 0; i < text.size(); ++i) {
@@ -62,17 +62,17 @@ std::size_t end_of_event(std::string_view text) {
         if (c == ' ' || c == '\t' || c == '\r' || c == '\n') continue;
         if (c == '"') {
             i = end_of_quoted(text, i);
-            if (i < text.size() && text[i] == '\n') return first_end;
+            if (i < text.size() && text[i] == '\n') return first_line_end;
         } else if (c == '{' || c == '[') {
             const bool is_allowed =
                 open_brackets.empty() || last == ':' || (open_brackets.back() == '[' && (last == '[' || last == ','));
-            if (!is_allowed) return first_end;
+            if (!is_allowed) return first_line_end;
             open_brackets += c;
         } else if (c == '}' || c == ']') {
             open_brackets.pop_back();
             if (open_brackets.empty()) return std::min(text.find('\n', i), text.size());
-        } else if (c > 0 && kOutsideQuotes.find(c) == std::string_view::npos) {
-            return first_end;
+        } else if (c > 0 && kAllowedOutsideQuotes.find(c) == std::string_view::npos) {
+            return first_line_end;
         }
         last = c;
     }
@@ -130,9 +130,9 @@ EventText EventSplitter::next_element() {
 }
 
 void EventSplitter::skip_comments() {
-    for (std::size_t comment = 1; comment > 0; skip(comment)) {
+    for (std::size_t length = 1; length > 0; skip(length)) {
         skip(std::min(rest_.find_first_not_of(kWhitespace), rest_.size()));
-        comment = comment_length(rest_);
+        length = comment_length(rest_);
     }
 }
 

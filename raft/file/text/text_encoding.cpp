@@ -22,7 +22,7 @@ bool looks_like_json(std::string_view line) {
     return first != std::string_view::npos && std::string_view("{}[]\",").find(line[first]) != std::string_view::npos;
 }
 
-bool is_comment(std::string_view line) {
+bool is_blank_or_comment(std::string_view line) {
     const std::size_t first = line.find_first_not_of(" \t\r");
     return first == std::string_view::npos || line[first] == '#' || line.substr(first).starts_with("//");
 }
@@ -39,7 +39,7 @@ bool has_fenced_json(std::string_view text) {
     for (bool in_code = false; !text.empty();) {
         const std::string_view line = take_line(text);
         if (looks_like_json(line)) return in_code;
-        if (in_code && !is_comment(line)) return false;
+        if (in_code && !is_blank_or_comment(line)) return false;
         in_code = in_code || is_fence(line);
     }
     return false;
@@ -75,7 +75,7 @@ bool in_range(unsigned byte, unsigned first, unsigned last) {
     return byte >= first && byte <= last;
 }
 
-bool is_latin(unsigned byte) {
+bool is_ascii_letter(unsigned byte) {
     return in_range(byte | 0x20U, 'a', 'z');
 }
 
@@ -92,12 +92,12 @@ struct ByteCursor {
 
     // Returns whether an ASCII letter is nearby, as it is for an accented letter within a Latin word.
     bool in_latin_word() const {
-        constexpr int kMaxAccented = 4; // in a row
+        constexpr int kMaxAccentedInARow = 4;
         const auto has_latin = [this](int step) {
             int offset = step;
-            while (byte(offset) >= kFirstNonAscii && std::abs(offset) < kMaxAccented)
+            while (byte(offset) >= kFirstNonAscii && std::abs(offset) < kMaxAccentedInARow)
                 offset += step;
-            return is_latin(byte(offset));
+            return is_ascii_letter(byte(offset));
         };
         return has_latin(-1) || has_latin(1);
     }
@@ -113,45 +113,46 @@ bool contains_byte(std::string_view characters, unsigned byte) {
 }
 
 // Bytes that are letters in these encodings but are different or rare characters in Windows-1252.
-constexpr std::string_view kCentral =
+constexpr std::string_view kCentralEuropeanLetters =
     "\x8A\x8C\x8D\x8E\x8F\x9A\x9C\x9D\x9E\x9F\xA3\xA5\xAA\xAF\xB3\xB9\xBA\xBC\xBE\xBF"
     "\xC3\xC6\xC8\xCA\xCC\xCF\xD1\xD2\xD5\xD8\xD9\xDB\xDD"
     "\xE3\xE6\xE8\xEA\xEC\xEF\xF1\xF2\xF5\xF8\xF9\xFB\xFD";
-constexpr std::string_view kTurkish = "\xD0\xDD\xDE\xF0\xFD\xFE";
+constexpr std::string_view kTurkishLetters = "\xD0\xDD\xDE\xF0\xFD\xFE";
 
-// Returns the length in bytes of the common character at the cursor, or 0 if there is none.
+// Returns the length in bytes of the character at the cursor if it is a common one in the encoding, otherwise 0.
 using CommonCharacterLength = std::size_t (*)(const ByteCursor& cursor);
 
-std::size_t western(const ByteCursor& cursor) {
+std::size_t western_length(const ByteCursor& cursor) {
     const unsigned byte = cursor.byte();
-    const bool is_letter = byte >= 0xC0 && !contains_byte(kTurkish, byte);
+    const bool is_letter = byte >= 0xC0 && !contains_byte(kTurkishLetters, byte);
     const bool is_alone = cursor.byte(-1) < kFirstNonAscii && cursor.byte(1) < kFirstNonAscii;
     return is_punctuation(byte) || (is_letter && cursor.in_latin_word()) || (is_alone && !cursor.in_latin_word()) ? 1
                                                                                                                   : 0;
 }
 
-std::size_t central_european(const ByteCursor& cursor) {
+std::size_t central_european_length(const ByteCursor& cursor) {
     constexpr std::string_view kAsInWestern =
         "\xC1\xC2\xC4\xC7\xC9\xCB\xCD\xCE\xD3\xD4\xD6\xDA\xDC\xDF"
         "\xE1\xE2\xE4\xE7\xE9\xEB\xED\xEE\xF3\xF4\xF6\xFA\xFC";
-    const bool is_letter = contains_byte(kCentral, cursor.byte()) || contains_byte(kAsInWestern, cursor.byte());
+    const bool is_letter =
+        contains_byte(kCentralEuropeanLetters, cursor.byte()) || contains_byte(kAsInWestern, cursor.byte());
     return is_punctuation(cursor.byte()) || (is_letter && cursor.in_latin_word()) ? 1 : 0;
 }
 
-std::size_t turkish(const ByteCursor& cursor) {
+std::size_t turkish_length(const ByteCursor& cursor) {
     const bool is_letter =
-        contains_byte(kTurkish, cursor.byte()) || contains_byte("\xC7\xD6\xDC\xE7\xF6\xFC", cursor.byte());
+        contains_byte(kTurkishLetters, cursor.byte()) || contains_byte("\xC7\xD6\xDC\xE7\xF6\xFC", cursor.byte());
     return is_punctuation(cursor.byte()) || (is_letter && cursor.in_latin_word()) ? 1 : 0;
 }
 
 // Upper-case letters count only at the start of a word.
-std::size_t cyrillic(const ByteCursor& cursor) {
+std::size_t cyrillic_length(const ByteCursor& cursor) {
     const bool is_letter = cursor.byte() >= 0xE0 || (cursor.byte() >= 0xC0 && cursor.byte(-1) < 0xC0);
     return is_punctuation(cursor.byte()) || (is_letter && !cursor.in_latin_word()) ? 1 : 0;
 }
 
 // Accented lower-case letters have the codes of Cyrillic capitals. The final sigma occurs only at the end of a word.
-std::size_t greek(const ByteCursor& cursor) {
+std::size_t greek_length(const ByteCursor& cursor) {
     constexpr unsigned kFinalSigma = 0xF2;
     const unsigned byte = cursor.byte();
     const bool is_lower = in_range(byte, 0xDC, 0xDF) || in_range(byte, 0xE1, 0xF9) || in_range(byte, 0xFC, 0xFE);
@@ -161,31 +162,31 @@ std::size_t greek(const ByteCursor& cursor) {
 }
 
 // The 3755 characters of level 1 of GB 2312, and punctuation.
-std::size_t simplified_chinese(const ByteCursor& cursor) {
-    const bool first = in_range(cursor.byte(), 0xB0, 0xD7) || cursor.byte() == 0xA1 || cursor.byte() == 0xA3;
-    return first && in_range(cursor.byte(1), 0xA1, 0xFE) ? 2 : 0;
+std::size_t gbk_length(const ByteCursor& cursor) {
+    const bool is_lead_byte = in_range(cursor.byte(), 0xB0, 0xD7) || cursor.byte() == 0xA1 || cursor.byte() == 0xA3;
+    return is_lead_byte && in_range(cursor.byte(1), 0xA1, 0xFE) ? 2 : 0;
 }
 
 // The 5401 characters of level 1 of Big5.
-std::size_t traditional_chinese(const ByteCursor& cursor) {
-    const bool second = in_range(cursor.byte(1), 0x40, 0x7E) || in_range(cursor.byte(1), 0xA1, 0xFE);
-    return (in_range(cursor.byte(), 0xA4, 0xC6) || cursor.byte() == 0xA1) && second ? 2 : 0;
+std::size_t big5_length(const ByteCursor& cursor) {
+    const bool has_trail_byte = in_range(cursor.byte(1), 0x40, 0x7E) || in_range(cursor.byte(1), 0xA1, 0xFE);
+    return (in_range(cursor.byte(), 0xA4, 0xC6) || cursor.byte() == 0xA1) && has_trail_byte ? 2 : 0;
 }
 
 // Kana, the kanji of level 1, and punctuation.
-std::size_t shift_jis(const ByteCursor& cursor) {
-    const bool second = in_range(cursor.byte(1), 0x40, 0x7E) || in_range(cursor.byte(1), 0x80, 0xFC);
-    return in_range(cursor.byte(), 0x81, 0x83) || in_range(cursor.byte(), 0x88, 0x97) ? (second ? 2 : 0) : 0;
+std::size_t shift_jis_length(const ByteCursor& cursor) {
+    const bool has_trail_byte = in_range(cursor.byte(1), 0x40, 0x7E) || in_range(cursor.byte(1), 0x80, 0xFC);
+    return in_range(cursor.byte(), 0x81, 0x83) || in_range(cursor.byte(), 0x88, 0x97) ? (has_trail_byte ? 2 : 0) : 0;
 }
 
 // Kana, the kanji of level 1, and punctuation.
-std::size_t euc_jp(const ByteCursor& cursor) {
-    const bool first = in_range(cursor.byte(), 0xB0, 0xCF) || contains_byte("\xA1\xA4\xA5", cursor.byte());
-    return first && in_range(cursor.byte(1), 0xA1, 0xFE) ? 2 : 0;
+std::size_t euc_jp_length(const ByteCursor& cursor) {
+    const bool is_lead_byte = in_range(cursor.byte(), 0xB0, 0xCF) || contains_byte("\xA1\xA4\xA5", cursor.byte());
+    return is_lead_byte && in_range(cursor.byte(1), 0xA1, 0xFE) ? 2 : 0;
 }
 
 // Syllables of Hangul.
-std::size_t korean(const ByteCursor& cursor) {
+std::size_t euc_kr_length(const ByteCursor& cursor) {
     return in_range(cursor.byte(), 0xB0, 0xC8) && in_range(cursor.byte(1), 0xA1, 0xFE) ? 2 : 0;
 }
 
@@ -212,19 +213,19 @@ struct Encoding {
 };
 
 constexpr std::array kEncodings{
-    Encoding{"Windows-1252", western},
-    Encoding{"Windows-1250", central_european, has_any<kCentral>},
-    Encoding{"Windows-1254", turkish, has_any<kTurkish>},
-    Encoding{"Windows-1251", cyrillic},
-    Encoding{"Windows-1253", greek},
-    Encoding{"GBK", simplified_chinese},
-    Encoding{"Big5", traditional_chinese},
-    Encoding{"Shift-JIS", shift_jis},
-    Encoding{"EUC-JP", euc_jp, has_kana},
-    Encoding{"EUC-KR", korean},
+    Encoding{"Windows-1252", western_length},
+    Encoding{"Windows-1250", central_european_length, has_any<kCentralEuropeanLetters>},
+    Encoding{"Windows-1254", turkish_length, has_any<kTurkishLetters>},
+    Encoding{"Windows-1251", cyrillic_length},
+    Encoding{"Windows-1253", greek_length},
+    Encoding{"GBK", gbk_length},
+    Encoding{"Big5", big5_length},
+    Encoding{"Shift-JIS", shift_jis_length},
+    Encoding{"EUC-JP", euc_jp_length, has_kana},
+    Encoding{"EUC-KR", euc_kr_length},
 };
 
-// Returns how many per thousand non-ASCII bytes belong to common characters of the encoding.
+// Returns the share of non-ASCII bytes, in thousandths, that belong to common characters of the encoding.
 std::size_t common_per_mille(std::string_view bytes, const Encoding& encoding) {
     if (!encoding.is_possible(bytes)) return 0;
     std::size_t common_bytes = 0;
@@ -246,7 +247,8 @@ std::size_t common_per_mille(std::string_view bytes, const Encoding& encoding) {
 
 // Guesses the encoding of text that is not UTF-8. Returns a name such as "GBK" or "Windows-1252", several names if they
 // are equally likely, or an empty string if none fits. Files do not declare their encoding, so the best guess is the
-// one in which most bytes decode to common characters. The ranges of those come from the code tables of the encodings.
+// one in which most bytes decode to common characters. The byte ranges of common characters come from each encoding's
+// code table.
 std::string likely_encodings(std::string_view bytes) {
     // Control characters indicate a binary file such as an image or a program.
     constexpr std::string_view kAllowedControls = "\t\n\r\f";
@@ -347,7 +349,7 @@ void normalize_line_endings(std::string& text) {
     }
 }
 
-std::string line_after(std::string_view before) {
+std::string location_at_end_of(std::string_view before) {
     return "line " + std::to_string(1 + std::ranges::count(before, '\n'));
 }
 
@@ -356,7 +358,7 @@ Problem encoding_problem(std::string_view text, std::size_t invalid_at) {
     // A few lines are enough to guess the encoding.
     constexpr std::size_t kSampleSize = 4096;
     const std::string likely = likely_encodings(text.substr(before.rfind('\n') + 1, kSampleSize));
-    return {line_after(before),
+    return {location_at_end_of(before),
             (likely.empty() ? "is not UTF-8" : "is not UTF-8 but probably " + likely) +
                 ", expected UTF-8: save the file again with the encoding UTF-8, which editors offer under \"Save as\""};
 }
@@ -367,7 +369,8 @@ std::variant<std::string, Problem> decode_text(std::string bytes) {
     if (const auto order = utf16_order(bytes)) {
         std::string text;
         if (!read_utf16(bytes, *order, text)) {
-            return Problem{line_after(text), "half a character of UTF-16, expected the whole file in UTF-16 or UTF-8"};
+            return Problem{location_at_end_of(text),
+                           "half a character of UTF-16, expected the whole file in UTF-16 or UTF-8"};
         }
         bytes = std::move(text);
     } else if (bytes.starts_with(kUtf8Bom)) {

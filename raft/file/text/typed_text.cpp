@@ -34,8 +34,8 @@ std::string normalize_text(std::string_view typed) {
     text.reserve(typed.size());
     while (!typed.empty()) {
         const raft::Character next = raft::first_character(typed);
-        if (const char plain = to_ascii(next.code); plain != 0) {
-            text += plain;
+        if (const char ascii = to_ascii(next.code); ascii != 0) {
+            text += ascii;
         } else {
             text += typed.substr(0, next.bytes);
         }

@@ -45,21 +45,21 @@ TEST(RequestForm, increments_the_value_only_after_a_set_request) {
 
 TEST(RequestForm, extracts_the_operation_from_the_typed_text) {
     for (const char* typed : {"ADD 2", " add  2", "\uFF41\uFF44\uFF44\u3000\uFF12"}) {
-        RequestForm draft{.number = typed};
-        app::extract_typed_op(draft);
-        EXPECT_EQ(draft.op, raft::Op::Add) << typed;
-        EXPECT_EQ(draft.number, "2") << typed;
+        RequestForm form{.number = typed};
+        app::extract_typed_op(form);
+        EXPECT_EQ(form.op, raft::Op::Add) << typed;
+        EXPECT_EQ(form.number, "2") << typed;
     }
 }
 
 TEST(RequestForm, invalid_number_is_an_error_except_for_get) {
     const sim::World world = sim::make_world({});
-    RequestForm draft{.number = "five"};
-    EXPECT_EQ(app::validation_error(draft, world), "request.not_a_number");
-    EXPECT_TRUE(app::inputs_of(draft, world).empty());
-    draft.op = raft::Op::Get;
-    EXPECT_EQ(app::validation_error(draft, world), "");
-    EXPECT_EQ(app::inputs_of(draft, world), (std::vector<sim::Input>{sim::Request{1, {}, {raft::Op::Get, 0}}}));
+    RequestForm form{.number = "five"};
+    EXPECT_EQ(app::validation_error(form, world), "request.not_a_number");
+    EXPECT_TRUE(app::inputs_of(form, world).empty());
+    form.op = raft::Op::Get;
+    EXPECT_EQ(app::validation_error(form, world), "");
+    EXPECT_EQ(app::inputs_of(form, world), (std::vector<sim::Input>{sim::Request{1, {}, {raft::Op::Get, 0}}}));
 }
 
 TEST(RequestForm, uses_free_clients_unless_one_is_named) {
@@ -67,9 +67,9 @@ TEST(RequestForm, uses_free_clients_unless_one_is_named) {
     sim::apply(world, sim::Request{2, {}, {raft::Op::Get, 0}});
     const raft::Command five{raft::Op::Set, 5};
     EXPECT_EQ(
-        app::inputs_of({.clients = 3}, world),
+        app::inputs_of({.client_count = 3}, world),
         (std::vector<sim::Input>{sim::Request{1, {}, five}, sim::Request{3, {}, five}, sim::Request{4, {}, five}}));
-    EXPECT_EQ(app::inputs_of({.to = 1, .client = 2, .clients = 3, .per_second = 20}, world),
+    EXPECT_EQ(app::inputs_of({.to = 1, .client = 2, .client_count = 3, .per_second = 20}, world),
               (std::vector<sim::Input>{sim::Load{2, 20, 1, five}}));
     for (raft::ClientId client = 1; client <= sim::kMaxClientId; ++client)
         sim::apply(world, sim::Request{client, {}, five});

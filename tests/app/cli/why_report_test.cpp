@@ -32,7 +32,7 @@ std::string event_text(const app::ExplainedEvent& event) {
 }
 
 // So many requests are in flight that the outcome without intervention is not known after one frame.
-TEST(WhyReport, says_what_is_missing_in_a_busy_cluster_too) {
+TEST(WhyReport, reports_what_is_missing_in_a_busy_cluster) {
     file::Scenario scenario;
     scenario.config.options.replicate = raft::Replicate::AtOnce;
     scenario.inputs = {{400 * sim::kMillisecond, sim::Isolate{sim::kTheLeader}}};
@@ -46,8 +46,8 @@ TEST(WhyReport, says_what_is_missing_in_a_busy_cluster_too) {
         const why::Claim claim = why::IsUpToDate{node};
         if (why::is_true(claim, session.world())) continue;
         const app::WhyReport report = app::why_report(session, claim, {}, language);
-        ASSERT_FALSE(report.tried.empty());
-        const bool happens = report.tried.front().finding.reached.has_value();
+        ASSERT_FALSE(report.trials.empty());
+        const bool happens = report.trials.front().finding.reached.has_value();
         const auto& conditions = report.data.answer->conditions;
         EXPECT_EQ(std::ranges::count(conditions, why::Status::Missing, &app::ConditionText::status) == 0, happens)
             << text_of(report, language.catalog);
@@ -101,7 +101,7 @@ TEST(WhyReport, names_only_the_settings_that_changed) {
 
 class Explanations : public testing::TestWithParam<std::string> {};
 
-TEST_P(Explanations, of_each_scenario_equals_its_golden_file) {
+TEST_P(Explanations, match_the_golden_file_of_each_scenario) {
     const auto loaded = app::load_scenario((app_tests::assets() / "scenarios" / (GetParam() + ".json")).string());
     app::Session session(std::get<file::Scenario>(loaded));
     app_tests::seek_to(session, session.end());

@@ -20,7 +20,7 @@ nlohmann::json catalog_json(const std::string& language) {
     return nlohmann::json::parse(file);
 }
 
-// "F1  ?" in the help is "F1, ?" in the manual.
+// "F1  ?" in the help is "F1, ?" in docs/keys.md.
 std::string without_separators(std::string_view keys) {
     std::string result;
     for (const char c : keys) {
@@ -29,8 +29,8 @@ std::string without_separators(std::string_view keys) {
     return result;
 }
 
-// Returns the rows of the manual's key tables, as a map from keys to description.
-std::map<std::string, std::string> manual_rows() {
+// Returns the rows of the key tables in docs/keys.md, as a map from keys to description.
+std::map<std::string, std::string> documented_keys() {
     std::ifstream page(tests::source_folder() / "docs" / "keys.md");
     std::map<std::string, std::string> rows;
     bool in_key_table = false;
@@ -66,9 +66,9 @@ TEST(CommandTable, gives_each_key_to_one_command) {
     }
 }
 
-// Each row begins with the text of the help; the manual may add to it.
-TEST(CommandTable, matches_the_manual) {
-    auto rows = manual_rows();
+// Each row begins with the text of the help; docs/keys.md may add to it.
+TEST(CommandTable, matches_the_key_documentation) {
+    auto rows = documented_keys();
     const nlohmann::json catalog = catalog_json("en");
     for (const app::CommandInfo& command : app::all_commands()) {
         if (command.keys.front().empty()) continue;
@@ -76,10 +76,10 @@ TEST(CommandTable, matches_the_manual) {
         const auto row = rows.find(without_separators(command.keys_in_help()));
         ASSERT_TRUE(row != rows.end()) << "docs/keys.md lacks: | " << command.keys_in_help() << " | " << text << " |";
         EXPECT_TRUE(row->second.starts_with(text)) << "docs/keys.md: " << row->second << "\nthe help: " << text;
-        const std::string_view other = command.keys.back();
-        EXPECT_TRUE(command.keys_in_help().find(other) != std::string_view::npos ||
-                    row->second.find(other) != std::string::npos)
-            << "docs/keys.md does not name the key " << other;
+        const std::string_view alternative_key = command.keys.back();
+        EXPECT_TRUE(command.keys_in_help().find(alternative_key) != std::string_view::npos ||
+                    row->second.find(alternative_key) != std::string::npos)
+            << "docs/keys.md does not name the key " << alternative_key;
     }
     for (const app::CommandInfo& command : app::all_commands())
         rows.erase(without_separators(command.keys_in_help()));

@@ -22,7 +22,7 @@ app::ManualMode manual_mode_in(Interface& ui) {
 // Returns the input that the keys act on: the selected one, or else the first.
 sim::Input selected(Interface& ui) {
     const app::ManualMode manual = manual_mode_in(ui);
-    return manual.chosen() == nullptr ? sim::Input(sim::Heal{}) : manual.chosen()->input;
+    return manual.selected_choice() == nullptr ? sim::Input(sim::Heal{}) : manual.selected_choice()->input;
 }
 
 sim::Input last_input(Interface& ui) {
@@ -37,7 +37,7 @@ void wait_for_messages(Interface& ui) {
     } while (ui.world().network.in_flight_count() < 3);
 }
 
-TEST(ManualMode, is_switched_on_and_off_by_M) {
+TEST(ManualMode, is_toggled_by_the_m_key) {
     Interface ui;
     wait_for_messages(ui);
     ui.key(ImGuiKey_Space);
@@ -64,14 +64,14 @@ TEST(ManualMode, arrow_keys_continue_from_a_clicked_row) {
     Interface ui;
     wait_for_messages(ui);
     ui.key(ImGuiKey_M);
-    ASSERT_GE(manual_mode_in(ui).next.size(), 3U);
+    ASSERT_GE(manual_mode_in(ui).choices.size(), 3U);
     ui.click("next_0");
-    ASSERT_GE(manual_mode_in(ui).next.size(), 3U);
+    ASSERT_GE(manual_mode_in(ui).choices.size(), 3U);
     const std::size_t before = manual_mode_in(ui).selected;
     for (std::size_t i = 1; i <= 2; ++i) {
         ui.key(ImGuiKey_DownArrow);
         ui.run_frames();
-        EXPECT_EQ(manual_mode_in(ui).selected, (before + i) % manual_mode_in(ui).next.size());
+        EXPECT_EQ(manual_mode_in(ui).selected, (before + i) % manual_mode_in(ui).choices.size());
     }
 }
 
@@ -124,7 +124,7 @@ TEST(ManualMode, selection_moves_with_arrow_keys_and_advances_after_a_drop) {
     Interface ui;
     wait_for_messages(ui);
     ui.key(ImGuiKey_M);
-    const std::vector<sim::Choice> next = manual_mode_in(ui).next;
+    const std::vector<sim::Choice> next = manual_mode_in(ui).choices;
     ASSERT_GE(next.size(), 4U);
     EXPECT_EQ(selected(ui), next[0].input);
     ui.key(ImGuiKey_DownArrow);
@@ -137,7 +137,7 @@ TEST(ManualMode, selection_moves_with_arrow_keys_and_advances_after_a_drop) {
     ui.key(ImGuiKey_UpArrow);
     EXPECT_EQ(selected(ui), next[0].input);
     ui.key(ImGuiKey_UpArrow);
-    EXPECT_EQ(selected(ui), manual_mode_in(ui).next.back().input) << "from the first to the last";
+    EXPECT_EQ(selected(ui), manual_mode_in(ui).choices.back().input) << "from the first to the last";
     const std::size_t inputs = app_tests::inputs_of(ui.session()).size();
     ui.key(ImGuiKey_Delete);
     EXPECT_EQ(app_tests::inputs_of(ui.session()).size(), inputs) << "a timer cannot be dropped";
@@ -150,11 +150,11 @@ TEST(ManualMode, click_in_the_list_or_on_the_stage_triggers_the_event) {
     Interface ui;
     wait_for_messages(ui);
     ui.click("by_hand");
-    const std::vector<sim::Choice> next = manual_mode_in(ui).next;
+    const std::vector<sim::Choice> next = manual_mode_in(ui).choices;
     ui.click("next_1");
     EXPECT_EQ(last_input(ui), next[1].input);
     const app::ManualMode manual = manual_mode_in(ui);
-    const auto* message = std::get_if<sim::Deliver>(&manual.next[0].input);
+    const auto* message = std::get_if<sim::Deliver>(&manual.choices[0].input);
     ASSERT_NE(message, nullptr);
     const sim::Input delivery = *message;
     ui.click_at(ui.on_stage(render::MessageTarget{message->message}));
@@ -189,9 +189,9 @@ TEST(ManualMode, each_choice_has_a_distinct_text_in_every_language) {
     ui.key(ImGuiKey_M);
     for (const app::Language& language : app_tests::languages().all()) {
         std::set<std::string> texts;
-        for (const sim::Choice& choice : manual_mode_in(ui).next)
+        for (const sim::Choice& choice : manual_mode_in(ui).choices)
             texts.insert(app::next_event_text(choice, ui.world(), language.catalog));
-        EXPECT_EQ(texts.size(), manual_mode_in(ui).next.size());
+        EXPECT_EQ(texts.size(), manual_mode_in(ui).choices.size());
         EXPECT_FALSE(texts.contains(""));
     }
 }

@@ -75,7 +75,7 @@ file::Scenario scenario(int count) {
     return scenario;
 }
 
-class RecordingFile : public testing::Test {
+class AutosaveFileTest : public testing::Test {
   protected:
     app_tests::TempFolder folder;
     std::filesystem::path file = folder.path() / "state" / "last.json";
@@ -92,7 +92,7 @@ class RecordingFile : public testing::Test {
     bool append(int i) { return autosave.append(input(i), input(i).at); }
 };
 
-TEST_F(RecordingFile, is_an_ordinary_scenario_after_every_input) {
+TEST_F(AutosaveFileTest, is_an_ordinary_scenario_after_every_input) {
     save(1);
     for (int i = 1; i < 20; ++i) {
         ASSERT_TRUE(append(i));
@@ -101,7 +101,7 @@ TEST_F(RecordingFile, is_an_ordinary_scenario_after_every_input) {
     }
 }
 
-TEST_F(RecordingFile, append_writes_only_the_new_input) {
+TEST_F(AutosaveFileTest, append_writes_only_the_new_input) {
     constexpr int kInputs = 1'000;
     save(1);
     const std::uint64_t before = autosave.bytes_written();
@@ -116,7 +116,7 @@ TEST_F(RecordingFile, append_writes_only_the_new_input) {
     EXPECT_EQ(read_as_scenario(), scenario(kInputs));
 }
 
-TEST_F(RecordingFile, truncation_at_any_byte_keeps_all_complete_inputs) {
+TEST_F(AutosaveFileTest, truncation_at_any_byte_keeps_all_complete_inputs) {
     for (const bool size_grows_first : {false, true}) { // whether the file's size grows before its bytes are written
         save(3);
         const std::string before = app_tests::read_text_file(file);
@@ -135,7 +135,7 @@ TEST_F(RecordingFile, truncation_at_any_byte_keeps_all_complete_inputs) {
     }
 }
 
-TEST_F(RecordingFile, truncation_inside_an_input_never_yields_a_different_input) {
+TEST_F(AutosaveFileTest, truncation_inside_an_input_never_yields_a_different_input) {
     std::set<std::size_t> kinds;
     for (const sim::Input& verbose : verbose_inputs())
         kinds.insert(verbose.index());
@@ -171,7 +171,7 @@ TEST_F(RecordingFile, truncation_inside_an_input_never_yields_a_different_input)
 }
 
 // If the last branch is the current one, inputs are appended to it in the same way.
-TEST_F(RecordingFile, branch_inputs_are_appended_and_survive_truncation) {
+TEST_F(AutosaveFileTest, branch_inputs_are_appended_and_survive_truncation) {
     file::Scenario branched = scenario(2);
     branched.branches.push_back({"other", 0, 5, scenario(3).inputs});
     for (sim::TimedInput& input : branched.branches[0].inputs)
@@ -197,7 +197,7 @@ TEST_F(RecordingFile, branch_inputs_are_appended_and_survive_truncation) {
     }
 }
 
-TEST_F(RecordingFile, other_json_is_not_repaired_into_an_autosave) {
+TEST_F(AutosaveFileTest, other_json_is_not_repaired_into_an_autosave) {
     save(3);
     const std::string complete = app_tests::read_text_file(file);
     std::string other = complete;
@@ -229,7 +229,7 @@ class FullDisk {
     void (*handler_)(int) = SIG_DFL;
 };
 
-TEST_F(RecordingFile, is_unchanged_on_a_full_disk_and_grows_again_once_there_is_space) {
+TEST_F(AutosaveFileTest, is_unchanged_on_a_full_disk_and_grows_again_once_there_is_space) {
     for (std::size_t space = 0; space < 40; space += 3) {
         save(3);
         const std::string before = app_tests::read_text_file(file);
@@ -248,7 +248,7 @@ TEST_F(RecordingFile, is_unchanged_on_a_full_disk_and_grows_again_once_there_is_
     }
 }
 
-TEST_F(RecordingFile, is_not_appended_to_after_another_window_replaced_it) {
+TEST_F(AutosaveFileTest, is_not_appended_to_after_another_window_replaced_it) {
     app::AutosaveFile other(file);
     save(3);
     ASSERT_FALSE(other.save(app_tests::quiet_scenario()));
@@ -258,21 +258,21 @@ TEST_F(RecordingFile, is_not_appended_to_after_another_window_replaced_it) {
     EXPECT_EQ(read_as_scenario(), scenario(4));
 }
 
-TEST_F(RecordingFile, is_not_appended_to_after_another_program_changed_it) {
+TEST_F(AutosaveFileTest, is_not_appended_to_after_another_program_changed_it) {
     save(3);
     std::ofstream(file, std::ios::app) << " ";
     EXPECT_FALSE(append(3));
     EXPECT_EQ(read_as_scenario(), scenario(3));
 }
 
-TEST_F(RecordingFile, first_input_cannot_be_appended) {
+TEST_F(AutosaveFileTest, first_input_cannot_be_appended) {
     save(0);
     EXPECT_FALSE(append(0));
     EXPECT_EQ(read_as_scenario(), scenario(0));
 }
 
-TEST_F(RecordingFile, killed_program_keeps_every_input_that_was_reported_as_saved) {
-    for (const int until : {1, 40, 200}) {
+TEST_F(AutosaveFileTest, killed_program_keeps_every_input_that_was_reported_as_saved) {
+    for (const int min_saved_count : {1, 40, 200}) {
         std::array<int, 2> pipe_fds{};
         ASSERT_EQ(::pipe(pipe_fds.data()), 0);
         const pid_t child = ::fork();
@@ -287,14 +287,14 @@ TEST_F(RecordingFile, killed_program_keeps_every_input_that_was_reported_as_save
         }
         ::close(pipe_fds[1]);
         int saved_count = 0;
-        for (char done = 0; saved_count < until && ::read(pipe_fds[0], &done, 1) == 1;)
+        for (char done = 0; saved_count < min_saved_count && ::read(pipe_fds[0], &done, 1) == 1;)
             ++saved_count;
         ::kill(child, SIGKILL);
         ::waitpid(child, nullptr, 0);
         for (char done = 0; ::read(pipe_fds[0], &done, 1) == 1;)
             ++saved_count;
         ::close(pipe_fds[0]);
-        ASSERT_GE(saved_count, until);
+        ASSERT_GE(saved_count, min_saved_count);
         const auto last = autosave.load_last();
         ASSERT_TRUE(last);
         EXPECT_TRUE(last->inputs == scenario(saved_count + 1).inputs ||

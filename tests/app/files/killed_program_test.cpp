@@ -65,7 +65,7 @@ bool has_branch_starting_with(file::Scenario recorded, const std::vector<sim::Ti
     return false;
 }
 
-TEST(KilledProgram, has_recorded_every_input_whose_effect_was_shown) {
+TEST(KilledProgram, autosave_has_every_input_whose_effect_was_shown) {
     Interface ui;
     ui.pause_at(300 * kMs);
     std::mt19937 random(8);
@@ -84,7 +84,7 @@ TEST(KilledProgram, has_recorded_every_input_whose_effect_was_shown) {
         const auto input_count = static_cast<std::ptrdiff_t>(1 + random() % 20);
         while (std::ranges::count(reported, '\n') < input_count) {
             const std::string more = read_some(pipe[0]);
-            ASSERT_FALSE(more.empty()) << "it ended by itself";
+            ASSERT_FALSE(more.empty()) << "the child exited before it was killed";
             reported += more;
         }
         ::usleep(random() % 4000);

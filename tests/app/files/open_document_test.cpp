@@ -93,7 +93,7 @@ TEST(Files, file_that_cannot_be_written_is_reported) {
     EXPECT_FALSE(std::filesystem::exists(ui.folder() / "picture.bmp"));
 }
 
-TEST(Files, exports_a_picture_of_this_moment) {
+TEST(Files, exports_a_picture_of_the_current_time) {
     Interface ui;
     ui.pause_at(600 * kMs);
     const auto path = ui.folder() / "picture.svg";

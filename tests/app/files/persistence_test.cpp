@@ -1,4 +1,4 @@
-// What the program stores on disk: the autosave file, the settings, and their folders.
+// Tests of what the program stores on disk: the autosave file, the settings, and their folders.
 #include <gtest/gtest.h>
 
 #include <fstream>
@@ -14,9 +14,9 @@ namespace {
 using app_tests::Interface;
 constexpr sim::Time kMs = sim::kMillisecond;
 
-file::Scenario recorded_in(Interface& ui) {
+file::Scenario autosaved_scenario(Interface& ui) {
     const auto last = app::AutosaveFile(ui.folder() / "state" / "last.json").load_last();
-    if (!last) ADD_FAILURE() << "nothing was recorded";
+    if (!last) ADD_FAILURE() << "nothing was autosaved";
     return last.value_or(file::Scenario{});
 }
 
@@ -27,9 +27,9 @@ TEST(AutosaveFile, is_complete_after_every_input) {
     ui.type("1");
     for (int i = 0; i < 4; ++i) {
         ui.key(ImGuiKey_K);
-        EXPECT_EQ(file::current_inputs(recorded_in(ui)), app_tests::inputs_of(ui.session()));
+        EXPECT_EQ(file::current_inputs(autosaved_scenario(ui)), app_tests::inputs_of(ui.session()));
     }
-    EXPECT_EQ(recorded_in(ui).config, ui.session().run().config());
+    EXPECT_EQ(autosaved_scenario(ui).config, ui.session().run().config());
 }
 
 TEST(AutosaveFile, new_input_is_appended_but_an_input_in_the_past_rewrites_the_file) {
@@ -40,7 +40,7 @@ TEST(AutosaveFile, new_input_is_appended_but_an_input_in_the_past_rewrites_the_f
     const auto written_by = [&ui](ImGuiKey key) {
         const std::uint64_t before = ui.program().autosave().writer().bytes_written();
         ui.key(key);
-        EXPECT_EQ(file::current_inputs(recorded_in(ui)), app_tests::inputs_of(ui.session()));
+        EXPECT_EQ(file::current_inputs(autosaved_scenario(ui)), app_tests::inputs_of(ui.session()));
         return ui.program().autosave().writer().bytes_written() - before;
     };
     const auto file_size = std::filesystem::file_size(ui.folder() / "state" / "last.json");
@@ -51,7 +51,7 @@ TEST(AutosaveFile, new_input_is_appended_but_an_input_in_the_past_rewrites_the_f
     ui.pause_at(650 * kMs);
     EXPECT_GT(written_by(ImGuiKey_I), file_size / 2);
     ui.click("bring_back");
-    EXPECT_EQ(file::current_inputs(recorded_in(ui)), app_tests::inputs_of(ui.session()));
+    EXPECT_EQ(file::current_inputs(autosaved_scenario(ui)), app_tests::inputs_of(ui.session()));
     ui.pause_at(900 * kMs);
     EXPECT_LT(written_by(ImGuiKey_H) + written_by(ImGuiKey_I), file_size);
 }
@@ -65,8 +65,8 @@ TEST(AutosaveFile, starts_over_when_a_scenario_is_opened) {
     ui.pause_at(100 * kMs);
     ui.type("2");
     ui.key(ImGuiKey_K);
-    EXPECT_EQ(file::current_inputs(recorded_in(ui)), app_tests::inputs_of(ui.session()));
-    EXPECT_EQ(recorded_in(ui).config, ui.session().run().config());
+    EXPECT_EQ(file::current_inputs(autosaved_scenario(ui)), app_tests::inputs_of(ui.session()));
+    EXPECT_EQ(autosaved_scenario(ui).config, ui.session().run().config());
 }
 
 TEST(AutosaveFile, leaves_no_other_file_behind) {
@@ -121,19 +121,19 @@ TEST(AutosaveFile, new_run_sets_the_previous_one_aside) {
     {
         Interface ui(setup);
         second = kill_node(ui, "3");
-        EXPECT_EQ(file::current_inputs(recorded_in(ui)), second);
+        EXPECT_EQ(file::current_inputs(autosaved_scenario(ui)), second);
         // The offer still refers to the first run, which becomes the autosaved run once it is accepted.
         ASSERT_TRUE(ui.exists("continue_last"));
         ui.click("continue_last");
         EXPECT_EQ(app_tests::inputs_of(ui.session()), first);
         EXPECT_FALSE(ui.session().playing());
-        EXPECT_EQ(file::current_inputs(recorded_in(ui)), first);
+        EXPECT_EQ(file::current_inputs(autosaved_scenario(ui)), first);
         ASSERT_EQ(ui.program().autosave().earlier().size(), 2U);
         ui.program().apply(app::ContinueEarlierRun{ui.program().autosave().earlier()[0].path});
         EXPECT_EQ(app_tests::inputs_of(ui.session()), second);
-        EXPECT_EQ(file::current_inputs(recorded_in(ui)), second);
+        EXPECT_EQ(file::current_inputs(autosaved_scenario(ui)), second);
     }
-    // Nine of them are kept.
+    // At most nine earlier runs are kept.
     for (int i = 0; i < 12; ++i) {
         Interface ui(setup);
         kill_node(ui, "1");
@@ -167,7 +167,7 @@ TEST(AutosaveFile, continued_run_keeps_its_file_and_its_inputs_can_be_undone) {
     ui.key(ImGuiKey_Y, ImGuiMod_Ctrl);
     ui.key(ImGuiKey_Y, ImGuiMod_Ctrl);
     EXPECT_EQ(app_tests::inputs_of(ui.session()).size(), 2U);
-    EXPECT_EQ(file::current_inputs(recorded_in(ui)), app_tests::inputs_of(ui.session()));
+    EXPECT_EQ(file::current_inputs(autosaved_scenario(ui)), app_tests::inputs_of(ui.session()));
 }
 
 TEST(AutosaveFile, run_replaced_by_another_can_be_continued_without_a_restart) {
@@ -182,9 +182,9 @@ TEST(AutosaveFile, run_replaced_by_another_can_be_continued_without_a_restart) {
     ASSERT_EQ(ui.program().autosave().earlier().size(), 1U);
     ui.program().apply(app::ContinueEarlierRun{ui.program().autosave().earlier()[0].path});
     EXPECT_EQ(app_tests::inputs_of(ui.session()), inputs);
-    EXPECT_EQ(ui.session().now(), 900 * kMs) << "as it was left";
+    EXPECT_EQ(ui.session().now(), 900 * kMs) << "the time at which the run was left";
     EXPECT_TRUE(ui.program().autosave().earlier().empty());
-    EXPECT_EQ(file::current_inputs(recorded_in(ui)), inputs);
+    EXPECT_EQ(file::current_inputs(autosaved_scenario(ui)), inputs);
 }
 
 TEST(AutosaveFile, offer_can_be_dismissed_and_is_not_made_if_a_file_was_named) {
@@ -252,7 +252,7 @@ TEST(AutosaveFile, continued_run_has_its_scenario_title_in_every_language) {
     Interface ui({.scenario = {}, .offers_last_run = true, .folder = folder.path()});
     ui.click("continue_last");
     EXPECT_EQ(ui.program().window_title(), title);
-    EXPECT_EQ(ui.session().name(), "The whole story") << "the file says the same";
+    EXPECT_EQ(ui.session().name(), "The whole story") << "the name in the file";
     ui.key(ImGuiKey_L);
     EXPECT_NE(ui.program().window_title().find("完整的故事"), std::string::npos);
 }
@@ -303,7 +303,7 @@ TEST(Settings, do_not_include_options_of_the_command_line) {
     EXPECT_EQ(saved(), (app::Settings{.language = "en", .dark = false, .text_percent = 110}));
     settings_file.apply(app::SwitchTheme{}, app_tests::languages());
     settings_file.apply(app::SwitchTheme{}, app_tests::languages());
-    EXPECT_TRUE(saved().dark) << "the user changed that";
+    EXPECT_TRUE(saved().dark) << "a setting that the user changed is saved";
 }
 
 TEST(Settings, follow_the_system_until_the_user_chooses) {
@@ -366,7 +366,7 @@ TEST(BranchNotice, offers_to_restore_the_replaced_branch) {
     ASSERT_EQ(app_tests::inputs_of(ui.session()).size(), 1U);
     EXPECT_EQ(app_tests::inputs_of(ui.session())[0].at, 900 * kMs);
     EXPECT_FALSE(ui.exists("bring_back"));
-    EXPECT_EQ(file::current_inputs(recorded_in(ui)), app_tests::inputs_of(ui.session()));
+    EXPECT_EQ(file::current_inputs(autosaved_scenario(ui)), app_tests::inputs_of(ui.session()));
 }
 
 } // namespace

@@ -38,7 +38,7 @@ TEST(Save, asks_for_a_name_once_and_then_writes_immediately) {
     EXPECT_EQ(inputs_in(path), app_tests::inputs_of(ui.session()));
     EXPECT_FALSE(ui.program().window_title().starts_with("• "));
     ui.key(ImGuiKey_S, ImGuiMod_Ctrl | ImGuiMod_Shift);
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::Save) << "another name";
+    EXPECT_EQ(ui.view_state().dialog, app::Dialog::Save) << "Save As always asks for a name";
 }
 
 TEST(Save, does_not_overwrite_changes_of_another_program) {
@@ -51,7 +51,7 @@ TEST(Save, does_not_overwrite_changes_of_another_program) {
     EXPECT_EQ(ui.view_state().notice->key, "app.changed_meanwhile");
     ui.run_frames(3);
     ui.key(ImGuiKey_Enter);
-    EXPECT_EQ(app_tests::read_text_file(path), "{\"my\": \"grades\"}") << "it asks first";
+    EXPECT_EQ(app_tests::read_text_file(path), "{\"my\": \"grades\"}") << "overwriting needs a confirmation";
     ui.key(ImGuiKey_Enter);
     EXPECT_NE(app_tests::read_text_file(path).find("raftarium"), std::string::npos);
 }

@@ -60,13 +60,13 @@ TEST(ShareLink, carries_the_run_its_time_and_the_view) {
 }
 
 TEST(ShareLink, parameters_round_trip) {
-    const ShareLink lesson{.lesson = "walkthrough", .step = 42, .language = "zh", .dark = true, .no_panels = true};
-    const auto parsed = app::read_link("#" + app::link_parameters(lesson));
+    const ShareLink original{.lesson = "walkthrough", .step = 42, .language = "zh", .dark = true, .no_panels = true};
+    const auto parsed = app::read_link("#" + app::link_parameters(original));
     const ShareLink& reread = std::get<ShareLink>(parsed);
-    EXPECT_EQ(reread.lesson, lesson.lesson);
-    EXPECT_EQ(reread.step, lesson.step);
-    EXPECT_EQ(reread.language, lesson.language);
-    EXPECT_EQ(reread.dark, lesson.dark);
+    EXPECT_EQ(reread.lesson, original.lesson);
+    EXPECT_EQ(reread.step, original.step);
+    EXPECT_EQ(reread.language, original.language);
+    EXPECT_EQ(reread.dark, original.dark);
     EXPECT_TRUE(reread.no_panels);
 }
 
@@ -84,7 +84,7 @@ lesson::CompiledLesson timing_lesson() {
 }
 
 // Returns the parameters that the program would write for what the link opens, followed by those that it ignored.
-std::string understood(const std::string& link) {
+std::string canonical_form(const std::string& link) {
     const std::filesystem::path assets = tests::source_folder() / "assets";
     const auto languages = app::Languages::load(assets);
     const auto parsed = app::open_link(link, assets, std::get<app::Languages>(languages));
@@ -96,25 +96,26 @@ std::string understood(const std::string& link) {
     return text;
 }
 
-TEST(ShareLink, opens_as_far_as_it_is_understood) {
+TEST(ShareLink, invalid_parameters_are_ignored_and_the_rest_is_used) {
     const lesson::CompiledLesson timing = timing_lesson();
-    EXPECT_EQ(understood("#lesson=walkthrough&beat=42."), "lesson=walkthrough&beat=42");
-    EXPECT_EQ(understood("(https://example.org/#lesson=walkthrough%26beat%3D42)"), "lesson=walkthrough&beat=42");
-    EXPECT_EQ(understood("#lesson=walkthrough&amp;beat=42"), "lesson=walkthrough&beat=42");
-    EXPECT_EQ(understood("#Lesson=Walkthrough&Lang=ZH-cn"), "lesson=walkthrough&lang=zh");
-    EXPECT_EQ(understood("#lesson=timing&beat=9999"),
+    EXPECT_EQ(canonical_form("#lesson=walkthrough&beat=42."), "lesson=walkthrough&beat=42");
+    EXPECT_EQ(canonical_form("(https://example.org/#lesson=walkthrough%26beat%3D42)"), "lesson=walkthrough&beat=42");
+    EXPECT_EQ(canonical_form("#lesson=walkthrough&amp;beat=42"), "lesson=walkthrough&beat=42");
+    EXPECT_EQ(canonical_form("#Lesson=Walkthrough&Lang=ZH-cn"), "lesson=walkthrough&lang=zh");
+    EXPECT_EQ(canonical_form("#lesson=timing&beat=9999"),
               "lesson=timing&beat=" + std::to_string(timing.steps.size()) + " without beat=9999");
-    EXPECT_EQ(understood("#lesson=timing&beat=0"), "lesson=timing&beat=1 without beat=0");
-    EXPECT_EQ(understood("#lesson=timing&beat=" + timing.step(2).id), "lesson=timing&beat=3");
-    EXPECT_EQ(understood("#lesson=timing&beat=no-such-beat"), "lesson=timing without beat=no-such-beat");
-    EXPECT_EQ(understood("#scenario=story&at=soon&tab=all&theme=blue&lang=xx&at=600"),
+    EXPECT_EQ(canonical_form("#lesson=timing&beat=0"), "lesson=timing&beat=1 without beat=0");
+    EXPECT_EQ(canonical_form("#lesson=timing&beat=" + timing.step(2).id), "lesson=timing&beat=3");
+    EXPECT_EQ(canonical_form("#lesson=timing&beat=no-such-beat"), "lesson=timing without beat=no-such-beat");
+    EXPECT_EQ(canonical_form("#scenario=story&at=soon&tab=all&theme=blue&lang=xx&at=600"),
               "scenario=story&at=600 without at=soon without tab=all without theme=blue without lang=xx");
 }
 
 TEST(ShareLink, carries_the_question) {
     for (const std::string why : {"committed.C.3", "voted.B.A", "answered.2", "some_leader", "arrived.17"})
-        EXPECT_EQ(understood("#scenario=story&at=600&tab=why&why=" + why), "scenario=story&at=600&tab=why&why=" + why);
-    EXPECT_EQ(understood("#scenario=story&why=committed.x"), "scenario=story without why=committed.x");
+        EXPECT_EQ(canonical_form("#scenario=story&at=600&tab=why&why=" + why),
+                  "scenario=story&at=600&tab=why&why=" + why);
+    EXPECT_EQ(canonical_form("#scenario=story&why=committed.x"), "scenario=story without why=committed.x");
 }
 
 TEST(ShareLink, oversized_run_is_rejected) {

@@ -45,7 +45,7 @@ TEST(LessonLogs, every_entry_is_visible_at_every_step) {
                 ui.program().apply(app::GoToStep{step});
                 if (player.phase() == Phase::Playing) ui.program().apply(app::ContinueLesson{});
                 ui.run_frames(1);
-                if (!app::focus_of(player, ui.world()).shows.logs) continue;
+                if (!app::focus_of(player, ui.world()).layers.logs) continue;
                 const auto all = all_entries(ui.world());
                 EXPECT_EQ(visible_entries(ui.program().memory().stage), all)
                     << lesson << ", " << player.content().id << " at " << size.x;

@@ -146,14 +146,14 @@ TEST(LessonPlayer, user_branch_lacks_the_later_inputs_of_the_lesson) {
 
 TEST(LessonPlayer, keeps_the_bookmarks_of_the_users_own_run) {
     Playback p("walkthrough");
-    std::size_t other = 0; // the first step of another episode
-    while (p.lesson.lesson().steps[other].episode == p.lesson.lesson().steps[0].episode)
-        ++other;
-    p.lesson.go_to(p.session, other - 1, kNoQuestions);
+    std::size_t other_episode_step = 0; // the first step of another episode
+    while (p.lesson.lesson().steps[other_episode_step].episode == p.lesson.lesson().steps[0].episode)
+        ++other_episode_step;
+    p.lesson.go_to(p.session, other_episode_step - 1, kNoQuestions);
     p.lesson.apply(p.session, app::ApplyInputs{sim::Kill{0}});
     p.lesson.apply(p.session, app::SetBookmark{p.session.now(), "mine"});
-    p.lesson.go_to(p.session, other, kNoQuestions);
-    EXPECT_TRUE(p.session.bookmarks().empty()) << "they are about another run";
+    p.lesson.go_to(p.session, other_episode_step, kNoQuestions);
+    EXPECT_TRUE(p.session.bookmarks().empty()) << "the bookmarks belong to another run";
     p.lesson.apply(p.session, app::RestoreBranch{});
     ASSERT_TRUE(p.lesson.taken_over());
     ASSERT_EQ(p.session.bookmarks().size(), 1U);
@@ -210,12 +210,12 @@ TEST(LessonPlayer, asks_before_the_step_and_answers_at_the_deciding_step) {
     Playback p("walkthrough");
     const auto question_step = [&] {
         for (std::size_t i = 0; i < p.steps(); ++i) {
-            const auto& ask = p.lesson.lesson().steps[i].question;
-            if (ask && ask->decided_at > i) return i;
+            const auto& question = p.lesson.lesson().steps[i].question;
+            if (question && question->decided_at > i) return i;
         }
         return std::size_t{0};
     }();
-    const std::size_t decided = p.lesson.lesson().steps[question_step].question->decided_at;
+    const std::size_t deciding_step = p.lesson.lesson().steps[question_step].question->decided_at;
     p.lesson.go_to(p.session, question_step - 1, kWithQuestions);
     if (p.lesson.phase() == Phase::Playing) p.lesson.proceed(p.session, kWithQuestions);
     p.lesson.proceed(p.session, kWithQuestions);
@@ -226,7 +226,7 @@ TEST(LessonPlayer, asks_before_the_step_and_answers_at_the_deciding_step) {
     ASSERT_EQ(p.lesson.phase(), Phase::Asking);
 
     p.lesson.choose(p.session, 0);
-    for (int i = 0; i < 100 && !(p.lesson.step() == decided && p.lesson.phase() == Phase::Finished); ++i) {
+    for (int i = 0; i < 100 && !(p.lesson.step() == deciding_step && p.lesson.phase() == Phase::Finished); ++i) {
         EXPECT_FALSE(p.lesson.outcome());
         p.lesson.proceed(p.session, kWithQuestions);
     }
@@ -272,13 +272,13 @@ TEST(LessonPlayer, choice_is_pending_until_the_question_is_decided) {
     for (const std::string& name : app_tests::shipped_names("lessons")) {
         Playback p(name);
         for (std::size_t step = 0; step < p.steps(); ++step) {
-            const auto& ask = p.lesson.lesson().steps[step].question;
-            if (!ask) continue;
+            const auto& question = p.lesson.lesson().steps[step].question;
+            if (!question) continue;
             p.lesson.go_to(p.session, step, kWithQuestions);
             EXPECT_FALSE(p.lesson.pending_choice());
             p.lesson.choose(p.session, 1);
             while (!p.lesson.outcome()) {
-                ASSERT_LE(p.lesson.step(), ask->decided_at) << name;
+                ASSERT_LE(p.lesson.step(), question->decided_at) << name;
                 if (p.lesson.phase() != Phase::Asking) {
                     ASSERT_TRUE(p.lesson.pending_choice()) << name << " " << p.lesson.content().id;
                     EXPECT_EQ(p.lesson.pending_choice()->asked_at, step);
@@ -300,14 +300,14 @@ TEST(LessonPlayer, auto_advance_counts_down_and_skips_a_question) {
         ++question_step;
     const app::LessonOptions options{.ask_first = true, .words_per_minute = 200, .reading_seconds = 4};
     p.lesson.go_to(p.session, question_step, options);
-    ASSERT_TRUE(p.lesson.asks());
+    ASSERT_TRUE(p.lesson.is_asking());
     EXPECT_DOUBLE_EQ(p.lesson.seconds_to_answer(options), 4 + app::kSecondsToAnswer);
     EXPECT_EQ(p.lesson.seconds_to_answer(kWithQuestions), std::numeric_limits<double>::infinity());
     p.lesson.tick(p.session, 3 + app::kSecondsToAnswer, options);
-    ASSERT_TRUE(p.lesson.asks());
+    ASSERT_TRUE(p.lesson.is_asking());
     EXPECT_DOUBLE_EQ(p.lesson.seconds_to_answer(options), 1);
     p.lesson.tick(p.session, 1.5, options);
-    EXPECT_FALSE(p.lesson.asks());
+    EXPECT_FALSE(p.lesson.is_asking());
     EXPECT_EQ(p.lesson.step(), question_step);
 }
 

@@ -7,7 +7,7 @@
 #include "app/lesson/lesson_player.h"
 #include "render/stage_scene.h"
 #include "render/theme.h"
-#include "render/timeline_layout.h"
+#include "render/timeline_scene.h"
 #include "render/view.h"
 #include "tests/app/interface.h"
 #include "tests/picture/scene_checks.h"
@@ -17,7 +17,7 @@ namespace {
 struct Window {
     render::Rect stage;
     render::Rect timeline;
-    float font;
+    float font_size;
 };
 
 // Roughly the space that the panels leave in windows of 1280 × 720, 1600 × 1000 and 2560 × 1440.
@@ -27,14 +27,14 @@ constexpr Window kWindows[]{{{0, 0, 900, 440}, {0, 0, 1280, 170}, 14},
 
 // Calls `check` for each window size in both languages, with the dark theme every third time.
 template <class Check>
-void in_every_window(const Check& check) {
-    int turn = 0;
+void for_each_window(const Check& check) {
+    int count = 0;
     for (const Window& window : kWindows) {
         for (const char* language : {"en", "zh"}) {
-            const bool dark = ++turn % 3 == 0;
+            const bool dark = ++count % 3 == 0;
             check(window, render::View{.theme = dark ? &render::dark_theme() : &render::light_theme(),
                                        .catalog = &app_tests::languages().get(language).catalog,
-                                       .font_size = window.font});
+                                       .font_size = window.font_size});
         }
     }
 }
@@ -48,7 +48,7 @@ TEST_P(StepScene, matches_the_world_and_is_readable) {
         for (const sim::Time at : {compiled.start, (compiled.start + compiled.end) / 2, compiled.end}) {
             const sim::World world = lesson.episodes[compiled.episode].run().at(at);
             const app::LessonFocus focus = app::focus_of(lesson, step, world);
-            in_every_window([&](const Window& window, render::View view) {
+            for_each_window([&](const Window& window, render::View view) {
                 view.speed = app::speed_of(lesson.step(step));
                 view = app::view_with_focus(view, focus);
                 view.camera = {}; // a camera only enlarges a part of this view
@@ -71,7 +71,7 @@ TEST_P(StepScene, ends_with_all_animations_complete) {
         render::View view{.theme = &render::light_theme(), .catalog = &app_tests::languages().get("en").catalog};
         view.speed = app::speed_of(lesson.step(step));
         view = app::view_with_focus(view, app::focus_of(lesson, step, world));
-        view.paused_for = render::kLongestEffect;
+        view.seconds_paused = render::kLongestEffect;
         const render::Scene settled = stage_scene(world, view, kWindows[0].stage);
         view.reduced_motion = true;
         EXPECT_EQ(settled, stage_scene(world, view, kWindows[0].stage)) << lesson.step(step).id;
@@ -94,7 +94,7 @@ TEST_P(ScenarioScene, matches_the_world_and_is_readable) {
         const sim::Time from = std::max<sim::Time>(0, at - 1350 * sim::kMillisecond);
         const sim::Time to = from + 1500 * sim::kMillisecond;
         const render::Timeline timeline = render::timeline_of(run.history(0), from, to);
-        in_every_window([&](const Window& window, const render::View& view) {
+        for_each_window([&](const Window& window, const render::View& view) {
             const render::Scene stage = stage_scene(world, view, window.stage);
             const render::Scene timeline_picture = timeline_scene(timeline, view, window.timeline, from, to, at);
             picture_tests::expect_stage(stage, world, view);

@@ -69,7 +69,7 @@ TEST(Paragraph, no_lesson_line_is_too_wide_or_starts_with_closing_punctuation) {
                     EXPECT_GE(box.y, 0) << location.path;
                     EXPECT_LE(box.bottom(), paragraph.height()) << location.path;
                 }
-                for (int line = 0; line < paragraph.lines; ++line) {
+                for (int line = 0; line < paragraph.line_count; ++line) {
                     const std::string_view line_text = text_of_line(paragraph, line);
                     EXPECT_FALSE(line_text.starts_with("，") || line_text.starts_with("。") ||
                                  line_text.starts_with("！") || line_text.starts_with("？") ||
@@ -100,20 +100,20 @@ TEST(Paragraph, number_is_not_separated_from_its_word) {
     const std::string text = "It is SET 3";
     const float narrow = render::text_width("It is SET", 15, render::Weight::Regular) + 2;
     const auto paragraph = render::layout_paragraph(app::text_runs(text), 15, narrow);
-    ASSERT_EQ(paragraph.lines, 2);
+    ASSERT_EQ(paragraph.line_count, 2);
     EXPECT_EQ(text_of_line(paragraph, 1), "SET 3");
 }
 
 TEST(Paragraph, word_longer_than_a_line_is_broken) {
     for (const std::string& text : {std::string(150, 'x') + " a", std::string("1 1 1 4 4 5 5 6 6 6 8 8 8 8 8 8 8 8")}) {
         const auto paragraph = render::layout_paragraph(app::text_runs(text), 15, 100);
-        EXPECT_GT(paragraph.lines, 1);
+        EXPECT_GT(paragraph.line_count, 1);
         render::Scene scene;
         write(scene, paragraph, {0, 0}, {});
         for (const auto& shape : scene.shapes)
             EXPECT_LE(text_box(std::get<render::Text>(shape)).right(), 101);
     }
-    EXPECT_GT(render::layout_paragraph(app::text_runs("abc"), 15, 0).lines, 0) << "zero width";
+    EXPECT_GT(render::layout_paragraph(app::text_runs("abc"), 15, 0).line_count, 0) << "zero width";
 }
 
 TEST(Paragraph, has_no_single_word_on_its_last_line) {
@@ -122,19 +122,19 @@ TEST(Paragraph, has_no_single_word_on_its_last_line) {
     const float full_width = render::text_width(text, 15, render::Weight::Regular);
     for (float width = full_width / 3; width < full_width; width += 7) {
         const auto paragraph = render::layout_paragraph(app::text_runs(text), 15, width);
-        if (paragraph.lines == 1) continue;
-        const float last =
-            render::text_width(text_of_line(paragraph, paragraph.lines - 1), paragraph.size, render::Weight::Regular);
+        if (paragraph.line_count == 1) continue;
+        const float last = render::text_width(text_of_line(paragraph, paragraph.line_count - 1), paragraph.size,
+                                              render::Weight::Regular);
         EXPECT_GT(last, 0.14F * width) << width;
     }
 }
 
 // Returns whether the last line is a single word although the line before it has a word to spare.
 bool has_widow(const render::Paragraph& paragraph) {
-    if (paragraph.lines < 2) return false;
+    if (paragraph.line_count < 2) return false;
     const auto word_count = [](std::string_view line) { return 1 + std::ranges::count(trim_right(line), ' '); };
-    return word_count(text_of_line(paragraph, paragraph.lines - 1)) == 1 &&
-           word_count(text_of_line(paragraph, paragraph.lines - 2)) > 1;
+    return word_count(text_of_line(paragraph, paragraph.line_count - 1)) == 1 &&
+           word_count(text_of_line(paragraph, paragraph.line_count - 2)) > 1;
 }
 
 TEST(Paragraph, no_lesson_text_ends_with_a_single_word_line) {
@@ -156,12 +156,12 @@ TEST(Paragraph, does_not_become_longer_to_avoid_a_short_last_line) {
     const std::string text = "Five words stand on one line here, then six.";
     const auto width_of = [](std::string_view piece, bool) { return static_cast<float>(piece.size()); };
     const auto paragraph = render::layout_paragraph({{text}}, 1, 40, width_of);
-    ASSERT_EQ(paragraph.lines, 2);
+    ASSERT_EQ(paragraph.line_count, 2);
     EXPECT_EQ(text_of_line(paragraph, 1), "then six.");
-    EXPECT_EQ(render::layout_paragraph({{"one two"}}, 1, 3, width_of).lines, 2) << "no word could move down to it";
+    EXPECT_EQ(render::layout_paragraph({{"one two"}}, 1, 3, width_of).line_count, 2) << "no word could move down to it";
 }
 
-TEST(Paragraph, stars_without_text_between_them_are_not_shown) {
+TEST(Paragraph, empty_bold_markup_is_not_shown) {
     const std::string text = "a****b";
     const auto paragraph = render::layout_paragraph(app::text_runs(text), 15, 1000);
     std::string joined;
@@ -181,7 +181,7 @@ TEST(LessonProgress, round_trips_through_its_file) {
     EXPECT_EQ(app::LessonProgress::read(progress.write()), progress);
 }
 
-TEST(LessonProgress, damaged_files_are_read_as_far_as_they_make_sense) {
+TEST(LessonProgress, valid_parts_of_a_damaged_file_are_read) {
     const app::LessonProgress none;
     for (const char* text : {"", "{", "[]", "3", R"({"lessons": 4})", R"({"lessons": []})", "\xFF\xFE"})
         EXPECT_EQ(app::LessonProgress::read(text), none) << text;

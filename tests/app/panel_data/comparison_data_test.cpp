@@ -112,7 +112,7 @@ TEST(Comparison, gives_the_stage_more_height_than_the_timelines) {
         ui.type("=");
         ui.run_frames(3);
         const auto lanes = ui.rect_of("times");
-        ASSERT_TRUE(lanes) << size.x << ": time can be chosen while two branches are compared";
+        ASSERT_TRUE(lanes) << size.x << ": the timeline stays visible during a comparison";
         const auto other = ui.rect_of("times_beside");
         const float timelines = lanes->height + (other ? other->height : 0);
         EXPECT_GT(ui.program().memory().stage.area.height, timelines) << size.x;
@@ -223,7 +223,7 @@ TEST(Comparison, has_its_controls_at_any_size) {
 // Checks the comparison table against the two worlds directly.
 TEST(ComparedRows, agree_with_both_worlds) {
     const app::ComparedRow* found = nullptr;
-    const auto row = [&](const std::vector<app::ComparedRow>& rows, std::string_view label) {
+    const auto find_row = [&](const std::vector<app::ComparedRow>& rows, std::string_view label) {
         const auto at = std::ranges::find(rows, label, &app::ComparedRow::label);
         return at == rows.end() ? nullptr : &*at;
     };
@@ -240,7 +240,7 @@ TEST(ComparedRows, agree_with_both_worlds) {
     for (const app::ComparedRow& entry : rows)
         EXPECT_NE(entry.current, entry.other);
 
-    found = row(rows, "Value");
+    found = find_row(rows, "Value");
     ASSERT_NE(found, nullptr);
     std::map<std::int64_t, std::string> holders;
     for (const sim::Server& server : first.servers)
@@ -250,24 +250,26 @@ TEST(ComparedRows, agree_with_both_worlds) {
     EXPECT_EQ(found->current, "0 on " + holders[0] + "; 8 on " + holders[8]);
     EXPECT_EQ(found->other, "8 everywhere");
 
-    found = row(rows, "SET 8");
+    found = find_row(rows, "SET 8");
     ASSERT_NE(found, nullptr);
     EXPECT_TRUE(found->current.ends_with("on " + holders[8] + ", committed")) << found->current;
     EXPECT_TRUE(found->other.ends_with("everywhere, committed")) << found->other;
 
     // A different request with the same request number on the other branch does not count.
-    const sim::Request later{1, std::nullopt, {raft::Op::Set, 9}};
-    const history::BranchId alone = run.fork({0, 900 * kMs}, {{900 * kMs, sim::Isolate{0}}, {950 * kMs, later}});
-    const sim::World elsewhere = run.at(history::BranchTime{alone, 3'900 * kMs});
-    const auto other_request_rows = app::compare_worlds(first, elsewhere, catalog_for());
-    ASSERT_NE(row(other_request_rows, "SET 9"), nullptr);
-    EXPECT_EQ(row(other_request_rows, "SET 9")->current, "not requested") << "the client’s first request was SET 8";
+    const sim::Request other_request{1, std::nullopt, {raft::Op::Set, 9}};
+    const history::BranchId isolated =
+        run.fork({0, 900 * kMs}, {{900 * kMs, sim::Isolate{0}}, {950 * kMs, other_request}});
+    const sim::World isolated_world = run.at(history::BranchTime{isolated, 3'900 * kMs});
+    const auto other_request_rows = app::compare_worlds(first, isolated_world, catalog_for());
+    ASSERT_NE(find_row(other_request_rows, "SET 9"), nullptr);
+    EXPECT_EQ(find_row(other_request_rows, "SET 9")->current, "not requested")
+        << "the client’s first request was SET 8";
 
     // Just after the client sent the request, before any node has the entry.
     const sim::World requested = run.at(history::BranchTime{intact, 2'000 * kMs});
     const sim::World not_requested = run.at(history::BranchTime{0, 2'000 * kMs});
     const auto early = app::compare_worlds(requested, not_requested, catalog_for());
-    found = row(early, "SET 8");
+    found = find_row(early, "SET 8");
     ASSERT_NE(found, nullptr);
     EXPECT_EQ(found->current, "this request is in no log");
     EXPECT_EQ(found->other, "not requested");
@@ -276,9 +278,9 @@ TEST(ComparedRows, agree_with_both_worlds) {
 // On one branch the client sent another request first, so the same request has a different number.
 TEST(ComparedRows, match_requests_by_their_command) {
     history::Run run(app_tests::quiet_scenario().config);
-    const auto ask = [](std::int64_t value) { return sim::Request{1, std::nullopt, {raft::Op::Set, value}}; };
-    const history::BranchId first = run.add_root({{900 * kMs, ask(7)}});
-    const history::BranchId second = run.add_root({{900 * kMs, ask(9)}, {1'500 * kMs, ask(7)}});
+    const auto set_request = [](std::int64_t value) { return sim::Request{1, std::nullopt, {raft::Op::Set, value}}; };
+    const history::BranchId first = run.add_root({{900 * kMs, set_request(7)}});
+    const history::BranchId second = run.add_root({{900 * kMs, set_request(9)}, {1'500 * kMs, set_request(7)}});
     const auto rows = app::compare_worlds(run.at(history::BranchTime{first, 4'000 * kMs}),
                                           sim::World(run.at(history::BranchTime{second, 4'000 * kMs})), catalog_for());
     for (const app::ComparedRow& row : rows) {

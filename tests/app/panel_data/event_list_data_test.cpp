@@ -307,7 +307,7 @@ TEST(EventList, minor_events_can_be_toggled) {
     EXPECT_FALSE(ui.view_state().minor_events);
 }
 
-TEST(NodePanel, shows_the_cluster_and_then_the_node_that_is_chosen) {
+TEST(NodePanel, shows_the_cluster_and_then_the_selected_node) {
     Interface ui;
     ui.pause_at(600 * kMs);
     ui.click("tab_node");

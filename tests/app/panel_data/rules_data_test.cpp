@@ -57,8 +57,8 @@ TEST(Rules, counts_match_a_full_recount_at_any_time_on_any_branch) {
             const app::RulesData data = app::rules_data(
                 session.history(), {.now = session.now(), .node = node_filter, .expanded = {}}, english());
             const history::RuleUses expected = count_uses(session.run(), session.position());
-            for (const raft::RuleInfo& rule : raft::kRules) {
-                ASSERT_EQ(data.use(rule.rule), expected.of(rule.rule, node_filter))
+            for (const raft::RuleInfo& rule : raft::kFigure2Rules) {
+                ASSERT_EQ(data.use(rule.rule), expected.use_of(rule.rule, node_filter))
                     << rule.id << " at " << session.now() << ", seed " << seed << ", step " << i;
             }
         }
@@ -66,7 +66,7 @@ TEST(Rules, counts_match_a_full_recount_at_any_time_on_any_branch) {
 }
 
 // A run with a leader from about 0.2 s and one request, in a window tall enough to show the whole tab.
-Interface with_request() {
+Interface interface_with_request() {
     file::Scenario scenario = app_tests::quiet_scenario();
     scenario.inputs = {{600 * kMs, sim::Request{1, std::nullopt, {raft::Op::Set, 5}}}};
     return Interface({.scenario = scenario, .size = {1600, 2600}});
@@ -78,15 +78,15 @@ void show_rules(Interface& ui) {
 }
 
 TEST(Rules, expanded_rule_links_to_where_it_was_applied) {
-    Interface ui = with_request();
+    Interface ui = interface_with_request();
     ui.pause_at(900 * kMs);
     show_rules(ui);
     ui.apply(app::ToggleRuleExpanded{Rule::CommitOnlyCurrentTerm});
     ui.run_frames(3);
     const app::RulesData data = *ui.program().data().rules;
-    ASSERT_TRUE(data.newest);
-    EXPECT_TRUE(data.newest->decided);
-    const sim::Time commit_time = data.newest->sentence.at;
+    ASSERT_TRUE(data.latest_use);
+    EXPECT_TRUE(data.latest_use->decided);
+    const sim::Time commit_time = data.latest_use->sentence.at;
     EXPECT_EQ(data.use(Rule::CommitOnlyCurrentTerm).held, 1U);
     ASSERT_EQ(data.occurrences.size(), 1U) << "the timeline shows it";
     EXPECT_EQ(data.occurrences.front().from, commit_time);
@@ -96,7 +96,7 @@ TEST(Rules, expanded_rule_links_to_where_it_was_applied) {
     EXPECT_EQ(ui.session().now(), commit_time);
     ui.pause_at(300 * kMs);
     ui.run_frames(3);
-    EXPECT_FALSE(ui.program().data().rules->newest) << "it comes later";
+    EXPECT_FALSE(ui.program().data().rules->latest_use) << "the rule has not been applied yet";
     ui.click("rule_next");
     ui.run_frames(3);
     EXPECT_EQ(ui.session().now(), commit_time);
@@ -106,19 +106,19 @@ TEST(Rules, expanded_rule_links_to_where_it_was_applied) {
 }
 
 TEST(Rules, are_counted_for_the_selected_node) {
-    Interface ui = with_request();
+    Interface ui = interface_with_request();
     ui.pause_at(900 * kMs);
     show_rules(ui);
     const raft::NodeId leader = sim::current_leader(ui.world()).value();
-    const auto use = [&] { return ui.program().data().rules->use(Rule::VoteOnlyIfUpToDate).held; };
-    EXPECT_GE(use(), 2U);
+    const auto held_count = [&] { return ui.program().data().rules->use(Rule::VoteOnlyIfUpToDate).held; };
+    EXPECT_GE(held_count(), 2U);
     ui.apply(app::Select{render::NodeTarget{leader}});
     ui.run_frames(2);
-    EXPECT_EQ(use(), 0U) << "a candidate votes for itself without that rule";
+    EXPECT_EQ(held_count(), 0U) << "a candidate votes for itself without that rule";
 }
 
 TEST(Rules, click_expands_and_collapses_a_rule) {
-    Interface ui = with_request();
+    Interface ui = interface_with_request();
     ui.pause_at(900 * kMs);
     show_rules(ui);
     ui.click("rule_start_election_on_timeout");
@@ -145,7 +145,7 @@ TEST(Rules, lesson_about_omitting_a_rule_disables_that_rule) {
 }
 
 TEST(Rules, button_opens_the_lesson_about_omitting_the_rule) {
-    Interface ui = with_request();
+    Interface ui = interface_with_request();
     ui.pause_at(900 * kMs);
     show_rules(ui);
     ui.apply(app::ToggleRuleExpanded{Rule::VoteOncePerTerm});
@@ -168,7 +168,7 @@ TEST(Rules, have_texts_in_every_language) {
 }
 
 TEST(Roles, latest_transition_is_explained) {
-    Interface ui = with_request();
+    Interface ui = interface_with_request();
     ui.pause_at(500 * kMs);
     show_rules(ui);
     const raft::NodeId leader = sim::current_leader(ui.world()).value();
@@ -178,7 +178,7 @@ TEST(Roles, latest_transition_is_explained) {
               raft::name_of(leader) + std::string(" becomes leader of term 1"));
     ui.apply(app::ApplyInputs{sim::Kill{leader}});
     ui.run_frames(2);
-    EXPECT_EQ(ui.program().data().roles->moves[leader]->to, history::RoleState::Stopped);
+    EXPECT_EQ(ui.program().data().roles->transitions[leader]->to, history::RoleState::Stopped);
     EXPECT_EQ(ui.program().data().roles->node, leader);
 }
 

@@ -31,9 +31,9 @@ TEST(Violation, stops_playback_at_that_moment_once) {
     session.apply(app::SetSpeed{1});
     play(session);
     ASSERT_FALSE(session.playing());
-    const check::Violation* broken = session.history().first_violation(Property::ElectionSafety, session.now());
-    ASSERT_NE(broken, nullptr);
-    EXPECT_EQ(broken->at, session.now());
+    const check::Violation* violation = session.history().first_violation(Property::ElectionSafety, session.now());
+    ASSERT_NE(violation, nullptr);
+    EXPECT_EQ(violation->at, session.now());
     EXPECT_EQ(session.run().known_until(0), session.now()) << "what comes later is not known yet";
     const auto notice = session.take_notice();
     ASSERT_TRUE(notice);
@@ -50,9 +50,9 @@ TEST(Violation, stops_playback_of_a_known_run_as_well) {
     app::Session session(two_leaders());
     session.set_playing(false);
     session.apply(app::GoTo{500 * kMs});
-    const check::Violation* broken = session.history().first_violation(Property::ElectionSafety, session.now());
-    ASSERT_NE(broken, nullptr);
-    const sim::Time at = broken->at;
+    const check::Violation* violation = session.history().first_violation(Property::ElectionSafety, session.now());
+    ASSERT_NE(violation, nullptr);
+    const sim::Time at = violation->at;
     session.apply(app::GoTo{0});
     play(session);
     EXPECT_EQ(session.now(), at);
@@ -61,7 +61,7 @@ TEST(Violation, stops_playback_of_a_known_run_as_well) {
 TEST(Violation, does_not_stop_a_lesson) {
     const lesson::CompiledLesson lesson = app_tests::shipped_lesson("what-must-be-on-disk");
     Interface ui({.scenario = {}, .lesson = "what-must-be-on-disk"});
-    bool broken = false;
+    bool has_violation = false;
     for (std::size_t step = 0; step < lesson.steps.size() && lesson.steps[step].chapter == 0; ++step) {
         ui.apply(app::GoToStep{step});
         ui.apply(app::SetSpeed{4});
@@ -69,13 +69,13 @@ TEST(Violation, does_not_stop_a_lesson) {
             return ui.program().lesson()->step() != step || ui.session().now() >= lesson.steps[step].end;
         };
         for (int i = 0; i < 400 && !is_over(); ++i) {
-            if (ui.program().lesson()->asks()) ui.apply(app::ContinueLesson{});
+            if (ui.program().lesson()->is_asking()) ui.apply(app::ContinueLesson{});
             ui.run_frames(1);
         }
         EXPECT_TRUE(is_over()) << "step " << step << " is stuck at " << ui.session().now();
-        broken = broken || !ui.session().history().first_violations().empty();
+        has_violation = has_violation || !ui.session().history().first_violations().empty();
     }
-    EXPECT_TRUE(broken) << "the lesson must violate a property, or this test checks nothing";
+    EXPECT_TRUE(has_violation) << "the lesson must violate a property, or this test checks nothing";
 }
 
 TEST(Safety, row_opens_the_tab_which_links_to_both_sides_of_a_contradiction) {
@@ -84,18 +84,18 @@ TEST(Safety, row_opens_the_tab_which_links_to_both_sides_of_a_contradiction) {
     ui.click("election_safety");
     ui.run_frames(3);
     ASSERT_EQ(ui.view_state().tab, app::Tab::Safety);
-    const check::Violation broken =
+    const check::Violation violation =
         *ui.session().history().first_violation(Property::ElectionSafety, ui.session().now());
     ui.click("first_election_safety");
     ui.run_frames(3);
-    EXPECT_EQ(ui.view_state().selected, render::Target(render::NodeTarget{broken.other}));
-    EXPECT_EQ(ui.world().servers[broken.other].node.role, raft::Role::Leader);
-    EXPECT_EQ(ui.world().servers[broken.other].role_since, ui.session().now());
+    EXPECT_EQ(ui.view_state().selected, render::Target(render::NodeTarget{violation.other}));
+    EXPECT_EQ(ui.world().servers[violation.other].node.role, raft::Role::Leader);
+    EXPECT_EQ(ui.world().servers[violation.other].role_since, ui.session().now());
     ui.pause_at(500 * kMs);
     ui.click("second_election_safety");
     ui.run_frames(3);
-    EXPECT_EQ(ui.session().now(), broken.at);
-    EXPECT_EQ(ui.view_state().selected, render::Target(render::NodeTarget{broken.node}));
+    EXPECT_EQ(ui.session().now(), violation.at);
+    EXPECT_EQ(ui.view_state().selected, render::Target(render::NodeTarget{violation.node}));
 }
 
 TEST(Safety, property_links_to_the_rules_that_it_depends_on) {

@@ -16,7 +16,7 @@ const render::Catalog& english() {
     return app_tests::languages().get("en").catalog;
 }
 
-Session paused() {
+Session paused_session() {
     Session session(app_tests::quiet_scenario());
     session.set_playing(false);
     return session;
@@ -28,7 +28,7 @@ void apply_at(Session& session, sim::Time at, const sim::Input& input) {
 }
 
 TEST(Branches, replaced_branches_are_named_and_can_be_shown_later) {
-    Session session = paused();
+    Session session = paused_session();
     EXPECT_TRUE(app::other_branches(session, false, english()).empty());
     apply_at(session, 900, sim::Kill{1});
     apply_at(session, 600, sim::Isolate{3});
@@ -40,12 +40,12 @@ TEST(Branches, replaced_branches_are_named_and_can_be_shown_later) {
     EXPECT_EQ(branches[0].name, "D isolated at 0.600 s");
     EXPECT_EQ(branches[1].name, "Original");
 
-    const Inputs now = app_tests::inputs_of(session);
+    const Inputs current_inputs = app_tests::inputs_of(session);
     session.apply(app::ShowBranch{branches[1].branch});
     EXPECT_EQ(app_tests::inputs_of(session), (Inputs{{900 * kMs, sim::Kill{1}}}));
-    EXPECT_EQ(session.now(), 600 * kMs) << "where it was left";
+    EXPECT_EQ(session.now(), 600 * kMs) << "the time at which the branch was left";
     session.apply(app::Undo{});
-    EXPECT_EQ(app_tests::inputs_of(session), now);
+    EXPECT_EQ(app_tests::inputs_of(session), current_inputs);
     EXPECT_EQ(session.now(), 400 * kMs);
     session.apply(app::Redo{});
     EXPECT_EQ(app_tests::inputs_of(session), (Inputs{{900 * kMs, sim::Kill{1}}}));
@@ -53,7 +53,7 @@ TEST(Branches, replaced_branches_are_named_and_can_be_shown_later) {
     EXPECT_EQ(app_tests::inputs_of(session).size(), 2U);
     session.apply(app::Undo{});
     session.apply(app::Undo{});
-    EXPECT_EQ(app_tests::inputs_of(session), now);
+    EXPECT_EQ(app_tests::inputs_of(session), current_inputs);
 }
 
 TEST(Branches, are_listed_in_the_menu_and_autosaved) {
@@ -88,9 +88,9 @@ void take_over_and_kill(Interface& ui) {
 TEST(UserBranch, can_be_shown_again_from_any_step_of_the_lesson) {
     Interface ui({.scenario = {}, .settings = {.ask_first = false}, .lesson = "walkthrough"});
     const lesson::CompiledLesson& lesson = ui.program().lesson()->lesson();
-    const std::size_t home = *lesson.find_step("silence");
-    ASSERT_NE(lesson.steps[home].episode, lesson.steps[0].episode);
-    ui.program().apply(app::GoToStep{home});
+    const std::size_t start_step = *lesson.find_step("silence");
+    ASSERT_NE(lesson.steps[start_step].episode, lesson.steps[0].episode);
+    ui.program().apply(app::GoToStep{start_step});
     ui.run_frames(2);
     take_over_and_kill(ui);
     const Inputs user_inputs = app_tests::inputs_of(ui.session());
@@ -98,13 +98,14 @@ TEST(UserBranch, can_be_shown_again_from_any_step_of_the_lesson) {
 
     ui.click("lesson_return");
     EXPECT_FALSE(ui.program().lesson()->taken_over());
-    ASSERT_TRUE(ui.exists("bring_back")) << "the notice leads there";
+    ASSERT_TRUE(ui.exists("bring_back")) << "the notice offers the user's branch";
     ui.click("bring_back");
     EXPECT_TRUE(ui.program().lesson()->taken_over());
     EXPECT_EQ(app_tests::inputs_of(ui.session()), user_inputs);
     EXPECT_EQ(ui.session().now(), left_time);
     ui.key(ImGuiKey_Z, ImGuiMod_Ctrl);
-    EXPECT_EQ(app_tests::inputs_of(ui.session()).size(), user_inputs.size() - 1) << "and its actions can be undone";
+    EXPECT_EQ(app_tests::inputs_of(ui.session()).size(), user_inputs.size() - 1)
+        << "the branch's actions can be undone";
     ui.key(ImGuiKey_Y, ImGuiMod_Ctrl);
 
     // This step belongs to another episode. The user's branch of the first one must survive the switch.
@@ -201,7 +202,7 @@ TEST(Branches, are_named_after_the_differing_input_not_the_first_one) {
     const auto name_of = [&](Inputs inputs) {
         return app::name_by_user_action(run, run.fork({0, kMs}, std::move(inputs)), english());
     };
-    EXPECT_EQ(name_of({request, {600 * kMs, sim::Kill{1}}}), "B stops at 0.600 s") << "it was done later";
+    EXPECT_EQ(name_of({request, {600 * kMs, sim::Kill{1}}}), "B stops at 0.600 s") << "the same input at a later time";
     EXPECT_EQ(name_of({request}), "Without “B stops” at 0.400 s");
     EXPECT_EQ(name_of({kill, {450 * kMs, sim::Kill{2}}, request}), "C stops at 0.450 s");
     EXPECT_EQ(name_of({}), "No action from 0.001 s on") << "two inputs were left out";

@@ -1,4 +1,4 @@
-// What is kept and what is reset when a run is opened, left or saved.
+// Tests of what is kept and what is reset when a run is opened, left or saved.
 #include <gtest/gtest.h>
 
 #include "app/io/file_system.h"
@@ -18,7 +18,7 @@ TEST(OpenedRun, clears_the_selection_of_the_previous_run) {
     ui.apply(app::RequestForm{.to = 3});
     ui.apply(app::CreateCluster{});
     EXPECT_EQ(ui.view_state().selected_nodes().size(), 0);
-    EXPECT_FALSE(ui.view_state().draft.to);
+    EXPECT_FALSE(ui.view_state().request_form.to);
     ui.key(ImGuiKey_K);
     EXPECT_TRUE(app_tests::inputs_of(ui.session()).empty());
 }

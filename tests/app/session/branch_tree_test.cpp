@@ -25,7 +25,7 @@ void apply_at(Session& session, sim::Time at, const sim::Input& input) {
     session.apply(app::ApplyInputs{input});
 }
 
-Session paused() {
+Session paused_session() {
     Session session(app_tests::quiet_scenario());
     session.set_playing(false);
     return session;
@@ -33,7 +33,7 @@ Session paused() {
 
 // Branch 0 is the root. Branch 1 forks from it at 600 ms, 2 from 1 at 700 ms, and 3, the current one, from 0 at 400 ms.
 Session four_branches() {
-    Session session = paused();
+    Session session = paused_session();
     apply_at(session, 900, sim::Kill{1});
     apply_at(session, 600, sim::Isolate{3});
     apply_at(session, 900, sim::Heal{});
@@ -51,7 +51,7 @@ std::vector<history::BranchId> branches(const std::vector<app::BranchRow>& rows)
 }
 
 TEST(BranchTree, lists_children_below_their_parent_latest_first) {
-    Session unbranched = paused();
+    Session unbranched = paused_session();
     EXPECT_TRUE(app::branch_tree(unbranched, false).empty());
     apply_at(unbranched, 900, sim::Kill{1});
     EXPECT_TRUE(app::branch_tree(unbranched, false).empty()) << "there is still only one branch";
@@ -69,7 +69,7 @@ TEST(BranchTree, lists_children_below_their_parent_latest_first) {
 
 // Each input is earlier than the previous one, so all these branches fork from the root.
 TEST(BranchTree, fork_before_the_start_of_a_branch_attaches_to_its_parent) {
-    Session session = paused();
+    Session session = paused_session();
     for (const sim::Time at : {900, 700, 500})
         apply_at(session, at, sim::Kill{1});
     const auto tree = app::branch_tree(session, false);
@@ -83,7 +83,7 @@ TEST(BranchTree, fork_before_the_start_of_a_branch_attaches_to_its_parent) {
     EXPECT_EQ(file::current_inputs(session.scenario()), current);
 }
 
-TEST(DeletedBranch, takes_its_descendants_and_is_restored_by_undo) {
+TEST(DeletedBranch, is_deleted_with_its_descendants_and_restored_by_undo) {
     Session session = four_branches();
     const auto current = app_tests::inputs_of(session);
     session.apply(app::DeleteBranch{1});
@@ -91,7 +91,7 @@ TEST(DeletedBranch, takes_its_descendants_and_is_restored_by_undo) {
     EXPECT_EQ(app_tests::inputs_of(session), current);
     EXPECT_EQ(session.now(), 400 * kMs) << "the current time is unchanged";
     session.apply(app::ShowBranch{2});
-    EXPECT_EQ(session.position().branch, 3U) << "it is gone";
+    EXPECT_EQ(session.position().branch, 3U) << "a deleted branch cannot be shown";
     session.apply(app::Undo{});
     EXPECT_EQ(app::branch_tree(session, false).size(), 4U);
     session.apply(app::Redo{});
@@ -135,7 +135,7 @@ TEST(DeletedBranch, is_omitted_from_files_and_the_others_are_renumbered) {
 TEST(BranchTree, stays_consistent_under_random_inputs_switches_deletions_and_undos) {
     for (std::uint64_t seed = 1; seed <= 25; ++seed) {
         sim::Random random(seed);
-        Session session = paused();
+        Session session = paused_session();
         for (int step = 0; step < 120; ++step) {
             const auto branch = static_cast<history::BranchId>(
                 random.between(0, static_cast<std::int64_t>(session.run().branch_count()) - 1));

@@ -15,9 +15,9 @@ app::ClusterForm default_form() {
 }
 
 std::string problem_of(ClusterField field, const std::string& text) {
-    app::ClusterForm draft = default_form();
-    draft.text(field) = text;
-    const auto result = app::read_cluster_form(draft, {});
+    app::ClusterForm form = default_form();
+    form.text(field) = text;
+    const auto result = app::read_cluster_form(form, {});
     const auto* problem = std::get_if<app::ClusterFormProblem>(&result);
     if (problem == nullptr) return "";
     EXPECT_EQ(problem->field, field);
@@ -38,16 +38,16 @@ TEST(ClusterForm, round_trips_a_cluster) {
 }
 
 TEST(ClusterForm, initial_members_can_be_fewer_than_the_nodes) {
-    app::ClusterForm draft = default_form();
+    app::ClusterForm form = default_form();
     const auto members = [&] {
-        return std::get<app::Cluster>(app::read_cluster_form(draft, {})).config.options.initial_members;
+        return std::get<app::Cluster>(app::read_cluster_form(form, {})).config.options.initial_members;
     };
     EXPECT_TRUE(members().empty()) << "an empty set means all nodes";
-    draft.members = 3;
+    form.members = 3;
     EXPECT_EQ(members(), raft::NodeSet::first(3));
-    draft.nodes = 3;
+    form.nodes = 3;
     EXPECT_TRUE(members().empty());
-    draft.nodes = 2;
+    form.nodes = 2;
     EXPECT_TRUE(members().empty()) << "no more members than nodes";
 }
 
@@ -62,16 +62,16 @@ TEST(ClusterForm, keeps_settings_that_have_no_field) {
 
 // A preset leaves the other fields alone: the number of nodes, the network and the disks.
 TEST(ClusterPreset, sets_only_its_own_fields) {
-    app::ClusterForm draft = default_form();
-    draft.nodes = 3;
-    draft.text(ClusterField::LatencyMax) = "40";
-    draft.text(ClusterField::Disk) = "7";
+    app::ClusterForm form = default_form();
+    form.nodes = 3;
+    form.text(ClusterField::LatencyMax) = "40";
+    form.text(ClusterField::Disk) = "7";
     for (const app::ClusterPreset& preset : app::kClusterPresets) {
-        EXPECT_FALSE(matches_preset(draft, preset)) << preset.id;
-        apply_preset(draft, preset);
+        EXPECT_FALSE(matches_preset(form, preset)) << preset.id;
+        apply_preset(form, preset);
         for (const app::ClusterPreset& other : app::kClusterPresets)
-            EXPECT_EQ(matches_preset(draft, other), &other == &preset) << preset.id << " and " << other.id;
-        const auto cluster = std::get<app::Cluster>(app::read_cluster_form(draft, {}));
+            EXPECT_EQ(matches_preset(form, other), &other == &preset) << preset.id << " and " << other.id;
+        const auto cluster = std::get<app::Cluster>(app::read_cluster_form(form, {}));
         EXPECT_EQ(cluster.config.timing.election, preset.election) << preset.id;
         EXPECT_EQ(cluster.config.options.extensions, preset.extensions) << preset.id;
         EXPECT_EQ(cluster.config.options.nodes, 3);
@@ -83,22 +83,22 @@ TEST(ClusterPreset, sets_only_its_own_fields) {
 // The only acceptable warning: with the paper's heartbeat interval, one lost heartbeat may trigger an election.
 TEST(ClusterPreset, elects_leaders_on_the_default_network) {
     for (const app::ClusterPreset& preset : app::kClusterPresets) {
-        app::ClusterForm draft = default_form();
-        apply_preset(draft, preset);
-        const auto cluster = std::get<app::Cluster>(app::read_cluster_form(draft, {}));
+        app::ClusterForm form = default_form();
+        apply_preset(form, preset);
+        const auto cluster = std::get<app::Cluster>(app::read_cluster_form(form, {}));
         for (const sim::TimingWarning& warning : sim::timing_warnings(cluster.config.timing, 5))
-            EXPECT_EQ(warning.kind, sim::TimingWarningKind::OneLossIsEnough) << preset.id;
+            EXPECT_EQ(warning.kind, sim::TimingWarningKind::OneLossCausesTimeout) << preset.id;
     }
 }
 
 TEST(ClusterForm, read_timing_ignores_the_other_fields) {
-    app::ClusterForm draft = default_form();
-    draft.text(ClusterField::Seed) = "18446744073709551615"; // valid in a file, but not in the form
-    draft.text(ClusterField::Loss) = "much";
-    draft.text(ClusterField::Heartbeat) = "60";
-    EXPECT_EQ(std::get<app::Cluster>(app::read_timing(draft, {})).config.timing.heartbeat, 60 * kMs);
-    draft.text(ClusterField::Heartbeat) = "soon";
-    EXPECT_EQ(std::get<app::ClusterFormProblem>(app::read_timing(draft, {})).field, ClusterField::Heartbeat);
+    app::ClusterForm form = default_form();
+    form.text(ClusterField::Seed) = "18446744073709551615"; // valid in a file, but not in the form
+    form.text(ClusterField::Loss) = "much";
+    form.text(ClusterField::Heartbeat) = "60";
+    EXPECT_EQ(std::get<app::Cluster>(app::read_timing(form, {})).config.timing.heartbeat, 60 * kMs);
+    form.text(ClusterField::Heartbeat) = "soon";
+    EXPECT_EQ(std::get<app::ClusterFormProblem>(app::read_timing(form, {})).field, ClusterField::Heartbeat);
 }
 
 TEST(ClusterForm, invalid_text_is_rejected) {
@@ -119,11 +119,11 @@ TEST(ClusterForm, invalid_text_is_rejected) {
 }
 
 TEST(ClusterForm, stepping_rounds_to_a_multiple_and_stays_in_range) {
-    app::ClusterForm draft = default_form();
+    app::ClusterForm form = default_form();
     const auto stepped = [&](ClusterField field, const char* from, int direction) {
-        draft.text(field) = from;
-        app::step_field(draft, field, direction);
-        return draft.text(field);
+        form.text(field) = from;
+        app::step_field(form, field, direction);
+        return form.text(field);
     };
     EXPECT_EQ(stepped(ClusterField::Heartbeat, "50", 1), "60");
     EXPECT_EQ(stepped(ClusterField::Heartbeat, "50", -1), "40");
@@ -138,13 +138,13 @@ TEST(ClusterForm, stepping_rounds_to_a_multiple_and_stays_in_range) {
     EXPECT_EQ(stepped(ClusterField::Seed, "9223372036854775807", 1), "9223372036854775807");
 }
 
-TEST(ClusterForm, rolled_seed_is_different_and_short) {
-    app::ClusterForm draft = default_form();
+TEST(ClusterForm, random_seed_is_different_and_short) {
+    app::ClusterForm form = default_form();
     for (int i = 0; i < 300; ++i) {
-        const std::string before = draft.text(ClusterField::Seed);
-        app::roll_seed(draft);
-        EXPECT_NE(draft.text(ClusterField::Seed), before);
-        EXPECT_LE(draft.text(ClusterField::Seed).size(), 4U);
+        const std::string before = form.text(ClusterField::Seed);
+        app::randomize_seed(form);
+        EXPECT_NE(form.text(ClusterField::Seed), before);
+        EXPECT_LE(form.text(ClusterField::Seed).size(), 4U);
     }
 }
 

@@ -26,17 +26,17 @@ std::optional<app::Notice> seek(app::Session& session, const app::SessionAction&
     return notice ? notice : session.take_notice();
 }
 
-lesson::Condition condition_of(const app::RunUntilForm& draft) {
-    return std::get<lesson::Condition>(std::get<app::SearchTarget>(app::read_run_until_form(draft, 5)));
+lesson::Condition condition_of(const app::RunUntilForm& form) {
+    return std::get<lesson::Condition>(std::get<app::SearchTarget>(app::read_run_until_form(form, 5)));
 }
 
 bool holds_at(const lesson::Condition& condition, sim::Time at) {
     history::Run run(story().config, story().inputs);
-    const lesson::EventCounter empty_tally;
-    return lesson::holds(condition, {run.at(at), empty_tally});
+    const lesson::EventCounter empty_counter;
+    return lesson::holds(condition, {run.at(at), empty_counter});
 }
 
-TEST(Seek, finds_the_answer_to_a_transferee_that_is_already_a_candidate) {
+TEST(Seek, finds_the_answer_transferee_rule_when_the_transferee_is_already_a_candidate) {
     app::Session session(std::get<file::Scenario>(file::read_scenario(
         R"({"raftarium": 9, "additions": ["disregard_candidates"], "timing": {"latency_ms": [10, 10]},
             "inputs": [{"at": 0, "do": "timeout", "node": "A"}, {"at": 300, "do": "hand_over", "to": "B"}]})")));
@@ -81,7 +81,7 @@ TEST(Seek, does_not_simulate_past_the_event) {
     EXPECT_EQ(session.run().known_until(0), 900 * kMs);
 }
 
-TEST(Seek, reports_an_event_that_never_comes_and_stays) {
+TEST(Seek, reports_an_event_that_never_comes_and_keeps_the_current_time) {
     app::Session session(app_tests::quiet_scenario());
     session.set_playing(false);
     seek(session, app::GoTo{500 * kMs});
@@ -107,11 +107,11 @@ TEST(Seek, finds_the_next_and_previous_message_to_a_node) {
 }
 
 TEST(RunUntil, stops_at_the_first_time_the_condition_holds) {
-    for (const app::RunUntilForm& draft :
+    for (const app::RunUntilForm& form :
          {app::RunUntilForm{.choice = Choice::HasLeader}, app::RunUntilForm{.choice = Choice::Committed, .entry = "1"},
           app::RunUntilForm{.choice = Choice::Value, .value = "5"},
           app::RunUntilForm{.choice = Choice::Custom, .custom = R"({ "candidates": 1 })"}}) {
-        const lesson::Condition condition = condition_of(draft);
+        const lesson::Condition condition = condition_of(form);
         app::Session session(story());
         session.set_playing(false);
         EXPECT_FALSE(seek(session, app::SeekForward{condition}));
@@ -124,7 +124,7 @@ TEST(RunUntil, stops_at_the_first_time_the_condition_holds) {
 }
 
 TEST(RunUntil, finds_the_moment_at_which_there_is_no_leader) {
-    const lesson::Condition condition = condition_of({.choice = Choice::NobodyLeads});
+    const lesson::Condition condition = condition_of({.choice = Choice::NoLeader});
     app::Session session(story());
     session.set_playing(false);
     seek(session, app::GoTo{500 * kMs});
@@ -132,17 +132,17 @@ TEST(RunUntil, finds_the_moment_at_which_there_is_no_leader) {
     EXPECT_EQ(session.now(), 900 * kMs);
 }
 
-TEST(RunUntil, finds_the_moment_at_which_a_property_breaks) {
+TEST(RunUntil, finds_the_time_at_which_a_property_is_violated) {
     // Every candidate gets every vote, so two leaders of one term are possible.
     file::Scenario scenario;
     scenario.config.options.disabled_rules.insert(raft::Rule::VoteOncePerTerm);
     scenario.inputs = {{10 * kMs, sim::FireTimer{0}}, {10 * kMs, sim::FireTimer{1}}};
     app::Session session(scenario);
     session.set_playing(false);
-    EXPECT_FALSE(seek(session, app::SeekForward{app::BrokenProperty{}}));
-    const auto* broken = session.history().first_violation(check::Property::ElectionSafety, session.now());
-    ASSERT_NE(broken, nullptr);
-    EXPECT_EQ(broken->at, session.now());
+    EXPECT_FALSE(seek(session, app::SeekForward{app::PropertyViolated{}}));
+    const auto* violation = session.history().first_violation(check::Property::ElectionSafety, session.now());
+    ASSERT_NE(violation, nullptr);
+    EXPECT_EQ(violation->at, session.now());
 }
 
 TEST(RunUntil, can_play_to_the_match_at_the_current_speed) {
@@ -162,8 +162,8 @@ TEST(RunUntil, can_play_to_the_match_at_the_current_speed) {
 }
 
 TEST(RunUntil, says_what_is_wrong_with_a_condition) {
-    const auto problem = [](const app::RunUntilForm& draft) {
-        const auto result = app::read_run_until_form(draft, 5);
+    const auto problem = [](const app::RunUntilForm& form) {
+        const auto result = app::read_run_until_form(form, 5);
         const auto* notice = std::get_if<app::Notice>(&result);
         return notice == nullptr ? std::string() : text_of(*notice, app_tests::languages().get("en").catalog);
     };
@@ -212,7 +212,7 @@ TEST(RunUntil, play_button_plays_to_the_match) {
     EXPECT_EQ(ui.world().committed.index, 1U);
 }
 
-TEST(StepMenu, goes_to_a_kind_and_the_keys_repeat_it) {
+TEST(StepMenu, seeks_to_an_event_kind_and_shift_arrows_repeat_it) {
     Interface ui({.scenario = story()});
     ui.pause_at(0);
     ui.click("steps");
@@ -255,9 +255,9 @@ TEST(RunUntil, paused_leader_counts_as_a_leader) {
     sim::advance(world, 600 * kMs);
     ASSERT_TRUE(sim::current_leader(world));
     sim::apply(world, sim::Pause{sim::kTheLeader});
-    const lesson::EventCounter empty_tally;
-    EXPECT_TRUE(lesson::holds(condition_of({.choice = Choice::HasLeader}), {world, empty_tally}));
-    EXPECT_FALSE(lesson::holds(condition_of({.choice = Choice::NobodyLeads}), {world, empty_tally}));
+    const lesson::EventCounter empty_counter;
+    EXPECT_TRUE(lesson::holds(condition_of({.choice = Choice::HasLeader}), {world, empty_counter}));
+    EXPECT_FALSE(lesson::holds(condition_of({.choice = Choice::NoLeader}), {world, empty_counter}));
 }
 
 } // namespace

@@ -17,7 +17,7 @@ TEST(FilmMoments, match_film_times_unless_elections_are_slowed) {
     ASSERT_EQ(steady.frame_count(), times.frame_count());
     for (int i = 0; i < times.frame_count(); ++i) {
         EXPECT_EQ(steady.at(i), times.at(i)) << i;
-        EXPECT_EQ(steady.still_for(i),
+        EXPECT_EQ(steady.seconds_frozen(i),
                   std::max(0, i - times.moving_frames()) / static_cast<double>(app::kFilmFrameRate))
             << i;
     }
@@ -26,7 +26,7 @@ TEST(FilmMoments, match_film_times_unless_elections_are_slowed) {
     EXPECT_GT(slow.frame_count(), steady.frame_count() + app::kFilmFrameRate);
     EXPECT_EQ(slow.at(0), times.from);
     EXPECT_EQ(slow.at(slow.frame_count() - 1), times.to);
-    EXPECT_NEAR(slow.still_for(slow.frame_count() - 1), times.hold_seconds, 0.05);
+    EXPECT_NEAR(slow.seconds_frozen(slow.frame_count() - 1), times.hold_seconds, 0.05);
     for (int i = 1; i < slow.frame_count(); ++i)
         EXPECT_GE(slow.at(i), slow.at(i - 1)) << i;
 }

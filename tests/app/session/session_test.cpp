@@ -134,7 +134,7 @@ TEST(Session, replay_that_differs_from_its_checkpoints_is_reported) {
     EXPECT_EQ(notice->key, "app.plays_differently");
 }
 
-// A branch forks in the middle of a moment, just before the input that created it.
+// Such a branch forks between events of the same time, just before the input that created it.
 TEST(Session, recording_with_inputs_in_the_past_replays_identically) {
     Session session = paused_at(2000 * kMs);
     session.apply(app::GoTo{1000 * kMs});
@@ -161,7 +161,7 @@ TEST(Session, saved_and_reopened_run_is_the_same) {
     EXPECT_EQ(reopened.end(), session.end());
 }
 
-TEST(Session, end_is_the_furthest_that_is_known_or_scripted) {
+TEST(Session, end_is_the_latest_time_that_is_simulated_or_scripted) {
     file::Scenario scenario = app_tests::quiet_scenario();
     scenario.inputs = {{2000 * kMs, sim::Kill{0}}};
     Session session = paused_at(100 * kMs, scenario);
@@ -184,7 +184,7 @@ TEST(PlaybackSpeed, keys_step_through_the_round_speeds) {
     EXPECT_DOUBLE_EQ(app::next_faster(0.07), 0.1);
 }
 
-TEST(PlaybackSpeed, slider_is_logarithmic_and_finds_round_speeds) {
+TEST(PlaybackSpeed, slider_is_logarithmic_and_snaps_to_round_speeds) {
     EXPECT_DOUBLE_EQ(app::slider_position(app::kSlowest), 0);
     EXPECT_DOUBLE_EQ(app::slider_position(app::kFastest), 1);
     for (const double speed : app::kSpeeds) {

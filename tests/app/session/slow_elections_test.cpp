@@ -7,12 +7,12 @@
 namespace app {
 namespace {
 
-constexpr double kChosen = 0.05;
+constexpr double kUserSpeed = 0.05;
 
 // Returns five nodes, one of which has started an election and has its requests in flight.
-sim::World voting(const std::vector<sim::Input>& before = {}) {
+sim::World world_during_election(const std::vector<sim::Input>& earlier_inputs = {}) {
     sim::World world = sim::make_world({});
-    for (const sim::Input& input : before)
+    for (const sim::Input& input : earlier_inputs)
         sim::apply(world, input);
     sim::apply(world, sim::FireTimer{0});
     sim::advance(world, sim::kMillisecond);
@@ -20,24 +20,25 @@ sim::World voting(const std::vector<sim::Input>& before = {}) {
 }
 
 TEST(SlowElections, play_slowly_while_nodes_vote) {
-    sim::World world = voting();
-    EXPECT_LT(slowed_for_votes(kChosen, world), kChosen);
+    sim::World world = world_during_election();
+    EXPECT_LT(speed_with_slow_elections(kUserSpeed, world), kUserSpeed);
     sim::advance(world, 100 * sim::kMillisecond);
     ASSERT_TRUE(sim::current_leader(world));
-    EXPECT_EQ(slowed_for_votes(kChosen, world), kChosen);
+    EXPECT_EQ(speed_with_slow_elections(kUserSpeed, world), kUserSpeed);
 }
 
 TEST(SlowElections, ignore_a_candidate_that_cannot_win) {
     sim::Partition partition;
     partition.group = {0, 0, 1, 1, 1};
-    EXPECT_EQ(slowed_for_votes(kChosen, voting({partition})), kChosen);
-    EXPECT_EQ(slowed_for_votes(kChosen, voting({sim::Kill{1}, sim::Kill{2}, sim::Kill{3}})), kChosen);
+    EXPECT_EQ(speed_with_slow_elections(kUserSpeed, world_during_election({partition})), kUserSpeed);
+    EXPECT_EQ(speed_with_slow_elections(kUserSpeed, world_during_election({sim::Kill{1}, sim::Kill{2}, sim::Kill{3}})),
+              kUserSpeed);
 }
 
 TEST(SlowElections, leave_other_speeds_as_they_are) {
-    const sim::World world = voting();
+    const sim::World world = world_during_election();
     for (const double speed : {0.001, 0.01, 0.5, 4.0})
-        EXPECT_EQ(slowed_for_votes(speed, world), speed);
+        EXPECT_EQ(speed_with_slow_elections(speed, world), speed);
 }
 
 } // namespace

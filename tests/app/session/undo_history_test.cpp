@@ -11,7 +11,7 @@ using app::Session;
 using Inputs = std::vector<sim::TimedInput>;
 constexpr sim::Time kMs = sim::kMillisecond;
 
-Session five_nodes() {
+Session paused_session() {
     Session session(file::Scenario{});
     session.set_playing(false);
     return session;
@@ -23,7 +23,7 @@ void apply_at(Session& session, sim::Time at, const sim::Input& input) {
 }
 
 TEST(Undo, reverts_the_latest_action_and_redo_repeats_it) {
-    Session session = five_nodes();
+    Session session = paused_session();
     apply_at(session, 600, sim::Kill{1});
     apply_at(session, 900, sim::Kill{2});
     EXPECT_FALSE(session.undo_history().can_redo());
@@ -58,7 +58,7 @@ TEST(Undo, keeps_the_end_time_of_a_scenario) {
 }
 
 TEST(Undo, reverts_only_one_of_several_actions_at_the_same_time) {
-    Session session = five_nodes();
+    Session session = paused_session();
     for (const raft::NodeId node : {0, 1, 2})
         apply_at(session, 0, sim::Kill{node});
     session.apply(app::Undo{});
@@ -68,7 +68,7 @@ TEST(Undo, reverts_only_one_of_several_actions_at_the_same_time) {
 }
 
 TEST(Undo, of_an_action_in_the_past_restores_the_replaced_branch) {
-    Session session = five_nodes();
+    Session session = paused_session();
     apply_at(session, 600, sim::Kill{1});
     apply_at(session, 300, sim::Isolate{3});
     EXPECT_EQ(app_tests::inputs_of(session).size(), 1U);
@@ -79,7 +79,7 @@ TEST(Undo, of_an_action_in_the_past_restores_the_replaced_branch) {
 }
 
 TEST(Undo, undone_action_remains_as_a_branch) {
-    Session session = five_nodes();
+    Session session = paused_session();
     apply_at(session, 600, sim::Kill{1});
     session.apply(app::Undo{});
     apply_at(session, 600, sim::Kill{2});
@@ -94,37 +94,37 @@ TEST(Undo, agrees_with_a_reference_model) {
     for (std::uint64_t seed = 0; seed < 40; ++seed) {
         SCOPED_TRACE(seed);
         sim::Random random(seed);
-        Session session = five_nodes();
+        Session session = paused_session();
         std::vector<Inputs> states(1); // the inputs before the first action and after each one
-        std::size_t at = 0;
+        std::size_t current = 0;
         for (int step = 0; step < 60; ++step) {
             const std::int64_t choice = random.between(0, 9);
             if (choice < 3) {
                 session.apply(app::GoTo{random.between(0, 20) * 100 * kMs});
             } else if (choice < 7) {
                 const sim::Input input = sim::Request{1, std::nullopt, {raft::Op::Add, random.between(1, 9)}};
-                Inputs after = states[at];
+                Inputs after = states[current];
                 std::erase_if(after, [&](const auto& entry) { return entry.at > session.now(); });
                 after.push_back({session.now(), input});
                 session.apply(app::ApplyInputs{input});
-                states.resize(++at);
+                states.resize(++current);
                 states.push_back(after);
             } else if (choice < 9) {
-                if (at > 0) --at;
+                if (current > 0) --current;
                 session.apply(app::Undo{});
             } else {
-                if (at + 1 < states.size()) ++at;
+                if (current + 1 < states.size()) ++current;
                 session.apply(app::Redo{});
             }
-            ASSERT_EQ(app_tests::inputs_of(session), states[at]) << step;
-            ASSERT_EQ(session.undo_history().can_undo(), at > 0);
-            ASSERT_EQ(session.undo_history().can_redo(), at + 1 < states.size());
-            history::Run reference(session.run().config(), states[at]);
+            ASSERT_EQ(app_tests::inputs_of(session), states[current]) << step;
+            ASSERT_EQ(session.undo_history().can_undo(), current > 0);
+            ASSERT_EQ(session.undo_history().can_redo(), current + 1 < states.size());
+            history::Run reference(session.run().config(), states[current]);
             ASSERT_EQ(sim::digest(session.world()), sim::digest(reference.at(session.now())));
         }
         const auto read = file::read_scenario(file::write_scenario(session.scenario()));
         ASSERT_TRUE(std::holds_alternative<file::Scenario>(read)) << std::get<file::Problem>(read).message;
-        EXPECT_EQ(file::current_inputs(std::get<file::Scenario>(read)), states[at]);
+        EXPECT_EQ(file::current_inputs(std::get<file::Scenario>(read)), states[current]);
     }
 }
 
@@ -178,20 +178,20 @@ TEST(Undo, end_time_follows_the_current_branch) {
 
 // A time that is hours ahead is reached over many frames, and any other action cancels the seek.
 TEST(LongSeek, runs_in_slices_and_any_action_cancels_it) {
-    Session session = five_nodes();
+    Session session = paused_session();
     session.apply(app::GoTo{3600 * sim::kSecond});
-    ASSERT_EQ(session.goal(), 3600 * sim::kSecond);
+    ASSERT_EQ(session.seek_target(), 3600 * sim::kSecond);
     EXPECT_LT(session.now(), 3600 * sim::kSecond);
     EXPECT_FALSE(session.settled());
     const sim::Time reached = session.now();
     session.tick(0.01);
     EXPECT_GT(session.now(), reached);
     session.apply(app::PlayOrPause{});
-    EXPECT_FALSE(session.goal());
+    EXPECT_FALSE(session.seek_target());
 
     session.set_playing(false);
     session.apply(app::GoTo{60 * sim::kSecond});
-    for (int frame = 0; session.goal() && frame < 10'000; ++frame)
+    for (int frame = 0; session.seek_target() && frame < 10'000; ++frame)
         session.tick(0.01);
     EXPECT_EQ(session.now(), 60 * sim::kSecond);
 }
@@ -210,7 +210,7 @@ TEST(LongSeek, on_an_unsimulated_branch_runs_in_slices) {
     session.apply(app::GoTo{2000 * sim::kSecond});
     std::uint64_t known = session.history().event_count();
     int frames = 0;
-    for (; session.goal() && frames < 10'000; ++frames) {
+    for (; session.seek_target() && frames < 10'000; ++frames) {
         session.tick(0.01);
         EXPECT_LT(session.history().event_count() - known, 100'000U);
         known = session.history().event_count();

@@ -18,7 +18,7 @@ bool is_from_peer(const SentenceContext& context, const Values& values) {
 }
 
 // Returns whether the log contains all entries of the request.
-bool has_all(const raft::Log& log, const raft::AppendEntries& request) {
+bool has_all_entries(const raft::Log& log, const raft::AppendEntries& request) {
     Index index = request.prev_log_index;
     for (const raft::Entry& entry : request.entries.entries()) {
         if (term_at(log, ++index) != entry.term) return false;
@@ -36,10 +36,10 @@ bool appends(const SentenceContext& context, Index first, Index last) {
     return true;
 }
 
-bool leaves_out(const SentenceContext& context, Index first, Index last) {
+bool skips_entries(const SentenceContext& context, Index first, Index last) {
     const auto* request = context.received<raft::AppendEntries>();
     return request != nullptr && first <= last && last == request->prev_log_index + request->entries.size() &&
-           context.after().log.last_index() < last && !has_all(context.after().log, *request);
+           context.after().log.last_index() < last && !has_all_entries(context.after().log, *request);
 }
 
 // Checks Raft's promise for a committed entry: unless a rule is disabled, a majority's disks hold it.
@@ -50,12 +50,12 @@ bool is_committed(const SentenceContext& context, Index index) {
            raft::majority_of(context.world.node_count());
 }
 
-bool carries(const raft::Log& log, Index index, const raft::ClientRequest& request) {
+bool log_has_request(const raft::Log& log, Index index, const raft::ClientRequest& request) {
     return index <= log.last_index() && log.at(index).client == request.client &&
            log.at(index).request == request.request;
 }
 
-bool ignores(const SentenceContext& context, raft::Rule rule) {
+bool is_disabled(const SentenceContext& context, raft::Rule rule) {
     return context.world.config.options.disabled_rules.contains(rule);
 }
 
@@ -148,9 +148,9 @@ const TextChecks& event_checks() {
          }},
         {"event.sends_snapshot_part",
          [](const SentenceContext& context, const Values& values) {
-             const auto& sending = context.after().outgoing_snapshots; // it may be an earlier snapshot
-             const auto parts = std::ranges::find(sending, values.node("peer"), &raft::SnapshotTransfer::peer);
-             return parts != sending.end() && parts->snapshot.last_index() == values.number("index") &&
+             const auto& transfers = context.after().outgoing_snapshots; // it may be an earlier snapshot
+             const auto transfer = std::ranges::find(transfers, values.node("peer"), &raft::SnapshotTransfer::peer);
+             return transfer != transfers.end() && transfer->snapshot.last_index() == values.number("index") &&
                     context.after().next_index[values.node("peer")] <= values.number("index");
          }},
         {"event.receives_part",
@@ -184,7 +184,8 @@ const TextChecks& event_checks() {
          [](const SentenceContext& context, const Values& values) {
              return context.after().log.last_index() == values.number("index") &&
                     context.before.log.last_index() + 1 == values.number("index") &&
-                    carries(context.after().log, values.number("index"), *context.received<raft::ClientRequest>());
+                    log_has_request(context.after().log, values.number("index"),
+                                    *context.received<raft::ClientRequest>());
          }},
         {"event.recognises_retry",
          [](const SentenceContext& context, const Values&) {
@@ -193,7 +194,7 @@ const TextChecks& event_checks() {
              const raft::ClientSession* session = find_session(context.after().machine, request->client);
              bool known = session != nullptr && session->request == request->request;
              for (Index index = 1; index <= context.after().log.last_index(); ++index)
-                 known = known || carries(context.after().log, index, *request);
+                 known = known || log_has_request(context.after().log, index, *request);
              return known;
          }},
         {"event.recognises_old_request",
@@ -223,7 +224,7 @@ const TextChecks& event_checks() {
          [](const SentenceContext& context, const Values& values) {
              const auto* request = context.received<raft::AppendEntries>();
              return is_from_peer(context, values) && !request->entries.empty() &&
-                    has_all(context.before.log, *request) &&
+                    has_all_entries(context.before.log, *request) &&
                     request->prev_log_index + request->entries.size() == values.number("index");
          }},
         {"event.appends_entries",
@@ -237,12 +238,12 @@ const TextChecks& event_checks() {
          }},
         {"event.leaves_entries_out",
          [](const SentenceContext& context, const Values& values) {
-             return leaves_out(context, values.number("index"), values.number("index"));
+             return skips_entries(context, values.number("index"), values.number("index"));
          }},
         {"event.leaves_several_entries_out",
          [](const SentenceContext& context, const Values& values) {
              return values.number("first") < values.number("index") &&
-                    leaves_out(context, values.number("first"), values.number("index"));
+                    skips_entries(context, values.number("first"), values.number("index"));
          }},
         {"event.rejects_entries",
          [](const SentenceContext& context, const Values& values) {
@@ -349,47 +350,47 @@ const TextChecks& event_checks() {
          [](const SentenceContext& context, const Values&) { return !context.all_rules_enabled(); }},
         {"event.ignores_rule.step_down_on_higher_term",
          [](const SentenceContext& context, const Values&) {
-             return ignores(context, raft::Rule::StepDownOnHigherTerm) &&
+             return is_disabled(context, raft::Rule::StepDownOnHigherTerm) &&
                     context.message->term > context.after().current_term;
          }},
         {"event.ignores_rule.apply_what_is_committed",
          [](const SentenceContext& context, const Values&) {
-             return ignores(context, raft::Rule::ApplyWhatIsCommitted) &&
+             return is_disabled(context, raft::Rule::ApplyWhatIsCommitted) &&
                     context.after().commit_index > context.after().last_applied;
          }},
         {"event.ignores_rule.start_election_on_timeout",
          [](const SentenceContext& context, const Values&) {
-             return ignores(context, raft::Rule::StartElectionOnTimeout) && context.message == nullptr &&
+             return is_disabled(context, raft::Rule::StartElectionOnTimeout) && context.message == nullptr &&
                     context.after().role != Role::Leader && context.before.current_term == context.after().current_term;
          }},
         {"event.ignores_rule.heartbeat_when_due",
          [](const SentenceContext& context, const Values&) {
-             return ignores(context, raft::Rule::HeartbeatWhenDue) && context.message == nullptr &&
+             return is_disabled(context, raft::Rule::HeartbeatWhenDue) && context.message == nullptr &&
                     context.after().role == Role::Leader;
          }},
         {"event.ignores_rule.follow_leader_of_this_term",
          [](const SentenceContext& context, const Values&) {
-             return ignores(context, raft::Rule::FollowLeaderOfThisTerm) && context.after().role == Role::Candidate;
+             return is_disabled(context, raft::Rule::FollowLeaderOfThisTerm) && context.after().role == Role::Candidate;
          }},
         {"event.ignores_rule.remove_conflicts",
          [](const SentenceContext& context, const Values&) {
-             return ignores(context, raft::Rule::RemoveConflicts) &&
-                    !has_all(context.after().log, *context.received<raft::AppendEntries>());
+             return is_disabled(context, raft::Rule::RemoveConflicts) &&
+                    !has_all_entries(context.after().log, *context.received<raft::AppendEntries>());
          }},
         {"event.ignores_rule.commit_what_leader_committed",
          [](const SentenceContext& context, const Values&) {
-             return ignores(context, raft::Rule::CommitWhatLeaderCommitted) &&
+             return is_disabled(context, raft::Rule::CommitWhatLeaderCommitted) &&
                     context.received<raft::AppendEntries>()->leader_commit > context.after().commit_index;
          }},
         {"event.ignores_rule.match_what_is_acknowledged",
          [](const SentenceContext& context, const Values&) {
-             return ignores(context, raft::Rule::MatchWhatIsAcknowledged) &&
+             return is_disabled(context, raft::Rule::MatchWhatIsAcknowledged) &&
                     context.received<raft::AppendEntriesReply>()->match_index >
                         context.after().match_index[context.message->from];
          }},
         {"event.ignores_rule.back_up_on_mismatch",
          [](const SentenceContext& context, const Values&) {
-             return ignores(context, raft::Rule::BackUpOnMismatch) &&
+             return is_disabled(context, raft::Rule::BackUpOnMismatch) &&
                     !context.received<raft::AppendEntriesReply>()->success;
          }},
     };

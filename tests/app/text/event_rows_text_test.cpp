@@ -13,9 +13,10 @@ using testing::Not;
 
 // All lines of all rows of a run of three nodes in which A leads at first.
 std::vector<std::string> lines_of_rows(const std::string& keys, const std::string& inputs) {
-    const auto read = file::read_scenario(R"({"raftarium": 9, "nodes": 3, )" + keys +
-                                          R"(, "inputs": [{"at": 10, "do": "timeout", "node": "A"}, )" + inputs + "]}");
-    const auto& scenario = std::get<file::Scenario>(read);
+    const auto parsed =
+        file::read_scenario(R"({"raftarium": 9, "nodes": 3, )" + keys +
+                            R"(, "inputs": [{"at": 10, "do": "timeout", "node": "A"}, )" + inputs + "]}");
+    const auto& scenario = std::get<file::Scenario>(parsed);
     constexpr sim::Time kEnd = 2 * sim::kSecond;
     history::Run run(scenario.config, scenario.inputs);
     run.at(kEnd);
@@ -26,7 +27,7 @@ std::vector<std::string> lines_of_rows(const std::string& keys, const std::strin
         if (row.count == 0) continue;
         const app::MomentText text = app::text_of_moment(history, row.from, false, catalog);
         if (row.count > 1) {
-            lines.push_back(app::sentence_of_group(history.highlights(), row, text, catalog).title);
+            lines.push_back(app::sentence_of_grouped_row(history.highlights(), row, text, catalog).title);
             continue;
         }
         for (const app::Sentence& sentence : text.sentences)
@@ -44,7 +45,7 @@ TEST(EventRows, show_that_an_isolated_leader_steps_down_and_then_only_asks_for_p
     EXPECT_THAT(lines, Not(Contains(HasSubstr("RequestVote"))));
 }
 
-TEST(EventRows, mention_a_forgotten_change_only_if_it_was_not_appended) {
+TEST(EventRows, mention_an_abandoned_membership_change_only_if_it_was_not_appended) {
     const std::string change =
         R"({"at": 200, "do": "members", "members": "ABC"}, {"at": 900, "do": "timeout", "node": "B"})";
     EXPECT_THAT(lines_of_rows(R"("members": "AB")", R"({"at": 100, "do": "kill", "node": "C"}, )" + change),
@@ -65,7 +66,7 @@ TEST(EventRows, show_that_a_removed_leader_steps_down_when_it_commits) {
     history::Run run(sim::Config{}, {{0, sim::FireTimer{0}},
                                      {100 * sim::kMillisecond, sim::ChangeMembers{raft::NodeSet{1, 2, 3, 4}}}});
     run.at(sim::kSecond);
-    const sim::Time at = run.history(0).roles().last(0, sim::kSecond)->at;
+    const sim::Time at = run.history(0).roles().last_change(0, sim::kSecond)->at;
     const auto text = app::text_of_moment(run.history(0), at, false, app_tests::languages().get("en").catalog);
     EXPECT_THAT(text.sentences, Contains(testing::Field(&app::Sentence::title, "A becomes a follower")));
 }

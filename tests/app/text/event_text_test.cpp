@@ -54,15 +54,15 @@ class SentenceChecker {
         }
         for (const sim::Server& server : world.servers)
             before_[server.node.id] = server.node;
-        newest_ = {event.node, event.cause};
+        last_node_and_cause_ = {event.node, event.cause};
     }
 
-    std::set<std::string> seen;
+    std::set<std::string> seen_keys;
 
   private:
     void check_node_event(const sim::World& world, const sim::TraceEvent& event, const app::Sentence& sentence) {
         // All events of a step are emitted after the step.
-        if (newest_ != std::pair(event.node, event.cause)) step_before_[event.node] = before_[event.node];
+        if (last_node_and_cause_ != std::pair(event.node, event.cause)) step_before_[event.node] = before_[event.node];
         const auto message = delivered_.find(event.cause);
         const SentenceContext context{.world = world,
                                       .node = event.node,
@@ -80,7 +80,7 @@ class SentenceChecker {
             const auto text_check = checks.find(key);
             const auto values = text_check == checks.end() ? std::nullopt : parse_sentence(pattern, text);
             if (!values) continue;
-            seen.insert(key);
+            seen_keys.insert(key);
             if (text_check->second(context, *values)) return;
             parsed = true;
         }
@@ -93,14 +93,14 @@ class SentenceChecker {
         const auto strip = [&](std::string_view key, std::string_view suffix) {
             if (!text.ends_with(suffix)) return false;
             text.resize(text.size() - suffix.size());
-            seen.insert(std::string(key));
+            seen_keys.insert(std::string(key));
             return true;
         };
         for (const std::string_view key : {"why.not_on_disk", "why.not_sent"}) {
             const bool has_suffix = strip(key, english().get(key));
-            EXPECT_TRUE(!has_suffix || waits(context)) << text;
+            EXPECT_TRUE(!has_suffix || has_pending_write(context)) << text;
         }
-        for (std::size_t rule = 0; rule < raft::kRuleCount; ++rule) {
+        for (std::size_t rule = 0; rule < raft::kFigure2RuleCount; ++rule) {
             const auto id = static_cast<raft::Rule>(rule);
             const raft::RuleSet set{id};
             const bool has_suffix = strip("why.ignored", app::ignored_text(set, english()));
@@ -109,7 +109,7 @@ class SentenceChecker {
         return text;
     }
 
-    static bool waits(const SentenceContext& context) {
+    static bool has_pending_write(const SentenceContext& context) {
         return std::ranges::any_of(context.world.writes,
                                    [&](const sim::DiskWrite& write) { return write.node == context.node; });
     }
@@ -120,7 +120,7 @@ class SentenceChecker {
         const raft::Disk& disk = world.servers[event.node].disk;
         const auto mentions = [&](const std::string& part) {
             const bool found = sentence.detail.find(part) != std::string::npos;
-            if (found) seen.insert("undone");
+            if (found) seen_keys.insert("undone");
             return found;
         };
         EXPECT_EQ(mentions("term " + std::to_string(before.current_term)), before.current_term != disk.current_term)
@@ -140,7 +140,7 @@ class SentenceChecker {
     const Texts refusals_ = texts_of("refusal.");
     std::vector<raft::Node> before_;      // Each node as of the newest event.
     std::vector<raft::Node> step_before_; // Each node before its newest step.
-    std::pair<raft::NodeId, std::uint64_t> newest_;
+    std::pair<raft::NodeId, std::uint64_t> last_node_and_cause_;
     std::map<std::uint64_t, raft::Message> delivered_; // by the number of the event
 };
 
@@ -151,7 +151,7 @@ sim::testing::RandomScenario scenario_for(std::uint64_t seed) {
     sim::Random random(seed * 31 + 7);
     if (seed % 3 != 0)
         scenario.config.options.disabled_rules.insert(
-            static_cast<raft::Rule>(seed / 3 * 2 % raft::kRuleCount + seed % 3 - 1));
+            static_cast<raft::Rule>(seed / 3 * 2 % raft::kFigure2RuleCount + seed % 3 - 1));
     if (random.chance(50)) scenario.config.timing.disk = random.between(1, 30) * sim::kMillisecond;
     if (seed % 5 == 0) scenario.config.options.extensions.insert(raft::Rule::SendWhileWriting);
     for (int i = 0; i < 6; ++i) {
@@ -200,7 +200,7 @@ TEST(EventText, is_true_in_random_runs) {
         sim::Cursor cursor(scenario.config);
         SentenceChecker checker(cursor.world());
         cursor.play(sim::InputSequence(scenario.inputs), sim::testing::kScenarioLength, checker);
-        seen.merge(checker.seen);
+        seen.merge(checker.seen_keys);
         if (HasFailure()) ADD_FAILURE() << "seed " << seed;
     }
     for (const TextChecks* checks : {&event_checks(), &reason_checks()}) {

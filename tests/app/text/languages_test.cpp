@@ -30,7 +30,7 @@ std::set<std::string> placeholders_in(const std::string& text) {
     return placeholders;
 }
 
-std::string read(const std::filesystem::path& path) {
+std::string read_source_file(const std::filesystem::path& path) {
     std::ifstream file(path);
     return {std::istreambuf_iterator<char>(file), {}};
 }
@@ -45,7 +45,7 @@ std::set<std::string> keys_in_sources(const render::Catalog& catalog) {
     for (const char* folder : {"app", "render"}) {
         for (const auto& entry : std::filesystem::recursive_directory_iterator(tests::source_folder() / folder)) {
             if (entry.path().extension() != ".cpp" && entry.path().extension() != ".h") continue;
-            const std::string text = read(entry.path());
+            const std::string text = read_source_file(entry.path());
             for (std::sregex_iterator it(text.begin(), text.end(), literal), end; it != end; ++it) {
                 const bool file_name = (*it)[2] == "json" || (*it)[2] == "h" || (*it)[2] == "png";
                 if (prefixes.contains((*it)[1]) && !file_name) keys.insert((*it)[1].str() + "." + (*it)[2].str());
@@ -110,7 +110,7 @@ TEST(Catalog, every_event_judgement_and_property_has_a_sentence) {
         const std::string key = app::event_key(static_cast<raft::NodeEventKind>(kind));
         EXPECT_TRUE(english.contains(key)) << key;
     }
-    for (const raft::RuleInfo& rule : raft::kRules) {
+    for (const raft::RuleInfo& rule : raft::kFigure2Rules) {
         for (const bool held : {true, false}) {
             EXPECT_TRUE(english.contains(app::judgement_key(rule.rule, held))) << rule.id;
             EXPECT_TRUE(english.contains(app::rule_key(rule.rule))) << rule.id;
@@ -151,7 +151,7 @@ TEST(Catalog, the_error_for_a_broken_file_names_the_key) {
     EXPECT_NE(std::get<std::string>(languages).find("app.product"), std::string::npos);
 }
 
-TEST(Languages, one_more_file_is_one_more_language) {
+TEST(Languages, adding_a_file_adds_a_language) {
     app_tests::TempFolder folder;
     std::filesystem::copy(app_tests::assets() / "i18n", folder.path() / "i18n");
     std::ofstream(folder.path() / "i18n" / "de.json")
@@ -161,8 +161,8 @@ TEST(Languages, one_more_file_is_one_more_language) {
     const auto& languages = std::get<app::Languages>(loaded);
     EXPECT_EQ(languages.codes(), "en or de or zh");
     EXPECT_EQ(languages.abbreviations(), "EN / DE / 中");
-    EXPECT_EQ(languages.after("en").code, "de");
-    EXPECT_EQ(languages.after("zh").code, "en");
+    EXPECT_EQ(languages.next_after("en").code, "de");
+    EXPECT_EQ(languages.next_after("zh").code, "en");
     EXPECT_EQ(languages.get("de").catalog.get("app.yes"), "Ja");
     EXPECT_EQ(languages.get("de").catalog.get("app.no"), languages.get("en").catalog.get("app.no"))
         << "missing texts fall back to English";
@@ -192,7 +192,7 @@ TEST(Assets, are_looked_up_in_the_environment_variable_first) {
     EXPECT_EQ(app::find_assets("", program), folder.path() / "share" / "raftarium");
 }
 
-TEST(Catalog, an_input_that_ends_a_fault_says_so) {
+TEST(Catalog, input_that_ends_a_fault_has_its_own_text) {
     const render::Catalog& catalog = catalog_of("en");
     EXPECT_EQ(app::input_text(sim::Loss{0, {}, {}}, 5, catalog), "No more messages are lost by chance (everywhere)");
     EXPECT_EQ(app::input_text(sim::Duplicate{0}, 5, catalog), "Messages between nodes are no longer duplicated");

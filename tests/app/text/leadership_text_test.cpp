@@ -10,36 +10,36 @@ namespace {
 constexpr sim::Time kMs = sim::kMillisecond;
 
 std::vector<std::string> headings(const std::string& inputs, sim::Time now, const std::string& extra_keys = "") {
-    const auto read = file::read_scenario(R"({"raftarium": 9, )" + extra_keys + R"("inputs": [)" + inputs + "]}");
-    app::Session session(std::get<file::Scenario>(read));
+    const auto parsed = file::read_scenario(R"({"raftarium": 9, )" + extra_keys + R"("inputs": [)" + inputs + "]}");
+    app::Session session(std::get<file::Scenario>(parsed));
     app_tests::seek_to(session, now);
     const history::Highlights& highlights = session.history().highlights();
     std::vector<std::string> all;
-    for (std::size_t i = 0; i <= highlights.periods().at(now); ++i)
+    for (std::size_t i = 0; i <= highlights.periods().index_at(now); ++i)
         all.push_back(app::leadership_text(highlights, i, now, 5, app_tests::languages().get("en").catalog));
     return all;
 }
 
-constexpr const char* kWinsAfterAll = R"({"at": 0, "do": "pause", "node": "C"}, {"at": 0, "do": "pause", "node": "D"},
+constexpr const char* kLateWinInputs = R"({"at": 0, "do": "pause", "node": "C"}, {"at": 0, "do": "pause", "node": "D"},
     {"at": 0, "do": "pause", "node": "E"}, {"at": 100, "do": "timeout", "node": "A"},
     {"at": 121, "do": "resume", "node": "C"}, {"at": 121, "do": "resume", "node": "D"},
     {"at": 121, "do": "resume", "node": "E"}, {"at": 500, "do": "kill", "node": "A"})";
 
-TEST(Heading, of_an_election_that_began_without_a_majority_and_was_won) {
-    const auto titles = headings(kWinsAfterAll, 560 * kMs);
+TEST(Heading, shows_the_win_of_an_election_that_began_without_a_majority) {
+    const auto titles = headings(kLateWinInputs, 560 * kMs);
     EXPECT_TRUE(std::ranges::count(titles, "Election of term 1: A wins with 3 votes") == 1)
         << testing::PrintToString(titles);
     EXPECT_EQ(titles.back(), "No leader for 0.1 s");
 }
 
 TEST(Heading, does_not_call_an_election_lost_while_votes_are_in_flight) {
-    constexpr const char* kCutMeanwhile =
+    constexpr const char* kCutDuringElection =
         R"({"at": 100, "do": "timeout", "node": "A"}, {"at": 110, "do": "isolate", "node": "E"})";
-    EXPECT_EQ(headings(kCutMeanwhile, 118 * kMs)[1], "Election of term 1");
-    EXPECT_EQ(headings(kCutMeanwhile, 300 * kMs)[1], "Election of term 1: A wins with 3 votes");
+    EXPECT_EQ(headings(kCutDuringElection, 118 * kMs)[1], "Election of term 1");
+    EXPECT_EQ(headings(kCutDuringElection, 300 * kMs)[1], "Election of term 1: A wins with 3 votes");
 }
 
-TEST(Heading, counts_from_when_the_last_leader_was_gone) {
+TEST(Heading, counts_leaderless_time_from_the_loss_of_the_last_leader) {
     const auto titles = headings(R"({"at": 100, "do": "timeout", "node": "A"},
         {"at": 160, "do": "cut", "from": "A", "to": "E", "both": false},
         {"at": 200, "do": "request", "client": 1, "to": "A", "op": "SET 5"},
@@ -89,7 +89,7 @@ TEST(Heading, does_not_say_no_leader_yet_if_logs_have_entries) {
               std::string::npos);
 }
 
-TEST(Heading, of_an_election_ends_when_no_candidate_is_left) {
+TEST(Heading, election_ends_when_no_candidate_is_left) {
     const auto titles = headings(R"({"at": 100, "do": "timeout", "node": "A"},
         {"at": 300, "do": "request", "client": 1, "to": "A", "op": "SET 5"},
         {"at": 500, "do": "members", "members": "AB"}, {"at": 560, "do": "kill", "node": "A"})",

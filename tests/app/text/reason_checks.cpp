@@ -27,7 +27,7 @@ std::optional<std::pair<Index, Term>> parse_log_end(const std::string& text) {
 
 // Returns whether the candidate's log is at least as up to date, or nullopt if the sentence misstates the end of either
 // log.
-std::optional<bool> compare_logs(const SentenceContext& context, const Values& values) {
+std::optional<bool> is_candidate_log_up_to_date(const SentenceContext& context, const Values& values) {
     const auto* request = context.received<raft::RequestVote>();
     const auto candidate_end = parse_log_end(values.text("candidate_end"));
     const auto voter_end = parse_log_end(values.text("own_end"));
@@ -50,8 +50,8 @@ bool begins_at_the_start(const SentenceContext& context, const Values&) {
     return request != nullptr && request->prev_log_index == 0;
 }
 
-// Checks that the leader counts exactly `count` replicas of the entry. With all rules enabled, an acknowledged entry of
-// the leader's term must also still be on the disks of those that are in that term.
+// Checks that the leader counts exactly `count` replicas of the entry. With all rules enabled, an entry of the leader's
+// term must also still be on the disk of each counted node that is in that term.
 bool stored_by(const SentenceContext& context, std::uint64_t count, Index index) {
     const raft::Node& leader = context.after();
     std::uint64_t known = 0;
@@ -94,7 +94,7 @@ bool matches_request(const SentenceContext& context, const Values& values) {
            request->request == values.number("request");
 }
 
-bool carried_in(const raft::Log& log, Index index, const Values& values) {
+bool log_has_request(const raft::Log& log, Index index, const Values& values) {
     return index <= log.last_index() && log.at(index).client == values.number("client") &&
            log.at(index).request == values.number("request");
 }
@@ -160,10 +160,10 @@ void add_votes(TextChecks& checks) {
                context.before.voted_for == values.node("voted_for") && values.node("voted_for") < raft::kMaxNodes;
     };
     checks["why.vote_only_if_up_to_date.held"] = [](const SentenceContext& context, const Values& values) {
-        return compare_logs(context, values) == true;
+        return is_candidate_log_up_to_date(context, values) == true;
     };
     checks["why.vote_only_if_up_to_date.failed"] = [](const SentenceContext& context, const Values& values) {
-        return compare_logs(context, values) == false;
+        return is_candidate_log_up_to_date(context, values) == false;
     };
     const TextCheck stale_term = [](const SentenceContext& context, const Values& values) {
         return matches_message_term(context, values) && values.number("term") < values.number("current_term") &&
@@ -174,7 +174,7 @@ void add_votes(TextChecks& checks) {
     checks["why.install_only_from_current_term.failed"] = stale_term;
 }
 
-bool has_last_covered(const SentenceContext& context, const Values& values) {
+bool has_last_snapshot_entry(const SentenceContext& context, const Values& values) {
     return term_at(context.before.log, values.number("snapshot_index")) == values.number("entry_term");
 }
 
@@ -201,9 +201,9 @@ void add_snapshots(TextChecks& checks) {
         return context.after().incoming_snapshot.next_part == values.number("parts_stored") + 1 &&
                values.number("parts_stored") < values.number("parts");
     };
-    checks["why.keep_log_behind_snapshot.held"] = has_last_covered;
+    checks["why.keep_log_behind_snapshot.held"] = has_last_snapshot_entry;
     checks["why.keep_log_behind_snapshot.failed"] = [](const SentenceContext& context, const Values& values) {
-        return !has_last_covered(context, values);
+        return !has_last_snapshot_entry(context, values);
     };
 }
 
@@ -300,7 +300,8 @@ void add_clients(TextChecks& checks) {
         const raft::ClientSession* session = session_of(context.before, values);
         const raft::Log& log = context.before.log;
         for (Index index = 1; index <= log.last_index(); ++index) {
-            if (log.term_at(index) == values.number("current_term") && carried_in(log, index, values)) return false;
+            if (log.term_at(index) == values.number("current_term") && log_has_request(log, index, values))
+                return false;
         }
         return matches_request(context, values) && (session == nullptr || session->request < values.number("request"));
     };
@@ -314,7 +315,8 @@ void add_clients(TextChecks& checks) {
                session->request == values.number("applied_request") && session->request > values.number("request");
     };
     checks["why.append_request_once.failed.waiting"] = [](const SentenceContext& context, const Values& values) {
-        return matches_request(context, values) && carried_in(context.before.log, values.number("index"), values) &&
+        return matches_request(context, values) &&
+               log_has_request(context.before.log, values.number("index"), values) &&
                context.before.log.term_at(values.number("index")) == values.number("current_term");
     };
 }

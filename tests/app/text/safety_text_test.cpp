@@ -106,7 +106,7 @@ bool matches_election(const Observed& observed, const Values& values) {
            values.number("term") == observed.election->term;
 }
 
-bool all_the_same_until(const sim::World& world, const std::vector<raft::NodeId>& nodes, Index index) {
+bool logs_match_up_to(const sim::World& world, const std::vector<raft::NodeId>& nodes, Index index) {
     for (const raft::NodeId node : nodes) {
         const raft::Log& log = sim::log_of(world.servers[node]);
         const raft::Log& first = sim::log_of(world.servers[nodes.front()]);
@@ -132,7 +132,7 @@ bool is_applied(const Observed& observed, const Values& values) {
 bool is_shared(const Observed& observed, const Values& values) {
     const auto holders = nodes_in(values.text("holders"));
     const Index index = values.number("index");
-    return holders.size() >= 2 && all_the_same_until(observed.world, holders, index) &&
+    return holders.size() >= 2 && logs_match_up_to(observed.world, holders, index) &&
            sim::log_of(observed.world.servers[holders.front()]).term_at(index) == values.number("term");
 }
 
@@ -200,13 +200,13 @@ const std::map<std::string, TextCheck>& checks() {
         {"safety.see.nothing_shared",
          [](const Observed& observed, const Values&) {
              int with_entries = 0;
-             std::set<raft::Term> first;
+             std::set<raft::Term> first_entry_terms;
              for (const sim::Server& server : observed.world.servers) {
                  if (sim::log_of(server).last_index() == 0) continue;
                  ++with_entries;
-                 first.insert(sim::log_of(server).term_at(1));
+                 first_entry_terms.insert(sim::log_of(server).term_at(1));
              }
-             return static_cast<int>(first.size()) == with_entries;
+             return static_cast<int>(first_entry_terms.size()) == with_entries;
          }},
         {"safety.see.shared", is_shared},
         {"safety.see.shared_compacted", is_shared},
@@ -253,14 +253,15 @@ const std::map<std::string, TextCheck>& checks() {
 // Removes the reason, or the list of disabled rules, from the text, and checks that it was appropriate.
 std::string without_reason(std::string text, Property property, const sim::World& world) {
     const std::string because(english().get("safety." + std::string(check::id_of(property)) + ".because"));
-    const raft::RuleSet guards(why::guards_of(property, world).bits() & world.config.options.disabled_rules.bits());
+    const raft::RuleSet disabled_guards(why::guards_of(property, world).bits() &
+                                        world.config.options.disabled_rules.bits());
     if (text.ends_with(because)) {
-        EXPECT_TRUE(guards.empty()) << text;
+        EXPECT_TRUE(disabled_guards.empty()) << text;
         text.resize(text.size() - because.size());
     }
     const std::string_view unguarded = english().get("safety.unguarded");
     const std::size_t at = text.find(unguarded.substr(0, unguarded.find('{')));
-    EXPECT_EQ(at == std::string::npos, guards.empty() || world.node_count() == 1) << text;
+    EXPECT_EQ(at == std::string::npos, disabled_guards.empty() || world.node_count() == 1) << text;
     if (at != std::string::npos) text.resize(at);
     while (text.ends_with(' '))
         text.pop_back();
@@ -286,7 +287,7 @@ TEST(WhyItHolds, is_true_in_random_runs) {
         sim::testing::RandomScenario scenario = sim::testing::random_scenario(seed);
         if (seed % 4 == 1) scenario = sim::testing::with_snapshots(scenario, seed);
         if (seed % 3 == 0)
-            scenario.config.options.disabled_rules.insert(static_cast<raft::Rule>(seed / 3 % raft::kRuleCount));
+            scenario.config.options.disabled_rules.insert(static_cast<raft::Rule>(seed / 3 % raft::kFigure2RuleCount));
         for (sim::Time at = 400'000; at < sim::testing::kScenarioLength; at += 300'000)
             scenario.inputs.push_back({at, sim::Request{9, std::nullopt, {raft::Op::Add, 1}}});
         std::ranges::stable_sort(scenario.inputs, {}, &sim::TimedInput::at);

@@ -46,20 +46,20 @@ inline bool may_have_spaces(std::string_view placeholder) {
     return false;
 }
 
-// Returns the values with which the pattern `text` produces `sentence`, or nullopt if it cannot.
-inline std::optional<Values> parse_sentence(std::string_view text, std::string_view sentence) {
+// Returns the values with which `pattern` produces `sentence`, or nullopt if it cannot.
+inline std::optional<Values> parse_sentence(std::string_view pattern, std::string_view sentence) {
     Values values;
     while (true) {
-        const std::size_t open = text.find('{');
-        const std::string_view plain = text.substr(0, open);
-        if (!sentence.starts_with(plain)) return std::nullopt;
-        sentence.remove_prefix(plain.size());
+        const std::size_t open = pattern.find('{');
+        const std::string_view literal = pattern.substr(0, open);
+        if (!sentence.starts_with(literal)) return std::nullopt;
+        sentence.remove_prefix(literal.size());
         if (open == std::string_view::npos) return sentence.empty() ? std::optional(values) : std::nullopt;
-        const std::size_t close = text.find('}', open);
-        const std::string_view placeholder = text.substr(open + 1, close - open - 1);
-        text.remove_prefix(close + 1);
-        const std::string_view next = text.substr(0, text.find('{'));
-        const std::size_t end = next.empty() && text.empty() ? sentence.size() : sentence.find(next);
+        const std::size_t close = pattern.find('}', open);
+        const std::string_view placeholder = pattern.substr(open + 1, close - open - 1);
+        pattern.remove_prefix(close + 1);
+        const std::string_view next = pattern.substr(0, pattern.find('{'));
+        const std::size_t end = next.empty() && pattern.empty() ? sentence.size() : sentence.find(next);
         if (end == std::string_view::npos || end == 0) return std::nullopt;
         const std::string value(sentence.substr(0, end));
         if (!may_have_spaces(placeholder) && value.find(' ') != std::string::npos) return std::nullopt;
@@ -104,7 +104,7 @@ inline bool answers_an_earlier_election(const SentenceContext& context) {
     return reply != nullptr && !reply->vote_granted && reply->refused_by == raft::Rule::VoteOnlyInCurrentTerm;
 }
 
-inline bool has_unwritten(const SentenceContext& context) {
+inline bool has_unsaved_state(const SentenceContext& context) {
     return !raft::is_on_disk(context.after(), context.disk());
 }
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "app/commands/cluster_commands.h"
-#include "render/timeline_layout.h"
+#include "render/timeline_scene.h"
 #include "tests/app/interface.h"
 
 namespace {
@@ -19,7 +19,7 @@ std::vector<app::Sentence> sentences(Interface& ui) {
     return all;
 }
 
-int count(Interface& ui, const std::string& title) {
+int count_titles(Interface& ui, const std::string& title) {
     return static_cast<int>(std::ranges::count(sentences(ui), title, &app::Sentence::title));
 }
 
@@ -38,8 +38,8 @@ TEST(InputGroups, are_one_expandable_row) {
     ui.pause_at(700 * kMs);
     ui.key(ImGuiKey_I);
     ui.run_frames();
-    EXPECT_EQ(count(ui, "A rejoins"), 1);
-    EXPECT_EQ(count(ui, "Link mended: A – B"), 0);
+    EXPECT_EQ(count_titles(ui, "A rejoins"), 1);
+    EXPECT_EQ(count_titles(ui, "Link mended: A – B"), 0);
     EXPECT_EQ(last_input_group(ui).parts.size(), 4U);
     EXPECT_FALSE(ui.view_state().expanded.contains(last_input_group(ui).number));
     ui.click("parts");
@@ -71,7 +71,7 @@ TEST(InputGroups, survive_reopening_and_are_undone_one_at_a_time) {
 
     Interface other({.scenario = saved});
     other.pause_at(750 * kMs);
-    EXPECT_EQ(count(other, "A rejoins"), 1);
+    EXPECT_EQ(count_titles(other, "A rejoins"), 1);
 }
 
 TEST(InputGroups, keep_the_event_list_in_order) {
@@ -81,7 +81,7 @@ TEST(InputGroups, keep_the_event_list_in_order) {
     ui.run_frames();
     ui.program().apply(app::ApplyInputs{{sim::Kill{0}, sim::Kill{1}, sim::Kill{2}}});
     ui.run_frames();
-    EXPECT_EQ(count(ui, "A, B and C are killed"), 1);
+    EXPECT_EQ(count_titles(ui, "A, B and C are killed"), 1);
     const auto events = sentences(ui);
     EXPECT_TRUE(std::ranges::is_sorted(events, {}, &app::Sentence::number));
 }

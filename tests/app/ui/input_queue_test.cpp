@@ -67,7 +67,7 @@ TEST(SlowFrames, all_keys_of_a_burst_are_handled_before_the_window_waits) {
         ui.queue(ImGuiKey_RightArrow);
     ui.run_frames(1);
     EXPECT_FALSE(ui.program().has_pending_input());
-    EXPECT_EQ(ui.session().now(), times.back()) << "as often as it was pressed";
+    EXPECT_EQ(ui.session().now(), times.back()) << "one step for each key press";
     for (int i = 0; i < 10; ++i)
         ui.queue(ImGuiKey_LeftArrow);
     ui.run_frames(1);
@@ -99,7 +99,7 @@ TEST(SlowFrames, path_typed_right_after_its_shortcut_goes_into_the_field) {
     EXPECT_EQ(ui.view_state().dialog, app::Dialog::None);
     EXPECT_EQ(ui.session().now(), 300 * kMs);
     EXPECT_TRUE(app_tests::inputs_of(ui.session()).empty()) << "no letter of the path became a command";
-    EXPECT_TRUE(ui.program().settings().dark) << "the key after the path did";
+    EXPECT_TRUE(ui.program().settings().dark) << "the key after the path became a command";
     EXPECT_EQ(ui.program().settings().language, "en");
 }
 

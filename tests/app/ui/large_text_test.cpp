@@ -30,7 +30,7 @@ void expect_large(const render::Scene& stage, float height) {
     for (const render::Shape& shape : stage.shapes) {
         const auto* text = std::get_if<render::Text>(&shape);
         if (text == nullptr) continue;
-        const float min_fraction = is_remark(*text) ? render::kMinSmallText : render::kMinNormalText;
+        const float min_fraction = is_remark(*text) ? render::kMinSmallTextFraction : render::kMinNormalTextFraction;
         EXPECT_GE(text->size, min_fraction * height) << '"' << text->text << '"';
     }
 }
@@ -44,9 +44,9 @@ void finish_step(Interface& ui) {
 class PresentedLesson : public testing::TestWithParam<std::string> {};
 
 TEST_P(PresentedLesson, has_large_text_and_shows_what_it_highlights) {
-    int turn = 0;
+    int count = 0;
     for (const ImVec2 size : kSizes) {
-        const char* language = ++turn % 2 == 0 ? "en" : "zh";
+        const char* language = ++count % 2 == 0 ? "en" : "zh";
         Interface ui({.scenario = {},
                       .settings = {.language = language, .presenting = true, .reduced_motion = true},
                       .size = size,
@@ -56,13 +56,13 @@ TEST_P(PresentedLesson, has_large_text_and_shows_what_it_highlights) {
             ui.program().apply(app::GoToStep{step});
             ui.run_frames(2);
             finish_step(ui);
-            EXPECT_GE(base_font_size(), fonts::imgui_size(render::kMinNormalText * size.y) - 0.5F);
+            EXPECT_GE(base_font_size(), fonts::imgui_size(render::kMinNormalTextFraction * size.y) - 0.5F);
             expect_large(ui.program().memory().stage, size.y);
             const app::LessonFocus focus = app::focus_of(lesson, step, ui.world());
             EXPECT_TRUE(!focus.points_at(app::Panel::Timeline) || app_tests::window_of("###timeline") != nullptr);
             EXPECT_TRUE(!focus.points_at(app::Panel::Events) || app_tests::window_of("###events") != nullptr);
             EXPECT_TRUE(!focus.points_at(app::Panel::Inspector) || app_tests::window_of("###node") != nullptr);
-            EXPECT_GE(ui.program().memory().stage.halos.size(), focus.pointed.empty() ? 0U : 1U);
+            EXPECT_GE(ui.program().memory().stage.halos.size(), focus.pointed_spots.empty() ? 0U : 1U);
             ASSERT_FALSE(HasFailure()) << lesson.step(step).id << ", " << size.x << ", " << language;
         }
     }
@@ -146,8 +146,8 @@ TEST(LargeText, enlarges_text_and_keeps_nodes_large) {
                 // space for it.
                 EXPECT_TRUE(current.node_radius >= (percent < 200 ? 0.9F : 0.7F) * first.node_radius &&
                             current.text_size >= before.text_size)
-                    << percent << " %, " << lesson << ", " << size.x << ": circles " << before.node_radius << " → "
-                    << current.node_radius << ", letters " << before.text_size << " → " << current.text_size;
+                    << percent << " %, " << lesson << ", " << size.x << ": node radius" << before.node_radius << " → "
+                    << current.node_radius << ", text size" << before.text_size << " → " << current.text_size;
                 if (first.node_radius == 0) first = current;
                 before = current;
             }

@@ -32,7 +32,7 @@ std::string why_it_holds(check::Property property, const app::Session& session) 
 TEST(Members, learner_can_be_removed) {
     const app::Session session = session_at(500, R"({"at": 300, "do": "isolate", "node": "D"},
         {"at": 310, "do": "members", "members": "ABCD"})");
-    EXPECT_TRUE(app::would_leave(session.world(), {3}));
+    EXPECT_TRUE(app::includes_target_member(session.world(), {3}));
     EXPECT_EQ(app::join_or_leave(session.world(), {3}), (app::Inputs{sim::ChangeMembers{{0, 1, 2}}}));
 }
 

@@ -28,7 +28,7 @@ std::string describe(ImVec2 size) {
     return std::to_string(static_cast<int>(size.x)) + " × " + std::to_string(static_cast<int>(size.y));
 }
 
-bool is_fully_visible(Interface& ui, std::string_view id, const ImRect& within) {
+bool is_tappable_within(Interface& ui, std::string_view id, const ImRect& within) {
     const auto rect = ui.rect_of(id);
     return rect && rect->height > kTouchSize - 1 && rect->y >= within.Min.y && rect->bottom() <= within.Max.y + 1;
 }
@@ -47,7 +47,7 @@ TEST(Phone, shows_dialog_buttons_without_scrolling) {
                     window = window != nullptr ? window : app_tests::window_of(name);
                 ASSERT_NE(window, nullptr);
                 for (const char* button : {"accept", "cancel"})
-                    EXPECT_TRUE(is_fully_visible(ui, button, window->Rect()))
+                    EXPECT_TRUE(is_tappable_within(ui, button, window->Rect()))
                         << button << " of dialog " << static_cast<int>(dialog) << ", " << describe(size) << language;
             }
         }
@@ -61,7 +61,7 @@ TEST(Phone, keeps_the_active_field_above_the_keyboard) {
     EXPECT_GT(ui.rect_of("heartbeat").value().bottom(), 390) << "otherwise the field would be visible anyway";
     ui.click("heartbeat");
     ui.resize({393, 390});
-    EXPECT_TRUE(is_fully_visible(ui, "heartbeat", app_tests::window_of("###body")->Rect()));
+    EXPECT_TRUE(is_tappable_within(ui, "heartbeat", app_tests::window_of("###body")->Rect()));
 }
 
 TEST(Phone, notices_do_not_cover_nodes) {
@@ -111,14 +111,14 @@ TEST(Phone, shows_an_unmet_condition_without_scrolling) {
             const auto unmet = std::ranges::find_if(
                 conditions, [](const app::ConditionText& condition) { return condition.status != why::Status::Met; });
             ASSERT_NE(unmet, conditions.end());
-            EXPECT_TRUE(is_fully_visible(ui, "condition_" + std::to_string(unmet - conditions.begin() + 1),
-                                         app_tests::window_of("###panel")->Rect()))
+            EXPECT_TRUE(is_tappable_within(ui, "condition_" + std::to_string(unmet - conditions.begin() + 1),
+                                           app_tests::window_of("###panel")->Rect()))
                 << describe(size) << ", claim " << claim.index() << ", condition " << unmet - conditions.begin() + 1;
         }
     }
 }
 
-TEST(Phone, offers_a_cluster_at_the_first_step) {
+TEST(Phone, first_step_has_a_button_that_leaves_the_lesson) {
     for (const char* language : {"en", "zh"}) {
         for (const ImVec2 size : {kScreens[0], kScreens[1], kScreens[2]}) {
             Interface ui = phone(size, "walkthrough", language);
@@ -188,7 +188,7 @@ TEST(Phone, shows_the_branch_buttons_side_by_side) {
         float left = 0;
         for (const char* button : {"more_futures", "compare_futures", "shown_future"}) {
             ASSERT_TRUE(ui.exists(button)) << button << describe(size);
-            EXPECT_TRUE(is_fully_visible(ui, button, strip->Rect())) << button << describe(size);
+            EXPECT_TRUE(is_tappable_within(ui, button, strip->Rect())) << button << describe(size);
             EXPECT_GE(ui.rect_of(button)->x, left) << button << describe(size);
             left = ui.rect_of(button)->right();
         }
@@ -206,8 +206,8 @@ TEST(Phone, help_can_be_closed_at_any_scroll_position) {
         ui.run_frames(20);
         EXPECT_GT(app_tests::window_of("###body")->Scroll.y, 0) << describe(size);
         const ImRect dialog = app_tests::window_of("###help_window")->Rect();
-        EXPECT_TRUE(is_fully_visible(ui, "close", dialog)) << describe(size);
-        EXPECT_TRUE(is_fully_visible(ui, "help_words", dialog)) << describe(size);
+        EXPECT_TRUE(is_tappable_within(ui, "close", dialog)) << describe(size);
+        EXPECT_TRUE(is_tappable_within(ui, "help_words", dialog)) << describe(size);
         EXPECT_LE(ui.rect_of("help_words")->right(), dialog.Max.x) << describe(size);
         ui.click("help_signs");
         EXPECT_EQ(app_tests::window_of("###body")->Scroll.y, 0) << describe(size);
@@ -224,7 +224,7 @@ TEST(Phone, last_step_hides_the_timeline_and_fits_the_explore_button) {
             while (ui.program().lesson()->phase() != app::LessonPlayer::Phase::Finished)
                 ui.apply(app::ContinueLesson{});
             EXPECT_EQ(app_tests::window_of("###timeline"), nullptr) << describe(size);
-            const render::Rect card = ui.program().memory().card;
+            const render::Rect card = ui.program().memory().card_rect;
             const auto explore = ui.rect_of("lesson_explore");
             const auto back = ui.rect_of("lesson_back");
             ASSERT_TRUE(explore && back) << describe(size);
@@ -263,12 +263,12 @@ TEST(Phone, scrolls_to_the_answer_when_a_what_if_branch_is_shown) {
     ui.run_frames(2);
     for (int frame = 0; frame < 500 && ui.program().data().trials_running; ++frame)
         ui.run_frames(1);
-    const auto& tried = *ui.program().data().trials;
-    const auto effective = std::ranges::find_if(tried, [](const app::TrialResult& attempt) {
-        return attempt.finding.reached && attempt.finding.kind != why::Finding::Kind::ByItself;
+    const auto& trials = *ui.program().data().trials;
+    const auto effective = std::ranges::find_if(trials, [](const app::TrialResult& trial) {
+        return trial.finding.reached && trial.finding.kind != why::Finding::Kind::ByItself;
     });
-    ASSERT_NE(effective, tried.end());
-    const std::string button = "see_" + std::to_string(effective - tried.begin() + 1);
+    ASSERT_NE(effective, trials.end());
+    const std::string button = "see_" + std::to_string(effective - trials.begin() + 1);
     ui.wheel(ui.rect_of("condition_1").value().center(), -5);
     ui.run_frames(20);
     ASSERT_GT(app_tests::window_of("###why")->Scroll.y, 0);
@@ -340,7 +340,7 @@ TEST_P(PhoneTest, shows_all_entries_that_a_step_highlights) {
             if (ui.program().lesson()->phase() == app::LessonPlayer::Phase::Playing)
                 ui.apply(app::ContinueLesson{}); // to the end of the step
             ui.run_frames(2);
-            for (const sim::Spot& spot : app::focus_of(*ui.program().lesson(), ui.world()).pointed) {
+            for (const sim::TextTarget& spot : app::focus_of(*ui.program().lesson(), ui.world()).pointed_spots) {
                 const auto* target = std::get_if<render::Target>(&spot);
                 if (target == nullptr || !std::holds_alternative<render::EntryTarget>(*target)) continue;
                 const auto& entry = std::get<render::EntryTarget>(*target);

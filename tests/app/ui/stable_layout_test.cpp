@@ -73,7 +73,7 @@ TEST(Notice, covers_neither_nodes_nor_the_side_panel) {
         ASSERT_NE(notice, nullptr);
         const ImRect card = notice->Rect();
         EXPECT_FALSE(card.Overlaps(app_tests::window_of("###panel")->Rect())) << size.x;
-        const float radius = 2 * ImGui::GetStyle().FontSizeBase / 1.21F; // at least
+        const float radius = 2 * ImGui::GetStyle().FontSizeBase / 1.21F; // a lower bound on the node radius
         for (raft::NodeId node = 0; node < 5; ++node)
             EXPECT_LT(card.Max.y, ui.on_stage(render::NodeTarget{node}).y - radius) << size.x;
     }
@@ -147,7 +147,7 @@ TEST(FirstStart, shows_the_branch_list_as_soon_as_there_is_a_second_branch) {
     EXPECT_TRUE(ui.view_state().compared_branch);
 }
 
-TEST(NodeCard, kills_the_node_that_was_clicked_and_closes_when_the_mouse_leaves) {
+TEST(NodeCard, kills_the_clicked_node_and_closes_when_the_mouse_leaves) {
     Interface ui;
     ui.pause_at(300 * kMs);
     ui.click_at(ui.on_stage(render::NodeTarget{1}));

@@ -22,7 +22,7 @@ struct Device {
 constexpr std::array kDevices{Device{{360, 740}, "phone"}, Device{{740, 360}, "phone_on_its_side"},
                               Device{{820, 1180}, "tablet"}};
 
-class Fingers : public testing::TestWithParam<Device> {
+class TouchScreen : public testing::TestWithParam<Device> {
   protected:
     app_tests::Setup setup(const char* lesson = "") const {
         return {.scenario = app_tests::quiet_scenario(),
@@ -33,8 +33,8 @@ class Fingers : public testing::TestWithParam<Device> {
     static void expect_touch_sized(Interface& ui, const std::string& where) {
         ui.run_frames(3);
         for (const std::string& small : ui.controls_smaller_than(kTouchSize)) {
-            // Exceptions: the step dots duplicate Back and Continue, the branches are also in a menu, and conditions
-            // only explain. On a phone a panel can cover the whole stage.
+            // Exceptions: step dots ("beat") duplicate Back and Continue; branch rows ("future_row") are also in a
+            // menu; "conditions" only show an explanation; a panel may cover the stage ("world").
             const bool may_be_small = small.starts_with("world") || small.starts_with("beat") ||
                                       small.starts_with("future_row") || small.starts_with("conditions");
             if (!may_be_small) ADD_FAILURE() << where << ": " << small;
@@ -42,7 +42,7 @@ class Fingers : public testing::TestWithParam<Device> {
     }
 };
 
-TEST_P(Fingers, lesson_controls_are_touch_sized) {
+TEST_P(TouchScreen, lesson_controls_are_touch_sized) {
     Interface ui(setup("walkthrough"));
     for (int step = 0; step < 20; ++step) {
         ui.apply(app::GoToStep{static_cast<std::size_t>(step)});
@@ -50,7 +50,7 @@ TEST_P(Fingers, lesson_controls_are_touch_sized) {
     }
 }
 
-TEST_P(Fingers, run_controls_are_touch_sized) {
+TEST_P(TouchScreen, run_controls_are_touch_sized) {
     Interface ui(setup());
     ui.pause_at(500'000);
     expect_touch_sized(ui, "window");
@@ -64,7 +64,7 @@ TEST_P(Fingers, run_controls_are_touch_sized) {
     expect_touch_sized(ui, "manual mode");
 }
 
-TEST_P(Fingers, comparison_buttons_are_touch_sized_and_above_the_nodes) {
+TEST_P(TouchScreen, comparison_buttons_are_touch_sized_and_above_the_nodes) {
     Interface ui(setup());
     for (const sim::Time at : {900'000, 700'000}) {
         ui.pause_at(at);
@@ -83,13 +83,13 @@ TEST_P(Fingers, comparison_buttons_are_touch_sized_and_above_the_nodes) {
     }
 }
 
-TEST_P(Fingers, menu_items_are_touch_sized) {
+TEST_P(TouchScreen, menu_items_are_touch_sized) {
     Interface ui(setup());
     ui.pause_at(500'000);
     ui.click_at(ui.on_stage(render::NodeTarget{1}), ImGuiMouseButton_Right);
     expect_touch_sized(ui, "menu of a node");
     ui.key(ImGuiKey_Escape);
-    ASSERT_TRUE(ui.exists("all")) << "no device here has room for the menus side by side";
+    ASSERT_TRUE(ui.exists("all")) << "no device here has space for the menus side by side";
     ui.click("all");
     expect_touch_sized(ui, "menu");
     for (const char* menu : {"playback", "lesson", "scenario", "faults", "view"}) {
@@ -99,7 +99,7 @@ TEST_P(Fingers, menu_items_are_touch_sized) {
     }
 }
 
-TEST_P(Fingers, dialog_controls_are_touch_sized) {
+TEST_P(TouchScreen, dialog_controls_are_touch_sized) {
     for (const app::Dialog dialog :
          {app::Dialog::NewCluster, app::Dialog::Timing, app::Dialog::RunUntil, app::Dialog::Help}) {
         Interface ui(setup());
@@ -109,7 +109,7 @@ TEST_P(Fingers, dialog_controls_are_touch_sized) {
     }
 }
 
-TEST_P(Fingers, side_panel_controls_are_touch_sized) {
+TEST_P(TouchScreen, side_panel_controls_are_touch_sized) {
     for (int tab = 0; tab < app::kTabCount; ++tab) {
         Interface ui(setup());
         ui.pause_at(500'000);
@@ -178,7 +178,7 @@ TEST(TouchMenus, show_no_shortcuts) {
     }
 }
 
-INSTANTIATE_TEST_SUITE_P(Devices, Fingers, testing::ValuesIn(kDevices),
+INSTANTIATE_TEST_SUITE_P(Devices, TouchScreen, testing::ValuesIn(kDevices),
                          [](const auto& test) { return std::string(test.param.name); });
 
 } // namespace

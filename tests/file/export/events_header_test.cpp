@@ -19,7 +19,7 @@ std::uint64_t final_digest(const Scenario& scenario) {
 
 TEST(EventsHeader, restores_the_run_that_was_played) {
     for (const char* name : {"story", "slow-disks", "foreign-entries", "figure-8"}) {
-        const Scenario scenario = read(shipped(name));
+        const Scenario scenario = read(shipped_scenario(name));
         const std::string line = write_events_header(scenario, *scenario.until);
         EXPECT_EQ(line.find('\n'), line.size() - 1);
         ASSERT_TRUE(is_event(line.substr(0, line.size() - 1)));
@@ -65,11 +65,11 @@ TEST(EventsHeader, scenario_is_not_mistaken_for_an_event) {
     EXPECT_FALSE(is_event("{"));
     EXPECT_FALSE(is_event(""));
     EXPECT_FALSE(is_event("{ \"raftarium\": 1 }"));
-    EXPECT_FALSE(is_event(write_compactly(read(shipped("story")))));
+    EXPECT_FALSE(is_event(write_compactly(read(shipped_scenario("story")))));
 }
 
 TEST(Scenario, compact_form_is_one_line_and_survives_a_round_trip) {
-    const Scenario scenario = read(shipped("story"));
+    const Scenario scenario = read(shipped_scenario("story"));
     const std::string text = write_compactly(scenario);
     EXPECT_EQ(text.find('\n'), std::string::npos);
     EXPECT_LT(text.size(), write_scenario(scenario).size());

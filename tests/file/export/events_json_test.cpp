@@ -39,7 +39,7 @@ std::vector<json> of_kind(const std::vector<json>& events, const std::string& ki
 }
 
 TEST(WriteEvent, has_the_common_fields_on_every_line) {
-    const std::vector<json> events = parse_lines(events_of(read(shipped("partition-and-heal"))));
+    const std::vector<json> events = parse_lines(events_of(read(shipped_scenario("partition-and-heal"))));
     ASSERT_GT(events.size(), 500U);
     std::uint64_t number = 0;
     double at = 0;
@@ -54,7 +54,7 @@ TEST(WriteEvent, has_the_common_fields_on_every_line) {
 }
 
 TEST(WriteEvent, begins_each_line_with_the_same_fields_in_the_same_order) {
-    const std::string text = events_of(read(shipped("split-vote")));
+    const std::string text = events_of(read(shipped_scenario("split-vote")));
     std::istringstream lines(text);
     for (std::string line; std::getline(lines, line);) {
         EXPECT_THAT(line, testing::MatchesRegex(
@@ -64,7 +64,7 @@ TEST(WriteEvent, begins_each_line_with_the_same_fields_in_the_same_order) {
 }
 
 TEST(WriteEvent, repeats_no_key_in_a_line) {
-    std::istringstream lines(events_of(read(shipped("partition-and-heal"))));
+    std::istringstream lines(events_of(read(shipped_scenario("partition-and-heal"))));
     for (std::string line; std::getline(lines, line);) {
         std::vector<std::set<std::string>> open_objects;
         const auto check_unique = [&](int, json::parse_event_t kind, json& key) {
@@ -80,7 +80,7 @@ TEST(WriteEvent, repeats_no_key_in_a_line) {
 }
 
 TEST(WriteEvent, names_the_rule_behind_a_node_event_and_its_facts) {
-    const auto events = parse_lines(events_of(read(shipped("first-election"))));
+    const auto events = parse_lines(events_of(read(shipped_scenario("first-election"))));
     const auto leaders = of_kind(events, "becomes_leader");
     ASSERT_EQ(leaders.size(), 1U);
     EXPECT_EQ(leaders[0]["term"], 1);
@@ -90,7 +90,7 @@ TEST(WriteEvent, names_the_rule_behind_a_node_event_and_its_facts) {
 }
 
 TEST(WriteEvent, names_nodes_in_reasons) {
-    const auto refusals = of_kind(parse_lines(events_of(read(shipped("split-vote")))), "refuses_vote");
+    const auto refusals = of_kind(parse_lines(events_of(read(shipped_scenario("split-vote")))), "refuses_vote");
     ASSERT_EQ(refusals.size(), 4U);
     EXPECT_EQ(refusals[0]["rule"], "vote_once_per_term");
     EXPECT_EQ(refusals[0]["why"], json::parse(R"({"voted_for": "A", "candidate": "C", "current_term": 1})"));
@@ -98,8 +98,8 @@ TEST(WriteEvent, names_nodes_in_reasons) {
     EXPECT_EQ(refusals[0]["peer"], "C");
 }
 
-TEST(WriteEvent, says_which_entries_a_message_carries) {
-    const auto sent = of_kind(parse_lines(events_of(read(shipped("replication")))), "message_sent");
+TEST(WriteEvent, reports_which_entries_a_message_carries) {
+    const auto sent = of_kind(parse_lines(events_of(read(shipped_scenario("replication")))), "message_sent");
     const auto with_entry =
         std::ranges::find_if(sent, [](const json& event) { return event.contains("entries_from"); });
     ASSERT_NE(with_entry, sent.end());
@@ -112,7 +112,7 @@ TEST(WriteEvent, says_which_entries_a_message_carries) {
 }
 
 TEST(WriteEvent, includes_the_command_when_a_leader_appends_an_entry) {
-    const auto appended = of_kind(parse_lines(events_of(read(shipped("replication")))), "appends_request");
+    const auto appended = of_kind(parse_lines(events_of(read(shipped_scenario("replication")))), "appends_request");
     ASSERT_FALSE(appended.empty());
     EXPECT_EQ(appended[0]["index"], 1);
     EXPECT_EQ(appended[0]["entry_term"], 1);
@@ -126,9 +126,9 @@ TEST(WriteEvent, line_stays_short_for_a_message_with_many_entries) {
     for (int i = 0; i < 400; ++i)
         log += (i == 0 ? "\"" : ", \"") + std::string("1: SET 1\"");
     const std::string full = R"({ "log": [)" + log + "] }";
-    const std::string text =
-        events_of(read(with(R"("nodes": 3, "until": 1000, "disks": { "A": )" + full + R"(, "B": )" + full +
-                            R"(, "C": { "term": 1 } }, "inputs": [{"at": 1, "do": "timeout", "node": "A"}])")));
+    const std::string text = events_of(
+        read(scenario_with(R"("nodes": 3, "until": 1000, "disks": { "A": )" + full + R"(, "B": )" + full +
+                           R"(, "C": { "term": 1 } }, "inputs": [{"at": 1, "do": "timeout", "node": "A"}])")));
     const auto sent = of_kind(parse_lines(text), "message_sent");
     const auto longest = std::ranges::max_element(
         sent, {}, [](const json& event) { return event.value("entries_to", 0) - event.value("entries_from", 0); });
@@ -138,7 +138,7 @@ TEST(WriteEvent, line_stays_short_for_a_message_with_many_entries) {
 }
 
 TEST(WriteEvent, reports_client_events) {
-    const auto events = parse_lines(events_of(read(shipped("partition-and-heal"))));
+    const auto events = parse_lines(events_of(read(shipped_scenario("partition-and-heal"))));
     const auto done = of_kind(events, "client_done");
     ASSERT_EQ(done.size(), 3U);
     EXPECT_EQ(done[2]["client"], 2);
@@ -152,7 +152,7 @@ TEST(WriteEvent, reports_client_events) {
 }
 
 TEST(WriteEvent, marks_events_that_ignore_a_disabled_rule) {
-    const auto events = parse_lines(events_of(read(with(
+    const auto events = parse_lines(events_of(read(scenario_with(
         R"("rules_off": ["vote_once_per_term"], "inputs": [{"at": 5, "do": "timeout", "node": "A"},
            {"at": 5, "do": "timeout", "node": "B"}], "until": 100)"))));
     const auto grants = of_kind(events, "grants_vote");
@@ -167,7 +167,7 @@ TEST(WriteEvent, marks_events_that_ignore_a_disabled_rule) {
 
 TEST(WriteEvent, reports_when_a_disabled_rule_prevents_an_action) {
     const auto events =
-        parse_lines(events_of(read(with(R"("rules_off": ["start_election_on_timeout"], "until": 300)"))));
+        parse_lines(events_of(read(scenario_with(R"("rules_off": ["start_election_on_timeout"], "until": 300)"))));
     const auto ignores = of_kind(events, "ignores_rule");
     ASSERT_EQ(ignores.size(), of_kind(events, "timer_fires").size());
     ASSERT_FALSE(ignores.empty());
@@ -175,18 +175,18 @@ TEST(WriteEvent, reports_when_a_disabled_rule_prevents_an_action) {
     EXPECT_EQ(ignores[0]["ignored"], json::parse(R"(["start_election_on_timeout"])"));
 }
 
-TEST(WriteEvent, says_what_a_kill_undoes_on_a_slow_disk) {
-    const auto events = parse_lines(events_of(read(
-        with(R"("nodes": 3, "timing": {"election_ms": [500, 600], "latency_ms": [1, 1], "disk_ms": 20}, "until": 40,
+TEST(WriteEvent, reports_unsaved_state_lost_by_a_kill_on_a_slow_disk) {
+    const auto events = parse_lines(events_of(read(scenario_with(
+        R"("nodes": 3, "timing": {"election_ms": [500, 600], "latency_ms": [1, 1], "disk_ms": 20}, "until": 40,
         "inputs": [{"at": 0, "do": "timeout", "node": "A"}, {"at": 25, "do": "kill", "node": "B"}])"))));
     EXPECT_EQ(of_kind(events, "grants_vote")[0]["waits_for_disk"], true);
     EXPECT_EQ(of_kind(events, "kill")[0]["undone"], json::parse(R"({"term": 1, "voted_for": "A", "messages": 1})"));
     EXPECT_EQ(of_kind(events, "disk_written")[0]["voted_for"], "A");
 }
 
-TEST(WriteEvent, says_why_a_message_is_lost) {
-    const auto events = parse_lines(
-        events_of(read(with(R"("nodes": 5, "timing": {"election_ms": [500, 600], "latency_ms": [10, 10]}, "until": 40,
+TEST(WriteEvent, reports_why_a_message_is_lost) {
+    const auto events = parse_lines(events_of(
+        read(scenario_with(R"("nodes": 5, "timing": {"election_ms": [500, 600], "latency_ms": [10, 10]}, "until": 40,
         "inputs": [{"at": 0, "do": "cut", "from": "A", "to": "B"}, {"at": 1, "do": "timeout", "node": "A"},
                    {"at": 2, "do": "kill", "node": "C"}, {"at": 2, "do": "drop", "message": 3},
                    {"at": 3, "do": "cut", "from": "A", "to": "E"}])"))));
@@ -197,7 +197,7 @@ TEST(WriteEvent, says_why_a_message_is_lost) {
 }
 
 TEST(WriteEvent, input_has_the_same_fields_as_in_a_scenario) {
-    const auto events = parse_lines(events_of(read(with(R"("inputs": [{"at": 5, "do": "kill", "node": "B"},
+    const auto events = parse_lines(events_of(read(scenario_with(R"("inputs": [{"at": 5, "do": "kill", "node": "B"},
       {"at": 6, "do": "cut", "from": "A", "to": "C", "both": false}, {"at": 7, "do": "partition", "groups": ["AB", "CDE"]},
       {"at": 8, "do": "loss", "percent": 5}])"))));
     EXPECT_EQ(of_kind(events, "kill")[0]["node"], "B");
@@ -210,7 +210,7 @@ TEST(WriteEvent, input_has_the_same_fields_as_in_a_scenario) {
 }
 
 TEST(WriteEvent, writes_the_same_bytes_for_the_same_run) {
-    const Scenario scenario = read(shipped("story"));
+    const Scenario scenario = read(shipped_scenario("story"));
     EXPECT_EQ(events_of(scenario), events_of(scenario));
 }
 

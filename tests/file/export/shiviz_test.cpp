@@ -33,7 +33,7 @@ struct Graph {
 Graph graph_of(const Scenario& scenario, sim::Time until) {
     Graph graph;
     ShivizLog log;
-    std::map<std::string, std::size_t> last;
+    std::map<std::string, std::size_t> last_event_of_host;
     std::map<sim::MessageId, std::size_t> sends;
     const auto write = [&](const sim::World&, const sim::TraceEvent& event) {
         std::istringstream lines(log.write(event));
@@ -43,8 +43,9 @@ Graph graph_of(const Scenario& scenario, sim::Time until) {
         const std::size_t index = graph.clocks.size();
         graph.clocks.push_back(nlohmann::json::parse(clock).get<Clock>());
         std::vector<std::size_t>& predecessors = graph.predecessors.emplace_back();
-        if (const auto before = last.find(host); before != last.end()) predecessors.push_back(before->second);
-        last[host] = index;
+        if (const auto before = last_event_of_host.find(host); before != last_event_of_host.end())
+            predecessors.push_back(before->second);
+        last_event_of_host[host] = index;
         const auto* message = std::get_if<sim::MessageEvent>(&event.payload);
         if (message == nullptr) return;
         if (message->kind == sim::MessageEvent::Kind::Sent) sends[message->in_flight.id] = index;
@@ -57,7 +58,7 @@ Graph graph_of(const Scenario& scenario, sim::Time until) {
 
 TEST(ShivizLog, clock_order_equals_causal_order) {
     for (const char* name : {"partition-and-heal", "duplicates", "leader-crash"}) {
-        const Scenario scenario = read(shipped(name));
+        const Scenario scenario = read(shipped_scenario(name));
         const Graph graph = graph_of(scenario, 700 * sim::kMillisecond);
         const std::size_t count = graph.clocks.size();
         ASSERT_GT(count, 200U) << name;

@@ -19,7 +19,7 @@ sim::World world_at(const std::string& text, Time at) {
 }
 
 TEST(WriteState, has_the_documented_fields_in_order) {
-    const World world = world_at(with(R"("inputs": [{"at": 100, "do": "timeout", "node": "C"},
+    const World world = world_at(scenario_with(R"("inputs": [{"at": 100, "do": "timeout", "node": "C"},
       {"at": 200, "do": "request", "client": 1, "to": "C", "op": "SET 5"}])"),
                                  430 * kMillisecond);
     const auto state = nlohmann::ordered_json::parse(write_state(world));
@@ -44,7 +44,7 @@ TEST(WriteState, has_the_documented_fields_in_order) {
 }
 
 TEST(WriteState, shows_only_the_disk_of_a_stopped_node) {
-    const World world = world_at(with(R"("inputs": [{"at": 100, "do": "timeout", "node": "C"},
+    const World world = world_at(scenario_with(R"("inputs": [{"at": 100, "do": "timeout", "node": "C"},
       {"at": 200, "do": "request", "client": 1, "to": "C", "op": "SET 5"}, {"at": 500, "do": "kill", "node": "C"}])"),
                                  500 * kMillisecond);
     EXPECT_EQ(json::parse(write_state(world))["nodes"][2],
@@ -52,8 +52,8 @@ TEST(WriteState, shows_only_the_disk_of_a_stopped_node) {
                 "commit": 0, "applied": 0, "value": null, "log": [{"index": 1, "term": 1, "op": "SET 5"}]})"));
 }
 
-TEST(WriteState, has_a_paused_node_and_one_that_did_not_vote) {
-    const World world = world_at(with(R"("inputs": [{"at": 1, "do": "pause", "node": "A"}])"), kMillisecond);
+TEST(WriteState, shows_a_paused_node_that_has_not_voted) {
+    const World world = world_at(scenario_with(R"("inputs": [{"at": 1, "do": "pause", "node": "A"}])"), kMillisecond);
     const json node = json::parse(write_state(world))["nodes"][0];
     EXPECT_EQ(node["paused"], true);
     EXPECT_EQ(node["voted_for"], nullptr);
@@ -61,7 +61,7 @@ TEST(WriteState, has_a_paused_node_and_one_that_did_not_vote) {
 }
 
 TEST(WriteState, has_the_next_and_match_index_of_each_follower) {
-    const World world = world_at(with(R"("nodes": 3, "inputs": [{"at": 100, "do": "timeout", "node": "B"},
+    const World world = world_at(scenario_with(R"("nodes": 3, "inputs": [{"at": 100, "do": "timeout", "node": "B"},
       {"at": 150, "do": "isolate", "node": "C"}, {"at": 200, "do": "request", "client": 1, "to": "B", "op": "SET 5"}])"),
                                  400 * kMillisecond);
     const json leader = json::parse(write_state(world))["nodes"][1];
@@ -71,7 +71,7 @@ TEST(WriteState, has_the_next_and_match_index_of_each_follower) {
 }
 
 TEST(WriteState, has_the_votes_of_a_candidate_by_name) {
-    const World world = world_at(with(R"("nodes": 5, "pace": "hand", "inputs": [
+    const World world = world_at(scenario_with(R"("nodes": 5, "pace": "hand", "inputs": [
       {"at": 1, "do": "timeout", "node": "A"}, {"at": 1, "do": "timeout", "node": "B"},
       {"at": 2, "do": "deliver", "message": 1}, {"at": 2, "do": "deliver", "message": 2},
       {"at": 3, "do": "deliver", "message": 9}, {"at": 3, "do": "deliver", "message": 10}])"),
@@ -84,20 +84,21 @@ TEST(WriteState, has_the_votes_of_a_candidate_by_name) {
 }
 
 TEST(WriteState, has_the_kind_and_due_time_of_each_timer) {
-    const World timed = world_at(with(R"("nodes": 2, "timing": {"heartbeat_ms": 50, "election_ms": [200, 200]},
+    const World timed = world_at(scenario_with(R"("nodes": 2, "timing": {"heartbeat_ms": 50, "election_ms": [200, 200]},
       "inputs": [{"at": 100, "do": "timeout", "node": "A"}, {"at": 101, "do": "kill", "node": "B"}])"),
                                  120 * kMillisecond);
     const json nodes = json::parse(write_state(timed))["nodes"];
     EXPECT_EQ(nodes[0]["timer"], json::parse(R"({"kind": "election", "due": 300})"));
     EXPECT_FALSE(nodes[1].contains("timer"));
-    const World manual = world_at(
-        with(R"("nodes": 1, "pace": "hand", "inputs": [{"at": 5, "do": "timeout", "node": "A"}])"), 9 * kMillisecond);
+    const World manual =
+        world_at(scenario_with(R"("nodes": 1, "pace": "hand", "inputs": [{"at": 5, "do": "timeout", "node": "A"}])"),
+                 9 * kMillisecond);
     EXPECT_EQ(json::parse(write_state(manual))["nodes"][0]["timer"],
               json::parse(R"({"kind": "heartbeat", "due": null})"));
 }
 
 TEST(WriteState, lists_the_backlog_of_a_paused_node) {
-    const World world = world_at(with(R"("nodes": 2, "timing": {"latency_ms": [10, 10]}, "inputs": [
+    const World world = world_at(scenario_with(R"("nodes": 2, "timing": {"latency_ms": [10, 10]}, "inputs": [
       {"at": 1, "do": "pause", "node": "B"}, {"at": 5, "do": "timeout", "node": "A"}])"),
                                  20 * kMillisecond);
     const json nodes = json::parse(write_state(world))["nodes"];
@@ -107,14 +108,14 @@ TEST(WriteState, lists_the_backlog_of_a_paused_node) {
 }
 
 TEST(WriteState, lists_cut_links_per_direction) {
-    const World world = world_at(with(R"("nodes": 3, "inputs": [{"at": 1, "do": "isolate", "node": "B"},
+    const World world = world_at(scenario_with(R"("nodes": 3, "inputs": [{"at": 1, "do": "isolate", "node": "B"},
       {"at": 2, "do": "cut", "from": "C", "to": "A", "both": false}])"),
                                  2 * kMillisecond);
     EXPECT_EQ(json::parse(write_state(world))["cut"].dump(), R"([["A","B"],["B","A"],["B","C"],["C","A"],["C","B"]])");
 }
 
 TEST(WriteState, lists_messages_by_number_with_clients_and_losses) {
-    const World world = world_at(with(R"("nodes": 2, "inputs": [{"at": 5, "do": "cut", "from": "A", "to": "B"},
+    const World world = world_at(scenario_with(R"("nodes": 2, "inputs": [{"at": 5, "do": "cut", "from": "A", "to": "B"},
       {"at": 5, "do": "timeout", "node": "A"}, {"at": 6, "do": "request", "client": 7, "to": "B", "op": "GET"}])"),
                                  6 * kMillisecond);
     const json messages = json::parse(write_state(world))["messages"];
@@ -131,29 +132,29 @@ TEST(WriteState, lists_messages_by_number_with_clients_and_losses) {
 }
 
 TEST(WriteState, has_no_due_time_for_a_message_in_manual_mode) {
-    const World world =
-        world_at(with(R"("nodes": 2, "pace": "hand", "inputs": [{"at": 5, "do": "timeout", "node": "A"}])"), 9'000'000);
+    const World world = world_at(
+        scenario_with(R"("nodes": 2, "pace": "hand", "inputs": [{"at": 5, "do": "timeout", "node": "A"}])"), 9'000'000);
     const json messages = json::parse(write_state(world))["messages"];
     ASSERT_EQ(messages.size(), 1U);
     EXPECT_EQ(messages[0]["due"], nullptr);
 }
 
 TEST(WriteState, shows_pending_disk_writes_and_their_held_messages) {
-    const Scenario scenario =
-        read(with(R"("nodes": 2, "timing": {"disk_ms": 20}, "inputs": [{"at": 5, "do": "timeout", "node": "A"}])"));
+    const Scenario scenario = read(
+        scenario_with(R"("nodes": 2, "timing": {"disk_ms": 20}, "inputs": [{"at": 5, "do": "timeout", "node": "A"}])"));
     Cursor cursor(scenario.config);
     cursor.play(InputSequence(scenario.inputs), 10 * kMillisecond);
     const json nodes = json::parse(write_state(cursor.world()))["nodes"];
     EXPECT_EQ(nodes[0]["writes"], json::parse(R"([{"due": 25, "written": false, "term": 1, "voted_for": "A",
         "last_index": 0, "held": [{"type": "RequestVote", "from": "A", "to": "B", "term": 1}]}])"));
     EXPECT_FALSE(nodes[1].contains("writes"));
-    World without = cursor.world();
-    without.writes.clear();
-    EXPECT_NE(fingerprint(without), fingerprint(cursor.world()));
+    World without_writes = cursor.world();
+    without_writes.writes.clear();
+    EXPECT_NE(fingerprint(without_writes), fingerprint(cursor.world()));
 }
 
 TEST(WriteState, client_result_is_null_until_there_is_one) {
-    const World world = world_at(with(R"("nodes": 1, "inputs": [{"at": 100, "do": "kill", "node": "A"},
+    const World world = world_at(scenario_with(R"("nodes": 1, "inputs": [{"at": 100, "do": "kill", "node": "A"},
       {"at": 101, "do": "request", "client": 1, "to": "A", "op": "ADD -2"}])"),
                                  150 * kMillisecond);
     EXPECT_EQ(json::parse(write_state(world))["clients"],
@@ -169,10 +170,11 @@ TEST(WriteState, lists_violations) {
 }
 
 TEST(WriteState, writes_64_bit_numbers_exactly) {
-    const World world = world_at(with(R"("nodes": 1, "seed": 2, "inputs": [{"at": 1, "do": "timeout", "node": "A"},
+    const World world =
+        world_at(scenario_with(R"("nodes": 1, "seed": 2, "inputs": [{"at": 1, "do": "timeout", "node": "A"},
       {"at": 100, "do": "request", "client": 1, "to": "A", "op": "SET 9223372036854775807"},
       {"at": 200, "do": "request", "client": 1, "to": "A", "op": "ADD 1"}])"),
-                                 kSecond);
+                 kSecond);
     const std::string state = write_state(world);
     EXPECT_NE(state.find("\"value\": -9223372036854775808"), std::string::npos) << state;
 }

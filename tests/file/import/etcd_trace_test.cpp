@@ -18,13 +18,13 @@ namespace {
 using nlohmann::json;
 constexpr sim::Time kMs = sim::kMillisecond;
 
-std::string trace(const std::string& name = "etcd") {
+std::string trace_text(const std::string& name = "etcd") {
     return text_of(tests::source_folder() / "tests" / "file" / "traces" / (name + ".jsonl"));
 }
 
 // Returns the trace with the first occurrence of `from` replaced by `to`.
 std::string tampered(const std::string& from, const std::string& to) {
-    std::string text = trace();
+    std::string text = trace_text();
     const std::size_t at = text.find(from);
     EXPECT_NE(at, std::string::npos) << from;
     return text.replace(at, from.size(), to);
@@ -51,10 +51,10 @@ std::vector<raft::NodeId> leaders_at(history::Run& run, sim::Time at) {
 
 // A value that the file reports for a node holds until the file reports another.
 TEST(EtcdTrace, terms_roles_and_commit_indexes_match_the_file) {
-    const Scenario scenario = load_trace(trace());
+    const Scenario scenario = load_trace(trace_text());
     sim::Cursor cursor(scenario.config);
     std::map<int, json> nodes;
-    std::istringstream lines(trace());
+    std::istringstream lines(trace_text());
     double at = 0;
     int compared = 0;
     const auto compare = [&] {
@@ -79,7 +79,7 @@ TEST(EtcdTrace, terms_roles_and_commit_indexes_match_the_file) {
 }
 
 TEST(EtcdTrace, shows_the_partition_with_a_leader_on_either_side) {
-    const Scenario scenario = load_trace(trace());
+    const Scenario scenario = load_trace(trace_text());
     EXPECT_EQ(scenario.name, "etcd raft 3.4: partition and heal");
     history::Run run(scenario.config);
     EXPECT_THAT(leaders_at(run, 850 * kMs), testing::ElementsAre(4));
@@ -103,12 +103,12 @@ TEST(EtcdTrace, shows_the_partition_with_a_leader_on_either_side) {
 }
 
 TEST(EtcdTrace, violates_no_property) {
-    EXPECT_THAT(violated_properties(trace()), testing::IsEmpty());
+    EXPECT_THAT(violated_properties(trace_text()), testing::IsEmpty());
 }
 
 TEST(EtcdTrace, shows_a_node_that_leaves_and_joins_again_as_a_learner) {
-    const Scenario scenario = load_trace(trace("etcd-members"));
-    EXPECT_THAT(violated_properties(trace("etcd-members")), testing::IsEmpty());
+    const Scenario scenario = load_trace(trace_text("etcd-members"));
+    EXPECT_THAT(violated_properties(trace_text("etcd-members")), testing::IsEmpty());
     history::Run run(scenario.config);
     const auto members_at = [&](sim::Time at) { return sim::configuration_of(run.at(at)).members; };
     const raft::NodeSet all = raft::NodeSet::first(5);

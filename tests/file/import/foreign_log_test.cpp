@@ -15,7 +15,7 @@ using testing::HasSubstr;
 using testing::IsEmpty;
 using testing::StartsWith;
 
-TEST(Dslogs, become_terms_votes_roles_and_logs) {
+TEST(Dslogs, lines_convert_to_terms_votes_roles_and_logs) {
     const Scenario scenario = converted(R"(Test (3A): initial election ...
 001000 TIMR S1 Converting to Candidate, calling election T:1
 001000 PERS S1 Saved State T:1 VF:1
@@ -39,7 +39,7 @@ TEST(Dslogs, become_terms_votes_roles_and_logs) {
     EXPECT_THAT(violations_in(scenario), IsEmpty());
 }
 
-TEST(Dslogs, dummy_entry_may_replace_a_snapshot) {
+TEST(Dslogs, dummy_entry_may_stand_for_a_snapshot) {
     const Scenario scenario = converted(R"(001000 LEAD S0 Converting to Leader T:1
 001010 PERS S0 Saved Log (-1, 0) [{<nil> 0} {101 1} {102 1} {103 1}]
 001020 CMIT S0 CI:3
@@ -166,7 +166,7 @@ State 4: <Receive(n2) line 50, col 5 to line 60, col 50 of module raft>
 /\ votedFor = (n1 :> n1 @@ n2 :> n1 @@ n3 :> Nil)
 )";
 
-TEST(TlcTrace, becomes_steps_of_nodes_and_messages) {
+TEST(TlcTrace, converts_to_node_events_and_messages) {
     const Scenario scenario = converted(std::string(kTlc));
     EXPECT_EQ(scenario.name, "TLC: Invariant ElectionSafety is violated.");
     EXPECT_THAT(events_in(scenario), Contains("A starts_election"));

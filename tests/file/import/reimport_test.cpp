@@ -77,7 +77,7 @@ std::vector<std::string> all_scenarios() {
 // that.
 TEST(ReimportedEvents, reproduce_every_node_at_every_time) {
     for (const std::string& name : all_scenarios()) {
-        const Scenario scenario = read(shipped(name));
+        const Scenario scenario = read(shipped_scenario(name));
         if (scenario.config.timing.disk > 0) continue;
         std::string text = trace_header(scenario);
         std::vector<sim::Time> times;

@@ -16,10 +16,10 @@ TEST(TraceMessages, without_ids_are_matched_by_their_fields) {
 { "at": 8, "event": "message_delivered", "type": "AppendEntries", "from": "A", "to": "B", "term": 1, "entries": [1, 1] }
 { "at": 12, "event": "message_delivered", "type": "AppendEntries", "from": "A", "to": "B" })"));
     history::Run run(scenario.config);
-    const sim::World& in_transit = run.at(6 * sim::kMillisecond);
-    EXPECT_EQ(in_transit.network.find(1)->due, 12 * sim::kMillisecond)
+    const sim::World& world = run.at(6 * sim::kMillisecond);
+    EXPECT_EQ(world.network.find(1)->due, 12 * sim::kMillisecond)
         << "the oldest send that agrees with every given field";
-    EXPECT_EQ(in_transit.network.find(2)->due, 8 * sim::kMillisecond);
+    EXPECT_EQ(world.network.find(2)->due, 8 * sim::kMillisecond);
 }
 
 TEST(TraceMessages, imply_the_state_of_a_node_that_reports_nothing) {

@@ -47,16 +47,16 @@ TEST(TraceSnapshot, is_inferred_when_the_first_listed_entry_changes) {
     const std::string a = R"({ "term": 1, "op": "a" })";
     const std::string b = R"({ "term": 3, "op": "b" })";
     const std::string c = R"({ "term": 3, "op": "c" })";
-    const std::string covered = R"({ "term": 3, "op": null })";
+    const std::string snapshot_placeholder = R"({ "term": 3, "op": null })";
     const std::string all = dummy + a + ", " + b + ", " + c;
-    for (const std::string& after : {b + ", " + c, covered + ", " + c}) {
+    for (const std::string& after : {b + ", " + c, snapshot_placeholder + ", " + c}) {
         const Scenario scenario = load_trace(three_node_trace(state_line(all, 3) + state_line(after, 3)));
         EXPECT_THAT(violations_in(scenario), IsEmpty()) << after;
         EXPECT_THAT(events_in(scenario), Contains("A takes_snapshot"));
         EXPECT_EQ(at_end(scenario).servers[0].node.log.last_index(), 3U);
     }
     // A follower that was far behind receives a snapshot that extends beyond its log.
-    const Scenario behind = load_trace(three_node_trace(state_line(all, 2) + state_line(covered, 9)));
+    const Scenario behind = load_trace(three_node_trace(state_line(all, 2) + state_line(snapshot_placeholder, 9)));
     EXPECT_EQ(at_end(behind).servers[0].node.log.last_index(), 9U);
     // A leader that loses entries still violates a property.
     EXPECT_THAT(violations_in(load_trace(three_node_trace(state_line(all, 1) + state_line(dummy + a, 1)))),
@@ -109,8 +109,8 @@ TEST(TraceLog, is_not_assumed_empty_before_it_is_reported) {
     };
     EXPECT_THAT(violations_in(trace_with_log("[1, 2]")), testing::IsEmpty());
     EXPECT_EQ(std::ranges::count(events_in(trace_with_log("[1, 2]")), "C appends_request"), 1);
-    for (const char* lacking : {"[2]", "[]"})
-        EXPECT_THAT(violations_in(trace_with_log(lacking)),
+    for (const char* incomplete_log : {"[2]", "[]"})
+        EXPECT_THAT(violations_in(trace_with_log(incomplete_log)),
                     testing::ElementsAre(testing::StartsWith("leader_completeness")));
 }
 

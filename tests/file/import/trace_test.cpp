@@ -97,8 +97,8 @@ TEST(ImportedTrace, repeated_state_produces_no_events) {
 }
 
 TEST(ImportedTrace, absolute_timestamps_count_from_the_first_event) {
-    const auto until = [](const std::string& first, const std::string& events) {
-        return load_trace(first + "\n" + events).until;
+    const auto until = [](const std::string& header, const std::string& events) {
+        return load_trace(header + "\n" + events).until;
     };
     const std::string dated =
         "{ \"at\": 1797718845297.9714, \"node\": 1 }\n{ \"at\": 1797718845317.9719, \"node\": 1 }";
@@ -144,14 +144,14 @@ TEST(ImportedTrace, has_a_reason_only_where_one_was_reported) {
     const Scenario scenario = load_trace(three_node_trace(
         R"({ "node": "A", "event": "becomes_leader", "term": 1, "rule": "lead_with_majority", "why": { "votes": 2, "needed": 2 } }
 { "node": "B", "event": "refuses_vote", "peer": "C" })"));
-    std::vector<bool> says_why;
+    std::vector<bool> has_reason;
     const auto on_event = [&](const sim::World&, const sim::TraceEvent& event) {
         const auto& acted = std::get<sim::NodeActed>(event.payload);
-        says_why.push_back(acted.has_rule);
+        has_reason.push_back(acted.has_rule);
         EXPECT_EQ(acted.event.reason.used_facts().size(), acted.has_rule ? 2U : 0U);
     };
     sim::Cursor(scenario.config).play({}, *scenario.until, on_event);
-    EXPECT_THAT(says_why, ElementsAre(true, false));
+    EXPECT_THAT(has_reason, ElementsAre(true, false));
 }
 
 TEST(ImportedTrace, messages_are_in_flight_from_send_to_delivery_or_loss) {
@@ -162,11 +162,11 @@ TEST(ImportedTrace, messages_are_in_flight_from_send_to_delivery_or_loss) {
 { "at": 20, "event": "message_delivered", "message": "x" }
 { "at": 30, "event": "message_lost", "from": "A", "to": "C", "type": "RequestVote", "term": 1, "lost_by": "cut" })"));
     history::Run run(scenario.config);
-    const sim::World& in_transit = run.at(15 * sim::kMillisecond);
-    ASSERT_EQ(in_transit.network.in_flight_count(), 2U) << "the fate of one message was not reported";
-    EXPECT_EQ(in_transit.network.find(1)->due, 20 * sim::kMillisecond);
-    EXPECT_EQ(in_transit.network.find(2)->due, 30 * sim::kMillisecond);
-    EXPECT_TRUE(in_transit.network.find(2)->lost);
+    const sim::World& mid_flight = run.at(15 * sim::kMillisecond);
+    ASSERT_EQ(mid_flight.network.in_flight_count(), 2U) << "the fate of one message was not reported";
+    EXPECT_EQ(mid_flight.network.find(1)->due, 20 * sim::kMillisecond);
+    EXPECT_EQ(mid_flight.network.find(2)->due, 30 * sim::kMillisecond);
+    EXPECT_TRUE(mid_flight.network.find(2)->lost);
     EXPECT_EQ(run.at(20 * sim::kMillisecond).network.in_flight_count(), 1U);
     EXPECT_EQ(run.at(30 * sim::kMillisecond).network.in_flight_count(), 0U);
 }
@@ -258,7 +258,7 @@ TEST(ImportedTrace, error_names_the_line_and_what_was_expected) {
     EXPECT_THAT(error_for(R"({ "node": "A", "at": 9000 })" + std::string("\n{ \"node\": \"A\", \"at\": 70 }")),
                 StartsWith("line 5: at: is 70, expected lines in order of time"));
     EXPECT_THAT(trace_error(R"({ "event": "cluster", "nodes": 12 })"), StartsWith("line 1: nodes: is 12, expected"));
-    EXPECT_THAT(problem_of(with(R"("told": [{ "event": "cluster", "nodes": 3 }, { "node": 7 }])")).location,
+    EXPECT_THAT(problem_of(scenario_with(R"("told": [{ "event": "cluster", "nodes": 3 }, { "node": 7 }])")).location,
                 HasSubstr("told, line 2"));
 }
 

@@ -71,7 +71,7 @@ TEST(TraceVotes, erased_vote_is_distinguished_from_double_vote) {
                 ElementsAre("vote_erased 3"));
 }
 
-TEST(TraceVotes, no_vote_may_be_written_in_several_ways) {
+TEST(TraceVotes, absent_vote_may_be_written_in_several_ways) {
     for (const std::string nobody : {"null", "-1", "0", "\"0\"", "\"-1\"", "\"\""}) {
         const Scenario scenario = load_trace(
             "{ \"event\": \"cluster\", \"nodes\": [1, 2, 3] }\n"

@@ -7,14 +7,14 @@ namespace file {
 namespace {
 
 TEST(Bookmarks, survive_a_round_trip) {
-    Scenario scenario = read(with(R"("inputs": [])"));
+    Scenario scenario = read(scenario_with(R"("inputs": [])"));
     scenario.bookmarks = {{0, ""}, {900 * sim::kMillisecond, "the \"split\""}};
     EXPECT_EQ(read(write_scenario(scenario)), scenario);
 }
 
 TEST(Bookmarks, invalid_ones_are_rejected_with_their_location) {
     const auto location_of = [](const std::string& list) {
-        return problem_of(with("\"bookmarks\": " + list)).location;
+        return problem_of(scenario_with("\"bookmarks\": " + list)).location;
     };
     EXPECT_EQ(location_of(R"([{"name": "here"}])"), "bookmarks[0].at");
     EXPECT_EQ(location_of(R"([{"at": 5, "name": 7}])"), "bookmarks[0].name");

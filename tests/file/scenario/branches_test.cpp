@@ -16,7 +16,7 @@ constexpr const char* kBranchedScenario = R"({ "raftarium": 1, "nodes": 3,
 
 Problem problem_with(const std::string& branches, const std::string& current_branch = "0") {
     return problem_of(
-        with(R"("nodes": 3, "inputs": [], "branches": [)" + branches + R"(], "shown": )" + current_branch));
+        scenario_with(R"("nodes": 3, "inputs": [], "branches": [)" + branches + R"(], "shown": )" + current_branch));
 }
 
 TEST(Branches, are_read_with_parent_and_fork_time) {

@@ -9,14 +9,14 @@ namespace file {
 namespace {
 
 TEST(Checkpoints, survive_a_round_trip) {
-    Scenario scenario = read(with(R"("inputs": [])"));
+    Scenario scenario = read(scenario_with(R"("inputs": [])"));
     scenario.checkpoints = {{1500 * sim::kMillisecond, 0x0123456789ABCDEFU}, {1501 * sim::kMillisecond, 7}};
     EXPECT_EQ(read(write_scenario(scenario)), scenario);
 }
 
 TEST(Checkpoints, invalid_ones_are_rejected_with_their_location) {
     const auto location_of = [](const std::string& list) {
-        return problem_of(with("\"checkpoints\": " + list)).location;
+        return problem_of(scenario_with("\"checkpoints\": " + list)).location;
     };
     EXPECT_EQ(location_of(R"([{"at": 5}])"), "checkpoints[0].world");
     EXPECT_EQ(location_of(R"([{"world": "0000000000000000"}])"), "checkpoints[0].at");
@@ -27,7 +27,7 @@ TEST(Checkpoints, invalid_ones_are_rejected_with_their_location) {
 }
 
 TEST(Fingerprint, changes_with_every_visible_part_of_the_world) {
-    const Scenario scenario = read(shipped("replication"));
+    const Scenario scenario = read(shipped_scenario("replication"));
     sim::Cursor cursor(scenario.config);
     cursor.play(sim::InputSequence(scenario.inputs), 800 * sim::kMillisecond);
     const sim::World base = cursor.world();

@@ -155,9 +155,9 @@ TEST(DisksJson, rejects_disks_if_the_disabled_rule_is_unrelated) {
 }
 
 TEST(RulesOffJson, disables_the_named_rules) {
-    const raft::RuleSet off = read(R"("rules_off": ["commit_only_current_term"])").config.options.disabled_rules;
-    EXPECT_TRUE(off.contains(raft::Rule::CommitOnlyCurrentTerm));
-    EXPECT_FALSE(off.contains(raft::Rule::CommitOnlyOnMajority));
+    const raft::RuleSet disabled = read(R"("rules_off": ["commit_only_current_term"])").config.options.disabled_rules;
+    EXPECT_TRUE(disabled.contains(raft::Rule::CommitOnlyCurrentTerm));
+    EXPECT_FALSE(disabled.contains(raft::Rule::CommitOnlyOnMajority));
 }
 
 TEST(RulesOffJson, rejects_unknown_rules) {

@@ -70,8 +70,8 @@ class Mutator {
 };
 
 TEST(DamagedScenario, is_read_or_rejected_with_a_location) {
-    const std::string originals[] = {shipped("partition-and-heal"), shipped("split-vote"), shipped("story"),
-                                     shipped("first-election")};
+    const std::string originals[] = {shipped_scenario("partition-and-heal"), shipped_scenario("split-vote"),
+                                     shipped_scenario("story"), shipped_scenario("first-election")};
     Mutator mutator(20260);
     int read_count = 0;
     for (int round = 0; round < kRounds; ++round) {

@@ -10,14 +10,14 @@ namespace {
 using namespace sim;
 
 Input input_of(const std::string& input) {
-    const Scenario scenario = read(with_input(input));
+    const Scenario scenario = read(scenario_with_input(input));
     EXPECT_EQ(scenario.inputs.size(), 1U);
     if (scenario.inputs.empty()) return Heal{};
     EXPECT_EQ(scenario.inputs[0].at, 5 * kMillisecond);
     return scenario.inputs[0].input;
 }
 
-TEST(ReadScenario, uses_defaults_where_only_the_format_is_given) {
+TEST(ReadScenario, uses_defaults_if_only_the_format_is_given) {
     const Scenario scenario = read(R"({"raftarium": 1})");
     EXPECT_EQ(scenario, Scenario{});
     EXPECT_EQ(scenario.config.options.nodes, 5);
@@ -45,12 +45,12 @@ TEST(ReadScenario, reads_every_key) {
 }
 
 TEST(ReadScenario, uses_defaults_for_parts_of_the_timing_that_are_not_given) {
-    const Scenario scenario = read(with(R"("timing": {"heartbeat_ms": 30})"));
+    const Scenario scenario = read(scenario_with(R"("timing": {"heartbeat_ms": 30})"));
     EXPECT_EQ(scenario.config.timing, (Timing{{150'000, 300'000}, 30'000, {8'000, 15'000}}));
 }
 
 TEST(ReadScenario, accepts_explicit_default_values) {
-    EXPECT_EQ(read(with(R"("pace": "timed", "replicate": "heartbeat")")), Scenario{});
+    EXPECT_EQ(read(scenario_with(R"("pace": "timed", "replicate": "heartbeat")")), Scenario{});
 }
 
 TEST(ReadScenario, reads_process_inputs) {
@@ -78,9 +78,9 @@ TEST(ReadScenario, unlisted_nodes_of_a_partition_form_their_own_groups) {
 TEST(ReadScenario, accepts_an_empty_partition_and_an_empty_timing) {
     EXPECT_EQ(input_of(R"("do": "partition", "groups": [])"), Input(Partition{{0, 1, 2, 3, 4}}));
     EXPECT_EQ(input_of(R"("do": "timing")"), input_of(R"("do": "timing", "timing": {})"));
-    EXPECT_NE(
-        problem_of(with(R"("inputs": [{"at": 1, "do": "timing", "latency": [1, 2]}])")).message.find("latency_ms"),
-        std::string::npos);
+    EXPECT_NE(problem_of(scenario_with(R"("inputs": [{"at": 1, "do": "timing", "latency": [1, 2]}])"))
+                  .message.find("latency_ms"),
+              std::string::npos);
 }
 
 TEST(ReadScenario, gives_equal_partitions_equal_values) {
@@ -120,20 +120,21 @@ TEST(ReadScenario, accepts_leader_wherever_an_input_names_a_node) {
     EXPECT_EQ(input_of(R"("do": "isolate", "node": "leader")"), Input(sim::Isolate{kTheLeader}));
     EXPECT_EQ(input_of(R"("do": "cut", "from": "leader", "to": "B")"), Input(sim::Cut{kTheLeader, 1, true}));
     EXPECT_EQ(input_of(R"("do": "loss", "percent": 5, "to": "leader")"), Input(sim::Loss{5, {}, kTheLeader}));
-    EXPECT_EQ(problem_of(with_input(R"("do": "mend", "from": "leader", "to": "leader")")).location, "inputs[0].to");
+    EXPECT_EQ(problem_of(scenario_with_input(R"("do": "mend", "from": "leader", "to": "leader")")).location,
+              "inputs[0].to");
 }
 
 TEST(ReadScenario, reads_snapshot_settings_and_inputs) {
     const Scenario scenario =
-        read(with(R"("snapshot_every": 3, "inputs": [{"at": 10, "do": "snapshot", "node": "B"}])"));
+        read(scenario_with(R"("snapshot_every": 3, "inputs": [{"at": 10, "do": "snapshot", "node": "B"}])"));
     EXPECT_EQ(scenario.config.options.snapshot_every, 3U);
     EXPECT_EQ(scenario.inputs[0].input, Input(sim::TakeSnapshot{1}));
     EXPECT_EQ(required_format(scenario), 5);
-    EXPECT_EQ(problem_of(with(R"("snapshot_every": -1)")).location, "snapshot_every");
+    EXPECT_EQ(problem_of(scenario_with(R"("snapshot_every": -1)")).location, "snapshot_every");
 }
 
 TEST(ReadScenario, reads_replication_and_disk_settings_from_timing) {
-    const Scenario scenario = read(with(R"("timing": {"max_entries": 2, "back_up": "term"},
+    const Scenario scenario = read(scenario_with(R"("timing": {"max_entries": 2, "back_up": "term"},
       "inputs": [{"at": 10, "do": "timing", "back_up": "one"}, {"at": 20, "do": "timing", "max_entries": 0}])"));
     EXPECT_EQ(scenario.config.timing.max_entries, 2U);
     EXPECT_EQ(scenario.config.timing.back_up, raft::BackUp::ByTerm);
@@ -141,18 +142,18 @@ TEST(ReadScenario, reads_replication_and_disk_settings_from_timing) {
     EXPECT_EQ(first.max_entries, 2U);
     EXPECT_EQ(first.back_up, raft::BackUp::ByOne);
     EXPECT_EQ(std::get<SetTiming>(scenario.inputs[1].input).timing.max_entries, 0U);
-    EXPECT_EQ(problem_of(with(R"("timing": {"back_up": "two"})")).location, "timing.back_up");
+    EXPECT_EQ(problem_of(scenario_with(R"("timing": {"back_up": "two"})")).location, "timing.back_up");
     const Scenario slow =
-        read(with(R"("timing": {"disk_ms": 12.5}, "inputs": [{"at": 10, "do": "timing", "disk_ms": 0}])"));
+        read(scenario_with(R"("timing": {"disk_ms": 12.5}, "inputs": [{"at": 10, "do": "timing", "disk_ms": 0}])"));
     EXPECT_EQ(slow.config.timing.disk, 12'500);
     EXPECT_EQ(std::get<SetTiming>(slow.inputs[0].input).timing.disk, 0);
-    EXPECT_EQ(problem_of(with(R"("timing": {"disk_ms": -1})")).location, "timing.disk_ms");
-    EXPECT_EQ(problem_of(with(R"("timing": {"disk_ms": [1, 2]})")).location, "timing.disk_ms");
+    EXPECT_EQ(problem_of(scenario_with(R"("timing": {"disk_ms": -1})")).location, "timing.disk_ms");
+    EXPECT_EQ(problem_of(scenario_with(R"("timing": {"disk_ms": [1, 2]})")).location, "timing.disk_ms");
 }
 
 TEST(ReadScenario, partial_timing_inherits_the_settings_in_effect_at_its_time) {
     // The later input comes first in the file. A latency for all links is part of the timing.
-    const Scenario scenario = read(with(R"("inputs": [
+    const Scenario scenario = read(scenario_with(R"("inputs": [
       {"at": 30, "do": "timing", "heartbeat_ms": 99},
       {"at": 20, "do": "latency", "ms": [4, 5]},
       {"at": 25, "do": "latency", "ms": [100, 100], "from": "A"},
@@ -163,7 +164,7 @@ TEST(ReadScenario, partial_timing_inherits_the_settings_in_effect_at_its_time) {
 }
 
 TEST(ReadScenario, sorts_inputs_by_time_and_keeps_file_order_for_ties) {
-    const Scenario scenario = read(with(R"("inputs": [
+    const Scenario scenario = read(scenario_with(R"("inputs": [
       {"at": 2, "do": "kill", "node": "A"}, {"at": 1, "do": "kill", "node": "B"},
       {"at": 2, "do": "restart", "node": "A"}, {"at": 1, "do": "kill", "node": "C"}])"));
     const std::vector<TimedInput> expected{

@@ -94,7 +94,7 @@ TEST(WriteScenario, replaces_invalid_utf8) {
 class ShippedScenario : public testing::TestWithParam<const char*> {};
 
 TEST_P(ShippedScenario, survives_reading_and_writing) {
-    const Scenario scenario = read(shipped(GetParam()));
+    const Scenario scenario = read(shipped_scenario(GetParam()));
     EXPECT_FALSE(scenario.name.empty());
     EXPECT_TRUE(scenario.until.has_value());
     EXPECT_EQ(read(write_scenario(scenario)), scenario);
@@ -103,7 +103,7 @@ TEST_P(ShippedScenario, survives_reading_and_writing) {
 // The shipped files are exactly what write_scenario writes, so a teacher who saves a modified one sees only that
 // change.
 TEST_P(ShippedScenario, is_written_exactly_as_shipped) {
-    EXPECT_EQ(write_scenario(read(shipped(GetParam()))), shipped(GetParam()));
+    EXPECT_EQ(write_scenario(read(shipped_scenario(GetParam()))), shipped_scenario(GetParam()));
 }
 
 INSTANTIATE_TEST_SUITE_P(All, ShippedScenario,

@@ -24,7 +24,7 @@ std::vector<NodeId> nodes_of(const std::vector<NodeRecord>& records) {
     return nodes;
 }
 
-std::vector<NodeRecord> before(std::vector<NodeRecord> records, Time time) {
+std::vector<NodeRecord> records_before(std::vector<NodeRecord> records, Time time) {
     std::erase_if(records, [time](const NodeRecord& record) { return record.at >= time; });
     return records;
 }
@@ -39,45 +39,45 @@ std::vector<std::uint64_t> votes_and_needed(const NodeRecord& elected) {
 }
 
 TEST(PreVote, isolated_node_keeps_its_term) {
-    Played played("pre-vote");
+    PlayedScenario played("pre-vote");
     const Time healed = played.time_of("heal");
-    EXPECT_GT(played.all(NodeEventKind::RequestsPreVotes, E).size(), 3U);
+    EXPECT_GT(played.events_of_kind(NodeEventKind::RequestsPreVotes, E).size(), 3U);
     EXPECT_EQ(played.at(healed).servers[E].node.current_term, 1U);
     EXPECT_EQ(current_leader(played.at_end()), A);
     EXPECT_EQ(played.at_end().servers[A].node.current_term, 1U);
-    expect_everywhere(played.at_end(), 5, 1, 1);
+    expect_all_nodes_have(played.at_end(), 5, 1, 1);
 }
 
 TEST(UnheardLeader, steps_down_after_an_election_timeout_and_its_client_succeeds_elsewhere) {
-    Played played("unheard-leader");
-    const auto steps_down = played.all(NodeEventKind::StepsDown, A);
+    PlayedScenario played("unheard-leader");
+    const auto steps_down = played.events_of_kind(NodeEventKind::StepsDown, A);
     ASSERT_FALSE(steps_down.empty());
     EXPECT_EQ(steps_down[0].event.reason.rule, raft::Rule::CheckQuorum);
     EXPECT_LE(steps_down[0].at, played.time_of("partition") + 2 * 150 * kMillisecond);
-    EXPECT_THAT(played.all(ClientKind::Done), SizeIs(1));
+    EXPECT_THAT(played.events_of_kind(ClientKind::Done), SizeIs(1));
 }
 
-TEST(OneOfThreeDown, answers_with_two_copies) {
-    Played played("one-of-three-down");
+TEST(OneOfThreeDown, commits_and_answers_with_two_copies) {
+    PlayedScenario played("one-of-three-down");
     ASSERT_EQ(played.at(0).node_count(), 3);
     const NodeRecord commit = commit_of(played, 2);
     EXPECT_FALSE(played.at(commit.at).servers[C].up);
     EXPECT_EQ(copies_of(played.at(commit.at), 2, 1), 2);
-    const auto done = played.all(ClientKind::Done);
+    const auto done = played.events_of_kind(ClientKind::Done);
     ASSERT_EQ(done.size(), 2U);
     EXPECT_LT(done[1].at, played.time_of("restart"));
 }
 
 TEST(OneOfThreeDown, c_catches_up_after_its_restart) {
-    Played played("one-of-three-down");
+    PlayedScenario played("one-of-three-down");
     EXPECT_THAT(log_of(played.at(played.time_of("restart")), C), ElementsAre("SET 5 t1"));
-    expect_everywhere(played.at_end(), 7, 2, 1);
+    expect_all_nodes_have(played.at_end(), 7, 2, 1);
 }
 
 TEST(FourNodesTwoDown, commits_with_three_nodes_and_stalls_with_two) {
-    Played played("four-nodes-two-down");
+    PlayedScenario played("four-nodes-two-down");
     ASSERT_EQ(played.at(0).node_count(), 4);
-    const auto done = played.all(ClientKind::Done);
+    const auto done = played.events_of_kind(ClientKind::Done);
     ASSERT_EQ(done.size(), 2U);
     EXPECT_FALSE(played.at(done[0].at).servers[D].up);
     EXPECT_TRUE(played.at(done[0].at).servers[C].up);
@@ -92,7 +92,7 @@ TEST(FourNodesTwoDown, commits_with_three_nodes_and_stalls_with_two) {
 }
 
 TEST(FourNodesTwoDown, commits_the_pending_request_when_a_third_node_returns) {
-    Played played("four-nodes-two-down");
+    PlayedScenario played("four-nodes-two-down");
     const NodeRecord commit = commit_of(played, 2);
     EXPECT_GT(commit.at, played.time_of("restart"));
     EXPECT_GE(copies_of(played.at(commit.at), 2, 1), 3);
@@ -101,7 +101,7 @@ TEST(FourNodesTwoDown, commits_the_pending_request_when_a_third_node_returns) {
 }
 
 TEST(NineNodesFourDown, five_remaining_nodes_suffice_to_elect_and_commit) {
-    Played played("nine-nodes-four-down");
+    PlayedScenario played("nine-nodes-four-down");
     const Time crash = played.time_of("kill");
     EXPECT_THAT(leaders_of(played.at(crash - 1)), ElementsAre(A));
     int up = 0;
@@ -110,7 +110,7 @@ TEST(NineNodesFourDown, five_remaining_nodes_suffice_to_elect_and_commit) {
     EXPECT_EQ(up, 5);
     EXPECT_FALSE(played.at(crash).servers[A].up);
 
-    const auto elected = played.all(NodeEventKind::BecomesLeader);
+    const auto elected = played.events_of_kind(NodeEventKind::BecomesLeader);
     ASSERT_EQ(elected.size(), 2U);
     EXPECT_THAT(votes_and_needed(elected[1]), ElementsAre(5, 5));
     const NodeRecord commit = commit_of(played, 2);
@@ -120,15 +120,17 @@ TEST(NineNodesFourDown, five_remaining_nodes_suffice_to_elect_and_commit) {
     EXPECT_EQ(find_client(played.at_end(), 1)->result, 7);
 }
 
-TEST(EqualTimeouts, give_every_candidate_only_its_own_vote_in_every_term) {
-    Played played("equal-timeouts");
+TEST(EqualTimeouts, every_candidate_gets_only_its_own_vote_in_every_term) {
+    PlayedScenario played("equal-timeouts");
     const Time change = played.time_of("timing");
     EXPECT_EQ(change, 550 * kMillisecond);
     std::vector<std::uint64_t> terms;
-    for (const NodeRecord& election : before(played.all(NodeEventKind::StartsElection), change + 100 * kMillisecond))
+    for (const NodeRecord& election :
+         records_before(played.events_of_kind(NodeEventKind::StartsElection), change + 100 * kMillisecond))
         terms.push_back(election.event.term);
     EXPECT_THAT(terms, ElementsAre(1, 1, 1, 1, 1, 2, 2, 2, 2, 2, 3, 3, 3, 3, 3));
-    for (const NodeRecord& vote : before(played.all(NodeEventKind::GrantsVote), change + 100 * kMillisecond))
+    for (const NodeRecord& vote :
+         records_before(played.events_of_kind(NodeEventKind::GrantsVote), change + 100 * kMillisecond))
         ADD_FAILURE() << raft::name_of(vote.node) << " votes for another";
     for (const sim::Server& server : played.at(change).servers) {
         EXPECT_EQ(server.node.voted_for, server.node.id);
@@ -137,11 +139,11 @@ TEST(EqualTimeouts, give_every_candidate_only_its_own_vote_in_every_term) {
     }
 }
 
-TEST(EqualTimeouts, end_with_a_leader_once_they_are_random) {
-    Played played("equal-timeouts");
-    const auto elections = played.all(NodeEventKind::StartsElection);
+TEST(EqualTimeouts, leader_is_elected_once_timeouts_are_random) {
+    PlayedScenario played("equal-timeouts");
+    const auto elections = played.events_of_kind(NodeEventKind::StartsElection);
     ASSERT_EQ(elections.size(), 16U) << "only one node starts an election in term 4";
-    const auto elected = played.all(NodeEventKind::BecomesLeader);
+    const auto elected = played.events_of_kind(NodeEventKind::BecomesLeader);
     ASSERT_EQ(elected.size(), 1U);
     EXPECT_EQ(elected[0].node, elections[15].node);
     EXPECT_THAT(leaders_of(played.at_end()), ElementsAre(elected[0].node));
@@ -149,32 +151,33 @@ TEST(EqualTimeouts, end_with_a_leader_once_they_are_random) {
         EXPECT_EQ(server.node.voted_for, elected[0].node);
 }
 
-TEST(SlowMessages, have_no_leader_until_messages_get_faster) {
-    Played played("slow-messages");
+TEST(SlowMessages, no_leader_is_elected_until_messages_get_faster) {
+    PlayedScenario played("slow-messages");
     const sim::Timing& timing = played.scenario().config.timing;
     EXPECT_EQ(timing.latency, (sim::Range{120 * kMillisecond, 240 * kMillisecond}));
     EXPECT_EQ(timing.election, (sim::Range{150 * kMillisecond, 300 * kMillisecond}));
     const Time faster = played.time_of("latency");
     EXPECT_EQ(faster, 1200 * kMillisecond);
-    EXPECT_GT(before(played.all(NodeEventKind::StartsElection), faster).back().event.term, 3U);
+    EXPECT_GT(records_before(played.events_of_kind(NodeEventKind::StartsElection), faster).back().event.term, 3U);
 
-    const auto elected = played.all(NodeEventKind::BecomesLeader);
+    const auto elected = played.events_of_kind(NodeEventKind::BecomesLeader);
     ASSERT_EQ(elected.size(), 1U);
     EXPECT_GT(elected[0].at, faster);
     EXPECT_THAT(leaders_of(played.at_end()), ElementsAre(elected[0].node));
 }
 
-TEST(HearsNobody, deposes_every_leader_and_raises_the_term) {
-    Played played("hears-nobody");
+TEST(HearsNobody, deaf_node_deposes_every_leader_and_raises_the_term) {
+    PlayedScenario played("hears-nobody");
     const sim::World& cut = played.at(played.time_of("cut"));
     for (const NodeId other : {A, B, C, D}) {
         EXPECT_TRUE(cut.network.link(other, E).cut);
         EXPECT_FALSE(cut.network.link(E, other).cut);
     }
     const Time heal = played.time_of("heal");
-    EXPECT_THAT(nodes_of(before(played.all(NodeEventKind::BecomesLeader), heal)), ElementsAre(A, B, C));
+    EXPECT_THAT(nodes_of(records_before(played.events_of_kind(NodeEventKind::BecomesLeader), heal)),
+                ElementsAre(A, B, C));
     std::vector<NodeId> deposed;
-    for (const NodeRecord& adopts : played.all(NodeEventKind::AdoptsTerm)) {
+    for (const NodeRecord& adopts : played.events_of_kind(NodeEventKind::AdoptsTerm)) {
         const bool was_leader = played.at(adopts.at - 1).servers[adopts.node].node.role == Role::Leader;
         if (was_leader && adopts.event.peer == E) deposed.push_back(adopts.node);
     }
@@ -183,10 +186,10 @@ TEST(HearsNobody, deposes_every_leader_and_raises_the_term) {
     EXPECT_EQ(played.at(heal).servers[A].node.current_term, 5U);
 }
 
-TEST(HearsNobody, never_becomes_leader_and_follows_once_the_links_heal) {
-    Played played("hears-nobody");
-    EXPECT_GE(played.all(NodeEventKind::StartsElection, E).size(), 3U);
-    EXPECT_THAT(played.all(NodeEventKind::BecomesLeader, E), IsEmpty());
+TEST(HearsNobody, deaf_node_never_becomes_leader_and_follows_once_the_links_heal) {
+    PlayedScenario played("hears-nobody");
+    EXPECT_GE(played.events_of_kind(NodeEventKind::StartsElection, E).size(), 3U);
+    EXPECT_THAT(played.events_of_kind(NodeEventKind::BecomesLeader, E), IsEmpty());
     EXPECT_EQ(played.at(played.time_of("heal")).servers[E].node.role, Role::Candidate);
     EXPECT_THAT(leaders_of(played.at_end()), ElementsAre(C));
     for (const sim::Server& server : played.at_end().servers) {
@@ -196,7 +199,7 @@ TEST(HearsNobody, never_becomes_leader_and_follows_once_the_links_heal) {
 }
 
 TEST(ThreeGroups, term_grows_in_leaderless_groups_and_nothing_is_committed) {
-    Played played("three-groups");
+    PlayedScenario played("three-groups");
     const Time heal = played.time_of("heal");
     const sim::World& world = played.at(heal - 1);
     for (const NodeId node : {A, B})
@@ -211,16 +214,16 @@ TEST(ThreeGroups, term_grows_in_leaderless_groups_and_nothing_is_committed) {
 }
 
 TEST(ThreeGroups, client_is_answered_once_the_network_heals) {
-    Played played("three-groups");
-    const auto done = played.all(ClientKind::Done);
+    PlayedScenario played("three-groups");
+    const auto done = played.events_of_kind(ClientKind::Done);
     ASSERT_EQ(done.size(), 2U);
     EXPECT_GT(done[1].at, played.time_of("heal"));
     EXPECT_EQ(done[1].event.result, 7);
-    expect_everywhere(played.at_end(), 7, 2, 4);
+    expect_all_nodes_have(played.at_end(), 7, 2, 4);
 }
 
 TEST(LeaderPauses, another_leader_is_elected_and_serves_clients) {
-    Played played("leader-pauses");
+    PlayedScenario played("leader-pauses");
     const sim::World& world = played.at(played.time_of("resume") - 1);
     EXPECT_TRUE(world.servers[A].up);
     EXPECT_TRUE(world.servers[A].paused);
@@ -232,21 +235,21 @@ TEST(LeaderPauses, another_leader_is_elected_and_serves_clients) {
 }
 
 TEST(LeaderPauses, old_leader_steps_down_when_it_resumes) {
-    Played played("leader-pauses");
-    const auto steps_down = played.all(NodeEventKind::StepsDown);
+    PlayedScenario played("leader-pauses");
+    const auto steps_down = played.events_of_kind(NodeEventKind::StepsDown);
     ASSERT_EQ(steps_down.size(), 1U);
     EXPECT_EQ(steps_down[0].node, A);
     EXPECT_EQ(steps_down[0].at, played.time_of("resume"));
-    expect_everywhere(played.at_end(), 2, 1, 2);
+    expect_all_nodes_have(played.at_end(), 2, 1, 2);
     EXPECT_THAT(leaders_of(played.at_end()), ElementsAre(C));
 }
 
 TEST(SplitVote, ends_when_the_next_term_has_a_single_candidate) {
-    Played played("split-vote");
-    const auto elections = played.all(NodeEventKind::StartsElection);
+    PlayedScenario played("split-vote");
+    const auto elections = played.events_of_kind(NodeEventKind::StartsElection);
     ASSERT_EQ(elections.size(), 3U);
     EXPECT_EQ(elections[2].event.term, 2U);
-    const auto elected = played.all(NodeEventKind::BecomesLeader);
+    const auto elected = played.events_of_kind(NodeEventKind::BecomesLeader);
     EXPECT_THAT(nodes_of(elected), ElementsAre(elections[2].node));
     EXPECT_THAT(votes_and_needed(elected.at(0)), ElementsAre(3, 3));
 }

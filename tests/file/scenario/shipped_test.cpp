@@ -19,9 +19,9 @@ using sim::Time;
 using testing::ElementsAre;
 
 TEST(FirstElection, elects_one_leader_whom_all_follow) {
-    Played played("first-election");
-    EXPECT_EQ(played.all(NodeEventKind::StartsElection).size(), 1U);
-    const auto elected = played.all(NodeEventKind::BecomesLeader);
+    PlayedScenario played("first-election");
+    EXPECT_EQ(played.events_of_kind(NodeEventKind::StartsElection).size(), 1U);
+    const auto elected = played.events_of_kind(NodeEventKind::BecomesLeader);
     ASSERT_EQ(elected.size(), 1U);
     EXPECT_EQ(elected[0].event.term, 1U);
 
@@ -35,25 +35,25 @@ TEST(FirstElection, elects_one_leader_whom_all_follow) {
 }
 
 TEST(FirstElection, begins_without_a_leader) {
-    Played played("first-election");
+    PlayedScenario played("first-election");
     std::set<Time> timeouts;
     for (const sim::Server& server : played.at(0).servers)
         timeouts.insert(server.timer_due);
     EXPECT_EQ(timeouts.size(), 5U) << "each node has a different timeout";
     EXPECT_TRUE(leaders_of(played.at(0)).empty());
-    EXPECT_GE(played.all(NodeEventKind::StartsElection)[0].at, 150 * sim::kMillisecond);
+    EXPECT_GE(played.events_of_kind(NodeEventKind::StartsElection)[0].at, 150 * sim::kMillisecond);
 }
 
 TEST(Replication, brings_set_5_and_add_2_to_every_node) {
-    Played played("replication");
+    PlayedScenario played("replication");
     const sim::World& world = played.at_end();
-    expect_everywhere(world, 7, 2, 1);
+    expect_all_nodes_have(world, 7, 2, 1);
     EXPECT_THAT(log_of(world, A), ElementsAre("SET 5 t1", "ADD 2 t1"));
-    EXPECT_EQ(played.all(NodeEventKind::Applies).size(), 10U);
+    EXPECT_EQ(played.events_of_kind(NodeEventKind::Applies).size(), 10U);
 }
 
 TEST(Replication, answers_the_client_each_time) {
-    Played played("replication");
+    PlayedScenario played("replication");
     const sim::Client* client = find_client(played.at_end(), 1);
     ASSERT_NE(client, nullptr);
     EXPECT_EQ(client->state, sim::Client::State::Done);
@@ -62,8 +62,8 @@ TEST(Replication, answers_the_client_each_time) {
 }
 
 TEST(Replication, commits_only_what_a_majority_stores) {
-    Played played("replication");
-    for (const NodeRecord& commit : played.all(NodeEventKind::Commits)) {
+    PlayedScenario played("replication");
+    for (const NodeRecord& commit : played.events_of_kind(NodeEventKind::Commits)) {
         int stored = 0;
         for (const sim::Server& server : played.at(commit.at).servers) {
             stored += server.node.log.last_index() >= commit.event.index ? 1 : 0;
@@ -73,10 +73,10 @@ TEST(Replication, commits_only_what_a_majority_stores) {
 }
 
 TEST(Replication, followers_learn_of_a_commit_from_the_next_heartbeat) {
-    Played played("replication");
-    const auto commits = played.all(NodeEventKind::Commits);
+    PlayedScenario played("replication");
+    const auto commits = played.events_of_kind(NodeEventKind::Commits);
     ASSERT_EQ(commits.size(), 2U);
-    const auto learned = played.all(NodeEventKind::LearnsCommit);
+    const auto learned = played.events_of_kind(NodeEventKind::LearnsCommit);
     ASSERT_EQ(learned.size(), 8U);
     for (const NodeRecord& record : learned) {
         const NodeRecord& commit = commits[record.event.index - 1];
@@ -87,8 +87,8 @@ TEST(Replication, followers_learn_of_a_commit_from_the_next_heartbeat) {
 }
 
 TEST(LeaderCrash, elects_a_new_leader_in_the_next_term) {
-    Played played("leader-crash");
-    const auto elected = played.all(NodeEventKind::BecomesLeader);
+    PlayedScenario played("leader-crash");
+    const auto elected = played.events_of_kind(NodeEventKind::BecomesLeader);
     ASSERT_EQ(elected.size(), 2U);
     const Time crash = played.time_of("kill");
     EXPECT_LT(elected[0].at, crash);
@@ -102,7 +102,7 @@ TEST(LeaderCrash, elects_a_new_leader_in_the_next_term) {
 }
 
 TEST(LeaderCrash, other_nodes_continue_without_the_old_leader) {
-    Played played("leader-crash");
+    PlayedScenario played("leader-crash");
     const sim::World& world = played.at(played.time_of("restart") - 1);
     EXPECT_FALSE(world.servers[A].up);
     for (const NodeId node : {B, C, D, E})
@@ -110,24 +110,24 @@ TEST(LeaderCrash, other_nodes_continue_without_the_old_leader) {
 }
 
 TEST(LeaderCrash, old_leader_rejoins_as_a_follower_and_catches_up) {
-    Played played("leader-crash");
+    PlayedScenario played("leader-crash");
     const Time restart = played.time_of("restart");
-    const auto old_leader = played.all(NodeEventKind::BecomesLeader)[0].node;
-    const auto new_leader = played.all(NodeEventKind::BecomesLeader)[1].node;
+    const auto old_leader = played.events_of_kind(NodeEventKind::BecomesLeader)[0].node;
+    const auto new_leader = played.events_of_kind(NodeEventKind::BecomesLeader)[1].node;
     EXPECT_EQ(played.at(restart).servers[old_leader].node.commit_index, 0U);
     EXPECT_THAT(log_of(played.at(restart), old_leader), ElementsAre("SET 5 t1"));
 
     const sim::World& world = played.at_end();
     EXPECT_EQ(world.servers[old_leader].node.role, Role::Follower);
     EXPECT_EQ(world.servers[old_leader].node.leader, new_leader);
-    expect_everywhere(world, 7, 2, 2);
+    expect_all_nodes_have(world, 7, 2, 2);
     EXPECT_THAT(log_of(world, old_leader), ElementsAre("SET 5 t1", "ADD 2 t2"));
 }
 
 TEST(SplitVote, gives_two_candidates_of_one_term_two_votes_each) {
-    Played played("split-vote");
+    PlayedScenario played("split-vote");
     ASSERT_EQ(played.at(0).node_count(), 4);
-    const auto elections = played.all(NodeEventKind::StartsElection);
+    const auto elections = played.events_of_kind(NodeEventKind::StartsElection);
     ASSERT_GE(elections.size(), 3U);
     EXPECT_EQ(elections[0].event.term, 1U);
     EXPECT_EQ(elections[1].event.term, 1U);
@@ -151,8 +151,8 @@ TEST(SplitVote, gives_two_candidates_of_one_term_two_votes_each) {
 }
 
 TEST(SplitVote, elects_no_leader_until_a_later_term) {
-    Played played("split-vote");
-    const auto elected = played.all(NodeEventKind::BecomesLeader);
+    PlayedScenario played("split-vote");
+    const auto elected = played.events_of_kind(NodeEventKind::BecomesLeader);
     ASSERT_EQ(elected.size(), 1U);
     EXPECT_GT(elected[0].event.term, 1U);
     const sim::World& world = played.at_end();
@@ -161,11 +161,11 @@ TEST(SplitVote, elects_no_leader_until_a_later_term) {
         EXPECT_EQ(server.node.current_term, elected[0].event.term);
 }
 
-TEST(PartitionAndHeal, begins_with_two_entries_committed_under_b) {
-    Played played("partition-and-heal");
+TEST(PartitionAndHeal, begins_with_two_entries_committed_by_leader_b) {
+    PlayedScenario played("partition-and-heal");
     const sim::World& world = played.at(played.time_of("partition"));
     EXPECT_THAT(leaders_of(world), ElementsAre(B));
-    expect_everywhere(world, 7, 2, 1);
+    expect_all_nodes_have(world, 7, 2, 1);
     EXPECT_THAT(log_of(world, C), ElementsAre("SET 5 t1", "ADD 2 t1"));
     for (const NodeId from : {A, B}) {
         for (const NodeId to : {C, D, E}) {
@@ -177,8 +177,8 @@ TEST(PartitionAndHeal, begins_with_two_entries_committed_under_b) {
     EXPECT_FALSE(world.network.link(D, C).cut);
 }
 
-TEST(PartitionAndHeal, leaves_set_3_uncommitted_with_b_and_a) {
-    Played played("partition-and-heal");
+TEST(PartitionAndHeal, leaves_set_3_uncommitted_on_a_and_b) {
+    PlayedScenario played("partition-and-heal");
     const sim::World& world = played.at(played.time_of("heal") - 1);
     EXPECT_EQ(world.servers[B].node.role, Role::Leader);
     EXPECT_EQ(world.servers[B].node.current_term, 1U);
@@ -191,7 +191,7 @@ TEST(PartitionAndHeal, leaves_set_3_uncommitted_with_b_and_a) {
 }
 
 TEST(PartitionAndHeal, majority_commits_set_8_in_a_higher_term) {
-    Played played("partition-and-heal");
+    PlayedScenario played("partition-and-heal");
     const sim::World& world = played.at(played.time_of("heal") - 1);
     EXPECT_EQ(world.servers[C].node.role, Role::Leader);
     EXPECT_GT(world.servers[C].node.current_term, 1U);
@@ -205,37 +205,37 @@ TEST(PartitionAndHeal, majority_commits_set_8_in_a_higher_term) {
 }
 
 TEST(PartitionAndHeal, b_steps_down_and_set_3_is_discarded_after_healing) {
-    Played played("partition-and-heal");
+    PlayedScenario played("partition-and-heal");
     const Time heal = played.time_of("heal");
-    const auto steps_down = played.all(NodeEventKind::StepsDown);
+    const auto steps_down = played.events_of_kind(NodeEventKind::StepsDown);
     ASSERT_EQ(steps_down.size(), 1U);
     EXPECT_EQ(steps_down[0].node, B);
     EXPECT_GT(steps_down[0].at, heal);
 
     std::set<NodeId> discarded;
-    for (const NodeRecord& removal : played.all(NodeEventKind::RemovesConflict)) {
+    for (const NodeRecord& removal : played.events_of_kind(NodeEventKind::RemovesConflict)) {
         EXPECT_GT(removal.at, heal);
         EXPECT_EQ(removal.event.index, 3U);
         discarded.insert(removal.node);
     }
     EXPECT_THAT(discarded, ElementsAre(A, B));
-    for (const NodeRecord& applied : played.all(NodeEventKind::Applies))
+    for (const NodeRecord& applied : played.events_of_kind(NodeEventKind::Applies))
         EXPECT_NE(applied.event.entry.command.number, 3);
 }
 
 TEST(PartitionAndHeal, ends_with_equal_logs_and_the_value_8) {
-    Played played("partition-and-heal");
+    PlayedScenario played("partition-and-heal");
     const sim::World& world = played.at_end();
-    expect_everywhere(world, 8, 3, 2);
+    expect_all_nodes_have(world, 8, 3, 2);
     EXPECT_THAT(log_of(world, A), ElementsAre("SET 5 t1", "ADD 2 t1", "SET 8 t2"));
     EXPECT_THAT(leaders_of(world), ElementsAre(C));
     EXPECT_EQ(find_client(world, 1)->state, sim::Client::State::Unknown);
 }
 
 TEST(Story, two_leaders_crash_and_two_candidates_split_the_vote) {
-    Played played("story");
+    PlayedScenario played("story");
     std::vector<NodeId> leaders;
-    for (const NodeRecord& elected : played.all(NodeEventKind::BecomesLeader))
+    for (const NodeRecord& elected : played.events_of_kind(NodeEventKind::BecomesLeader))
         leaders.push_back(elected.node);
     EXPECT_THAT(leaders, ElementsAre(C, D, B, C));
     EXPECT_FALSE(played.at(1250 * sim::kMillisecond).servers[C].up);
@@ -251,7 +251,7 @@ TEST(Story, two_leaders_crash_and_two_candidates_split_the_vote) {
 }
 
 TEST(Story, has_two_leaders_while_the_network_is_split_and_one_log_in_the_end) {
-    Played played("story");
+    PlayedScenario played("story");
     const sim::World& split = played.at(played.time_of("heal") - 1);
     EXPECT_THAT(leaders_of(split), ElementsAre(B, C));
     EXPECT_THAT(log_of(split, B), ElementsAre("SET 5 t1", "ADD 2 t1", "SET 3 t4"));
@@ -259,7 +259,7 @@ TEST(Story, has_two_leaders_while_the_network_is_split_and_one_log_in_the_end) {
     EXPECT_EQ(split.servers[D].node.machine.value, 8);
 
     const sim::World& world = played.at_end();
-    expect_everywhere(world, 8, 3, 5);
+    expect_all_nodes_have(world, 8, 3, 5);
     EXPECT_THAT(leaders_of(world), ElementsAre(C));
     EXPECT_THAT(log_of(world, A), ElementsAre("SET 5 t1", "ADD 2 t1", "SET 8 t5")) << "no log has SET 3";
     EXPECT_EQ(find_client(world, 1)->state, sim::Client::State::Unknown);
@@ -272,13 +272,13 @@ TEST(Shipped, scenarios_end_in_the_same_worlds_on_every_machine) {
     for (const auto& file : std::filesystem::directory_iterator(tests::source_folder() / "assets" / "scenarios")) {
         const std::string name = file.path().stem().string();
         std::ostringstream line;
-        line << name << ' ' << std::hex << sim::digest(Played(name).at_end()) << '\n';
+        line << name << ' ' << std::hex << sim::digest(PlayedScenario(name).at_end()) << '\n';
         worlds[name] = line.str();
     }
-    std::string all;
+    std::string text;
     for (const auto& [name, line] : worlds)
-        all += line;
-    golden::expect("file", "worlds", all);
+        text += line;
+    golden::expect("file", "worlds", text);
 }
 
 } // namespace

@@ -10,10 +10,10 @@ constexpr std::string_view kClean = R"({"raftarium": 1, "name": "Mine", "nodes":
              {"at": 900, "do": "partition", "groups": ["AB", "CDE"]},
              {"at": 950, "do": "cut", "from": "A", "to": "B", "both": false}]})";
 
-// Replaces `part` of the clean file with `typed`.
+// Replaces `original` in the clean file with `typed`.
 struct Variation {
     const char* name;
-    std::string_view part;
+    std::string_view original;
     std::string_view typed;
 };
 
@@ -21,10 +21,10 @@ class TypedScenario : public testing::TestWithParam<Variation> {};
 
 TEST_P(TypedScenario, means_the_same_as_the_clean_one) {
     std::string text(kClean);
-    const auto& [name, part, typed] = GetParam();
-    const std::size_t at = text.find(part);
+    const auto& [name, original, typed] = GetParam();
+    const std::size_t at = text.find(original);
     ASSERT_NE(at, std::string::npos);
-    text.replace(at, part.size(), typed);
+    text.replace(at, original.size(), typed);
     EXPECT_EQ(read(text), read(kClean)) << text;
 }
 
@@ -81,20 +81,20 @@ TEST(TypedJson, ambiguous_text_is_rejected) {
 }
 
 TEST(TypedKey, duplicate_key_in_different_case_is_rejected) {
-    const Problem problem = problem_of(with("\"nodes\": 3, \"Nodes\": 5"));
+    const Problem problem = problem_of(scenario_with("\"nodes\": 3, \"Nodes\": 5"));
     EXPECT_EQ(problem.location, "Nodes");
     EXPECT_EQ(problem.message, "the key stands twice, expected it once");
-    EXPECT_EQ(problem_of(with("\"nodes\": 3, \"disks\": {\"A\": {}, \"a\": {}}")).location, "disks.a");
+    EXPECT_EQ(problem_of(scenario_with("\"nodes\": 3, \"disks\": {\"A\": {}, \"a\": {}}")).location, "disks.a");
 }
 
 TEST(Null, is_meaningful_for_voted_for_and_parent) {
     const auto vote_of_a = [](const std::string& vote) {
         const Scenario scenario =
-            read(with("\"nodes\": 1, \"disks\": {\"A\": {\"term\": 0, \"log\": []" + vote + "}}"));
+            read(scenario_with("\"nodes\": 1, \"disks\": {\"A\": {\"term\": 0, \"log\": []" + vote + "}}"));
         return scenario.config.disks.at(0).voted_for;
     };
     EXPECT_EQ(vote_of_a(", \"voted_for\": null"), raft::kNobody);
-    const Scenario without_parent = read(with("\"branches\": [{\"parent\": null, \"inputs\": null}]"));
+    const Scenario without_parent = read(scenario_with("\"branches\": [{\"parent\": null, \"inputs\": null}]"));
     EXPECT_EQ(without_parent.branches.at(0).parent, std::nullopt);
 }
 

@@ -46,7 +46,7 @@ struct EncodedText {
 
 class OldEncoding : public testing::TestWithParam<EncodedText> {};
 
-TEST_P(OldEncoding, is_named_with_the_line_and_how_to_fix_it) {
+TEST_P(OldEncoding, error_names_the_encoding_the_line_and_the_fix) {
     const std::string message = decoded("{\n\"name\": \"" + GetParam().bytes + "\"}");
     EXPECT_EQ(message.find("line 2: is not UTF-8 but probably "s + GetParam().encoding + ", expected UTF-8: save"), 0U)
         << message;

@@ -16,11 +16,11 @@ namespace {
 using render_tests::ms;
 
 constexpr Rect kArea{0, 0, 1130, 690};
-constexpr sim::Time kMoment = ms(600); // C is leader, A and B are cut off, and all logs contain SET 5
+constexpr sim::Time kTime = ms(600); // C is leader, A and B are cut off, and all logs contain SET 5
 
 Scene draw(const View& view) {
     history::Run run = render_tests::partitioned();
-    return stage_scene(run.at(kMoment), view, kArea);
+    return stage_scene(run.at(kTime), view, kArea);
 }
 
 bool has_text(const Scene& scene, std::string_view substring) {
@@ -35,7 +35,7 @@ bool has_hit_area(const Scene& scene) {
     return std::ranges::any_of(scene.hits, [](const HitArea& hit) { return std::holds_alternative<Kind>(hit.target); });
 }
 
-TEST(Shows, shows_everything_by_default) {
+TEST(VisibleParts, everything_is_visible_by_default) {
     const Scene scene = draw(render_tests::view());
     EXPECT_TRUE(has_text(scene, "Leader"));
     EXPECT_TRUE(has_text(scene, "term") || has_text(scene, "t1"));
@@ -46,7 +46,7 @@ TEST(Shows, shows_everything_by_default) {
     EXPECT_TRUE(scene.halos.empty());
 }
 
-TEST(Shows, hidden_parts_are_not_drawn_and_have_no_hit_area) {
+TEST(VisibleParts, hidden_parts_are_not_drawn_and_have_no_hit_area) {
     View view = render_tests::view();
     view.visible = {.roles = false,
                     .values = true,
@@ -90,10 +90,10 @@ TEST(Highlighting, halo_surrounds_its_target) {
 
 TEST(Highlighting, halo_is_painted_under_its_target) {
     View view = render_tests::view();
-    const std::size_t plain = draw(view).shapes.size();
+    const std::size_t count_without_halo = draw(view).shapes.size();
     view.highlighted = {Target(NodeTarget{2})};
     const Scene scene = draw(view);
-    ASSERT_GT(scene.shapes.size(), plain);
+    ASSERT_GT(scene.shapes.size(), count_without_halo);
     const StageLayout layout = layout_nodes(5, kArea, 16);
     std::vector<float> radii; // in the order of painting
     for (const Shape& shape : scene.shapes) {
@@ -105,11 +105,11 @@ TEST(Highlighting, halo_is_painted_under_its_target) {
 
 TEST(Highlighting, small_targets_get_an_arrow) {
     history::Run run = render_tests::partitioned();
-    sim::Time busy = ms(310);
-    while (run.at(busy).network.in_flight_count() == 0)
-        busy += ms(1);
+    sim::Time time = ms(310);
+    while (run.at(time).network.in_flight_count() == 0)
+        time += ms(1);
     const auto arrows = [&](const View& view) {
-        const Scene scene = stage_scene(run.at(busy), view, kArea);
+        const Scene scene = stage_scene(run.at(time), view, kArea);
         return std::ranges::count_if(scene.shapes, [&](const Shape& shape) {
             const auto* polygon = std::get_if<Polygon>(&shape);
             return polygon != nullptr && polygon->points.size() == 3 && polygon->fill == view.theme->accent;
@@ -118,7 +118,7 @@ TEST(Highlighting, small_targets_get_an_arrow) {
     View view = render_tests::view();
     view.highlighted = {Target(NodeTarget{2}), PartTarget{1, NodePart::Value}};
     EXPECT_EQ(arrows(view), 0);
-    const sim::MessageId message = run.at(busy).network.in_flight().front()->id;
+    const sim::MessageId message = run.at(time).network.in_flight().front()->id;
     view.highlighted = {Target(MessageTarget{message}), Target(EntryTarget{1, 1})};
     EXPECT_EQ(arrows(view), 2);
 }

@@ -19,9 +19,9 @@ constexpr Rect kArea{0, 0, 1130, 690};
 // The style depends on whether the entry is committed and whether its own node knows that.
 TEST(EntryStyle, is_dashed_until_committed_then_pale_until_its_node_knows) {
     history::Run run = render_tests::with_leader_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}});
-    sim::Time committed = ms(150);
-    while (run.at(committed).servers[2].node.commit_index == 0)
-        committed += ms(1);
+    sim::Time committed_at = ms(150);
+    while (run.at(committed_at).servers[2].node.commit_index == 0)
+        committed_at += ms(1);
     const View view = render_tests::view();
     const auto box_at = [&](sim::Time at, raft::NodeId node) {
         const Scene scene = stage_scene(run.at(at), view, kArea);
@@ -34,12 +34,12 @@ TEST(EntryStyle, is_dashed_until_committed_then_pale_until_its_node_knows) {
         ADD_FAILURE() << "the entry is not drawn";
         return Box{};
     };
-    sim::Time stored = ms(150);
-    while (run.at(stored).servers[2].node.log.last_index() == 0)
-        stored += ms(1);
-    const Box uncommitted = box_at(stored, 2);
-    const Box on_leader = box_at(committed, 2);
-    const Box on_follower = box_at(committed, 0);
+    sim::Time stored_at = ms(150);
+    while (run.at(stored_at).servers[2].node.log.last_index() == 0)
+        stored_at += ms(1);
+    const Box uncommitted = box_at(stored_at, 2);
+    const Box on_leader = box_at(committed_at, 2);
+    const Box on_follower = box_at(committed_at, 0);
     EXPECT_GT(uncommitted.stroke.dash, 0);
     EXPECT_EQ(on_leader.stroke.dash, 0);
     EXPECT_EQ(on_follower.stroke.dash, 0);
@@ -49,31 +49,33 @@ TEST(EntryStyle, is_dashed_until_committed_then_pale_until_its_node_knows) {
     EXPECT_EQ(box_at(ms(600), 0).fill, on_leader.fill);
 }
 
-// In the flat rows below the nodes of a portrait picture, the tick does not fit above the command.
-TEST(EntryStyle, tick_of_applied_entry_does_not_touch_its_command) {
+// In the flat rows below the nodes of a portrait picture, the check mark does not fit above the command.
+TEST(EntryStyle, check_mark_of_applied_entry_does_not_touch_its_command) {
     history::Run run = render_tests::with_leader_c(
         {{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}, {ms(160), sim::Request{2, 2, {raft::Op::Add, 2}}}});
     View view = render_tests::view();
     for (const float em : {13.F, 14.F, 16.F}) {
         view.font_size = em;
         const Scene scene = stage_scene(run.at(ms(600)), view, {0, 0, 393, 460});
-        int ticks = 0;
+        int check_mark_count = 0;
         for (const HitArea& area : scene.hits) {
             if (!std::holds_alternative<EntryTarget>(area.target) || !area.rect) continue;
             for (const Shape& shape : scene.shapes) {
-                const auto* tick = std::get_if<Polyline>(&shape);
-                if (tick == nullptr || !area.rect->contains(tick->points.front())) continue;
-                ++ticks;
+                const auto* check_mark = std::get_if<Polyline>(&shape);
+                if (check_mark == nullptr || !area.rect->contains(check_mark->points.front())) continue;
+                ++check_mark_count;
                 for (const Shape& other : scene.shapes) {
                     const auto* command = std::get_if<Text>(&other);
                     if (command == nullptr || !area.rect->contains(command->at)) continue;
-                    const Rect text_bounds = grown(picture_tests::glyph_bounds(*command), tick->stroke.width / 2);
-                    EXPECT_FALSE(line_touches(text_bounds, tick->points[0], tick->points[1])) << command->text << em;
-                    EXPECT_FALSE(line_touches(text_bounds, tick->points[1], tick->points[2])) << command->text << em;
+                    const Rect text_bounds = grown(picture_tests::glyph_bounds(*command), check_mark->stroke.width / 2);
+                    EXPECT_FALSE(line_touches(text_bounds, check_mark->points[0], check_mark->points[1]))
+                        << command->text << em;
+                    EXPECT_FALSE(line_touches(text_bounds, check_mark->points[1], check_mark->points[2]))
+                        << command->text << em;
                 }
             }
         }
-        EXPECT_GE(ticks, 10) << em;
+        EXPECT_GE(check_mark_count, 10) << em;
     }
 }
 

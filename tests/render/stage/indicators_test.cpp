@@ -22,8 +22,8 @@ using render_tests::ms;
 
 constexpr Rect kArea{0, 0, 1130, 690};
 
-// Returns the drums of disk icons, which are polygons filled with the surface colour.
-std::vector<Polygon> drums(const Scene& scene) {
+// Returns the cylinders of disk icons, which are polygons filled with the surface colour.
+std::vector<Polygon> disk_cylinders(const Scene& scene) {
     std::vector<Polygon> found;
     for (const Shape& shape : scene.shapes) {
         const auto* polygon = std::get_if<Polygon>(&shape);
@@ -44,23 +44,23 @@ TEST(DiskIcon, is_drawn_while_a_disk_writes) {
     config.timing.disk = ms(10);
     history::Run run(config, {{ms(100), sim::FireTimer{2}}, {ms(140), sim::Request{1, 2, {raft::Op::Set, 5}}}});
     const View view = render_tests::view();
-    bool seen = false;
+    bool saw_concurrent_writes = false;
     for (sim::Time at = ms(99); at < ms(260); at += ms(3)) {
         const sim::World& world = run.at(at);
-        std::size_t writing = 0;
+        std::size_t writing_count = 0;
         for (raft::NodeId node = 0; node < 5; ++node)
-            writing += sim::write_in_progress(world, node) != nullptr ? 1 : 0;
+            writing_count += sim::write_in_progress(world, node) != nullptr ? 1 : 0;
         const Scene scene = stage_scene(world, view, kArea);
-        EXPECT_EQ(drums(scene).size(), writing) << at;
+        EXPECT_EQ(disk_cylinders(scene).size(), writing_count) << at;
         picture_tests::expect_readable(scene, *view.theme);
-        seen = seen || writing > 1;
+        saw_concurrent_writes = saw_concurrent_writes || writing_count > 1;
     }
-    EXPECT_TRUE(seen);
+    EXPECT_TRUE(saw_concurrent_writes);
 }
 
 TEST(DiskIcon, is_not_drawn_for_an_instant_disk) {
     history::Run run = render_tests::with_leader_c();
-    EXPECT_TRUE(drums(stage_scene(run.at(ms(100)), render_tests::view(), kArea)).empty());
+    EXPECT_TRUE(disk_cylinders(stage_scene(run.at(ms(100)), render_tests::view(), kArea)).empty());
 }
 
 // Returns the pips in the circle of a candidate, for both granted and missing votes.
@@ -132,7 +132,7 @@ TEST(NodeNumbers, touch_neither_the_border_nor_each_other) {
         for (const Rect area : {Rect{0, 0, 640, 420}, Rect{0, 0, 904, 400}, Rect{0, 0, 904, 590}, kArea}) {
             for (const char* language : {"en", "zh"}) {
                 View view = render_tests::view(language);
-                view.paused_for = 10;
+                view.seconds_paused = 10;
                 const Scene scene = stage_scene(world, view, area);
                 const StageLayout layout = layout_nodes(5, area, view.font_size, {}, {view.font_scale, false});
                 const Point center = layout.nodes[2].center;
@@ -187,27 +187,27 @@ TEST(Tally, is_below_its_entry_and_covers_no_text) {
     for (const bool presenting : {false, true}) {
         View view = render_tests::view();
         view.presenting = presenting;
-        std::size_t seen = 0;
+        std::size_t dot_count = 0;
         for (int at = 150; at < 300; at += 10) {
             const Scene scene = stage_scene(run.at(ms(at)), view, kArea);
-            for (const Rect& tally : tally_dots(scene)) {
-                ++seen;
-                EXPECT_GE(tally.height, 0.8F * view.font_size) << "it can be counted from a distance";
+            for (const Rect& dot : tally_dots(scene)) {
+                ++dot_count;
+                EXPECT_GE(dot.height, 0.8F * view.font_size) << "it can be counted from a distance";
                 for (const HitArea& area : scene.hits) {
                     if (!std::holds_alternative<EntryTarget>(area.target)) continue;
-                    EXPECT_TRUE(apart(tally, *area.rect));
+                    EXPECT_TRUE(apart(dot, *area.rect));
                     if (std::get<EntryTarget>(area.target).node == 2) {
-                        EXPECT_GT(tally.y, area.rect->bottom());
+                        EXPECT_GT(dot.y, area.rect->bottom());
                     }
                 }
                 for (const Shape& shape : scene.shapes) {
                     const auto* text = std::get_if<Text>(&shape);
                     if (text == nullptr) continue;
-                    EXPECT_TRUE(apart(tally, text_box(*text))) << text->text;
+                    EXPECT_TRUE(apart(dot, text_box(*text))) << text->text;
                 }
             }
         }
-        EXPECT_GT(seen, 0U);
+        EXPECT_GT(dot_count, 0U);
     }
 }
 
@@ -263,10 +263,10 @@ TEST(RequestNumber, is_shown_once_a_client_retries) {
     const View view = render_tests::view();
     EXPECT_TRUE(has_text(stage_scene(run.at(ms(155)), view, kArea), "ADD 5 → C"));
     EXPECT_TRUE(has_text(stage_scene(run.at(ms(410)), view, kArea), "ADD 7 → C"));
-    const Scene again = stage_scene(run.at(ms(506)), view, kArea);
-    EXPECT_TRUE(has_text(again, "ADD 7 #2 → C"));
-    EXPECT_TRUE(has_text(again, "ADD 7 #2")) << "beside the request in flight";
-    picture_tests::expect_readable(again, *view.theme);
+    const Scene retried = stage_scene(run.at(ms(506)), view, kArea);
+    EXPECT_TRUE(has_text(retried, "ADD 7 #2 → C"));
+    EXPECT_TRUE(has_text(retried, "ADD 7 #2")) << "beside the request in flight";
+    picture_tests::expect_readable(retried, *view.theme);
 }
 
 } // namespace

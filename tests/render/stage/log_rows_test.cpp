@@ -65,12 +65,12 @@ TEST(LogRows, stay_visible_when_the_camera_zooms_in_on_a_node) {
         view.camera.to.insert(4);
         view.camera.from = view.camera.to;
         const Scene zoomed = stage_scene(world, view, area);
-        const auto node = [](const Scene& scene) {
+        const auto node_area = [](const Scene& scene) {
             return *std::ranges::find(scene.hits, Target(NodeTarget{4}), &HitArea::target);
         };
-        EXPECT_GT(node(zoomed).radius, 1.19F * node(unzoomed).radius) << area.width << " wide";
-        for (raft::NodeId log = 0; log < 5; ++log)
-            EXPECT_EQ(entries_of(zoomed, log), entries_of(unzoomed, log)) << area.width << " wide";
+        EXPECT_GT(node_area(zoomed).radius, 1.19F * node_area(unzoomed).radius) << area.width << " wide";
+        for (raft::NodeId id = 0; id < 5; ++id)
+            EXPECT_EQ(entries_of(zoomed, id), entries_of(unzoomed, id)) << area.width << " wide";
     }
 }
 

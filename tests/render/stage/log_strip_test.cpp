@@ -204,21 +204,21 @@ TEST(LogForm, logs_that_differ_only_in_length_use_the_full_form) {
 }
 
 TEST(LogForm, conflict_that_the_full_form_would_hide_makes_logs_compact) {
-    const Terms old = joined(repeated(4, 1), {2, 2});
-    const Terms later = joined(repeated(4, 1), repeated(10, 3));
+    const Terms stale = joined(repeated(4, 1), {2, 2});
+    const Terms newer = joined(repeated(4, 1), repeated(10, 3));
     const View view = render_tests::view();
-    EXPECT_TRUE(is_compact({old, later, later, later, later}, view));
+    EXPECT_TRUE(is_compact({stale, newer, newer, newer, newer}, view));
     // A conflict among the newest entries is visible in the full form.
-    const Terms as_new = joined(repeated(4, 1), {3, 3});
-    EXPECT_FALSE(is_compact({old, as_new, as_new, as_new, as_new}, view));
+    const Terms newer_short = joined(repeated(4, 1), {3, 3});
+    EXPECT_FALSE(is_compact({stale, newer_short, newer_short, newer_short, newer_short}, view));
 }
 
 TEST(LogForm, conflict_between_two_short_logs_is_found_beside_a_long_log) {
     // Only the third log hides anything, and it agrees with the first.
-    const Terms other = {1, 2};
-    const Terms all = repeated(14, 1);
-    EXPECT_TRUE(is_compact({{1, 1}, other, all, all, all}, render_tests::view()));
-    EXPECT_FALSE(is_compact({{1, 1}, {1}, all, all, all}, render_tests::view()));
+    const Terms conflicting = {1, 2};
+    const Terms long_log = repeated(14, 1);
+    EXPECT_TRUE(is_compact({{1, 1}, conflicting, long_log, long_log, long_log}, render_tests::view()));
+    EXPECT_FALSE(is_compact({{1, 1}, {1}, long_log, long_log, long_log}, render_tests::view()));
 }
 
 TEST(LogForm, highlighting_or_selecting_a_hidden_entry_makes_all_logs_compact) {
@@ -252,16 +252,16 @@ TEST(LogForm, growing_logs_never_change_their_form) {
     inputs.push_back({ms(420), sim::Restart{1}});
     history::Run run = render_tests::with_leader_c(inputs);
     const View view = render_tests::view();
-    std::size_t uneven = 0;
+    std::size_t lagging_samples = 0;
     for (sim::Time at = ms(200); at < ms(900); at += ms(1)) {
         const sim::World& world = run.at(at);
         EXPECT_FALSE(is_compact(world, view)) << at;
         const auto [shortest, longest] = std::ranges::minmax(
             world.servers, {}, [](const sim::Server& server) { return server.node.log.last_index(); });
-        uneven += longest.node.log.last_index() >= shortest.node.log.last_index() + 5 ? 1U : 0U;
+        lagging_samples += longest.node.log.last_index() >= shortest.node.log.last_index() + 5 ? 1U : 0U;
     }
     EXPECT_GT(run.at(ms(900)).servers[2].node.log.last_index(), 20U);
-    EXPECT_GT(uneven, 20U) << "followers lag by more than the visible entries";
+    EXPECT_GT(lagging_samples, 20U) << "followers lag by more than the visible entries";
 }
 
 TEST(LogForm, hovering_moves_no_entry) {
@@ -403,7 +403,7 @@ TEST(LongLog, long_indexes_and_terms_fit) {
     }
 }
 
-TEST(CompactEntry, is_dashed_until_committed_and_ticked_when_applied) {
+TEST(CompactEntry, is_dashed_until_committed_and_has_check_mark_when_applied) {
     std::vector<sim::TimedInput> inputs;
     inputs.reserve(9);
     for (int i = 0; i < 9; ++i)
@@ -411,7 +411,7 @@ TEST(CompactEntry, is_dashed_until_committed_and_ticked_when_applied) {
     history::Run run = render_tests::with_leader_c(inputs);
     View view = render_tests::view();
     view.highlighted = {PartTarget{2, NodePart::Log}};
-    const auto dashed = [&](sim::Time at) {
+    const auto dashed_count = [&](sim::Time at) {
         const Scene scene = stage_scene(run.at(at), view, kArea);
         EXPECT_TRUE(is_compact(run.at(at), view));
         const Entries entries = entries_of(scene);
@@ -422,21 +422,21 @@ TEST(CompactEntry, is_dashed_until_committed_and_ticked_when_applied) {
                    });
         });
     };
-    const auto last = [&](sim::Time at) { return run.at(at).servers[2].node.log.last_index(); };
-    sim::Time stored = ms(150);
-    while (last(stored) < 9)
-        stored += ms(1);
-    EXPECT_EQ(dashed(stored), static_cast<std::ptrdiff_t>(9 - run.at(stored).servers[2].node.commit_index));
-    EXPECT_GT(dashed(stored), 0);
-    EXPECT_EQ(dashed(ms(600)), 0);
+    const auto last_index_at = [&](sim::Time at) { return run.at(at).servers[2].node.log.last_index(); };
+    sim::Time stored_at = ms(150);
+    while (last_index_at(stored_at) < 9)
+        stored_at += ms(1);
+    EXPECT_EQ(dashed_count(stored_at), static_cast<std::ptrdiff_t>(9 - run.at(stored_at).servers[2].node.commit_index));
+    EXPECT_GT(dashed_count(stored_at), 0);
+    EXPECT_EQ(dashed_count(ms(600)), 0);
 
     const Scene applied = stage_scene(run.at(ms(600)), view, kArea);
     for (const auto& [entry, rect] : entries_of(applied)) {
         EXPECT_EQ(std::ranges::count_if(applied.shapes,
                                         [box = rect](const Shape& shape) {
-                                            const auto* tick = std::get_if<Polyline>(&shape);
-                                            return tick != nullptr && tick->points.size() == 3 &&
-                                                   std::ranges::all_of(tick->points,
+                                            const auto* check_mark = std::get_if<Polyline>(&shape);
+                                            return check_mark != nullptr && check_mark->points.size() == 3 &&
+                                                   std::ranges::all_of(check_mark->points,
                                                                        [&](Point p) { return box.contains(p); });
                                         }),
                   1);

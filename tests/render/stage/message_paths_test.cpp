@@ -51,7 +51,7 @@ TEST(LinkPath, bent_path_of_lost_message_ends_at_the_cross) {
                 if (from == to) continue;
                 const LinkPath full = link_path(from, to, layout);
                 for (const float fraction : {0.3F, 0.5F, 0.8F}) {
-                    const auto path = path_to_cross(full, fraction, from, to, layout);
+                    const auto path = path_to_cut_marker(full, fraction, from, to, layout);
                     if (!path) continue;
                     ++found;
                     const Point cross{full.from.x + fraction * (full.to.x - full.from.x),

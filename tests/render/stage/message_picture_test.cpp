@@ -52,12 +52,13 @@ TEST(Message, lost_message_ends_halfway) {
 
 // The user sees where a message was dropped. Cutting a link drops the messages on it.
 TEST(Message, lost_in_flight_leaves_a_cross_until_it_would_have_arrived) {
-    for (const bool manual : {false, true}) {
+    for (const bool is_dropped : {false, true}) {
         sim::World world = two_nodes();
         world.network.send(vote_request(), 0, ms(20), false, false);
         world.now = ms(5);
         const Point before = position_at(world, ms(5)).at;
-        sim::apply(world, manual ? sim::Input(sim::Drop{1}) : sim::Input(sim::Cut{.from = 0, .to = 1, .both = true}));
+        sim::apply(world,
+                   is_dropped ? sim::Input(sim::Drop{1}) : sim::Input(sim::Cut{.from = 0, .to = 1, .both = true}));
         EXPECT_EQ(world.network.in_flight_count(), 0U);
         const MessagePosition position = position_at(world, ms(19));
         EXPECT_TRUE(position.just_lost);
@@ -94,9 +95,9 @@ TEST(Message, does_not_move_when_manual_mode_begins) {
 }
 
 TEST(Message, in_manual_mode_does_not_cover_another_one) {
-    for (const int frozen : {0, 3}) {
+    for (const int frozen_count : {0, 3}) {
         sim::World world = two_nodes();
-        for (int i = 0; i < frozen; ++i) {
+        for (int i = 0; i < frozen_count; ++i) {
             world.network.send(vote_request(), 0, ms(20), false, false);
         }
         world.now = ms(9);

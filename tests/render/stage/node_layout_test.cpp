@@ -33,9 +33,9 @@ Rect circle_box(const StageLayout& layout, std::size_t node) {
     return {c.x - r, c.y - r, 2 * r, 2 * r};
 }
 
-class NodePlacesTest : public testing::TestWithParam<std::tuple<int, Size>> {};
+class NodeLayoutTest : public testing::TestWithParam<std::tuple<int, Size>> {};
 
-TEST_P(NodePlacesTest, nothing_overlaps) {
+TEST_P(NodeLayoutTest, nothing_overlaps) {
     const auto [nodes, size] = GetParam();
     const StageLayout layout = layout_nodes(nodes, {10, 20, size.width, size.height}, size.font);
     ASSERT_EQ(layout.nodes.size(), static_cast<std::size_t>(nodes));
@@ -55,11 +55,11 @@ TEST_P(NodePlacesTest, nothing_overlaps) {
     }
 }
 
-TEST_P(NodePlacesTest, text_stays_readable) {
+TEST_P(NodeLayoutTest, text_stays_readable) {
     const auto [nodes, size] = GetParam();
     const StageLayout layout = layout_nodes(nodes, {0, 0, size.width, size.height}, size.font);
     EXPECT_GE(layout.em, 0.69F * size.font);
-    EXPECT_NE(layout.detail, Detail::WithoutLog);
+    EXPECT_NE(layout.detail, LabelDetail::WithoutLog);
 }
 
 constexpr VisibleParts kOnlyNames{.roles = false,
@@ -71,7 +71,7 @@ constexpr VisibleParts kOnlyNames{.roles = false,
                                   .links = false,
                                   .messages = false};
 
-TEST_P(NodePlacesTest, nodes_with_only_names_do_not_overlap_and_are_no_smaller) {
+TEST_P(NodeLayoutTest, nodes_with_only_names_do_not_overlap_and_are_no_smaller) {
     const auto [nodes, size] = GetParam();
     const Rect area{10, 20, size.width, size.height};
     const StageLayout layout = layout_nodes(nodes, area, size.font, kOnlyNames);
@@ -92,24 +92,24 @@ TEST_P(NodePlacesTest, nodes_with_only_names_do_not_overlap_and_are_no_smaller) 
 }
 
 // A lesson reveals the parts of the stage step by step, which must not move the nodes.
-TEST_P(NodePlacesTest, showing_more_moves_no_node) {
+TEST_P(NodeLayoutTest, showing_more_moves_no_node) {
     const auto [nodes, size] = GetParam();
     const Rect area{0, 0, size.width, size.height};
     const StageLayout full = layout_nodes(nodes, area, size.font);
     for (int hidden = 0; hidden < 16; ++hidden) {
-        VisibleParts shows;
-        shows.rings = (hidden & 1) == 0;
-        shows.logs = (hidden & 2) == 0;
-        shows.clients = (hidden & 4) == 0;
-        shows.links = (hidden & 8) == 0;
-        const StageLayout layout = layout_nodes(nodes, area, size.font, shows);
+        VisibleParts visible;
+        visible.rings = (hidden & 1) == 0;
+        visible.logs = (hidden & 2) == 0;
+        visible.clients = (hidden & 4) == 0;
+        visible.links = (hidden & 8) == 0;
+        const StageLayout layout = layout_nodes(nodes, area, size.font, visible);
         for (std::size_t i = 0; i < layout.nodes.size(); ++i)
             EXPECT_EQ(layout.nodes[i].center, full.nodes[i].center);
     }
 }
 
 // The contents of a label stay inside it, in both languages, so no text or entry of one node overlaps another node.
-TEST_P(NodePlacesTest, contents_stay_inside_their_labels) {
+TEST_P(NodeLayoutTest, contents_stay_inside_their_labels) {
     const auto [nodes, size] = GetParam();
     const Rect area{0, 0, size.width, size.height};
     std::vector<sim::TimedInput> inputs{{ms(5), sim::FireTimer{0}}};
@@ -121,15 +121,15 @@ TEST_P(NodePlacesTest, contents_stay_inside_their_labels) {
     for (const char* language : {"en", "zh"}) {
         View view = render_tests::view(language);
         view.font_size = size.font;
-        const Scene drawn = stage_scene(run.at(ms(400)), view, area);
-        for (const HitArea& hit_area : drawn.hits) {
+        const Scene scene = stage_scene(run.at(ms(400)), view, area);
+        for (const HitArea& hit_area : scene.hits) {
             const auto* entry = std::get_if<EntryTarget>(&hit_area.target);
             if (entry == nullptr) continue;
             const Rect& label = layout.nodes[entry->node].label;
             EXPECT_GE(hit_area.rect->x, label.x - 1);
             EXPECT_LE(hit_area.rect->right(), label.right() + 1);
         }
-        for (const Shape& shape : drawn.shapes) {
+        for (const Shape& shape : scene.shapes) {
             const auto* text = std::get_if<Text>(&shape);
             if (text == nullptr || text->align == Align::Center) continue;
             const Rect box = text_box(*text);
@@ -151,10 +151,10 @@ std::string name_of_case(const testing::TestParamInfo<std::tuple<int, Size>>& in
            std::to_string(static_cast<int>(size.height)) + "_font_" + std::to_string(static_cast<int>(size.font));
 }
 
-INSTANTIATE_TEST_SUITE_P(Sizes, NodePlacesTest, testing::Combine(testing::Range(1, 10), testing::ValuesIn(kSizes)),
+INSTANTIATE_TEST_SUITE_P(Sizes, NodeLayoutTest, testing::Combine(testing::Range(1, 10), testing::ValuesIn(kSizes)),
                          name_of_case);
 
-TEST(NodeOrder, five_nodes_go_clockwise_from_the_upper_left) {
+TEST(NodeLayout, five_nodes_go_clockwise_from_the_upper_left) {
     const StageLayout layout = layout_nodes(5, {0, 0, 1130, 690}, 16);
     const auto at = [&](int node) { return layout.nodes[static_cast<std::size_t>(node)].center; };
     EXPECT_LT(at(0).x, at(1).x); // A left of B, both on top
@@ -180,7 +180,7 @@ TEST(FiveNodes, grow_when_no_panel_takes_space) {
     EXPECT_GE(layout.em, 1.2F * 16);
 }
 
-TEST(NodeOrder, nodes_are_centered_without_a_client_column) {
+TEST(NodeLayout, nodes_are_centered_without_a_client_column) {
     for (const int nodes : {3, 5, 7, 9}) {
         const Rect area{0, 0, 1280, 500};
         const StageLayout layout =
@@ -191,8 +191,9 @@ TEST(NodeOrder, nodes_are_centered_without_a_client_column) {
     }
 }
 
-// Equal latencies look equally fast: in a regular pentagon a diagonal is 1.62 times as long as a side.
-TEST(NodeOrder, five_nodes_form_a_round_ring_in_windows_of_every_shape) {
+// In a round ring, messages with equal latency move about equally fast. In a regular pentagon a diagonal is 1.62 times
+// as long as a side.
+TEST(NodeLayout, five_nodes_form_a_round_ring_in_windows_of_every_shape) {
     struct Window {
         Size size;
         TextOptions text;
@@ -222,7 +223,7 @@ TEST(NodeOrder, five_nodes_form_a_round_ring_in_windows_of_every_shape) {
 }
 
 // Term and value must be readable from the last row of a lecture hall.
-TEST(NodeOrder, five_nodes_fill_a_stage_for_presenting) {
+TEST(NodeLayout, five_nodes_fill_a_stage_for_presenting) {
     for (const float height : {500.0F, 572.0F}) {
         const StageLayout layout = layout_nodes(5, {0, 0, 1280, height}, 16, {}, {1.2F, true});
         EXPECT_GE(2 * layout.outer_radius(), 0.3F * height);
@@ -235,10 +236,10 @@ TEST(NodeOrder, five_nodes_fill_a_stage_for_presenting) {
 TEST(Phone, large_nodes_form_a_round_ring) {
     for (const float height : {310.0F, 360.0F, 430.0F}) {
         for (const auto& [nodes, only_names] : {std::pair{3, false}, {4, false}, {3, true}, {4, true}}) {
-            VisibleParts shows;
-            shows.logs = shows.clients = shows.client_column = false;
-            shows.roles = shows.rings = !only_names;
-            const StageLayout layout = layout_nodes(nodes, {0, 0, 393, height}, 13, shows);
+            VisibleParts visible;
+            visible.logs = visible.clients = visible.client_column = false;
+            visible.roles = visible.rings = !only_names;
+            const StageLayout layout = layout_nodes(nodes, {0, 0, 393, height}, 13, visible);
             EXPECT_GE(layout.ring_radius, 44) << nodes << " nodes, " << height;
             const auto distance = [&](std::size_t a, std::size_t b) {
                 const Point offset = layout.nodes[a].center - layout.nodes[b].center;
@@ -261,9 +262,9 @@ TEST(Phone, nodes_and_text_stay_large_on_a_stage_of_any_shape) {
                               {{531, 279, 13.7F}, 5, true, 55},  {{531, 279, 13.7F}, 3, true, 75},
                               {{396, 264, 13.7F}, 3, false, 90}, {{531, 279, 13.7F}, 3, false, 90}};
     for (const Stage& stage : kStages) {
-        const VisibleParts shows{.logs = stage.logs, .client_column = false};
+        const VisibleParts visible{.logs = stage.logs, .client_column = false};
         const Size& size = stage.size;
-        const StageLayout layout = layout_nodes(stage.nodes, {0, 0, size.width, size.height}, size.font, shows);
+        const StageLayout layout = layout_nodes(stage.nodes, {0, 0, size.width, size.height}, size.font, visible);
         EXPECT_GE(2 * layout.outer_radius(), stage.min_diameter) << size.width << " wide, " << stage.nodes << " nodes";
         EXPECT_GE(layout.em, size.font) << size.width << " wide, " << stage.nodes << " nodes";
     }
@@ -289,7 +290,7 @@ TEST(Phone, node_names_are_not_clipped) {
     }
 }
 
-TEST(NodeOrder, labels_are_on_the_outer_side) {
+TEST(NodeLayout, labels_are_on_the_outer_side) {
     const StageLayout layout = layout_nodes(6, {0, 0, 1130, 690}, 16);
     for (const NodeLayout& node_layout : layout.nodes) {
         const bool left = node_layout.center.x < 480;

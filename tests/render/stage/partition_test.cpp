@@ -31,11 +31,11 @@ TEST(Partition, cut_link_within_a_group_does_not_split_it) {
 TEST(Partition, caption_does_not_cover_links) {
     for (const Rect area : {Rect{0, 0, 1280, 610}, Rect{0, 0, 1280, 520}, Rect{0, 0, 1130, 800}}) {
         for (const bool presenting : {false, true}) {
-            sim::Partition groups;
-            groups.group = {0, 1, 1, 0, 0};
+            sim::Partition partition;
+            partition.group = {0, 1, 1, 0, 0};
             history::Run run =
                 render_tests::with_leader_c({{render_tests::ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}},
-                                             {render_tests::ms(300), groups},
+                                             {render_tests::ms(300), partition},
                                              {render_tests::ms(310), sim::Request{1, 2, {raft::Op::Set, 6}}}});
             View view = render_tests::view();
             view.presenting = presenting;

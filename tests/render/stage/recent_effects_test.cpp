@@ -62,70 +62,70 @@ struct Playback {
 
     Playback() { view.speed = 0.05; }
 
-    Scene at(sim::Time time) { return stage_scene(run.at(time), view, kArea); }
+    Scene scene_at(sim::Time time) { return stage_scene(run.at(time), view, kArea); }
 
-    sim::Time first(auto condition) {
+    sim::Time first_time_when(auto condition) {
         sim::Time time = ms(100);
         while (!condition(run.at(time).servers[kC]))
             time += 1;
         return time;
     }
-    sim::Time commit() {
-        return first([](const sim::Server& server) { return server.recent.commit.at > 0; });
+    sim::Time commit_time() {
+        return first_time_when([](const sim::Server& server) { return server.recent.commit.at > 0; });
     }
-    sim::Time election() {
-        return first([](const sim::Server& server) { return server.node.role == raft::Role::Leader; });
+    sim::Time election_time() {
+        return first_time_when([](const sim::Server& server) { return server.node.role == raft::Role::Leader; });
     }
 };
 
 TEST(CommitEffect, fill_sweeps_through_the_entry_in_a_quarter_of_a_second) {
     Playback playback;
-    const sim::Time commit = playback.commit();
-    EXPECT_EQ(unfilled_fraction(playback.at(commit - 1), kC), 0);
-    float before = 2;
+    const sim::Time commit = playback.commit_time();
+    EXPECT_EQ(unfilled_fraction(playback.scene_at(commit - 1), kC), 0);
+    float previous_unfilled = 2;
     for (const double seconds : {0.0, 0.03, 0.08, 0.15}) {
         const auto later = static_cast<sim::Time>(seconds * playback.view.speed * static_cast<double>(sim::kSecond));
-        const Scene scene = playback.at(commit + later);
+        const Scene scene = playback.scene_at(commit + later);
         const float unfilled = unfilled_fraction(scene, kC);
         EXPECT_GT(unfilled, 0) << seconds;
-        EXPECT_LT(unfilled, before) << seconds;
-        EXPECT_GT(border_of_entry(scene, kC), border_of_entry(playback.at(commit + ms(13)), kC));
+        EXPECT_LT(unfilled, previous_unfilled) << seconds;
+        EXPECT_GT(border_of_entry(scene, kC), border_of_entry(playback.scene_at(commit + ms(13)), kC));
         picture_tests::expect_readable(scene, *playback.view.theme);
-        before = unfilled;
+        previous_unfilled = unfilled;
     }
-    EXPECT_EQ(unfilled_fraction(playback.at(commit + ms(13)), kC), 0);
+    EXPECT_EQ(unfilled_fraction(playback.scene_at(commit + ms(13)), kC), 0);
 }
 
 // The new value appears at the instant of the commit, so a run that is paused there does not show a stale value.
 TEST(CommitEffect, new_value_appears_beside_the_old_one) {
     Playback playback;
     playback.view.visible.terms = false;
-    const sim::Time commit = playback.commit();
+    const sim::Time commit = playback.commit_time();
     const auto zeros = [&](const Scene& scene) {
         return std::ranges::count(shapes_of<Text>(scene), std::string("0"), &Text::text);
     };
-    const auto before = zeros(playback.at(commit - 1));
-    EXPECT_FALSE(has_text(playback.at(commit - 1), "5"));
-    EXPECT_TRUE(has_text(playback.at(commit), "5"));
-    EXPECT_EQ(zeros(playback.at(commit)), before) << "the old value is still shown";
-    EXPECT_EQ(zeros(playback.at(commit + ms(13))), before - 1);
+    const auto before = zeros(playback.scene_at(commit - 1));
+    EXPECT_FALSE(has_text(playback.scene_at(commit - 1), "5"));
+    EXPECT_TRUE(has_text(playback.scene_at(commit), "5"));
+    EXPECT_EQ(zeros(playback.scene_at(commit)), before) << "the old value is still shown";
+    EXPECT_EQ(zeros(playback.scene_at(commit + ms(13))), before - 1);
 }
 
 TEST(CommitEffect, is_deterministic_and_spans_more_simulated_time_at_higher_speed) {
     Playback playback;
-    const sim::Time commit = playback.commit();
-    EXPECT_EQ(playback.at(commit + ms(4)), playback.at(commit + ms(4)));
+    const sim::Time commit = playback.commit_time();
+    EXPECT_EQ(playback.scene_at(commit + ms(4)), playback.scene_at(commit + ms(4)));
     playback.view.speed = 1;
-    EXPECT_GT(unfilled_fraction(playback.at(commit + ms(13)), kC), 0);
+    EXPECT_GT(unfilled_fraction(playback.scene_at(commit + ms(13)), kC), 0);
 }
 
 TEST(CommitEffect, is_skipped_with_reduced_motion) {
     Playback playback;
     playback.view.reduced_motion = true;
-    const sim::Time commit = playback.commit();
-    const Scene scene = playback.at(commit);
+    const sim::Time commit = playback.commit_time();
+    const Scene scene = playback.scene_at(commit);
     EXPECT_EQ(unfilled_fraction(scene, kC), 0);
-    EXPECT_EQ(border_of_entry(scene, kC), border_of_entry(playback.at(commit + ms(13)), kC));
+    EXPECT_EQ(border_of_entry(scene, kC), border_of_entry(playback.scene_at(commit + ms(13)), kC));
     EXPECT_EQ(std::ranges::count(shapes_of<Text>(scene), std::string("0"), &Text::text), 4)
         << "the values of the other four nodes";
 }
@@ -133,22 +133,23 @@ TEST(CommitEffect, is_skipped_with_reduced_motion) {
 // Below the leader's entry there is a filled dot for each known replica, until shortly after the commit.
 TEST(Tally, fills_up_to_a_majority_and_then_disappears) {
     Playback playback;
-    const auto full_pips = [](const Scene& scene) {
+    const auto filled_dots = [](const Scene& scene) {
         const Rect entry = box_of_entry(scene, kC, 1);
         const Rect below{entry.x - 60, entry.bottom(), entry.width + 120, 2 * entry.height};
         return std::ranges::count_if(shapes_of<Circle>(scene), [&](const Circle& circle) {
             return circle.fill == light_theme().leader && circle.stroke.width > 0 && below.contains(circle.center);
         });
     };
-    const sim::Time stored = playback.first([](const sim::Server& server) { return server.node.log.last_index() > 0; });
-    const sim::Time commit = playback.commit();
-    EXPECT_EQ(full_pips(playback.at(stored)), 1) << "the leader's own replica";
-    EXPECT_EQ(full_pips(playback.at(commit - 1)), 2);
-    EXPECT_EQ(full_pips(playback.at(commit)), 3);
-    EXPECT_EQ(full_pips(playback.at(commit + ms(13))), 0);
+    const sim::Time stored =
+        playback.first_time_when([](const sim::Server& server) { return server.node.log.last_index() > 0; });
+    const sim::Time commit = playback.commit_time();
+    EXPECT_EQ(filled_dots(playback.scene_at(stored)), 1) << "the leader's own replica";
+    EXPECT_EQ(filled_dots(playback.scene_at(commit - 1)), 2);
+    EXPECT_EQ(filled_dots(playback.scene_at(commit)), 3);
+    EXPECT_EQ(filled_dots(playback.scene_at(commit + ms(13))), 0);
     playback.view.reduced_motion = true;
-    EXPECT_EQ(full_pips(playback.at(commit - 1)), 2) << "the tally is also shown with reduced motion";
-    EXPECT_EQ(full_pips(playback.at(commit)), 0);
+    EXPECT_EQ(filled_dots(playback.scene_at(commit - 1)), 2) << "the tally is also shown with reduced motion";
+    EXPECT_EQ(filled_dots(playback.scene_at(commit)), 0);
 }
 
 // The star of a leader is a filled polygon in the leader's colour. A filled pip in that colour is a vote that elected
@@ -159,7 +160,7 @@ std::ptrdiff_t stars(const Scene& scene) {
 
 TEST(ElectionEffect, deciding_votes_are_shown_before_the_star) {
     Playback playback;
-    const sim::Time election = playback.election();
+    const sim::Time election = playback.election_time();
     const auto pips = [](const Scene& scene) {
         return std::ranges::count(shapes_of<Circle>(scene), light_theme().leader, &Circle::fill);
     };
@@ -169,21 +170,21 @@ TEST(ElectionEffect, deciding_votes_are_shown_before_the_star) {
         });
     };
     // The new leader's first messages have the same colour, but both scenes contain the same number of them.
-    const Scene at_election = playback.at(election);
-    const Scene settled = playback.at(election + 1);
+    const Scene at_election = playback.scene_at(election);
+    const Scene just_after = playback.scene_at(election + 1);
     playback.view.reduced_motion = true;
-    const Scene without_motion = playback.at(election);
+    const Scene without_motion = playback.scene_at(election);
     EXPECT_EQ(pips(at_election) - pips(without_motion), 3) << "a majority of five";
     EXPECT_EQ(rings(at_election) - rings(without_motion), 3)
         << "two that did not answer yet, and a ring around the vote that decided";
     EXPECT_EQ(stars(without_motion) - stars(at_election), 1);
     picture_tests::expect_readable(at_election, *playback.view.theme);
-    EXPECT_NE(settled, without_motion);
+    EXPECT_NE(just_after, without_motion);
 
     playback.view.reduced_motion = false;
-    const Scene later = playback.at(election + ms(13));
+    const Scene later = playback.scene_at(election + ms(13));
     playback.view.reduced_motion = true;
-    EXPECT_EQ(stars(later), stars(playback.at(election + ms(13))));
+    EXPECT_EQ(stars(later), stars(playback.scene_at(election + ms(13))));
 }
 
 } // namespace

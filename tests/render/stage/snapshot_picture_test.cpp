@@ -41,7 +41,7 @@ TEST(SnapshotPicture, replaces_the_entries_that_it_covers) {
                                                     {ms(600), sim::TakeSnapshot{kC}},
                                                     request(610, {raft::Op::Add, 2})});
     const Scene scene = stage_scene(run.at(ms(800)), render_tests::view(), {0, 0, 1130, 690});
-    EXPECT_EQ(entries_of(scene, kC), (std::set<raft::Index>{2, 3})) << "the last covered entry stands for the snapshot";
+    EXPECT_EQ(entries_of(scene, kC), (std::set<raft::Index>{2, 3})) << "the last covered entry represents the snapshot";
     EXPECT_EQ(entries_of(scene, kA), (std::set<raft::Index>{1, 2, 3}));
     EXPECT_TRUE(has_text(scene, "= 6"));
     EXPECT_TRUE(has_text(scene, "1–2"));

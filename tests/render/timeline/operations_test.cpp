@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <string>
 
-#include "render/timeline_layout.h"
+#include "render/timeline_scene.h"
 #include "tests/render/worlds.h"
 
 namespace render {
@@ -24,18 +24,18 @@ struct RequestSpan {
 
 // The requests according to the run's events.
 std::vector<RequestSpan> requests_in(const history::History& history) {
-    std::vector<RequestSpan> all;
+    std::vector<RequestSpan> requests;
     for (const auto& [page, record] : history.events(0, history.known_until())) {
         if (record.kind != history::Record::Kind::Client) continue;
-        const sim::ClientEvent event = page.client_of(record);
-        if (event.kind == sim::ClientEvent::Kind::Asks) all.push_back({event.client, record.at});
+        const sim::ClientEvent event = page.client_event_of(record);
+        if (event.kind == sim::ClientEvent::Kind::Asks) requests.push_back({event.client, record.at});
         if (event.kind < sim::ClientEvent::Kind::Done) continue;
-        const auto newest = std::find_if(all.rbegin(), all.rend(), [client = event.client](const RequestSpan& request) {
-            return request.client == client;
-        });
+        const auto newest =
+            std::find_if(requests.rbegin(), requests.rend(),
+                         [client = event.client](const RequestSpan& request) { return request.client == client; });
         newest->to = record.at;
     }
-    return all;
+    return requests;
 }
 
 bool is_covered(const Scene& scene, raft::ClientId client, float left, float right) {
@@ -56,9 +56,9 @@ std::vector<sim::TimedInput> three_clients() {
 
 TEST(OperationsPicture, each_request_is_covered_from_sending_to_reply) {
     history::Run run = render_tests::with_leader_c(three_clients());
-    const sim::Time known = ms(20'000);
-    run.at(known);
-    for (const sim::Time to : {ms(1000), ms(6000), known}) {
+    const sim::Time end = ms(20'000);
+    run.at(end);
+    for (const sim::Time to : {ms(1000), ms(6000), end}) {
         const Timeline timeline = render_tests::timeline_of(run, 0, to);
         const Scene scene = timeline_scene(timeline, render_tests::view(), kArea, 0, to, to);
         const Rect lanes = lanes_area(kArea, render_tests::view().font_size);
@@ -126,14 +126,14 @@ TEST(OperationsPicture, hundreds_of_clients_become_a_graph_of_waiting_clients) {
     const View view = render_tests::view();
     const Scene scene = timeline_scene(timeline, view, kArea, 0, ms(400), ms(400));
     const Rect lanes = lanes_area(kArea, view.font_size);
-    float highest = 0;
+    float max_height = 0;
     for (const Shape& shape : scene.shapes) {
         const auto* box = std::get_if<Box>(&shape);
         if (box == nullptr || !(box->fill == view.theme->client)) continue;
         EXPECT_GE(box->rect.right(), lanes.x + lanes.width / 2 - 5) << "no client asked before";
-        highest = std::max(highest, box->rect.height);
+        max_height = std::max(max_height, box->rect.height);
     }
-    EXPECT_GT(highest, 20) << "all of them wait at once";
+    EXPECT_GT(max_height, 20) << "all of them wait at once";
 }
 
 // The lanes, the client rows and the mark labels share the available height.

@@ -114,7 +114,8 @@ class FakeDesktop {
 };
 
 app::FileDialogRequest make_request(app::Dialog dialog) {
-    return {.dialog = dialog, .title = "Which?", .button = "This", .kind = "Runs", .path = "/home/ada/run.json"};
+    return {
+        .dialog = dialog, .title = "Which?", .button = "This", .file_type_name = "Runs", .path = "/home/ada/run.json"};
 }
 
 std::optional<Answer> kind_of(const std::optional<app::FileDialogAnswer>& answer) {

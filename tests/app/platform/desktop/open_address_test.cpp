@@ -18,7 +18,7 @@ namespace {
 // expansion, to a pipe. The default text gives its argument count and first argument.
 class FakeDesktop {
   public:
-    explicit FakeDesktop(const std::string& text = "$#:$1") : path_(std::getenv("PATH")) {
+    explicit FakeDesktop(const std::string& text = "$#:$1") : original_path_(std::getenv("PATH")) {
         const auto program = folder_.path() / "xdg-open";
         std::ofstream(program) << "#!/bin/sh\necho \"" << text << "\" > " << pipe_path() << "\n";
         std::filesystem::permissions(program, std::filesystem::perms::owner_all);
@@ -27,7 +27,7 @@ class FakeDesktop {
     }
     FakeDesktop(const FakeDesktop&) = delete;
     FakeDesktop& operator=(const FakeDesktop&) = delete;
-    ~FakeDesktop() { ::setenv("PATH", path_.c_str(), 1); }
+    ~FakeDesktop() { ::setenv("PATH", original_path_.c_str(), 1); }
 
     // Waits until the opener has run, and returns its output.
     std::string wait_for_output() const {
@@ -42,7 +42,7 @@ class FakeDesktop {
     std::string pipe_path() const { return (folder_.path() / "called").string(); }
 
     app_tests::TempFolder folder_;
-    std::string path_;
+    std::string original_path_;
 };
 
 TEST(OpenAddress, passes_the_address_as_one_argument_without_a_shell) {

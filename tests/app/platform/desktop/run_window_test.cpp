@@ -157,8 +157,8 @@ class Driver {
             "ASAN_OPTIONS=detect_leaks=0 " // graphics drivers keep what they allocate
             "XDG_STATE_HOME='{}' XDG_CONFIG_HOME='{}' ",
             display, folder, folder);
-        program_.emplace(
-            fmt::format("{} '{}' '{}/quiet.json' --at 600 --lang en", environment_, tests::program().string(), folder));
+        program_.emplace(fmt::format("{} '{}' '{}/quiet.json' --at 600 --lang en", environment_,
+                                     tests::program_path().string(), folder));
         run_xdotool("search --sync --onlyvisible --name Raftarium windowfocus --sync");
     }
 
@@ -182,9 +182,9 @@ TEST(RunWindow, responds_to_mouse_and_keyboard) {
     const render::Rect stage = twin.rect_of("world").value();
     driver.drag({stage.x + stage.width * 0.02F, stage.center().y},
                 {stage.right() - stage.width * 0.02F, stage.center().y}, true);
-    const std::size_t cut = app_tests::inputs_of(twin.session()).size();
-    ASSERT_GT(cut, 1U);
-    driver.expect_inputs(cut);
+    const std::size_t input_count = app_tests::inputs_of(twin.session()).size();
+    ASSERT_GT(input_count, 1U);
+    driver.expect_inputs(input_count);
     driver.key(ImGuiKey_Z, "ctrl+z", ImGuiMod_Ctrl);
     driver.expect_inputs(1);
 

@@ -285,7 +285,7 @@ TEST(LessonWindow, menu_opens_chapters_and_other_lessons) {
     ui.click("walkthrough_election");
     EXPECT_EQ(lesson_of(ui).content().id, "two-timeouts");
     ui.click("beat3");
-    EXPECT_EQ(lesson_of(ui).compiled_step().number, 2U);
+    EXPECT_EQ(lesson_of(ui).compiled_step().index_in_chapter, 2U);
     ui.click("lesson");
     ui.click("topic_log");
     ui.click("lesson_log-repair");
@@ -299,16 +299,16 @@ TEST(LessonWindow, cluster_can_be_explored_after_the_last_step) {
     ui.program().apply(app::GoToStep{last});
     ui.run_frames();
     finish_step(ui);
-    const std::uint64_t world = digest_at_end_of(ui, last);
+    const std::uint64_t digest = digest_at_end_of(ui, last);
     const sim::Time at = ui.session().now();
     ui.key(ImGuiKey_Enter); // same as the Explore button
     EXPECT_EQ(ui.program().lesson(), nullptr);
-    EXPECT_EQ(sim::digest(history::replay(ui.session().run(), {ui.session().position().branch, at}).world()), world);
+    EXPECT_EQ(sim::digest(history::replay(ui.session().run(), {ui.session().position().branch, at}).world()), digest);
     EXPECT_TRUE(ui.exists("send"));
     EXPECT_TRUE(ui.exists("times"));
 }
 
-TEST(LessonWindow, only_the_users_own_run_is_recorded) {
+TEST(LessonWindow, only_the_users_own_run_is_autosaved) {
     Interface ui(walkthrough());
     const auto file = ui.folder() / "state" / "last.json";
     go_to(ui, "silence");
@@ -362,13 +362,13 @@ TEST_P(EveryLessonInTheWindow, card_never_covers_highlighted_items) {
                 if (lesson_of(ui).phase() == Phase::Playing) ui.program().apply(app::ContinueLesson{});
                 ui.run_frames(1);
                 const app::FrameMemory& memory = ui.program().memory();
-                ASSERT_GT(memory.card.height, 0);
-                ASSERT_LE(memory.card.height, size.y * 0.4F) << lesson_of(ui).content().id;
-                const auto& highlighted = app::focus_of(lesson_of(ui), ui.world()).pointed;
+                ASSERT_GT(memory.card_rect.height, 0);
+                ASSERT_LE(memory.card_rect.height, size.y * 0.4F) << lesson_of(ui).content().id;
+                const auto& highlighted = app::focus_of(lesson_of(ui), ui.world()).pointed_spots;
                 EXPECT_GE(memory.stage.halos.size(), highlighted.size())
                     << lesson_of(ui).content().id << " highlights something that is not visible at " << size.x;
                 for (const render::Rect& halo : memory.stage.halos) {
-                    EXPECT_FALSE(overlap(on_screen(halo, memory), memory.card)) << lesson_of(ui).content().id;
+                    EXPECT_FALSE(overlap(on_screen(halo, memory), memory.card_rect)) << lesson_of(ui).content().id;
                     EXPECT_TRUE(memory.stage.area.contains(halo.center())) << lesson_of(ui).content().id;
                 }
             }
@@ -381,13 +381,13 @@ TEST_P(EveryLessonInTheWindow, switching_language_changes_only_the_text_at_every
     const std::size_t steps = lesson_of(ui).lesson().steps.size();
     for (std::size_t step = 0; step < steps; ++step) {
         finish_step(ui);
-        const std::uint64_t world = sim::digest(ui.world());
+        const std::uint64_t digest = sim::digest(ui.world());
         const auto ids = ui.ids();
         const std::string title = ui.program().window_title();
         ui.key(ImGuiKey_L);
         EXPECT_NE(ui.program().window_title(), title);
         EXPECT_EQ(ui.ids(), ids) << lesson_of(ui).content().id;
-        EXPECT_EQ(sim::digest(ui.world()), world);
+        EXPECT_EQ(sim::digest(ui.world()), digest);
         ui.key(ImGuiKey_L);
         EXPECT_EQ(ui.program().window_title(), title);
         ui.key(ImGuiKey_Enter);

@@ -21,14 +21,14 @@ TEST(LessonKeys, each_choice_has_its_digit) {
         for (std::size_t choice = 0; choice < choices; ++choice) {
             ui.program().apply(app::GoToStep{step});
             ui.run_frames();
-            ASSERT_TRUE(lesson_of(ui).asks());
+            ASSERT_TRUE(lesson_of(ui).is_asking());
             ui.type(std::to_string(choices + 1)); // no such choice
-            EXPECT_TRUE(lesson_of(ui).asks());
+            EXPECT_TRUE(lesson_of(ui).is_asking());
             ui.type(std::to_string(choice + 1));
-            EXPECT_FALSE(lesson_of(ui).asks());
+            EXPECT_FALSE(lesson_of(ui).is_asking());
             EXPECT_FALSE(ui.view_state().selected) << "the digit answered and did not select a node";
-            const auto open = lesson_of(ui).pending_choice();
-            EXPECT_TRUE((open && open->chosen == choice) || lesson_of(ui).outcome());
+            const auto pending = lesson_of(ui).pending_choice();
+            EXPECT_TRUE((pending && pending->chosen == choice) || lesson_of(ui).outcome());
             ++answered;
         }
     }
@@ -54,18 +54,18 @@ TEST(LessonKeys, unanswered_question_counts_down_and_is_skipped) {
         ++question_step;
     ui.program().apply(app::GoToStep{question_step});
     ui.run_frames(60); // the camera zooms in
-    ASSERT_TRUE(lesson_of(ui).asks());
+    ASSERT_TRUE(lesson_of(ui).is_asking());
     EXPECT_GT(ui.program().seconds_until_change(), 0) << "nothing moves";
-    EXPECT_LE(ui.program().seconds_until_change(), 1) << "but the seconds are counted";
-    for (int second = 0; second < 90 && lesson_of(ui).asks(); ++second)
+    EXPECT_LE(ui.program().seconds_until_change(), 1) << "the countdown changes every second";
+    for (int second = 0; second < 90 && lesson_of(ui).is_asking(); ++second)
         ui.program().idle(1);
-    EXPECT_FALSE(lesson_of(ui).asks());
+    EXPECT_FALSE(lesson_of(ui).is_asking());
 }
 
 TEST(LessonKeys, question_can_be_answered_and_lesson_continued_by_keyboard) {
     Interface ui({.scenario = {}, .settings = {}, .lesson = "vote-refused"});
     go_to(ui, "d-back");
-    ASSERT_TRUE(lesson_of(ui).asks());
+    ASSERT_TRUE(lesson_of(ui).is_asking());
     ui.key(ImGuiKey_F6);
     ui.key(ImGuiKey_Tab);
     ui.key(ImGuiKey_Enter);
@@ -90,7 +90,7 @@ TEST(LessonKeys, lesson_speed_does_not_leak_into_the_next_scenario) {
     EXPECT_DOUBLE_EQ(ui.session().speed(), 0.2);
     ui.program().apply(app::OpenLesson{(app_tests::assets() / "lessons/walkthrough.json").string(), 1});
     ui.program().apply(app::LeaveLesson{});
-    EXPECT_DOUBLE_EQ(ui.session().speed(), 0.2) << "nor into the cluster after the lesson";
+    EXPECT_DOUBLE_EQ(ui.session().speed(), 0.2) << "leaving the lesson also restores the speed";
 }
 
 TEST(LessonKeys, url_on_the_card_can_be_clicked) {
@@ -108,7 +108,7 @@ TEST(LessonKeys, url_on_the_card_can_be_clicked) {
         }
         const auto window_actions = ui.program().take_window_actions();
         ASSERT_EQ(window_actions.size(), 1U);
-        EXPECT_EQ(std::get<app::OpenAddress>(window_actions[0]).address, "https://raft.github.io/raft.pdf");
+        EXPECT_EQ(std::get<app::OpenUrl>(window_actions[0]).url, "https://raft.github.io/raft.pdf");
     }
 }
 
@@ -125,7 +125,7 @@ TEST(LessonKeys, remote_goes_forward_and_back) {
     while (!lesson_of(ui).at_end())
         ui.key(ImGuiKey_PageDown);
     ui.key(ImGuiKey_PageDown);
-    EXPECT_EQ(ui.program().lesson(), nullptr) << "the cluster";
+    EXPECT_EQ(ui.program().lesson(), nullptr) << "continuing at the end leaves the lesson";
     EXPECT_EQ(ui.view_state().notice->key, "lesson.left");
     ui.key(ImGuiKey_PageUp);
     ASSERT_NE(ui.program().lesson(), nullptr) << "going back reopens the lesson";
@@ -165,7 +165,7 @@ TEST(LessonKeys, home_and_end_go_to_the_first_and_last_step) {
     ui.key(ImGuiKey_RightArrow);
     ASSERT_TRUE(lesson_of(ui).taken_over());
     ui.key(ImGuiKey_Home);
-    EXPECT_TRUE(lesson_of(ui).taken_over()) << "now the arrow keys go along the user's own run";
+    EXPECT_TRUE(lesson_of(ui).taken_over()) << "Home now applies to the user's own run";
     EXPECT_EQ(ui.session().now(), 0);
 }
 

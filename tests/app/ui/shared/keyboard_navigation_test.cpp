@@ -42,9 +42,9 @@ std::vector<ImGuiID> tab_stops(Interface& ui) {
     std::vector<ImGuiID> stops;
     for (int i = 0; i < 300; ++i) {
         ui.key(ImGuiKey_Tab);
-        const ImGuiID at = ImGui::GetFocusID();
-        if (!stops.empty() && at == stops.front()) break;
-        stops.push_back(at);
+        const ImGuiID id = ImGui::GetFocusID();
+        if (!stops.empty() && id == stops.front()) break;
+        stops.push_back(id);
     }
     return stops;
 }
@@ -92,8 +92,8 @@ TEST(KeyboardFocus, reaches_everything_on_the_stage) {
     }
     std::vector<render::Target> reached;
     const auto record_focus = [&] {
-        const auto& at = ui.view_state().hovered;
-        if (at && std::ranges::find(reached, *at) == reached.end()) reached.push_back(*at);
+        const auto& hovered = ui.view_state().hovered;
+        if (hovered && std::ranges::find(reached, *hovered) == reached.end()) reached.push_back(*hovered);
     };
     ui.key(ImGuiKey_F6);
     for (int i = 0; i < 120; ++i) {
@@ -162,7 +162,7 @@ TEST(KeyboardFocus, moving_to_another_region_closes_an_open_menu) {
     EXPECT_TRUE(ui.world().servers[0].up);
 }
 
-TEST(KeyboardFocus, tab_passes_the_event_list_in_one_step) {
+TEST(KeyboardFocus, tab_stops_only_once_in_the_event_list) {
     Interface ui;
     ui.pause_at(3000 * kMs);
     ui.click("small_events");
@@ -170,7 +170,7 @@ TEST(KeyboardFocus, tab_passes_the_event_list_in_one_step) {
     ui.key(ImGuiKey_F6);
     const auto stops = tab_stops(ui);
     EXPECT_GT(stops.size(), 20U);
-    EXPECT_LT(stops.size(), 70U) << "though 200 events are listed";
+    EXPECT_LT(stops.size(), 70U) << "the 200 listed events are not all tab stops";
     while (ui.program().memory().focused_region != app::Region::SidePanel)
         ui.key(ImGuiKey_F6);
     // Up from the tabs wraps to the newest row at the bottom, and continues to older rows.

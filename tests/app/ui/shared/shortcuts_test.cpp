@@ -17,7 +17,7 @@ std::string notice_of(Interface& ui) {
     return ui.view_state().notice ? ui.view_state().notice->key : std::string();
 }
 
-TEST(Keys, space_arrows_home_end) {
+TEST(Keys, space_arrows_home_and_end_control_playback) {
     Interface ui;
     ui.key(ImGuiKey_Space);
     EXPECT_FALSE(ui.session().playing());
@@ -201,7 +201,7 @@ TEST(Keys, c_types_a_number_and_enter_sends_it) {
     EXPECT_EQ(ui.world().clients[0].command, (raft::Command{raft::Op::Set, 12}));
 }
 
-TEST(Keys, tab_d_l_and_text_size) {
+TEST(Keys, tab_theme_language_and_text_size_keys_take_effect) {
     Interface ui;
     ui.key(ImGuiKey_Tab);
     EXPECT_EQ(ui.view_state().tab, app::Tab::Why);
@@ -237,7 +237,7 @@ TEST(Keys, dialogs_open_and_escape_closes_them) {
     EXPECT_EQ(ui.view_state().dialog, app::Dialog::None);
 }
 
-TEST(Keys, ctrl_works_after_language_theme_and_help) {
+TEST(Keys, ctrl_shortcuts_still_work_after_using_help_language_and_theme_keys) {
     Interface ui;
     ui.key(ImGuiKey_F1);
     ui.key(ImGuiKey_Escape);
@@ -263,7 +263,7 @@ TEST(Keys, ctrl_counts_if_it_was_held_when_the_key_went_down) {
     io.AddKeyEvent(ImGuiKey_Z, false);
     ui.run_frames(3);
     EXPECT_TRUE(ui.world().servers[1].up) << "undone";
-    EXPECT_FALSE(ui.world().servers[1].paused) << "that is what Z alone does";
+    EXPECT_FALSE(ui.world().servers[1].paused) << "Z without Ctrl would have paused the node";
 
     io.AddKeyEvent(ImGuiKey_Z, true);
     io.AddKeyEvent(ImGuiMod_Ctrl, true);

@@ -27,7 +27,7 @@ TEST(RequestBox, refuses_invalid_numbers_and_keeps_the_text) {
     ui.pause_at(kSettled);
     for (const char* typed : {"99999999999999999999", "abc", "1.5"}) {
         type_number(ui, typed);
-        EXPECT_EQ(ui.view_state().draft.number, typed);
+        EXPECT_EQ(ui.view_state().request_form.number, typed);
         EXPECT_FALSE(ui.enabled("send")) << typed;
         ui.key(ImGuiKey_Enter);
         EXPECT_TRUE(ui.world().clients.empty()) << typed;
@@ -52,7 +52,7 @@ TEST(RequestBox, accepts_a_full_command_and_lets_an_invalid_one_be_corrected) {
     ui.key(ImGuiKey_Enter);
     ASSERT_EQ(ui.world().clients.size(), 1U);
     EXPECT_EQ(ui.world().clients[0].command, (raft::Command{raft::Op::Add, 2}));
-    EXPECT_EQ(ui.view_state().draft.op, raft::Op::Add);
+    EXPECT_EQ(ui.view_state().request_form.op, raft::Op::Add);
     ui.key(ImGuiKey_C);
     ui.run_frames();
     ui.type("GET");
@@ -104,16 +104,16 @@ TEST(ClientsTab, selects_a_client_repeats_its_request_and_queues_another) {
     show_clients(ui);
     ui.click("client_row1");
     EXPECT_EQ(ui.view_state().selected, render::Target(render::ClientTarget{1}));
-    EXPECT_FALSE(ui.enabled("retry")) << "it has its answer";
+    EXPECT_FALSE(ui.enabled("retry")) << "the client already has its answer";
     ui.click("repeat");
     EXPECT_EQ(ui.world().clients[0].request, 2U);
     EXPECT_EQ(ui.world().clients[0].recent.past.front().state, sim::Client::State::Done);
     ui.click("another");
     ui.run_frames();
     EXPECT_TRUE(ImGui::GetIO().WantTextInput) << "the number can be typed";
-    EXPECT_EQ(ui.view_state().draft.client, 1U);
+    EXPECT_EQ(ui.view_state().request_form.client, 1U);
     ui.click("send");
-    EXPECT_EQ(ui.world().clients[0].queued.size(), 1U) << "it waits its turn";
+    EXPECT_EQ(ui.world().clients[0].queued.size(), 1U) << "the request is queued";
 }
 
 TEST(ClientsTab, hides_a_client_until_its_next_request) {
@@ -122,7 +122,7 @@ TEST(ClientsTab, hides_a_client_until_its_next_request) {
     ui.click("send");
     show_clients(ui);
     ui.click("client_row1");
-    EXPECT_FALSE(ui.enabled("put_away")) << "it waits";
+    EXPECT_FALSE(ui.enabled("put_away")) << "a waiting client cannot be hidden";
     ui.pause_at(kSettled + sim::kSecond);
     ui.click("put_away");
     EXPECT_FALSE(ui.exists("client_row1"));
@@ -135,7 +135,7 @@ TEST(ClientsTab, hides_a_client_until_its_next_request) {
 
 // Only the visible rows are drawn, however many clients there are.
 TEST(ClientsTab, hundreds_of_clients_cost_no_more_than_a_few_dozen) {
-    const auto items_with = [](raft::ClientId clients) {
+    const auto item_count_with = [](raft::ClientId clients) {
         app_tests::Setup setup{.scenario = app_tests::quiet_scenario()};
         for (raft::ClientId client = 1; client <= clients; ++client)
             setup.scenario.inputs.push_back({kSettled, sim::Request{client, {}, {raft::Op::Add, 1}}});
@@ -145,7 +145,7 @@ TEST(ClientsTab, hundreds_of_clients_cost_no_more_than_a_few_dozen) {
         EXPECT_TRUE(ui.exists("client_row1"));
         return ui.ids().size();
     };
-    EXPECT_LE(items_with(900), items_with(60) + 5);
+    EXPECT_LE(item_count_with(900), item_count_with(60) + 5);
 }
 
 } // namespace

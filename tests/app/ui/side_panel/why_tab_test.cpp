@@ -12,7 +12,7 @@ namespace {
 using app_tests::Interface;
 constexpr sim::Time kMs = sim::kMillisecond;
 
-// B leads term 1 with A alone, C leads term 2: SET 3 is only on A and B.
+// B leads term 1 in a partition with only A, and C leads term 2. SET 3 is stored only on A and B.
 Interface partitioned() {
     const std::string file = (app_tests::assets() / "scenarios" / "partition-and-heal.json").string();
     return Interface({.scenario = std::get<file::Scenario>(app::load_scenario(file))});
@@ -39,7 +39,7 @@ TEST(Why, w_asks_about_the_selected_item) {
     EXPECT_EQ(ui.view_state().tab, app::Tab::Why);
     EXPECT_EQ(ui.view_state().question, why::Claim(why::Committed{1, 3}));
     ASSERT_TRUE(why_data_of(ui).answer);
-    EXPECT_EQ(why_data_of(ui).answer->have.size(), 2);
+    EXPECT_EQ(why_data_of(ui).answer->satisfying_nodes.size(), 2);
     EXPECT_EQ(why_data_of(ui).answer->needed, 3);
     // Each condition has its number on the stage.
     const auto& shapes = ui.program().memory().stage.shapes;
@@ -57,13 +57,13 @@ TEST(Why, what_if_result_can_be_shown_as_a_branch) {
     ui.pause_at(1450 * kMs);
     ui.apply(app::AskWhyNot{why::Committed{1, 3}});
     settle(ui);
-    const auto& tried = *ui.program().data().trials;
-    const auto effective = std::ranges::find_if(tried, [](const app::TrialResult& attempt) {
-        return attempt.finding.kind == why::Finding::Kind::Without && attempt.finding.reached;
+    const auto& trials = *ui.program().data().trials;
+    const auto effective = std::ranges::find_if(trials, [](const app::TrialResult& trial) {
+        return trial.finding.kind == why::Finding::Kind::Without && trial.finding.reached;
     });
-    ASSERT_NE(effective, tried.end());
+    ASSERT_NE(effective, trials.end());
     const sim::Time reached = *effective->finding.reached;
-    const std::string id = "see_" + std::to_string(effective - tried.begin() + 1);
+    const std::string id = "see_" + std::to_string(effective - trials.begin() + 1);
     const std::size_t branches = ui.session().run().branch_count();
     ui.click(id);
     EXPECT_EQ(ui.session().run().branch_count(), branches + 1);
@@ -121,7 +121,7 @@ TEST(Glossary, every_term_has_a_definition_in_each_language) {
         for (const app::Term& term : glossary.all()) {
             EXPECT_TRUE(language.catalog.contains("term." + term.id + ".means")) << term.id;
             for (const std::string& form : term.forms) {
-                const auto found = glossary.at("(" + form + ")", 1);
+                const auto found = glossary.term_at("(" + form + ")", 1);
                 ASSERT_TRUE(found) << form;
                 EXPECT_EQ(found->term->id, term.id) << form << ": two terms have the same word";
             }
@@ -132,11 +132,11 @@ TEST(Glossary, every_term_has_a_definition_in_each_language) {
 TEST(Glossary, matches_whole_words_and_prefers_the_longest_term) {
     const app::Glossary glossary(app_tests::languages().get("en").catalog);
     const std::string_view text = "The election timer of C runs out; determined";
-    const auto timer = glossary.at(text, text.find("timer"));
+    const auto timer = glossary.term_at(text, text.find("timer"));
     ASSERT_TRUE(timer);
     EXPECT_EQ(text.substr(timer->first, timer->size), "election timer");
-    EXPECT_FALSE(glossary.at(text, text.find("termi")));
-    EXPECT_FALSE(glossary.at(text, text.find("runs")));
+    EXPECT_FALSE(glossary.term_at(text, text.find("termi")));
+    EXPECT_FALSE(glossary.term_at(text, text.find("runs")));
 }
 
 TEST(Glossary, hovered_term_shows_a_tooltip) {

@@ -92,7 +92,7 @@ TEST(Card, covers_no_node) {
     }
 }
 
-TEST(Card, of_a_message_between_the_nodes_covers_none_of_them) {
+TEST(Card, card_of_a_message_between_nodes_covers_no_node) {
     Interface ui({.scenario = app_tests::quiet_scenario(), .size = {1280, 720}});
     int checked = 0;
     for (sim::Time at = 600 * kMs; at < 650 * kMs; at += 5 * kMs) {

@@ -1,4 +1,4 @@
-// Tests the menus of messages in flight, the empty stage, a moment on the timeline and an event, by mouse and by key.
+// Tests the menus of messages in flight, the empty stage, a time on the timeline and an event, by mouse and by key.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -12,7 +12,7 @@ using app_tests::Interface;
 constexpr sim::Time kMs = sim::kMillisecond;
 
 // Pauses at a time after `from` at which a message from a node is in flight, and returns that message.
-sim::MessageId some_message(Interface& ui, sim::Time from = 600 * kMs) {
+sim::MessageId pause_with_message_in_flight(Interface& ui, sim::Time from = 600 * kMs) {
     for (ui.pause_at(from);; ui.pause_at(ui.session().now() + kMs)) {
         for (const sim::InFlight* in_flight : ui.world().network.in_flight()) {
             const sim::Time age = ui.session().now() - in_flight->sent;
@@ -27,7 +27,7 @@ void open_menu(Interface& ui, const render::Target& target) {
 
 TEST(MessageMenu, delays_and_duplicates) {
     Interface ui;
-    const sim::MessageId message = some_message(ui);
+    const sim::MessageId message = pause_with_message_in_flight(ui);
     const sim::Time due = ui.world().network.find(message)->due;
     open_menu(ui, render::MessageTarget{message});
     ui.click("delay");
@@ -61,7 +61,7 @@ TEST(MessageMenu, cannot_duplicate_a_client_request) {
 TEST(LinkMenu, drops_or_delivers_all_messages_on_the_link) {
     for (const bool deliver : {false, true}) {
         Interface ui;
-        const raft::Message message = ui.world().network.find(some_message(ui))->message;
+        const raft::Message message = ui.world().network.find(pause_with_message_in_flight(ui))->message;
         const raft::NodeId a = std::min(message.from, message.to);
         const raft::NodeId b = std::max(message.from, message.to);
         const auto before = app::messages_between(ui.world(), a, b);
@@ -77,7 +77,7 @@ TEST(LinkMenu, drops_or_delivers_all_messages_on_the_link) {
 
 TEST(DeliverAll, skips_messages_to_a_stopped_node) {
     Interface ui;
-    const raft::NodeId to = ui.world().network.find(some_message(ui))->message.to;
+    const raft::NodeId to = ui.world().network.find(pause_with_message_in_flight(ui))->message.to;
     const auto ids = app::messages_of(ui.world(), to);
     ASSERT_FALSE(app::deliver_all(ui.world(), ids).empty());
     ui.program().apply(app::ApplyInputs{sim::Kill{to}});
@@ -127,7 +127,7 @@ TEST(StageMenu, focuses_request_box_zooms_out_and_opens_new_cluster_dialog) {
     EXPECT_EQ(ui.view_state().dialog, app::Dialog::NewCluster);
 }
 
-TEST(MomentMenu, on_the_timeline_seeks_to_the_moment) {
+TEST(TimeMenu, on_the_timeline_seeks_to_the_clicked_time) {
     Interface ui;
     ui.pause_at(900 * kMs);
     const auto times = ui.rect_of("times");
@@ -140,7 +140,7 @@ TEST(MomentMenu, on_the_timeline_seeks_to_the_moment) {
     EXPECT_EQ(ui.session().now(), at);
 }
 
-TEST(MomentMenu, on_an_event_selects_its_node) {
+TEST(TimeMenu, on_an_event_selects_its_node) {
     Interface ui;
     ui.pause_at(900 * kMs);
     ui.key(ImGuiKey_F6);
@@ -156,7 +156,7 @@ TEST(MomentMenu, on_an_event_selects_its_node) {
     EXPECT_EQ(ui.session().now(), 900 * kMs);
 }
 
-TEST(MomentMenu, zooms_the_timeline_and_plays_from_the_moment) {
+TEST(TimeMenu, zooms_the_timeline_and_plays_from_the_clicked_time) {
     Interface ui;
     ui.pause_at(900 * kMs);
     const auto choose = [&](std::string_view item) {

@@ -63,7 +63,7 @@ TEST(Stage, notice_needs_no_redraw_until_it_expires) {
     EXPECT_EQ(ui.session().now(), 700 * kMs) << "a paused run does not advance";
 }
 
-TEST(Timeline, dragging_scrubs_to_the_moment_under_the_mouse) {
+TEST(Timeline, dragging_scrubs_to_the_time_under_the_mouse) {
     Interface ui;
     ui.pause_at(900 * kMs);
     const auto times = ui.rect_of("times");

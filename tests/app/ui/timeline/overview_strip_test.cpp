@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "app/ui/timeline/overview_strip.h"
-#include "render/run_strip.h"
+#include "render/overview_strip.h"
 #include "tests/app/interface.h"
 
 namespace {
@@ -12,11 +12,11 @@ using sim::kSecond;
 
 render::Point on_strip(Interface& ui, double fraction) {
     const auto rect = ui.rect_of("run_strip");
-    const render::Rect axis = render::run_strip_area(rect.value(), 16);
+    const render::Rect axis = render::overview_strip_area(rect.value(), 16);
     return {axis.x + static_cast<float>(fraction) * axis.width, rect->center().y};
 }
 
-TEST(RunStrip, press_and_drag_move_the_playhead_and_the_visible_range) {
+TEST(OverviewStrip, press_and_drag_move_the_playhead_and_the_visible_range) {
     Interface ui;
     ui.pause_at(40 * kSecond);
     ui.click_at(on_strip(ui, 0.25));
@@ -30,7 +30,7 @@ TEST(RunStrip, press_and_drag_move_the_playhead_and_the_visible_range) {
     EXPECT_FALSE(ui.session().undo_history().can_undo()) << "navigation is not undoable";
 }
 
-TEST(RunStrip, is_hidden_in_a_short_window_and_in_a_lesson) {
+TEST(OverviewStrip, is_hidden_in_a_short_window_and_in_a_lesson) {
     Interface ui;
     EXPECT_TRUE(ui.exists("run_strip"));
     ui.resize({1280, 620});
@@ -39,7 +39,7 @@ TEST(RunStrip, is_hidden_in_a_short_window_and_in_a_lesson) {
     EXPECT_FALSE(in_lesson.exists("run_strip"));
 }
 
-TEST(RunStrip, playhead_stays_near_the_right_edge_during_playback) {
+TEST(OverviewStrip, playhead_stays_near_the_right_edge_during_playback) {
     Interface ui;
     ui.program().apply(app::SetSpeed{1});
     ui.run_frames(200);

@@ -5,7 +5,7 @@
 #include <functional>
 
 #include "app/ui/timeline/timeline_mouse.h"
-#include "render/timeline_layout.h"
+#include "render/timeline_scene.h"
 #include "tests/app/interface.h"
 
 namespace {
@@ -26,7 +26,7 @@ class Lanes {
         scene_ = render::timeline_scene(
             ui.program().data().timeline, view, {0, 0, rect.width, rect.height}, view_state.visible_from,
             view_state.visible_to, ui.session().now(),
-            {.filter = view_state.messages, .bookmarks = ui.session().bookmarks(), .items = &items_});
+            {.filter = view_state.message_filter, .bookmarks = ui.session().bookmarks(), .items = &items_});
     }
 
     std::size_t count(Kind kind) const {
@@ -61,7 +61,7 @@ class Lanes {
     render::Point corner_;
 };
 
-void show(Interface& ui, sim::Time from, sim::Time to) {
+void show_range(Interface& ui, sim::Time from, sim::Time to) {
     ui.program().apply(app::ShowTimeRange{from, to});
     ui.run_frames();
 }
@@ -73,7 +73,7 @@ bool has_line(const app::TimelineCard& card, std::string_view name) {
 TEST(Timeline, hovered_arrow_shows_its_outcome_and_causes) {
     Interface ui;
     ui.pause_at(600 * kMs);
-    show(ui, 300 * kMs, 600 * kMs);
+    show_range(ui, 300 * kMs, 600 * kMs);
     const auto arrow = Lanes(ui).last(Kind::Message, 590 * kMs);
     ASSERT_TRUE(arrow);
     ui.move_to(arrow->at);
@@ -96,7 +96,7 @@ TEST(Timeline, hovered_arrow_shows_its_outcome_and_causes) {
 TEST(Timeline, causes_of_an_election_lead_through_votes_to_its_timeout) {
     Interface ui;
     ui.pause_at(400 * kMs);
-    show(ui, 0, 400 * kMs);
+    show_range(ui, 0, 400 * kMs);
     const auto mark = Lanes(ui).last(Kind::Mark);
     ASSERT_TRUE(mark);
     ui.move_to(mark->at);
@@ -114,7 +114,7 @@ TEST(Timeline, card_of_a_lost_message_gives_the_reason) {
     scenario.inputs = {{300 * kMs, sim::Isolate{0}}};
     Interface ui({.scenario = scenario});
     ui.pause_at(600 * kMs);
-    show(ui, 300 * kMs, 600 * kMs);
+    show_range(ui, 300 * kMs, 600 * kMs);
     const std::string reason(ui.program().catalog().get("lost.cut"));
     bool checked = false;
     for (const render::MessageArrow& arrow : ui.program().data().timeline.messages.arrows) {
@@ -133,10 +133,10 @@ TEST(Timeline, card_of_a_lost_message_gives_the_reason) {
     EXPECT_TRUE(checked);
 }
 
-TEST(Timeline, a_click_on_an_arrow_goes_to_its_sending_and_selects_the_message) {
+TEST(Timeline, click_on_an_arrow_goes_to_its_send_time_and_selects_the_message) {
     Interface ui;
     ui.pause_at(600 * kMs);
-    show(ui, 300 * kMs, 600 * kMs);
+    show_range(ui, 300 * kMs, 600 * kMs);
     const auto arrow = Lanes(ui).last(Kind::Message, 590 * kMs);
     ASSERT_TRUE(arrow);
     ui.click_at(arrow->at);
@@ -163,17 +163,17 @@ TEST(Timeline, lane_names_select_nodes_and_with_ctrl_filter_messages) {
     ui.click_at(lanes.name_position(1));
     ImGui::GetIO().AddKeyEvent(ImGuiMod_Ctrl, false);
     ui.run_frames();
-    EXPECT_TRUE(ui.view_state().messages.nodes.contains(1));
+    EXPECT_TRUE(ui.view_state().message_filter.nodes.contains(1));
     EXPECT_EQ(ui.view_state().multi_selection.size(), 2) << "the selection stays";
     ui.click("all_messages");
-    EXPECT_FALSE(ui.view_state().messages.is_active());
+    EXPECT_FALSE(ui.view_state().message_filter.is_active());
     EXPECT_FALSE(ui.exists("all_messages"));
 }
 
 TEST(Timeline, hiding_heartbeats_shows_the_filter_line) {
     Interface ui;
     ui.pause_at(900 * kMs);
-    show(ui, 500 * kMs, 900 * kMs);
+    show_range(ui, 500 * kMs, 900 * kMs);
     EXPECT_GT(Lanes(ui).count(Kind::Message), 0U);
     ui.program().apply(app::ShowHeartbeats{false});
     ui.run_frames();

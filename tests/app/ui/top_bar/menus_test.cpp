@@ -24,7 +24,7 @@ void choose(Interface& ui, const render::Target& target, std::string_view id) {
     ui.click(id);
 }
 
-TEST(NodeMenu, kill_and_restart) {
+TEST(NodeMenu, kills_and_restarts_the_node) {
     Interface ui;
     ui.pause_at(kSettled);
     const render::Target node = render::NodeTarget{1};
@@ -51,7 +51,7 @@ TEST(NodeMenu, is_fully_visible_beside_its_node) {
     }
 }
 
-TEST(NodeMenu, pause_and_resume) {
+TEST(NodeMenu, pauses_and_resumes_the_node) {
     Interface ui;
     ui.pause_at(kSettled);
     const render::Target node = render::NodeTarget{2};
@@ -69,7 +69,7 @@ TEST(NodeMenu, time_out_makes_a_follower_a_candidate) {
     EXPECT_EQ(ui.world().servers[follower].node.role, raft::Role::Candidate);
 }
 
-TEST(NodeMenu, isolate_and_reconnect) {
+TEST(NodeMenu, isolates_and_reconnects_the_node) {
     Interface ui;
     ui.pause_at(kSettled);
     const render::Target node = render::NodeTarget{3};
@@ -129,7 +129,7 @@ sim::MessageId some_message(Interface& ui) {
     }
 }
 
-TEST(MessageMenu, deliver_and_drop) {
+TEST(MessageMenu, delivers_and_drops_the_message) {
     Interface ui;
     ui.pause_at(kSettled);
     for (const std::string_view id : {"deliver", "drop"}) {

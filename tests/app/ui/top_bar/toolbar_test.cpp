@@ -114,16 +114,16 @@ TEST(View, key_display_shows_pressed_keys_only_when_enabled) {
     Interface ui;
     ui.pause_at(600 * sim::kMillisecond);
     ui.key(ImGuiKey_H);
-    EXPECT_TRUE(ui.view_state().pressed.label.empty()) << "the key display is disabled";
-    ui.program().apply(app::SwitchPressedKeys{});
+    EXPECT_TRUE(ui.view_state().pressed_key.label.empty()) << "the key display is disabled";
+    ui.program().apply(app::TogglePressedKeys{});
     ui.key(ImGuiKey_Z, ImGuiMod_Ctrl | ImGuiMod_Shift);
-    EXPECT_EQ(ui.view_state().pressed.label, "Ctrl Y") << "as the help shows it";
-    EXPECT_EQ(ui.view_state().pressed.catalog_key, "keys.redo");
+    EXPECT_EQ(ui.view_state().pressed_key.label, "Ctrl Y") << "as the help shows it";
+    EXPECT_EQ(ui.view_state().pressed_key.catalog_key, "keys.redo");
     ui.type("3");
-    EXPECT_EQ(ui.view_state().pressed.label, "3");
+    EXPECT_EQ(ui.view_state().pressed_key.label, "3");
     ui.key(ImGuiKey_C);
     ui.type("7");
-    EXPECT_EQ(ui.view_state().pressed.label, "C") << "keys typed into a field are not displayed";
+    EXPECT_EQ(ui.view_state().pressed_key.label, "C") << "keys typed into a field are not displayed";
 }
 
 TEST(View, f9_collapses_and_restores_the_side_panel_and_timeline) {
@@ -157,7 +157,7 @@ TEST(Help, fits_without_scrolling) {
     }
 }
 
-TEST(Toolbar, theme_and_help_buttons) {
+TEST(Toolbar, theme_button_switches_the_theme_and_help_button_opens_the_help) {
     Interface ui;
     ui.click("theme");
     EXPECT_TRUE(ui.program().settings().dark);

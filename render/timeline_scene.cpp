@@ -1,4 +1,4 @@
-#include "render/timeline_layout.h"
+#include "render/timeline_scene.h"
 
 #include <algorithm>
 #include <cmath>
@@ -30,15 +30,15 @@ void draw_shade(const TimelineCanvas& canvas) {
 void draw_playhead(const TimelineCanvas& canvas, const std::vector<Rect>& labels) {
     if (canvas.now < canvas.from || canvas.now > canvas.to) return;
     const float x = canvas.x_of(canvas.now);
-    const float knob = canvas.em(0.44F);
+    const float knob_radius = canvas.em(0.44F);
     const Point top{x, canvas.lanes.y - canvas.em(0.85F)};
     const Stroke stroke{canvas.theme.text, canvas.em(0.15F)};
     const float line_top = top_of_line(canvas, x, labels);
     if (line_top > canvas.lanes.y) canvas.scene.shapes.emplace_back(Line{top, {x, canvas.lanes.y}, stroke});
-    const float from = line_top > canvas.lanes.y ? line_top : top.y;
+    const float start_y = line_top > canvas.lanes.y ? line_top : top.y;
     canvas.scene.shapes.emplace_back(
-        Line{{x, from}, {x, canvas.lanes.bottom() + canvas.operations_height + canvas.em(0.25F)}, stroke});
-    canvas.scene.shapes.emplace_back(Circle{top, knob, canvas.theme.text, {}});
+        Line{{x, start_y}, {x, canvas.lanes.bottom() + canvas.operations_height + canvas.em(0.25F)}, stroke});
+    canvas.scene.shapes.emplace_back(Circle{top, knob_radius, canvas.theme.text, {}});
 }
 
 } // namespace
@@ -74,7 +74,7 @@ Scene timeline_scene(const Timeline& timeline, const View& view, Rect area, sim:
                           .from = from,
                           .to = to,
                           .now = now,
-                          .size = view.font_size,
+                          .font_size = view.font_size,
                           .filter = options.filter,
                           .bookmarks = options.bookmarks,
                           .alarms = options.alarms,

@@ -1,4 +1,4 @@
-#include "render/timeline_layout.h"
+#include "render/timeline_scene.h"
 
 #include <gtest/gtest.h>
 
@@ -25,9 +25,9 @@ using render_tests::ms;
 
 constexpr Rect kArea{0, 0, 1600, 255};
 
-Scene draw(history::Run& run, sim::Time from, sim::Time to, sim::Time known, Rect area = kArea) {
-    run.at(known);
-    return timeline_scene(timeline_of(run.history(0), from, to), render_tests::view(), area, from, to, known);
+Scene draw(history::Run& run, sim::Time from, sim::Time to, sim::Time now, Rect area = kArea) {
+    run.at(now);
+    return timeline_scene(timeline_of(run.history(0), from, to), render_tests::view(), area, from, to, now);
 }
 
 template <class Kind>
@@ -45,7 +45,7 @@ bool has_text(const Scene& scene, std::string_view text) {
 }
 
 // No label is omitted because another one is in its way, and no line touches a label.
-TEST(TimelineLayout, marks_close_together_all_get_labels) {
+TEST(TimelineScene, marks_close_together_all_get_labels) {
     for (sim::Time spacing = ms(1); spacing < ms(60); spacing += ms(3)) {
         history::Run run =
             render_tests::with_leader_c({{ms(300), sim::Loss{30, {}, {}}},
@@ -58,11 +58,11 @@ TEST(TimelineLayout, marks_close_together_all_get_labels) {
                 const auto* text = std::get_if<Text>(&shape);
                 return text != nullptr && text->text == name;
             });
-            std::string seen;
+            std::string all_texts;
             for (const Shape& shape : scene.shapes) {
-                if (const auto* text = std::get_if<Text>(&shape)) seen += text->text + " | ";
+                if (const auto* text = std::get_if<Text>(&shape)) all_texts += text->text + " | ";
             }
-            ASSERT_NE(found, scene.shapes.end()) << name << " at " << spacing << " is not among " << seen;
+            ASSERT_NE(found, scene.shapes.end()) << name << " at " << spacing << " is not among " << all_texts;
             label_rects.push_back(text_box(std::get<Text>(*found)));
         }
         for (const Shape& shape : scene.shapes) {
@@ -77,7 +77,7 @@ TEST(TimelineLayout, marks_close_together_all_get_labels) {
     }
 }
 
-TEST(TimelineLayout, timers_that_expire_together_begin_one_term) {
+TEST(TimelineScene, timers_that_expire_together_begin_one_term) {
     sim::Config config = render_tests::config(5);
     config.timing.election = {ms(150), ms(150)};
     history::Run run(config);
@@ -91,14 +91,14 @@ TEST(TimelineLayout, timers_that_expire_together_begin_one_term) {
 }
 
 // During playback the playhead is near the right edge, where a long label does not fit beside its mark.
-TEST(TimelineLayout, input_at_the_right_edge_is_labeled) {
+TEST(TimelineScene, input_at_the_right_edge_is_labeled) {
     for (sim::Time at = ms(900); at < ms(1000); at += ms(7)) {
         history::Run run = render_tests::with_leader_c({{at, sim::Partition{{0, 0, 1, 1, 1}}}});
         EXPECT_TRUE(has_text(draw(run, 0, ms(1000), ms(1000)), "partition A B | C D E")) << at;
     }
 }
 
-TEST(TimelineLayout, time_at_inverts_the_time_axis) {
+TEST(TimelineScene, time_at_inverts_the_time_axis) {
     const Rect lanes = lanes_area(kArea, 16);
     const sim::Time from = ms(200);
     const sim::Time to = ms(1200);
@@ -111,7 +111,7 @@ TEST(TimelineLayout, time_at_inverts_the_time_axis) {
 }
 
 // C stops just after the visible range begins, so its previous role is too brief to be seen.
-TEST(TimelineLayout, band_ignores_a_role_that_ends_at_the_start_of_the_range) {
+TEST(TimelineScene, band_ignores_a_role_that_ends_at_the_start_of_the_range) {
     history::Run run = render_tests::with_leader_c({{ms(1000), sim::Kill{2}}});
     const Scene scene = draw(run, ms(1000) - 1, ms(2000), ms(2000));
     const Rect lanes = lanes_area(kArea, 16);
@@ -122,19 +122,19 @@ TEST(TimelineLayout, band_ignores_a_role_that_ends_at_the_start_of_the_range) {
     EXPECT_EQ(std::ranges::count_if(scene.shapes, is_band_of_leader), 0);
 }
 
-TEST(TimelineLayout, time_at_is_clamped_to_the_visible_range) {
+TEST(TimelineScene, time_at_is_clamped_to_the_visible_range) {
     EXPECT_EQ(time_at(-50, kArea, 16, ms(200), ms(900)), ms(200));
     EXPECT_EQ(time_at(5000, kArea, 16, ms(200), ms(900)), ms(900));
 }
 
-TEST(TimelineLayout, ticks_are_round_and_not_too_many) {
+TEST(TimelineScene, ticks_are_round_and_not_too_many) {
     EXPECT_EQ(round_ticks(sim::kSecond, 1500, 90).step, 100'000);
     EXPECT_EQ(round_ticks(sim::kSecond, 1500, 90).decimals, 1);
     EXPECT_EQ(round_ticks(ms(3), 1500, 90).step, 200);
     EXPECT_EQ(round_ticks(3600 * sim::kSecond, 1500, 90).decimals, 0);
 }
 
-TEST(TimelineLayout, marks_have_labels) {
+TEST(TimelineScene, marks_have_labels) {
     history::Run run = render_tests::partitioned();
     const Scene scene = draw(run, 0, ms(700), ms(600));
     EXPECT_TRUE(has_text(scene, "partition A B | C D E"));
@@ -142,7 +142,7 @@ TEST(TimelineLayout, marks_have_labels) {
     EXPECT_TRUE(has_text(scene, "SET 5"));
 }
 
-TEST(TimelineLayout, simultaneous_inputs_share_a_label_with_a_count) {
+TEST(TimelineScene, simultaneous_inputs_share_a_label_with_a_count) {
     history::Run run = render_tests::with_leader_c(
         {{ms(600), sim::Kill{2}}, {ms(600), sim::Kill{0}, true}, {ms(600), sim::Heal{}}, {ms(600), sim::Pause{1}}});
     const Scene scene = draw(run, 0, ms(1000), ms(1000));
@@ -151,7 +151,7 @@ TEST(TimelineLayout, simultaneous_inputs_share_a_label_with_a_count) {
 }
 
 // Not every input is a fault.
-TEST(TimelineLayout, timing_change_is_not_colored_as_a_fault) {
+TEST(TimelineScene, timing_change_is_not_colored_as_a_fault) {
     sim::Timing timing;
     timing.heartbeat = ms(70);
     history::Run run = render_tests::with_leader_c({{ms(600), sim::SetTiming{timing}}});
@@ -164,14 +164,14 @@ TEST(TimelineLayout, timing_change_is_not_colored_as_a_fault) {
     EXPECT_EQ(std::get<Text>(*found).color, light_theme().muted_text);
 }
 
-TEST(TimelineLayout, clicking_a_mark_targets_its_time) {
+TEST(TimelineScene, clicking_a_mark_targets_its_time) {
     history::Run run = render_tests::partitioned();
     const Scene scene = draw(run, 0, ms(1000), ms(900));
     const Rect lanes = lanes_area(kArea, 16);
     EXPECT_EQ(hit_test(scene, {lanes.x + 0.3F * lanes.width, lanes.y + 3}), Target(TimeTarget{ms(300)}));
 }
 
-TEST(TimelineLayout, nothing_reaches_beyond_the_lanes) {
+TEST(TimelineScene, nothing_reaches_beyond_the_lanes) {
     history::Run run = render_tests::partitioned();
     const Rect lanes = lanes_area(kArea, 16);
     const Scene scene = draw(run, ms(120), ms(420), ms(405));
@@ -188,7 +188,7 @@ TEST(TimelineLayout, nothing_reaches_beyond_the_lanes) {
 }
 
 // Two runs share a past; then one has few events and the other very many.
-TEST(TimelineLayout, common_past_looks_the_same_in_every_branch) {
+TEST(TimelineScene, common_past_looks_the_same_in_every_branch) {
     std::vector<sim::TimedInput> busy;
     for (int i = 0; i < 60; ++i) {
         busy.push_back({ms(1000 + 10 * i), sim::Request{static_cast<raft::ClientId>(i + 1), 2, {raft::Op::Get, 0}}});
@@ -197,7 +197,7 @@ TEST(TimelineLayout, common_past_looks_the_same_in_every_branch) {
     history::Run quiet_run =
         render_tests::with_leader_c({busy[0], busy[2]}); // both need request rows, for the same layout
     history::Run busy_run = render_tests::with_leader_c(busy);
-    const auto past = [](const Scene& scene, sim::Time from, sim::Time to) {
+    const auto past_shapes = [](const Scene& scene, sim::Time from, sim::Time to) {
         const Rect lanes = lanes_area(kArea, 16);
         const float end = lanes.x + lanes.width * static_cast<float>(ms(990) - from) / static_cast<float>(to - from);
         std::vector<Shape> shapes;
@@ -212,31 +212,31 @@ TEST(TimelineLayout, common_past_looks_the_same_in_every_branch) {
     };
     for (const sim::Time from : {sim::Time{0}, ms(500), ms(800)}) {
         for (const sim::Time to : {ms(1200), ms(1700), ms(3000), ms(9000)}) {
-            const auto quiet = past(draw(quiet_run, from, to, to), from, to);
+            const auto quiet = past_shapes(draw(quiet_run, from, to, to), from, to);
             if (to < ms(2000)) {
                 EXPECT_GT(quiet.size(), 10U);
             }
-            EXPECT_TRUE(past(draw(busy_run, from, to, to), from, to) == quiet) << from << ' ' << to;
+            EXPECT_TRUE(past_shapes(draw(busy_run, from, to, to), from, to) == quiet) << from << ' ' << to;
         }
     }
 }
 
-TEST(TimelineLayout, loss_at_a_stopped_node_is_visible_on_its_lane) {
+TEST(TimelineScene, loss_at_a_stopped_node_is_visible_on_its_lane) {
     history::Run run = render_tests::with_leader_c({{ms(240), sim::Kill{0}}});
     const Scene scene = draw(run, ms(200), ms(700), ms(700));
     const auto row = std::ranges::find(scene.hits, Target(NodeTarget{0}), &HitArea::target);
     ASSERT_NE(row, scene.hits.end());
-    const float lane = row->rect->center().y;
+    const float lane_y = row->rect->center().y;
     int strokes = 0;
     bool covered = false;
     for (const Shape& shape : scene.shapes) {
         const auto* line = std::get_if<Line>(&shape);
         const auto* box = std::get_if<Box>(&shape);
         if (line != nullptr && line->stroke.color == light_theme().trouble &&
-            std::abs((line->from.y + line->to.y) / 2 - lane) < 0.5F && std::abs(line->to.x - line->from.x) > 1)
+            std::abs((line->from.y + line->to.y) / 2 - lane_y) < 0.5F && std::abs(line->to.x - line->from.x) > 1)
             ++strokes;
         // The lane's band must be painted before the crosses.
-        covered = covered || (strokes > 0 && box != nullptr && std::abs(box->rect.center().y - lane) < 0.5F);
+        covered = covered || (strokes > 0 && box != nullptr && std::abs(box->rect.center().y - lane_y) < 0.5F);
     }
     EXPECT_GE(strokes, 2 * 8) << "a cross for each heartbeat";
     EXPECT_FALSE(covered);
@@ -264,7 +264,7 @@ std::vector<Box> rounds_of(const Scene& scene) {
     return rounds;
 }
 
-TEST(TimelineLayout, replies_are_arrows_if_their_requests_are) {
+TEST(TimelineScene, replies_are_arrows_if_their_requests_are) {
     history::Run run = render_tests::with_leader_c();
     for (const sim::Time to : {ms(600), ms(1500), ms(2100), ms(4000), ms(9000), ms(20'000), ms(60'000)}) {
         const std::vector<Line> arrows = arrows_of(draw(run, ms(200), to, to));
@@ -275,7 +275,7 @@ TEST(TimelineLayout, replies_are_arrows_if_their_requests_are) {
     }
 }
 
-TEST(TimelineLayout, round_whose_arrows_do_not_fit_is_a_tick) {
+TEST(TimelineScene, round_whose_arrows_do_not_fit_is_a_tick) {
     history::Run run = render_tests::with_leader_c();
     EXPECT_EQ(rounds_of(draw(run, ms(200), ms(1200), ms(1200))).size(), 0U);
     const auto ticks = static_cast<double>(rounds_of(draw(run, ms(200), ms(6200), ms(6200))).size());
@@ -285,7 +285,7 @@ TEST(TimelineLayout, round_whose_arrows_do_not_fit_is_a_tick) {
     EXPECT_LT(band.size(), 5U) << "constant traffic is one band";
 }
 
-TEST(TimelineLayout, entries_differ_from_heartbeats_at_every_zoom) {
+TEST(TimelineScene, entries_differ_from_heartbeats_at_every_zoom) {
     std::vector<sim::TimedInput> requests;
     for (sim::Time at = ms(400); at < ms(60'000); at += ms(500))
         requests.push_back({at, sim::Request{1, 2, {raft::Op::Add, 1}}});
@@ -308,7 +308,7 @@ TEST(TimelineLayout, entries_differ_from_heartbeats_at_every_zoom) {
 }
 
 // This holds for any number of inputs and at any zoom.
-TEST(TimelineLayout, each_input_has_a_mark_or_is_counted_by_one) {
+TEST(TimelineScene, each_input_has_a_mark_or_is_counted_by_one) {
     std::vector<sim::TimedInput> inputs;
     std::size_t input_count = 1; // the timeout that makes C the leader
     for (sim::Time at = ms(1000); at < ms(300'000); at += ms(2000), input_count += 2) {
@@ -328,7 +328,7 @@ TEST(TimelineLayout, each_input_has_a_mark_or_is_counted_by_one) {
     EXPECT_EQ(counted, input_count + 1) << "and the term that C leads";
 }
 
-TEST(TimelineLayout, fault_labels_have_priority_over_other_marks) {
+TEST(TimelineScene, fault_labels_have_priority_over_other_marks) {
     std::vector<sim::TimedInput> inputs{{ms(30'000), sim::Kill{0}}};
     for (sim::Time at = ms(1000); at < ms(60'000); at += ms(100))
         inputs.push_back({at, sim::Request{1, 2, {raft::Op::Add, 1}}});
@@ -341,7 +341,7 @@ TEST(TimelineLayout, fault_labels_have_priority_over_other_marks) {
 }
 
 // The visible range scrolls during playback. The number of crosses in a fixed time range must not change with it.
-TEST(TimelineLayout, loss_crosses_are_stable_while_scrolling) {
+TEST(TimelineScene, loss_crosses_are_stable_while_scrolling) {
     std::vector<sim::TimedInput> inputs;
     sim::Partition partition;
     partition.group = {0, 0, 1, 1, 1};
@@ -353,15 +353,15 @@ TEST(TimelineLayout, loss_crosses_are_stable_while_scrolling) {
     const auto crosses_at = [&](sim::Time from) {
         const Scene scene = timeline_scene(render_tests::timeline_of(run, from, from + ms(6000)), render_tests::view(),
                                            kArea, from, from + ms(6000), from + ms(6000));
-        std::set<std::int64_t> moments;
+        std::set<std::int64_t> cross_times;
         for (const Shape& shape : scene.shapes) {
             const auto* line = std::get_if<Line>(&shape);
             if (line == nullptr || line->stroke.color != light_theme().trouble || line->stroke.dash > 0) continue;
             const float x = (line->from.x + line->to.x) / 2;
             const double at = static_cast<double>(from) + static_cast<double>((x - lanes.x) / lanes.width) * 6e6;
-            if (at > 7.2e6 && at < 9.8e6) moments.insert(std::llround(at / 4000)); // 1 pixel is 3906 µs
+            if (at > 7.2e6 && at < 9.8e6) cross_times.insert(std::llround(at / 4000)); // 1 pixel is 3906 µs
         }
-        return moments.size();
+        return cross_times.size();
     };
     const std::size_t before = crosses_at(ms(4000));
     EXPECT_GT(before, 10U);
@@ -369,7 +369,7 @@ TEST(TimelineLayout, loss_crosses_are_stable_while_scrolling) {
         EXPECT_NEAR(static_cast<double>(crosses_at(from)), static_cast<double>(before), 2) << from;
 }
 
-TEST(TimelineLayout, shape_count_is_bounded_for_an_hour_long_run) {
+TEST(TimelineScene, shape_count_is_bounded_for_an_hour_long_run) {
     std::vector<sim::TimedInput> inputs;
     for (sim::Time at = ms(1000); at < 3600 * sim::kSecond; at += ms(5000)) {
         const auto node = static_cast<raft::NodeId>(at / ms(5000) % 5);
@@ -381,7 +381,7 @@ TEST(TimelineLayout, shape_count_is_bounded_for_an_hour_long_run) {
         EXPECT_LT(draw(run, 0, to, to).shapes.size(), 9000U) << to;
 }
 
-TEST(TimelineLayout, small_area_keeps_lanes_apart) {
+TEST(TimelineScene, small_area_keeps_lanes_apart) {
     history::Run run = render_tests::partitioned();
     const Rect area{0, 0, 500, 70};
     const Scene scene = draw(run, 0, ms(700), ms(600), area);

@@ -29,9 +29,9 @@ struct TimelineOptions {
 Scene timeline_scene(const Timeline& timeline, const View& view, Rect area, sim::Time from, sim::Time to, sim::Time now,
                      const TimelineOptions& options = {});
 
-// The time at an x coordinate of the timeline, clamped to [from, to], and the part of the area that contains the lanes
-// without their names.
+// Returns the time at an x coordinate of the timeline, clamped to [from, to].
 sim::Time time_at(float x, Rect area, float font_size, sim::Time from, sim::Time to);
+// Returns the part of the area that contains the lanes, without their names.
 Rect lanes_area(Rect area, float font_size);
 
 } // namespace render

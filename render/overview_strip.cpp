@@ -1,9 +1,9 @@
-#include "render/run_strip.h"
+#include "render/overview_strip.h"
 
 #include <algorithm>
 
 #include "render/timeline/mark_groups.h"
-#include "render/timeline_layout.h"
+#include "render/timeline_scene.h"
 
 namespace render {
 
@@ -12,34 +12,34 @@ namespace {
 // Rows from top to bottom: faults; leaders and elections; commits.
 class Strip {
   public:
-    Strip(const Timeline& timeline, const View& view, Scene& scene, const RunStrip& strip)
+    Strip(const Timeline& timeline, const View& view, Scene& scene, const OverviewStripOptions& options)
         : timeline_(timeline),
           theme_(*view.theme),
           scene_(scene),
-          strip_(strip),
-          rect_(run_strip_area(scene.area, view.font_size)),
+          options_(options),
+          rect_(overview_strip_area(scene.area, view.font_size)),
           em_(view.font_size) {}
 
     void draw() {
-        const float known_x = x_of(std::min(timeline_.known_until, strip_.end));
-        box(rect_.x, rect_.right(), 0.46F, 0.54F, theme_.border);
-        box(rect_.x, known_x, 0.46F, 0.54F, theme_.follower);
+        const float known_x = x_of(std::min(timeline_.known_until, options_.end));
+        draw_box(rect_.x, rect_.right(), 0.46F, 0.54F, theme_.border);
+        draw_box(rect_.x, known_x, 0.46F, 0.54F, theme_.follower);
         draw_leaders();
         draw_marks();
         draw_commits();
-        draw_window();
+        draw_visible_range();
         draw_bookmarks();
     }
 
   private:
     float x_of(sim::Time at) const {
-        const double fraction = static_cast<double>(std::clamp<sim::Time>(at, 0, strip_.end)) /
-                                static_cast<double>(std::max<sim::Time>(strip_.end, 1));
+        const double fraction = static_cast<double>(std::clamp<sim::Time>(at, 0, options_.end)) /
+                                static_cast<double>(std::max<sim::Time>(options_.end, 1));
         return rect_.x + static_cast<float>(fraction) * rect_.width;
     }
 
     // `top` and `bottom` are fractions of the height.
-    void box(float left, float right, float top, float bottom, Color color) {
+    void draw_box(float left, float right, float top, float bottom, Color color) {
         if (right <= left) return;
         scene_.shapes.emplace_back(
             Box{.rect = {left, rect_.y + top * rect_.height, right - left, (bottom - top) * rect_.height},
@@ -52,13 +52,13 @@ class Strip {
     class MarkSpacer {
       public:
         bool try_place(float x, float min_gap) {
-            if (x - last_ < min_gap) return false;
-            last_ = x;
+            if (x - last_x_ < min_gap) return false;
+            last_x_ = x;
             return true;
         }
 
       private:
-        float last_ = -1e6F;
+        float last_x_ = -1e6F;
     };
 
     void draw_leaders() {
@@ -69,7 +69,7 @@ class Strip {
                 const float left = std::max(drawn_until, x_of(span.from));
                 const float right = std::max(x_of(std::min(span.to, timeline_.known_until)), left + 0.5F);
                 if (right - drawn_until < 1) continue; // covered by what has already been drawn
-                box(left, std::min(right, rect_.right()), 0.36F, 0.64F, theme_.leader);
+                draw_box(left, std::min(right, rect_.right()), 0.36F, 0.64F, theme_.leader);
                 drawn_until = right;
             }
         }
@@ -82,25 +82,25 @@ class Strip {
         for (const history::Mark& mark : timeline_.outline->marks()) {
             const float x = x_of(mark.at);
             if (mark.kind == history::Mark::Kind::NewTerm) {
-                if (elections.try_place(x, 1.5F * width)) box(x, x + width, 0.3F, 0.7F, theme_.candidate);
-            } else if (mark.kind == history::Mark::Kind::ByUser && tone_of(mark.input) == InputTone::Trouble) {
-                if (faults.try_place(x, 1.5F * width)) box(x, x + width, 0, 0.24F, theme_.trouble);
+                if (elections.try_place(x, 1.5F * width)) draw_box(x, x + width, 0.3F, 0.7F, theme_.candidate);
+            } else if (mark.kind == history::Mark::Kind::ByUser && tone_of(mark.input) == InputTone::Fault) {
+                if (faults.try_place(x, 1.5F * width)) draw_box(x, x + width, 0, 0.24F, theme_.trouble);
             }
         }
     }
 
     void draw_commits() {
-        MarkSpacer row;
+        MarkSpacer spacer;
         const float width = std::max(1.0F, 0.08F * em_);
         for (const history::CommitBurst& burst : timeline_.outline->commits()) {
             const float x = x_of(burst.from);
-            if (row.try_place(x, width)) box(x, x + width, 0.78F, 0.98F, theme_.muted_text);
+            if (spacer.try_place(x, width)) draw_box(x, x + width, 0.78F, 0.98F, theme_.muted_text);
         }
     }
 
     void draw_bookmarks() {
         const float size = 0.5F * em_;
-        for (const sim::Bookmark& bookmark : strip_.bookmarks) {
+        for (const sim::Bookmark& bookmark : options_.bookmarks) {
             const float x = x_of(bookmark.at);
             const float top = rect_.y - 0.12F * em_;
             scene_.shapes.emplace_back(Line{{x, top}, {x, rect_.bottom() + 0.12F * em_}, {theme_.accent, 0.12F * em_}});
@@ -110,36 +110,36 @@ class Strip {
         }
     }
 
-    void draw_window() {
+    void draw_visible_range() {
         const float min_width = 0.5F * em_;
-        const float left = std::min(x_of(strip_.visible_from), rect_.right() - min_width);
-        const float right = std::max(x_of(strip_.visible_to), left + min_width);
+        const float left = std::min(x_of(options_.visible_from), rect_.right() - min_width);
+        const float right = std::max(x_of(options_.visible_to), left + min_width);
         const Rect window{left, rect_.y - 0.12F * em_, right - left, rect_.height + 0.24F * em_};
         scene_.shapes.emplace_back(
             Box{.rect = window, .rounding = 0.2F * em_, .fill = kNone, .stroke = {theme_.text, 0.1F * em_}});
-        const float now = x_of(strip_.now);
+        const float now = x_of(options_.now);
         scene_.shapes.emplace_back(Line{{now, window.y}, {now, window.bottom()}, {theme_.text, 0.15F * em_}});
     }
 
     const Timeline& timeline_;
     const Theme& theme_;
     Scene& scene_;
-    const RunStrip& strip_;
+    const OverviewStripOptions& options_;
     Rect rect_;
     float em_;
 };
 
 } // namespace
 
-Rect run_strip_area(Rect area, float font_size) {
+Rect overview_strip_area(Rect area, float font_size) {
     const Rect lanes = lanes_area(area, font_size);
     const float inset = std::min(0.3F * font_size, 0.2F * area.height);
     return {lanes.x, area.y + inset, lanes.width, area.height - 2 * inset};
 }
 
-Scene run_strip_scene(const Timeline& timeline, const View& view, Rect area, const RunStrip& strip) {
+Scene overview_strip_scene(const Timeline& timeline, const View& view, Rect area, const OverviewStripOptions& options) {
     Scene scene{.area = area, .shapes = {}, .hits = {}};
-    Strip(timeline, view, scene, strip).draw();
+    Strip(timeline, view, scene, options).draw();
     return scene;
 }
 

@@ -10,7 +10,7 @@
 
 namespace render {
 
-struct RunStrip {
+struct OverviewStripOptions {
     sim::Time end = sim::kSecond; // the time at the right end; the left end is time 0
     sim::Time visible_from = 0;
     sim::Time visible_to = 0;
@@ -18,9 +18,9 @@ struct RunStrip {
     std::span<const sim::Bookmark> bookmarks{};
 };
 
-Scene run_strip_scene(const Timeline& timeline, const View& view, Rect area, const RunStrip& strip);
+Scene overview_strip_scene(const Timeline& timeline, const View& view, Rect area, const OverviewStripOptions& options);
 
 // The part of the strip that the time axis covers, aligned with the lanes of a timeline of the same width.
-Rect run_strip_area(Rect area, float font_size);
+Rect overview_strip_area(Rect area, float font_size);
 
 } // namespace render
