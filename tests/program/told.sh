@@ -32,7 +32,7 @@ printf '%s\n' '{"event": "cluster", "nodes": [1, 2, 3]}' '{"node": 2, "role": "c
 expect 0 run short.jsonl
 has .out "B  leader     term 1"
 expect 0 check short.jsonl
-has .out "too little data for leader_append_only, log_matching, "
+has .out "too little data for election_safety, leader_append_only, log_matching, "
 has .out "answers to clients were not checked"
 
 # Commit indexes are checked against the logs that the trace reports, and only against those.
