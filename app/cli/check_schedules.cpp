@@ -37,9 +37,9 @@ int report_failure(const check::ScheduleSearch::Failure& failure, const std::opt
     if (!failure.schedule.config.options.disabled_rules.empty())
         report += options.disabled_rules.empty() ? "it fails with all rules too\n" : "it passes with all rules\n";
     if (check::is_liveness_finding(shrunk.finding)) {
-        report +=
-            fmt::format("the faults end at {} ms, but the cluster does not recover; check FILE does not judge that\n",
-                        file::write_milliseconds(shrunk.schedule.calm_from));
+        report += fmt::format(
+            "the faults end at {} ms, but the cluster does not recover as it should; check FILE does not judge that\n",
+            file::write_milliseconds(shrunk.schedule.calm_from));
     }
     const std::string text = file::write_scenario(scenario_of(failure.seed, shrunk));
     if (!out) return print(report + text, kExitCheckFailed);
@@ -61,7 +61,7 @@ int check_schedules(const ScheduleOptions& options) {
         [&](std::uint64_t done) { show_progress("playing schedules", done, options.schedules); });
     if (search.failure) return report_failure(*search.failure, options.out);
     return print(
-        fmt::format("{} schedules from seed {}: all {} properties held, the answers to clients are linearizable, "
+        fmt::format("{} schedules from seed {}: all {} properties held, no answer to a client was found inconsistent, "
                     "every step passed its checks, and each cluster recovered after the faults, {} events\n",
                     options.schedules, options.seed, check::kPropertyIds.size(), search.events),
         kExitSuccess);

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "raft/check/trace_evidence.h"
 #include "raft/file/scenario/fingerprint.h"
 #include "raft/file/text/numbers.h"
 #include "raft/sim/cursor.h"
@@ -73,6 +74,8 @@ std::string describe(const check::Violation& violation) {
         text += fmt::format(": its vote for {} in term {} is gone", raft::name_of(violation.other), violation.term);
     } else if (violation.votes > 0) {
         text += fmt::format(": it leads term {} with {} of the reported votes", violation.term, violation.votes);
+    } else if (violation.property == check::Property::StoredByMajority) {
+        text += fmt::format(": entry {} is committed, but not in the logs of a majority", violation.index);
     } else if (violation.property == check::Property::NodeInOrder) {
         text += fmt::format(": {}", describe_disorder(violation.disorder));
     }

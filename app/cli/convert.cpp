@@ -3,6 +3,7 @@
 #include <string>
 #include <vector>
 
+#include "app/cli/progress_line.h"
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
 #include "app/files/open_document.h"
@@ -25,6 +26,7 @@ file::ForeignLog as_log_format(const Argument& argument) {
 }
 
 int convert_log(const ConvertOptions& options) {
+    show_reading(options.files.front());
     const auto imported = import_paths(options.files, options.from);
     if (const auto* failure = std::get_if<file::TraceFileProblem>(&imported))
         return report_bad_input(failure->file, failure->problem);

@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "raft/check/trace_evidence.h"
 #include "raft/core/foreign_command.h"
 #include "raft/core/message.h"
 #include "raft/sim/capabilities.h"
@@ -82,34 +83,6 @@ bool is_cause_of(NodeId node, const raft::NodeEvent& node_event, const Violation
 }
 
 } // namespace
-
-bool can_judge(Property property, const sim::Config& config) {
-    const sim::Capabilities run(config);
-    if (run.knows_all_events()) return true;
-    int states = 0;
-    int logs = 0;
-    for (NodeId node = 0; node < config.options.nodes; ++node) {
-        states += run.knows_state(node) ? 1 : 0;
-        logs += run.knows_log(node) ? 1 : 0;
-    }
-    const int pair = std::min<int>(2, config.options.nodes); // enough nodes to compare
-    const int majority = raft::majority_of(config.options.nodes);
-    const bool commits = run.knows(sim::Detail::Commit);
-    switch (property) {
-        case Property::ElectionSafety: return states >= pair;
-        case Property::LeaderAppendOnly: return logs > 0;
-        case Property::LogMatching: return logs >= pair;
-        case Property::LeaderCompleteness:
-        case Property::StateMachineSafety: return commits && logs >= pair;
-        case Property::OneVotePerTerm: return run.knows(sim::Detail::VotedFor);
-        case Property::TermsOnlyGrow: return states > 0;
-        case Property::ElectedByMajority: return run.knows(sim::Detail::VotedFor) || run.knows(sim::Detail::Votes);
-        case Property::StoredByMajority: return commits && logs > config.options.nodes - majority;
-        case Property::StoredBeforeSent: return false; // no trace reports disks
-        case Property::NodeInOrder: return commits;
-    }
-    return false;
-}
 
 Monitor::Monitor(const sim::World& world)
     : states_(world.servers.size()),
@@ -219,7 +192,7 @@ void Monitor::check_message(const Context& context, const sim::Server& server, c
         const bool may_send_early = context.world.config.options.extensions.contains(raft::Rule::SendWhileWriting);
         stored = may_send_early || disk.log.last_index() >= request->prev_log_index + request->entries.size();
     }
-    if (stored || !can_judge(Property::StoredBeforeSent, context.world.config)) return;
+    if (stored || !sim::Capabilities(context.world).knows_all_events()) return; // no trace reports disks
     report(context,
            {.property = Property::StoredBeforeSent, .node = message.from, .other = message.to, .term = message.term});
 }
@@ -277,7 +250,7 @@ void Monitor::check_order(const Context& context, const Node& node, const NodeSt
     std::optional<Disorder> disorder;
     if (node.commit_index < previous.commit_index && knows(sim::Detail::Commit)) {
         disorder = Disorder::CommitDecreased;
-    } else if (node.commit_index > node.log.last_index() && knows(sim::Detail::Commit) && run.knows_log(node.id)) {
+    } else if (node.commit_index > node.log.last_index() && is_log_up_to_date(context.world, node.id)) {
         disorder = Disorder::CommitBeyondLog;
     } else if (node.last_applied < previous.last_applied && knows(sim::Detail::Applied)) {
         disorder = Disorder::AppliedDecreased;
@@ -419,25 +392,22 @@ void Monitor::check_majority(const Context& context, NodeId id) {
         stored[node] = shares_storage(disk, previous.disk) ? previous.disk_committed_prefix
                                                            : committed_prefix_length(disk, committed_, 0);
     }
-    // In a trace, a node may have every entry if its log is unknown, and has what a leader reports as acknowledged.
-    if (const sim::Capabilities run(context.world); !run.knows_all_entries()) {
-        for (NodeId node = 0; node < states_.size(); ++node) {
-            if (!run.knows_log(node)) stored[node] = committed_.size();
-            for (const sim::Server& leader : context.world.servers)
-                stored[node] = std::max(stored[node], leader.node.match_index[node]);
-        }
-    }
-    const auto is_stored = [&](Index index) {
+    const auto is_quorum = [&](raft::NodeSet nodes) {
+        return committed_configuration_.quorum(nodes).is_reached() ||
+               counting_configuration_.quorum(nodes).is_reached();
+    };
+    const auto holders = [&](Index index) {
         raft::NodeSet nodes;
         for (std::size_t node = 0; node < states_.size(); ++node) {
             if (stored[node] >= index) nodes.insert(static_cast<NodeId>(node));
         }
-        return committed_configuration_.quorum(nodes).is_reached() ||
-               counting_configuration_.quorum(nodes).is_reached();
+        return nodes;
     };
     Index missing = committed_.size();
-    if (is_stored(missing)) return;
-    while (!is_stored(missing - 1))
+    if (is_quorum(holders(missing))) return;
+    if (counts_[static_cast<std::size_t>(Property::StoredByMajority)] >= kMaxViolationsPerProperty) return;
+    if (may_be_stored_unreported(context.world, missing, committed_.at(missing), holders(missing), is_quorum)) return;
+    while (!is_quorum(holders(missing - 1)))
         --missing;
     report(context, {.property = Property::StoredByMajority,
                      .node = id,

@@ -114,9 +114,6 @@ struct ElectedLeader {
     bool log_known = true; // may be false in an imported trace
 };
 
-// Returns whether a run has the facts that are needed to check the property. An imported trace may lack them.
-bool can_judge(Property property, const sim::Config& config);
-
 // Checks one run from the time at which the monitor is created; the state at that time is assumed to be correct. It
 // only checks what an event can have changed, so a heartbeat costs almost nothing. Crashes and restarts are part of a
 // run. Jumping to another time is not: create a new monitor there, or keep copies along the run. A copy shares the log

@@ -86,6 +86,9 @@ struct ImportedTrace {
     std::array<Time, raft::kMaxNodes> known_from{};
     std::array<Time, raft::kMaxNodes> log_known_from{}; // the same for its log
     std::vector<MinorityLeader> minority_leaders;       // sorted by term
+    // When a line listed a node's log although its commit index lay beyond it; sorted by time. After a line without the
+    // log, the log may just be out of date.
+    std::vector<std::pair<Time, NodeId>> short_logs;
     ReportedDetails details{};
     std::vector<bool> message_is_complete; // whether all fields of a message are reported, indexed by id - 1
     std::string text;                      // the trace's source text: one JSON object per line

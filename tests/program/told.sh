@@ -35,6 +35,10 @@ expect 0 check short.jsonl
 has .out "too little data for election_safety, leader_append_only, log_matching, "
 has .out "answers to clients were not checked"
 
+printf '%s\n' '{"event": "cluster", "nodes": 2}' '{"node": "A", "role": "leader"}' '{"node": "B", "role": "leader"}' >no-terms.jsonl
+expect 0 check no-terms.jsonl
+has .out ": 0 of 11 properties held"
+
 # Commit indexes are checked against the logs that the trace reports, and only against those.
 trace_of() { printf '%s\n' '{"event": "cluster", "nodes": 3}' '{"node": "A", "role": "leader", "term": 1, "log": [1, 1]}' "$@" >commit.jsonl; }
 trace_of '{"node": "A", "commit": 2}'
@@ -44,6 +48,13 @@ expect 0 check commit.jsonl
 trace_of '{"node": "B", "term": 1, "log": []}' '{"node": "C", "term": 1, "log": [1]}' '{"node": "A", "commit": 2}'
 expect 1 check commit.jsonl
 has .out "broken: stored_by_majority"
+echo '{"node": "B", "log": [1, 1]}' >>commit.jsonl # reported late, as with clocks that differ
+expect 0 check commit.jsonl
+trace_of '{"node": "B", "term": 1, "log": [1]}' '{"node": "B", "commit": 2}'
+expect 0 check commit.jsonl
+trace_of '{"node": "B", "term": 1, "log": [1], "commit": 2}'
+expect 1 check commit.jsonl
+has .out "its commit index lies beyond the end of its log"
 trace_of '{"node": "A", "commit": 2}' '{"node": "A", "commit": 1}'
 expect 1 check commit.jsonl
 has .out "its commit index decreased without a restart"

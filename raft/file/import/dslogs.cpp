@@ -329,9 +329,12 @@ class DslogsConverter {
 
     // The log may be printed later than the commit index, and a restart within one process is not printed at all. So a
     // commit index beyond the log waits for it, and a lower one is skipped. Returns whether the line's was taken.
-    static bool extract_commit(const LineText& text, Server& server, Json& state) {
+    bool extract_commit(const LineText& text, Server& server, Json& state) {
         const std::int64_t printed = text.number_after("ci").value_or(-1);
         const bool is_taken = printed >= 0 && static_cast<std::uint64_t>(printed) >= server.commit;
+        const std::string note =
+            "a commit index goes back; its highest value is kept, since restarts may not be printed";
+        if (printed >= 0 && !is_taken && std::ranges::count(result_.notes, note) == 0) result_.notes.push_back(note);
         if (is_taken) server.commit = static_cast<std::uint64_t>(printed);
         const bool is_in_log = server.commit <= server.last_index.value_or(server.commit);
         if (is_in_log && (is_taken || server.commit > server.written_commit))

@@ -335,6 +335,8 @@ void TraceReader::read_node_event(const std::string& kind, const Fields& line) {
     trace_.known_from.at(id) = std::min(trace_.known_from.at(id), now_);
     if (cluster_.nodes_with_log.contains(id) && trace_.log_known_from.at(id) == sim::kNever)
         backfill_first_log(node.node());
+    if (line["log"].present() && node.node().commit_index > node.node().log.last_index())
+        trace_.short_logs.emplace_back(now_, id);
     if (node_events.empty() && node.node() == before) return;
     add_step(id, line, std::move(node_events));
 }

@@ -4,6 +4,7 @@
 #include "app/commands/cluster_commands.h"
 #include "app/panel_data/rules_data.h"
 #include "app/text/safety_text.h"
+#include "app/text/unusual_settings_text.h"
 #include "tests/app/interface.h"
 
 namespace {
@@ -34,6 +35,16 @@ TEST(Members, learner_can_be_removed) {
         {"at": 310, "do": "members", "members": "ABCD"})");
     EXPECT_TRUE(app::includes_target_member(session.world(), {3}));
     EXPECT_EQ(app::join_or_leave(session.world(), {3}), (app::Inputs{sim::ChangeMembers{{0, 1, 2}}}));
+}
+
+TEST(Members, stage_names_a_silent_learner_until_it_is_withdrawn) {
+    const std::string inputs = R"({"at": 300, "do": "kill", "node": "D"},
+        {"at": 310, "do": "members", "members": "ABCD"}, {"at": 900, "do": "members", "members": "ABC"})";
+    const auto texts_at = [&](sim::Time now) {
+        return app::unusual_settings(session_at(now, inputs).world(), app_tests::languages().get("en").catalog);
+    };
+    EXPECT_THAT(texts_at(800), testing::ElementsAre(HasSubstr("waits for D")));
+    EXPECT_THAT(texts_at(1000), testing::IsEmpty());
 }
 
 TEST(Members, leader_that_is_removing_itself_cannot_be_added) {

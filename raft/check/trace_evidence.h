@@ -1,0 +1,23 @@
+// What an imported trace is evidence for. It may omit facts or report them late, and neither must count as a violation.
+#pragma once
+
+#include <functional>
+
+#include "raft/check/property.h"
+#include "raft/sim/world.h"
+
+namespace check {
+
+// Returns whether a run has the facts that are needed to check the property. A simulated run has them all.
+bool can_judge(Property property, const sim::Config& config);
+
+// Returns whether the node's log, which ends before its commit index, was reported at this very time. Always true in a
+// simulated run.
+bool is_log_up_to_date(const sim::World& world, NodeId node);
+
+// Returns whether a quorum may store the entry although only `holders` are reported to. A node counts if its log is
+// unknown, if a leader reports its acknowledgment, or if it reports the entry later. Always false in a simulated run.
+bool may_be_stored_unreported(const sim::World& world, raft::Index index, const raft::Entry& entry,
+                              raft::NodeSet holders, const std::function<bool(raft::NodeSet)>& is_quorum);
+
+} // namespace check
