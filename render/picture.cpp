@@ -109,9 +109,10 @@ std::vector<Scene> picture(const history::History& history, const sim::World& wo
         world, view,
         {area.x, area.y + heading_height, area.width, narration_top - lanes_height - area.y - heading_height}));
     scenes.push_back(heading(world.now, caption.name, large, {area.x, area.y, area.width, heading_height}));
-    if (lanes_height > 0)
+    if (lanes_height > 0) {
         scenes.push_back(
             timeline_part(history, world.now, large, {area.x, narration_top - lanes_height, area.width, lanes_height}));
+    }
     if (narration.line_count > 0)
         scenes.push_back(narration_part(narration, large, {area.x, narration_top, area.width, narration_height}));
     return scenes;

@@ -217,9 +217,10 @@ std::optional<file::Problem> problem_of(const OpenedShareLink& result) {
     const auto* problem = std::get_if<file::Problem>(&result.opened);
     if (problem == nullptr) return std::nullopt;
     const ShareLink& link = result.link;
-    if (problem->location != "reading")
+    if (problem->location != "reading") {
         return file::Problem{(result.path.empty() ? "link: run" : result.path) + ": " + problem->location,
                              problem->message};
+    }
     const bool is_lesson = link.scenario.empty();
     return file::Problem{is_lesson ? "link: lesson" : "link: scenario",
                          "there is no \"" + (is_lesson ? link.lesson : link.scenario) + "\""};

@@ -77,9 +77,10 @@ ExplainedEvent explain_event(const Session& session, const Sentence& sentence, c
     const why::EventAt event{{session.position().branch, sentence.at}, sentence.number};
     const sim::Time earliest = session.playing() ? event.position.at - kCauseHorizon : 0;
     ExplainedEvent explained{.sentence = sentence};
-    if (sentence.rule)
+    if (sentence.rule) {
         explained.rule =
             catalog.fill("why.rule", {{"rule", catalog.get(rule_key(*sentence.rule, run.config().options))}});
+    }
     const raft::RuleSet ignored_rules =
         why::rules_against_count(session.history(), session.history().event(sentence.number));
     explained.sentence.detail += ignored_text(ignored_rules, catalog);

@@ -102,9 +102,10 @@ class Reader {
 
   private:
     void fail(ClusterField field, std::string key, std::vector<std::pair<std::string, std::string>> values) {
-        if (!problem_)
+        if (!problem_) {
             problem_ =
                 ClusterFormProblem{field, {.is_error = true, .key = std::move(key), .values = std::move(values)}};
+        }
     }
 
     const ClusterForm& form_;

@@ -36,7 +36,7 @@ Time next_imported_time(const World& world) {
 
 std::optional<VoteRequest> last_vote_request(const World& world, NodeId candidate) {
     if (!world.config.imported) return std::nullopt;
-    const ImportedTrace& trace = *world.config.imported.get();
+    const ImportedTrace& trace = *world.config.imported;
     std::optional<VoteRequest> last;
     std::size_t messages = 0;
     const auto observe = [&](const raft::Message& message) {

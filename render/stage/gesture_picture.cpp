@@ -171,9 +171,10 @@ struct FourNodes {
                 scene.hits.push_back({.target = LinkTarget{a, b}, .a = from, .b = to, .radius = em, .rect = {}});
             }
         }
-        for (raft::NodeId id = 0; id < centers.size(); ++id)
+        for (raft::NodeId id = 0; id < centers.size(); ++id) {
             draw_example_node(scene, theme, id, centers[id], em,
                               id == 0 ? DisplayedRole::Leader : DisplayedRole::Follower);
+        }
     }
 };
 

@@ -45,9 +45,10 @@ class MessageTextBuilder {
         const raft::Index last = request.prev_log_index + request.entries.size();
         if (request.entries.size() == 1)
             return append_entries_texts("message.entry", {{"index", std::to_string(last)}});
-        if (!request.entries.empty())
+        if (!request.entries.empty()) {
             return append_entries_texts("message.entries",
                                         {{"first", std::to_string(first)}, {"last", std::to_string(last)}});
+        }
         if (has_new_commit(request))
             return append_entries_texts("message.commit", {{"index", std::to_string(request.leader_commit)}});
         const std::string_view heartbeat = catalog_.get("message.heartbeat");

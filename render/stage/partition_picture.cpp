@@ -207,9 +207,10 @@ float clearance_of(const StageCanvas& canvas, const Groups& groups, const std::v
         return *std::min_element(distances.begin(), distances.begin() + groups.count);
     };
     float min_distance = clearance_at(curve.front());
-    for (std::size_t i = 1; i < curve.size(); ++i)
+    for (std::size_t i = 1; i < curve.size(); ++i) {
         min_distance =
             std::min({min_distance, clearance_at(curve[i]), clearance_at(between(curve[i - 1], curve[i], 0.5F))});
+    }
     return min_distance;
 }
 

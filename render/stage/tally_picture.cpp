@@ -101,9 +101,10 @@ bool draw_two_tallies(const StageCanvas& canvas, raft::NodeId node, raft::NodeSe
     const float gap = canvas.em(0.5F);
     const float dots_width = pitch * static_cast<float>(std::max(quorums[0].members, quorums[1].members));
     float text_column_width = 0;
-    for (const raft::Quorum& quorum : quorums)
+    for (const raft::Quorum& quorum : quorums) {
         text_column_width =
             std::max(text_column_width, text_width(quorum_text(canvas, quorum), size, Weight::SemiBold));
+    }
     const float width = dots_width + gap + text_column_width;
     const float top = label.y + canvas.em(canvas.layout.lines.index_line + kTallyBelow);
     const float left = std::clamp(box.center().x - width / 2, label.x, std::max(label.x, label.right() - width));

@@ -136,9 +136,10 @@ float width_for_dots(const Style& style, const PanelContext& context, const Less
     const float last_width = last_button_width(style, context, plan, row_width);
     float max_width = row_width - plan.back_width - plan.gap - last_width - style.em * 2;
     if (offer == ClusterOffer::BesideBack) max_width = std::min(max_width, style.em * kDotsWidthAtStart);
-    if (is_finished(*context.lesson) && !explore_instead_of_next(style, context, plan, row_width))
+    if (is_finished(*context.lesson) && !explore_instead_of_next(style, context, plan, row_width)) {
         max_width =
             std::min({max_width, style.em * kDotsWidthAtEnd, dots_width_beside_explore(style, plan, row_width)});
+    }
     return max_width;
 }
 

@@ -302,9 +302,10 @@ void LessonCard::measure(const Style& style, const PanelContext& context, const 
     const LessonCardPlan empty = layout_card(style, space.width, 0);
     const auto max_body_height = [&](float fraction) {
         // On a phone, enlarged text needs a larger card.
-        if (style.touch_size > 0)
+        if (style.touch_size > 0) {
             fraction =
                 std::clamp(fraction * std::pow(style.text_scale, 3.0F), fraction, kMaxHeightFractionForLargeText);
+        }
         return std::max(style.em * 2, space.height * (space.column ? 1 : fraction) - empty.height);
     };
     const auto bodies = all_bodies(context.lesson->lesson(), style.catalog, languages);
@@ -312,9 +313,10 @@ void LessonCard::measure(const Style& style, const PanelContext& context, const 
         if (size.em < min_text_size(style)) break;
         measurement_.text_size = size.em;
         measurement_.body_height = 0;
-        for (const CardBody& body : bodies)
+        for (const CardBody& body : bodies) {
             measurement_.body_height =
                 std::max(measurement_.body_height, body_height(style, body, size.em, empty.text.width));
+        }
         if (measurement_.body_height <= max_body_height(size.max_height_fraction)) return;
     }
     measurement_.body_height =

@@ -282,9 +282,10 @@ render::Scene comparison(const Style& style, const PanelContext& context, const 
 
     const float line_width = std::max(1.0F, std::round(style.em / 15));
     const auto border = to_u32(style.theme.border);
-    for (const ImVec2 at : {corner, other_corner})
+    for (const ImVec2 at : {corner, other_corner}) {
         draw_list.AddRectFilled({at.x, at.y + plan.header_height - line_width},
                                 {at.x + branch_width, at.y + plan.header_height}, border);
+    }
     const ImVec2 end = plan.stacked ? ImVec2{other_corner.x + branch_width, other_corner.y + line_width}
                                     : ImVec2{other_corner.x + line_width, corner.y + plan.header_height + stage_size.y};
     draw_list.AddRectFilled(other_corner, end, border);
