@@ -45,8 +45,9 @@ bool can_judge(Property property, const sim::Config& config) {
 bool is_log_up_to_date(const sim::World& world, NodeId node) {
     if (!world.config.imported) return true;
     const auto& short_logs = world.config.imported->short_logs;
-    const auto now = std::ranges::equal_range(short_logs, world.now, {}, &std::pair<sim::Time, NodeId>::first);
-    return std::ranges::any_of(now, [&](const auto& short_log) { return short_log.second == node; });
+    const auto first = std::ranges::lower_bound(short_logs, world.now, {}, &std::pair<sim::Time, NodeId>::first);
+    const auto last = std::ranges::upper_bound(short_logs, world.now, {}, &std::pair<sim::Time, NodeId>::first);
+    return std::find(first, last, std::pair(world.now, node)) != last;
 }
 
 bool may_be_stored_unreported(const sim::World& world, raft::Index index, const raft::Entry& entry,
