@@ -8,7 +8,7 @@
 #include "app/session/branch_tree.h"
 #include "app/text/short_text.h"
 #include "raft/sim/capabilities.h"
-#include "raft/sim/leader_actions.h"
+#include "raft/sim/transfer_obstacle.h"
 #include "render/format.h"
 
 namespace app {

@@ -31,10 +31,9 @@ std::optional<RulesData::LatestUse> latest_use(const history::History& history, 
     std::optional<RulesData::LatestUse> newest;
     const sim::World& world = history.newest_world();
     const history::History::Keyframe& keyframe = history.keyframe_at_or_before(std::max<sim::Time>(0, at - 1));
-    history::RuleReader reader = keyframe.derived.rule_reader;
     const history::EventRange events(history, keyframe.page.first_number(), history.first_event_at(at + 1));
     for (const auto& [page, record] : events) {
-        const history::JudgedRules judged = reader.read(page, record);
+        const history::JudgedRules judged = history::judged_rules(page, record);
         if (record.at != at) continue;
         if (!judged.all().contains(*view.expanded) || record.node != view.node.value_or(record.node)) continue;
         newest = RulesData::LatestUse{.sentence = sentence_of(page, record, world.node_count(), catalog),
@@ -80,10 +79,9 @@ class OccurrenceFinder {
     }
 
     void read(const history::History::Keyframe& keyframe) {
-        history::RuleReader reader = keyframe.derived.rule_reader;
         const history::Page& page = history_.page_of(keyframe);
         for (const history::Record& record : page.records()) {
-            const history::JudgedRules judged = reader.read(page, record);
+            const history::JudgedRules judged = history::judged_rules(page, record);
             const bool node_matches = record.node == view_.node.value_or(record.node);
             if (node_matches && judged.all().contains(*view_.expanded))
                 add(record.at, record.at, record.node, judged.held.contains(*view_.expanded));

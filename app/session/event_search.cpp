@@ -56,11 +56,10 @@ std::optional<sim::Time> EventSearch::MessageWatch::match_time(const sim::World&
     return arrived ? std::optional(world.now) : std::nullopt;
 }
 
-// The reader must see every node event, because it counts a rule only once per step of a node.
 void EventSearch::RuleWatch::operator()(const sim::World&, const sim::TraceEvent& event) {
     const auto* acted = std::get_if<sim::NodeActed>(&event.payload);
     if (acted == nullptr) return;
-    const history::JudgedRules rules = reader.read(event.node, event.cause, *acted);
+    const history::JudgedRules rules = history::judged_rules(*acted);
     if (rules.all().contains(target.rule) && event.node == target.node.value_or(event.node)) applied = true;
 }
 
@@ -117,13 +116,7 @@ EventSearch::EventSearch(const history::Run& run, history::BranchTime from, Watc
       from_(from.at),
       latest_(latest),
       at_(from.at) {
-    if (auto* rules = std::get_if<RuleWatch>(&watch_)) { // the rules of an event can depend on earlier events
-        rules->reader = run.history(from.branch).keyframe_at_or_before(from.at).derived.rule_reader;
-        cursor_.play(sim::InputSequence(inputs_), from.at, sim::Listener(*rules));
-        rules->applied = false;
-    } else if (!from_beginning) {
-        cursor_.play(sim::InputSequence(inputs_), from.at);
-    }
+    if (!from_beginning) cursor_.play(sim::InputSequence(inputs_), from.at);
 }
 
 EventSearch::Status EventSearch::advance(std::uint64_t events) {

@@ -75,7 +75,6 @@ class EventSearch {
     };
     struct RuleWatch {
         RuleApplied target;
-        history::RuleReader reader = {};
         bool applied = false;
 
         void operator()(const sim::World& world, const sim::TraceEvent& event);

@@ -4,7 +4,6 @@
 
 #include "app/text/target_facts.h"
 #include "raft/sim/capabilities.h"
-#include "raft/sim/leader_actions.h"
 #include "raft/sim/logs.h"
 #include "render/format.h"
 
@@ -32,9 +31,7 @@ std::string spoken_timer(const sim::Server& server, sim::Time now, const render:
     if (!server.up || server.paused || server.timer_due == sim::kNever || server.timer_due < now) return {};
     const bool leads = server.node.role == raft::Role::Leader;
     const std::string ms = std::to_string((server.timer_due - now) / sim::kMillisecond);
-    const std::string_view leader_key =
-        sim::would_send_heartbeat(server.node) ? "stage.heartbeat_in" : "stage.timer_in";
-    return ", " + catalog.fill(leads ? leader_key : "stage.election_in", {{"ms", ms}});
+    return ", " + catalog.fill(leads ? "stage.heartbeat_in" : "stage.election_in", {{"ms", ms}});
 }
 
 std::string spoken_text(const render::Target& target, const sim::World& world, const render::Catalog& catalog) {

@@ -61,6 +61,7 @@ struct Quorum {
     std::uint64_t needed = 0;
     int members = 0; // the size of the group
     Group group = Group::Members;
+    NodeSet agreeing_nodes; // of all groups, and also those that are not members
 
     constexpr bool is_reached() const { return agreeing >= needed; }
 };
@@ -86,7 +87,7 @@ struct Configuration {
   private:
     static constexpr Quorum majority(NodeSet nodes, NodeSet voters, Quorum::Group group) {
         return {static_cast<std::uint64_t>(nodes.intersection_with(voters).size()),
-                static_cast<std::uint64_t>(majority_of(voters.size())), voters.size(), group};
+                static_cast<std::uint64_t>(majority_of(voters.size())), voters.size(), group, nodes};
     }
 };
 

@@ -24,6 +24,7 @@ enum class TraceLevel : std::uint8_t {
     Off,
     Events, // what happened, and which rule caused it
     Facts,  // also the values that the rule examined
+    Judgements, // also every judgement that led to no event
 };
 
 class Effects {
@@ -39,6 +40,9 @@ class Effects {
     std::vector<NodeEvent> events;
     std::uint32_t event_count = 0; // the number of events emitted, whether recorded or not
 
+    std::vector<Judgement> judgements; // all of the step, in order; only with TraceLevel::Judgements
+    std::optional<Judgement> refusal;  // why the node refused or ignored the message; only if events are recorded
+
     // The rules whose conditions were true (seen_held) or false (seen_failed) since the last clear_seen().
     RuleSet seen_held;
     RuleSet seen_failed;
@@ -53,7 +57,12 @@ class Effects {
         disabled_rules_ = disabled_rules;
         ignored_ = {};
         ignored_judgements_.clear();
-        if (trace_level_ != TraceLevel::Off) last_judgement_ = {};
+        if (trace_level_ != TraceLevel::Off) [[unlikely]] {
+            last_judgement_ = {};
+            passed_ = {};
+            judgements.clear();
+            refusal.reset();
+        }
     }
 
     void clear_seen() { seen_held = seen_failed = {}; }
@@ -63,17 +72,27 @@ class Effects {
 
     // Records the judgement of a rule and returns `held`, its condition. A disabled guard always returns true and a
     // disabled trigger false. Always inlined, so that `facts` is not computed when nothing is recorded.
-    [[gnu::always_inline]] bool judge(Rule rule, bool held, FactList facts = {}) {
+    [[gnu::always_inline]] bool judge(Rule rule, bool held, FactList facts = {}, NodeSet counted = {}) {
         (held ? seen_held : seen_failed).insert(rule);
-        if (trace_level_ != TraceLevel::Off) [[unlikely]] {
-            record_judgement(rule, held, facts.a, facts.b, facts.c, facts.d);
-        }
+        report(rule, held, facts, counted);
         if (disabled_rules_.contains(rule)) [[unlikely]] {
             const bool proceeds = info(rule).kind == RuleKind::Guard;
             if (proceeds != held) ignore(rule);
             return proceeds;
         }
         return held;
+    }
+
+    // Records a decision that follows a rule even if the rule is disabled.
+    [[gnu::always_inline]] void report(Rule rule, bool held, FactList facts = {}, NodeSet counted = {}) {
+        if (trace_level_ != TraceLevel::Off) [[unlikely]] {
+            record_judgement(rule, held, counted, facts.a, facts.b, facts.c, facts.d);
+        }
+    }
+
+    // Marks the latest judgement as the reason why the node drops the message. An event that refuses does so itself.
+    void refuse() {
+        if (trace_level_ != TraceLevel::Off && !refusal) refusal = last_judgement_;
     }
 
     // Withdraws the record that a disabled rule was ignored. Call it when the node acts as the rule requires anyway.
@@ -146,10 +165,13 @@ class Effects {
 
   private:
     // Takes the facts as separate arguments, so that callers need not store them in memory unless this is called.
-    [[gnu::noinline]] void record_judgement(Rule rule, bool held, FactValue a, FactValue b, FactValue c, FactValue d) {
+    [[gnu::noinline]] void record_judgement(Rule rule, bool held, NodeSet counted, FactValue a, FactValue b, FactValue c, FactValue d) {
         last_judgement_.rule = rule;
         last_judgement_.held = held;
-        last_judgement_.facts = trace_level_ == TraceLevel::Facts ? std::array{a, b, c, d} : std::array<FactValue, 4>{};
+        last_judgement_.facts = trace_level_ >= TraceLevel::Facts ? std::array{a, b, c, d} : std::array<FactValue, 4>{};
+        last_judgement_.counted = counted;
+        if (held) passed_.insert(rule);
+        if (trace_level_ == TraceLevel::Judgements) judgements.push_back(last_judgement_);
     }
 
     // Returns a new event for the caller to complete, or nullptr if events are not recorded.
@@ -163,6 +185,8 @@ class Effects {
     [[gnu::noinline]] NodeEvent& new_event(NodeEventKind kind, Term term) {
         NodeEvent& event = events.emplace_back(kind, term, last_judgement_);
         event.ignored = std::exchange(ignored_, {});
+        event.passed = std::exchange(passed_, {}).without({event.reason.rule});
+        if (info(kind).is(NodeEventInfo::Refuses)) refuse();
         ignored_judgements_.clear();
         return event;
     }
@@ -188,6 +212,7 @@ class Effects {
     TraceLevel trace_level_;
     RuleSet disabled_rules_;
     Judgement last_judgement_;
+    RuleSet passed_; // the rules whose conditions were true since the last event, if events are recorded
     RuleSet ignored_;                           // the disabled rules ignored since the last event
     std::vector<Judgement> ignored_judgements_; // their judgements, if events are recorded
 };

@@ -40,7 +40,7 @@ void become_leader(Node& node, Effects& out) {
 void become_leader_if_elected(Node& node, Effects& out) {
     const Quorum votes = node.configuration.quorum(node.votes_granted);
     if (!out.judge(Rule::LeadWithMajority, votes.is_reached(),
-                   {{Fact::Votes, votes.agreeing}, majority_fact(node, votes)})) {
+                   {{Fact::Votes, votes.agreeing}, majority_fact(node, votes)}, votes.agreeing_nodes)) {
         return;
     }
     become_leader(node, out);
@@ -191,7 +191,7 @@ bool campaign_if_pre_vote_won(Node& node, Effects& out) {
     const Quorum votes = node.configuration.quorum(node.pre_votes.granted);
     const bool won = out.judge(
         Rule::PreVote, votes.is_reached(),
-        {{Fact::PreVotes, votes.agreeing}, majority_fact(node, votes), {Fact::CurrentTerm, node.current_term}});
+        {{Fact::PreVotes, votes.agreeing}, majority_fact(node, votes), {Fact::CurrentTerm, node.current_term}}, votes.agreeing_nodes);
     if (won) start_election(node, out);
     return won;
 }
@@ -236,7 +236,9 @@ void answer_pre_vote(const Node& node, const Received& event, const RequestPreVo
 void handle(Node& node, const Message& message, const RequestPreVoteReply& reply, Effects& out) {
     const bool is_current = is_pre_candidate(node) && reply.request_term == node.current_term;
     NodeSet& votes = reply.vote_granted ? node.pre_votes.granted : node.pre_votes.refused;
-    if (!is_current || votes.contains(message.from)) return;
+    out.report(Rule::CountOnlyCurrentVotes, is_current, {{Fact::MessageTerm, reply.request_term}, {Fact::CurrentTerm, node.current_term}});
+    if (!is_current) return out.refuse();
+    if (votes.contains(message.from)) return; // a duplicated message
     votes.insert(message.from);
     out.emit_vote(reply.vote_granted ? NodeEventKind::CountsPreVote : NodeEventKind::CountsPreVoteRefusal,
                   node.current_term, message.from, reply.refused_by);
@@ -259,7 +261,7 @@ bool step_down_without_quorum(Node& node, Effects& out) {
     active.insert(node.id);
     const Quorum quorum = node.configuration.quorum(active);
     if (!out.judge(Rule::CheckQuorum, !quorum.is_reached(),
-                   {{Fact::Answered, quorum.agreeing}, majority_fact(node, quorum)})) {
+                   {{Fact::Answered, quorum.agreeing}, majority_fact(node, quorum)}, quorum.agreeing_nodes)) {
         return false;
     }
     become_follower(node, kNobody, out);

@@ -13,6 +13,7 @@
 #include "raft/core/reflection.h"
 #include "raft/core/rules.h"
 #include "raft/core/types.h"
+#include "raft/core/configuration.h"
 
 namespace raft {
 
@@ -87,7 +88,8 @@ class NodeEventInfo {
         HasEntry = 8,      // it carries the entry itself
         Persists = 16,     // it changes what must be on disk before the node answers (Figure 2)
         SendsMessage = 32, // it sends a message, which waits for the disk
-        SendsEntries = 64  // it sends AppendEntries, which do not wait if SendWhileWriting is enabled
+        SendsEntries = 64, // it sends AppendEntries, which do not wait if SendWhileWriting is enabled
+        Refuses = 128      // the node refuses or ignores the message that it received
     };
 
     constexpr NodeEventInfo() = default;
@@ -108,7 +110,7 @@ constexpr NodeEventInfo info(NodeEventKind kind) {
     switch (kind) {
         case StartsElection: return Info("starts_election", NewTerm | Persists);
         case GrantsVote: return Info("grants_vote", HasPeer | Persists);
-        case RefusesVote: return Info("refuses_vote", HasPeer | SendsMessage);
+        case RefusesVote: return Info("refuses_vote", HasPeer | SendsMessage | Refuses);
         case CountsVote: return Info("counts_vote", HasPeer);
         case CountsRefusal: return Info("counts_refusal", HasPeer);
         case BecomesLeader: return Info("becomes_leader", NewTerm | SendsMessage | SendsEntries);
@@ -117,10 +119,10 @@ constexpr NodeEventInfo info(NodeEventKind kind) {
         case SendsHeartbeat: return Info("sends_heartbeat", SendsMessage | SendsEntries);
         case AppendsRequest: return Info("appends_request", HasIndex | HasEntry | Persists);
         case RecognizesRetry: return Info("recognises_retry");
-        case RedirectsClient: return Info("redirects_client", SendsMessage);
+        case RedirectsClient: return Info("redirects_client", SendsMessage | Refuses);
         case AcceptsHeartbeat: return Info("accepts_heartbeat", HasPeer | SendsMessage);
         case AppendsEntries: return Info("appends_entries", HasIndex | Persists);
-        case RejectsEntries: return Info("rejects_entries", HasPeer | SendsMessage);
+        case RejectsEntries: return Info("rejects_entries", HasPeer | SendsMessage | Refuses);
         case RemovesConflict: return Info("removes_conflict", HasIndex | Persists);
         case MatchAdvances: return Info("match_advances", HasPeer | HasIndex);
         case BacksUp: return Info("backs_up", HasPeer | HasIndex | SendsMessage | SendsEntries);
@@ -129,29 +131,29 @@ constexpr NodeEventInfo info(NodeEventKind kind) {
         case LearnsCommit: return Info("learns_commit", HasIndex);
         case Applies: return Info("applies", HasIndex | HasEntry);
         case AppliesWithoutEffect: return Info("applies_without_effect", HasIndex | HasEntry);
-        case IgnoresStaleReply: return Info("ignores_stale_reply", HasPeer);
-        case IgnoresLateVote: return Info("ignores_late_vote", HasPeer);
+        case IgnoresStaleReply: return Info("ignores_stale_reply", HasPeer | Refuses);
+        case IgnoresLateVote: return Info("ignores_late_vote", HasPeer | Refuses);
         case SkipsEntries: return Info("leaves_entries_out", HasPeer | HasIndex | SendsMessage);
         case IgnoresRule: return Info("ignores_rule");
         case TakesSnapshot: return Info("takes_snapshot", HasIndex | Persists);
         case ErasesVote: return Info("erases_vote");
         case RequestsPreVotes: return Info("asks_for_pre_votes", SendsMessage);
         case GrantsPreVote: return Info("grants_pre_vote", HasPeer | SendsMessage);
-        case RefusesPreVote: return Info("refuses_pre_vote", HasPeer | SendsMessage);
+        case RefusesPreVote: return Info("refuses_pre_vote", HasPeer | SendsMessage | Refuses);
         case CountsPreVote: return Info("counts_pre_vote", HasPeer);
         case CountsPreVoteRefusal: return Info("counts_pre_refusal", HasPeer);
-        case DisregardsCandidate: return Info("disregards_candidate", HasPeer);
+        case DisregardsCandidate: return Info("disregards_candidate", HasPeer | Refuses);
         case SendsWhileWriting: return Info("sends_while_writing", HasIndex | SendsEntries);
         case SendsSnapshot: return Info("sends_snapshot", HasPeer | HasIndex | SendsMessage);
         case InstallsSnapshot: return Info("installs_snapshot", HasPeer | HasIndex | Persists);
         case NeedsNoSnapshot: return Info("needs_no_snapshot", HasPeer | HasIndex | SendsMessage);
-        case RefusesSnapshot: return Info("refuses_snapshot", HasPeer | HasIndex | SendsMessage);
+        case RefusesSnapshot: return Info("refuses_snapshot", HasPeer | HasIndex | SendsMessage | Refuses);
         case ChangesMembers: return Info("changes_members", HasEntry);
         case UsesMembers: return Info("uses_members", HasEntry);
         case TransfersLeadership: return Info("hands_over", HasPeer);
-        case RefusesRequest: return Info("refuses_request", SendsMessage);
+        case RefusesRequest: return Info("refuses_request", SendsMessage | Refuses);
         case SendsTimeoutNow: return Info("tells_to_stand", HasPeer | SendsMessage);
-        case IgnoresTimeoutNow: return Info("ignores_timeout_now", HasPeer);
+        case IgnoresTimeoutNow: return Info("ignores_timeout_now", HasPeer | Refuses);
         case AbortsTransfer: return Info("leads_on", HasPeer);
         case QueuesRead: return Info("takes_read", HasEntry);
         case AnswersRead: return Info("answers_read", HasEntry | SendsMessage);
@@ -290,6 +292,7 @@ struct Judgement {
     Rule rule = Rule::StepDownOnHigherTerm;
     bool held = false;
     std::array<FactValue, 4> facts; // unused slots are empty and come last
+    NodeSet counted;                // for a rule that needs a majority: the nodes that agree; histories do not store it
 
     std::span<const FactValue> used_facts() const {
         return std::span(facts).first(static_cast<std::size_t>(std::ranges::find(facts, FactValue()) - facts.begin()));
@@ -321,6 +324,7 @@ struct NodeEvent {
     std::optional<Rule> refused_by; // CountsRefusal: why the voter refused
     bool repeated = false;          // GrantsVote: it already voted for this candidate in this term
     RuleSet ignored;                // disabled rules that would have prevented or changed this action
+    RuleSet passed;                 // other rules whose conditions were true since the step's previous event
     Judgement reason;
 };
 

@@ -124,7 +124,10 @@ bool advance_change(Node& node, Effects& out) {
         return false;
     // The log must not grow during a leadership transfer, so the rest of the change waits until the transfer is
     // aborted.
-    if (is_transferring(node) && configuration.contains(node.id)) return false;
+    if (is_transferring(node) && configuration.contains(node.id)) {
+        out.report(Rule::RefuseDuringTransfer, true, {{Fact::Server, node.transfer.transferee}});
+        return false;
+    }
     if (!ensure_committed_in_term(node, out)) return false;
     if (configuration.is_joint()) {
         if (!out.judge(Rule::EndJointConsensus, is_committed(),

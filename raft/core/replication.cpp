@@ -207,12 +207,17 @@ void send_append_entries_to_all(Node& node, Effects& out) {
 }
 
 bool accept_leader(Node& node, const Message& message, Effects& out) {
-    // Two leaders of the same term ignore each other. This is only possible with disabled rules.
-    if (node.role == Role::Leader) return false;
-
     if (out.judge(Rule::FollowLeaderOfThisTerm, node.role == Role::Candidate,
                   {{Fact::Leader, message.from}, {Fact::MessageTerm, message.term}})) {
         become_follower(node, message.from, out);
+    }
+    // Two leaders of the same term ignore each other. This is only possible with disabled rules.
+    if (node.role == Role::Leader) [[unlikely]] {
+        out.refuse();
+        return false;
+    }
+    if (is_pre_candidate(node)) [[unlikely]] { // it stops asking for pre-votes
+        out.report(Rule::FollowLeaderOfThisTerm, true, {{Fact::Leader, message.from}, {Fact::MessageTerm, message.term}});
     }
     node.leader = message.from;
     node.pre_votes = {};
@@ -319,7 +324,7 @@ void advance_commit_index(Node& node, Index first, Index last, Effects& out) {
     if (n <= node.commit_index) quorum = storage_quorum(node, examined_index);
     if (!out.judge(
             Rule::CommitOnlyOnMajority, n > node.commit_index,
-            {{Fact::EntryIndex, examined_index}, {Fact::Stored, quorum.agreeing}, majority_fact(node, quorum)})) {
+            {{Fact::EntryIndex, examined_index}, {Fact::Stored, quorum.agreeing}, majority_fact(node, quorum)}, quorum.agreeing_nodes)) {
         return out.emit(NodeEventKind::KeepsUncommitted, node.current_term, kNobody, examined_index);
     }
     if (n <= node.commit_index) { // CommitOnlyOnMajority is disabled: commit the entire log
@@ -331,8 +336,7 @@ void advance_commit_index(Node& node, Index first, Index last, Effects& out) {
     if (!out.judge(Rule::CommitOnlyCurrentTerm, term == node.current_term,
                    {{Fact::EntryIndex, n},
                     {Fact::Stored, quorum.agreeing},
-                    majority_fact(node, quorum),
-                    {Fact::EntryTerm, term}})) {
+                    majority_fact(node, quorum), {Fact::EntryTerm, term}}, quorum.agreeing_nodes)) {
         // Report the entry only if it has just gained a replica.
         if (first <= n && n <= last) out.emit(NodeEventKind::KeepsUncommitted, node.current_term, kNobody, n);
         return;

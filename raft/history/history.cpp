@@ -18,7 +18,7 @@ constexpr std::uint64_t kSparseKeyframes = 512;
 } // namespace
 
 DerivedData::DerivedData(const sim::World& start)
-    : outline(start), highlights(start), rules(start.node_count()), rule_reader(start.config), safety(start) {}
+    : outline(start), highlights(start), rules(start.node_count()), safety(start) {}
 
 void DerivedData::add(const sim::World& world, const sim::TraceEvent& event, const Page& page) {
     const Record& record = page.records().back();
@@ -26,7 +26,7 @@ void DerivedData::add(const sim::World& world, const sim::TraceEvent& event, con
     operations.add(world, event);
     highlights.add(world, page, record);
     roles.add(page, record);
-    if (record.kind == Record::Kind::NodeEvent) rules.add(record.node, record.at, rule_reader.read(page, record));
+    if (record.kind == Record::Kind::NodeEvent) rules.add(record.node, record.at, judged_rules(page, record));
     safety.observe(world, event);
 }
 
@@ -177,11 +177,10 @@ RuleUses History::rules_at(sim::Time t) const {
     if (t >= known_until()) return derived_.rules;
     const Keyframe& keyframe = keyframe_at_or_before(t);
     RuleUses uses = keyframe.derived.rules;
-    RuleReader reader = keyframe.derived.rule_reader;
     const Page& page = page_of(keyframe);
     for (const Record& record : page.records()) {
         if (record.at > t) break;
-        if (record.kind == Record::Kind::NodeEvent) uses.add(record.node, record.at, reader.read(page, record));
+        if (record.kind == Record::Kind::NodeEvent) uses.add(record.node, record.at, judged_rules(page, record));
     }
     return uses;
 }

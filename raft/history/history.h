@@ -59,7 +59,6 @@ struct DerivedData {
     Highlights highlights;
     RoleChanges roles;
     RuleUses rules;
-    RuleReader rule_reader;
     check::Monitor safety;
 };
 

@@ -7,6 +7,7 @@
 #include "raft/sim/cuts.h"
 #include "raft/sim/network.h"
 #include "raft/sim/world.h"
+#include "raft/core/replication.h"
 
 namespace history {
 namespace {
@@ -14,17 +15,8 @@ namespace {
 // The words needed for a node event's entry: its term, its client and request, its command (two words), and the result.
 constexpr std::size_t kEntryWords = 5;
 
-// The maximum words per record: four facts, the refusing rule, the ignored rules, the entry, and its holders.
-constexpr std::size_t kMaxRecordWords = 4 + 2 + kEntryWords + 1;
-
-// Returns the nodes that store the entry, as far as `node` knows.
-raft::NodeSet nodes_storing(const raft::Node& node, raft::Index index) {
-    raft::NodeSet set;
-    for (raft::NodeId peer = 0; peer < node.options.nodes; ++peer) {
-        if (node.match_index[peer] >= index) set.insert(peer);
-    }
-    return set;
-}
+// The maximum words per record: four facts, the refusing rule, the passed and ignored rules, the entry, and its holders.
+constexpr std::size_t kMaxRecordWords = 4 + 3 + kEntryWords + 1;
 
 std::optional<MessageRef> make_message_ref(const raft::Message* message) {
     if (message == nullptr) return std::nullopt;
@@ -64,7 +56,7 @@ std::uint64_t* write_entry(const raft::Node& node, const raft::NodeEvent& event,
     *word++ = static_cast<std::uint64_t>(entry.command.op);
     *word++ = static_cast<std::uint64_t>(entry.command.number);
     *word++ = static_cast<std::uint64_t>(event.result);
-    if (depends_on_holders(event.reason.rule)) *word++ = nodes_storing(node, event.index).bits();
+    if (depends_on_holders(event.reason.rule)) *word++ = raft::nodes_storing(node, event.index).bits();
     return word;
 }
 
@@ -163,6 +155,10 @@ void Page::write_node_event(const sim::World& world, const raft::NodeEvent& even
     for (const raft::FactValue& fact : event.reason.used_facts())
         *word++ = fact.word();
     record.body = static_cast<std::uint8_t>(word - words);
+    if (!event.passed.empty()) {
+        record.flags |= Record::kPassed;
+        *word++ = event.passed.bits();
+    }
     if (event.refused_by) {
         record.flags |= Record::kRefusal;
         *word++ = static_cast<std::uint64_t>(*event.refused_by);
@@ -212,6 +208,7 @@ raft::NodeEvent Page::node_event_of(const Record& record) const {
     std::size_t word = record.word_offset;
     for (std::uint8_t i = 0; i < record.body; ++i)
         event.reason.facts[i] = raft::FactValue::from_word(words_[word++]);
+    if (record.is(Record::kPassed)) event.passed = raft::RuleSet(words_[word++]);
     if (record.is(Record::kRefusal)) event.refused_by = static_cast<raft::Rule>(words_[word++]);
     if (record.is(Record::kIgnored)) event.ignored = raft::RuleSet(words_[word++]);
     if (!is_about_entry(record)) return event;
@@ -224,11 +221,15 @@ raft::NodeEvent Page::node_event_of(const Record& record) const {
     return event;
 }
 
+raft::RuleSet Page::passed_rules_of(const Record& record) const {
+    return raft::RuleSet(record.is(Record::kPassed) ? words_[record.word_offset + record.body] : 0);
+}
+
 raft::NodeSet Page::holders_of(const Record& record) const {
     if (record.kind != Record::Kind::NodeEvent || record.last == 0 || !depends_on_holders(record.rule)) return {};
     raft::NodeSet set;
     const std::size_t skipped_words =
-        record.body + (record.is(Record::kRefusal) ? 1U : 0U) + (record.is(Record::kIgnored) ? 1U : 0U);
+        record.body + (record.is(Record::kPassed) ? 1U : 0U) + (record.is(Record::kRefusal) ? 1U : 0U) + (record.is(Record::kIgnored) ? 1U : 0U);
     const std::uint64_t bits = words_[record.word_offset + skipped_words + kEntryWords];
     for (raft::NodeId node = 0; node < raft::kMaxNodes; ++node) {
         if ((bits >> node & 1U) != 0) set.insert(node);

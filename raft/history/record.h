@@ -85,6 +85,7 @@ struct Record {
     // Bits of `flags`.
     static constexpr std::uint8_t kHeld = 1;        // NodeEvent: the rule's condition was true
     static constexpr std::uint8_t kSameAction = 1;  // Input: part of the same user action as the previous input
+    static constexpr std::uint8_t kPassed = 2; // NodeEvent: the conditions of other rules were true before it
     static constexpr std::uint8_t kLost = 2;        // Message: it is or will be lost
     static constexpr std::uint8_t kDuplicate = 4;   // Message: the network's second copy
     static constexpr std::uint8_t kAlone = 4;       // NodeEvent: a leader has nobody to send its heartbeat to
@@ -171,6 +172,7 @@ class Page {
     const sim::Cuts& cuts_of(const Record& record) const { return inputs_[record.word_offset].cuts; }
     const sim::Groups& groups_of(const Record& record) const { return inputs_[record.word_offset].groups; }
     raft::NodeEvent node_event_of(const Record& record) const; // includes the entry that the event refers to, if any
+    raft::RuleSet passed_rules_of(const Record& record) const; // NodeEvent::passed alone, which is faster
     raft::NodeSet holders_of(const Record& record) const; // the nodes that stored the entry, as far as the node knew
     sim::ClientEvent client_event_of(const Record& record) const;
 

@@ -10,15 +10,13 @@
 #include "raft/core/events.h"
 #include "raft/core/rules.h"
 #include "raft/history/record.h"
-#include "raft/sim/capabilities.h"
 #include "raft/sim/config.h"
 #include "raft/sim/time.h"
 #include "raft/sim/trace.h"
 
 namespace history {
 
-// The rules that a node judged in one event: the deciding rule, and the guards that it passed first. The event names
-// only the deciding rule; the others follow from the order in which Figure 2 applies them.
+// The rules that a node judged in one event: the deciding rule, and those that it passed or ignored first.
 struct JudgedRules {
     raft::RuleSet held;    // the condition was true
     raft::RuleSet failed;  // the condition was false
@@ -31,54 +29,9 @@ struct JudgedRules {
     }
 };
 
-// Reads the node events of a run in order, starting at any moment. It remembers the node's current step, because a step
-// with several events judges each rule only once.
-class RuleReader {
-  public:
-    RuleReader() = default;
-    // In an imported trace, only the rule that an event names is known to have been applied.
-    explicit RuleReader(const sim::Config& config)
-        : knows_all_rules_(sim::Capabilities(config).knows_all_rules()),
-          disregards_candidates_(config.options.extensions.contains(raft::Rule::DisregardCandidates)) {}
-
-    // `cause`: the number of the event that started the node's step.
-    JudgedRules read(raft::NodeId node, std::uint64_t cause, const sim::NodeActed& acted) {
-        if (!acted.has_rule) return {};
-        const raft::NodeEvent& event = acted.event;
-        return read(
-            node, cause,
-            EventFields{event.kind, event.term, event.peer, event.reason.rule, event.reason.held, event.ignored});
-    }
-
-    // Empty if the record is not a node event.
-    JudgedRules read(const Page& page, const Record& record);
-
-  private:
-    // The fields that raft::NodeEvent and Record have in common.
-    struct EventFields {
-        raft::NodeEventKind kind;
-        raft::Term term;
-        raft::NodeId peer;
-        raft::Rule rule;
-        bool held;
-        raft::RuleSet ignored;
-    };
-
-    JudgedRules read(raft::NodeId node, std::uint64_t cause, const EventFields& event);
-    bool answers_transferee(raft::NodeId node, const EventFields& event);
-
-    bool knows_all_rules_ = true;
-    bool disregards_candidates_ = false;
-
-    // The last node that started an election because of a leadership transfer, and its term.
-    raft::NodeId transferee_ = raft::kNobody;
-    raft::Term transferee_term_ = 0;
-
-    // The current step, and the rules that were already returned for it.
-    raft::NodeId node_ = raft::kNobody;
-    std::uint64_t cause_ = 0;
-    raft::RuleSet returned_;
-};
+// Both are empty for an event without a rule. In an imported trace, only the rule that an event names is known.
+JudgedRules judged_rules(const sim::NodeActed& acted);
+JudgedRules judged_rules(const Page& page, const Record& record);
 
 // The use of one rule.
 struct RuleUse {

@@ -235,6 +235,8 @@ void Simulator::step(NodeId id, const raft::Event& event, std::uint64_t cause) {
                 sends_entries_early && raft::info(node_event.kind).is(raft::NodeEventInfo::SendsEntries);
             emit(id, NodeActed{node_event, waits_for_disk && !sent_early}, cause);
         }
+        if (StepObserver* observer = listener_.step_observer())
+            observer->on_step(world_, {id, cause, event, effects_, waits_for_disk});
     } else {
         world_.events += effects_.event_count;
     }

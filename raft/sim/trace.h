@@ -12,6 +12,7 @@
 #include "raft/core/events.h"
 #include "raft/sim/input.h"
 #include "raft/sim/time.h"
+#include "raft/core/node.h"
 
 namespace sim {
 
@@ -166,6 +167,24 @@ struct StepChecks {
     std::optional<StepFailure> failure;
 };
 
+// All that a node decided in one step. The references are valid only during the call to the observer.
+struct StepReport {
+    NodeId node = raft::kNobody;
+    std::uint64_t cause = 0; // the number of the event that triggered the step; the sends of its messages name it too
+    const raft::Event& event;
+    const raft::Effects& effects; // with every judgement, and with the messages, which are not sent yet
+    bool waits_for_disk = false;  // the messages are sent when a write to the slow disk finishes, or never
+};
+
+// Receives a report of every step, after the step's events. Reports have no numbers, so they do not change a run.
+class StepObserver {
+  public:
+    virtual void on_step(const World& world, const StepReport& report) = 0;
+
+  protected:
+    ~StepObserver() = default;
+};
+
 // A non-owning reference to a callable that takes a world and an event, together with the level of detail that it
 // needs. It is called after the world has changed. The callable must outlive the Listener.
 class Listener {
@@ -190,7 +209,16 @@ class Listener {
         return copy;
     }
 
+    // Returns a copy that also reports steps to `observer`, which must outlive it. Requires a callable.
+    Listener with(StepObserver& observer) const {
+        Listener copy = *this;
+        copy.step_observer_ = &observer;
+        copy.trace_level_ = raft::TraceLevel::Judgements;
+        return copy;
+    }
+
     raft::TraceLevel trace_level() const { return trace_level_; }
+    StepObserver* step_observer() const { return step_observer_; }
     StepChecks* step_checks() const { return step_checks_; }
     void operator()(const World& world, const TraceEvent& event) const { call_(callable_, world, event); }
 
@@ -199,6 +227,7 @@ class Listener {
     void (*call_)(void*, const World&, const TraceEvent&) = nullptr;
     raft::TraceLevel trace_level_ = raft::TraceLevel::Off;
     StepChecks* step_checks_ = nullptr;
+    StepObserver* step_observer_ = nullptr;
 };
 
 } // namespace sim

@@ -7,7 +7,6 @@
 
 #include "raft/core/membership.h"
 #include "raft/sim/capabilities.h"
-#include "raft/sim/leader_actions.h"
 #include "raft/sim/world.h"
 #include "render/draw.h"
 #include "render/format.h"
@@ -73,9 +72,7 @@ std::string timer_text(const StageCanvas& canvas, raft::NodeId node) {
         return std::string(catalog.get(heartbeat ? "stage.heartbeat_by_hand" : "stage.election_by_hand"));
     }
     const sim::Time ms = (time_left(canvas, server) + sim::kMillisecond / 2) / sim::kMillisecond;
-    const std::string_view heartbeat_key =
-        sim::would_send_heartbeat(server.node) ? "stage.heartbeat_in" : "stage.timer_in";
-    return catalog.fill(heartbeat ? heartbeat_key : "stage.election_in", {{"ms", std::to_string(ms)}});
+    return catalog.fill(heartbeat ? "stage.heartbeat_in" : "stage.election_in", {{"ms", std::to_string(ms)}});
 }
 
 // --- Icons on the ring ---

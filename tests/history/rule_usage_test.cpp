@@ -32,12 +32,11 @@ TEST(JudgedRules, agree_with_the_judgements_of_the_engine) {
         World world = make_world(scenario.config);
         raft::Effects& effects = world.scratch.effects;
         effects.clear_seen();
-        history::RuleReader reader;
         const auto listener = [&](const World&, const TraceEvent& event) {
             const auto* acted = std::get_if<NodeActed>(&event.payload);
             // The event that triggers a step is emitted before the step.
             if (acted == nullptr) return effects.clear_seen();
-            const history::JudgedRules rules = reader.read(event.node, event.cause, *acted);
+            const history::JudgedRules rules = history::judged_rules(*acted);
             EXPECT_TRUE(rules.held.without(effects.seen_held).empty()) << name_of(event) << ", seed " << seed;
             EXPECT_TRUE(rules.failed.without(effects.seen_failed).empty()) << name_of(event) << ", seed " << seed;
             EXPECT_TRUE(rules.ignored.without(scenario.config.options.disabled_rules).empty());
@@ -67,26 +66,17 @@ TEST(JudgedRules, agree_with_the_judgements_of_the_engine) {
 }
 
 TEST(JudgedRules, granted_vote_includes_all_three_conditions) {
-    raft::NodeEvent granted_vote(raft::NodeEventKind::GrantsVote, 1,
-                                 {.rule = raft::Rule::VoteOnlyIfUpToDate, .held = true, .facts = {}});
-    history::RuleReader reader;
-    const history::JudgedRules rules = reader.read(1, 7, {granted_vote});
-    EXPECT_EQ(rules.held.size(), 3);
-    EXPECT_TRUE(rules.held.contains(raft::Rule::VoteOncePerTerm));
-    EXPECT_TRUE(rules.failed.empty());
+    history::Run run({}, {{0, FireTimer{0}}});
+    run.at(100 * kMillisecond);
+    for (const raft::Rule rule : {raft::Rule::VoteOnlyInCurrentTerm, raft::Rule::VoteOncePerTerm, raft::Rule::VoteOnlyIfUpToDate})
+        EXPECT_EQ(run.history(0).rules().use_of(rule, raft::NodeId{1}).held, 1U) << raft::info(rule).id;
 }
 
 // A single judgement makes a node both adopt a term and step down.
 TEST(JudgedRules, count_once_in_a_step) {
-    const raft::Judgement reason{.rule = raft::Rule::StepDownOnHigherTerm, .held = true, .facts = {}};
-    history::RuleReader reader;
-    const auto count_judged_rules = [&](std::uint64_t cause, raft::NodeEventKind kind) {
-        const raft::NodeEvent node_event(kind, 3, reason);
-        return reader.read(2, cause, {node_event}).all().size();
-    };
-    EXPECT_EQ(count_judged_rules(9, raft::NodeEventKind::AdoptsTerm), 1);
-    EXPECT_EQ(count_judged_rules(9, raft::NodeEventKind::StepsDown), 0);
-    EXPECT_EQ(count_judged_rules(10, raft::NodeEventKind::AdoptsTerm), 1) << "another step";
+    history::Run run({}, {{0, FireTimer{0}}, {100 * kMillisecond, FireTimer{1}}});
+    ASSERT_EQ(run.at(140 * kMillisecond).servers[0].node.role, raft::Role::Follower);
+    EXPECT_EQ(run.history(0).rules().use_of(raft::Rule::StepDownOnHigherTerm, raft::NodeId{0}).held, 1U);
 }
 
 TEST(RuleUses, count_every_rule) {

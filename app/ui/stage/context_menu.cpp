@@ -10,7 +10,6 @@
 #include "app/ui/shared/menu_items.h"
 #include "app/ui/shared/widgets.h"
 #include "raft/core/reflection.h"
-#include "raft/sim/leader_actions.h"
 #include "raft/sim/world.h"
 
 namespace app {
@@ -107,8 +106,7 @@ void node_menu(const Style& style, const PanelContext& context, raft::NodeId nod
     const bool is_leader = server.up && server.node.role == raft::Role::Leader;
     item(Command::KillOrRestart, server.up ? "menu.kill" : "menu.restart");
     item(Command::PauseOrResume, server.paused ? "menu.resume" : "menu.pause");
-    const std::string_view heartbeat_key = sim::would_send_heartbeat(server.node) ? "menu.beat" : "menu.fire_timer";
-    item(Command::FireTimer, is_leader ? heartbeat_key : "menu.timeout");
+    item(Command::FireTimer, is_leader ? "menu.beat" : "menu.timeout");
     item(Command::TakeSnapshot, "menu.snapshot");
     item(Command::JoinOrLeave, join_or_leave_key(world, node));
     if (sim::current_leader(world) == node) {

@@ -24,10 +24,9 @@ const render::Catalog& english() {
 history::RuleUses count_uses(const history::Run& run, history::BranchTime position) {
     sim::Cursor cursor(run.config());
     history::RuleUses uses(run.config().options.nodes);
-    history::RuleReader reader;
     const auto listen = [&](const sim::World&, const sim::TraceEvent& event) {
         const auto* acted = std::get_if<sim::NodeActed>(&event.payload);
-        if (acted != nullptr) uses.add(event.node, event.at, reader.read(event.node, event.cause, *acted));
+        if (acted != nullptr) uses.add(event.node, event.at, history::judged_rules(*acted));
     };
     const std::vector<sim::TimedInput> inputs = run.inputs(position.branch).until(position.at).to_vector();
     cursor.play(sim::InputSequence(inputs), position.at, listen);

@@ -1,4 +1,4 @@
-#include "raft/sim/leader_actions.h"
+#include "raft/sim/transfer_obstacle.h"
 
 namespace sim {
 
