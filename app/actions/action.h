@@ -25,7 +25,7 @@
 #include "raft/sim/input.h"
 #include "raft/sim/situations.h"
 #include "raft/sim/time.h"
-#include "raft/why/claim.h"
+#include "raft/why/answers/claim.h"
 #include "raft/why/variation.h"
 #include "render/catalog.h"
 #include "render/scene.h"

@@ -17,7 +17,7 @@
 #include "raft/file/text/command_text.h"
 #include "raft/file/text/numbers.h"
 #include "raft/sim/capabilities.h"
-#include "raft/why/clients_verdict.h"
+#include "raft/why/safety/clients_verdict.h"
 
 namespace app {
 namespace {

@@ -23,7 +23,7 @@
 #include "app/text/languages.h"
 #include "raft/file/text/problem.h"
 #include "raft/sim/time.h"
-#include "raft/why/claim.h"
+#include "raft/why/answers/claim.h"
 
 namespace app {
 

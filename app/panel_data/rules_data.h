@@ -11,9 +11,9 @@
 #include "app/session/session.h"
 #include "app/text/event_text.h"
 #include "raft/history/history.h"
-#include "raft/why/clients_verdict.h"
-#include "raft/why/contradiction.h"
-#include "raft/why/evidence.h"
+#include "raft/why/safety/clients_verdict.h"
+#include "raft/why/safety/contradiction.h"
+#include "raft/why/safety/evidence.h"
 #include "render/catalog.h"
 #include "render/timeline/highlights.h"
 

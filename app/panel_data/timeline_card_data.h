@@ -12,7 +12,7 @@
 #include "app/session/session.h"
 #include "app/text/event_text.h"
 #include "app/text/target_facts.h"
-#include "raft/why/causes.h"
+#include "raft/why/causes/causes.h"
 #include "render/timeline/canvas.h"
 #include "render/timeline/highlights.h"
 

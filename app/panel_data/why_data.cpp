@@ -9,7 +9,7 @@
 #include "app/text/event_text.h"
 #include "app/text/target_facts.h"
 #include "raft/sim/capabilities.h"
-#include "raft/why/miscounts.h"
+#include "raft/why/causes/miscounts.h"
 
 namespace app {
 namespace {

@@ -11,7 +11,7 @@
 #include "app/text/event_text.h"
 #include "app/text/target_facts.h"
 #include "app/text/why_not_text.h"
-#include "raft/why/what_if.h"
+#include "raft/why/what_if/what_if.h"
 #include "render/timeline/highlights.h"
 
 namespace app {

@@ -11,8 +11,8 @@
 #include "raft/core/reflection.h"
 #include "raft/file/import/foreign_log.h"
 #include "raft/file/scenario/scenario.h"
-#include "raft/why/rule_effect.h"
-#include "raft/why/what_if.h"
+#include "raft/why/what_if/rule_effect.h"
+#include "raft/why/what_if/what_if.h"
 #include "render/view.h"
 
 namespace app {

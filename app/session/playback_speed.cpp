@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "raft/why/needs_of_elections.h"
+#include "raft/why/answers/needs_of_elections.h"
 
 namespace app {
 namespace {

@@ -10,7 +10,7 @@
 #include "app/text/rule_reason_text.h"
 #include "app/text/short_text.h"
 #include "app/text/unusual_settings_text.h"
-#include "raft/why/what_if.h"
+#include "raft/why/what_if/what_if.h"
 #include "render/format.h"
 
 namespace app {

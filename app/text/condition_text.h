@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "raft/why/conditions.h"
+#include "raft/why/answers/conditions.h"
 #include "render/catalog.h"
 
 namespace app {

@@ -10,7 +10,7 @@
 #include "raft/history/highlights.h"
 #include "raft/history/record.h"
 #include "raft/sim/choices.h"
-#include "raft/why/causes.h"
+#include "raft/why/causes/causes.h"
 #include "render/catalog.h"
 
 namespace app {

@@ -5,8 +5,8 @@
 
 #include "raft/check/property.h"
 #include "raft/sim/world.h"
-#include "raft/why/clients_verdict.h"
-#include "raft/why/evidence.h"
+#include "raft/why/safety/clients_verdict.h"
+#include "raft/why/safety/evidence.h"
 #include "render/catalog.h"
 
 namespace app {

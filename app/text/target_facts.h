@@ -6,7 +6,7 @@
 
 #include "raft/history/operations.h"
 #include "raft/sim/world.h"
-#include "raft/why/changes.h"
+#include "raft/why/causes/changes.h"
 #include "render/catalog.h"
 #include "render/scene.h"
 

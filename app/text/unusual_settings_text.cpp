@@ -7,7 +7,7 @@
 #include "app/text/short_text.h"
 #include "raft/core/rules.h"
 #include "raft/sim/capabilities.h"
-#include "raft/why/deciding_members.h"
+#include "raft/why/answers/deciding_members.h"
 #include "render/format.h"
 
 namespace app {

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "app/text/condition_text.h"
-#include "raft/why/outlook.h"
-#include "raft/why/what_if.h"
+#include "raft/why/answers/outlook.h"
+#include "raft/why/what_if/what_if.h"
 #include "render/catalog.h"
 
 namespace app {

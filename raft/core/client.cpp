@@ -233,7 +233,8 @@ bool is_confirmed(const Node& node, const WaitingRead& read, Effects& out) {
     }
     const Quorum quorum = node.configuration.quorum(nodes_that_confirmed(node, read.round));
     return out.judge(Rule::ReadIndex, quorum.is_reached() && node.last_applied >= read.index,
-                     {{Fact::Answered, quorum.agreeing}, majority_fact(node, quorum), {Fact::EntryIndex, read.index}}, quorum.agreeing_nodes);
+                     {{Fact::Answered, quorum.agreeing}, majority_fact(node, quorum), {Fact::EntryIndex, read.index}},
+                     quorum.agreeing_nodes);
 }
 
 // A client has one request at a time. A retry keeps the index and round of the first attempt.

@@ -22,8 +22,8 @@ enum class Timer : std::uint8_t { Election, Heartbeat };
 // How much a step records about itself.
 enum class TraceLevel : std::uint8_t {
     Off,
-    Events, // what happened, and which rule caused it
-    Facts,  // also the values that the rule examined
+    Events,     // what happened, and which rule caused it
+    Facts,      // also the values that the rule examined
     Judgements, // also every judgement that led to no event
 };
 
@@ -165,7 +165,8 @@ class Effects {
 
   private:
     // Takes the facts as separate arguments, so that callers need not store them in memory unless this is called.
-    [[gnu::noinline]] void record_judgement(Rule rule, bool held, NodeSet counted, FactValue a, FactValue b, FactValue c, FactValue d) {
+    [[gnu::noinline]] void record_judgement(Rule rule, bool held, NodeSet counted, FactValue a, FactValue b,
+                                            FactValue c, FactValue d) {
         last_judgement_.rule = rule;
         last_judgement_.held = held;
         last_judgement_.facts = trace_level_ >= TraceLevel::Facts ? std::array{a, b, c, d} : std::array<FactValue, 4>{};
@@ -212,8 +213,8 @@ class Effects {
     TraceLevel trace_level_;
     RuleSet disabled_rules_;
     Judgement last_judgement_;
-    RuleSet passed_; // the rules whose conditions were true since the last event, if events are recorded
-    RuleSet ignored_;                           // the disabled rules ignored since the last event
+    RuleSet passed_;  // the rules whose conditions were true since the last event, if events are recorded
+    RuleSet ignored_; // the disabled rules ignored since the last event
     std::vector<Judgement> ignored_judgements_; // their judgements, if events are recorded
 };
 

@@ -191,7 +191,8 @@ bool campaign_if_pre_vote_won(Node& node, Effects& out) {
     const Quorum votes = node.configuration.quorum(node.pre_votes.granted);
     const bool won = out.judge(
         Rule::PreVote, votes.is_reached(),
-        {{Fact::PreVotes, votes.agreeing}, majority_fact(node, votes), {Fact::CurrentTerm, node.current_term}}, votes.agreeing_nodes);
+        {{Fact::PreVotes, votes.agreeing}, majority_fact(node, votes), {Fact::CurrentTerm, node.current_term}},
+        votes.agreeing_nodes);
     if (won) start_election(node, out);
     return won;
 }
@@ -236,7 +237,8 @@ void answer_pre_vote(const Node& node, const Received& event, const RequestPreVo
 void handle(Node& node, const Message& message, const RequestPreVoteReply& reply, Effects& out) {
     const bool is_current = is_pre_candidate(node) && reply.request_term == node.current_term;
     NodeSet& votes = reply.vote_granted ? node.pre_votes.granted : node.pre_votes.refused;
-    out.report(Rule::CountOnlyCurrentVotes, is_current, {{Fact::MessageTerm, reply.request_term}, {Fact::CurrentTerm, node.current_term}});
+    out.report(Rule::CountOnlyCurrentVotes, is_current,
+               {{Fact::MessageTerm, reply.request_term}, {Fact::CurrentTerm, node.current_term}});
     if (!is_current) return out.refuse();
     if (votes.contains(message.from)) return; // a duplicated message
     votes.insert(message.from);

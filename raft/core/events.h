@@ -10,10 +10,10 @@
 #include <span>
 #include <string_view>
 
+#include "raft/core/configuration.h"
 #include "raft/core/reflection.h"
 #include "raft/core/rules.h"
 #include "raft/core/types.h"
-#include "raft/core/configuration.h"
 
 namespace raft {
 

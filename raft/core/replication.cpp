@@ -217,7 +217,8 @@ bool accept_leader(Node& node, const Message& message, Effects& out) {
         return false;
     }
     if (is_pre_candidate(node)) [[unlikely]] { // it stops asking for pre-votes
-        out.report(Rule::FollowLeaderOfThisTerm, true, {{Fact::Leader, message.from}, {Fact::MessageTerm, message.term}});
+        out.report(Rule::FollowLeaderOfThisTerm, true,
+                   {{Fact::Leader, message.from}, {Fact::MessageTerm, message.term}});
     }
     node.leader = message.from;
     node.pre_votes = {};
@@ -322,9 +323,9 @@ void advance_commit_index(Node& node, Index first, Index last, Effects& out) {
     // If no further entry has a majority, report the first uncommitted entry that gained a replica.
     const Index examined_index = n > node.commit_index ? n : std::max(first, node.commit_index + 1);
     if (n <= node.commit_index) quorum = storage_quorum(node, examined_index);
-    if (!out.judge(
-            Rule::CommitOnlyOnMajority, n > node.commit_index,
-            {{Fact::EntryIndex, examined_index}, {Fact::Stored, quorum.agreeing}, majority_fact(node, quorum)}, quorum.agreeing_nodes)) {
+    if (!out.judge(Rule::CommitOnlyOnMajority, n > node.commit_index,
+                   {{Fact::EntryIndex, examined_index}, {Fact::Stored, quorum.agreeing}, majority_fact(node, quorum)},
+                   quorum.agreeing_nodes)) {
         return out.emit(NodeEventKind::KeepsUncommitted, node.current_term, kNobody, examined_index);
     }
     if (n <= node.commit_index) { // CommitOnlyOnMajority is disabled: commit the entire log
@@ -336,7 +337,9 @@ void advance_commit_index(Node& node, Index first, Index last, Effects& out) {
     if (!out.judge(Rule::CommitOnlyCurrentTerm, term == node.current_term,
                    {{Fact::EntryIndex, n},
                     {Fact::Stored, quorum.agreeing},
-                    majority_fact(node, quorum), {Fact::EntryTerm, term}}, quorum.agreeing_nodes)) {
+                    majority_fact(node, quorum),
+                    {Fact::EntryTerm, term}},
+                   quorum.agreeing_nodes)) {
         // Report the entry only if it has just gained a replica.
         if (first <= n && n <= last) out.emit(NodeEventKind::KeepsUncommitted, node.current_term, kNobody, n);
         return;

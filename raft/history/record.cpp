@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <cassert>
 
+#include "raft/core/replication.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/cuts.h"
 #include "raft/sim/network.h"
 #include "raft/sim/world.h"
-#include "raft/core/replication.h"
 
 namespace history {
 namespace {
@@ -15,7 +15,8 @@ namespace {
 // The words needed for a node event's entry: its term, its client and request, its command (two words), and the result.
 constexpr std::size_t kEntryWords = 5;
 
-// The maximum words per record: four facts, the refusing rule, the passed and ignored rules, the entry, and its holders.
+// The maximum words per record: four facts, the refusing rule, the passed and ignored rules, the entry, and its
+// holders.
 constexpr std::size_t kMaxRecordWords = 4 + 3 + kEntryWords + 1;
 
 std::optional<MessageRef> make_message_ref(const raft::Message* message) {
@@ -228,8 +229,8 @@ raft::RuleSet Page::passed_rules_of(const Record& record) const {
 raft::NodeSet Page::holders_of(const Record& record) const {
     if (record.kind != Record::Kind::NodeEvent || record.last == 0 || !depends_on_holders(record.rule)) return {};
     raft::NodeSet set;
-    const std::size_t skipped_words =
-        record.body + (record.is(Record::kPassed) ? 1U : 0U) + (record.is(Record::kRefusal) ? 1U : 0U) + (record.is(Record::kIgnored) ? 1U : 0U);
+    const std::size_t skipped_words = record.body + (record.is(Record::kPassed) ? 1U : 0U) +
+                                      (record.is(Record::kRefusal) ? 1U : 0U) + (record.is(Record::kIgnored) ? 1U : 0U);
     const std::uint64_t bits = words_[record.word_offset + skipped_words + kEntryWords];
     for (raft::NodeId node = 0; node < raft::kMaxNodes; ++node) {
         if ((bits >> node & 1U) != 0) set.insert(node);

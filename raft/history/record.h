@@ -85,7 +85,7 @@ struct Record {
     // Bits of `flags`.
     static constexpr std::uint8_t kHeld = 1;        // NodeEvent: the rule's condition was true
     static constexpr std::uint8_t kSameAction = 1;  // Input: part of the same user action as the previous input
-    static constexpr std::uint8_t kPassed = 2; // NodeEvent: the conditions of other rules were true before it
+    static constexpr std::uint8_t kPassed = 2;      // NodeEvent: the conditions of other rules were true before it
     static constexpr std::uint8_t kLost = 2;        // Message: it is or will be lost
     static constexpr std::uint8_t kDuplicate = 4;   // Message: the network's second copy
     static constexpr std::uint8_t kAlone = 4;       // NodeEvent: a leader has nobody to send its heartbeat to

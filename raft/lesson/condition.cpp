@@ -5,7 +5,7 @@
 #include "raft/file/export/state_json.h"
 #include "raft/file/scenario/config_json.h"
 #include "raft/sim/input_fields.h"
-#include "raft/why/conditions.h"
+#include "raft/why/answers/conditions.h"
 
 namespace lesson {
 

@@ -12,7 +12,7 @@
 #include "raft/lesson/selector.h"
 #include "raft/sim/client.h"
 #include "raft/sim/trace.h"
-#include "raft/why/claim.h"
+#include "raft/why/answers/claim.h"
 
 namespace lesson {
 

@@ -5,8 +5,8 @@
 #include "raft/sim/capabilities.h"
 #include "raft/sim/cuts.h"
 #include "raft/sim/input.h"
-#include "raft/sim/transfer_obstacle.h"
 #include "raft/sim/simulator.h"
+#include "raft/sim/transfer_obstacle.h"
 #include "raft/sim/world.h"
 
 namespace sim {

@@ -10,9 +10,9 @@
 
 #include "raft/core/effects.h"
 #include "raft/core/events.h"
+#include "raft/core/node.h"
 #include "raft/sim/input.h"
 #include "raft/sim/time.h"
-#include "raft/core/node.h"
 
 namespace sim {
 

@@ -8,7 +8,7 @@
 #include "raft/file/scenario/config_json.h"
 #include "raft/file/scenario/input_json.h"
 #include "raft/sim/input_fields.h"
-#include "raft/why/claim.h"
+#include "raft/why/answers/claim.h"
 #include "tests/compatibility/stored.h"
 
 namespace {

@@ -68,7 +68,8 @@ TEST(JudgedRules, agree_with_the_judgements_of_the_engine) {
 TEST(JudgedRules, granted_vote_includes_all_three_conditions) {
     history::Run run({}, {{0, FireTimer{0}}});
     run.at(100 * kMillisecond);
-    for (const raft::Rule rule : {raft::Rule::VoteOnlyInCurrentTerm, raft::Rule::VoteOncePerTerm, raft::Rule::VoteOnlyIfUpToDate})
+    for (const raft::Rule rule :
+         {raft::Rule::VoteOnlyInCurrentTerm, raft::Rule::VoteOncePerTerm, raft::Rule::VoteOnlyIfUpToDate})
         EXPECT_EQ(run.history(0).rules().use_of(rule, raft::NodeId{1}).held, 1U) << raft::info(rule).id;
 }
 

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "raft/sim/logs.h"
-#include "raft/why/claim.h"
+#include "raft/why/answers/claim.h"
 
 namespace why_tests {
 

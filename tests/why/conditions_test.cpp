@@ -6,7 +6,7 @@
 #include <map>
 
 #include "raft/sim/logs.h"
-#include "raft/why/conditions.h"
+#include "raft/why/answers/conditions.h"
 #include "tests/why/all_claims.h"
 #include "tests/why/varied_scenario.h"
 

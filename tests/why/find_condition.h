@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "raft/why/conditions.h"
+#include "raft/why/answers/conditions.h"
 
 namespace why_tests {
 

@@ -1,7 +1,7 @@
 // Answers when messages, timing or a disabled rule keep a claim from becoming true, and no node is to blame.
 #include <gtest/gtest.h>
 
-#include "raft/why/outlook.h"
+#include "raft/why/answers/outlook.h"
 #include "tests/why/find_condition.h"
 #include "tests/why/small_clusters.h"
 

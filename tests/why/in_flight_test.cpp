@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "raft/why/outlook.h"
-#include "raft/why/threats.h"
+#include "raft/why/answers/outlook.h"
+#include "raft/why/answers/threats.h"
 #include "tests/why/find_condition.h"
 #include "tests/why/small_clusters.h"
 

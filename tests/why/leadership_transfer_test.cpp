@@ -3,9 +3,9 @@
 
 #include <vector>
 
-#include "raft/why/conditions.h"
-#include "raft/why/refusal.h"
-#include "tests/why/causing_inputs.h"
+#include "raft/why/answers/conditions.h"
+#include "raft/why/answers/refusal.h"
+#include "tests/why/causes/causing_inputs.h"
 #include "tests/why/find_condition.h"
 #include "tests/why/small_clusters.h"
 

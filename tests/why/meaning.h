@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "raft/why/conditions.h"
+#include "raft/why/answers/conditions.h"
 #include "tests/why/moment.h"
 
 namespace why_tests {

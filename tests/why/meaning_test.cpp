@@ -4,8 +4,8 @@
 
 #include <string>
 
-#include "raft/why/conditions.h"
-#include "raft/why/what_if.h"
+#include "raft/why/answers/conditions.h"
+#include "raft/why/what_if/what_if.h"
 #include "tests/why/all_claims.h"
 #include "tests/why/lecture_scenario.h"
 #include "tests/why/meaning.h"

@@ -4,9 +4,9 @@
 #include <vector>
 
 #include "raft/sim/logs.h"
-#include "raft/why/deciding_members.h"
-#include "raft/why/outlook.h"
-#include "raft/why/threats.h"
+#include "raft/why/answers/deciding_members.h"
+#include "raft/why/answers/outlook.h"
+#include "raft/why/answers/threats.h"
 #include "tests/why/find_condition.h"
 #include "tests/why/small_clusters.h"
 

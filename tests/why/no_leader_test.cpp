@@ -1,7 +1,7 @@
 // Answers about claims that need a leader, when none can be elected or the leader sends nothing.
 #include <gtest/gtest.h>
 
-#include "raft/why/outlook.h"
+#include "raft/why/answers/outlook.h"
 #include "tests/why/find_condition.h"
 #include "tests/why/small_clusters.h"
 

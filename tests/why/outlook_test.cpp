@@ -5,9 +5,9 @@
 #include <array>
 #include <map>
 
-#include "raft/why/failures.h"
-#include "raft/why/outlook.h"
-#include "raft/why/what_if.h"
+#include "raft/why/answers/failures.h"
+#include "raft/why/answers/outlook.h"
+#include "raft/why/what_if/what_if.h"
 #include "tests/why/all_claims.h"
 #include "tests/why/find_condition.h"
 #include "tests/why/lecture_scenario.h"

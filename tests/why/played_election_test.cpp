@@ -3,7 +3,7 @@
 
 #include <set>
 
-#include "raft/why/outlook.h"
+#include "raft/why/answers/outlook.h"
 #include "tests/why/find_condition.h"
 #include "tests/why/small_clusters.h"
 

@@ -2,8 +2,8 @@
 #include <gtest/gtest.h>
 
 #include "raft/step_check/transitions.h"
-#include "raft/why/conditions.h"
-#include "tests/why/causing_inputs.h"
+#include "raft/why/answers/conditions.h"
+#include "tests/why/causes/causing_inputs.h"
 #include "tests/why/find_condition.h"
 #include "tests/why/small_clusters.h"
 

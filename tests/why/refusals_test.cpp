@@ -1,10 +1,10 @@
 // Why a node would refuse its vote, given its state now or when it will be asked.
 #include <gtest/gtest.h>
 
-#include "raft/why/causes.h"
-#include "raft/why/coming_votes.h"
-#include "raft/why/conditions.h"
-#include "raft/why/refusal.h"
+#include "raft/why/answers/coming_votes.h"
+#include "raft/why/answers/conditions.h"
+#include "raft/why/answers/refusal.h"
+#include "raft/why/causes/causes.h"
 #include "tests/why/find_condition.h"
 #include "tests/why/small_clusters.h"
 

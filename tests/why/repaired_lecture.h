@@ -10,7 +10,7 @@
 
 #include "raft/history/run.h"
 #include "raft/sim/input_group.h"
-#include "raft/why/causes.h"
+#include "raft/why/causes/causes.h"
 #include "tests/why/lecture_scenario.h"
 
 namespace why_tests {

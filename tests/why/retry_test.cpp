@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "raft/why/conditions.h"
-#include "raft/why/retry.h"
+#include "raft/why/answers/conditions.h"
+#include "raft/why/answers/retry.h"
 #include "tests/why/small_clusters.h"
 
 namespace {

@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <vector>
 
-#include "raft/why/causes.h"
-#include "raft/why/conditions.h"
-#include "tests/why/causes_of.h"
+#include "raft/why/answers/conditions.h"
+#include "raft/why/causes/causes.h"
+#include "tests/why/causes/causes_of.h"
 #include "tests/why/find_condition.h"
 #include "tests/why/small_clusters.h"
 

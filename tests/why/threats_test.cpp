@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "raft/sim/logs.h"
-#include "raft/why/threats.h"
+#include "raft/why/answers/threats.h"
 #include "tests/why/lecture_scenario.h"
 #include "tests/why/varied_scenario.h"
 

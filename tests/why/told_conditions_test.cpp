@@ -1,5 +1,5 @@
 // In an imported trace, "why not" relies only on what the trace reports.
-#include "raft/why/told_conditions.h"
+#include "raft/why/answers/told_conditions.h"
 
 #include <gmock/gmock.h>
 

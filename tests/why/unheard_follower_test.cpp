@@ -2,7 +2,7 @@
 // message.
 #include <gtest/gtest.h>
 
-#include "raft/why/outlook.h"
+#include "raft/why/answers/outlook.h"
 #include "tests/why/find_condition.h"
 #include "tests/why/small_clusters.h"
 

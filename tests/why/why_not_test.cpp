@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <map>
 
-#include "raft/why/conditions.h"
-#include "raft/why/what_if.h"
+#include "raft/why/answers/conditions.h"
+#include "raft/why/what_if/what_if.h"
 #include "tests/why/find_condition.h"
 #include "tests/why/small_clusters.h"
 

@@ -6,7 +6,7 @@
 
 #include "app/ui/shared/style.h"
 #include "raft/core/node.h"
-#include "raft/why/conditions.h"
+#include "raft/why/answers/conditions.h"
 
 namespace app {
 

@@ -7,7 +7,7 @@
 #include "app/text/short_text.h"
 #include "app/ui/shared/rich_text.h"
 #include "app/ui/shared/widgets.h"
-#include "raft/why/evidence.h"
+#include "raft/why/safety/evidence.h"
 
 namespace app {
 namespace {

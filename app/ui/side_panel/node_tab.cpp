@@ -17,7 +17,7 @@
 #include "raft/sim/lease.h"
 #include "raft/sim/logs.h"
 #include "raft/sim/world.h"
-#include "raft/why/missing_vote.h"
+#include "raft/why/answers/missing_vote.h"
 #include "render/format.h"
 #include "render/stage/entry_picture.h"
 
