@@ -1,7 +1,6 @@
 #include "app/cli/why_report.h"
 
 #include <algorithm>
-#include <array>
 
 #include "app/text/safety_text.h"
 #include "app/text/short_text.h"
@@ -10,9 +9,6 @@ namespace app {
 namespace {
 
 using render::Catalog;
-
-// The marks for a condition that is met, waiting or missing, as in the window.
-constexpr std::array<std::string_view, 3> kMarks{"+", "…", "−"};
 
 void add_lines(std::string& text, std::string_view lines, std::string_view prefix = "") {
     while (!lines.empty()) {
@@ -46,15 +42,13 @@ void add_text(std::string& text, const ExplainedEvent& event, const Catalog& cat
     add_text(text, "why.effects", event.effects, catalog);
 }
 
-void add_text(std::string& text, const Answer& answer) {
+void add_text(std::string& text, const AnswerText& answer) {
     add_lines(text, answer.title);
     add_lines(text, answer.details, "  ");
-    if (!answer.conditions.empty()) text += '\n';
-    for (const ConditionText& item : answer.conditions) {
-        add_lines(text, item.title, std::string(kMarks[static_cast<std::size_t>(item.status)]) + " ");
-        add_lines(text, item.detail, "  ");
-        add_lines(text, item.citation, "  ");
-    }
+    if (!answer.outcome.empty() || !answer.reasons.empty()) text += '\n';
+    add_lines(text, answer.outcome);
+    for (const ReasonText& reason : answer.reasons)
+        add_lines(text, reason.text);
 }
 
 } // namespace
@@ -109,10 +103,8 @@ std::string text_of(const WhyReport& report, const Catalog& catalog) {
         text += '\n';
         add_lines(text, catalog.get("why.what_if"));
     }
-    for (const TrialResult& trial : report.trials) {
-        add_lines(text, trial.text.title, "  ");
-        if (trial.finding.reached) add_lines(text, trial.text.detail, "    ");
-    }
+    for (const TrialResult& trial : report.trials)
+        add_lines(text, trial.text, "  ");
     return text;
 }
 

@@ -19,7 +19,7 @@ struct WhyReport {
         std::string description;
     };
     WhyData data;
-    std::vector<TrialResult> trials; // the results of all what-if branches
+    std::vector<TrialResult> trials; // the changes that make the claim true
     std::vector<ViolationText> violations;
 };
 

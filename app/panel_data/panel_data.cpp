@@ -27,6 +27,9 @@ PanelData panel_data(PanelDataCache& cache, const Session& session, const ViewSt
         data.trials = &cache.why.trials.results();
         data.trials_running = cache.why.trials.active();
     }
+    const auto selected = view_state.selected_node();
+    if (is_open(Tab::Node) && selected && session.world().servers[*selected].node.role == raft::Role::Candidate)
+        data.missing_votes = missing_votes(cache.why, session, *selected, language, catalog);
     if (is_open(Tab::Rules)) {
         const auto node = view_state.selected_node();
         data.roles = roles_data(history, now, node, catalog);

@@ -10,15 +10,17 @@
 #include "app/text/target_facts.h"
 #include "raft/sim/capabilities.h"
 #include "raft/why/causes/miscounts.h"
+#include "raft/why/answers/idle_input.h"
+#include "app/text/short_text.h"
 
 namespace app {
 namespace {
 
-// A branch counts as an improvement only if it makes the claim true sooner by more than this.
-constexpr sim::Time kMinImprovement = 50 * sim::kMillisecond;
-
 // The approximate number of what-if events simulated per frame.
 constexpr std::uint64_t kEventsPerFrame = 20'000;
+
+// While time runs, and until a long trial is complete, an answer plays the run on for only this many events.
+constexpr std::uint64_t kQuickAnswerEvents = 10'000;
 
 // While time runs, causes are followed back only this far, so that no frame takes long.
 constexpr sim::Time kCauseHorizon = 2 * sim::kSecond;
@@ -97,6 +99,29 @@ ExplainedEvent explain_event(const Session& session, const Sentence& sentence, c
     return explained;
 }
 
+// Returns the newest input if it had no effect and is not older than the newest event.
+std::optional<ExplainedEvent> explain_idle_input(const Session& session, const std::optional<Sentence>& newest,
+                                                 std::optional<raft::NodeId> node, const render::Catalog& catalog) {
+    const sim::InputSequence inputs = session.run().inputs(session.position().branch).until(session.now());
+    if (inputs.empty() || (newest && newest->at > inputs.back().at)) return std::nullopt;
+    const auto idle = why::newest_input_if_idle(session.run(), session.position());
+    if (!idle || idle->node != node.value_or(idle->node)) return std::nullopt;
+    return ExplainedEvent{.sentence = {.at = idle->input.at,
+                                       .title = input_text(idle->input.input, session.world().node_count(), catalog),
+                                       .detail = idle_input_text(*idle, catalog)}};
+}
+
+AnswerText answer_of(const Session& session, const why::Claim& claim, const std::optional<why::Answer>& full_answer,
+                     const render::Catalog& catalog) {
+    const sim::World& world = session.world();
+    if (why::is_true(claim, world)) return true_claim_text(claim, world, catalog);
+    const sim::InputSequence inputs = session.run().inputs(session.position().branch);
+    const why::Answer answer =
+        full_answer ? *full_answer : why::answer_to(session.run(), session.position(), claim, kQuickAnswerEvents);
+    const sim::Time end = answer.reached.value_or(world.now + why::kTrialDuration);
+    return answer_text(claim, answer, world, inputs.count_until(end) > inputs.count_until(world.now), catalog);
+}
+
 } // namespace
 
 const WhyData& why_data(WhyCache& cache, const Session& session, const EventListData& list, const ViewState& view_state,
@@ -113,29 +138,26 @@ const WhyData& why_data(WhyCache& cache, const Session& session, const EventList
     }
     cache.trials.set_question(session, std::move(trial_question));
     cache.trials.advance(session, catalog);
+    const sim::InputSequence inputs = session.run().inputs(session.position().branch);
     WhyKey key{.inputs_identity = session.identity(),
                .now = has_question || !session.playing() ? std::optional(session.now()) : std::nullopt,
                .event = sentence ? sentence->number : 0,
                .version = session.version(),
                .selected = view_state.selected,
                .question = view_state.question,
-               .has_outlook = cache.trials.outlook().has_value(),
+               .has_full_answer = cache.trials.answer().has_value(),
+.inputs = inputs.count_until(session.now()),
                .language = std::string(language)};
     if (sentence && !session.playing())
         key.effects_end = session.history().first_event_at(sentence->at + kEffectHorizon);
     return cache.data.get(std::move(key), [&] {
         WhyData result;
         if (has_question) {
-            const why::Claim& claim = *view_state.question;
-            // No trials run during playback.
-            const bool compute_outlook_now = session.playing() && !why::is_true(claim, world);
-            result.answer = answer_to(claim, world,
-                                      compute_outlook_now
-                                          ? why::outlook_of(session.run(), session.position(), claim, kEventsPerFrame)
-                                          : cache.trials.outlook(),
-                                      catalog);
+            result.answer = answer_of(session, *view_state.question, cache.trials.answer(), catalog);
+        } else {
+            result.event = explain_idle_input(session, sentence, view_state.selected_node(), catalog);
+            if (!result.event && sentence) result.event = explain_event(session, *sentence, catalog);
         }
-        if (sentence) result.event = explain_event(session, *sentence, catalog);
         for (const why::Claim& claim : why::false_claims(view_state.selected, world)) {
             if (claim != view_state.question)
                 result.suggestions.push_back({claim, question_text(claim, world, catalog)});
@@ -144,37 +166,37 @@ const WhyData& why_data(WhyCache& cache, const Session& session, const EventList
     });
 }
 
+const std::vector<ReasonText>& missing_votes(WhyCache& cache, const Session& session, raft::NodeId candidate,
+                                             std::string_view language, const render::Catalog& catalog) {
+    MissingVotesKey key{session.identity(), session.now(), session.version(), candidate, std::string(language)};
+    return cache.missing_votes.get(std::move(key), [&] {
+        return reason_texts(why::missing_votes(session.run(), session.position(), candidate), session.world(), catalog);
+    });
+}
+
 void WhatIfTrials::set_question(const Session& session, std::optional<Question> question) {
     if (question == question_) return;
     question_ = std::move(question);
+    inquiry_.reset();
+    answer_.reset();
     what_if_.reset();
-    outlook_.reset();
     results_.clear();
-    processed_ = 0;
     const bool open = question_ && !why::is_true(question_->claim, session.world());
-    if (open) what_if_.emplace(session.run(), session.position(), question_->claim);
+    if (open) inquiry_.emplace(session.run(), session.position(), question_->claim);
 }
 
 void WhatIfTrials::advance(const Session& session, const render::Catalog& catalog) {
-    if (!what_if_) return;
-    const bool done = what_if_->advance(session.run(), kEventsPerFrame);
-    outlook_ = what_if_->outlook();
-    const sim::InputSequence inputs = session.run().inputs(session.position().branch);
-    const auto found = what_if_->findings();
-    for (; processed_ < found.size(); ++processed_) {
-        const why::Finding& finding = found[processed_];
-        // Skip omitted inputs that make no difference, and findings that only make the node the leader of an old term.
-        if (finding.kind == why::Finding::Kind::Without && !finding.reached) continue;
-        if (finding.kind != why::Finding::Kind::ByItself && finding.term_ended) continue;
-        // Also skip findings that are no faster than doing nothing.
-        const auto& baseline = found.front().reached;
-        const bool no_sooner =
-            processed_ > 0 && baseline && finding.reached && *baseline <= *finding.reached + kMinImprovement;
-        if (no_sooner) continue;
-        const int nodes = session.world().node_count();
-        results_.push_back({finding, finding_text(finding, question_->claim, inputs, nodes, catalog)});
+    if (inquiry_) {
+        answer_ = inquiry_->advance(session.run(), kEventsPerFrame);
+        if (!answer_) return;
+        inquiry_.reset();
+        what_if_.emplace(session.run(), session.position(), question_->claim, *answer_);
     }
-    if (done) what_if_.reset();
+    if (!what_if_ || !what_if_->advance(session.run(), kEventsPerFrame)) return;
+    const sim::InputSequence inputs = session.run().inputs(session.position().branch);
+    for (const why::Finding& finding : what_if_->findings())
+        results_.push_back({finding, finding_text(finding, question_->claim, inputs, session.world(), catalog)});
+    what_if_.reset();
 }
 
 } // namespace app

@@ -33,19 +33,19 @@ struct SuggestedQuestion {
 
 struct TrialResult {
     why::Finding finding;
-    FindingText text;
+    std::string text;
 };
 
 struct WhyData {
     // The answer to the user's question; nullopt if there is no question or it makes no sense at this time.
-    std::optional<Answer> answer;
+    std::optional<AnswerText> answer;
     // Otherwise, the explanation of the latest event.
     std::optional<ExplainedEvent> event;
     // Further questions about the selection or the cluster.
     std::vector<SuggestedQuestion> suggestions;
 };
 
-// Simulates what-if branches to find out which of them make a claim true.
+// Plays the run on to answer a question, and then simulates what-if branches to find out which make the claim true.
 class WhatIfTrials {
   public:
     // Everything that the trials depend on.
@@ -65,17 +65,17 @@ class WhatIfTrials {
     void advance(const Session& session, const render::Catalog& catalog);
 
     const std::vector<TrialResult>& results() const { return results_; }
-    // What happens if the user does nothing more, once that is known.
-    const std::optional<why::Outlook>& outlook() const { return outlook_; }
-    // Returns whether there are branches left to try.
-    bool active() const { return what_if_.has_value(); }
+    // The answer, once the run has been played on far enough.
+    const std::optional<why::Answer>& answer() const { return answer_; }
+    // Returns whether there is anything left to play.
+    bool active() const { return inquiry_ || what_if_; }
 
   private:
     std::optional<Question> question_;
+    std::optional<why::Inquiry> inquiry_;
+    std::optional<why::Answer> answer_;
     std::optional<why::WhatIf> what_if_;
-    std::optional<why::Outlook> outlook_;
     std::vector<TrialResult> results_;
-    std::size_t processed_ = 0; // the number of findings processed so far
 };
 
 struct WhyKey {
@@ -86,13 +86,25 @@ struct WhyKey {
     std::uint64_t version = 0;     // of the session
     std::optional<render::Target> selected;
     std::optional<why::Claim> question;
-    bool has_outlook = false; // whether the outcome without further inputs is known
+    bool has_full_answer = false; // whether the run has been played on for the whole duration of a trial
+    std::size_t inputs = 0; // their number up to now, because an input without effect is no event
     std::string language;
 
     friend bool operator==(const WhyKey&, const WhyKey&) = default;
 };
 
+struct MissingVotesKey {
+    history::Identity inputs_identity;
+    sim::Time now = 0;
+    std::uint64_t version = 0; // of the session
+    raft::NodeId candidate = 0;
+    std::string language;
+
+    friend bool operator==(const MissingVotesKey&, const MissingVotesKey&) = default;
+};
+
 struct WhyCache {
+    Cached<MissingVotesKey, std::vector<ReasonText>> missing_votes;
     Cached<WhyKey, WhyData> data;
     WhatIfTrials trials;
 };
@@ -100,5 +112,9 @@ struct WhyCache {
 // `list` is the event list at the current time; its newest event is explained.
 const WhyData& why_data(WhyCache& cache, const Session& session, const EventListData& list, const ViewState& view_state,
                         std::string_view language, const render::Catalog& catalog);
+
+// For the Node tab: what has become of a candidate's requests to the members whose votes it lacks.
+const std::vector<ReasonText>& missing_votes(WhyCache& cache, const Session& session, raft::NodeId candidate,
+                                             std::string_view language, const render::Catalog& catalog);
 
 } // namespace app

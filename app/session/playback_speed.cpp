@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "raft/why/answers/needs_of_elections.h"
+#include "raft/why/safety/voters.h"
 
 namespace app {
 namespace {
@@ -74,7 +74,7 @@ bool is_voting(const sim::World& world) {
         const raft::NodeId candidate = is_request ? message.from : message.to;
         const sim::Server& server = world.servers[candidate];
         return server.up && server.node.role == raft::Role::Candidate && server.node.current_term == message.term &&
-               why::majority_connected(world, candidate).status == why::Status::Met;
+               server.node.configuration.quorum(why::reachable_from(world, candidate)).is_reached();
     };
     const sim::MessagesInFlight& messages = world.network.in_flight();
     return std::any_of(messages.begin(), messages.end(), is_useful_vote);

@@ -48,13 +48,12 @@ std::string spoken_text(const render::Target& target, const sim::World& world, c
     return text;
 }
 
-std::string spoken_text(const Answer& answer) {
-    std::string text = answer.title + (answer.details.empty() ? "" : " " + answer.details);
-    for (const ConditionText& condition : answer.conditions) {
-        const bool ends_with_question = text.ends_with('?') || text.ends_with("？");
-        text += (ends_with_question ? " " : ". ") + condition.title +
-                (condition.detail.empty() ? "" : ", " + condition.detail);
-    }
+std::string spoken_text(const AnswerText& answer) {
+    std::string text = answer.title;
+    for (const std::string& part : {answer.outcome, answer.details})
+        text += part.empty() ? "" : " " + part;
+    for (const ReasonText& reason : answer.reasons)
+        text += " " + reason.text;
     return text;
 }
 

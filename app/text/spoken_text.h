@@ -18,6 +18,6 @@ std::string spoken_text(const render::Target& target, const sim::World& world, c
 std::string spoken_timer(const sim::Server& server, sim::Time now, const render::Catalog& catalog);
 
 // The question or statement, and the state of each condition.
-std::string spoken_text(const Answer& answer);
+std::string spoken_text(const AnswerText& answer);
 
 } // namespace app

@@ -7,7 +7,7 @@
 #include "app/text/short_text.h"
 #include "raft/core/rules.h"
 #include "raft/sim/capabilities.h"
-#include "raft/why/answers/deciding_members.h"
+#include "raft/why/safety/voters.h"
 #include "render/format.h"
 
 namespace app {
@@ -124,10 +124,10 @@ void add_rules(const sim::World& world, const Catalog& catalog, std::vector<std:
     }
 }
 
-void add_extensions(const sim::World& world, raft::RuleSet excluded, const Catalog& catalog,
+void add_extensions(const sim::World& world, const Catalog& catalog,
                     std::vector<std::string>& texts) {
     for (const raft::RuleInfo& rule : raft::kExtensions) {
-        const bool is_listed = world.config.options.extensions.contains(rule.rule) && !excluded.contains(rule.rule);
+        const bool is_listed = world.config.options.extensions.contains(rule.rule);
         if (is_listed) texts.emplace_back(catalog.get("setup." + std::string(rule.id)));
     }
 }
@@ -199,7 +199,7 @@ std::vector<std::string> unusual_settings(const sim::World& world, const Catalog
     if (!sim::Capabilities(world).accepts_inputs()) return {std::string(catalog.get("conditions.told"))};
     add_stalled_change(world, catalog, texts);
     add_rules(world, catalog, texts);
-    add_extensions(world, {}, catalog, texts);
+    add_extensions(world, catalog, texts);
     if (const std::uint32_t every = world.config.options.snapshot_every; every > 0) {
         texts.push_back(catalog.fill(every == 1 ? "conditions.snapshots_one" : "conditions.snapshots",
                                      {{"count", std::to_string(every)}}));
@@ -219,20 +219,6 @@ std::vector<std::string> unusual_settings(const sim::World& world, const Catalog
         texts.push_back(catalog.fill("conditions.duplicates", {{"percent", std::to_string(percent)}}));
     }
     add_loads(world, catalog, texts);
-    return texts;
-}
-
-std::vector<std::string> obstructive_settings(const sim::World& world, bool include_elections, const Catalog& catalog) {
-    std::vector<std::string> texts;
-    // CheckQuorum being enabled does not mean that a leader has stepped down.
-    constexpr raft::RuleSet kHarmless{raft::Rule::BeginTermWithNoOp, raft::Rule::SendWhileWriting,
-                                      raft::Rule::ReadIndex, raft::Rule::ReadByLease, raft::Rule::CheckQuorum};
-    add_rules(world, catalog, texts);
-    if (include_elections) add_extensions(world, kHarmless, catalog, texts);
-    if (!sim::timing_warnings(world.config.timing, world.node_count()).empty()) add_timing(world, catalog, texts);
-    add_link_latencies(world, catalog, texts);
-    add_clocks(world, catalog, texts);
-    add_loss(world, catalog, texts);
     return texts;
 }
 

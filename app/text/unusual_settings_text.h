@@ -21,11 +21,6 @@ std::vector<sim::TimingWarning> timing_warnings(const sim::World& world, const s
 // Returns one text per unusual setting; none if all settings have their defaults.
 std::vector<std::string> unusual_settings(const sim::World& world, const render::Catalog& catalog);
 
-// Returns the unusual settings that can keep a message from arriving. If `include_elections` is true, also returns
-// those that can keep a candidate from winning.
-std::vector<std::string> obstructive_settings(const sim::World& world, bool include_elections,
-                                              const render::Catalog& catalog);
-
 // Returns whether any link has a latency other than the general one.
 bool has_link_latencies(const sim::World& world);
 

@@ -2,223 +2,92 @@
 
 #include <algorithm>
 #include <array>
-#include <map>
+#include <span>
 
 #include "app/text/input_group_text.h"
-#include "app/text/rule_reason_text.h"
 #include "app/text/short_text.h"
 #include "app/text/unusual_settings_text.h"
 #include "raft/core/foreign_command.h"
 #include "raft/core/message.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
-#include "raft/why/answers/deciding_members.h"
-#include "raft/why/answers/failures.h"
-#include "raft/why/answers/missing_copy.h"
-#include "raft/why/answers/needs_of_reads.h"
-#include "raft/why/answers/present_leader.h"
-#include "raft/why/answers/retry.h"
-#include "raft/why/answers/threats.h"
-#include "render/format.h"
+#include "raft/why/safety/failures.h"
+#include "raft/why/safety/present_leader.h"
+#include "raft/why/safety/threats.h"
+#include "raft/why/safety/voters.h"
 
 namespace app {
 namespace {
 
+using Kind = why::Statement::Kind;
 using render::Catalog;
-using why::Need;
-using why::Status;
 
-std::string_view key_of(why::Finding::Kind kind) {
-    switch (kind) {
-        case why::Finding::Kind::ByItself: return "tried.by_itself";
-        case why::Finding::Kind::Now: return "tried.now";
-        case why::Finding::Kind::Without: return "tried.without";
-        case why::Finding::Kind::InTime: return "tried.in_time";
-        case why::Finding::Kind::Later: return "tried.later";
-    }
-    return {};
-}
-
-std::string fill(std::string text, const std::map<std::string, std::string>& values) {
-    for (const auto& [name, value] : values) {
-        const std::string placeholder = "{" + name + "}";
-        for (std::size_t at = text.find(placeholder); at != std::string::npos;
-             at = text.find(placeholder, at + value.size()))
-            text.replace(at, placeholder.size(), value);
-    }
-    return text;
-}
-
-// Returns the running leaders of the highest term. There can be several only if a rule is disabled.
-raft::NodeSet highest_term_leaders(const sim::World& world) {
-    raft::NodeSet all;
-    const auto leader = sim::current_leader(world);
-    for (const sim::Server& server : world.servers) {
-        const bool leads = server.up && !server.paused && server.node.role == raft::Role::Leader;
-        if (leader && leads && server.node.current_term == world.servers[*leader].node.current_term) {
-            all.insert(server.node.id);
-        }
-    }
-    return all;
-}
-
-// Returns "3 of 5 nodes run; a leader needs 3" for each majority that is needed.
-std::string running_count_text(const raft::Configuration& configuration, const sim::World& world,
-                               const Catalog& catalog) {
-    const auto majority_text = [&](raft::NodeSet members, std::string_view group_key) {
-        const auto is_running = [&](const sim::Server& server) {
-            return server.up && !server.paused && members.contains(server.node.id);
-        };
-        const bool covers_all_nodes = members.size() == world.node_count() && !configuration.is_joint();
-        return catalog.fill(covers_all_nodes ? "ask.about_failures" : "ask.about_members",
-                            {{"count", std::to_string(std::ranges::count_if(world.servers, is_running))},
-                             {"majority", std::to_string(raft::majority_of(members.size()))},
-                             {"nodes", std::to_string(members.size())},
-                             {"deciders", std::string(catalog.get(group_key))}});
-    };
-    if (!configuration.is_joint()) return majority_text(configuration.members, "why.members");
-    return majority_text(configuration.old_members, "why.old_members") + " · " +
-           majority_text(configuration.members, "why.new_members");
-}
-
-// Like running_count_text, for the whole cluster. During a membership change there is one line for each configuration
-// in the nodes' logs.
-std::string running_members_text(const sim::World& world, const Catalog& catalog) {
-    const std::vector<why::MembersInLogs> all = why::members_in_logs(world);
-    if (all.size() < 2) return running_count_text(why::deciding_members(world), world, catalog);
-    std::string text;
-    for (const auto& [configuration, nodes] : all) {
-        text += (text.empty() ? "" : "\n") +
-                catalog.fill("ask.about_logs", {{"names", spaced_names(nodes)},
-                                                {"text", running_count_text(configuration, world, catalog)}});
-    }
-    return text;
-}
-
-struct ClaimValues {
-    std::map<std::string, std::string> placeholders;
-    std::string details;
+// The values of the placeholders in the texts of a claim.
+struct Subject {
+    std::string node = {};
+    std::string peer = {};
+    std::string item = {}; // an entry's command, a message's type or a client's number
+    std::string number = {};
 };
 
-// Returns the values for the placeholders in the texts of a claim.
-struct ValuesOfClaim {
+struct SubjectOf {
     const sim::World& world;
     const Catalog& catalog;
 
     std::string name(raft::NodeId node) const { return node_name(node, catalog); }
-    ClaimValues entry_values(raft::NodeId node, raft::Index index) const {
-        const raft::Entry& entry = sim::log_of(world.servers[node]).at(index);
-        const bool covered = index <= sim::snapshot_of(world.servers[node]).last_index();
-        std::string details = catalog.fill(
-            covered ? "ask.about_covered_entry" : "ask.about_entry",
-            {{"index", std::to_string(index)}, {"term", std::to_string(entry.term)}, {"node", name(node)}});
-        if (why::would_append_again(world, node, index)) details += " · " + std::string(catalog.get("ask.asks_again"));
-        std::string op = command_text(entry.command);
-        if (entry.command.op == raft::Op::Members) op = catalog.fill("ask.configuration", {{"members", op}});
-        const bool is_blank =
-            entry.command == raft::kUnknownEntry.command || entry.command == raft::make_foreign_command("–");
-        if (is_blank) op = catalog.fill("ask.entry", {{"index", std::to_string(index)}});
-        return {{{"op", std::move(op)}, {"node", name(node)}}, std::move(details)};
+    std::string term_of(raft::NodeId node) const { return std::to_string(world.servers[node].node.current_term); }
+
+    Subject entry(raft::NodeId node, raft::Index index) const {
+        const raft::Command& command = sim::log_of(world.servers[node]).at(index).command;
+        std::string item = command_text(command);
+        if (command.op == raft::Op::Members) item = catalog.fill("ask.configuration", {{"members", item}});
+        const bool is_blank = command == raft::kUnknownEntry.command || command == raft::make_foreign_command("–");
+        if (is_blank) item = catalog.fill("ask.entry", {{"index", std::to_string(index)}});
+        return {.node = name(node), .item = std::move(item)};
     }
-    ClaimValues operator()(const why::Committed& claim) const { return entry_values(claim.node, claim.index); }
-    ClaimValues operator()(const why::KnowsCommitted& claim) const { return entry_values(claim.node, claim.index); }
-    ClaimValues operator()(const why::IsSafe& claim) const {
-        ClaimValues values = entry_values(claim.node, claim.index);
-        if (!why::is_true(claim, world)) values.details += " · " + std::string(catalog.get("ask.safe.assumes"));
-        return values;
-    }
-    ClaimValues operator()(const why::HasSteppedDown& claim) const {
-        const bool disregards_candidates =
-            !why::is_true(claim, world) && world.config.options.extensions.contains(raft::Rule::DisregardCandidates);
-        return {{{"node", name(claim.node)}},
-                disregards_candidates ? std::string(catalog.get("ask.about_ignoring")) : std::string()};
-    }
-    ClaimValues operator()(const why::HasVote& claim) const {
-        const bool must_catch_up = !why::is_true(claim, world) &&
-                                   !world.config.options.disabled_rules.contains(raft::Rule::CatchUpBeforeVoting);
-        return {{{"node", name(claim.node)}, {"leader", name(*why::present_leader(world))}},
-                must_catch_up ? std::string(catalog.get("ask.about_joining")) : std::string()};
-    }
-    ClaimValues operator()(const why::SurvivesFailure&) const {
-        std::string details = running_members_text(world, catalog);
-        const auto leader = sim::current_leader(world);
-        const auto is_changing_members = [](const raft::Node& node) { // A leadership transfer postpones the change.
-            return !node.target_members.empty() && node.transfer.transferee == raft::kNobody;
-        };
-        const bool change_pending = leader && is_changing_members(world.servers[*leader].node);
-        const bool has_uncommitted_configuration = std::ranges::any_of(world.servers, [&](const sim::Server& server) {
-            return server.up && server.node.configuration_index > world.committed.index &&
-                   sim::contains_entry(server.node.log, world.committed);
-        });
-        if (change_pending || has_uncommitted_configuration)
-            details += "\n" + capitalized(std::string(catalog.get("ask.members_change")));
-        return {{{"count", std::to_string(why::failures_survived(world))}}, std::move(details)};
-    }
-    ClaimValues operator()(const why::Leads& claim) const {
-        return {{{"node", name(claim.node)}, {"term", std::to_string(world.servers[claim.node].node.current_term)}},
-                {}};
-    }
-    ClaimValues operator()(const why::HasLeader&) const {
-        const auto leader = sim::current_leader(world);
-        return {{{"node", name(leader.value_or(raft::kNobody))},
-                 {"names", spaced_names(highest_term_leaders(world))},
-                 {"term", std::to_string(leader ? world.servers[*leader].node.current_term : 0)}},
-                {}};
-    }
-    ClaimValues operator()(const why::VotesFor& claim) const {
-        const raft::Node& voter = world.servers[claim.node].node;
-        const bool voted_in_earlier_term =
-            !why::is_true(claim, world) && !why::is_off(world, raft::Rule::StepDownOnHigherTerm) &&
-            voter.voted_for == claim.candidate && voter.current_term < world.servers[claim.candidate].node.current_term;
-        std::string details = catalog.fill("ask.about_earlier_vote", {{"node", name(claim.node)},
-                                                                      {"peer", name(claim.candidate)},
-                                                                      {"term", std::to_string(voter.current_term)}});
-        const raft::Node& candidate = world.servers[claim.candidate].node;
-        const raft::Term term = (sim::Capabilities(world).knows_state(candidate.id) ? candidate : voter).current_term;
-        return {{{"node", name(claim.node)}, {"peer", name(claim.candidate)}, {"term", std::to_string(term)}},
-                voted_in_earlier_term ? std::move(details) : std::string()};
-    }
-    ClaimValues operator()(const why::HasLeadersLog& claim) const { return {{{"node", name(claim.node)}}, {}}; }
-    ClaimValues operator()(const why::IsUpToDate& claim) const {
-        const raft::Node& node = world.servers[claim.node].node;
-        return {{{"node", name(claim.node)}},
-                catalog.fill("ask.about_value", {{"applied", std::to_string(node.last_applied)},
-                                                 {"committed", std::to_string(world.committed.index)}})};
-    }
-    ClaimValues operator()(const why::IsAnswered& claim) const {
-        const sim::Client& client = *sim::find_client(world, claim.client);
-        std::string details = catalog.fill(
-            "ask.about_request", {{"op", command_text(client.command)}, {"time", seconds_text(client.since)}});
-        if (why::found_no_lease(world, client)) {
-            const bool lease_revoked = world.servers[client.target].node.reads.lease_revoked;
-            details += " · " + std::string(catalog.get(lease_revoked ? "ask.lease_given_up" : "ask.no_lease"));
+
+    Subject operator()(const auto& claim) const {
+        if constexpr (requires { claim.index; }) {
+            return entry(claim.node, claim.index);
+        } else {
+            return {.node = name(claim.node), .number = term_of(claim.node)};
         }
-        return {{{"client", std::to_string(claim.client)}, {"result", std::to_string(client.result)}},
-                std::move(details)};
     }
-    ClaimValues operator()(const why::Arrives& claim) const {
-        const sim::InFlight& in_flight = *world.network.find(claim.message);
-        const auto endpoint_name = [&](raft::NodeId node) {
-            return node == raft::kClientSide ? client_name(raft::client_of(in_flight.message), catalog) : name(node);
+    Subject operator()(const why::SurvivesFailure&) const { return {.number = std::to_string(why::failures_survived(world))}; }
+    Subject operator()(const why::HasLeader&) const {
+        const auto leader = sim::current_leader(world);
+        return leader ? (*this)(why::Leads{*leader}) : Subject{};
+    }
+    Subject operator()(const why::VotesFor& claim) const { return {.node = name(claim.node), .peer = name(claim.candidate)}; }
+    Subject operator()(const why::IsAnswered& claim) const {
+        return {.item = std::to_string(claim.client), .number = std::to_string(sim::find_client(world, claim.client)->result)};
+    }
+    Subject operator()(const why::Arrives& claim) const {
+        const raft::Message& message = world.network.find(claim.message)->message;
+        const auto end_name = [&](raft::NodeId node) {
+            return node == raft::kClientSide ? client_name(raft::client_of(message), catalog) : name(node);
         };
-        return {{{"type", std::string(raft::name_of(in_flight.message.body))},
-                 {"node", endpoint_name(in_flight.message.from)},
-                 {"peer", endpoint_name(in_flight.message.to)}},
-                catalog.fill("ask.about_message", {{"time", seconds_text(in_flight.sent)}})};
+        return {.node = end_name(message.from), .peer = end_name(message.to), .item = std::string(name_of(message.body))};
     }
 };
 
-std::string claim_key(const why::Claim& claim, std::string_view suffix) {
-    return "ask." + std::string(why::name_of(claim)) + "." + std::string(suffix);
+// `time` and `leader` describe the moment at which the claim becomes true.
+std::string claim_text(const why::Claim& claim, std::string_view suffix, const sim::World& world, const Catalog& catalog,
+                       const std::string& time = {}, raft::NodeId leader = raft::kNobody) {
+    const Subject subject = std::visit(SubjectOf{world, catalog}, claim);
+    return catalog.fill("ask." + std::string(why::name_of(claim)) + "." + std::string(suffix),
+                        {{"node", subject.node},
+                         {"peer", subject.peer},
+                         {"item", subject.item},
+                         {"number", subject.number},
+                         {"time", time},
+                         {"leader", node_name(leader, catalog)}});
 }
 
 std::string_view question_suffix(const why::Claim& claim, const sim::World& world) {
     // A node cannot know that an uncommitted entry is committed.
-    const auto* knows_committed = std::get_if<why::KnowsCommitted>(&claim);
-    const bool not_yet = knows_committed != nullptr &&
-                         sim::Commitments(world).status_of(knows_committed->node, knows_committed->index) ==
-                             sim::Commitment::NotCommitted;
-    if (not_yet) return "why_not_yet";
+    if (const auto* knows = std::get_if<why::KnowsCommitted>(&claim))
+        return why::is_true(why::Committed{knows->node, knows->index}, world) ? "why_not" : "why_not_yet";
     const auto* committed = std::get_if<why::Committed>(&claim);
     if (committed == nullptr) return "why_not";
     const raft::Term term = sim::log_of(world.servers[committed->node]).term_at(committed->index);
@@ -229,40 +98,45 @@ std::string_view question_suffix(const why::Claim& claim, const sim::World& worl
 
 // Returns the key suffix of the sentence that states that the claim is true.
 std::string_view statement_suffix(const why::Claim& claim, const sim::World& world) {
-    const auto is_deposed = [&](raft::NodeId leader) { return why::later_term(world, leader) != 0; };
     // With a rule disabled, a node may consider an entry committed that can still be lost.
-    const bool about_commitment =
-        std::holds_alternative<why::Committed>(claim) || std::holds_alternative<why::KnowsCommitted>(claim);
+    const bool about_commitment = std::holds_alternative<why::Committed>(claim) || std::holds_alternative<why::KnowsCommitted>(claim);
     if (about_commitment && !world.config.options.disabled_rules.empty()) return "so_without_rules";
-    if (const auto* leads = std::get_if<why::Leads>(&claim)) {
-        return is_deposed(leads->node) ? "so_over" : world.servers[leads->node].paused ? "so_paused" : "so";
-    }
-    if (std::holds_alternative<why::HasLeader>(claim)) {
-        return highest_term_leaders(world).size() > 1    ? "so_several"
-               : is_deposed(*sim::current_leader(world)) ? "so_over"
-                                                         : "so";
-    }
-    if (const auto* up_to_date = std::get_if<why::IsUpToDate>(&claim)) {
-        if (world.servers[up_to_date->node].node.last_applied < world.committed.index) return "so_equal";
-        return world.config.options.disabled_rules.empty() ? "so" : "so_without_rules";
-    }
-    if (const auto* votes = std::get_if<why::VotesFor>(&claim)) {
-        const sim::Server& voter = world.servers[votes->node];
-        if (voter.node.current_term < world.servers[votes->candidate].node.current_term) return "so_behind";
-        const bool is_writing_vote =
-            voter.node.voted_for == votes->candidate && voter.node.options.slow_disk &&
-            !(voter.disk.voted_for == votes->candidate && voter.disk.current_term == voter.node.current_term);
-        return is_writing_vote ? "so_writing" : "so";
-    }
-    return "so";
+    if (const auto* leads = std::get_if<why::Leads>(&claim)) return why::later_term(world, leads->node) != 0 ? "so_over" : "so";
+    if (std::holds_alternative<why::HasLeader>(claim)) return statement_suffix(why::Leads{*sim::current_leader(world)}, world);
+    const auto* up_to_date = std::get_if<why::IsUpToDate>(&claim);
+    const bool is_behind = up_to_date != nullptr && world.servers[up_to_date->node].node.last_applied < world.committed.index;
+    return is_behind ? "so_equal" : "so";
 }
 
-// Describes what was changed in this alternative. Empty if nothing was.
-std::string change_text(const why::Finding& finding, const sim::InputSequence& sequence, int nodes,
-                        const Catalog& catalog) {
-    using Kind = why::Finding::Kind;
-    if (finding.kind == Kind::Without) return input_group_name(sequence, finding.variation.keep, nodes, catalog);
-    if (finding.kind == Kind::Later) {
+// Says which entry is meant, since several may hold the same command, or what the answer assumes.
+std::string details_of(const why::Claim& claim, const sim::World& world, const Catalog& catalog) {
+    if (std::holds_alternative<why::IsSafe>(claim) && !why::is_true(claim, world)) return std::string(catalog.get("ask.safe.assumes"));
+    if (std::holds_alternative<why::SurvivesFailure>(claim)) {
+        const raft::Configuration configuration = why::deciding_members(world);
+        raft::NodeSet running;
+        for (const sim::Server& server : world.servers) {
+            if (why::is_running(server)) running.insert(server.node.id);
+        }
+        const raft::Quorum quorum = configuration.quorum(running);
+        return catalog.fill("ask.about_members", {{"count", std::to_string(quorum.agreeing)},
+                                                  {"size", std::to_string(quorum.members)},
+                                                  {"group", catalog.get(quorum_group_key(quorum.group))},
+                                                  {"needed", std::to_string(quorum.needed)}});
+    }
+    const auto about_entry = [&](const auto& about) -> std::string {
+        if constexpr (requires { about.index; }) {
+            const raft::Term term = sim::log_of(world.servers[about.node]).term_at(about.index);
+            return catalog.fill("ask.about_entry", {{"index", std::to_string(about.index)}, {"term", std::to_string(term)}});
+        }
+        return {};
+    };
+    return std::visit(about_entry, claim);
+}
+
+// Describes what was changed in this alternative.
+std::string change_text(const why::Finding& finding, const sim::InputSequence& sequence, int nodes, const Catalog& catalog) {
+    if (finding.kind == why::Finding::Kind::Without) return input_group_name(sequence, finding.variation.keep, nodes, catalog);
+    if (finding.kind == why::Finding::Kind::Later) {
         const std::vector<sim::TimedInput> inputs = why::inputs_of(finding.variation, sequence);
         const sim::InputSequence varied(inputs);
         return input_group_name(varied, varied.count_until(finding.inputs_at) - finding.inputs.size(), nodes, catalog);
@@ -271,94 +145,75 @@ std::string change_text(const why::Finding& finding, const sim::InputSequence& s
     std::string text;
     for (const sim::Input& input : finding.inputs) {
         const std::array single{sim::TimedInput{finding.inputs_at, input}};
-        text += (text.empty() ? std::string() : std::string(catalog.get("act.comma"))) +
-                input_group_name(sim::InputSequence(single), 0, nodes, catalog);
+        if (!text.empty()) text += catalog.get("act.comma");
+        text += input_group_name(sim::InputSequence(single), 0, nodes, catalog);
     }
     return text;
 }
 
-// Adds a warning if no leader can last with this timing, whatever else is missing.
-void add_timing_warnings(const sim::World& world, const Catalog& catalog, std::string& details) {
+// If no leader can last with this timing, that comes before all other reasons.
+void add_timing_warning(const sim::World& world, const Catalog& catalog, std::vector<ReasonText>& reasons) {
     for (const sim::TimingWarning& warning : timing_warnings(world, world.config.timing)) {
-        const bool prevents_stable_leader = warning.kind == sim::TimingWarningKind::NobodyIsElected ||
-                                            warning.kind == sim::TimingWarningKind::HeartbeatsLate;
-        if (prevents_stable_leader) details += (details.empty() ? "" : " · ") + timing_warning_text(warning, catalog);
+        if (warning.kind != sim::TimingWarningKind::NobodyIsElected && warning.kind != sim::TimingWarningKind::HeartbeatsLate) continue;
+        const std::string text = catalog.fill("answer.sentence", {{"text", timing_warning_text(warning, catalog)}});
+        reasons.insert(reasons.begin(), {capitalized(text), std::nullopt});
+        return;
     }
 }
 
 } // namespace
 
 std::string question_text(const why::Claim& claim, const sim::World& world, const Catalog& catalog) {
-    const ClaimValues values = std::visit(ValuesOfClaim{world, catalog}, claim);
-    return fill(std::string(catalog.get(claim_key(claim, question_suffix(claim, world)))), values.placeholders);
+    return claim_text(claim, question_suffix(claim, world), world, catalog);
 }
 
-Answer answer_to(const why::Claim& claim, const sim::World& world, const std::optional<why::Outlook>& outlook,
-                 const Catalog& catalog) {
-    const ClaimValues values = std::visit(ValuesOfClaim{world, catalog}, claim);
-    Answer answer{.is_true = why::is_true(claim, world)};
-    answer.title = answer.is_true
-                       ? capitalized(fill(std::string(catalog.get(claim_key(claim, statement_suffix(claim, world)))),
-                                          values.placeholders))
-                       : question_text(claim, world, catalog);
-    answer.details = values.details;
-    if (answer.is_true) return answer;
-    std::string disabled;
-    for (const raft::RuleInfo& rule : raft::kSwitchableRules) {
-        if (!world.config.options.disabled_rules.contains(rule.rule)) continue;
-        disabled += (disabled.empty() ? "" : " · ") + std::string(catalog.get(rule_key(rule.rule)));
-    }
-    if (!disabled.empty()) {
-        answer.details += (answer.details.empty() ? "" : " · ") + catalog.fill("ask.rules_off", {{"rules", disabled}});
-    }
-    if (world.config.time_mode == sim::TimeMode::Manual) {
-        answer.details += (answer.details.empty() ? "" : " · ") + std::string(catalog.get("ask.by_hand"));
-    }
-    std::vector<why::Condition> conditions = why::conditions_of(claim, world);
-    if (outlook) why::settle(conditions, *outlook);
-    const bool already_warns =
-        std::ranges::find(conditions, Need::ComesByItself, &why::Condition::need) != conditions.end();
-    if (outlook && !outlook->reached && !already_warns) add_timing_warnings(world, catalog, answer.details);
-    const auto is_met = [](const why::Condition& condition) { return condition.status == Status::Met; };
-    if (!sim::Capabilities(world).knows_all_events() && std::ranges::all_of(conditions, is_met)) {
-        answer.details += (answer.details.empty() ? "" : " · ") + std::string(catalog.get("ask.told_all_met"));
-    }
-    for (const why::Condition& condition : conditions) {
-        ConditionText condition_text = text_of(condition, world, catalog);
-        if (std::ranges::count(answer.conditions, condition_text.title, &ConditionText::title) > 0) continue;
-        answer.conditions.push_back(std::move(condition_text));
-        if (condition.needed == 0 || answer.needed != 0) continue;
-        answer.satisfying_nodes = condition.have;
-        answer.needed = condition.needed;
-        answer.members = condition.members.empty() ? raft::NodeSet::first(world.node_count()) : condition.members;
-        answer.majority_name =
-            condition.of == raft::Quorum::Group::Members
-                ? std::string(catalog.get("why.majority"))
-                : catalog.fill("why.majority_of", {{"deciders", catalog.get(quorum_group_key(condition.of))}});
-    }
-    return answer;
+AnswerText true_claim_text(const why::Claim& claim, const sim::World& world, const Catalog& catalog) {
+    return {.title = capitalized(claim_text(claim, statement_suffix(claim, world), world, catalog)),
+            .details = details_of(claim, world, catalog),
+            .is_true = true};
 }
 
-FindingText finding_text(const why::Finding& finding, const why::Claim& claim, const sim::InputSequence& sequence,
-                         int nodes, const Catalog& catalog) {
-    // A claim may have its own text for this outcome.
-    const std::string specific_key = claim_key(claim, finding.entry_lost ? "gone" : "not_within");
-    const std::string never_text = catalog.fill(catalog.contains(specific_key) ? specific_key : "tried.not_within",
-                                                {{"time", seconds_text(why::kTrialDuration, 0)}});
-    std::string outcome = finding.by_now ? std::string(catalog.get(claim_key(claim, "by_now")))
-                          : finding.reached
-                              ? catalog.fill(claim_key(claim, "then"), {{"time", seconds_text(*finding.reached)}})
-                              : never_text;
-    if (finding.term_ended) outcome += catalog.get("ask.leader.over");
-    if (finding.leader != raft::kNobody) {
-        outcome += catalog.fill("ask.accepted.of_other", {{"node", node_name(finding.leader, catalog)}});
+AnswerText answer_text(const why::Claim& claim, const why::Answer& answer, const sim::World& world, bool omits_inputs,
+                       const Catalog& catalog) {
+    AnswerText text{.title = question_text(claim, world, catalog), .details = details_of(claim, world, catalog)};
+    const auto outcome_text = [&](const why::Statement& outcome) {
+        if (outcome.kind != Kind::Reached && outcome.kind != Kind::NotReached)
+            return reason_texts(std::span(&outcome, 1), world, catalog).front().text;
+        const int decimals = outcome.time == why::kTrialDuration && outcome.kind == Kind::NotReached ? 0 : 3;
+        const std::string clause = claim_text(claim, outcome.kind == Kind::Reached ? "then" : "not_within", world, catalog,
+                                              seconds_text(outcome.time, decimals), outcome.peer);
+        return catalog.fill(omits_inputs ? "answer.without_inputs" : "answer.if_you_wait", {{"outcome", clause}});
+    };
+    std::span<const why::Statement> reasons = answer.statements;
+    if (!reasons.empty() && reasons.front().kind <= Kind::NeverCommitted) {
+        text.outcome = outcome_text(reasons.front());
+        reasons = reasons.subspan(1);
     }
-    const std::string_view key = key_of(finding.kind);
-    FindingText text{.title = capitalized(catalog.fill(key, {{"act", change_text(finding, sequence, nodes, catalog)},
-                                                             {"at", seconds_text(finding.inputs_at)},
-                                                             {"outcome", outcome}}))};
-    if (finding.is_boundary) text.detail = catalog.fill(std::string(key) + ".edge", {{"outcome", never_text}});
+    const bool ends_with_outcome = !reasons.empty() && reasons.back().kind == Kind::Reached;
+    text.reasons = reason_texts(reasons.first(reasons.size() - (ends_with_outcome ? 1 : 0)), world, catalog);
+    if (!answer.statements.empty() && answer.statements.front().kind == Kind::NotReached)
+        add_timing_warning(world, catalog, text.reasons);
+    text.reasons.resize(std::min(text.reasons.size(), kMaxReasons));
+    if (ends_with_outcome) text.reasons.push_back({outcome_text(reasons.back()), std::nullopt});
+
+    const auto tally = std::ranges::find_if(reasons, [](const why::Statement& reason) { return !reason.members.empty(); });
+    if (tally == reasons.end()) return text;
+    text.tally = {tally->nodes, tally->members, std::string(catalog.get("why.majority"))};
+    if (tally->group != raft::Quorum::Group::Members)
+        text.tally->label = catalog.fill("why.majority_of", {{"deciders", catalog.get(quorum_group_key(tally->group))}});
     return text;
+}
+
+std::string finding_text(const why::Finding& finding, const why::Claim& claim, const sim::InputSequence& sequence,
+                         const sim::World& world, const Catalog& catalog) {
+    // In the order of Finding::Kind.
+    constexpr std::array kKeys{"tried.now", "tried.in_time", "tried.without", "tried.later"};
+    const std::string outcome = claim_text(claim, finding.by_now ? "by_now" : "then", world, catalog,
+                                           seconds_text(*finding.reached), finding.leader);
+    return capitalized(catalog.fill(kKeys[static_cast<std::size_t>(finding.kind)],
+                                    {{"act", change_text(finding, sequence, world.node_count(), catalog)},
+                                     {"at", seconds_text(finding.inputs_at)},
+                                     {"outcome", outcome}}));
 }
 
 } // namespace app

@@ -1,43 +1,52 @@
-// Explains why something has not happened: the question, and the state of each condition.
+// Words a "why not?" question, its answer, and the changes that would have helped.
 #pragma once
 
+#include <cstddef>
+#include <optional>
 #include <string>
 #include <vector>
 
-#include "app/text/condition_text.h"
-#include "raft/why/answers/outlook.h"
+#include "app/text/answer_text.h"
+#include "raft/sim/input.h"
+#include "raft/sim/world.h"
+#include "raft/why/answers/answer.h"
+#include "raft/why/answers/claim.h"
 #include "raft/why/what_if/what_if.h"
 #include "render/catalog.h"
 
 namespace app {
 
-struct Answer {
-    std::string title;   // the question, or the statement that it has happened
-    std::string details; // More details about the subject; may be empty or have several lines.
+// With the title, the details and the outcome, an answer has at most eight lines.
+inline constexpr std::size_t kMaxReasons = 5;
+
+struct AnswerText {
+    // The first majority that a reason counts.
+    struct Tally {
+        raft::NodeSet counted;
+        raft::NodeSet members;
+        std::string label; // such as "majority of the new members"
+    };
+
+    std::string title;        // the question, or the statement that the claim is true
+    std::string details = {}; // about the subject; may be empty
     bool is_true = false;
-    std::vector<ConditionText> conditions;
-    // For the first condition that needs a number of nodes: which nodes fulfil it, how many are needed, and out of
-    // which members. `needed` is 0 if there is no such condition.
-    raft::NodeSet satisfying_nodes;
-    int needed = 0;
-    raft::NodeSet members;
-    std::string majority_name; // such as "majority of the new members"
+    std::string outcome = {}; // may be empty
+    std::vector<ReasonText> reasons = {};
+    std::optional<Tally> tally = {};
 };
 
-// "Why is SET 3 not committed?"
+// "Why is SET 3 not committed?" All functions require that the claim is applicable in `world`.
 std::string question_text(const why::Claim& claim, const sim::World& world, const render::Catalog& catalog);
 
-// Requires that the claim's subject exists in this world. `outlook` is what happens without further inputs, if that is
-// known.
-Answer answer_to(const why::Claim& claim, const sim::World& world, const std::optional<why::Outlook>& outlook,
-                 const render::Catalog& catalog);
+// "SET 3 is committed".
+AnswerText true_claim_text(const why::Claim& claim, const sim::World& world, const render::Catalog& catalog);
 
-// The result of one alternative that was tried.
-struct FindingText {
-    std::string title;  // "Heal at 1.022 s: committed at 1.045 s"
-    std::string detail; // may be empty
-};
-FindingText finding_text(const why::Finding& finding, const why::Claim& claim, const sim::InputSequence& sequence,
-                         int nodes, const render::Catalog& catalog);
+// `omits_inputs`: the run has further inputs before the outcome, so that waiting would not lead to it.
+AnswerText answer_text(const why::Claim& claim, const why::Answer& answer, const sim::World& world, bool omits_inputs,
+                       const render::Catalog& catalog);
+
+// "Heal at 1.022 s: SET 3 is committed at 1.045 s". `sequence` holds the inputs of the original branch.
+std::string finding_text(const why::Finding& finding, const why::Claim& claim, const sim::InputSequence& sequence,
+                         const sim::World& world, const render::Catalog& catalog);
 
 } // namespace app

@@ -5,7 +5,6 @@
 #include "raft/file/export/state_json.h"
 #include "raft/file/scenario/config_json.h"
 #include "raft/sim/input_fields.h"
-#include "raft/why/answers/conditions.h"
 
 namespace lesson {
 
@@ -356,13 +355,7 @@ struct DescribeActual {
     }
     std::string operator()(const ClaimIs& condition) const {
         if (!why::is_applicable(condition.claim, progress.world)) return "there is nothing of that kind";
-        if (why::is_true(condition.claim, progress.world)) return "it is so";
-        std::vector<std::string> missing;
-        for (const why::Condition& requirement : why::conditions_of(condition.claim, progress.world)) {
-            if (requirement.status == why::Status::Met) continue;
-            missing.emplace_back(why::kNeedNames[static_cast<std::size_t>(requirement.need)]);
-        }
-        return "it lacks " + join(missing, ", ");
+        return why::is_true(condition.claim, progress.world) ? "it is so" : "it is not so";
     }
     std::string operator()(const Happened& condition) const {
         return condition.name + ": " + std::to_string(progress.event_counts.count(condition)) + " times";

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "raft/why/answers/outlook.h"
-#include "raft/why/answers/threats.h"
+#include "raft/why/safety/threats.h"
 #include "tests/why/find_condition.h"
 #include "tests/why/small_clusters.h"
 

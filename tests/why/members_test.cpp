@@ -4,9 +4,9 @@
 #include <vector>
 
 #include "raft/sim/logs.h"
-#include "raft/why/answers/deciding_members.h"
+#include "raft/why/safety/voters.h"
 #include "raft/why/answers/outlook.h"
-#include "raft/why/answers/threats.h"
+#include "raft/why/safety/threats.h"
 #include "tests/why/find_condition.h"
 #include "tests/why/small_clusters.h"
 

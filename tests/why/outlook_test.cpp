@@ -5,7 +5,7 @@
 #include <array>
 #include <map>
 
-#include "raft/why/answers/failures.h"
+#include "raft/why/safety/failures.h"
 #include "raft/why/answers/outlook.h"
 #include "raft/why/what_if/what_if.h"
 #include "tests/why/all_claims.h"

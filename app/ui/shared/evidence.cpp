@@ -15,7 +15,6 @@ namespace {
 constexpr float kNumberRadius = 0.68F;
 constexpr float kTextX = 2.1F;
 constexpr float kRowGap = 0.55F;   // space below a row
-constexpr float kMarkWidth = 1.4F; // width of the mark at the right end
 
 void draw_number(const Style& style, ImVec2 center, int number) {
     ImDrawList& draw = *ImGui::GetWindowDrawList();
@@ -25,31 +24,6 @@ void draw_number(const Style& style, ImVec2 center, int number) {
     const ImVec2 size = ImGui::CalcTextSize(digits.c_str());
     draw.AddText({std::round(center.x - size.x / 2), std::round(center.y - size.y / 2)}, to_u32(style.theme.surface),
                  digits.c_str());
-}
-
-// Draws a check mark, a cross or three dots, so that the status can be read without color.
-void draw_mark(const Style& style, ImVec2 center, why::Status status) {
-    ImDrawList& draw = *ImGui::GetWindowDrawList();
-    const float r = style.em * 0.32F;
-    const float width = std::max(1.5F, style.em * 0.14F);
-    switch (status) {
-        case why::Status::Met: {
-            const ImU32 color = to_u32(style.theme.leader);
-            draw.AddLine({center.x - r, center.y}, {center.x - r * 0.25F, center.y + r * 0.75F}, color, width);
-            draw.AddLine({center.x - r * 0.25F, center.y + r * 0.75F}, {center.x + r, center.y - r * 0.75F}, color,
-                         width);
-            return;
-        }
-        case why::Status::Missing: {
-            const ImU32 color = to_u32(style.theme.trouble);
-            draw.AddLine({center.x - r, center.y - r}, {center.x + r, center.y + r}, color, width);
-            draw.AddLine({center.x - r, center.y + r}, {center.x + r, center.y - r}, color, width);
-            return;
-        }
-        case why::Status::Waits:
-            for (const float x : {-1.0F, 0.0F, 1.0F})
-                draw.AddCircleFilled({center.x + x * r, center.y}, width * 0.6F, to_u32(style.theme.muted_text), 12);
-    }
 }
 
 // Draws a labeled bracket below as many discs as a majority needs.
@@ -74,7 +48,7 @@ RowState evidence_row(const Style& style, const EvidenceRow& row, const char* id
     const float em = style.em;
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     const float width = ImGui::GetContentRegionAvail().x;
-    float right_width = row.status ? em * kMarkWidth : 0;
+    float right_width = 0;
     {
         const TextStyle text_style(style, kSmall);
         if (!row.right_text.empty()) right_width += text_width(row.right_text) + em * 0.6F;
@@ -83,7 +57,7 @@ RowState evidence_row(const Style& style, const EvidenceRow& row, const char* id
     float title_height = 0;
     float detail_height = 0;
     {
-        const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
+        const TextStyle text_style(style, kNormal, row.weight);
         title_height = wrapped_height(row.title, available_width - right_width);
     }
     if (!row.detail.empty()) {
@@ -109,18 +83,17 @@ RowState evidence_row(const Style& style, const EvidenceRow& row, const char* id
     draw_number(style, disc, row.number);
     const float x = corner.x + em * kTextX;
     {
-        const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
+        const TextStyle text_style(style, kNormal, row.weight);
         draw_wrapped({x, corner.y}, available_width - right_width, row.title, style.theme.text);
     }
     const TextStyle text_style(style, kSmall);
     if (!row.detail.empty())
         draw_wrapped({x, corner.y + title_height}, available_width, row.detail, style.theme.muted_text);
-    const float end = corner.x + width - (row.status ? em * kMarkWidth : 0);
+    const float end = corner.x + width;
     if (!row.right_text.empty()) {
         draw.AddText({end - text_width(row.right_text), corner.y + em * 0.15F}, to_u32(style.theme.muted_text),
                      row.right_text.data(), row.right_text.data() + row.right_text.size());
     }
-    if (row.status) draw_mark(style, {corner.x + width - em * 0.5F, disc.y}, *row.status);
     return result;
 }
 

@@ -1,12 +1,11 @@
 // Widgets that present the evidence for an answer: numbered rows and a tally of a majority.
 #pragma once
 
-#include <optional>
 #include <string_view>
 
 #include "app/ui/shared/style.h"
 #include "raft/core/node.h"
-#include "raft/why/answers/conditions.h"
+#include "raft/core/configuration.h"
 
 namespace app {
 
@@ -16,7 +15,7 @@ struct EvidenceRow {
     std::string_view title;
     std::string_view detail = {};           // may be empty
     std::string_view right_text = {};       // text at the right end, such as a time; may be empty
-    std::optional<why::Status> status = {}; // adds a mark for a condition: met, waiting or missing
+    render::Weight weight = render::Weight::SemiBold; // of the title
     bool connects_to_next = false;          // draw a line to the next row
 };
 

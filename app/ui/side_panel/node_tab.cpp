@@ -1,12 +1,13 @@
 #include "app/ui/side_panel/node_tab.h"
 
 #include <algorithm>
+#include <span>
 #include <array>
 #include <vector>
 
 #include "app/text/short_text.h"
 #include "app/text/target_facts.h"
-#include "app/text/why_not_text.h"
+#include "app/text/answer_text.h"
 #include "app/ui/shared/fact_table.h"
 #include "app/ui/shared/labels.h"
 #include "app/ui/shared/rich_text.h"
@@ -17,7 +18,6 @@
 #include "raft/sim/lease.h"
 #include "raft/sim/logs.h"
 #include "raft/sim/world.h"
-#include "raft/why/answers/missing_vote.h"
 #include "render/format.h"
 #include "render/stage/entry_picture.h"
 
@@ -229,7 +229,7 @@ std::string names_or_none(raft::NodeSet nodes) {
     return nodes.empty() ? "–" : spaced_names(nodes);
 }
 
-void votes(const Style& style, const sim::World& world, const raft::Node& node) {
+void votes(const Style& style, const sim::World& world, const raft::Node& node, std::span<const ReasonText> missing_votes) {
     heading(style, "node.votes");
     std::vector<FactLine> lines{{std::string(style.text("node.granted")), names_or_none(node.votes_granted)},
                                 {std::string(style.text("node.refused")), names_or_none(node.votes_refused)}};
@@ -243,19 +243,9 @@ void votes(const Style& style, const sim::World& world, const raft::Node& node) 
                               {"nodes", all_are_members ? std::to_string(members.size()) : spaced_names(members)}})});
     }
     fact_table(style, lines);
-    std::vector<why::Condition> conditions;
-    const why::Claim claim = why::Leads{node.id};
-    if (sim::Capabilities(world).knows_all_events()) {
-        conditions.push_back(why::votes_so_far(world, node)); // this runs in every frame, so it must not simulate ahead
-    } else if (why::is_applicable(claim, world)) {
-        conditions = why::conditions_of(claim, world);
-    }
-    for (const why::Condition& condition : conditions) {
-        const bool lacks_votes = condition.need == why::Need::HasVotes && !condition.without.empty();
-        if (!lacks_votes) continue;
-        const TextStyle text_style(style, kSmall);
-        text_wrapped(hindrances_text(condition, style.catalog), style.theme.muted_text);
-    }
+    const TextStyle text_style(style, kSmall);
+    for (const ReasonText& reason : missing_votes)
+        text_wrapped(reason.text, style.theme.muted_text);
 }
 
 // Lists the nodes that store the newest entry that the leader knows to be committed.
@@ -415,11 +405,11 @@ void followers_table(const Style& style, const sim::World& world, const raft::No
     ImGui::EndTable();
 }
 
-void node_tab_content(const Style& style, const sim::World& world, raft::NodeId id, DetailOrder order) {
+void node_tab_content(const Style& style, const sim::World& world, raft::NodeId id, DetailOrder order, std::span<const ReasonText> missing_votes) {
     const sim::Server& server = world.servers[id];
     const auto role_details = [&] {
         const bool is_candidate = server.up && server.node.role == raft::Role::Candidate;
-        if (is_candidate && sim::Capabilities(world).knows(sim::Detail::Votes, id)) votes(style, world, server.node);
+        if (is_candidate && sim::Capabilities(world).knows(sim::Detail::Votes, id)) votes(style, world, server.node, missing_votes);
         const bool is_leader = server.up && server.node.role == raft::Role::Leader;
         if (is_leader && sim::Capabilities(world).knows(sim::Detail::Match, id)) {
             heading(style, "node.followers");

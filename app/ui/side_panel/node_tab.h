@@ -1,10 +1,13 @@
 // The Node tab: the details of the selected node, or a table of all nodes.
 #pragma once
 
+#include <span>
+
 #include "app/actions/action.h"
 #include "app/session/view_state.h"
 #include "app/ui/shared/style.h"
 #include "raft/sim/world.h"
+#include "app/text/answer_text.h"
 
 namespace app {
 
@@ -18,7 +21,7 @@ enum class DetailOrder {
 
 // Draws a node's state on disk, its state in memory, and its timer.
 void node_tab_content(const Style& style, const sim::World& world, raft::NodeId node,
-                      DetailOrder order = DetailOrder::Figure2);
+                      DetailOrder order = DetailOrder::Figure2, std::span<const ReasonText> missing_votes = {});
 
 // nextIndex and matchIndex for each follower.
 void followers_table(const Style& style, const sim::World& world, const raft::Node& leader);

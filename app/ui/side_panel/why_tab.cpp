@@ -41,34 +41,21 @@ void remark(const Style& style, std::string_view text) {
 }
 
 // While a row is hovered, highlights its subject in the other views.
-void highlight(const RowState& row_state, const std::vector<sim::Target>& targets, const ViewState& view_state,
+void highlight(const RowState& row_state, const sim::Target& target, const ViewState& view_state,
                Actions& actions) {
-    if (!row_state.hovered || targets.empty() || view_state.hovered == targets.front()) return;
-    actions.emplace_back(Hover{targets.front(), Picture::Side});
+    if (!row_state.hovered || view_state.hovered == target) return;
+    actions.emplace_back(Hover{target, Picture::Side});
 }
 
-enum class ConditionFilter { All, Unmet, Met };
-
-void condition_rows(const Style& style, const PanelContext& context, const Answer& answer, ConditionFilter filter,
-                    Actions& actions) {
-    for (std::size_t i = 0; i < answer.conditions.size(); ++i) {
-        const ConditionText& condition = answer.conditions[i];
-        const bool met = condition.status == why::Status::Met;
-        if (filter != ConditionFilter::All && met != (filter == ConditionFilter::Met)) continue;
-        const std::string detail = condition.detail +
-                                   (condition.detail.empty() || condition.citation.empty() ? "" : " · ") +
-                                   condition.citation;
-        const std::string id = "###condition_" + std::to_string(i + 1);
-        const RowState row_state =
-            evidence_row(style,
-                         {.number = static_cast<int>(i) + 1,
-                          .title = condition.title,
-                          .detail = detail,
-                          .status = condition.status,
-                          .connects_to_next = filter == ConditionFilter::All && i + 1 < answer.conditions.size()},
-                         id.c_str());
-        highlight(row_state, condition.targets, context.view_state, actions);
-        if (row_state.pressed && !condition.targets.empty()) actions.emplace_back(Select{condition.targets.front()});
+void reason_rows(const Style& style, const PanelContext& context, const AnswerText& answer, Actions& actions) {
+    for (std::size_t i = 0; i < answer.reasons.size(); ++i) {
+        const ReasonText& reason = answer.reasons[i];
+        const std::string id = "###reason_" + std::to_string(i + 1);
+        const RowState row_state = evidence_row(
+            style, {.number = static_cast<int>(i) + 1, .title = reason.text, .weight = render::Weight::Regular}, id.c_str());
+        if (!reason.target) continue;
+        highlight(row_state, *reason.target, context.view_state, actions);
+        if (row_state.pressed) actions.emplace_back(Select{*reason.target});
     }
 }
 
@@ -84,21 +71,16 @@ void what_if_row(const Style& style, const TrialResult& trial, std::size_t numbe
     float title_height = 0;
     {
         const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
-        title_height = wrapped_height(trial.text.title, available_width);
+        title_height = wrapped_height(trial.text, available_width);
     }
     const TextStyle small(style, kSmall);
-    const float detail_height = trial.text.detail.empty() ? 0 : wrapped_height(trial.text.detail, available_width);
-    const float total_height = std::max(title_height + detail_height, ImGui::GetFrameHeight()) + em * 0.9F;
+    const float total_height = std::max(title_height, ImGui::GetFrameHeight()) + em * 0.9F;
     ImDrawList& draw = *ImGui::GetWindowDrawList();
     draw.AddRectFilled(corner, {corner.x + width, corner.y + total_height}, to_u32(style.theme.leader_fill), em * 0.5F);
     {
         const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
-        draw_wrapped({corner.x + em * 0.7F, corner.y + em * 0.45F}, available_width, trial.text.title,
+        draw_wrapped({corner.x + em * 0.7F, corner.y + em * 0.45F}, available_width, trial.text,
                      style.theme.text);
-    }
-    if (detail_height > 0) {
-        draw_wrapped({corner.x + em * 0.7F, corner.y + em * 0.45F + title_height}, available_width, trial.text.detail,
-                     style.theme.muted_text);
     }
     ImGui::SetCursorScreenPos(
         {corner.x + width - button_width, corner.y + (total_height - ImGui::GetFrameHeight()) / 2});
@@ -110,23 +92,12 @@ void what_if_row(const Style& style, const TrialResult& trial, std::size_t numbe
     ImGui::Dummy({0, em * 0.15F});
 }
 
-// Changes that help get a button. Changes without effect, and what happens without any change, are plain text.
 void what_if_section(const Style& style, const PanelData& data, Actions& actions) {
+    if (data.trials_running) return remark(style, style.text("why.trying"));
     if (data.trials->empty()) return;
     heading(style, style.text("why.what_if"));
-    std::vector<std::string_view> texts;
-    for (std::size_t i = 0; i < data.trials->size(); ++i) {
-        const TrialResult& trial = (*data.trials)[i];
-        const bool happens_anyway = trial.finding.kind == why::Finding::Kind::ByItself;
-        if (trial.finding.reached && !happens_anyway) {
-            what_if_row(style, trial, i + 1, actions);
-        } else {
-            texts.push_back(trial.text.title);
-        }
-    }
-    for (const std::string_view text : texts)
-        remark(style, text);
-    if (data.trials_running) remark(style, style.text("why.trying"));
+    for (std::size_t i = 0; i < data.trials->size(); ++i)
+        what_if_row(style, (*data.trials)[i], i + 1, actions);
 }
 
 // For claims about entries or logs, the tab also shows all logs.
@@ -146,20 +117,23 @@ void logs_of_claim(const Style& style, const PanelContext& context, Actions& act
     log_legend(style, context.world, false);
 }
 
-void answer_view(const Style& style, const PanelContext& context, const Answer& answer, Actions& actions) {
+void answer_view(const Style& style, const PanelContext& context, const AnswerText& answer, Actions& actions) {
     title(style, answer.title);
     std::istringstream details(answer.details);
     for (std::string line; std::getline(details, line);)
         remark(style, line);
     gap(style, 0.3F);
-    // On a phone only the top of the tab is visible, so unmet conditions come first.
-    constexpr float kShortHeight = 22; // em
-    const bool is_short = ImGui::GetWindowHeight() < kShortHeight * style.em;
-    if (is_short) condition_rows(style, context, answer, ConditionFilter::Unmet, actions);
-    if (answer.needed > 0)
-        majority_tally(style, {answer.satisfying_nodes, answer.needed, answer.members, answer.majority_name});
-    condition_rows(style, context, answer, is_short ? ConditionFilter::Met : ConditionFilter::All, actions);
+    if (!answer.outcome.empty()) {
+        const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
+        text_wrapped(answer.outcome, style.theme.text);
+        gap(style, 0.3F);
+    }
+    reason_rows(style, context, answer, actions);
     what_if_section(style, context.data, actions);
+    if (const auto& tally = answer.tally) {
+        gap(style, 0.3F);
+        majority_tally(style, {tally->counted, raft::majority_of(tally->members.size()), tally->members, tally->label});
+    }
     if (is_about_logs(*context.view_state.question)) logs_of_claim(style, context, actions);
 }
 
@@ -180,7 +154,7 @@ void event_section(const Style& style, const ViewState& view_state, std::string_
                                                  .connects_to_next = i + 1 < count},
                                                 id.c_str());
         if (events[i].node < raft::kMaxNodes)
-            highlight(row_state, {render::NodeTarget{events[i].node}}, view_state, actions);
+            highlight(row_state, render::NodeTarget{events[i].node}, view_state, actions);
         if (row_state.pressed) actions.emplace_back(GoTo{events[i].at});
     }
     if (events.size() <= kShortListSize + 1) return;

@@ -252,10 +252,8 @@ render::Scene stage(const Style& style, const PanelContext& context, const Lesso
     const auto manual = manual_mode_of(context.session, world, view_state);
     render::View view = view_of(style, view_state, context.session.speed(), focus);
     if (context.data.why != nullptr && context.data.why->answer) {
-        for (const ConditionText& condition : context.data.why->answer->conditions) {
-            view.numbered.push_back(condition.targets.empty() ? render::Target(render::TimeTarget{})
-                                                              : condition.targets.front());
-        }
+        for (const ReasonText& reason : context.data.why->answer->reasons)
+            view.numbered.push_back(reason.target.value_or(render::TimeTarget{}));
     }
     // Highlight the target of the selected next event.
     if (manual && manual->selected_choice() != nullptr && !view.hovered)

@@ -4,14 +4,11 @@
 
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
-#include "raft/why/answers/coming_votes.h"
-#include "raft/why/answers/failures.h"
-#include "raft/why/answers/hindrance.h"
-#include "raft/why/answers/log_comparison.h"
-#include "raft/why/answers/missing_vote.h"
-#include "raft/why/answers/present_leader.h"
-#include "raft/why/answers/threats.h"
-#include "raft/why/answers/told_conditions.h"
+#include "raft/why/safety/failures.h"
+#include "raft/why/safety/present_leader.h"
+#include "raft/why/safety/threats.h"
+#include "raft/why/answers/trace_facts.h"
+#include "raft/why/safety/pending_messages.h"
 
 namespace why {
 namespace {
@@ -86,22 +83,23 @@ struct IsTrue {
         if (voter.voted_for == claim.candidate && in_its_term) return true;
         // The voter may have moved on to a later term or stopped, but its earlier reply still counts.
         const bool counts = server(claim.candidate).up && candidate.role != raft::Role::Follower;
-        const sim::RecentVoteRequest* request = request_of(world, candidate, claim.node);
-        if (counts && request != nullptr && request->answered && !request->refused_by) return true;
+        const sim::RecentVoteRequest& request = server(claim.node).recent.vote_requests[candidate.id];
+        if (counts && request.term == candidate.current_term && request.answered && !request.refused_by) return true;
         const bool only_current_votes =
             !world.config.options.disabled_rules.contains(raft::Rule::CountOnlyCurrentVotes);
         const bool leads = candidate.role == raft::Role::Leader;
         const raft::NodeSet counted = leads ? server(claim.candidate).recent.election.granted : candidate.votes_granted;
         return counts &&
-               ((only_current_votes && counted.contains(claim.node)) || is_vote_coming(world, candidate, claim.node));
+               ((only_current_votes && counted.contains(claim.node)) || is_vote_pending(world, candidate, claim.node));
     }
     bool operator()(const HasLeadersLog& claim) const {
         const auto leader = newest_leader(world);
         if (!leader) return false;
         const raft::Log& node_log = sim::log_of(server(claim.node));
         const raft::Log& leader_log = server(*leader).node.log;
+        const bool same_end = node_log.last_index() == leader_log.last_index() && node_log.last_term() == leader_log.last_term();
         // With all rules enabled, logs with the same last entry are equal (§5.3, Log Matching).
-        return world.config.options.disabled_rules.empty() ? same_end(node_log, leader_log) : node_log == leader_log;
+        return world.config.options.disabled_rules.empty() ? same_end : node_log == leader_log;
     }
     bool operator()(const IsUpToDate& claim) const {
         if (!server(claim.node).up) return false;
@@ -190,7 +188,7 @@ Claim make_claim(std::size_t kind_index, const ClaimParts& parts) {
 
 bool is_applicable(const Claim& claim, const sim::World& world) {
     return std::visit(IsApplicable{world}, claim) &&
-           (sim::Capabilities(world).knows_all_events() || is_told_enough(claim, world));
+           is_reported(claim, world);
 }
 
 bool is_true(const Claim& claim, const sim::World& world) {

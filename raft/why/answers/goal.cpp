@@ -3,10 +3,9 @@
 #include <algorithm>
 
 #include "raft/sim/logs.h"
-#include "raft/why/answers/deciding_members.h"
-#include "raft/why/answers/log_comparison.h"
-#include "raft/why/answers/present_leader.h"
-#include "raft/why/answers/threats.h"
+#include "raft/why/safety/voters.h"
+#include "raft/why/safety/present_leader.h"
+#include "raft/why/safety/threats.h"
 
 namespace why {
 
@@ -116,13 +115,6 @@ bool Goal::voted(const sim::World& world, const VotesFor& claim) const {
 bool Goal::arrived(const sim::World& world) const {
     if (receiver_ == raft::kNobody || is_applicable(claim_, world)) return false;
     return receiver_ == raft::kClientSide || world.servers[receiver_].up;
-}
-
-bool Goal::is_entry_lost(const sim::World& world) const {
-    return std::holds_alternative<IsSafe>(claim_) &&
-           std::ranges::none_of(world.servers, [&](const sim::Server& server) {
-               return contains_entry(sim::log_of(server), sim::EntryId{request_.index, request_.term});
-           });
 }
 
 void Goal::observe(const sim::TraceEvent& event) {

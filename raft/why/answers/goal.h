@@ -30,9 +30,6 @@ class Goal {
     // leadership, only this world counts.
     bool reached(const sim::World& world);
 
-    // True if the claim is IsSafe, and no log has the entry any more.
-    bool is_entry_lost(const sim::World& world) const;
-
     // True if the goal cannot become unreached again.
     bool is_permanent() const {
         return std::holds_alternative<Committed>(claim_) || std::holds_alternative<IsAnswered>(claim_);

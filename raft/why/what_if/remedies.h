@@ -1,15 +1,17 @@
-// Finds what the user could do about conditions that are not met.
+// Proposes what the user could do about the reasons in an answer.
 #pragma once
 
 #include <span>
 #include <vector>
 
-#include "raft/why/answers/conditions.h"
+#include "raft/sim/input.h"
+#include "raft/sim/world.h"
+#include "raft/why/answers/statement.h"
 
 namespace why {
 
-// Returns input groups in the order of the conditions, omitting those that would change nothing. Does not check whether
-// they help.
-std::vector<std::vector<sim::Input>> remedies_for(std::span<const Condition> conditions, const sim::World& world);
+// Returns groups of inputs that have an effect in this world, the most specific first. WhatIf finds out by playing
+// whether they help, and which of their inputs are needed.
+std::vector<std::vector<sim::Input>> remedies_for(std::span<const Statement> reasons, const sim::World& world);
 
 } // namespace why

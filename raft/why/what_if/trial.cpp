@@ -27,16 +27,10 @@ bool Trial::advance(std::uint64_t events) {
         const bool crosses_start = cursor_.now() < not_before_ && next > not_before_;
         const sim::Time to = crosses_start ? not_before_ : next;
         if (to > latest_) return true;
-        if (cursor_.now() >= not_before_ && !course_started_) {
-            course_.start(cursor_.world());
-            course_started_ = true;
-        }
-        const bool course_started = course_started_;
-        const auto observe = [&](const sim::World& world, const sim::TraceEvent& event) {
-            if (course_started) course_(world, event);
+        const auto observe = [&](const sim::World&, const sim::TraceEvent& event) {
             if (event.at >= not_before_ && event.number > known_events_) goal_.observe(event);
         };
-        cursor_.play(sequence, to, to >= not_before_ ? sim::Listener(observe) : sim::Listener());
+        cursor_.play(sequence, to, to >= not_before_ ? sim::Listener(observe, raft::TraceLevel::Events) : sim::Listener());
         const bool counts = goal_.is_permanent() || to >= not_before_;
         if (!counts || !goal_.reached(cursor_.world())) continue;
         at_ = to;

@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "raft/history/run.h"
-#include "raft/why/answers/course.h"
 #include "raft/why/answers/goal.h"
 #include "raft/why/variation.h"
 
@@ -29,9 +28,6 @@ class Trial {
     // The world at the newest event that was played.
     const sim::World& world() const { return cursor_.world(); }
 
-    // Returns what happened after `not_before`.
-    const Course& course() const { return course_; }
-
   private:
     std::vector<sim::TimedInput> inputs_;
     sim::Cursor cursor_;
@@ -40,8 +36,6 @@ class Trial {
     sim::Time not_before_;
     sim::Time latest_;
     std::optional<sim::Time> at_;
-    Course course_;
-    bool course_started_ = false;
 };
 
 } // namespace why

@@ -3,11 +3,12 @@
 #include "raft/history/replay.h"
 
 #include <algorithm>
+#include <iterator>
 #include <cstdlib>
 #include <utility>
 
 #include "raft/sim/input_group.h"
-#include "raft/why/answers/present_leader.h"
+#include "raft/why/safety/present_leader.h"
 #include "raft/why/causes/causing_inputs.h"
 #include "raft/why/what_if/remedies.h"
 
@@ -26,21 +27,20 @@ bool is_leadership_over(const sim::World& world, NodeId leader) {
 
 } // namespace
 
-WhatIf::WhatIf(const history::Run& run, history::BranchTime position, const Claim& claim)
-    : position_(position), claim_(claim) {
+WhatIf::WhatIf(const history::Run& run, history::BranchTime position, const Claim& claim, const Answer& answer)
+    : position_(position), claim_(claim), reached_by_itself_(answer.reached) {
     const sim::World world = history::replay(run, position).world();
     if (world.config.time_mode == sim::TimeMode::Manual) return; // in manual mode nothing happens by itself
-    leader_ = newest_leader(world);
+    if (answer.reached && *answer.reached <= position.at + kMinImprovement) return; // nothing can be much faster
     goal_ = Goal::of(claim, world);
     if (!goal_) return;
     original_inputs_ = run.inputs(position.branch).until(position.at).to_vector();
-    to_try_.push_back({.kind = Kind::ByItself, .variation = {.keep = original_inputs_.size()}});
     const bool can_change_past = goal_->exists_in_other_branches();
     // An input applied now may still win the vote.
     if (!can_change_past && !std::holds_alternative<VotesFor>(claim)) return;
     // Alternative runs commit different entries, so "up to date" has no time limit that holds in all of them.
-    searches_planned_ = std::holds_alternative<IsUpToDate>(claim);
-    for (const std::vector<sim::Input>& inputs : remedies_for(conditions_of(claim, world), world))
+    searches_planned_ = answer.reached || std::holds_alternative<IsUpToDate>(claim);
+    for (const std::vector<sim::Input>& inputs : remedies_for(answer.statements, world))
         to_try_.push_back(applied_now(inputs));
     struct GroupRange {
         std::size_t first;
@@ -93,17 +93,14 @@ Finding WhatIf::variant(const Search& search, sim::Time at) const {
 void WhatIf::plan_searches(const history::Run& run) {
     searches_planned_ = true;
     const auto reached = [](const Finding& finding) { return finding.reached.has_value(); };
-    if (std::ranges::any_of(findings_,
-                            [&](const Finding& finding) { return finding.kind == Kind::ByItself && reached(finding); }))
-        return;
     const auto culprit = std::ranges::find_if(
-        findings_, [&](const Finding& finding) { return finding.kind == Kind::Without && reached(finding); });
-    if (culprit == findings_.end()) return;
+        results_, [&](const Finding& finding) { return finding.kind == Kind::Without && reached(finding); });
+    if (culprit == results_.end()) return;
     const auto too_late = std::ranges::find_if(
-        findings_, [&](const Finding& finding) { return finding.kind == Kind::Now && !reached(finding); });
+        results_, [&](const Finding& finding) { return finding.kind == Kind::Now && !reached(finding); });
     const sim::Time after = (culprit->inputs_at / kTrialStep + 1) * kTrialStep;
     if (after >= position_.at) return;
-    if (too_late != findings_.end()) {
+    if (too_late != results_.end()) {
         searches_.push_back(
             {.kind = Kind::InTime, .inputs = too_late->inputs, .helps_at = after, .fails_at = position_.at});
     }
@@ -130,6 +127,7 @@ void WhatIf::plan_searches(const history::Run& run) {
 // Chooses what to try next: the single trials first, then the binary searches. A search first checks that the inputs
 // help at the most promising time.
 void WhatIf::plan_next(const history::Run& run) {
+    if (!working_remedy_ && searches_.empty() && findings().size() == kMaxFindings) return;
     if (!to_try_.empty()) {
         current_ = std::move(to_try_.back());
         to_try_.pop_back();
@@ -137,14 +135,13 @@ void WhatIf::plan_next(const history::Run& run) {
     }
     if (!searches_planned_) plan_searches(run);
     while (!searches_.empty()) {
-        Search& search = searches_.back();
+        Search& search = searches_.front();
         if (const auto next = search.best ? search.next() : search.helps_at) {
             current_ = variant(search, *next);
             return;
         }
-        search.best->is_boundary = std::abs(search.fails_at - search.helps_at) == kTrialStep;
-        findings_.push_back(std::move(*search.best));
-        searches_.pop_back();
+        results_.push_back(std::move(*search.best));
+        searches_.clear(); // together with the omitted fault, there are enough findings
     }
 }
 
@@ -152,14 +149,14 @@ void WhatIf::plan_next(const history::Run& run) {
 // input is needed.
 void WhatIf::add_remedy_result(Finding result) {
     if (working_remedy_) {
-        const bool helps = result.reached && (!outlook_->reached || *result.reached <= *working_remedy_->reached);
+        const bool helps = result.reached && (!reached_by_itself_ || *result.reached <= *working_remedy_->reached);
         if (helps) working_remedy_ = std::move(result);
         if (!helps) ++needed_inputs_;
     } else if (result.reached) {
         working_remedy_ = std::move(result);
         needed_inputs_ = 0;
     } else {
-        return findings_.push_back(std::move(result));
+        return results_.push_back(std::move(result));
     }
     if (working_remedy_->inputs.size() > 1 && needed_inputs_ < working_remedy_->inputs.size()) {
         std::vector<sim::Input> fewer = working_remedy_->inputs;
@@ -170,25 +167,33 @@ void WhatIf::add_remedy_result(Finding result) {
         return finding.kind == Kind::Now && finding.inputs == working_remedy_->inputs;
     };
     std::erase_if(to_try_, is_same);
-    if (std::ranges::none_of(findings_, is_same)) findings_.push_back(std::move(*working_remedy_));
+    if (std::ranges::none_of(results_, is_same)) results_.push_back(std::move(*working_remedy_));
     working_remedy_.reset();
 }
 
 void WhatIf::add_result(Finding result) {
     if (result.kind == Kind::Now) return add_remedy_result(std::move(result));
     if (result.kind != Kind::InTime && result.kind != Kind::Later) {
-        findings_.push_back(std::move(result));
+        results_.push_back(std::move(result));
         return;
     }
-    Search& search = searches_.back();
+    Search& search = searches_.front();
     if (result.reached) {
         search.helps_at = result.inputs_at;
         search.best = std::move(result);
     } else if (!search.best) {
-        searches_.pop_back(); // it does not help even at the most promising time
+        searches_.erase(searches_.begin()); // it does not help even at the most promising time
     } else {
         search.fails_at = result.inputs_at;
     }
+}
+
+std::vector<Finding> WhatIf::findings() const {
+    std::vector<Finding> found;
+    std::ranges::copy_if(results_, std::back_inserter(found), [](const Finding& result) { return result.reached.has_value(); });
+    std::ranges::stable_sort(found, {}, &Finding::kind);
+    found.resize(std::min(found.size(), kMaxFindings));
+    return found;
 }
 
 bool WhatIf::advance(const history::Run& run, std::uint64_t events) {
@@ -198,20 +203,16 @@ bool WhatIf::advance(const history::Run& run, std::uint64_t events) {
         if (!current_) return true;
     }
     if (trial_ == nullptr) {
+        const sim::Time latest = reached_by_itself_ ? *reached_by_itself_ - kMinImprovement - 1 : position_.at + kTrialDuration;
         trial_ = std::make_unique<Trial>(run, position_.branch, current_->variation, *goal_, position_.at,
-                                         position_.at + kTrialDuration);
+latest);
     }
     if (!trial_->advance(events)) return false;
-    current_->reached = trial_->at();
-    current_->entry_lost = !trial_->at() && goal_->is_entry_lost(trial_->world());
     const auto* leads = std::get_if<Leads>(&claim_);
-    current_->term_ended = trial_->at() && leads != nullptr && is_leadership_over(trial_->world(), leads->node);
-    const auto leader = newest_leader(trial_->world());
-    if (trial_->at() && std::holds_alternative<HasLeadersLog>(claim_) && leader != leader_) current_->leader = *leader;
+    const bool is_deposed = leads != nullptr && is_leadership_over(trial_->world(), leads->node);
+    if (!is_deposed) current_->reached = trial_->at();
+    current_->leader = newest_leader(trial_->world()).value_or(raft::kNobody);
     current_->by_now = trial_->at() == position_.at && !goal_->is_permanent();
-    if (current_->kind == Kind::ByItself) {
-        outlook_ = outlook_after(*trial_, claim_, history::replay(run, position_).world());
-    }
     trial_.reset();
     add_result(std::move(*std::exchange(current_, std::nullopt)));
     return false;

@@ -7,51 +7,49 @@
 #include <span>
 #include <vector>
 
-#include "raft/why/answers/outlook.h"
+
+#include "raft/why/answers/answer.h"
+#include "raft/why/what_if/trial.h"
 
 namespace why {
 
+// A change of the run that makes the claim true.
 struct Finding {
+    // In the order in which findings are preferred.
     enum class Kind : std::uint8_t {
-        ByItself, // Without any further input.
-        Now,      // With these inputs at the time in question.
-        Without,  // Without this fault, which the user caused.
-        InTime,   // With these inputs at `inputs_at`, when they still help.
-        Later,    // With this fault moved to `inputs_at`, when it does no harm.
+        Now,     // With these inputs at the time in question.
+        InTime,  // With these inputs at `inputs_at`, when they still help.
+        Without, // Without this fault, which the user caused.
+        Later,   // With this fault moved to `inputs_at`, when it does no harm.
     };
-    Kind kind = Kind::ByItself;
+    Kind kind = Kind::Now;
     std::vector<sim::Input> inputs;
     sim::Time inputs_at = 0;          // For Without: the time of the fault.
     Variation variation;              // the inputs that were tried
     bool by_now = false;              // The claim is already true at the time in question; since when is unknown.
-    bool term_ended = false;          // For Leads: the node is leader only in a term that has ended by then.
-    NodeId leader = raft::kNobody;    // For HasLeadersLog: the leader whose log it has, if not the one in question.
-    bool entry_lost = false;          // For IsSafe: the goal is not reached, and no log has the entry any more.
+    NodeId leader = raft::kNobody;    // The newest leader when the claim becomes true.
     std::optional<sim::Time> reached; // When the claim becomes true; nullopt if not within kTrialDuration.
-    // For InTime: one step later was also tried and does not help. For Later: one step earlier does harm. With random
-    // timeouts, the inputs may help again beyond that.
-    bool is_boundary = false;
 };
 
-// How long after the time in question each alternative is played before giving up.
-inline constexpr sim::Time kTrialDuration = 5 * sim::kSecond;
+inline constexpr std::size_t kMaxFindings = 2;
+
+// A change counts only if the claim becomes true sooner than by itself, by more than this.
+inline constexpr sim::Time kMinImprovement = 50 * sim::kMillisecond;
+
 // The precision of InTime and Later.
 inline constexpr sim::Time kTrialStep = sim::kMillisecond;
 
 class WhatIf {
   public:
-    // The claim must be applicable and false at the position. Inputs planned after the position are omitted from all
+    // `answer` is the answer to the claim at the position. Inputs planned after the position are omitted from all
     // alternatives.
-    WhatIf(const history::Run& run, history::BranchTime position, const Claim& claim);
+    WhatIf(const history::Run& run, history::BranchTime position, const Claim& claim, const Answer& answer);
 
-    // Plays about `events` more events. Returns true if everything has been tried.
+    // Plays about `events` more events. Returns true if the search is complete.
     bool advance(const history::Run& run, std::uint64_t events);
 
-    // All results so far, in the order in which they were tried.
-    std::span<const Finding> findings() const { return findings_; }
-
-    // Returns what happens if the user does nothing more, once that is known. This case is tried first.
-    const std::optional<Outlook>& outlook() const { return outlook_; }
+    // Returns the best changes that worked, at most kMaxFindings.
+    std::vector<Finding> findings() const;
 
   private:
     // A binary search for a time at which the inputs help, while one step later or earlier they do not.
@@ -76,9 +74,8 @@ class WhatIf {
 
     history::BranchTime position_;
     Claim claim_;
-    std::optional<NodeId> leader_; // The newest leader at the position.
     std::optional<Goal> goal_;
-    std::optional<Outlook> outlook_;
+    std::optional<sim::Time> reached_by_itself_;
     std::vector<sim::TimedInput> original_inputs_;
     std::vector<Finding> to_try_;           // the next one is last
     std::optional<Finding> working_remedy_; // A remedy that helps, while it is being retried with fewer inputs.
@@ -87,7 +84,7 @@ class WhatIf {
     std::optional<Finding> current_;
     std::unique_ptr<Trial> trial_;
     bool searches_planned_ = false;
-    std::vector<Finding> findings_;
+    std::vector<Finding> results_; // those that failed too
 };
 
 } // namespace why

@@ -1,0 +1,159 @@
+#include "raft/why/answers/answer.h"
+
+#include <algorithm>
+
+#include "raft/history/replay.h"
+#include "raft/sim/capabilities.h"
+#include "raft/sim/logs.h"
+#include "raft/why/answers/reasons.h"
+#include "raft/why/safety/failures.h"
+#include "raft/why/safety/threats.h"
+#include "raft/why/safety/voters.h"
+
+namespace why {
+namespace {
+
+using Kind = Statement::Kind;
+
+// Enough for one election under a heavy load.
+constexpr std::uint64_t kElectionEvents = 5'000;
+
+Kind kind_of(const Threat& threat) {
+    if (threat.after_delivery || threat.overwritten || threat.configuration_index != 0) return Kind::CanLeadAfterUpdate;
+    return threat.after_crash || threat.voters_crash ? Kind::CanLeadAfterCrash : Kind::CanLead;
+}
+
+struct AddReasons {
+    const history::Run& run;
+    history::BranchTime position;
+    const Played& played;
+    std::vector<Statement>& statements;
+    const sim::World& world = played.now();
+    Reasons reasons{played, statements};
+
+    sim::EntryId entry_of(NodeId node, raft::Index index) const {
+        return {index, sim::log_of(world.servers[node]).term_at(index)};
+    }
+
+    void operator()(const Committed& claim) { reasons.not_committed(claim.node, claim.index); }
+    void operator()(const KnowsCommitted& claim) { reasons.commit_unknown(claim.node, entry_of(claim.node, claim.index)); }
+    void operator()(const IsUpToDate& claim) { reasons.commit_unknown(claim.node, world.committed); }
+    void operator()(const HasLeader&) { reasons.no_leader(); }
+    void operator()(const VotesFor& claim) { reasons.no_vote(claim.node, claim.candidate); }
+    void operator()(const HasLeadersLog& claim) { reasons.other_log(claim.node); }
+    void operator()(const IsAnswered& claim) { reasons.no_answer(claim.client); }
+    void operator()(const Arrives& claim) { reasons.not_arrived(claim.message); }
+    void operator()(const HasSteppedDown& claim) { reasons.still_leader(claim.node); }
+    void operator()(const HasVote& claim) { reasons.not_member(claim.node); }
+
+    // A node that starts no election gets one in a branch, where time also runs in manual mode.
+    void operator()(const Leads& claim) {
+        if (reasons.not_leader(claim.node) || !sim::has_effect(world, sim::FireTimer{claim.node})) return;
+        Played branch(run, position,
+                      {.max_events = kElectionEvents,
+                       .inputs = {sim::SetTimeMode{sim::TimeMode::Timed}, sim::FireTimer{claim.node}}});
+        branch.advance(kElectionEvents);
+        Reasons(branch, statements).lost_election(claim.node);
+    }
+
+    // The plainest threat is quoted.
+    void operator()(const IsSafe& claim) {
+        const std::vector<Threat> threats = threats_to(world, entry_of(claim.node, claim.index));
+        const auto leads = [&](const Threat& threat) {
+            const raft::Node& node = world.servers[threat.node].node;
+            return node.role == raft::Role::Leader && kind_of(threat) == Kind::CanLead &&
+                   node.current_term > entry_of(claim.node, claim.index).term;
+        };
+        const Threat& first = *std::ranges::min_element(
+            threats, {}, [&](const Threat& threat) { return leads(threat) ? Kind::LeadsWithout : kind_of(threat); });
+        statements.push_back({.kind = leads(first) ? Kind::LeadsWithout : kind_of(first),
+                              .node = first.node,
+                              .nodes = first.voters,
+                              .term = world.servers[first.node].node.current_term});
+        for (const Threat& threat : threats) {
+            if (threat.node != first.node) statements.push_back({.kind = Kind::OthersCanLead, .nodes = {threat.node}});
+        }
+    }
+
+    void operator()(const SurvivesFailure&) {
+        statements.push_back({.kind = failures_survived(world) < 0 ? Kind::NoMajority : Kind::NoSpareNode});
+        if (logs_limit_failures(world)) statements.push_back({.kind = Kind::LogsLimitVotes});
+        const raft::NodeSet members = members_in_any_log(world);
+        raft::NodeSet running;
+        for_each_node(members, [&](NodeId node) {
+            const sim::Server& server = world.servers[node];
+            if (is_running(server)) return running.insert(node);
+            statements.push_back({.kind = server.up ? Kind::Paused : Kind::Stopped, .nodes = {node}});
+        });
+        add_links(running);
+    }
+
+    // Names the node with the most faulty links first, so that few sentences name all of them.
+    void add_links(raft::NodeSet running) {
+        while (true) {
+            Statement worst{.kind = Kind::Disconnected};
+            for_each_node(running, [&](NodeId node) {
+                Statement disconnected{.kind = Kind::Disconnected, .node = node};
+                Statement slow{.kind = Kind::TooSlow, .node = node};
+                for_each_node(running, [&](NodeId other) {
+                    if (!are_linked(world, node, other)) return disconnected.nodes.insert(other);
+                    if (!can_reply_in_time(world, node, other)) slow.nodes.insert(other);
+                });
+                const Statement& found = disconnected.nodes.empty() ? slow : disconnected;
+                if (found.nodes.size() > worst.nodes.size()) worst = found;
+            });
+            if (worst.nodes.empty()) return;
+            statements.push_back(worst);
+            running.remove(worst.node);
+        }
+    }
+};
+
+// The questions about all futures are answered by their first reason. That waiting changes nothing is no news there.
+void add_outcome(const Played& played, const Claim& claim, std::vector<Statement>& statements) {
+    const auto proof = std::ranges::find(statements, Kind::NeverCommitted, &Statement::kind);
+    if (proof != statements.end()) {
+        std::rotate(statements.begin(), proof, proof + 1);
+        std::erase_if(statements, [](const Statement& statement) { return statement.kind == Kind::NotCommitted; });
+        return;
+    }
+    const bool is_about_all_futures = std::holds_alternative<IsSafe>(claim) || std::holds_alternative<SurvivesFailure>(claim);
+    const auto position = is_about_all_futures ? statements.end() : statements.begin();
+    if (played.reached()) {
+        statements.insert(position, {.kind = Kind::Reached, .peer = played.leader_when_reached(), .time = *played.reached()});
+    } else if (played.has_future() && !is_about_all_futures) {
+        statements.insert(position, {.kind = Kind::NotReached, .time = played.end().now - played.now().now});
+    } else if (sim::Capabilities(played.now()).can_simulate() && !is_about_all_futures) {
+        statements.insert(position, {.kind = Kind::TimeStopped});
+    }
+}
+
+} // namespace
+
+Inquiry::Inquiry(const history::Run& run, history::BranchTime position, const Claim& claim, std::uint64_t max_events)
+    : position_(position),
+      claim_(claim),
+      played_(run, position, {.goal = Goal::of(claim, history::replay(run, position).world()), .max_events = max_events}) {}
+
+std::optional<Answer> Inquiry::advance(const history::Run& run, std::uint64_t events) {
+    if (!played_.advance(events)) return std::nullopt;
+    Answer answer{.statements = {}, .reached = played_.reached()};
+    AddReasons add{run, position_, played_, answer.statements};
+    if (!answer.reached) add.reasons.disabled_rules();
+    std::visit(add, claim_);
+    add_outcome(played_, claim_, answer.statements);
+    return answer;
+}
+
+Answer answer_to(const history::Run& run, history::BranchTime position, const Claim& claim, std::uint64_t max_events) {
+    return *Inquiry(run, position, claim, max_events).advance(run, std::numeric_limits<std::uint64_t>::max());
+}
+
+std::vector<Statement> missing_votes(const history::Run& run, history::BranchTime position, NodeId candidate) {
+    const Played past(run, position, {});
+    std::vector<Statement> statements;
+    Reasons(past, statements).missing_votes(candidate);
+    return statements;
+}
+
+} // namespace why

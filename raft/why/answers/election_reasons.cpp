@@ -1,0 +1,260 @@
+// Why there is no leader, why a node is not or still is one, and why a vote is missing.
+#include <algorithm>
+#include <tuple>
+
+#include "raft/sim/capabilities.h"
+#include "raft/sim/logs.h"
+#include "raft/why/answers/reasons.h"
+#include "raft/why/answers/trace_facts.h"
+#include "raft/why/safety/present_leader.h"
+#include "raft/why/safety/voters.h"
+
+namespace why {
+
+// --- One election ---
+
+// Of several copies of the request, returns the one that got furthest.
+const Exchange* Reasons::vote_request(const Election& election, NodeId voter) const {
+    const std::string_view type = election.is_pre_vote ? "RequestPreVote" : "RequestVote";
+    const auto progress = [](const Exchange& exchange) {
+        return std::pair(exchange.reply.was_handled(), exchange.request.was_handled());
+    };
+    const std::vector<Exchange>& all = played_.exchanges();
+    const Exchange* best = nullptr;
+    auto exchange = std::ranges::lower_bound(all, election.started, {}, [](const Exchange& other) { return other.request.created; });
+    for (; exchange != all.end() && exchange->request.created <= election.ended; ++exchange) {
+        if (exchange->from != election.candidate || exchange->to != voter || exchange->type != type) continue;
+        if (exchange->term != election.term || (election.cause != 0 && exchange->cause != election.cause)) continue;
+        if (best == nullptr || progress(*exchange) > progress(*best)) best = &*exchange;
+    }
+    return best;
+}
+
+// Returns the nodes whose replies reach the candidate, and the candidate itself.
+raft::NodeSet Reasons::heard_in(const Election& election) const {
+    raft::NodeSet heard = election.counted.union_with({election.candidate});
+    for_each_node(all_members(election.configuration), [&](NodeId voter) {
+        const Exchange* exchange = vote_request(election, voter);
+        if (exchange != nullptr && exchange->reply.was_handled()) heard.insert(voter);
+    });
+    return heard;
+}
+
+// If the claim becomes true, the present or next election tells what the delay is. Otherwise the election that gets
+// furthest tells what lasts.
+const Election* Reasons::election_to_quote(std::optional<NodeId> candidate) const {
+    const auto rank = [&](const Election& election) {
+        const bool is_present = !is_future(election.started);
+        if (played_.reached() || !played_.has_future()) {
+            const int votes = is_present ? election.counted.size() : 0;
+            return std::tuple(is_present, is_present && election.won, is_present ? election.term : 0, votes);
+        }
+        const raft::NodeSet heard = heard_in(election);
+        const bool is_decided = election.ended != sim::kNever && !election.won;
+        return std::tuple(is_decided, election.configuration.quorum(heard).is_reached(),
+                          raft::Term{election.is_pre_vote ? 0U : 1U}, election.counted.size() * raft::kMaxNodes + heard.size());
+    };
+    const Election* best = nullptr;
+    decltype(rank(*best)) best_rank;
+    for (const Election& election : played_.elections()) {
+        if (!matters(election.started, election.ended) || election.candidate != candidate.value_or(election.candidate))
+            continue;
+        if (!candidate && !is_running(server(election.candidate))) continue;
+        const auto its_rank = rank(election);
+        if (best != nullptr && its_rank <= best_rank) continue;
+        best = &election;
+        best_rank = its_rank;
+    }
+    return best;
+}
+
+void Reasons::add_start(const Election& election) {
+    if (!is_future(election.started)) return;
+    add({.kind = election.is_pre_vote ? Kind::PreVoteStarts : Kind::ElectionStarts,
+         .node = election.candidate,
+         .term = election.term,
+         .time = election.started});
+}
+
+// Without a message to quote, terms, votes and last entries stand side by side.
+void Reasons::add_voter_facts(NodeId voter, NodeId candidate) {
+    const raft::Node& node = server(voter).node;
+    if (add_if_down(voter)) return;
+    if (!sim::Capabilities(world_).knows_state(voter)) return add({.kind = Kind::NotReported, .nodes = {voter}});
+    const sim::VoteRequest request = vote_request_of(world_, candidate).value_or(sim::VoteRequest{});
+    if (node.current_term > request.term) {
+        add({.kind = Kind::LaterTerm, .nodes = {voter}, .term = node.current_term});
+    } else if (node.current_term == request.term && node.voted_for != raft::kNobody && node.voted_for != candidate) {
+        add({.kind = Kind::VotedForOther, .nodes = {voter}, .peer = node.voted_for, .term = request.term});
+    } else if (has_newer_log(world_, voter, request)) {
+        add({.kind = Kind::NewerLog, .node = candidate, .nodes = {voter}});
+    } else {
+        add_if_disconnected(candidate, voter);
+    }
+}
+
+void Reasons::add_voter(const Election& election, NodeId voter) {
+    const std::size_t before = statements_.size();
+    if (const Exchange* exchange = vote_request(election, voter)) add_fate(*exchange);
+    if (statements_.size() == before && !is_future(election.started)) add_voter_facts(voter, election.candidate);
+}
+
+void Reasons::add_election(const Election& election) {
+    add_start(election);
+    if (election.won && is_future(election.started)) return;
+    const raft::Node& candidate = server(election.candidate).node;
+    const bool is_final = played_.has_future() && !election.won;
+    raft::NodeSet counted = election.is_pre_vote ? candidate.pre_votes.granted : votes_for(world_, candidate);
+    if (is_final) counted = election.counted;
+    add_tally({.kind = election.is_pre_vote ? Kind::PreVotes : Kind::Votes,
+               .node = election.candidate,
+               .nodes = counted,
+               .term = election.term,
+               .is_final = is_final},
+              election.configuration);
+    for_each_node(all_members(election.configuration).without(counted), [&](NodeId voter) {
+        if (voter == election.candidate) {
+            if (candidate.options.slow_disk) add({.kind = Kind::OwnDisk, .node = voter});
+            return;
+        }
+        const Exchange* exchange = vote_request(election, voter);
+        const bool is_useless = exchange != nullptr && (exchange->request.has_failed() || exchange->reply.is_lost());
+        if (!election.won) return add_voter(election, voter);
+        if (exchange != nullptr && !is_useless) add_progress(*exchange);
+    });
+}
+
+// --- Questions ---
+
+// Tells a cluster without a connected majority from one whose connected nodes are refused.
+void Reasons::add_who_is_heard() {
+    raft::NodeSet candidates;
+    raft::NodeSet heard_by_majority;
+    for (const Election& election : played_.elections()) {
+        if (!matters(election.started, election.ended)) continue;
+        candidates.insert(election.candidate);
+        if (election.configuration.quorum(heard_in(election)).is_reached()) heard_by_majority.insert(election.candidate);
+    }
+    if (candidates.size() < 2 || heard_by_majority.size() > 1) return;
+    if (heard_by_majority.empty()) return add({.kind = Kind::NobodyHeard});
+    for_each_node(heard_by_majority, [&](NodeId node) { add({.kind = Kind::OnlyOneHeard, .node = node}); });
+}
+
+void Reasons::no_leader() {
+    const Election* election = election_to_quote(std::nullopt);
+    if (election != nullptr && !is_future(election->started) && (played_.reached() || !played_.has_future()))
+        return add_election(*election);
+
+    const auto last = std::ranges::max_element(played_.leaderships(), {}, [&](const Leadership& leadership) {
+        return is_future(leadership.started) ? 0 : leadership.term;
+    });
+    const bool had_leader = last != played_.leaderships().end() && !is_future(last->started);
+    if (had_leader && (!server(last->leader).up || (server(last->leader).paused && is_future(last->ended)))) {
+        const Kind kind = server(last->leader).up ? Kind::LeaderPaused : Kind::LeaderStopped;
+        add({.kind = kind, .node = last->leader, .term = last->term});
+    }
+    if (election != nullptr) {
+        if (played_.leaderships().empty() || !is_future(played_.leaderships().back().started)) add_who_is_heard();
+        return add_election(*election);
+    }
+    add({.kind = Kind::NoCandidate});
+    for (const sim::Server& other : world_.servers) {
+        if (!add_if_down(other.node.id) && !can_start_election(world_, other.node.id))
+            add({.kind = Kind::NoTimer, .nodes = {other.node.id}});
+    }
+}
+
+// Says why the node starts no election.
+void Reasons::add_timer(NodeId node) {
+    if (!can_start_election(world_, node)) return add({.kind = Kind::NoTimer, .nodes = {node}});
+    NodeId sender = 0;
+    for (NodeId other = 0; other < world_.node_count(); ++other) {
+        if (played_.timer_resets(node, other) > played_.timer_resets(node, sender)) sender = other;
+    }
+    const bool is_reset = played_.timer_resets(node, sender) > 1;
+    add(is_reset ? Statement{.kind = Kind::TimerReset, .node = node, .peer = sender}
+                 : Statement{.kind = Kind::NotCandidate, .node = node});
+}
+
+bool Reasons::not_leader(NodeId node) {
+    if (add_if_down(node)) return true;
+    const auto leader = present_leader(world_);
+    if (leader && !replicates_to(server(*leader).node, node) && can_start_election(world_, node))
+        add({.kind = Kind::NotMember, .node = *leader, .nodes = {node}});
+    const Leadership* transferor = leadership_to_quote([&](const Leadership& leadership) {
+        return !is_future(leadership.started) && server(leadership.leader).node.transfer.transferee == node;
+    });
+    if (transferor != nullptr) {
+        add({.kind = Kind::Transferring, .node = transferor->leader, .peer = node});
+        const auto& all = played_.exchanges();
+        const auto order = std::find_if(all.rbegin(), all.rend(), [&](const Exchange& exchange) {
+            return exchange.type == "TimeoutNow" && exchange.to == node && exchange.term == transferor->term;
+        });
+        const raft::Index last = transferor->log.last_index();
+        const auto has_all = [last](const Exchange& exchange) { return exchange.last_index >= last; };
+        order != all.rend() ? add_fate(*order) : add_messages(*transferor, node, false, has_all);
+    }
+    const Election* election = election_to_quote(node);
+    election != nullptr ? add_election(*election) : add_timer(node);
+    return election != nullptr || transferor != nullptr;
+}
+
+void Reasons::lost_election(NodeId candidate) {
+    for (const Election& election : played_.elections()) {
+        if (election.candidate != candidate || election.started < world_.now) continue;
+        if (election.won && election.is_pre_vote) continue;
+        if (election.won) return;
+        add({.kind = Kind::IfTimerFired, .node = candidate});
+        return add_election(election);
+    }
+}
+
+void Reasons::missing_votes(NodeId candidate) {
+    const Election* election = election_to_quote(candidate);
+    if (election == nullptr) return;
+    const raft::NodeSet counted = election->counted.union_with(votes_for(world_, server(candidate).node));
+    for_each_node(all_members(election->configuration).without(counted).without({candidate}),
+                  [&](NodeId voter) { add_voter(*election, voter); });
+}
+
+void Reasons::no_vote(NodeId voter, NodeId candidate) {
+    const raft::Node& node = server(candidate).node;
+    if (!server(candidate).up) return static_cast<void>(add_if_down(candidate));
+    const auto present = std::ranges::find_if(played_.elections(), [&](const Election& election) {
+        return election.candidate == candidate && !election.is_pre_vote && election.term == node.current_term;
+    });
+    const Election* election = present != played_.elections().end() ? &*present : nullptr;
+    if (election == nullptr && vote_request_of(world_, candidate)) return add_voter_facts(voter, candidate);
+    if (election == nullptr) election = election_to_quote(candidate);
+    if (election == nullptr) {
+        if (!add_if_down(candidate)) add_timer(candidate);
+        return;
+    }
+    add_start(*election);
+    if (election->configuration.contains(voter)) return add_voter(*election, voter);
+    if (!node.configuration.contains(voter)) add({.kind = Kind::NotMember, .node = candidate, .nodes = {voter}});
+}
+
+void Reasons::still_leader(NodeId node) {
+    if (add_if_down(node)) return;
+    const Leadership& leadership = *leadership_to_quote(
+        [&](const Leadership& other) { return other.leader == node && !is_future(other.started); });
+    const auto add_quorum_check = [&](const raft::Judgement& check) {
+        add_tally({.kind = Kind::Followers, .node = node, .nodes = check.counted, .is_final = true}, leadership.configuration);
+    };
+    if (const auto& end = leadership.stepped_down) {
+        if (end->reason.rule == raft::Rule::CheckQuorum) return add_quorum_check(end->reason);
+        if (end->kind != raft::NodeEventKind::AdoptsTerm) return;
+        return add({.kind = Kind::LearnsTerm, .node = node, .peer = end->peer, .term = end->term, .time = leadership.ended});
+    }
+    raft::NodeSet ahead;
+    for (const sim::Server& other : world_.servers) {
+        if (other.node.current_term <= leadership.term) continue;
+        ahead.insert(other.node.id);
+        add({.kind = Kind::LaterTerm, .nodes = {other.node.id}, .term = other.node.current_term});
+    }
+    for_each_node(ahead, [&](NodeId other) { add_messages(leadership, other, false, [](const Exchange&) { return true; }); });
+    if (!world_.config.options.extensions.contains(raft::Rule::CheckQuorum)) add({.kind = Kind::NoQuorumCheck});
+}
+
+} // namespace why

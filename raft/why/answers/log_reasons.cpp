@@ -1,0 +1,313 @@
+// Why an entry is not committed, a follower is behind, a server has not joined, or a client has no answer.
+#include <algorithm>
+#include <tuple>
+
+#include "raft/core/client.h"
+#include "raft/core/foreign_command.h"
+#include "raft/sim/capabilities.h"
+#include "raft/sim/logs.h"
+#include "raft/why/answers/reasons.h"
+#include "raft/why/safety/present_leader.h"
+#include "raft/why/safety/voters.h"
+
+namespace why {
+namespace {
+
+// Returns the nodes whose value is at least `min`.
+template <class Value>
+raft::NodeSet nodes_at(const std::array<Value, raft::kMaxNodes>& values, Value min) {
+    raft::NodeSet nodes;
+    for (NodeId node = 0; node < raft::kMaxNodes; ++node) {
+        if (values[node] >= min) nodes.insert(node);
+    }
+    return nodes;
+}
+
+// Returns the first entry of the leader's own term, or 0.
+raft::Index first_of_own_term(const Leadership& leadership) {
+    raft::Index first = 0;
+    for (raft::Index index = leadership.log.last_index(); index > 0 && leadership.log.term_at(index) == leadership.term; --index)
+        first = index;
+    return first;
+}
+
+// Returns the first index at which the logs differ. An entry that a trace does not report may equal any other.
+raft::Index first_known_difference(const raft::Log& a, const raft::Log& b) {
+    raft::Index index = raft::first_difference(a, b);
+    while (index <= std::min(a.last_index(), b.last_index()) && raft::may_be_same(a.at(index), b.at(index)))
+        ++index;
+    return index;
+}
+
+} // namespace
+
+// --- Leaders ---
+
+// Returns the leadership of the highest term that qualifies, or nullptr.
+const Leadership* Reasons::leadership_to_quote(const std::function<bool(const Leadership&)>& qualifies) const {
+    const Leadership* best = nullptr;
+    for (const Leadership& leadership : played_.leaderships()) {
+        if (!matters(leadership.started, leadership.ended) || !qualifies(leadership)) continue;
+        if (best == nullptr || leadership.term > best->term) best = &leadership;
+    }
+    return best;
+}
+
+void Reasons::add_if_elected_later(const Leadership& leadership) {
+    if (!is_future(leadership.started)) return;
+    if (!sim::current_leader(world_)) add({.kind = Kind::NoLeader});
+    add({.kind = Kind::Elected, .node = leadership.leader, .term = leadership.term, .time = leadership.started});
+}
+
+// Returns the leader whose messages matter. If there is none, says why.
+const Leadership* Reasons::add_leader() {
+    const Leadership* leadership = leadership_to_quote([&](const Leadership& other) { return is_running(server(other.leader)); });
+    if (leadership != nullptr) {
+        add_if_elected_later(*leadership);
+    } else {
+        add({.kind = Kind::NoLeader});
+        no_leader();
+    }
+    return leadership;
+}
+
+// Quotes a leader's count of replies, and the messages of the members that it lacks.
+void Reasons::add_replies(const Leadership& leadership, Statement tally, raft::NodeSet counted_now, raft::NodeSet counted,
+                          const IsRelevant& is_relevant) {
+    const NodeId leader = leadership.leader;
+    const bool succeeds = leadership.configuration.quorum(counted).is_reached();
+    if (succeeds && is_future(leadership.started)) return;
+    tally.is_final = played_.has_future() && !succeeds;
+    tally.node = leader;
+    tally.term = leadership.term;
+    tally.nodes = tally.is_final ? counted : counted_now;
+    const raft::Configuration& configuration = tally.is_final ? leadership.configuration : server(leader).node.configuration;
+    if (configuration.quorum(tally.nodes).is_reached()) return;
+    add_tally(tally, configuration);
+    if (add_if_down(leader)) return;
+    for_each_node(all_members(configuration).without(tally.nodes), [&](NodeId member) {
+        if (succeeds && !counted.contains(member)) return;
+        if (member != leader) return add_messages(leadership, member, succeeds, is_relevant);
+        if (server(leader).node.options.slow_disk) add({.kind = Kind::OwnDisk, .node = leader});
+    });
+    if (tally.is_final && leadership.ended != sim::kNever)
+        add({.kind = Kind::StepsDown, .node = leader, .time = leadership.ended});
+}
+
+// --- Commitment ---
+
+void Reasons::add_copies(const Leadership& leadership, raft::Index index) {
+    const raft::Node& leader = server(leadership.leader).node;
+    const raft::NodeSet counted_now = nodes_at(leader.match_index, index);
+    const raft::NodeSet counted = nodes_at(leadership.match_index, index);
+    const std::size_t before = statements_.size();
+    add_replies(leadership, {.kind = Kind::Copies, .index = index}, counted_now, counted,
+                [index](const Exchange& exchange) { return exchange.last_index >= index; });
+    if (played_.has_future() || statements_.size() == before) return;
+    // Without a future there may be no message to quote.
+    raft::NodeSet unexplained = all_members(leadership.configuration).without(counted).without({leader.id});
+    for (std::size_t i = before + 1; i < statements_.size(); ++i)
+        unexplained = unexplained.without(statements_[i].nodes);
+    if (!unexplained.empty() && is_running(server(leader.id)))
+        add({.kind = Kind::EntryNotSent, .node = leader.id, .nodes = unexplained, .index = index});
+}
+
+void Reasons::add_count(const Leadership& leadership, const sim::EntryId& entry) {
+    raft::Index index = entry.index;
+    const bool counts_own_term = !world_.config.options.disabled_rules.contains(raft::Rule::CommitOnlyCurrentTerm);
+    if (entry.term < leadership.term && counts_own_term) {
+        const raft::Index own = first_of_own_term(leadership);
+        add({.kind = own == 0 ? Kind::OldTermAlone : Kind::OldTermWith, .node = leadership.leader, .term = entry.term, .index = own});
+        index = std::max(index, own);
+    }
+    if (sim::Capabilities(world_).knows_all_events()) add_copies(leadership, index);
+}
+
+void Reasons::add_commit(const sim::EntryId& entry) {
+    const auto has_entry = [&](const Leadership& leadership) { return sim::contains_entry(leadership.log, entry); };
+    const Leadership* leadership =
+        leadership_to_quote([&](const Leadership& other) { return has_entry(other) && other.commit_index >= entry.index; });
+    if (leadership == nullptr) leadership = leadership_to_quote(has_entry);
+    if (leadership == nullptr || !sim::Capabilities(world_).knows_all_events()) {
+        Statement stores{.kind = Kind::Stores, .term = entry.term, .index = entry.index};
+        for (const sim::Server& other : world_.servers) {
+            if (sim::contains_entry(sim::log_of(other), entry)) stores.nodes.insert(other.node.id);
+        }
+        if (!stores.nodes.empty()) add_tally(stores, sim::configuration_of(world_));
+        for (NodeId node = 0; node < world_.node_count(); ++node) {
+            if (!sim::Capabilities(world_).knows_log(node)) add({.kind = Kind::NotReported, .nodes = {node}});
+        }
+    }
+    if (leadership != nullptr) {
+        add_if_elected_later(*leadership);
+        add_count(*leadership, entry);
+    } else if (const Leadership* other = add_leader(); other != nullptr && sim::Capabilities(world_).knows_log(other->leader)) {
+        add({.kind = Kind::LeaderLacks, .node = other->leader, .term = other->term, .index = entry.index});
+    }
+}
+
+// Says what is committed instead of the node's entry, now or later. Returns whether that decides the question.
+bool Reasons::add_displacement(NodeId node, raft::Index index) {
+    const sim::World& end = played_.end();
+    const raft::Log* committed = sim::Commitments(end).log();
+    if (committed == nullptr || played_.reached()) return false;
+    const raft::Log& log = sim::log_of(server(node));
+    const raft::Index last = std::min(end.committed.index, committed->last_index());
+    const raft::Index differs = first_known_difference(log, *committed);
+    if (differs > std::min(index, last)) return false;
+
+    const bool is_proved = differs <= world_.committed.index && world_.config.options.disabled_rules.empty() &&
+                           sim::Capabilities(world_).trusts_nodes();
+    add({.kind = is_proved ? Kind::NeverCommitted : Kind::OtherCommitted,
+         .node = node,
+         .term = committed->term_at(differs),
+         .index = differs,
+         .time = played_.commit_time(differs)});
+    const raft::Entry& entry = log.at(index);
+    for (raft::Index other = differs; other <= last && entry.client != 0; ++other) {
+        if (committed->at(other).client != entry.client || committed->at(other).request != entry.request) continue;
+        add({.kind = Kind::RequestCommitted, .client = entry.client, .index = other});
+        break;
+    }
+    return true;
+}
+
+void Reasons::not_committed(NodeId node, raft::Index index) {
+    const sim::EntryId entry{index, sim::log_of(server(node)).term_at(index)};
+    const bool has_leader =
+        leadership_to_quote([&](const Leadership& leadership) { return sim::contains_entry(leadership.log, entry); }) != nullptr;
+    if (!add_displacement(node, index) || has_leader) add_commit(entry);
+}
+
+// --- Followers ---
+
+// A message shows only the first obstacle, so the facts about a follower that is down come with it.
+void Reasons::add_follower(const Leadership& leadership, NodeId follower, const IsRelevant& is_relevant) {
+    if (follower == leadership.leader) return;
+    const raft::Node& leader = server(leadership.leader).node;
+    const bool is_left_out = !played_.reached() && !replicates_to(leader, follower) && !leadership.configuration.contains(follower);
+    if (is_left_out) return add({.kind = Kind::NotMember, .node = leader.id, .nodes = {follower}});
+    if (!is_running(server(follower))) return static_cast<void>(add_if_disconnected(leader.id, follower));
+    if (!played_.reached() || !is_future(leadership.started))
+        add_messages(leadership, follower, played_.reached().has_value(), is_relevant);
+}
+
+void Reasons::commit_unknown(NodeId node, const sim::EntryId& entry) {
+    add_if_down(node);
+    const bool is_own_entry = sim::contains_entry(sim::log_of(server(node)), entry);
+    if (is_own_entry && sim::Commitments(world_).status_of(node, entry.index) == sim::Commitment::NotCommitted) {
+        add({.kind = Kind::NotCommitted});
+        if (played_.reached() || played_.end().committed.index < entry.index) return not_committed(node, entry.index);
+        if (add_displacement(node, entry.index)) return;
+    }
+    if (!sim::Capabilities(world_).knows_all_events()) {
+        for (const sim::Server& other : world_.servers) {
+            if (other.up && other.node.commit_index >= entry.index && sim::contains_entry(other.node.log, entry))
+                add({.kind = Kind::KnownCommitted, .nodes = {other.node.id}, .index = entry.index});
+        }
+    }
+    const Leadership* leadership = add_leader();
+    if (leadership == nullptr) return;
+    const bool knows_now = !is_future(leadership->started) && server(leadership->leader).node.commit_index >= entry.index;
+    if (knows_now || (!played_.reached() && leadership->commit_index >= entry.index)) {
+        return add_follower(*leadership, node, [&](const Exchange& exchange) {
+            return std::min(exchange.commit_index, exchange.last_index) >= entry.index || exchange.type == "InstallSnapshot";
+        });
+    }
+    if (server(leadership->leader).node.commit_index < entry.index)
+        add({.kind = Kind::LeaderUnaware, .node = leadership->leader, .index = entry.index});
+    if (sim::contains_entry(leadership->log, entry)) add_count(*leadership, entry);
+}
+
+void Reasons::other_log(NodeId node) {
+    const raft::Node& leader = server(*present_leader(world_)).node;
+    const raft::Log& log = sim::log_of(server(node));
+    const raft::Index differs = first_known_difference(log, leader.log);
+    const bool lacks = differs > log.last_index();
+    const bool has_extra = differs > leader.log.last_index();
+    if (!lacks || !has_extra) {
+        const Kind kind = lacks ? Kind::LacksEntries : has_extra ? Kind::ExtraEntries : Kind::ConflictingEntries;
+        add({.kind = kind, .node = node, .peer = leader.id, .index = differs});
+    }
+    add_if_down(node);
+    if (const Leadership* leadership = add_leader())
+        add_follower(*leadership, node, [&](const Exchange& exchange) { return exchange.last_index >= differs; });
+}
+
+void Reasons::not_member(NodeId node) {
+    const NodeId leader = *present_leader(world_);
+    if (add_if_down(leader)) return;
+    const Leadership& leadership =
+        *leadership_to_quote([&](const Leadership& other) { return other.leader == leader && !is_future(other.started); });
+    const auto& reason = played_.reached() && leadership.postponed_now ? leadership.postponed_now : leadership.postponed;
+    if (!reason) return static_cast<void>(add_if_down(node));
+    add({.kind = Kind::ChangeWaits, .node = leader, .judgement = *reason});
+    const auto awaited = value_of(*reason, raft::Fact::Server);
+    if (awaited) {
+        const auto server = static_cast<NodeId>(*awaited);
+        add_messages(leadership, server, played_.reached().has_value(), [](const Exchange&) { return true; });
+        if (!played_.reached() && leadership.ended != sim::kNever)
+            add({.kind = Kind::StepsDown, .node = leader, .time = leadership.ended});
+    } else if (const raft::Index index = std::max(value_of(*reason, raft::Fact::EntryIndex).value_or(0), first_of_own_term(leadership));
+               index != 0) {
+        add_copies(leadership, index);
+    }
+}
+
+// --- Clients ---
+
+void Reasons::add_read(const Exchange& attempt) {
+    const Leadership* leadership = leadership_to_quote(
+        [&](const Leadership& other) { return other.leader == attempt.to && other.term == attempt.entry.term; });
+    if (leadership == nullptr) return static_cast<void>(add_if_down(attempt.to));
+    const raft::Node& leader = server(attempt.to).node;
+    const bool is_present = !is_future(leadership->started);
+    const raft::Index own = first_of_own_term(*leadership);
+    if (own != 0 && (played_.reached() && is_present ? leader.commit_index : leadership->commit_index) < own) {
+        add({.kind = Kind::ReadNeedsOwnTerm, .node = attempt.to, .term = leadership->term});
+        return add_copies(*leadership, own);
+    }
+    if (world_.config.options.extensions.contains(raft::Rule::ReadByLease)) add({.kind = Kind::NoLease, .node = attempt.to});
+    add_replies(*leadership, {.kind = Kind::Confirmations, .client = attempt.client},
+                raft::nodes_that_confirmed(leader, attempt.round),
+                nodes_at(leadership->confirmed_round, attempt.round).union_with({attempt.to}),
+                [&](const Exchange& exchange) { return exchange.round >= attempt.round; });
+}
+
+void Reasons::no_answer(raft::ClientId id) {
+    const sim::Client& client = *sim::find_client(world_, id);
+    if (client.state != sim::Client::State::Waiting) add({.kind = Kind::GaveUp, .client = id, .time = client.ended});
+
+    // If an answer comes, the present attempt tells what the delay is. Otherwise the one that gets furthest tells what
+    // lasts.
+    const auto rank = [&](const Exchange& attempt) {
+        const bool is_taken = attempt.request.was_handled() && !attempt.request.refusal;
+        const int progress = attempt.outcome == raft::Outcome::Done ? 2 : is_taken ? 1 : 0;
+        const sim::Time since = attempt.request.created - world_.now;
+        return std::tuple(played_.reached() ? 0 : progress, since <= 0, since <= 0 ? since : -since);
+    };
+    const Exchange* attempt = nullptr;
+    for (const Exchange& exchange : played_.exchanges()) {
+        if (exchange.client != id || exchange.number != client.request) continue;
+        if (attempt == nullptr || rank(exchange) >= rank(*attempt)) attempt = &exchange;
+    }
+    if (attempt == nullptr) return;
+
+    const bool is_decided = !is_future(attempt->reply.created) || attempt->outcome == raft::Outcome::Done;
+    if (attempt->request.has_failed() || attempt->reply.has_failed()) {
+        add_failure(*attempt);
+        if (!sim::current_leader(world_) && attempt->request.has_failed()) add_leader();
+    } else if (attempt->outcome == raft::Outcome::Lost && is_decided) {
+        add({.kind = Kind::EntryRemoved, .node = attempt->to, .client = id});
+    } else if (!is_future(attempt->reply.created) || attempt->entry.term == 0 ||
+               (played_.reached() && is_future(attempt->request.ended))) {
+        add_progress(*attempt);
+    } else if (attempt->entry.index == 0) {
+        add_read(*attempt);
+    } else {
+        add({.kind = Kind::Appends, .node = attempt->to, .client = id, .index = attempt->entry.index, .time = attempt->request.ended});
+        if (!add_if_down(attempt->to)) add_commit(attempt->entry);
+    }
+}
+
+} // namespace why

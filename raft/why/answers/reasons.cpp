@@ -1,0 +1,154 @@
+// The parts that all answers share: facts about nodes and links, tallies, and the fates of messages.
+#include "raft/why/answers/reasons.h"
+
+#include <algorithm>
+
+#include "raft/why/safety/voters.h"
+
+namespace why {
+namespace {
+
+using Kind = Statement::Kind;
+
+Statement statement_about(const Exchange& exchange, Kind kind) {
+    return {.kind = kind,
+            .node = exchange.from,
+            .nodes = {exchange.to},
+            .client = exchange.client,
+            .message = exchange.type};
+}
+
+Kind request_loss(sim::LostBy by) {
+    if (by == sim::LostBy::Stopped) return Kind::ReceiverStopped;
+    return by == sim::LostBy::Cut ? Kind::RequestCut : by == sim::LostBy::User ? Kind::RequestDropped : Kind::RequestLost;
+}
+
+Kind reply_loss(sim::LostBy by) {
+    return by == sim::LostBy::Cut ? Kind::ReplyCut : by == sim::LostBy::User ? Kind::ReplyDropped : Kind::ReplyLost;
+}
+
+} // namespace
+
+// --- Facts ---
+
+bool Reasons::add_if_down(NodeId node) {
+    if (node == raft::kClientSide || is_running(server(node))) return false;
+    add({.kind = server(node).up ? Kind::Paused : Kind::Stopped, .nodes = {node}});
+    return true;
+}
+
+bool Reasons::add_if_disconnected(NodeId node, NodeId other) {
+    if (are_linked(world_, node, other)) return false;
+    add({.kind = Kind::Disconnected, .node = node, .nodes = {other}});
+    return true;
+}
+
+void Reasons::disabled_rules() {
+    for (const raft::RuleInfo& rule : raft::kSwitchableRules) {
+        if (played_.ignored_rules().contains(rule.rule))
+            add({.kind = Kind::RuleDisabled, .judgement = {.rule = rule.rule}});
+    }
+}
+
+// A majority that is complete is no reason, so its tally is left out.
+void Reasons::add_tally(Statement tally, const raft::Configuration& configuration) {
+    const raft::Quorum quorum = configuration.quorum(tally.nodes);
+    if (quorum.is_reached() && tally.kind != Kind::Stores) return;
+    tally.group = quorum.group;
+    tally.members = quorum.group == raft::Quorum::Group::OldMembers ? configuration.old_members : configuration.members;
+    tally.nodes = tally.nodes.intersection_with(tally.members);
+    add(tally);
+}
+
+// --- Fates ---
+
+// A refusal and the loss of its reply are both quoted, because the sender then does not learn of the refusal.
+void Reasons::add_failure(const Exchange& exchange) {
+    const Leg& request = exchange.request;
+    const Leg& reply = exchange.reply;
+    if (request.is_unread() || request.lost_by == sim::LostBy::Stopped) {
+        if (add_if_down(exchange.to) || request.sent == sim::kNever || !request.is_lost()) return;
+    }
+    if (request.is_lost()) return add(statement_about(exchange, request_loss(request.lost_by)));
+    if (request.refusal) {
+        Statement refused = statement_about(exchange, Kind::Refused);
+        refused.judgement = *request.refusal;
+        add(refused);
+    }
+    if (reply.is_unread() || (reply.lost_by == sim::LostBy::Stopped && reply.sent != sim::kNever)) {
+        add_if_down(exchange.from);
+    } else if (reply.lost_by == sim::LostBy::Stopped) {
+        add(statement_about(exchange, Kind::ReplyUndone));
+    } else if (reply.is_lost()) {
+        add(statement_about(exchange, reply_loss(reply.lost_by)));
+    } else if (reply.refusal && !request.refusal) {
+        add(statement_about(exchange, Kind::ReplyIgnored));
+    }
+}
+
+// Says where the exchange is at the time of the question.
+void Reasons::add_progress(const Exchange& exchange) {
+    const Leg& request = exchange.request;
+    const Leg& reply = exchange.reply;
+    if (is_future(request.created)) {
+        Statement later = statement_about(exchange, Kind::RequestLater);
+        later.time = request.sent;
+        if (request.sent != sim::kNever) add(later);
+    } else if (is_future(request.ended)) {
+        add(statement_about(exchange, is_future(request.sent) ? Kind::RequestHeld : Kind::RequestInFlight));
+    } else if (!is_future(reply.created) && is_future(reply.ended)) {
+        add(statement_about(exchange, is_future(reply.sent) ? Kind::ReplyHeld : Kind::ReplyInFlight));
+    }
+}
+
+void Reasons::add_fate(const Exchange& exchange) {
+    exchange.has_failed() ? add_failure(exchange) : add_progress(exchange);
+}
+
+// A leader repeats its messages. If they succeed, the next one tells what the delay is. Otherwise the last one that
+// fails tells what lasts.
+void Reasons::add_messages(const Leadership& leadership, NodeId follower, bool succeeds, const IsRelevant& is_relevant) {
+    const Exchange* next = nullptr;
+    const Exchange* last_failure = nullptr;
+    bool sends_more = false;
+    for (const Exchange& exchange : played_.exchanges()) {
+        const bool is_theirs = exchange.from == leadership.leader && exchange.to == follower;
+        if (!is_theirs || !exchange.replicates || exchange.term != leadership.term) continue;
+        const bool is_open = is_future(exchange.ended());
+        sends_more = sends_more || is_future(exchange.request.created);
+        if (next == nullptr && is_open && (exchange.request.has_failed() || is_relevant(exchange))) next = &exchange;
+        if (exchange.has_failed() && (is_open || is_relevant(exchange))) last_failure = &exchange;
+    }
+    if (next != nullptr && (succeeds || !played_.has_future() || last_failure == nullptr)) {
+        // The reply is not needed before the request has arrived.
+        const bool is_ahead = succeeds && !next->request.has_failed() && is_future(next->request.ended);
+        return is_ahead ? add_progress(*next) : add_fate(*next);
+    }
+    if (last_failure != nullptr && !succeeds) return add_failure(*last_failure);
+    if (add_if_down(follower) || add_if_disconnected(leadership.leader, follower)) return;
+    if (played_.has_future() && !sends_more && leadership.ended == sim::kNever && is_running(server(leadership.leader)))
+        add({.kind = Kind::NothingSent, .node = leadership.leader, .nodes = {follower}});
+}
+
+void Reasons::not_arrived(sim::MessageId message) {
+    const sim::InFlight& in_flight = *world_.network.find(message);
+    const raft::Message& content = in_flight.message;
+    if (content.to != raft::kClientSide && !server(content.to).up) add_if_down(content.to);
+    // The network decides about a loss when it takes the message.
+    const bool is_lost = in_flight.lost;
+    const Kind loss = in_flight.cut ? Kind::RequestCut : Kind::RequestLost;
+    if (content.to == raft::kClientSide) {
+        return add({.kind = is_lost ? Kind::ReplyLost : Kind::ReplyInFlight,
+                    .node = content.to,
+                    .nodes = {content.from},
+                    .client = client_of(content),
+                    .message = "ClientRequest"});
+    }
+    add({.kind = is_lost ? loss : Kind::RequestInFlight,
+         .node = content.from,
+         .nodes = {content.to},
+         .client = client_of(content),
+         .message = name_of(content.body)});
+}
+
+} // namespace why

@@ -1,0 +1,84 @@
+#include "raft/why/answers/trace_facts.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "raft/sim/capabilities.h"
+#include "raft/sim/logs.h"
+
+namespace why {
+namespace {
+
+// The terms of entries that a trace does not report are 0.
+std::optional<sim::EntryId> last_entry_of(const sim::World& world, NodeId node) {
+    const raft::Log& log = world.servers[node].node.log;
+    const bool is_known = sim::Capabilities(world).knows_log(node) && (log.last_index() == 0 || log.last_term() != 0);
+    return is_known ? std::optional(sim::EntryId{log.last_index(), log.last_term()}) : std::nullopt;
+}
+
+struct IsReported {
+    const sim::World& world;
+    sim::Capabilities known{world};
+
+    // If the index is committed, some node must also report with which entry.
+    bool knows_entry(NodeId node, raft::Index index) const {
+        const auto reports_commit = [&](const sim::Server& server) {
+            const raft::Node& other = server.node;
+            return index <= std::min(other.commit_index, other.log.last_index()) && other.log.term_at(index) != 0;
+        };
+        const bool is_undecided = index <= world.committed.index && std::ranges::none_of(world.servers, reports_commit) &&
+                                  sim::Commitments(world).status_of(node, index) == sim::Commitment::NotCommitted;
+        return known.knows_log(node) && known.knows(sim::Detail::Commit) &&
+               sim::log_of(world.servers[node]).term_at(index) != 0 && !is_undecided;
+    }
+
+    bool operator()(const Committed& claim) const { return knows_entry(claim.node, claim.index); }
+    bool operator()(const KnowsCommitted& claim) const { return knows_entry(claim.node, claim.index); }
+    bool operator()(const Leads& claim) const { return known.knows_state(claim.node); }
+    bool operator()(const HasLeader&) const {
+        return std::ranges::all_of(world.servers, [this](const sim::Server& server) { return known.knows_state(server.node.id); });
+    }
+    bool operator()(const VotesFor& claim) const {
+        return known.knows_state(claim.node) && known.knows(sim::Detail::VotedFor) &&
+               vote_request_of(world, claim.candidate).has_value();
+    }
+    bool operator()(const HasLeadersLog& claim) const {
+        const auto leader = sim::leader_even_if_paused(world);
+        const auto knows_log = [this](NodeId node) { return known.knows_state(node) && known.knows_log(node); };
+        return leader && knows_log(claim.node) && knows_log(*leader);
+    }
+    bool operator()(const auto&) const { return false; }
+};
+
+} // namespace
+
+bool is_reported(const Claim& claim, const sim::World& world) {
+    return sim::Capabilities(world).knows_all_events() || std::visit(IsReported{world}, claim);
+}
+
+std::optional<sim::VoteRequest> vote_request_of(const sim::World& world, NodeId candidate) {
+    if (!sim::Capabilities(world).knows_state(candidate)) return sim::last_vote_request(world, candidate);
+    const raft::Node& node = world.servers[candidate].node;
+    if (node.role == raft::Role::Follower) return std::nullopt;
+    const sim::VoteRequest own{node.current_term, last_entry_of(world, candidate)};
+    if (own.last_entry) return own;
+    const auto sent = sim::last_vote_request(world, candidate);
+    return sent && sent->term == own.term ? *sent : own;
+}
+
+bool has_newer_log(const sim::World& world, NodeId voter, const sim::VoteRequest& request) {
+    const auto own = last_entry_of(world, voter);
+    if (!own || !request.last_entry) return false;
+    return std::pair(own->term, own->index) > std::pair(request.last_entry->term, request.last_entry->index);
+}
+
+raft::NodeSet votes_for(const sim::World& world, const raft::Node& candidate) {
+    raft::NodeSet votes = candidate.votes_granted;
+    if (sim::Capabilities(world).knows_all_events()) return votes;
+    for (const sim::Server& voter : world.servers) {
+        if (voter.node.current_term == candidate.current_term && voter.node.voted_for == candidate.id) votes.insert(voter.node.id);
+    }
+    return votes;
+}
+
+} // namespace why

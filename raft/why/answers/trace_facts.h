@@ -1,0 +1,24 @@
+// What an imported trace reports about a question. In a simulated run everything is known.
+#pragma once
+
+#include <optional>
+
+#include "raft/sim/vote_request.h"
+#include "raft/why/answers/claim.h"
+
+namespace why {
+
+// Returns whether the trace reports enough to decide the claim.
+bool is_reported(const Claim& claim, const sim::World& world);
+
+// Returns the term and last entry with which a candidate or leader asked for votes, from its own state or else from its
+// RequestVote. Returns nullopt for a follower.
+std::optional<sim::VoteRequest> vote_request_of(const sim::World& world, NodeId candidate);
+
+// Returns whether the voter's log is known to be more up to date than the candidate's (§5.4.1).
+bool has_newer_log(const sim::World& world, NodeId voter, const sim::VoteRequest& request);
+
+// Returns the votes that a candidate has counted. A trace may omit its count, so there the voters' own state counts too.
+raft::NodeSet votes_for(const sim::World& world, const raft::Node& candidate);
+
+} // namespace why

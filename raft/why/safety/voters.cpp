@@ -1,0 +1,121 @@
+#include "raft/why/safety/voters.h"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+#include "raft/core/membership.h"
+#include "raft/sim/capabilities.h"
+#include "raft/sim/logs.h"
+#include "raft/why/safety/present_leader.h"
+
+namespace why {
+namespace {
+
+// Returns the index of the newest committed configuration entry, or 0.
+raft::Index newest_committed_change(const sim::World& world) {
+    const raft::Log* committed = sim::Commitments(world).log();
+    return committed == nullptr ? 0 : committed->last_configuration_index(0, world.committed.index);
+}
+
+std::pair<raft::Term, raft::Index> log_end_of(const sim::Server& server) {
+    return {sim::log_of(server).last_term(), sim::log_of(server).last_index()};
+}
+
+} // namespace
+
+bool are_linked(const sim::World& world, raft::NodeId a, raft::NodeId b) {
+    const auto works = [](const sim::Link& link) { return !link.cut && link.loss_percent < 100; };
+    return a == b || (works(world.network.link(a, b)) && works(world.network.link(b, a)));
+}
+
+raft::NodeSet reachable_from(const sim::World& world, raft::NodeId node) {
+    raft::NodeSet nodes;
+    for (const sim::Server& other : world.servers) {
+        if (is_running(other) && are_linked(world, node, other.node.id)) nodes.insert(other.node.id);
+    }
+    return nodes;
+}
+
+bool can_start_election(const sim::World& world, raft::NodeId node) {
+    const raft::Node& state = world.servers[node].node;
+    return state.role != raft::Role::Follower || raft::can_campaign(state);
+}
+
+bool can_reply_in_time(const sim::World& world, raft::NodeId candidate, raft::NodeId voter) {
+    if (world.config.time_mode == sim::TimeMode::Manual) return true; // no timer fires by itself
+    const sim::Timing& timing = world.config.timing;
+    const auto min_latency = [&](raft::NodeId from, raft::NodeId to) {
+        const sim::Range* own = world.network.latency(from, to);
+        return own != nullptr ? own->min : timing.latency.min;
+    };
+    const sim::Time timeout = sim::from_node_time(world.servers[candidate], timing.election.max);
+    if (candidate == voter) return timing.disk <= timeout;
+    // Each of the two first writes the vote to its disk.
+    return min_latency(candidate, voter) + min_latency(voter, candidate) + 2 * timing.disk <= timeout;
+}
+
+Voters reachable_voters(const sim::World& world) {
+    Voters voters{};
+    for (raft::NodeId node = 0; node < world.node_count(); ++node) {
+        if (!is_running(world.servers[node])) continue;
+        voters[node] = reachable_from(world, node);
+        for (raft::NodeId voter = 0; voter < world.node_count(); ++voter) {
+            if (!can_reply_in_time(world, node, voter)) voters[node].remove(voter);
+        }
+    }
+    return voters;
+}
+
+Voters possible_voters(const sim::World& world) {
+    Voters voters = reachable_voters(world);
+    for (const sim::Server& candidate : world.servers) {
+        for (const sim::Server& voter : world.servers) {
+            if (log_end_of(voter) > log_end_of(candidate)) voters[candidate.node.id].remove(voter.node.id);
+        }
+    }
+    return voters;
+}
+
+raft::Configuration deciding_members(const sim::World& world) {
+    if (!sim::Capabilities(world).knows_configurations()) return sim::configuration_of(world);
+    if (const auto leader = present_leader(world)) {
+        const raft::Configuration& configuration = world.servers[*leader].node.configuration;
+        if (configuration.quorum(reachable_from(world, *leader).union_with({*leader})).is_reached()) return configuration;
+    }
+    const Voters voters = possible_voters(world);
+    for (const sim::Server& server : world.servers) {
+        const raft::Configuration& configuration = server.node.configuration;
+        const bool may_lead = server.up && raft::can_campaign(server.node);
+        if (may_lead && configuration.quorum(voters[server.node.id]).is_reached()) return configuration;
+    }
+    const sim::Server& newest = *std::ranges::max_element(world.servers, {}, [&](const sim::Server& server) {
+        return std::tuple(is_running(server), reachable_from(world, server.node.id).size(), log_end_of(server));
+    });
+    const raft::Index changed = newest_committed_change(world);
+    const bool knows_change = newest.up && newest.node.configuration_index >= changed;
+    if (changed != 0 && !knows_change) return raft::configuration_of(sim::Commitments(world).log()->at(changed).command);
+    return newest.up ? newest.node.configuration : raft::Configuration{raft::initial_members(world.config.options), {}};
+}
+
+std::vector<MembersInLogs> members_in_logs(const sim::World& world) {
+    const raft::Index changed = newest_committed_change(world);
+    std::vector<MembersInLogs> all;
+    for (const sim::Server& server : world.servers) {
+        const raft::Node& node = server.node;
+        if (!sim::has_timer(server) || server.paused || node.configuration_index < changed) continue;
+        auto same = std::ranges::find(all, node.configuration, &MembersInLogs::configuration);
+        if (same == all.end()) same = all.insert(same, {node.configuration, {}});
+        same->nodes.insert(node.id);
+    }
+    return all;
+}
+
+raft::NodeSet members_in_any_log(const sim::World& world) {
+    raft::NodeSet all = all_members(deciding_members(world));
+    for (const MembersInLogs& view : members_in_logs(world))
+        all = all.union_with(all_members(view.configuration));
+    return all;
+}
+
+} // namespace why
