@@ -8,6 +8,10 @@ bool is_fault(const sim::Input& input) {
     return sim::traits_of(input).meaning == sim::InputMeaning::Fault;
 }
 
+bool is_repair(const sim::Input& input) {
+    return sim::traits_of(input).meaning == sim::InputMeaning::Repair;
+}
+
 bool is_fault_or_timing(const sim::Input& input) {
     return is_fault(input) || std::holds_alternative<sim::SetTiming>(input);
 }
@@ -56,6 +60,25 @@ std::vector<sim::TimedInput> without_inputs(const sim::InputSequence& original, 
         if (set != nullptr) remaining.back().input = sim::SetTiming{with_remaining};
     }
     return remaining;
+}
+
+const history::Mark* find_input_mark(const history::History& history, const sim::TimedInput& input) {
+    const auto& marks = history.outline().marks();
+    // Matches except for the node, because the mark of an input for "the leader" names the actual node.
+    const history::Mark* near_match = nullptr;
+    auto next = std::ranges::lower_bound(marks, input.at, {}, &history::Mark::at);
+    for (; next != marks.end() && next->at == input.at; ++next) {
+        const history::Mark& mark = *next;
+        if (mark.kind != history::Mark::Kind::ByUser || mark.input.index() != input.input.index()) continue;
+        if (mark.input == input.input) return &mark;
+        if (near_match == nullptr) near_match = &mark;
+    }
+    return near_match;
+}
+
+sim::Input resolved_input(const history::History& history, const sim::TimedInput& input) {
+    const history::Mark* mark = find_input_mark(history, input);
+    return mark != nullptr ? mark->input : input.input;
 }
 
 Variation make_variation(const std::vector<sim::TimedInput>& original, std::size_t first, std::size_t size,

@@ -31,6 +31,9 @@ inline std::vector<sim::TimedInput> inputs_of(const Variation& variation, const 
 
 // Returns whether the input is a fault: a harmful input that the user could have omitted or applied at another time.
 bool is_fault(const sim::Input& input);
+// Returns whether the input lets nodes communicate again.
+bool is_repair(const sim::Input& input);
+
 // Returns whether the input can block or delay messages.
 bool is_fault_or_timing(const sim::Input& input);
 
@@ -48,6 +51,12 @@ raft::NodeId stopped_by(const sim::Input& input);
 raft::NodeId resumed_by(const sim::Input& input);
 
 bool sets_clock(const sim::Input& input);
+
+// Returns the mark of the event at which the input took effect, or nullptr if it changed nothing.
+const history::Mark* find_input_mark(const history::History& history, const sim::TimedInput& input);
+
+// Returns the input as it took effect, with "the leader" replaced by the node that was leader then.
+sim::Input resolved_input(const history::History& history, const sim::TimedInput& input);
 
 // Returns the variation that removes `size` inputs from index `first` on and inserts `group` at `at`, after all other
 // inputs of that time.

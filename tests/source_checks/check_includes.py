@@ -13,12 +13,13 @@ import sys
 # Each folder, and the folders that it may include besides itself.
 ENGINE = ["raft/core", "raft/step_check", "raft/sim"]
 FILE = ["raft/file/text", "raft/file/scenario", "raft/file/import", "raft/file/export"]
+WHY = ["raft/why", "raft/why/causes", "raft/why/safety", "raft/why/answers", "raft/why/what_if"]
 MAY_INCLUDE = {
     **{folder: ENGINE[:position] for position, folder in enumerate(ENGINE)},
     **{folder: ["raft/core", "raft/sim", *FILE[:position]] for position, folder in enumerate(FILE)},
     "raft/check": ENGINE,
     "raft/history": ["raft/core", "raft/sim", "raft/check"],
-    "raft/why": ["raft/core", "raft/sim", "raft/check", "raft/history"],
+    **{folder: ["raft/core", "raft/sim", "raft/check", "raft/history", *WHY[:position]] for position, folder in enumerate(WHY)},
     "raft/lesson": ["raft/core", "raft/sim", "raft/check", "raft/history", "raft/why", "raft/file"],
     "render": ["raft/core", "raft/sim", "raft/history", "third_party/fonts"],
     "render/paint": ["raft/core", "raft/sim", "raft/history", "render", "third_party/fonts", "third_party/imgui"],
@@ -92,8 +93,11 @@ def problem_of_include(path, bracket, header):
     if "/" not in header:
         return "write the path from the root of the repository"
     allowed = [folder, *MAY_INCLUDE[folder]]
-    if not is_in(header, allowed) or (folder == "render" and is_in(header, ["render/paint"])):
-        return f"{folder} may include only {', '.join(allowed)}" + (" without render/paint" if folder == "render" else "")
+    if not is_in(header, allowed):
+        return f"{folder} may include only {', '.join(allowed)}"
+    # A folder also contains its subfolders, which may be above it.
+    if folder in MAY_INCLUDE.get(folder_of(header), []):
+        return f"{folder_of(header)} is above {folder}"
     return None
 
 

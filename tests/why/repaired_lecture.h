@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <cstddef>
 #include <map>
 #include <string>
 #include <vector>
@@ -11,7 +12,7 @@
 #include "raft/history/run.h"
 #include "raft/sim/input_group.h"
 #include "raft/why/causes/causes.h"
-#include "tests/why/lecture_scenario.h"
+#include "tests/sim/varied_run.h"
 
 namespace why_tests {
 
@@ -24,33 +25,46 @@ inline sim::Input repair_of(const sim::Input& fault) {
     return sim::Heal{};
 }
 
-// A lecture in which most faults are repaired soon. No two inputs are equal, so that each can be identified.
+using Lecture = sim::testing::VariedRun;
+
+// A short varied run with all rules enabled, in which most faults are repaired soon. It starts with empty logs, has no
+// steady load and stays in timed mode. No two inputs are equal, so that each can be identified.
 inline Lecture repaired_lecture(std::uint64_t seed) {
-    Lecture lecture = seed % 2 == 0 ? lecture_with_extensions(seed) : why_tests::lecture(seed);
+    constexpr std::size_t kMaxInputs = 8; // each list of causes replays the run for many of them
+    Lecture lecture = sim::testing::varied_run(seed);
+    lecture.config.options.disabled_rules = {};
+    lecture.config.disks = {};
+    lecture.config.time_mode = sim::TimeMode::Timed;
+    std::vector<sim::TimedInput>& inputs = lecture.inputs;
+    std::erase_if(inputs, [&](const sim::TimedInput& input) {
+        return input.at > lecture.moment || std::holds_alternative<sim::SetTimeMode>(input.input) ||
+               std::holds_alternative<sim::Load>(input.input);
+    });
+    if (inputs.size() > kMaxInputs) inputs.resize(kMaxInputs);
     sim::Random random(seed);
-    std::vector<sim::TimedInput>& inputs = lecture.scenario.inputs;
     for (std::size_t i = inputs.size(); i-- > 0;) {
         const bool is_fault = sim::traits_of(inputs[i].input).meaning == sim::InputMeaning::Fault;
         if (!is_fault || random.chance(30)) continue;
         const sim::Time at = inputs[i].at + random.between(20, 500) * sim::kMillisecond;
-        if (at < lecture.asked_at) inputs.push_back({at, repair_of(inputs[i].input)});
+        if (at < lecture.moment) inputs.push_back({at, repair_of(inputs[i].input)});
     }
     std::ranges::stable_sort(inputs, {}, &sim::TimedInput::at);
     std::int64_t number = 0;
     for (sim::TimedInput& input : inputs) {
         input.at += ++number;
+        input.same_action = false;
         if (auto* request = std::get_if<sim::Request>(&input.input)) request->command.number = number;
     }
     return lecture;
 }
 
-// Calls `visit(seed, lecture, run)` for each lecture, with the run played up to the question.
+// Calls `visit(seed, lecture, run)` for each lecture, with the run played up to its moment.
 template <class Visitor>
 void each_lecture(Visitor visit) {
-    for (std::uint64_t seed = 1; seed <= lecture_count(); ++seed) {
+    for (std::uint64_t seed = 1; seed <= sim::testing::run_count(300); ++seed) {
         const Lecture lecture = repaired_lecture(seed);
-        history::Run run(lecture.scenario.config, lecture.scenario.inputs);
-        run.at(lecture.asked_at);
+        history::Run run(lecture.config, lecture.inputs);
+        run.at(lecture.moment);
         visit(seed, lecture, run);
     }
 }

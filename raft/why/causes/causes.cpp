@@ -1,289 +1,238 @@
 #include "raft/why/causes/causes.h"
 
 #include <algorithm>
-#include <functional>
+#include <cstddef>
 #include <map>
 #include <optional>
-#include <queue>
 #include <tuple>
+#include <utility>
 #include <vector>
 
-#include "raft/sim/capabilities.h"
+#include "raft/sim/input_group.h"
 #include "raft/why/causes/causing_inputs.h"
-#include "raft/why/causes/outages.h"
-#include "raft/why/causes/reasons.h"
-#include "raft/why/causes/reduced_run.h"
-#include "raft/why/causes/silence.h"
+#include "raft/why/causes/chain.h"
+#include "raft/why/causes/past.h"
 #include "raft/why/variation.h"
 
 namespace why {
 namespace {
 
-// Failed elections can repeat indefinitely. After this many, the chain of causes skips to the first of them.
-constexpr int kMaxElections = 4;
+using history::History;
 
 // Replaying the run without an input takes time. After this many trials, the remaining inputs count as causes.
 constexpr int kMaxTrials = 64;
-
 // Settings that no step refers to are tested only if they are recent and few.
 constexpr sim::Time kSettingsWindow = 5 * sim::kSecond;
 constexpr std::size_t kMaxSettings = 6;
 
-struct Search {
-    sim::Time earliest = 0;
-    std::size_t max_causes = 0;
-    int trials = kMaxTrials;
-
-    std::optional<ReducedRun> run_without(const history::Run& run, const EventAt& event, std::uint64_t input_number) {
-        return trials-- > 0 ? why::run_without(run, event, {input_number}) : std::nullopt;
-    }
-};
-
-struct Cause {
-    std::uint64_t number = 0;
-    std::uint64_t led_to = 0;
-};
-
-// Returns whether the event can be a step in the history of one entry. The causes of all other events do not depend on
-// which entry is followed.
-bool may_carry_entry(const history::Record& record) {
-    if (record.kind == history::Record::Kind::Message || record.kind == history::Record::Kind::Disk) return true;
-    return record.kind == history::Record::Kind::NodeEvent && !record.is(raft::NodeEventKind::BecomesLeader) &&
-           !record.is(raft::NodeEventKind::StartsElection);
+PastEvent event_of(const History& history, std::uint64_t number) {
+    return PastEvent(history.event(number));
 }
 
-// If the causes include a cut link and a later message over that link, they must also include the restoration of the
-// link, and vice versa. The same holds for stopped nodes. Adds the missing events to `causes`, which is sorted newest
-// first, and returns whether any were missing.
-bool complete_outages(const Past& past, std::vector<Cause>& causes) {
-    const auto is_listed = [&](std::uint64_t number) {
-        return std::ranges::binary_search(causes, number, std::greater(), &Cause::number);
-    };
-    const auto is_listed_repair = [&](std::uint64_t number) {
-        const std::optional<history::RecordedEvent> user_input = is_listed(number) ? past.find(number) : std::nullopt;
-        if (!user_input) return false;
-        const sim::Input& input = user_input->page.input_of(user_input->record);
-        return is_repair(input) || std::holds_alternative<sim::Loss>(input); // Setting the loss can also end an outage.
-    };
-    std::vector<Cause> missing;
-    for (const Cause& cause : causes) {
-        const std::optional<history::RecordedEvent> event = past.find(cause.number);
-        const std::uint64_t end = event ? end_of_stop(past, *event) : 0;
-        if (end != 0 && !is_listed(end)) {
-            const auto next_activity = std::ranges::find_if(causes, [&](const Cause& later) {
-                const history::Record record = past.history().event(later.number).record;
-                return later.number > end && record.kind == history::Record::Kind::NodeEvent &&
-                       record.node == event->record.node;
-            });
-            if (next_activity != causes.end()) missing.push_back({end, next_activity->number});
-        }
-        if (!event || event->record.kind != history::Record::Kind::NodeEvent) continue;
-        const std::optional<history::RecordedEvent> delivery = past.find(event->cause());
-        if (!delivery || !delivery->record.is(sim::MessageEvent::Kind::Delivered)) continue;
-        for (const Outage& outage : outages_before(past, *delivery)) {
-            if (is_listed(outage.begin) && !is_listed(outage.end)) missing.push_back({outage.end, cause.number});
-            if (!is_listed(outage.begin) && is_listed_repair(outage.end)) missing.push_back({outage.begin, outage.end});
-        }
-    }
-    causes.insert(causes.end(), missing.begin(), missing.end());
-    std::ranges::stable_sort(causes, std::greater(), &Cause::number);
-    const auto is_same = [](const Cause& a, const Cause& b) { return a.number == b.number; };
-    causes.erase(std::unique(causes.begin(), causes.end(), is_same), causes.end());
-    return !missing.empty();
+bool is_user_input(const PastEvent& event) {
+    return event.kind == PastEvent::Kind::Input ||
+           (event.kind == PastEvent::Kind::Timer && event.is(PastEvent::kManual));
 }
 
-// Returns the node's first election timeout since it last heard from a leader.
-std::uint64_t first_election(const Past& past, const history::RecordedEvent& timer) {
-    const LeaderContact heard = last_heard(past, timer.record.node, timer.number());
-    std::uint64_t first = 0;
-    past.scan_backward(timer.number(), [&](const history::RecordedEvent& event) {
-        const bool fires = event.record.kind == history::Record::Kind::Timer && event.record.node == timer.record.node;
-        if (fires && event.number() > heard.handled) first = event.number();
-        return event.number() <= heard.handled;
+// --- Finding an event again in a run with fewer inputs ---
+
+// Events match if the same node does the same thing at the same time. Terms, indexes and counts may differ.
+bool is_same_event(const PastEvent& a, const PastEvent& b) {
+    const auto subject = [](const PastEvent& e) { return std::tie(e.at, e.client, e.kind, e.subkind, e.node, e.peer); };
+    if (subject(a) != subject(b)) return false;
+    // A new timing also repeats what earlier inputs had set.
+    if (a.kind == PastEvent::Kind::Input) return a.is_input<sim::SetTiming>() || a.input() == b.input();
+    if (a.kind != PastEvent::Kind::NodeEvent) return true;
+    // Having heard from a leader and having been restarted are different reasons.
+    if (a.rule == raft::Rule::DisregardCandidates) return a.fact(raft::Fact::Leader) == b.fact(raft::Fact::Leader);
+    const raft::Entry first = a.node_event().entry;
+    const raft::Entry second = b.node_event().entry;
+    return first.command == second.command && first.client == second.client && first.request == second.request;
+}
+
+// Returns the event in `history` that matches this event of another history, preferably one about the same entries.
+PastEvent find_same(const History& history, const PastEvent& event) {
+    PastEvent same;
+    for (const history::RecordedEvent recorded : history.events(event.at, event.at)) {
+        const PastEvent candidate(recorded);
+        if (!is_same_event(candidate, event)) continue;
+        if (candidate.first == event.first && candidate.last == event.last) return candidate;
+        if (!same) same = candidate;
+    }
+    return same;
+}
+
+// Marks the input group that took effect at this event. An input for "the leader" matches only by its type.
+void mark_input_group(std::vector<bool>& marks, const sim::InputSequence& inputs, const PastEvent& event) {
+    const sim::Input applied = event.kind == PastEvent::Kind::Timer ? sim::FireTimer{event.node} : event.input();
+    std::size_t found = inputs.size();
+    for (std::size_t i = inputs.count_until(event.at - 1); i < inputs.count_until(event.at); ++i) {
+        const bool is_exact = inputs[i].input == applied;
+        if (is_exact || (found == inputs.size() && inputs[i].input.index() == applied.index())) found = i;
+        if (is_exact) break;
+    }
+    sim::for_each_input_group(inputs, 0, [&](std::size_t first, std::size_t size) {
+        if (first <= found && found < first + size)
+            std::fill_n(marks.begin() + static_cast<std::ptrdiff_t>(first), size, true);
     });
-    return first;
 }
 
-// Returns the event and all its direct and indirect causes, newest first.
-std::vector<Cause> chain_of(const history::Run& run, const EventAt& event, sim::Time earliest, std::size_t max_events) {
-    struct Pending {
-        Reason reason;
-        std::uint64_t led_to;
-        bool operator<(const Pending& other) const {
-            return std::tie(reason.number, reason.entry_index, led_to) <
-                   std::tie(other.reason.number, other.reason.entry_index, other.led_to);
-        }
-    };
-    const Past past(run.history(event.position.branch), event.position.at, earliest);
-    std::priority_queue<Pending> pending; // the newest event first
-    pending.push({{event.number, 0}, 0});
-    Reason last; // The previously processed reason.
-    int election_count = 0;
-    std::uint64_t first = 0; // The first of those elections.
-    std::vector<Cause> causes;
-    while (!pending.empty()) {
-        auto [reason, led_to] = pending.top();
-        pending.pop();
-        const std::optional<history::RecordedEvent> found = past.find(reason.number);
-        if (!found) break; // This event and all remaining ones lie before `earliest`.
-        if (!may_carry_entry(found->record)) reason.entry_index = 0;
-        const bool is_repeat = reason.number == last.number; // The event caused several others.
-        if (is_repeat && (reason.entry_index == last.entry_index || reason.entry_index == 0)) continue;
-        last = reason;
-        if (!is_repeat) causes.push_back({reason.number, led_to});
-        if (causes.size() == max_events) break;
-        const bool is_election_timeout = found->record.kind == history::Record::Kind::Timer &&
-                                         static_cast<raft::Timer>(found->record.subkind) == raft::Timer::Election;
-        if (is_election_timeout && reason.number != first && ++election_count > kMaxElections) {
-            if (first == 0) first = first_election(past, *found);
-            if (first != 0 && first < reason.number) pending.push({{first, 0}, reason.number});
-            continue;
-        }
-        for (const Reason& next : reasons_for(run, event.position.branch, past, *found, reason.entry_index))
-            pending.push({next, reason.number});
+// Marks the inputs that restart or resume the nodes stopped by the marked inputs.
+void mark_recoveries(std::vector<bool>& marks, const sim::InputSequence& inputs) {
+    for (std::size_t i = 0; i < inputs.size(); ++i) {
+        const raft::NodeId node = marks[i] ? stopped_by(inputs[i].input) : raft::kNobody;
+        if (node == raft::kNobody) continue;
+        std::size_t next = i + 1;
+        while (next < inputs.size() && resumed_by(inputs[next].input) != node && stopped_by(inputs[next].input) != node)
+            ++next;
+        if (next < inputs.size() && resumed_by(inputs[next].input) == node) marks[next] = true;
     }
-    while (complete_outages(past, causes)) {
-    }
-    if (causes.size() > max_events) causes.resize(max_events);
-    return causes;
 }
 
-bool is_user_input(const history::Record& record) {
-    const bool manual = record.kind == history::Record::Kind::Timer && record.is(history::Record::kManual);
-    return manual || record.kind == history::Record::Kind::Input;
+struct ReducedRun {
+    history::Run run;
+    EventAt event; // the matching event in that run
+};
+
+// Returns the run without the inputs that took effect at these events, if the same event happens there at the same
+// time, by the same rule and with as many entries. Omitting a crash also omits its restart.
+std::optional<ReducedRun> run_without(const history::Run& run, const EventAt& event, const EventNumbers& input_events) {
+    if (!sim::Capabilities(run.config()).can_simulate()) return std::nullopt;
+    const auto [branch, at] = event.position;
+    const sim::InputSequence inputs = run.inputs(branch).until(at);
+    std::vector<bool> omitted(inputs.size());
+    for (const std::uint64_t number : input_events)
+        mark_input_group(omitted, inputs, event_of(run.history(branch), number));
+    mark_recoveries(omitted, inputs);
+    history::Run reduced = run.with_inputs(branch, without_inputs(inputs, omitted, run.config().timing));
+    reduced.at(at);
+    const PastEvent original = event_of(run.history(branch), event.number);
+    const PastEvent same = find_same(reduced.history(0), original);
+    const auto entries = [](const PastEvent& e) { return e.first == 0 ? 1 : e.last - e.first + 1; };
+    const bool same_entries =
+        entries(same) == entries(original) || (same.is(raft::NodeEventKind::Commits) && same.last == original.last);
+    if (!same || same.rule != original.rule || !same_entries) return std::nullopt;
+    return ReducedRun{std::move(reduced), {{0, at}, same.number}};
 }
 
-// Returns whether the input stopped the node that a client's request was sent to. That counts as a cause even if the
-// node could not have answered anyway.
-bool stops_requested_node(const history::RecordedEvent& user_input, const history::Record& led_to) {
-    if (led_to.kind != history::Record::Kind::Client || user_input.record.kind != history::Record::Kind::Input)
-        return false;
-    return stopped_by(user_input.page.input_of(user_input.record)) != raft::kNobody &&
-           user_input.record.node == led_to.peer;
-}
-
-bool is_repair_at(const history::RecordedEvent& user_input) {
-    return user_input.record.kind == history::Record::Kind::Input &&
-           is_repair(user_input.page.input_of(user_input.record));
-}
+// --- Dropping the inputs that an event did not need ---
 
 // Returns the user inputs in a chain that may turn out to be unnecessary. A repair is only omitted together with its
-// fault, because the fault would otherwise persist.
-std::vector<std::uint64_t> user_inputs_in(const history::History& history, const std::vector<Cause>& chain) {
-    std::vector<std::uint64_t> user_inputs;
-    for (const Cause& cause : chain) {
-        const history::RecordedEvent event = history.event(cause.number);
-        // The first event is the one being explained.
-        if (cause.led_to == 0 || !is_user_input(event.record) || is_repair_at(event)) continue;
-        if (!stops_requested_node(event, history.event(cause.led_to).record)) user_inputs.push_back(cause.number);
+// fault, because the fault would otherwise persist. An input that stopped the node to which a client's request was sent
+// counts even if the node could not have answered anyway.
+EventNumbers optional_inputs(const History& history, const Chain& chain) {
+    EventNumbers inputs;
+    for (const ChainLink& link : chain) {
+        const PastEvent event = event_of(history, link.number);
+        if (link.led_to == 0 || !is_user_input(event)) continue;
+        if (event.kind == PastEvent::Kind::Input) {
+            const PastEvent effect = event_of(history, link.led_to);
+            const bool is_asked = effect.kind == PastEvent::Kind::Client && effect.peer == event.node;
+            if (is_repair(event.input()) || (is_asked && stopped_by(event.input()) != raft::kNobody)) continue;
+        }
+        inputs.push_back(link.number);
     }
-    return user_inputs;
+    return inputs;
 }
 
-// Returns the causes from another run that also happened in this one, renumbered for this run.
-std::vector<Cause> matching_causes_in(const history::History& history, const history::History& other,
-                                      const std::vector<Cause>& causes) {
-    std::vector<Cause> found;
+// Returns the links of a chain from another run that also happened in this one, renumbered for this run.
+Chain matching_links(const History& history, const History& other, const Chain& chain) {
+    Chain found;
     std::map<std::uint64_t, std::uint64_t> numbers{{0, 0}};
-    for (const Cause& cause : causes) {
-        const std::uint64_t same = find_same(history, other.event(cause.number));
-        if (same == 0 || std::ranges::count(found, same, &Cause::number) > 0) continue;
-        numbers[cause.number] = same;
-        const auto led_to = numbers.find(cause.led_to);
+    for (const ChainLink& link : chain) {
+        const std::uint64_t same = find_same(history, event_of(other, link.number)).number;
+        if (same == 0 || std::ranges::count(found, same, &ChainLink::number) > 0) continue;
+        numbers[link.number] = same;
+        const auto led_to = numbers.find(link.led_to);
         found.push_back({same, led_to != numbers.end() ? led_to->second : found.front().number});
     }
     return found;
 }
 
-// Returns whether all these causes also happen in the other run. User inputs are ignored: the other run lacks one, and
-// repairing a fault that it does not have records nothing.
-bool all_happen_in(const history::History& other, const history::History& history, const std::vector<Cause>& causes) {
-    return std::ranges::all_of(causes, [&](const Cause& cause) {
-        const history::RecordedEvent event = history.event(cause.number);
-        return is_user_input(event.record) || find_same(other, event) != 0;
-    });
-}
+struct CauseSearch {
+    sim::Time earliest = 0;
+    std::size_t max_events = 0;
+    int trials = kMaxTrials;
 
-// Decides whether an input counts as a cause although other inputs bring about the event without it. If it would also
-// be enough without them, the input whose steps actually happened counts; among inputs that are each enough, the first
-// counts. `causes_without` holds the causes in the run without the input.
-bool counts_despite_alternatives(const history::Run& run, const EventAt& event, std::uint64_t user_input,
-                                 const std::vector<std::uint64_t>& listed, const std::vector<Cause>& causes_without,
-                                 bool by_same_steps, Search& search) {
-    std::vector<std::uint64_t> others = user_inputs_in(run.history(event.position.branch), causes_without);
-    std::erase_if(others, [&](std::uint64_t other) { return std::ranges::count(listed, other) > 0; });
-    const bool comes_first = std::ranges::any_of(others, [&](std::uint64_t other) { return other > user_input; });
-    if (others.empty() || (by_same_steps && !comes_first)) return false;
-    return std::ranges::all_of(others,
-                               [&](std::uint64_t other) { return search.run_without(run, event, other).has_value(); });
-}
+    std::optional<ReducedRun> try_without(const history::Run& run, const EventAt& event, std::uint64_t input) {
+        return trials-- > 0 ? run_without(run, event, {input}) : std::nullopt;
+    }
+};
 
-// Returns whether the event in the other run depends on an input that had no effect in this one, such as a repeated
-// cut.
-bool needs_ineffective_input(const history::History& history, const history::History& other,
-                             const std::vector<Cause>& causes) {
-    return std::ranges::any_of(user_inputs_in(other, causes), [&](std::uint64_t user_input) {
-        return find_same(history, other.event(user_input)) == 0;
-    });
-}
-
-// Returns whether other inputs would be listed instead of one that the event needs. `causes_without` holds the causes
-// in a run with fewer inputs.
-bool replaces_needed_input(const history::Run& run, const EventAt& event, const std::vector<std::uint64_t>& listed,
-                           const std::vector<Cause>& causes_without, Search& search) {
-    const std::vector<std::uint64_t> others = user_inputs_in(run.history(event.position.branch), causes_without);
-    const auto is_new = [&](std::uint64_t user_input) { return std::ranges::count(listed, user_input) == 0; };
-    const auto is_needed_but_dropped = [&](std::uint64_t user_input) {
-        return std::ranges::count(others, user_input) == 0 && !search.run_without(run, event, user_input);
-    };
-    return std::ranges::any_of(others, is_new) && std::ranges::any_of(listed, is_needed_but_dropped);
+// Decides whether an input stays listed although the event also happens without it. `listed` holds the inputs in the
+// event's chain, and `instead` those in its chain in the run without the input.
+bool stays_listed(const history::Run& run, const EventAt& event, std::uint64_t input, const EventNumbers& listed,
+                  const EventNumbers& instead, bool by_same_steps, CauseSearch& search) {
+    const auto is_needed = [&](std::uint64_t other) { return !search.try_without(run, event, other); };
+    EventNumbers added = instead;
+    std::erase_if(added, [&](std::uint64_t other) { return std::ranges::count(listed, other) > 0; });
+    if (added.empty()) return false;
+    // If the input is also enough without the added ones, the one whose steps actually happened counts. Among inputs
+    // that lead to the same steps, the first counts.
+    const bool takes_precedence = !by_same_steps || std::ranges::max(added) > input;
+    if (takes_precedence && std::ranges::none_of(added, is_needed)) return true;
+    // The added inputs must not replace one that the event needs.
+    const auto is_replaced = [&](std::uint64_t other) { return std::ranges::count(instead, other) == 0; };
+    return std::ranges::any_of(listed, [&](std::uint64_t other) { return is_replaced(other) && is_needed(other); });
 }
 
 // Returns the chain of causes without the user inputs that are linked to the event step by step but did not affect it.
 // An input is dropped if the same event happens without it, and either its causes there also happened here or all
 // listed steps also happen there.
-std::vector<Cause> needed_causes(const history::Run& run, const EventAt& event, Search& search) {
-    const history::History& history = run.history(event.position.branch);
-    std::vector<Cause> causes = chain_of(run, event, search.earliest, search.max_causes);
-    const std::vector<std::uint64_t> user_inputs = user_inputs_in(history, causes);
-    for (const std::uint64_t user_input : user_inputs) {
-        const std::optional<ReducedRun> reduced = search.run_without(run, event, user_input);
+Chain needed_causes(const history::Run& run, const EventAt& event, CauseSearch& search) {
+    const History& history = run.history(event.position.branch);
+    Chain chain = chain_of(Past(run, event.position, search.earliest), event.number, search.max_events);
+    const EventNumbers listed = optional_inputs(history, chain);
+    for (const std::uint64_t input : listed) {
+        const std::optional<ReducedRun> reduced = search.try_without(run, event, input);
         if (!reduced) continue;
-        const std::vector<Cause> causes_without = needed_causes(reduced->run, reduced->event, search);
-        if (needs_ineffective_input(history, reduced->run.history(0), causes_without)) continue;
-        std::vector<Cause> matching = matching_causes_in(history, reduced->run.history(0), causes_without);
-        const bool by_same_steps = matching.size() == causes_without.size();
-        if (!by_same_steps && !all_happen_in(reduced->run.history(0), history, causes)) continue;
-        if (counts_despite_alternatives(run, event, user_input, user_inputs, matching, by_same_steps, search)) continue;
-        if (replaces_needed_input(run, event, user_inputs, matching, search)) continue;
-        if (!by_same_steps) {
-            std::erase_if(matching, [&](const Cause& cause) {
-                const bool listed = std::ranges::count(causes, cause.number, &Cause::number) != 0;
-                return !listed && !is_user_input(history.event(cause.number).record);
-            });
-        }
+        const History& other = reduced->run.history(0);
+        const Chain other_chain = needed_causes(reduced->run, reduced->event, search);
+        // The event may depend there on an input that had no effect here, such as a repeated cut.
+        const auto had_no_effect = [&](std::uint64_t number) { return !find_same(history, event_of(other, number)); };
+        if (std::ranges::any_of(optional_inputs(other, other_chain), had_no_effect)) continue;
+        Chain matching = matching_links(history, other, other_chain);
+        const bool by_same_steps = matching.size() == other_chain.size();
+        // Inputs are not compared: the other run lacks one, and repairing a fault that it lacks records nothing.
+        const auto happens_there = [&](const ChainLink& link) {
+            const PastEvent step = event_of(history, link.number);
+            return is_user_input(step) || find_same(other, step);
+        };
+        if (!by_same_steps && !std::ranges::all_of(chain, happens_there)) continue;
+        if (stays_listed(run, event, input, listed, optional_inputs(history, matching), by_same_steps, search))
+            continue;
+        std::erase_if(matching, [&](const ChainLink& link) {
+            return !by_same_steps && std::ranges::count(chain, link.number, &ChainLink::number) == 0 &&
+                   !is_user_input(event_of(history, link.number));
+        });
         return matching;
     }
-    return causes;
+    return chain;
 }
 
-// Adds the recent settings without which the event would happen at another time or not at all. They affect every step,
-// so no single step refers to them. The oldest is tested first: if it is not needed, neither is one that only undoes
-// it.
-void add_settings(const history::Run& run, const EventAt& event, const Search& search, std::vector<Cause>& causes) {
-    const history::History& history = run.history(event.position.branch);
-    if (!sim::Capabilities(run.config()).can_simulate() || causes.empty() ||
-        is_user_input(history.event(event.number).record))
-        return;
-    const Past past(history, event.position.at, std::max(search.earliest, event.position.at - kSettingsWindow));
-    std::vector<std::uint64_t> unneeded;
-    for (const std::uint64_t setting : settings_before(past, event.number, kMaxSettings)) {
-        if (causes.size() == search.max_causes || std::ranges::count(causes, setting, &Cause::number) > 0) continue;
+// Adds the recent inputs that set the timing, a latency, a clock or the members, if the event would happen at another
+// time or not at all without them. They affect every step, so no single step refers to them. The oldest is tested
+// first: if it is not needed, neither is one that only undoes it.
+void add_settings(const history::Run& run, const EventAt& event, const CauseSearch& search, Chain& chain) {
+    const Past past(run, event.position, std::max(search.earliest, event.position.at - kSettingsWindow));
+    if (!past.capabilities().can_simulate() || chain.empty() || is_user_input(past.find(event.number))) return;
+    EventNumbers settings;
+    for (const history::Mark& mark : past.history().outline().marks()) {
+        if (mark.number >= event.number) break;
+        const sim::ActsOn target = sim::traits_of(mark.input).acts_on;
+        if (target != sim::ActsOn::Timing && target != sim::ActsOn::Clock && target != sim::ActsOn::Members) continue;
+        // A setting could otherwise override one that is not listed.
+        if (!past.contains(mark.number) || settings.size() == kMaxSettings) return;
+        settings.push_back(mark.number);
+    }
+    EventNumbers unneeded;
+    for (const std::uint64_t setting : settings) {
+        if (chain.size() == search.max_events || std::ranges::count(chain, setting, &ChainLink::number) > 0) continue;
         unneeded.push_back(setting);
         if (run_without(run, event, unneeded)) continue;
         unneeded.pop_back();
-        causes.insert(std::ranges::lower_bound(causes, setting, std::greater(), &Cause::number),
-                      {setting, event.number});
+        chain.insert(std::ranges::lower_bound(chain, setting, std::greater(), &ChainLink::number),
+                     {setting, event.number});
     }
 }
 
@@ -297,10 +246,10 @@ bool starts_chain(const history::Record& record) {
 void each_cause(const history::Run& run, const EventAt& event, sim::Time earliest, const Visit& visit,
                 std::size_t max_events) {
     if (event.number == 0) return;
-    Search search{.earliest = earliest, .max_causes = max_events};
-    std::vector<Cause> causes = needed_causes(run, event, search);
+    CauseSearch search{.earliest = earliest, .max_events = max_events};
+    Chain causes = needed_causes(run, event, search);
     add_settings(run, event, search, causes);
-    for (const Cause& cause : causes)
+    for (const ChainLink& cause : causes)
         visit(run.history(event.position.branch).event(cause.number), cause.led_to);
 }
 

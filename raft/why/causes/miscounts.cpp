@@ -1,27 +1,21 @@
 #include "raft/why/causes/miscounts.h"
 
-#include "raft/why/causes/past.h"
-
 namespace why {
 
-using history::Record;
-using raft::NodeEventKind;
-
 raft::RuleSet rules_against_count(const history::History& history, const history::RecordedEvent& event) {
-    const Record& made = event.record;
-    const bool elected = made.is(NodeEventKind::BecomesLeader);
+    using enum raft::NodeEventKind;
+    const history::Record& result = event.record;
+    const bool elected = result.is(BecomesLeader);
     raft::RuleSet rules;
-    if (history.newest_world().config.options.disabled_rules.empty()) return rules;
-    if (!elected && !made.is(NodeEventKind::Commits)) return rules;
-    const NodeEventKind counts = elected ? NodeEventKind::CountsVote : NodeEventKind::MatchAdvances;
-    const NodeEventKind begins = elected ? NodeEventKind::StartsElection : NodeEventKind::BecomesLeader;
-    Past(history, made.at, 0).scan_backward(event.number(), [&](const history::RecordedEvent& before) {
-        const Record& one = before.record;
-        if (one.node != made.node) return false;
-        const bool counted = one.is(counts) && one.is(Record::kIgnored) && (elected || one.last >= made.last);
-        if (counted) rules.insert_all(before.page.node_event_of(one).ignored);
-        return one.is(begins);
-    });
+    if (history.newest_world().config.options.disabled_rules.empty() || (!elected && !result.is(Commits))) return rules;
+    const history::EventRange earlier(history, 1, event.number());
+    for (auto next = earlier.end(); next != earlier.begin();) {
+        const auto [page, record] = *--next;
+        if (record.node != result.node) continue;
+        if (record.is(elected ? StartsElection : BecomesLeader)) break;
+        const bool counted = elected ? record.is(CountsVote) : record.is(MatchAdvances) && record.last >= result.last;
+        if (counted && record.is(history::Record::kIgnored)) rules.insert_all(page.node_event_of(record).ignored);
+    }
     return rules;
 }
 

@@ -1,4 +1,4 @@
-// Finds out whether a leader counted what it should not have.
+// Finds out whether a leader counted votes or acknowledgements that it should not have counted.
 #pragma once
 
 #include "raft/core/rules.h"
@@ -6,8 +6,8 @@
 
 namespace why {
 
-// For an election that was won, and entries that were committed: the rules that are switched off and by which some of
-// the votes or acknowledgements behind it would not have counted. Empty for other events.
+// For a won election or a commit, returns the disabled rules that would have kept some of the votes or
+// acknowledgements behind it from counting. The set is empty for other events.
 raft::RuleSet rules_against_count(const history::History& history, const history::RecordedEvent& event);
 
 } // namespace why

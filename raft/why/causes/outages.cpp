@@ -1,41 +1,26 @@
 #include "raft/why/causes/outages.h"
 
 #include <algorithm>
-#include <optional>
+#include <utility>
 
-#include "raft/sim/cuts.h"
-#include "raft/why/causes/sending_event.h"
+#include "raft/sim/input_group.h"
 #include "raft/why/variation.h"
 
 namespace why {
 namespace {
 
-using history::Record;
+using history::Mark;
 
-// `is_down(mark)` returns whether the node or link is down after an input, or nullopt if the input does not affect it.
-template <class IsDown>
-void add_last_outage(const Past& past, std::uint64_t before, IsDown is_down, std::vector<Outage>& outages) {
-    Outage outage;
-    past.scan_inputs_backward(before, [&](const history::Mark& mark) {
-        if (!past.contains(mark.number)) return true;
-        const std::optional<bool> down = is_down(mark);
-        if (!down) return false;
-        const bool still_lasts = *down && outage.end == 0;
-        const bool is_earlier = !*down && outage.begin != 0;
-        if (!still_lasts && !is_earlier) (*down ? outage.begin : outage.end) = mark.number;
-        return still_lasts || is_earlier;
-    });
-    if (outage.begin != 0) outages.push_back(outage);
-}
-
-std::optional<bool> is_stopped_after(const history::Mark& mark, raft::NodeId node) {
+// The next three functions return whether a node or a link is down after an input, or nullopt if the input does not
+// affect it.
+std::optional<bool> is_stopped_after(const Mark& mark, raft::NodeId node) {
     if (mark.node != node) return std::nullopt;
     if (stopped_by(mark.input) != raft::kNobody) return true;
     return resumed_by(mark.input) != raft::kNobody ? std::optional(false) : std::nullopt;
 }
 
-// The input decides about the link if the result is the same whether the link was cut or not.
-std::optional<bool> is_cut_after(const Past& past, const history::Mark& mark, raft::NodeId from, raft::NodeId to) {
+// The input affects the link if the result is the same whether the link was cut or not.
+std::optional<bool> is_cut_after(const Past& past, const Mark& mark, raft::NodeId from, raft::NodeId to) {
     const int nodes = past.history().newest_world().node_count();
     sim::Cuts before{};
     const std::optional<sim::Cuts> if_intact = sim::cuts_after(before, nodes, mark.input);
@@ -45,130 +30,138 @@ std::optional<bool> is_cut_after(const Past& past, const history::Mark& mark, ra
     return (*if_cut)[from][to];
 }
 
-std::optional<bool> drops_all(const history::Mark& mark, raft::NodeId from, raft::NodeId to) {
+std::optional<bool> drops_all_after(const Mark& mark, raft::NodeId from, raft::NodeId to) {
     const auto* loss = std::get_if<sim::Loss>(&mark.input);
-    const bool applies_to_link = loss != nullptr && loss->from.value_or(from) == from && loss->to.value_or(to) == to;
-    return applies_to_link ? std::optional(loss->percent == 100) : std::nullopt;
+    const bool affects_link = loss != nullptr && loss->from.value_or(from) == from && loss->to.value_or(to) == to;
+    return affects_link ? std::optional(loss->percent == 100) : std::nullopt;
 }
 
-// Returns the number of the newest input before `before` that stopped the node. Returns 0 if there is none, or if the
-// stop has ended and `must_still_last` is set.
-std::uint64_t newest_stop(const Past& past, std::uint64_t before, raft::NodeId node, bool must_still_last) {
-    std::uint64_t stop = 0;
-    past.scan_inputs_backward(before, [&](const history::Mark& mark) {
-        const std::optional<bool> stopped = is_stopped_after(mark, node);
-        if (stopped == true) stop = mark.number;
-        return stop != 0 || (stopped && must_still_last);
+// Returns the newest outage that began before `before`. Its `end` is 0 if it still lasts.
+template <class IsDown>
+Outage last_outage(const Past& past, std::uint64_t before, IsDown is_down) {
+    Outage outage;
+    past.newest_input(before, [&](const Mark& mark) {
+        const std::optional<bool> down = is_down(mark);
+        if (down == false && outage.begin != 0) return true;
+        if (down) (*down ? outage.begin : outage.end) = mark.number;
+        return false;
     });
-    return stop;
+    return outage;
+}
+
+FaultState faults_after(FaultState state, const sim::Input& input, int nodes) {
+    bool names_leader = false;
+    sim::for_each_named_node(input, [&](const auto& node) { names_leader = names_leader || node == sim::kTheLeader; });
+    if (names_leader) return state;
+    if (const auto* kill = std::get_if<sim::Kill>(&input)) {
+        state.stopped.insert(kill->node);
+        state.paused.remove(kill->node);
+    } else if (const auto* restart = std::get_if<sim::Restart>(&input)) {
+        state.stopped.remove(restart->node);
+    } else if (const auto* pause = std::get_if<sim::Pause>(&input)) {
+        if (!state.stopped.contains(pause->node)) state.paused.insert(pause->node);
+    } else if (const auto* resume = std::get_if<sim::Resume>(&input)) {
+        state.paused.remove(resume->node);
+    } else {
+        state.cuts = sim::cuts_after(state.cuts, nodes, input).value_or(state.cuts);
+    }
+    return state;
 }
 
 } // namespace
 
-std::vector<Outage> outages_before(const Past& past, const history::RecordedEvent& delivery) {
-    const raft::NodeId to = delivery.record.node;
-    const raft::NodeId from = delivery.record.peer;
-    const std::uint64_t sent = delivery.cause();
-    const auto is_cut = [&](const history::Mark& mark) { return is_cut_after(past, mark, from, to); };
+std::vector<Outage> outages_before(const Past& past, const PastEvent& delivery) {
+    const raft::NodeId from = delivery.peer;
+    const raft::NodeId to = delivery.node;
     std::vector<Outage> outages;
-    if (is_between_nodes(delivery.record)) {
-        add_last_outage(past, sent, is_cut, outages);
-        add_last_outage(
-            past, sent, [&](const history::Mark& mark) { return drops_all(mark, from, to); }, outages);
-        add_last_outage(
-            past, sent, [&](const history::Mark& mark) { return is_stopped_after(mark, from); }, outages);
+    const auto add = [&](std::uint64_t before, auto is_down) {
+        const Outage outage = last_outage(past, before, is_down);
+        if (outage.begin != 0 && outage.end != 0) outages.push_back(outage);
+    };
+    if (delivery.is_delivery_between_nodes()) {
+        add(delivery.cause, [&](const Mark& mark) { return is_cut_after(past, mark, from, to); });
+        add(delivery.cause, [&](const Mark& mark) { return drops_all_after(mark, from, to); });
+        add(delivery.cause, [&](const Mark& mark) { return is_stopped_after(mark, from); });
     }
-    add_last_outage(
-        past, delivery.number(), [&](const history::Mark& mark) { return is_stopped_after(mark, to); }, outages);
+    add(delivery.number, [&](const Mark& mark) { return is_stopped_after(mark, to); });
     return outages;
 }
 
-bool blocked_message(const Past& past, const history::RecordedEvent& delivery, const Outage& outage,
-                     std::uint64_t since) {
-    if (outage.end <= since) return false;
-    // A stopped node sends nothing, while a cut link records lost messages.
-    const std::optional<history::RecordedEvent> begin = past.find(outage.begin);
-    const bool stops_node = begin && stopped_by(begin->page.input_of(begin->record)) != raft::kNobody;
-    if (outage.begin < since && stops_node) return true;
-    bool lost = false;
-    past.scan_backward(outage.end, [&](const history::RecordedEvent& event) {
-        if (event.number() <= outage.begin) return true;
-        const Record& record = event.record;
-        lost = record.is(sim::MessageEvent::Kind::Lost) && record.node == delivery.record.node &&
-               record.peer == delivery.record.peer;
-        return lost;
-    });
-    return lost;
+PastEvent last_stop(const Past& past, std::uint64_t before, raft::NodeId node) {
+    return past.newest_input(before, [&](const Mark& mark) { return is_stopped_after(mark, node) == true; });
 }
 
-std::uint64_t last_stop(const Past& past, std::uint64_t before, raft::NodeId node) {
-    return newest_stop(past, before, node, false);
+PastEvent lasting_stop(const Past& past, std::uint64_t before, raft::NodeId node) {
+    const PastEvent last =
+        past.newest_input(before, [&](const Mark& mark) { return is_stopped_after(mark, node).has_value(); });
+    return last && stopped_by(last.input()) != raft::kNobody ? last : PastEvent();
 }
 
-std::uint64_t lasting_stop(const Past& past, std::uint64_t before, raft::NodeId node) {
-    return newest_stop(past, before, node, true);
-}
-
-std::uint64_t lasting_cut(const Past& past, std::uint64_t before, raft::NodeId from, raft::NodeId to) {
-    std::uint64_t begin = 0;
-    past.scan_inputs_backward(before, [&](const history::Mark& mark) {
-        const std::optional<bool> cut = is_cut_after(past, mark, from, to);
-        if (cut == true) begin = mark.number;
-        return cut == false;
-    });
-    return begin;
-}
-
-std::uint64_t causing_crash(const Past& past, const history::RecordedEvent& event) {
-    const std::uint64_t stop = last_stop(past, event.number(), event.record.node);
-    const std::optional<history::RecordedEvent> crash = past.find(stop);
-    return crash && crash->page.unsaved_state_of(crash->record).any() ? stop : 0;
-}
-
-std::uint64_t causing_loss(const Past& past, const history::RecordedEvent& event) {
-    const Record& record = event.record;
-    if (!record.is(sim::MessageEvent::Kind::Lost) || event.page.lost_by(record) != sim::LostBy::Chance) return 0;
-    std::uint64_t found = 0;
-    past.scan_inputs_backward(event.cause(), [&](const history::Mark& mark) {
-        const auto* loss = std::get_if<sim::Loss>(&mark.input);
-        const bool applies_to_link = loss != nullptr && loss->from.value_or(record.peer) == record.peer &&
-                                     loss->to.value_or(record.node) == record.node;
-        if (applies_to_link) found = mark.number;
-        return applies_to_link;
-    });
-    return found;
-}
-
-std::uint64_t stop_before(const Past& past, const history::RecordedEvent& event) {
-    const Record& record = event.record;
-    if (record.kind != Record::Kind::Input) return 0;
-    const bool resumes = resumed_by(event.page.input_of(record)) != raft::kNobody;
-    return resumes ? last_stop(past, event.number(), record.node) : 0;
-}
-
-std::uint64_t end_of_stop(const Past& past, const history::RecordedEvent& event) {
-    const Record& record = event.record;
-    if (record.kind != Record::Kind::Input || stopped_by(event.page.input_of(record)) == raft::kNobody) return 0;
+PastEvent end_of_stop(const Past& past, const PastEvent& stop) {
+    if (stop.kind != PastEvent::Kind::Input || stopped_by(stop.input()) == raft::kNobody) return {};
     std::uint64_t end = 0;
-    past.scan_inputs_backward(past.last_number() + 1, [&](const history::Mark& mark) {
-        if (mark.number <= event.number()) return true;
-        if (is_stopped_after(mark, record.node) == false) end = mark.number;
-        return false;
+    past.newest_input(past.end(), [&](const Mark& mark) {
+        if (is_stopped_after(mark, stop.node) == false) end = mark.number;
+        return mark.number <= stop.number;
     });
-    return end;
+    return past.find(end);
 }
 
-std::uint64_t causing_resume(const Past& past, const history::RecordedEvent& event) {
-    std::uint64_t resumed = 0;
-    past.scan_backward(event.number(), [&](const history::RecordedEvent& earlier) {
-        const Record& record = earlier.record;
-        if (record.at < event.record.at) return true;
-        const bool resumes = record.kind == Record::Kind::Input && record.node == event.record.node &&
-                             std::holds_alternative<sim::Resume>(earlier.page.input_of(record));
-        if (resumes) resumed = earlier.number();
-        return resumes;
-    });
-    return event.cause() < resumed ? resumed : 0; // Anything caused after the resume was handled on time.
+PastEvent lasting_cut(const Past& past, std::uint64_t before, raft::NodeId from, raft::NodeId to) {
+    if (from >= raft::kMaxNodes) return {};
+    const Outage cut = last_outage(past, before, [&](const Mark& mark) { return is_cut_after(past, mark, from, to); });
+    return past.find(cut.end == 0 ? cut.begin : 0);
+}
+
+PastEvent last_loss_rate(const Past& past, std::uint64_t before, raft::NodeId from, raft::NodeId to) {
+    return past.newest_input(before, [&](const Mark& mark) { return drops_all_after(mark, from, to).has_value(); });
+}
+
+FaultState faults_of(const sim::World& world) {
+    FaultState state{.stopped = {}, .paused = {}, .cuts = sim::cuts_of(world)};
+    for (raft::NodeId node = 0; node < world.node_count(); ++node) {
+        if (!world.servers[node].up) state.stopped.insert(node);
+        if (world.servers[node].paused) state.paused.insert(node);
+    }
+    return state;
+}
+
+std::vector<sim::Input> repairs_between(const FaultState& actual, const FaultState& wanted, int nodes) {
+    std::vector<sim::Input> inputs;
+    for (raft::NodeId node = 0; node < nodes; ++node) {
+        if (actual.stopped.without(wanted.stopped).contains(node)) inputs.emplace_back(sim::Restart{node});
+        if (actual.paused.without(wanted.paused).contains(node)) inputs.emplace_back(sim::Resume{node});
+        for (raft::NodeId to = 0; to < nodes; ++to) {
+            if (actual.cuts[node][to] && !wanted.cuts[node][to]) inputs.emplace_back(sim::RestoreLink{node, to, false});
+        }
+    }
+    return inputs;
+}
+
+FaultReplay::FaultReplay(const sim::World& start, std::vector<sim::Input> inputs)
+    : nodes_(start.node_count()),
+      inputs_(std::move(inputs)),
+      omitted_(inputs_.size()),
+      states_(inputs_.size() + 1, faults_of(start)),
+      changed_(Range{0, inputs_.size()}) {}
+
+void FaultReplay::set_omitted(std::size_t first, std::size_t count, bool omitted) {
+    const std::size_t end = std::min(first + count, inputs_.size());
+    if (first >= end) return;
+    for (std::size_t i = first; i < end; ++i)
+        omitted_[i] = omitted;
+    changed_ = changed_ ? Range{std::min(changed_->first, first), std::max(changed_->end, end)} : Range{first, end};
+}
+
+const FaultState& FaultReplay::result() {
+    if (!changed_) return states_.back();
+    for (std::size_t i = changed_->first; i < inputs_.size(); ++i) {
+        const FaultState next = omitted_[i] ? states_[i] : faults_after(states_[i], inputs_[i], nodes_);
+        if (i + 1 >= changed_->end && next == states_[i + 1]) break; // all later states stay as they are
+        states_[i + 1] = next;
+    }
+    changed_.reset();
+    return states_.back();
 }
 
 } // namespace why

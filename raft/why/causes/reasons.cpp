@@ -1,127 +1,209 @@
 #include "raft/why/causes/reasons.h"
 
 #include <algorithm>
+#include <cstddef>
+#include <utility>
 
-#include "raft/why/causes/invitation.h"
-#include "raft/why/causes/lacked_entry.h"
-#include "raft/why/causes/no_answer.h"
 #include "raft/why/causes/outages.h"
-#include "raft/why/causes/reason_collector.h"
-#include "raft/why/causes/request_origin.h"
-#include "raft/why/causes/sending_event.h"
-#include "raft/why/causes/silence.h"
+#include "raft/why/variation.h"
 
 namespace why {
 namespace {
 
-using history::Record;
-using raft::NodeEventKind;
+using enum raft::NodeEventKind;
 
-bool refuses_for_term(const Record& record) {
-    return record.is(NodeEventKind::RejectsEntries) && record.rule == raft::Rule::AppendOnlyFromCurrentTerm;
+// Returns the kinds of node events for which such a message is sent. If a step has several, the first listed counts.
+std::vector<raft::NodeEventKind> trigger_kinds(const PastEvent& sending) {
+    if (sending.carries<raft::RequestVote>()) return {StartsElection};
+    if (sending.carries<raft::RequestVoteReply>()) return {GrantsVote, RefusesVote};
+    if (sending.carries<raft::RequestPreVote>()) return {RequestsPreVotes};
+    if (sending.carries<raft::RequestPreVoteReply>()) return {GrantsPreVote, RefusesPreVote};
+    if (sending.carries<raft::AppendEntries>())
+        return {BecomesLeader, AppendsRequest, SendsHeartbeat, BacksUp, MatchAdvances, QueuesRead};
+    if (sending.carries<raft::AppendEntriesReply>()) return {AppendsEntries, AcceptsHeartbeat, RejectsEntries};
+    if (sending.carries<raft::InstallSnapshot>()) return {SendsSnapshot};
+    if (sending.carries<raft::InstallSnapshotReply>())
+        return {InstallsSnapshot, NeedsNoSnapshot, RefusesSnapshot, ReceivesPart};
+    if (sending.carries<raft::TimeoutNow>()) return {SendsTimeoutNow};
+    if (!sending.carries<raft::ClientReply>()) return {};
+    return {Applies,         AppliesWithoutEffect, RedirectsClient, RecognizesRetry,
+            RemovesConflict, InstallsSnapshot,     AnswersRead,     RefusesRequest};
 }
 
-bool adopts_term(const Record& record) {
-    const bool follows = record.is(NodeEventKind::AdoptsTerm) || record.is(NodeEventKind::StepsDown);
-    return follows && record.rule != raft::Rule::StepDownWhenRemoved && record.rule != raft::Rule::CheckQuorum;
+// Returns the newest event of the same node and at the same time that satisfies `matches`.
+template <class Matches>
+PastEvent just_before(const Collector& c, Matches matches) {
+    return c.past.newest(
+        c.event.number, [&](const PastEvent& e) { return e.at == c.event.at && e.node == c.event.node && matches(e); },
+        [&](const PastEvent& e) { return e.at < c.event.at; });
 }
 
-// For a message that was held back, returns the end of the disk write that it waited for, or 0 if there is none.
-std::uint64_t awaited_write(const Past& past, const history::RecordedEvent& sending) {
-    std::uint64_t write = 0;
-    past.scan_backward(sending.number(), [&](const history::RecordedEvent& event) {
-        const Record& record = event.record;
-        if (record.at < sending.record.at) return true;
-        if (record.kind == Record::Kind::Disk && record.node == sending.record.node) write = event.number();
-        return write != 0;
-    });
-    return write;
+// A resumed node immediately catches up on what it missed. Adds the resumption if the event was part of that.
+void add_resumption(Collector& c) {
+    const PastEvent resume = just_before(c, [](const PastEvent& e) { return e.is_input<sim::Resume>(); });
+    if (c.event.cause < resume.number) c.add(resume);
 }
 
-// Adds the inputs that delayed the message.
-void add_delays(const Past& past, const history::RecordedEvent& delivery, ReasonCollector& collector) {
-    const sim::MessageId message = delivery.page.message_of(delivery.record);
-    const std::optional<history::RecordedEvent> sending = past.find(delivery.cause());
-    if (!sending) return;
-    const auto& marks = past.history().outline().marks();
-    auto mark = std::ranges::lower_bound(marks, sending->number(), {}, &history::Mark::number);
-    for (; mark != marks.end() && mark->number < delivery.number(); ++mark) {
-        const auto* delay = std::get_if<sim::Delay>(&mark->input);
-        if (delay != nullptr && delay->message == message) collector.add(mark->number);
+// Returns whether the outage blocked a message that had been due since the event numbered `since`.
+bool blocked_message(const Past& past, const PastEvent& delivery, const Outage& outage, std::uint64_t since) {
+    if (outage.end <= since) return false;
+    // A stopped node sends nothing, while a cut link records lost messages.
+    if (outage.begin < since && stopped_by(past.find(outage.begin).input()) != raft::kNobody) return true;
+    return static_cast<bool>(past.oldest(outage.begin, outage.end, [&](const PastEvent& e) {
+        return e.is_loss() && e.node == delivery.node && e.peer == delivery.peer;
+    }));
+}
+
+// Adds the repairs that let the triggering message through, if the event's other reasons already existed during the
+// outage.
+void add_repairs(Collector& c) {
+    const PastEvent delivery = c.past.cause_of(c.event);
+    if (!delivery.is_delivery_between_nodes() || c.reasons.empty()) return;
+    EventNumbers repairs;
+    for (const Outage& outage : outages_before(c.past, delivery)) {
+        const auto waited = [&](const Reason& other) {
+            return blocked_message(c.past, delivery, outage, other.number);
+        };
+        if (std::ranges::any_of(c.reasons, waited)) repairs.push_back(outage.end);
     }
+    c.add(repairs);
 }
 
-// A leader steps down when the entry that removed it is committed, whatever else is committed with it.
-std::optional<raft::Index> removal_entry(const history::RecordedEvent& event) {
-    if (event.record.rule != raft::Rule::StepDownWhenRemoved || !event.record.is(NodeEventKind::StepsDown)) return {};
-    return value_of(event.page.node_event_of(event.record).reason, raft::Fact::EntryIndex);
+// Returns the entry that matters in the recorded cause of a node event.
+raft::Index entry_in_cause(const Collector& c) {
+    const PastEvent& event = c.event;
+    // A leader steps down when the entry that removed it is committed, whatever else is committed with it.
+    if (event.is(StepsDown) && event.rule == raft::Rule::StepDownWhenRemoved)
+        return event.fact(raft::Fact::EntryIndex).value_or(c.entry_index);
+    const bool only_term_matters = (event.is_any(AdoptsTerm, StepsDown) && event.rule != raft::Rule::CheckQuorum) ||
+                                   (event.is(RejectsEntries) && event.rule == raft::Rule::AppendOnlyFromCurrentTerm);
+    return only_term_matters ? kNoEntry : c.entry_index;
+}
+
+void add_node_event_reasons(Collector& c) {
+    // The next heartbeat would have had the same effect.
+    if (c.entry_index == kNoEntry && c.event.is(AppendsRequest)) return;
+    add_election_reasons(c);
+    add_entry_reasons(c);
+    add_request_reasons(c);
+    add_membership_reasons(c);
+    add_resumption(c);
+    add_repairs(c);
+    c.add(c.past.cause_of(c.event), entry_in_cause(c));
+}
+
+void add_message_reasons(Collector& c) {
+    const PastEvent& event = c.event;
+    if (event.is_sending()) {
+        const PastEvent trigger = trigger_of(c.past, event);
+        event.carries<raft::ClientReply>() ? add_reply_reasons(c, trigger) : c.add(trigger);
+        if (trigger && trigger.at < event.at) { // The message waited for the disk.
+            c.add(just_before(c, [](const PastEvent& e) { return e.kind == PastEvent::Kind::Disk; }), kNoEntry);
+        }
+    } else if (event.is_loss()) {
+        c.add(c.past.cause_of(event), kNoEntry);
+        if (event.is_lost_by(sim::LostBy::Chance)) c.add(last_loss_rate(c.past, event.cause, event.peer, event.node));
+    } else {
+        c.add(c.past.cause_of(event));
+        c.past.newest_input(event.number, [&](const history::Mark& mark) {
+            if (mark.number < event.cause) return true;
+            const auto* delay = std::get_if<sim::Delay>(&mark.input);
+            if (delay != nullptr && delay->message == event.message()) c.add(c.past.find(mark.number));
+            return false;
+        });
+    }
 }
 
 } // namespace
 
-std::vector<Reason> reasons_for(const history::Run& run, history::BranchId branch, const Past& past,
-                                const history::RecordedEvent& event, raft::Index entry_index) {
-    const Record record = event.record;
-    const std::uint64_t cause = event.cause();
-    // The next heartbeat would have had the same effect.
-    if (entry_index == kNoEntry && record.is(NodeEventKind::AppendsRequest)) return {};
-    // Only the duration of the write matters, or that the user completed it.
-    if (entry_index == kNoEntry && record.kind == Record::Kind::Disk) {
-        const std::optional<history::RecordedEvent> cause_event = past.find(cause);
-        const bool manual =
-            cause_event && cause_event->record.kind == Record::Kind::Input && cause_event->record.at == record.at;
-        return manual ? std::vector<Reason>{{cause, 0}} : std::vector<Reason>();
-    }
-    ReasonCollector collector(run, branch, past, event, entry_index);
-    collector.add(stop_before(past, event));
-    collector.add(causing_loss(past, event));
-    if (record.kind == Record::Kind::Timer) {
-        // Timers that the user fired need no explanation. Neither do heartbeat timers, unless they were late.
-        if (record.is(Record::kManual)) return {};
-        collector.add(causing_resume(past, event));
-        if (static_cast<raft::Timer>(record.subkind) != raft::Timer::Election) return collector.take_reasons();
-        for (const std::uint64_t number : reasons_for_silence(run, branch, past, event))
-            collector.add(number);
-        return collector.take_reasons();
-    }
-    if (record.kind == Record::Kind::Client && begins_request(past, record, cause)) {
-        collector.add(request_origin(past, event));
-        return collector.take_reasons();
-    }
-    const bool sent = record.is(sim::MessageEvent::Kind::Sent) && cause != 0;
-    const std::uint64_t direct_cause = sent ? sending_event(past, event) : cause;
-    const std::optional<history::RecordedEvent> cause_event = past.find(direct_cause);
-    const bool is_client_reply = has_body<raft::ClientReply>(record) && cause_event;
-    const bool removed = is_client_reply && cause_event->record.is(NodeEventKind::RemovesConflict);
-    const bool replaced = is_client_reply && cause_event->record.is(NodeEventKind::InstallsSnapshot);
-    const Reason client_append = removed || replaced ? append_of(past, event, record.node, record.client) : Reason{};
-    // The entries of a message do not matter if it was lost or if only its term counted.
-    const bool entries_irrelevant =
-        refuses_for_term(record) || adopts_term(record) || record.is(sim::MessageEvent::Kind::Lost);
-    collector.add(direct_cause, removed              ? client_append.entry_index
-                                : entries_irrelevant ? kNoEntry
-                                                     : removal_entry(event).value_or(entry_index));
-    if (sent && cause_event && cause_event->record.at < record.at) collector.add(awaited_write(past, event), kNoEntry);
-    if (record.is(sim::MessageEvent::Kind::Delivered)) add_delays(past, event, collector);
-    if (replaced) collector.add(client_append.number, client_append.entry_index);
-    if (is_client_reply && redirects_waiting_client(past, *cause_event)) {
-        collector.add(waiting_read_of(past, event, record.node, record.client));
-    }
-    if (record.kind == Record::Kind::Client && cause_event && cause_event->record.kind == Record::Kind::Input) {
-        collector.add(previous_attempt(past, event)); // The user makes the client retry.
-    }
-    for (const std::uint64_t number : reasons_for_no_answer(run, branch, past, event))
-        collector.add(number);
-    if (record.kind == Record::Kind::NodeEvent) {
-        collector.add_reasons_of_node_event();
-        if (entry_index != kNoEntry) {
-            for (const std::uint64_t number : reasons_for_lacked_entry(run, branch, past, event))
-                collector.add(number);
+std::vector<Reason> reasons_for(const Past& past, const PastEvent& event, raft::Index entry_index) {
+    using Kind = PastEvent::Kind;
+    Collector c{past, event, entry_index};
+    switch (event.kind) {
+        case Kind::NodeEvent: add_node_event_reasons(c); break;
+        case Kind::Message: add_message_reasons(c); break;
+        case Kind::Client: add_client_reasons(c); break;
+        case Kind::Timer: // A timer that the user fired needs no explanation, and a heartbeat only if it was late.
+            if (event.is(PastEvent::kManual)) break;
+            add_resumption(c);
+            if (event.is_election_timeout()) add_timeout_reasons(c);
+            break;
+        case Kind::Disk: { // If no entry is followed, the cause matters only if the user completed the write.
+            const PastEvent cause = past.cause_of(event);
+            if (entry_index != kNoEntry || (cause.kind == Kind::Input && cause.at == event.at)) c.add(cause);
+            break;
         }
-        collector.add(invitation_behind(run, branch, past, event));
-        collector.add_repairs();
+        case Kind::Input:
+            if (resumed_by(event.input()) != raft::kNobody) c.add(last_stop(past, event.number, event.node));
+            c.add(past.cause_of(event));
+            break;
     }
-    return collector.take_reasons();
+    return std::move(c.reasons);
+}
+
+void Collector::add(const EventNumbers& numbers) {
+    for (const std::uint64_t number : numbers)
+        add(past.find(number));
+}
+
+InputSearch Collector::search(sim::Time since, std::function<bool(const sim::Input&)> may_be_cause) const {
+    const bool term_matters = event.is(AppendsRequest); // a later leader has other reasons to append
+    const bool request_matters = event.is_any(AppendsRequest, QueuesRead, AnswersRead);
+    const bool peer_matters = event.is_any(GrantsVote, RefusesVote, GrantsPreVote, RefusesPreVote, RedirectsClient,
+                                           RejectsEntries, SendsSnapshot);
+    const auto matches = [=, node = event.node, original = event.node_event()](const sim::TraceEvent& replayed) {
+        const raft::NodeEvent* other = node_event_by(node, replayed);
+        return other != nullptr && other->kind == original.kind && other->reason.rule == original.reason.rule &&
+               (!peer_matters || other->peer == original.peer) && (!term_matters || other->term == original.term) &&
+               (!request_matters ||
+                (other->entry.client == original.entry.client && other->entry.request == original.entry.request));
+    };
+    return {.at = event.at, .matches = matches, .may_be_cause = std::move(may_be_cause), .since = since};
+}
+
+void Collector::add_inputs(const InputSearch& input_search) {
+    EventNumbers inputs;
+    add_recent_inputs(past, input_search, inputs);
+    add(inputs);
+}
+
+void Collector::add_faults(const InputSearch& input_search, std::optional<sim::Time> moment) {
+    EventNumbers inputs;
+    add_recent_inputs(past, input_search, inputs);
+    add_lasting_faults(past, input_search, moment.value_or(input_search.since), inputs);
+    add_lasting_settings(past, input_search, inputs);
+    add(inputs);
+}
+
+const raft::NodeEvent* node_event_by(raft::NodeId node, const sim::TraceEvent& event) {
+    const auto* acted = std::get_if<sim::NodeActed>(&event.payload);
+    return acted != nullptr && event.node == node ? &acted->event : nullptr;
+}
+
+// All events of a step are recorded before its messages, and have the same cause.
+PastEvent trigger_of(const Past& past, const PastEvent& sending) {
+    if (sending.cause == 0) return {};
+    const std::vector<raft::NodeEventKind> kinds = trigger_kinds(sending);
+    auto best = kinds.end();
+    PastEvent trigger = past.cause_of(sending);
+    past.newest(sending.number, [&](const PastEvent& e) {
+        if (!e.is_by(sending.node) || e.cause != sending.cause) return e.number <= sending.cause;
+        const bool is_for_other = e.is_any(Applies, AppliesWithoutEffect, AnswersRead)
+                                      ? e.node_event().entry.client != sending.client
+                                      : e.is(SendsSnapshot) && e.peer != sending.peer;
+        const auto rank = std::ranges::find(kinds, static_cast<raft::NodeEventKind>(e.subkind));
+        if (!is_for_other && rank < best) {
+            best = rank;
+            trigger = e;
+        }
+        return false;
+    });
+    return trigger;
+}
+
+PastEvent last_lossy_crash(const Collector& c) {
+    const PastEvent stop = last_stop(c.past, c.event.number, c.event.node);
+    return stop && stop.unsaved_state().any() ? stop : PastEvent();
 }
 
 } // namespace why

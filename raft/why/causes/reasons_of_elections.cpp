@@ -1,234 +1,246 @@
-// The part of ReasonCollector that deals with terms, votes and leaders.
-#include "raft/why/causes/reason_collector.h"
-
+// The reasons for terms, votes, won and lost elections, and the end of a leadership.
 #include <algorithm>
+#include <optional>
 
-#include "raft/sim/logs.h"
-#include "raft/why/causes/lacked_entry.h"
-#include "raft/why/causes/sending_event.h"
-#include "raft/why/causes/silence.h"
+#include "raft/core/node.h"
+#include "raft/sim/lease.h"
+#include "raft/why/causes/reasons.h"
 #include "raft/why/variation.h"
 
 namespace why {
+namespace {
 
-using history::Record;
-using raft::NodeEventKind;
+using enum raft::NodeEventKind;
+using raft::Rule;
 
-// Adds the votes that were counted before the deciding one, and repairs without which the nodes could not communicate.
-void ReasonCollector::add_votes() {
-    std::uint64_t election_start = number_;
-    past_.scan_backward(number_, [&](const history::RecordedEvent& earlier) {
-        const Record& node_event = earlier.record;
-        if (node_event.kind != Record::Kind::NodeEvent || node_event.node != record_.node) return false;
-        if (node_event.term != record_.term) return true;
-        if (node_event.is(NodeEventKind::CountsVote)) add(earlier.cause());
-        if (node_event.is(NodeEventKind::StartsElection)) election_start = earlier.number();
-        return node_event.is(NodeEventKind::StartsElection);
+// Adds the start of the election or Pre-Vote round, the votes that were counted in it, and the repairs without which
+// the nodes could not have communicated.
+void add_votes(Collector& c, raft::NodeEventKind starts, raft::NodeEventKind counts) {
+    const PastEvent boundary = c.past.newest(c.event.number, [&](const PastEvent& e) {
+        if (!e.is_by(c.event.node)) return false;
+        if (starts == StartsElection && e.term != c.event.term) return true;
+        if (e.is(counts)) c.add(c.past.cause_of(e));
+        return e.is(starts);
     });
-    add(election_start < number_ ? election_start : 0); // With a rule disabled, a vote may be from an earlier term.
-    const sim::Time since = last_heard(past_, record_.node, election_start).sent_at;
-    add_all(find_causing_inputs(run_, past_, search_for(since, is_repair)));
-}
-
-// Adds the pre-votes that were counted before the deciding one, the start of the Pre-Vote round, and repairs without
-// which the node would not have started the election.
-void ReasonCollector::add_pre_votes() {
-    std::uint64_t pre_vote_start = number_;
-    past_.scan_backward(number_, [&](const history::RecordedEvent& earlier) {
-        const Record& node_event = earlier.record;
-        if (node_event.kind != Record::Kind::NodeEvent || node_event.node != record_.node) return false;
-        if (node_event.is(NodeEventKind::CountsPreVote)) add(earlier.cause());
-        const bool starts_pre_vote = node_event.is(NodeEventKind::RequestsPreVotes);
-        if (starts_pre_vote) pre_vote_start = earlier.number();
-        return starts_pre_vote;
-    });
-    add(pre_vote_start);
-    const sim::Time since = last_heard(past_, record_.node, pre_vote_start).sent_at;
-    add_all(find_causing_inputs(run_, past_, search_for(since, is_repair)));
-}
-
-// Adds the reason for a refusal. Depending on the rule, that is how the node reached its term, the vote that it had
-// already granted, how it got its last log entry, or the message that it heard from the leader. State that it lost in a
-// crash is not a reason.
-void ReasonCollector::add_refusal() {
-    const raft::NodeId node = record_.node;
-    if (record_.rule == raft::Rule::DisregardCandidates && record_.role() != raft::Role::Leader) {
-        const LeaderContact heard = last_heard(past_, node, number_);
-        std::uint64_t restarted = 0;
-        past_.scan_backward(number_, [&](const history::RecordedEvent& earlier) {
-            const bool restarts = earlier.record.is_input<sim::Restart>() && earlier.record.node == node;
-            if (restarts) restarted = earlier.number();
-            return restarts || earlier.number() <= heard.handled;
-        });
-        if (restarted != 0) return add(restarted); // It has forgotten what it heard before.
-        add(heard.handled, kNoEntry);              // Any message would have had the same effect.
-        const InputSearch search = search_for(heard.at, sets_clock);
-        const std::vector<std::uint64_t> clock_inputs = find_causing_inputs(run_, past_, search);
-        add_all(clock_inputs);
-        return add_all(find_causing_settings(run_, past_, search, clock_inputs));
-    }
-    if (record_.is(Record::kHeld) || !record_.has_rule()) return;
-    if (record_.rule == raft::Rule::VoteOnlyIfUpToDate) {
-        return add_arrival(node, first_newer_entry(run_, branch_, event_));
-    }
-    if (record_.rule == raft::Rule::AppendOnlyIfPreviousMatches) {
-        // When a later entry is followed, the origin of this one does not matter.
-        const raft::Index previous = value_of(node_event_.reason, raft::Fact::PrevIndex).value_or(0);
-        return entry_index_ == 0 ? add_arrival(record_.peer, previous) : void();
-    }
-    const bool is_stale_term = record_.rule == raft::Rule::VoteOnlyInCurrentTerm ||
-                               record_.rule == raft::Rule::AppendOnlyFromCurrentTerm ||
-                               record_.rule == raft::Rule::InstallOnlyFromCurrentTerm;
-    if (!is_stale_term && record_.rule != raft::Rule::VoteOncePerTerm) return;
-    is_stale_term ? add_message_delay() : add_candidate_delay();
-    const NodeEventKind entry_kind = is_stale_term ? NodeEventKind::AdoptsTerm : NodeEventKind::GrantsVote;
-    const auto is_by_node = [=](const Record& record) {
-        return record.kind == Record::Kind::NodeEvent && record.node == node;
-    };
-    add_newest(
-        0,
-        [=, term = record_.term](const Record& record) {
-            return is_by_node(record) && record.term == term &&
-                   (record.is(NodeEventKind::StartsElection) || record.is(entry_kind));
-        },
-        [=, term = record_.term](const Record& record) { return is_by_node(record) && record.term < term; });
+    const bool is_start = boundary.is(starts) && (starts != StartsElection || boundary.term == c.event.term);
+    if (is_start) c.add(boundary); // With a rule disabled, no counted vote may lead back to it.
+    const LeaderContact contact = last_leader_contact(c.past, c.event.node, (is_start ? boundary : c.event).number);
+    c.add_inputs(c.search(contact.sent.at, is_repair));
 }
 
 // Adds the inputs without which the message would have arrived before the node moved to its later term.
-void ReasonCollector::add_message_delay() {
-    const std::optional<history::RecordedEvent> delivery = past_.find(event_.cause());
-    const std::optional<history::RecordedEvent> sending = delivery ? past_.find(delivery->cause()) : std::nullopt;
+void add_message_delay(Collector& c) {
+    const PastEvent sending = c.past.cause_of(c.past.cause_of(c.event));
     if (!sending) return;
-    sim::Time since = sending->record.at; // The sender did not yet know the later term.
-    past_.scan_backward(number_, [&](const history::RecordedEvent& earlier) {
-        const bool starts_election =
-            earlier.record.is(NodeEventKind::StartsElection) && earlier.record.term == record_.term;
-        if (starts_election) since = std::min(since, earlier.record.at);
-        return starts_election;
+    const PastEvent election = c.past.newest(
+        c.event.number, [&](const PastEvent& e) { return e.is(StartsElection) && e.term == c.event.term; });
+    c.add_faults(c.search(election ? std::min(sending.at, election.at) : sending.at, is_fault_or_timing));
+}
+
+// Adds the vote that the node had already cast, and the inputs without which this request would have come first.
+void add_earlier_vote(Collector& c) {
+    const PastEvent& refusal = c.event;
+    const PastEvent election = c.past.newest(refusal.number, [&](const PastEvent& e) {
+        return e.is_by(refusal.peer, StartsElection) && e.term == refusal.term;
     });
-    add_faults(since, since);
+    if (election) c.add_faults(c.search(election.at, is_fault_or_timing));
+    const PastEvent vote = c.previous(StartsElection, GrantsVote);
+    if (vote.term == refusal.term) c.add(vote, 0);
 }
 
-// Adds why the node knows no leader, or an outdated one: the event that made it forget its last leader, and the inputs
-// without which it would know another.
-void ReasonCollector::add_lack_of_leader() {
-    if (record_.peer == raft::kNobody) add(loss_of_leader(past_, record_.node, number_));
-    InputSearch search = search_for(last_heard(past_, record_.node, number_).sent_at, is_fault);
-    const std::optional<history::RecordedEvent> delivery = past_.find(event_.cause());
-    const std::optional<history::RecordedEvent> request = delivery ? past_.find(delivery->cause()) : std::nullopt;
-    if (request) search.not_before = request->record.at; // It may have given the same answer before.
-    add_all(find_causing_inputs_and_faults(run_, past_, search, search.since));
-    if (record_.peer == raft::kNobody) return;
-    search.since = 0; // Look for a repair that let it hear from this leader.
-    search.may_be_cause = is_repair;
-    add_all(find_causing_inputs(run_, past_, search));
-}
-
-// Adds the entry that made the node a member, unless it has always been one.
-void ReasonCollector::add_joining(raft::NodeId node) {
-    // A leader also completes a change that it finds in the log with which the run begins.
-    const bool starts_in_change =
-        std::ranges::any_of(past_.history().keyframe(0).start.world().servers,
-                            [](const sim::Server& server) { return sim::log_of(server).may_have_configuration(); });
-    if (!starts_in_change && !past_.may_follow<sim::ChangeMembers>(number_)) return;
-    const raft::NodeSet initial_members = run_.config().options.initial_members;
-    bool was_outside = !initial_members.empty() && !initial_members.contains(node);
-    std::uint64_t joined = 0;
-    past_.scan_backward(number_, [&](const history::RecordedEvent& earlier) {
-        const std::optional<raft::Configuration> members = requested_members(earlier);
-        if (!members) return false;
-        const bool is_member = members->contains(node);
-        if (is_member) joined = earlier.number();
-        was_outside = was_outside || !is_member;
-        return !is_member;
+// Adds why a follower still assumes that there is a leader.
+void add_belief_in_leader(Collector& c) {
+    const PastEvent heard = last_leader_contact(c.past, c.event.node, c.event.number).handled;
+    const PastEvent restart = c.past.newest_input(c.event.number, [&](const history::Mark& mark) {
+        return std::holds_alternative<sim::Restart>(mark.input) && mark.node == c.event.node;
     });
-    if (was_outside) add(joined);
+    if (restart.number > heard.number) return c.add(restart); // It has forgotten what it heard before.
+    c.add(heard, kNoEntry);                                   // Any message would have had the same effect.
+    c.add_faults(c.search(heard.at, sets_clock));
 }
 
-// Adds the inputs without which the candidate's request would have arrived before the voter voted for another node.
-void ReasonCollector::add_candidate_delay() {
-    const auto starts_election = [this](const Record& record) {
-        return record.is(NodeEventKind::StartsElection) && record.node == record_.peer && record.term == record_.term;
-    };
-    past_.scan_backward(number_, [&](const history::RecordedEvent& earlier) {
-        const bool found = starts_election(earlier.record);
-        if (found) add_faults(earlier.record.at, earlier.record.at);
-        return found;
-    });
+// Covers the refusals that do not depend on the log.
+void add_refusal(Collector& c) {
+    const PastEvent& event = c.event;
+    if (event.rule == Rule::DisregardCandidates && event.role() != raft::Role::Leader) return add_belief_in_leader(c);
+    if (event.is(PastEvent::kHeld) || !event.has_rule()) return;
+    if (event.rule == Rule::VoteOncePerTerm) return add_earlier_vote(c);
+    if (event.rule == Rule::VoteOnlyInCurrentTerm || event.rule == Rule::AppendOnlyFromCurrentTerm ||
+        event.rule == Rule::InstallOnlyFromCurrentTerm) {
+        c.add(start_of_term(c.past, event.node, event.term, event.number), 0);
+        add_message_delay(c);
+    }
 }
 
-// Adds the event in which a node entered the term of this event.
-void ReasonCollector::add_term_of(raft::NodeId node) {
-    add_newest(0, [=, term = record_.term](const Record& record) {
-        return record.node == node && record.term == term &&
-               (record.is(NodeEventKind::StartsElection) || record.is(NodeEventKind::AdoptsTerm));
-    });
-}
-
-// Adds the start of the node's election, if it was a candidate until this event.
-void ReasonCollector::add_candidacy() {
-    const auto is_by_node = [this](const Record& record) {
-        return record.kind == Record::Kind::NodeEvent && record.node == record_.node;
-    };
-    add_newest(
-        0, [=](const Record& record) { return is_by_node(record) && record.is(NodeEventKind::StartsElection); },
-        [=](const Record& record) {
-            return is_by_node(record) &&
-                   (record.is(NodeEventKind::BecomesLeader) || record.is(NodeEventKind::StepsDown));
-        });
-}
-
-// Adds the event in which the sender of the message entered its term: the term that this node adopts, or in which it is
-// not the leader.
-void ReasonCollector::add_term_of_sender() {
-    const std::optional<history::RecordedEvent> delivery = past_.find(event_.cause());
-    if (delivery && is_between_nodes(delivery->record)) add_term_of(delivery->record.peer);
-}
-
-// Adds the inputs without which the voter would have a newer log than the candidate.
-void ReasonCollector::add_missed_entries() {
-    const sim::Time since = last_heard(past_, record_.node, number_).sent_at;
-    add_all(find_causing_inputs(run_, past_, search_for(since, is_fault)));
-}
-
-// Adds the causes of this node not hearing from the leader, if it would otherwise have ignored the candidate.
-void ReasonCollector::add_leader_silence() {
-    const bool disregards = run_.config().options.extensions.contains(raft::Rule::DisregardCandidates);
-    if (!disregards && !record_.is(NodeEventKind::GrantsPreVote)) return;
-    for (const std::uint64_t number : reasons_to_hear_candidate(run_, branch_, past_, event_))
-        add(number);
+// Adds the event in which the sender of the message entered the term that this node now has.
+void add_term_of_sender(Collector& c) {
+    const PastEvent delivery = c.past.cause_of(c.event);
+    if (delivery.is_delivery_between_nodes())
+        c.add(start_of_term(c.past, delivery.peer, c.event.term, c.event.number), 0);
 }
 
 // Adds the inputs without which a majority would have answered this leader. Nodes that failed before it was elected
 // count too. The leader checks at least once per election timeout.
-void ReasonCollector::add_causes_of_lost_quorum() {
-    const sim::Time since = leadership_start();
-    const auto may_block_replies = [members = members_before()](const sim::Input& input) {
+void add_lost_quorum(Collector& c) {
+    const auto may_block_replies = [members = members_before(c)](const sim::Input& input) {
         const raft::NodeId stopped = stopped_by(input);
         const bool counts = stopped >= raft::kMaxNodes || members.contains(stopped);
         // A membership change alters which replies are needed.
         return (is_fault_or_timing(input) && counts) || std::holds_alternative<sim::ChangeMembers>(input);
     };
-    add_faults(since, std::max(since, record_.at - past_.timing_at(record_.at).election.max), may_block_replies);
+    const sim::Time since = leadership_start(c);
+    const sim::Time last_check = c.event.at - c.past.timing_at(c.event.at).election.max;
+    c.add_faults(c.search(since, may_block_replies), std::max(since, last_check));
 }
 
-// Returns the newest event in which this leader began a leadership transfer.
-std::uint64_t ReasonCollector::transfer_start_event() const {
-    std::uint64_t found = 0;
-    past_.scan_backward(number_, [&](const history::RecordedEvent& earlier) {
-        if (earlier.record.is(NodeEventKind::TransfersLeadership) && earlier.record.node == record_.node)
-            found = earlier.number();
-        return found != 0;
+// Returns whether a lost vote request would have brought the candidate a vote by `until`. A copy of the voter receives
+// the request at the time at which it was due.
+bool would_bring_vote(const Past& past, const PastEvent& sending, sim::Time until) {
+    if (!past.capabilities().can_simulate() || !sending.is_sending()) return false;
+    const sim::Time due = sending.due();
+    if (due > until - past.timing_at(due).latency.min) return false;
+    raft::Message request;
+    const auto keep_request = [&](const sim::World&, const sim::TraceEvent& event) {
+        if (event.number == sending.number) request = std::get<sim::MessageEvent>(event.payload).in_flight.message;
+    };
+    sim::Cursor cursor = past.replay_before(sending.at);
+    cursor.play(past.run().inputs(past.branch()), due, sim::Listener(keep_request));
+    const sim::World& world = cursor.world();
+    sim::Server voter = world.servers[sending.peer];
+    if (!voter.up || voter.paused) return false;
+    const raft::Received received{
+        .message = request,
+        .election_timeout_elapsed = sim::has_election_timeout_elapsed(world, sending.peer),
+        .lease = past.has_extension(Rule::ReadByLease) && sim::has_lease(world, sending.peer)};
+    raft::Effects effects(raft::TraceLevel::Events);
+    raft::step(voter.node, received, effects);
+    return std::ranges::any_of(effects.events, [](const raft::NodeEvent& event) {
+        return event.kind == GrantsVote || event.kind == GrantsPreVote;
     });
-    return found;
 }
 
-// Adds the start of the leadership transfer, and the inputs without which there would be a new leader.
-void ReasonCollector::add_causes_of_stalled_transfer() {
-    const std::uint64_t begin = transfer_start_event();
-    add(begin);
-    const std::optional<history::RecordedEvent> began = past_.find(begin);
-    if (began) add_faults(began->record.at, began->record.at);
+// Returns the nodes whose votes the candidate had counted by `until`, itself included.
+raft::NodeSet counted_votes(const Collector& c, const Candidacy& candidacy, sim::Time until) {
+    raft::NodeSet votes{candidacy.candidate};
+    c.past.newest(c.event.number, [&](const PastEvent& e) {
+        if (!e.is_by(candidacy.candidate) || e.at > until || e.term > candidacy.term) return false;
+        if (e.term < candidacy.term) return true;
+        if (e.is_any(CountsVote, CountsPreVote)) votes.insert(e.peer);
+        return e.is_any(StartsElection, RequestsPreVotes);
+    });
+    return votes;
+}
+
+// The events that cost a candidate votes, and the voters.
+struct MissedVotes {
+    EventNumbers events;
+    raft::NodeSet voters;
+
+    void add(const PastEvent& event, raft::NodeId voter) {
+        events.push_back(event.number);
+        voters.insert(voter);
+    }
+};
+
+} // namespace
+
+void add_election_reasons(Collector& c) {
+    const PastEvent& event = c.event;
+    switch (static_cast<raft::NodeEventKind>(event.subkind)) {
+        case BecomesLeader: return add_votes(c, StartsElection, CountsVote);
+        case StartsElection:
+            if (event.rule == Rule::PreVote) add_votes(c, RequestsPreVotes, CountsPreVote);
+            return;
+        case GrantsVote:
+            c.add(last_lossy_crash(c));
+            // Without these faults the voter would have a newer log than the candidate.
+            c.add_inputs(c.search(last_leader_contact(c.past, event.node, event.number).sent.at, is_fault));
+            if (c.past.has_extension(Rule::DisregardCandidates)) add_reasons_to_consider_candidate(c);
+            return;
+        case GrantsPreVote: return add_reasons_to_consider_candidate(c);
+        case StepsDown:
+            if (event.rule == Rule::CheckQuorum) return add_lost_quorum(c);
+            if (event.rule == Rule::StepDownWhenRemoved) return;
+            if (const PastEvent role = c.previous(StartsElection, BecomesLeader, StepsDown); role.is(StartsElection))
+                c.add(role, 0);
+            return add_term_of_sender(c);
+        case AdoptsTerm: c.add(last_lossy_crash(c)); return add_term_of_sender(c);
+        case SendsTimeoutNow: return c.add(c.previous(TransfersLeadership));
+        case IgnoresTimeoutNow:
+            c.add(start_of_term(c.past, event.node, event.term, event.number), 0);
+            return add_message_delay(c);
+        case RefusesRequest:
+        case AbortsTransfer: // Without these faults the transfer would have produced a new leader.
+            if (const PastEvent transfer = c.previous(TransfersLeadership)) {
+                c.add(transfer);
+                c.add_faults(c.search(transfer.at, is_fault_or_timing));
+            }
+            return;
+        case RejectsEntries:
+        case RefusesSnapshot:
+        case RefusesPreVote:
+        case DisregardsCandidate:
+        case RefusesVote: return add_refusal(c);
+        default: return;
+    }
+}
+
+PastEvent start_of_term(const Past& past, raft::NodeId node, raft::Term term, std::uint64_t before) {
+    return past.newest(before,
+                       [=](const PastEvent& e) { return e.term == term && e.is_by(node, StartsElection, AdoptsTerm); });
+}
+
+sim::Time leadership_start(const Collector& c) {
+    const auto& changes = c.past.history().roles().for_node(c.event.node);
+    auto change = std::ranges::lower_bound(changes, c.event.number, {}, &history::RoleChange::number);
+    while (change != changes.begin() && c.past.contains((--change)->number)) {
+        if (change->to == history::RoleState::Leader) return change->at;
+    }
+    return 0;
+}
+
+void add_missing_votes(Collector& c, const Candidacy& candidacy, sim::Time until) {
+    const Past& past = c.past;
+    const raft::NodeId candidate = candidacy.candidate;
+    const PastEvent win = past.oldest(candidacy.begin, c.event.number,
+                                      [&](const PastEvent& e) { return e.is_by(candidate, BecomesLeader); });
+    if (win) until = std::min(until, win.at - 1);
+    MissedVotes refused;
+    MissedVotes lost;
+    for (const history::RecordedEvent recorded : past.between(candidacy.begin, c.event.number)) {
+        const PastEvent event(recorded);
+        if (event.at > until) break;
+        const bool is_lost = event.is_lost_by(sim::LostBy::Chance);
+        if (event.peer == candidate) {
+            if (event.is(DisregardsCandidate)) refused.add(event, event.node);
+            const bool is_request = event.carries<raft::RequestVote, raft::RequestPreVote>();
+            if (is_lost && is_request && event.term == candidacy.term &&
+                would_bring_vote(past, past.cause_of(event), until))
+                lost.add(event, event.node);
+        }
+        if (event.node != candidate || !(is_lost || event.is_any())) continue;
+        // A reply counts if it was lost, or if the candidate handled it.
+        const PastEvent reply = is_lost ? event : past.cause_of(event);
+        if (!reply.carries<raft::RequestVoteReply, raft::RequestPreVoteReply>()) continue;
+        const PastEvent sending = past.cause_of(reply);
+        const PastEvent answer = sending.is_sending() ? trigger_of(past, sending) : PastEvent();
+        if (answer.peer != candidate) continue;
+        const bool same_term = answer.term == candidacy.term;
+        const bool refuses =
+            (answer.is(RefusesVote) && same_term) || (answer.is(RefusesPreVote) && answer.term >= candidacy.term);
+        if (!is_lost && refuses) refused.add(reply, answer.node);
+        if (is_lost && same_term && answer.is_any(GrantsVote, GrantsPreVote) && sending.due() <= until)
+            lost.add(reply, answer.node);
+    }
+    if (refused.events.empty() && lost.events.empty()) return;
+    // If these votes would still have been too few, their lack changed nothing.
+    std::optional<raft::Configuration> members;
+    if (past.capabilities().knows_configurations())
+        members = past.replay(until).world().servers[candidate].node.configuration;
+    const auto would_win = [&](raft::NodeSet votes) { return !members || members->quorum(votes).is_reached(); };
+    const raft::NodeSet votes = counted_votes(c, candidacy, until).union_with(lost.voters);
+    if (would_win(votes.union_with(refused.voters))) c.add(refused.events);
+    if (would_win(votes)) c.add(lost.events);
 }
 
 } // namespace why

@@ -1,106 +1,204 @@
-// The part of ReasonCollector that deals with requests from clients and from the user.
-#include "raft/why/causes/reason_collector.h"
-
+// The reasons for what clients do, and for what nodes do with their requests.
 #include <algorithm>
+#include <cstddef>
+#include <vector>
+
+#include "raft/why/causes/outages.h"
+#include "raft/why/causes/reasons.h"
+#include "raft/why/variation.h"
 
 namespace why {
+namespace {
 
-using history::Record;
-using raft::NodeEventKind;
+using enum raft::NodeEventKind;
+using ClientKind = sim::ClientEvent::Kind;
+
+bool is_client_event(const PastEvent& event, raft::ClientId client, ClientKind kind) {
+    return event.kind == PastEvent::Kind::Client && event.client == client &&
+           static_cast<ClientKind>(event.subkind) == kind;
+}
+
+bool is_about(const PastEvent& node_event, std::uint64_t client, std::uint64_t request) {
+    const raft::Entry entry = node_event.node_event().entry;
+    return entry.client == client && entry.request == request;
+}
+
+// Returns the input that gave the client the request that it now sends for the first time, or that started its load. A
+// client sends its requests in order, so this counts back to one that it sent immediately, when its queue was empty.
+PastEvent request_origin(const Collector& c) {
+    const raft::ClientId client = c.event.client;
+    if (c.event.is(PastEvent::kFromLoad)) {
+        return c.past.newest_input(c.event.number, [=](const history::Mark& mark) {
+            const auto* load = std::get_if<sim::Load>(&mark.input);
+            return load != nullptr && load->client == client;
+        });
+    }
+    const auto is_request = [=](const PastEvent& e) {
+        return e.is_input<sim::Request>() && std::get<sim::Request>(e.input()).client == client;
+    };
+    std::vector<PastEvent> requests; // newest first
+    std::size_t sent = 0;            // how many of them were sent before this one
+    const PastEvent first = c.past.newest(c.event.number, [&](const PastEvent& e) {
+        if (is_request(e)) requests.push_back(e);
+        if (!is_client_event(e, client, ClientKind::Asks) || e.is(PastEvent::kFromLoad)) return false;
+        if (is_request(c.past.cause_of(e))) return true;
+        ++sent;
+        return false;
+    });
+    return first && sent < requests.size() ? requests[requests.size() - 1 - sent] : PastEvent();
+}
+
+// For a client that retries or gives up because no answer came in time, adds what prevented the answer.
+void add_lack_of_answer(Collector& c, const PastEvent& asked) {
+    const sim::ClientEvent original = c.event.client_event();
+    const auto is_replayed = [&](const sim::TraceEvent& event, ClientKind kind) {
+        const auto* other = std::get_if<sim::ClientEvent>(&event.payload);
+        return other != nullptr && other->client == original.client && other->request == original.request &&
+               other->kind == kind;
+    };
+    const auto may_delay_answer = [](const sim::Input& input) { // An election makes the leader step down.
+        return is_fault_or_timing(input) || std::holds_alternative<sim::FireTimer>(input);
+    };
+    c.add_faults({.at = c.event.at,
+                  .matches = [&](const sim::TraceEvent& e) { return is_replayed(e, original.kind); },
+                  .may_be_cause = may_delay_answer,
+                  .since = asked.at,
+                  .preempts =
+                      [&](const sim::TraceEvent& e) {
+                          return is_replayed(e, ClientKind::Done) || is_replayed(e, ClientKind::Redirected);
+                      }});
+    // An earlier fault may have been enough as well, but this is what happened to the request and its reply.
+    for (const history::RecordedEvent recorded : c.past.between(asked.number, c.event.number)) {
+        const PastEvent event(recorded);
+        if (event.client != original.client || !event.carries<raft::ClientRequest, raft::ClientReply>()) continue;
+        if (event.is_lost_by(sim::LostBy::Chance)) c.add(event);
+        if (!event.carries<raft::ClientRequest>()) continue;
+        if (event.is_lost_by(sim::LostBy::Stopped)) c.add(last_stop(c.past, event.number, event.node));
+        if (!event.is_sending()) continue;
+        if (const PastEvent stop = lasting_stop(c.past, c.event.number, event.peer); stop.at <= event.due())
+            c.add(stop);
+    }
+}
 
 // Adds the end of an aborted leadership transfer, if the leader had refused this request because of the transfer.
-void ReasonCollector::add_aborted_transfer() {
-    if (!past_.may_follow<sim::TransferLeadership>(number_)) return;
-    std::uint64_t transfer_aborted = 0;
-    past_.scan_backward(number_, [&](const history::RecordedEvent& earlier) {
-        const Record& node_event = earlier.record;
-        if (node_event.kind != Record::Kind::NodeEvent || node_event.node != record_.node) return false;
-        if (node_event.is(NodeEventKind::AbortsTransfer)) transfer_aborted = earlier.number();
-        const bool refuses =
-            node_event.is(NodeEventKind::RefusesRequest) &&
-            value_of(earlier.page.node_event_of(node_event).reason, raft::Fact::Client) == node_event_.entry.client;
-        if (refuses) add(transfer_aborted);
-        return refuses || node_event.is(NodeEventKind::BecomesLeader);
-    });
+void add_aborted_transfer(Collector& c) {
+    if (!c.past.may_have_input<sim::TransferLeadership>(c.event.number)) return;
+    const raft::NodeId leader = c.event.node;
+    const raft::ClientId client = c.event.node_event().entry.client;
+    const PastEvent refusal = c.past.newest(
+        c.event.number,
+        [=](const PastEvent& e) { return e.is_by(leader, RefusesRequest) && e.fact(raft::Fact::Client) == client; },
+        [=](const PastEvent& e) { return e.is_by(leader, BecomesLeader); });
+    const auto aborts = [=](const PastEvent& e) { return e.is_by(leader, AbortsTransfer); };
+    if (refusal) c.add(c.past.oldest(refusal.number, c.event.number, aborts));
 }
 
-// For a repeated request, adds the arrival of the entry that carries it. If no such entry is pending, adds the event
-// that applied this request or a later one of the client.
-void ReasonCollector::add_original_request() {
-    if (record_.last != 0) return add_arrival(record_.node, record_.last);
-    const auto client = value_of(node_event_.reason, raft::Fact::Client);
-    const auto request = value_of(node_event_.reason, raft::Fact::AppliedRequest);
-    if (!client || !request) return;
-    past_.scan_backward(number_, [&](const history::RecordedEvent& earlier) {
-        const Record& node_event = earlier.record;
-        if (!node_event.is(NodeEventKind::Applies) || node_event.node != record_.node) return false;
-        const raft::Entry& entry = earlier.page.node_event_of(node_event).entry;
-        const bool found = entry.client == *client && entry.request == *request;
-        if (found) reasons_.push_back({earlier.number(), node_event.last});
-        return found;
-    });
-}
-
-// Adds the request for a membership change. The direct cause of each step of the change is only the event that the
-// leader was waiting for.
-void ReasonCollector::add_membership_request() {
-    // Before it changes the members, a leader commits an entry of its own term.
-    const bool prepares =
-        node_event_.entry.command.op == raft::Op::NoOp && record_.rule != raft::Rule::BeginTermWithNoOp;
-    if (node_event_.entry.command.op != raft::Op::Members && !prepares) return;
-    // The end of a joint configuration belongs to the request that began it, although there may be a newer request.
-    if (record_.rule == raft::Rule::EndJointConsensus) {
-        return add_arrival(record_.node, value_of(node_event_.reason, raft::Fact::EntryIndex).value_or(0));
+// Adds why the leader had no lease, with which it would have answered the read immediately: it has sent TimeoutNow in
+// this term, or no majority answers it.
+void add_end_of_lease(Collector& c) {
+    if (!c.past.has_extension(raft::Rule::ReadByLease)) return;
+    if (c.past.may_have_input<sim::TransferLeadership>(c.event.number)) {
+        if (const PastEvent last = c.previous(SendsTimeoutNow, BecomesLeader); last.is(SendsTimeoutNow))
+            return c.add(last, 0);
     }
-    past_.scan_backward(number_, [&](const history::RecordedEvent& earlier) {
-        const Record& node_event = earlier.record;
-        if (node_event.kind != Record::Kind::NodeEvent || node_event.node != record_.node) return false;
-        const bool is_request = node_event.is(NodeEventKind::ChangesMembers);
-        if (is_request) add(earlier.cause());
-        return is_request || node_event.term != record_.term;
-    });
+    const sim::Time lease_start = c.event.at - c.past.timing_at(c.event.at).election.max; // or later
+    c.add_faults(c.search(std::max(leadership_start(c), lease_start), is_fault_or_timing));
 }
 
 // Adds the event in which the leader queued the read or, for a lease read, the inputs without which its lease would
 // have expired.
-void ReasonCollector::add_read() {
-    if (record_.rule == raft::Rule::ReadByLease) {
+void add_read(Collector& c) {
+    if (c.event.rule == raft::Rule::ReadByLease) {
         // A fault may end a lease that a slow clock extends, so the two are searched for separately.
-        add_all(find_causing_inputs(run_, past_, search_for(leadership_start(), sets_clock)));
-        return add_all(find_causing_inputs(run_, past_, search_for(leadership_start(), is_fault)));
+        c.add_inputs(c.search(leadership_start(c), sets_clock));
+        return c.add_inputs(c.search(leadership_start(c), is_fault));
     }
-    if (record_.rule != raft::Rule::ReadIndex) return;
-    past_.scan_backward(number_, [&](const history::RecordedEvent& earlier) {
-        const Record& node_event = earlier.record;
-        if (node_event.kind != Record::Kind::NodeEvent || node_event.node != record_.node) return false;
-        const bool is_this_read = node_event.is(NodeEventKind::QueuesRead) &&
-                                  earlier.page.node_event_of(node_event).entry.client == node_event_.entry.client &&
-                                  earlier.page.node_event_of(node_event).entry.request == node_event_.entry.request;
-        if (is_this_read) add(earlier.number());
-        if (is_this_read) add_all(find_causing_inputs(run_, past_, search_for(node_event.at, is_repair)));
-        return is_this_read || node_event.term != record_.term;
-    });
+    if (c.event.rule != raft::Rule::ReadIndex) return;
+    const raft::Entry read = c.event.node_event().entry;
+    const PastEvent queued = c.past.newest(
+        c.event.number,
+        [&](const PastEvent& e) { return e.is_by(c.event.node, QueuesRead) && is_about(e, read.client, read.request); },
+        [&](const PastEvent& e) { return e.is_by(c.event.node) && e.term != c.event.term; });
+    c.add(queued);
+    if (queued) c.add_inputs(c.search(queued.at, is_repair));
 }
 
-// Adds why the leader had no lease, with which it would have answered the read immediately. It has none if no majority
-// answers it.
-void ReasonCollector::add_end_of_lease() {
-    if (!run_.config().options.extensions.contains(raft::Rule::ReadByLease)) return;
-    // It also has none for the rest of its term after sending TimeoutNow.
-    const std::size_t previous_count = reasons_.size();
-    if (past_.may_follow<sim::TransferLeadership>(number_)) {
-        add_newest(
-            0,
-            [this](const Record& record) {
-                return record.is(NodeEventKind::SendsTimeoutNow) && record.node == record_.node;
-            },
-            [this](const Record& record) {
-                return record.is(NodeEventKind::BecomesLeader) && record.node == record_.node;
-            });
+// For a repeated request, adds the arrival of the entry that carries it. If no such entry is pending, adds the event
+// that applied this request or a later one of the client.
+void add_original_request(Collector& c) {
+    if (c.event.last != 0) return add_arrival(c, c.event.node, c.event.last);
+    const auto client = c.event.fact(raft::Fact::Client);
+    const auto request = c.event.fact(raft::Fact::AppliedRequest);
+    if (!client || !request) return;
+    const PastEvent applied = c.past.newest(c.event.number, [&](const PastEvent& e) {
+        return e.is_by(c.event.node, Applies) && is_about(e, *client, *request);
+    });
+    c.add(applied, applied.last);
+}
+
+// Adds why the node knows no leader, or an outdated one: the event that made it forget its last leader, and the inputs
+// without which it would know another.
+void add_lack_of_leader(Collector& c) {
+    const PastEvent& event = c.event;
+    InputSearch search = c.search(last_leader_contact(c.past, event.node, event.number).sent.at, is_fault);
+    // It may have given the same answer before.
+    if (const PastEvent request = c.past.cause_of(c.past.cause_of(event))) search.not_before = request.at;
+    c.add_faults(search);
+    if (event.peer == raft::kNobody) return c.add(loss_of_leader(c.past, event.node, event.number));
+    search.since = 0; // Look for a repair that let it hear from this leader.
+    search.may_be_cause = is_repair;
+    c.add_inputs(search);
+}
+
+} // namespace
+
+void add_request_reasons(Collector& c) {
+    switch (static_cast<raft::NodeEventKind>(c.event.subkind)) {
+        case AppendsRequest:
+        case QueuesRead:
+            add_aborted_transfer(c);
+            if (c.event.is(QueuesRead) || c.event.node_event().entry.command.op == raft::Op::Get) add_end_of_lease(c);
+            return;
+        case AnswersRead: return add_read(c);
+        case RecognizesRetry: return add_original_request(c);
+        case RedirectsClient: return add_lack_of_leader(c);
+        default: return;
     }
-    if (reasons_.size() > previous_count) return;
-    const sim::Time since = std::max(leadership_start(), record_.at - past_.timing_at(record_.at).election.max);
-    add_faults(since, since); // An election timeout is longer than a lease.
+}
+
+void add_client_reasons(Collector& c) {
+    const PastEvent& event = c.event;
+    const PastEvent cause = c.past.cause_of(event);
+    const bool is_by_user = cause.kind == PastEvent::Kind::Input;
+    // The request had to wait, but the answer that it waited for is not a reason for it.
+    if (is_client_event(event, event.client, ClientKind::Asks) && !is_by_user) return c.add(request_origin(c));
+    c.add(cause);
+    if (cause.kind == PastEvent::Kind::Client) add_lack_of_answer(c, cause);
+    if (!is_by_user) return;
+    // The user may have made the client repeat its last request.
+    const PastEvent attempt = c.past.newest(event.number, [&](const PastEvent& e) {
+        return is_client_event(e, event.client, ClientKind::Asks) ||
+               is_client_event(e, event.client, ClientKind::Retries);
+    });
+    if (attempt && attempt.client_event().request == event.client_event().request) c.add(attempt);
+}
+
+void add_reply_reasons(Collector& c, const PastEvent& trigger) {
+    const auto newest_of_client = [&](raft::NodeEventKind kind) {
+        return c.past.newest(c.event.number, [&](const PastEvent& e) {
+            return e.is_by(c.event.node, kind) && e.node_event().entry.client == c.event.client;
+        });
+    };
+    // The client's entry is removed from the log, or replaced by a snapshot.
+    if (trigger.is(RemovesConflict)) return c.add(trigger, newest_of_client(AppendsRequest).last);
+    c.add(trigger);
+    if (trigger.is(InstallsSnapshot)) {
+        const PastEvent append = newest_of_client(AppendsRequest);
+        c.add(append, append.last);
+    } else if (trigger.is(RedirectsClient)) { // A read may still have been waiting when the node stepped down.
+        const PastEvent step = c.past.cause_of(trigger);
+        if (step && !step.carries<raft::ClientRequest>()) c.add(newest_of_client(QueuesRead));
+    }
 }
 
 } // namespace why

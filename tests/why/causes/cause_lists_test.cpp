@@ -44,7 +44,7 @@ TEST(CauseLists, include_the_restoration_of_a_cut_link_that_a_message_crossed) {
     int outages = 0;
     each_lecture([&](std::uint64_t seed, const why_tests::Lecture& lecture, history::Run& run) {
         const history::History& history = run.history(0);
-        for (const history::RecordedEvent event : history.events(0, lecture.asked_at)) {
+        for (const history::RecordedEvent event : history.events(0, lecture.moment)) {
             if (event.record.kind != Record::Kind::NodeEvent || event.cause() == 0) continue;
             const history::RecordedEvent message = history.event(event.cause());
             const bool is_message = message.record.is(sim::MessageEvent::Kind::Delivered);
@@ -117,8 +117,8 @@ TEST(CauseLists, include_events_of_other_nodes_only_if_a_message_could_have_repo
     int others = 0;
     each_lecture([&](std::uint64_t seed, const why_tests::Lecture& lecture, history::Run& run) {
         const history::History& history = run.history(0);
-        const Knowledge knowledge(history.events(0, lecture.asked_at));
-        for (const why::EventAt& event : newest_node_events(run.history(0), lecture.asked_at)) {
+        const Knowledge knowledge(history.events(0, lecture.moment));
+        for (const why::EventAt& event : newest_node_events(run.history(0), lecture.moment)) {
             why::each_cause(run, event, 0, [&](const history::RecordedEvent& cause, std::uint64_t led_to) {
                 if (led_to == 0 || cause.record.kind != Record::Kind::NodeEvent) return;
                 // A candidate can only know that this voter does not answer.
@@ -127,7 +127,7 @@ TEST(CauseLists, include_events_of_other_nodes_only_if_a_message_could_have_repo
                 if (effect.kind == Record::Kind::Message || effect.node == cause.record.node) return;
                 if (is_end_of_messages(cause.record, effect)) {
                     // Its next message would have needed at least the minimum latency.
-                    if (effect.at - cause.record.at < lecture.scenario.config.timing.latency.min)
+                    if (effect.at - cause.record.at < lecture.config.timing.latency.min)
                         findings.add("a leader ended too late to be missed", seed, effect.at);
                     return;
                 }
@@ -165,7 +165,7 @@ template <class Visitor>
 void for_each_cause_list(NodeEventKind kind, Visitor visit) {
     each_lecture([&](std::uint64_t seed, const why_tests::Lecture& lecture, history::Run& run) {
         const history::History& history = run.history(0);
-        for (const history::RecordedEvent event : history.events(0, lecture.asked_at)) {
+        for (const history::RecordedEvent event : history.events(0, lecture.moment)) {
             if (!event.record.is(kind)) continue;
             std::map<std::uint64_t, std::uint64_t> causes;
             why::each_cause(

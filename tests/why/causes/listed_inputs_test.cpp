@@ -144,10 +144,10 @@ TEST(CauseLists, include_an_input_only_if_omitting_it_changes_its_effect) {
     Findings findings;
     int checked = 0;
     each_lecture([&](std::uint64_t seed, const why_tests::Lecture& lecture, history::Run& run) {
-        const sim::Config& config = lecture.scenario.config;
-        const Inputs& inputs = lecture.scenario.inputs;
+        const sim::Config& config = lecture.config;
+        const Inputs& inputs = lecture.inputs;
         std::set<ListedInput> all;
-        for (const why::EventAt& event : newest_node_events(run.history(0), lecture.asked_at)) {
+        for (const why::EventAt& event : newest_node_events(run.history(0), lecture.moment)) {
             why::each_cause(run, event, 0, [&](const history::RecordedEvent& recorded, std::uint64_t led_to) {
                 const auto input_index = input_index_of(recorded.record, inputs);
                 if (!input_index || led_to == 0) return;
@@ -157,7 +157,7 @@ TEST(CauseLists, include_an_input_only_if_omitting_it_changes_its_effect) {
                     all.insert({*input_index, led_to, event.number});
             });
         }
-        const std::vector<EventKey> events = events_of(config, inputs, lecture.asked_at);
+        const std::vector<EventKey> events = events_of(config, inputs, lecture.moment);
         for (const ListedInput& listed : all) {
             const EventKey& event = events[listed.led_to - 1];
             const EventKey& explained = events[listed.explained - 1];

@@ -1,5 +1,5 @@
 // The faults that remain when inputs are omitted are those of a world that never received these inputs.
-#include "raft/why/causes/fault_state.h"
+#include "raft/why/causes/outages.h"
 
 #include <gtest/gtest.h>
 
