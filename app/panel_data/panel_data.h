@@ -25,7 +25,7 @@ struct PanelData {
     const SafetyData* safety = nullptr;          // nullptr if the tab is not open; likewise for the other tabs
     const WhyData* why = nullptr;
     const std::vector<TrialResult>* trials = nullptr; // what-if branches that would have changed the outcome
-    std::span<const ReasonText> missing_votes; // of the candidate in the Node tab
+    std::span<const ReasonText> missing_votes;        // of the candidate in the Node tab
     bool trials_running = false;                      // more of them are still being simulated
     std::optional<RulesData> rules;
     std::optional<RolesData> roles;

@@ -7,11 +7,11 @@
 #include "app/panel_data/timeline_card_data.h"
 #include "app/text/event_list_text.h"
 #include "app/text/event_text.h"
+#include "app/text/short_text.h"
 #include "app/text/target_facts.h"
 #include "raft/sim/capabilities.h"
-#include "raft/why/causes/miscounts.h"
 #include "raft/why/answers/idle_input.h"
-#include "app/text/short_text.h"
+#include "raft/why/causes/miscounts.h"
 
 namespace app {
 namespace {
@@ -146,7 +146,7 @@ const WhyData& why_data(WhyCache& cache, const Session& session, const EventList
                .selected = view_state.selected,
                .question = view_state.question,
                .has_full_answer = cache.trials.answer().has_value(),
-.inputs = inputs.count_until(session.now()),
+               .inputs = inputs.count_until(session.now()),
                .language = std::string(language)};
     if (sentence && !session.playing())
         key.effects_end = session.history().first_event_at(sentence->at + kEffectHorizon);

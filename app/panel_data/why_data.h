@@ -87,7 +87,7 @@ struct WhyKey {
     std::optional<render::Target> selected;
     std::optional<why::Claim> question;
     bool has_full_answer = false; // whether the run has been played on for the whole duration of a trial
-    std::size_t inputs = 0; // their number up to now, because an input without effect is no event
+    std::size_t inputs = 0;       // their number up to now, because an input without effect is no event
     std::string language;
 
     friend bool operator==(const WhyKey&, const WhyKey&) = default;

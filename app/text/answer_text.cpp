@@ -22,7 +22,8 @@ bool is_tally(const why::Statement& statement) {
 std::string key_of(const why::Statement& statement, const Catalog& catalog) {
     const std::string key = "answer." + std::string(name_of(statement.kind));
     if (is_tally(statement) && statement.nodes.empty()) return "answer.counts_nobody";
-    const std::string variant = key + (statement.is_final ? ".final" : "." + std::string(info(statement.judgement.rule).id));
+    const std::string variant =
+        key + (statement.is_final ? ".final" : "." + std::string(info(statement.judgement.rule).id));
     return catalog.contains(variant) ? variant : key;
 }
 
@@ -32,7 +33,8 @@ std::string with_number(std::string text, bool plural) {
         const std::size_t bar = text.find('|', open);
         const std::size_t close = text.find(']', bar);
         if (close == std::string::npos) break;
-        text.replace(open, close + 1 - open, plural ? text.substr(bar + 1, close - bar - 1) : text.substr(open + 1, bar - open - 1));
+        text.replace(open, close + 1 - open,
+                     plural ? text.substr(bar + 1, close - bar - 1) : text.substr(open + 1, bar - open - 1));
     }
     return text;
 }
@@ -71,10 +73,13 @@ std::optional<sim::Target> target_of(const why::Statement& statement, const sim:
     raft::NodeId first = 0;
     while (first < raft::kMaxNodes && !statement.nodes.contains(first))
         ++first;
-    const bool is_about_link = statement.kind == Kind::RequestCut || statement.kind == Kind::ReplyCut || statement.kind == Kind::Disconnected;
+    const bool is_about_link =
+        statement.kind == Kind::RequestCut || statement.kind == Kind::ReplyCut || statement.kind == Kind::Disconnected;
     if (is_about_link) return sim::LinkTarget{std::min(statement.node, first), std::max(statement.node, first)};
-    const bool names_subject = statement.node < raft::kMaxNodes && (statement.message.empty() || statement.nodes.empty());
-    const raft::NodeId node = names_subject && statement.kind != Kind::NotMember && statement.kind != Kind::NewerLog ? statement.node : first;
+    const bool names_subject =
+        statement.node < raft::kMaxNodes && (statement.message.empty() || statement.nodes.empty());
+    const raft::NodeId node =
+        names_subject && statement.kind != Kind::NotMember && statement.kind != Kind::NewerLog ? statement.node : first;
     if (node >= raft::kMaxNodes) return std::nullopt;
     const bool has_entry = statement.index != 0 && statement.index <= sim::log_of(world.servers[node]).last_index();
     return has_entry ? sim::Target(sim::EntryTarget{node, statement.index}) : sim::NodeTarget{node};
@@ -82,7 +87,8 @@ std::optional<sim::Target> target_of(const why::Statement& statement, const sim:
 
 } // namespace
 
-std::vector<ReasonText> reason_texts(std::span<const why::Statement> statements, const sim::World& world, const Catalog& catalog) {
+std::vector<ReasonText> reason_texts(std::span<const why::Statement> statements, const sim::World& world,
+                                     const Catalog& catalog) {
     std::vector<why::Statement> joined;
     for (const why::Statement& statement : statements) {
         const auto same = std::ranges::find_if(joined, [&](why::Statement other) {
@@ -105,8 +111,9 @@ std::vector<ReasonText> reason_texts(std::span<const why::Statement> statements,
 
 std::string idle_input_text(const why::IdleInput& input, const Catalog& catalog) {
     // In the order of IdleInput::Reason.
-    constexpr std::array kKeys{"idle.no_leader",      "idle.stopped",         "idle.paused",     "idle.not_member",
-                               "idle.already_leader", "idle.nothing_applied", "idle.no_message", "idle.nothing_to_change"};
+    constexpr std::array kKeys{"idle.no_leader",  "idle.stopped",          "idle.paused",
+                               "idle.not_member", "idle.already_leader",   "idle.nothing_applied",
+                               "idle.no_message", "idle.nothing_to_change"};
     return catalog.fill(kKeys[static_cast<std::size_t>(input.reason)], {{"node", node_name(input.node, catalog)}});
 }
 

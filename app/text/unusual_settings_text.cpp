@@ -124,8 +124,7 @@ void add_rules(const sim::World& world, const Catalog& catalog, std::vector<std:
     }
 }
 
-void add_extensions(const sim::World& world, const Catalog& catalog,
-                    std::vector<std::string>& texts) {
+void add_extensions(const sim::World& world, const Catalog& catalog, std::vector<std::string>& texts) {
     for (const raft::RuleInfo& rule : raft::kExtensions) {
         const bool is_listed = world.config.options.extensions.contains(rule.rule);
         if (is_listed) texts.emplace_back(catalog.get("setup." + std::string(rule.id)));

@@ -53,27 +53,33 @@ struct SubjectOf {
             return {.node = name(claim.node), .number = term_of(claim.node)};
         }
     }
-    Subject operator()(const why::SurvivesFailure&) const { return {.number = std::to_string(why::failures_survived(world))}; }
+    Subject operator()(const why::SurvivesFailure&) const {
+        return {.number = std::to_string(why::failures_survived(world))};
+    }
     Subject operator()(const why::HasLeader&) const {
         const auto leader = sim::current_leader(world);
         return leader ? (*this)(why::Leads{*leader}) : Subject{};
     }
-    Subject operator()(const why::VotesFor& claim) const { return {.node = name(claim.node), .peer = name(claim.candidate)}; }
+    Subject operator()(const why::VotesFor& claim) const {
+        return {.node = name(claim.node), .peer = name(claim.candidate)};
+    }
     Subject operator()(const why::IsAnswered& claim) const {
-        return {.item = std::to_string(claim.client), .number = std::to_string(sim::find_client(world, claim.client)->result)};
+        return {.item = std::to_string(claim.client),
+                .number = std::to_string(sim::find_client(world, claim.client)->result)};
     }
     Subject operator()(const why::Arrives& claim) const {
         const raft::Message& message = world.network.find(claim.message)->message;
         const auto end_name = [&](raft::NodeId node) {
             return node == raft::kClientSide ? client_name(raft::client_of(message), catalog) : name(node);
         };
-        return {.node = end_name(message.from), .peer = end_name(message.to), .item = std::string(name_of(message.body))};
+        return {
+            .node = end_name(message.from), .peer = end_name(message.to), .item = std::string(name_of(message.body))};
     }
 };
 
 // `time` and `leader` describe the moment at which the claim becomes true.
-std::string claim_text(const why::Claim& claim, std::string_view suffix, const sim::World& world, const Catalog& catalog,
-                       const std::string& time = {}, raft::NodeId leader = raft::kNobody) {
+std::string claim_text(const why::Claim& claim, std::string_view suffix, const sim::World& world,
+                       const Catalog& catalog, const std::string& time = {}, raft::NodeId leader = raft::kNobody) {
     const Subject subject = std::visit(SubjectOf{world, catalog}, claim);
     return catalog.fill("ask." + std::string(why::name_of(claim)) + "." + std::string(suffix),
                         {{"node", subject.node},
@@ -99,18 +105,23 @@ std::string_view question_suffix(const why::Claim& claim, const sim::World& worl
 // Returns the key suffix of the sentence that states that the claim is true.
 std::string_view statement_suffix(const why::Claim& claim, const sim::World& world) {
     // With a rule disabled, a node may consider an entry committed that can still be lost.
-    const bool about_commitment = std::holds_alternative<why::Committed>(claim) || std::holds_alternative<why::KnowsCommitted>(claim);
+    const bool about_commitment =
+        std::holds_alternative<why::Committed>(claim) || std::holds_alternative<why::KnowsCommitted>(claim);
     if (about_commitment && !world.config.options.disabled_rules.empty()) return "so_without_rules";
-    if (const auto* leads = std::get_if<why::Leads>(&claim)) return why::later_term(world, leads->node) != 0 ? "so_over" : "so";
-    if (std::holds_alternative<why::HasLeader>(claim)) return statement_suffix(why::Leads{*sim::current_leader(world)}, world);
+    if (const auto* leads = std::get_if<why::Leads>(&claim))
+        return why::later_term(world, leads->node) != 0 ? "so_over" : "so";
+    if (std::holds_alternative<why::HasLeader>(claim))
+        return statement_suffix(why::Leads{*sim::current_leader(world)}, world);
     const auto* up_to_date = std::get_if<why::IsUpToDate>(&claim);
-    const bool is_behind = up_to_date != nullptr && world.servers[up_to_date->node].node.last_applied < world.committed.index;
+    const bool is_behind =
+        up_to_date != nullptr && world.servers[up_to_date->node].node.last_applied < world.committed.index;
     return is_behind ? "so_equal" : "so";
 }
 
 // Says which entry is meant, since several may hold the same command, or what the answer assumes.
 std::string details_of(const why::Claim& claim, const sim::World& world, const Catalog& catalog) {
-    if (std::holds_alternative<why::IsSafe>(claim) && !why::is_true(claim, world)) return std::string(catalog.get("ask.safe.assumes"));
+    if (std::holds_alternative<why::IsSafe>(claim) && !why::is_true(claim, world))
+        return std::string(catalog.get("ask.safe.assumes"));
     if (std::holds_alternative<why::SurvivesFailure>(claim)) {
         const raft::Configuration configuration = why::deciding_members(world);
         raft::NodeSet running;
@@ -126,7 +137,8 @@ std::string details_of(const why::Claim& claim, const sim::World& world, const C
     const auto about_entry = [&](const auto& about) -> std::string {
         if constexpr (requires { about.index; }) {
             const raft::Term term = sim::log_of(world.servers[about.node]).term_at(about.index);
-            return catalog.fill("ask.about_entry", {{"index", std::to_string(about.index)}, {"term", std::to_string(term)}});
+            return catalog.fill("ask.about_entry",
+                                {{"index", std::to_string(about.index)}, {"term", std::to_string(term)}});
         }
         return {};
     };
@@ -134,8 +146,10 @@ std::string details_of(const why::Claim& claim, const sim::World& world, const C
 }
 
 // Describes what was changed in this alternative.
-std::string change_text(const why::Finding& finding, const sim::InputSequence& sequence, int nodes, const Catalog& catalog) {
-    if (finding.kind == why::Finding::Kind::Without) return input_group_name(sequence, finding.variation.keep, nodes, catalog);
+std::string change_text(const why::Finding& finding, const sim::InputSequence& sequence, int nodes,
+                        const Catalog& catalog) {
+    if (finding.kind == why::Finding::Kind::Without)
+        return input_group_name(sequence, finding.variation.keep, nodes, catalog);
     if (finding.kind == why::Finding::Kind::Later) {
         const std::vector<sim::TimedInput> inputs = why::inputs_of(finding.variation, sequence);
         const sim::InputSequence varied(inputs);
@@ -154,7 +168,9 @@ std::string change_text(const why::Finding& finding, const sim::InputSequence& s
 // If no leader can last with this timing, that comes before all other reasons.
 void add_timing_warning(const sim::World& world, const Catalog& catalog, std::vector<ReasonText>& reasons) {
     for (const sim::TimingWarning& warning : timing_warnings(world, world.config.timing)) {
-        if (warning.kind != sim::TimingWarningKind::NobodyIsElected && warning.kind != sim::TimingWarningKind::HeartbeatsLate) continue;
+        if (warning.kind != sim::TimingWarningKind::NobodyIsElected &&
+            warning.kind != sim::TimingWarningKind::HeartbeatsLate)
+            continue;
         const std::string text = catalog.fill("answer.sentence", {{"text", timing_warning_text(warning, catalog)}});
         reasons.insert(reasons.begin(), {capitalized(text), std::nullopt});
         return;
@@ -180,8 +196,8 @@ AnswerText answer_text(const why::Claim& claim, const why::Answer& answer, const
         if (outcome.kind != Kind::Reached && outcome.kind != Kind::NotReached)
             return reason_texts(std::span(&outcome, 1), world, catalog).front().text;
         const int decimals = outcome.time == why::kTrialDuration && outcome.kind == Kind::NotReached ? 0 : 3;
-        const std::string clause = claim_text(claim, outcome.kind == Kind::Reached ? "then" : "not_within", world, catalog,
-                                              seconds_text(outcome.time, decimals), outcome.peer);
+        const std::string clause = claim_text(claim, outcome.kind == Kind::Reached ? "then" : "not_within", world,
+                                              catalog, seconds_text(outcome.time, decimals), outcome.peer);
         return catalog.fill(omits_inputs ? "answer.without_inputs" : "answer.if_you_wait", {{"outcome", clause}});
     };
     std::span<const why::Statement> reasons = answer.statements;
@@ -196,11 +212,13 @@ AnswerText answer_text(const why::Claim& claim, const why::Answer& answer, const
     text.reasons.resize(std::min(text.reasons.size(), kMaxReasons));
     if (ends_with_outcome) text.reasons.push_back({outcome_text(reasons.back()), std::nullopt});
 
-    const auto tally = std::ranges::find_if(reasons, [](const why::Statement& reason) { return !reason.members.empty(); });
+    const auto tally =
+        std::ranges::find_if(reasons, [](const why::Statement& reason) { return !reason.members.empty(); });
     if (tally == reasons.end()) return text;
     text.tally = {tally->nodes, tally->members, std::string(catalog.get("why.majority"))};
     if (tally->group != raft::Quorum::Group::Members)
-        text.tally->label = catalog.fill("why.majority_of", {{"deciders", catalog.get(quorum_group_key(tally->group))}});
+        text.tally->label =
+            catalog.fill("why.majority_of", {{"deciders", catalog.get(quorum_group_key(tally->group))}});
     return text;
 }
 

@@ -14,7 +14,7 @@ namespace {
 // In em.
 constexpr float kNumberRadius = 0.68F;
 constexpr float kTextX = 2.1F;
-constexpr float kRowGap = 0.55F;   // space below a row
+constexpr float kRowGap = 0.55F; // space below a row
 
 void draw_number(const Style& style, ImVec2 center, int number) {
     ImDrawList& draw = *ImGui::GetWindowDrawList();

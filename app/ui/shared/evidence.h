@@ -4,8 +4,8 @@
 #include <string_view>
 
 #include "app/ui/shared/style.h"
-#include "raft/core/node.h"
 #include "raft/core/configuration.h"
+#include "raft/core/node.h"
 
 namespace app {
 
@@ -13,10 +13,10 @@ namespace app {
 struct EvidenceRow {
     int number = 1;
     std::string_view title;
-    std::string_view detail = {};           // may be empty
-    std::string_view right_text = {};       // text at the right end, such as a time; may be empty
+    std::string_view detail = {};                     // may be empty
+    std::string_view right_text = {};                 // text at the right end, such as a time; may be empty
     render::Weight weight = render::Weight::SemiBold; // of the title
-    bool connects_to_next = false;          // draw a line to the next row
+    bool connects_to_next = false;                    // draw a line to the next row
 };
 
 struct RowState {

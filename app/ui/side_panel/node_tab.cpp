@@ -1,13 +1,13 @@
 #include "app/ui/side_panel/node_tab.h"
 
 #include <algorithm>
-#include <span>
 #include <array>
+#include <span>
 #include <vector>
 
+#include "app/text/answer_text.h"
 #include "app/text/short_text.h"
 #include "app/text/target_facts.h"
-#include "app/text/answer_text.h"
 #include "app/ui/shared/fact_table.h"
 #include "app/ui/shared/labels.h"
 #include "app/ui/shared/rich_text.h"
@@ -229,7 +229,8 @@ std::string names_or_none(raft::NodeSet nodes) {
     return nodes.empty() ? "–" : spaced_names(nodes);
 }
 
-void votes(const Style& style, const sim::World& world, const raft::Node& node, std::span<const ReasonText> missing_votes) {
+void votes(const Style& style, const sim::World& world, const raft::Node& node,
+           std::span<const ReasonText> missing_votes) {
     heading(style, "node.votes");
     std::vector<FactLine> lines{{std::string(style.text("node.granted")), names_or_none(node.votes_granted)},
                                 {std::string(style.text("node.refused")), names_or_none(node.votes_refused)}};
@@ -405,11 +406,13 @@ void followers_table(const Style& style, const sim::World& world, const raft::No
     ImGui::EndTable();
 }
 
-void node_tab_content(const Style& style, const sim::World& world, raft::NodeId id, DetailOrder order, std::span<const ReasonText> missing_votes) {
+void node_tab_content(const Style& style, const sim::World& world, raft::NodeId id, DetailOrder order,
+                      std::span<const ReasonText> missing_votes) {
     const sim::Server& server = world.servers[id];
     const auto role_details = [&] {
         const bool is_candidate = server.up && server.node.role == raft::Role::Candidate;
-        if (is_candidate && sim::Capabilities(world).knows(sim::Detail::Votes, id)) votes(style, world, server.node, missing_votes);
+        if (is_candidate && sim::Capabilities(world).knows(sim::Detail::Votes, id))
+            votes(style, world, server.node, missing_votes);
         const bool is_leader = server.up && server.node.role == raft::Role::Leader;
         if (is_leader && sim::Capabilities(world).knows(sim::Detail::Match, id)) {
             heading(style, "node.followers");

@@ -5,9 +5,9 @@
 
 #include "app/actions/action.h"
 #include "app/session/view_state.h"
+#include "app/text/answer_text.h"
 #include "app/ui/shared/style.h"
 #include "raft/sim/world.h"
-#include "app/text/answer_text.h"
 
 namespace app {
 

@@ -25,7 +25,8 @@ void node_tab(const Style& style, const PanelContext& context, bool highlighted,
     const auto node = context.view_state.selected_node();
     const auto leader = highlighted ? sim::leader_even_if_paused(context.world) : std::nullopt;
     if (node && *node < context.world.node_count()) {
-        node_tab_content(style, context.world, *node, highlighted ? DetailOrder::RoleFirst : DetailOrder::Figure2, context.data.missing_votes);
+        node_tab_content(style, context.world, *node, highlighted ? DetailOrder::RoleFirst : DetailOrder::Figure2,
+                         context.data.missing_votes);
     } else if (leader) {
         node_tab_content(style, context.world, *leader, DetailOrder::RoleFirst);
     } else {

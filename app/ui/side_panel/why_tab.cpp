@@ -41,8 +41,7 @@ void remark(const Style& style, std::string_view text) {
 }
 
 // While a row is hovered, highlights its subject in the other views.
-void highlight(const RowState& row_state, const sim::Target& target, const ViewState& view_state,
-               Actions& actions) {
+void highlight(const RowState& row_state, const sim::Target& target, const ViewState& view_state, Actions& actions) {
     if (!row_state.hovered || view_state.hovered == target) return;
     actions.emplace_back(Hover{target, Picture::Side});
 }
@@ -52,7 +51,8 @@ void reason_rows(const Style& style, const PanelContext& context, const AnswerTe
         const ReasonText& reason = answer.reasons[i];
         const std::string id = "###reason_" + std::to_string(i + 1);
         const RowState row_state = evidence_row(
-            style, {.number = static_cast<int>(i) + 1, .title = reason.text, .weight = render::Weight::Regular}, id.c_str());
+            style, {.number = static_cast<int>(i) + 1, .title = reason.text, .weight = render::Weight::Regular},
+            id.c_str());
         if (!reason.target) continue;
         highlight(row_state, *reason.target, context.view_state, actions);
         if (row_state.pressed) actions.emplace_back(Select{*reason.target});
@@ -79,8 +79,7 @@ void what_if_row(const Style& style, const TrialResult& trial, std::size_t numbe
     draw.AddRectFilled(corner, {corner.x + width, corner.y + total_height}, to_u32(style.theme.leader_fill), em * 0.5F);
     {
         const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
-        draw_wrapped({corner.x + em * 0.7F, corner.y + em * 0.45F}, available_width, trial.text,
-                     style.theme.text);
+        draw_wrapped({corner.x + em * 0.7F, corner.y + em * 0.45F}, available_width, trial.text, style.theme.text);
     }
     ImGui::SetCursorScreenPos(
         {corner.x + width - button_width, corner.y + (total_height - ImGui::GetFrameHeight()) / 2});

@@ -36,7 +36,9 @@ struct AddReasons {
     }
 
     void operator()(const Committed& claim) { reasons.not_committed(claim.node, claim.index); }
-    void operator()(const KnowsCommitted& claim) { reasons.commit_unknown(claim.node, entry_of(claim.node, claim.index)); }
+    void operator()(const KnowsCommitted& claim) {
+        reasons.commit_unknown(claim.node, entry_of(claim.node, claim.index));
+    }
     void operator()(const IsUpToDate& claim) { reasons.commit_unknown(claim.node, world.committed); }
     void operator()(const HasLeader&) { reasons.no_leader(); }
     void operator()(const VotesFor& claim) { reasons.no_vote(claim.node, claim.candidate); }
@@ -117,10 +119,12 @@ void add_outcome(const Played& played, const Claim& claim, std::vector<Statement
         std::erase_if(statements, [](const Statement& statement) { return statement.kind == Kind::NotCommitted; });
         return;
     }
-    const bool is_about_all_futures = std::holds_alternative<IsSafe>(claim) || std::holds_alternative<SurvivesFailure>(claim);
+    const bool is_about_all_futures =
+        std::holds_alternative<IsSafe>(claim) || std::holds_alternative<SurvivesFailure>(claim);
     const auto position = is_about_all_futures ? statements.end() : statements.begin();
     if (played.reached()) {
-        statements.insert(position, {.kind = Kind::Reached, .peer = played.leader_when_reached(), .time = *played.reached()});
+        statements.insert(position,
+                          {.kind = Kind::Reached, .peer = played.leader_when_reached(), .time = *played.reached()});
     } else if (played.has_future() && !is_about_all_futures) {
         statements.insert(position, {.kind = Kind::NotReached, .time = played.end().now - played.now().now});
     } else if (sim::Capabilities(played.now()).can_simulate() && !is_about_all_futures) {
@@ -133,7 +137,8 @@ void add_outcome(const Played& played, const Claim& claim, std::vector<Statement
 Inquiry::Inquiry(const history::Run& run, history::BranchTime position, const Claim& claim, std::uint64_t max_events)
     : position_(position),
       claim_(claim),
-      played_(run, position, {.goal = Goal::of(claim, history::replay(run, position).world()), .max_events = max_events}) {}
+      played_(run, position,
+              {.goal = Goal::of(claim, history::replay(run, position).world()), .max_events = max_events}) {}
 
 std::optional<Answer> Inquiry::advance(const history::Run& run, std::uint64_t events) {
     if (!played_.advance(events)) return std::nullopt;

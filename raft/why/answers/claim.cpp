@@ -4,11 +4,11 @@
 
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
+#include "raft/why/answers/trace_facts.h"
 #include "raft/why/safety/failures.h"
+#include "raft/why/safety/pending_messages.h"
 #include "raft/why/safety/present_leader.h"
 #include "raft/why/safety/threats.h"
-#include "raft/why/answers/trace_facts.h"
-#include "raft/why/safety/pending_messages.h"
 
 namespace why {
 namespace {
@@ -97,7 +97,8 @@ struct IsTrue {
         if (!leader) return false;
         const raft::Log& node_log = sim::log_of(server(claim.node));
         const raft::Log& leader_log = server(*leader).node.log;
-        const bool same_end = node_log.last_index() == leader_log.last_index() && node_log.last_term() == leader_log.last_term();
+        const bool same_end =
+            node_log.last_index() == leader_log.last_index() && node_log.last_term() == leader_log.last_term();
         // With all rules enabled, logs with the same last entry are equal (§5.3, Log Matching).
         return world.config.options.disabled_rules.empty() ? same_end : node_log == leader_log;
     }
@@ -187,8 +188,7 @@ Claim make_claim(std::size_t kind_index, const ClaimParts& parts) {
 }
 
 bool is_applicable(const Claim& claim, const sim::World& world) {
-    return std::visit(IsApplicable{world}, claim) &&
-           is_reported(claim, world);
+    return std::visit(IsApplicable{world}, claim) && is_reported(claim, world);
 }
 
 bool is_true(const Claim& claim, const sim::World& world) {

@@ -21,7 +21,8 @@ const Exchange* Reasons::vote_request(const Election& election, NodeId voter) co
     };
     const std::vector<Exchange>& all = played_.exchanges();
     const Exchange* best = nullptr;
-    auto exchange = std::ranges::lower_bound(all, election.started, {}, [](const Exchange& other) { return other.request.created; });
+    auto exchange = std::ranges::lower_bound(all, election.started, {},
+                                             [](const Exchange& other) { return other.request.created; });
     for (; exchange != all.end() && exchange->request.created <= election.ended; ++exchange) {
         if (exchange->from != election.candidate || exchange->to != voter || exchange->type != type) continue;
         if (exchange->term != election.term || (election.cause != 0 && exchange->cause != election.cause)) continue;
@@ -52,7 +53,8 @@ const Election* Reasons::election_to_quote(std::optional<NodeId> candidate) cons
         const raft::NodeSet heard = heard_in(election);
         const bool is_decided = election.ended != sim::kNever && !election.won;
         return std::tuple(is_decided, election.configuration.quorum(heard).is_reached(),
-                          raft::Term{election.is_pre_vote ? 0U : 1U}, election.counted.size() * raft::kMaxNodes + heard.size());
+                          raft::Term{election.is_pre_vote ? 0U : 1U},
+                          election.counted.size() * raft::kMaxNodes + heard.size());
     };
     const Election* best = nullptr;
     decltype(rank(*best)) best_rank;
@@ -133,7 +135,8 @@ void Reasons::add_who_is_heard() {
     for (const Election& election : played_.elections()) {
         if (!matters(election.started, election.ended)) continue;
         candidates.insert(election.candidate);
-        if (election.configuration.quorum(heard_in(election)).is_reached()) heard_by_majority.insert(election.candidate);
+        if (election.configuration.quorum(heard_in(election)).is_reached())
+            heard_by_majority.insert(election.candidate);
     }
     if (candidates.size() < 2 || heard_by_majority.size() > 1) return;
     if (heard_by_majority.empty()) return add({.kind = Kind::NobodyHeard});
@@ -240,12 +243,14 @@ void Reasons::still_leader(NodeId node) {
     const Leadership& leadership = *leadership_to_quote(
         [&](const Leadership& other) { return other.leader == node && !is_future(other.started); });
     const auto add_quorum_check = [&](const raft::Judgement& check) {
-        add_tally({.kind = Kind::Followers, .node = node, .nodes = check.counted, .is_final = true}, leadership.configuration);
+        add_tally({.kind = Kind::Followers, .node = node, .nodes = check.counted, .is_final = true},
+                  leadership.configuration);
     };
     if (const auto& end = leadership.stepped_down) {
         if (end->reason.rule == raft::Rule::CheckQuorum) return add_quorum_check(end->reason);
         if (end->kind != raft::NodeEventKind::AdoptsTerm) return;
-        return add({.kind = Kind::LearnsTerm, .node = node, .peer = end->peer, .term = end->term, .time = leadership.ended});
+        return add(
+            {.kind = Kind::LearnsTerm, .node = node, .peer = end->peer, .term = end->term, .time = leadership.ended});
     }
     raft::NodeSet ahead;
     for (const sim::Server& other : world_.servers) {
@@ -253,7 +258,8 @@ void Reasons::still_leader(NodeId node) {
         ahead.insert(other.node.id);
         add({.kind = Kind::LaterTerm, .nodes = {other.node.id}, .term = other.node.current_term});
     }
-    for_each_node(ahead, [&](NodeId other) { add_messages(leadership, other, false, [](const Exchange&) { return true; }); });
+    for_each_node(ahead,
+                  [&](NodeId other) { add_messages(leadership, other, false, [](const Exchange&) { return true; }); });
     if (!world_.config.options.extensions.contains(raft::Rule::CheckQuorum)) add({.kind = Kind::NoQuorumCheck});
 }
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "raft/sim/logs.h"
-#include "raft/why/safety/voters.h"
 #include "raft/why/safety/present_leader.h"
 #include "raft/why/safety/threats.h"
+#include "raft/why/safety/voters.h"
 
 namespace why {
 

@@ -40,7 +40,8 @@ IdleInput explain(const sim::World& world, const sim::TimedInput& timed) {
         named = node == sim::kTheLeader ? leader : node;
     });
     if (lacks_leader) return {timed, Reason::NoLeader};
-    const bool is_about_links = target == sim::ActsOn::Links || target == sim::ActsOn::Network || target == sim::ActsOn::Timing;
+    const bool is_about_links =
+        target == sim::ActsOn::Links || target == sim::ActsOn::Network || target == sim::ActsOn::Timing;
     if (!named || is_about_links) return {timed};
     return {timed, reason_at(world, *named, input), *named};
 }

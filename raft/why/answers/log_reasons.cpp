@@ -26,7 +26,8 @@ raft::NodeSet nodes_at(const std::array<Value, raft::kMaxNodes>& values, Value m
 // Returns the first entry of the leader's own term, or 0.
 raft::Index first_of_own_term(const Leadership& leadership) {
     raft::Index first = 0;
-    for (raft::Index index = leadership.log.last_index(); index > 0 && leadership.log.term_at(index) == leadership.term; --index)
+    for (raft::Index index = leadership.log.last_index(); index > 0 && leadership.log.term_at(index) == leadership.term;
+         --index)
         first = index;
     return first;
 }
@@ -61,7 +62,8 @@ void Reasons::add_if_elected_later(const Leadership& leadership) {
 
 // Returns the leader whose messages matter. If there is none, says why.
 const Leadership* Reasons::add_leader() {
-    const Leadership* leadership = leadership_to_quote([&](const Leadership& other) { return is_running(server(other.leader)); });
+    const Leadership* leadership =
+        leadership_to_quote([&](const Leadership& other) { return is_running(server(other.leader)); });
     if (leadership != nullptr) {
         add_if_elected_later(*leadership);
     } else {
@@ -72,8 +74,8 @@ const Leadership* Reasons::add_leader() {
 }
 
 // Quotes a leader's count of replies, and the messages of the members that it lacks.
-void Reasons::add_replies(const Leadership& leadership, Statement tally, raft::NodeSet counted_now, raft::NodeSet counted,
-                          const IsRelevant& is_relevant) {
+void Reasons::add_replies(const Leadership& leadership, Statement tally, raft::NodeSet counted_now,
+                          raft::NodeSet counted, const IsRelevant& is_relevant) {
     const NodeId leader = leadership.leader;
     const bool succeeds = leadership.configuration.quorum(counted).is_reached();
     if (succeeds && is_future(leadership.started)) return;
@@ -81,7 +83,8 @@ void Reasons::add_replies(const Leadership& leadership, Statement tally, raft::N
     tally.node = leader;
     tally.term = leadership.term;
     tally.nodes = tally.is_final ? counted : counted_now;
-    const raft::Configuration& configuration = tally.is_final ? leadership.configuration : server(leader).node.configuration;
+    const raft::Configuration& configuration =
+        tally.is_final ? leadership.configuration : server(leader).node.configuration;
     if (configuration.quorum(tally.nodes).is_reached()) return;
     add_tally(tally, configuration);
     if (add_if_down(leader)) return;
@@ -117,7 +120,10 @@ void Reasons::add_count(const Leadership& leadership, const sim::EntryId& entry)
     const bool counts_own_term = !world_.config.options.disabled_rules.contains(raft::Rule::CommitOnlyCurrentTerm);
     if (entry.term < leadership.term && counts_own_term) {
         const raft::Index own = first_of_own_term(leadership);
-        add({.kind = own == 0 ? Kind::OldTermAlone : Kind::OldTermWith, .node = leadership.leader, .term = entry.term, .index = own});
+        add({.kind = own == 0 ? Kind::OldTermAlone : Kind::OldTermWith,
+             .node = leadership.leader,
+             .term = entry.term,
+             .index = own});
         index = std::max(index, own);
     }
     if (sim::Capabilities(world_).knows_all_events()) add_copies(leadership, index);
@@ -125,8 +131,8 @@ void Reasons::add_count(const Leadership& leadership, const sim::EntryId& entry)
 
 void Reasons::add_commit(const sim::EntryId& entry) {
     const auto has_entry = [&](const Leadership& leadership) { return sim::contains_entry(leadership.log, entry); };
-    const Leadership* leadership =
-        leadership_to_quote([&](const Leadership& other) { return has_entry(other) && other.commit_index >= entry.index; });
+    const Leadership* leadership = leadership_to_quote(
+        [&](const Leadership& other) { return has_entry(other) && other.commit_index >= entry.index; });
     if (leadership == nullptr) leadership = leadership_to_quote(has_entry);
     if (leadership == nullptr || !sim::Capabilities(world_).knows_all_events()) {
         Statement stores{.kind = Kind::Stores, .term = entry.term, .index = entry.index};
@@ -141,7 +147,8 @@ void Reasons::add_commit(const sim::EntryId& entry) {
     if (leadership != nullptr) {
         add_if_elected_later(*leadership);
         add_count(*leadership, entry);
-    } else if (const Leadership* other = add_leader(); other != nullptr && sim::Capabilities(world_).knows_log(other->leader)) {
+    } else if (const Leadership* other = add_leader();
+               other != nullptr && sim::Capabilities(world_).knows_log(other->leader)) {
         add({.kind = Kind::LeaderLacks, .node = other->leader, .term = other->term, .index = entry.index});
     }
 }
@@ -174,8 +181,9 @@ bool Reasons::add_displacement(NodeId node, raft::Index index) {
 
 void Reasons::not_committed(NodeId node, raft::Index index) {
     const sim::EntryId entry{index, sim::log_of(server(node)).term_at(index)};
-    const bool has_leader =
-        leadership_to_quote([&](const Leadership& leadership) { return sim::contains_entry(leadership.log, entry); }) != nullptr;
+    const bool has_leader = leadership_to_quote([&](const Leadership& leadership) {
+                                return sim::contains_entry(leadership.log, entry);
+                            }) != nullptr;
     if (!add_displacement(node, index) || has_leader) add_commit(entry);
 }
 
@@ -185,7 +193,8 @@ void Reasons::not_committed(NodeId node, raft::Index index) {
 void Reasons::add_follower(const Leadership& leadership, NodeId follower, const IsRelevant& is_relevant) {
     if (follower == leadership.leader) return;
     const raft::Node& leader = server(leadership.leader).node;
-    const bool is_left_out = !played_.reached() && !replicates_to(leader, follower) && !leadership.configuration.contains(follower);
+    const bool is_left_out =
+        !played_.reached() && !replicates_to(leader, follower) && !leadership.configuration.contains(follower);
     if (is_left_out) return add({.kind = Kind::NotMember, .node = leader.id, .nodes = {follower}});
     if (!is_running(server(follower))) return static_cast<void>(add_if_disconnected(leader.id, follower));
     if (!played_.reached() || !is_future(leadership.started))
@@ -208,10 +217,12 @@ void Reasons::commit_unknown(NodeId node, const sim::EntryId& entry) {
     }
     const Leadership* leadership = add_leader();
     if (leadership == nullptr) return;
-    const bool knows_now = !is_future(leadership->started) && server(leadership->leader).node.commit_index >= entry.index;
+    const bool knows_now =
+        !is_future(leadership->started) && server(leadership->leader).node.commit_index >= entry.index;
     if (knows_now || (!played_.reached() && leadership->commit_index >= entry.index)) {
         return add_follower(*leadership, node, [&](const Exchange& exchange) {
-            return std::min(exchange.commit_index, exchange.last_index) >= entry.index || exchange.type == "InstallSnapshot";
+            return std::min(exchange.commit_index, exchange.last_index) >= entry.index ||
+                   exchange.type == "InstallSnapshot";
         });
     }
     if (server(leadership->leader).node.commit_index < entry.index)
@@ -237,9 +248,10 @@ void Reasons::other_log(NodeId node) {
 void Reasons::not_member(NodeId node) {
     const NodeId leader = *present_leader(world_);
     if (add_if_down(leader)) return;
-    const Leadership& leadership =
-        *leadership_to_quote([&](const Leadership& other) { return other.leader == leader && !is_future(other.started); });
-    const auto& reason = played_.reached() && leadership.postponed_now ? leadership.postponed_now : leadership.postponed;
+    const Leadership& leadership = *leadership_to_quote(
+        [&](const Leadership& other) { return other.leader == leader && !is_future(other.started); });
+    const auto& reason =
+        played_.reached() && leadership.postponed_now ? leadership.postponed_now : leadership.postponed;
     if (!reason) return static_cast<void>(add_if_down(node));
     add({.kind = Kind::ChangeWaits, .node = leader, .judgement = *reason});
     const auto awaited = value_of(*reason, raft::Fact::Server);
@@ -248,7 +260,8 @@ void Reasons::not_member(NodeId node) {
         add_messages(leadership, server, played_.reached().has_value(), [](const Exchange&) { return true; });
         if (!played_.reached() && leadership.ended != sim::kNever)
             add({.kind = Kind::StepsDown, .node = leader, .time = leadership.ended});
-    } else if (const raft::Index index = std::max(value_of(*reason, raft::Fact::EntryIndex).value_or(0), first_of_own_term(leadership));
+    } else if (const raft::Index index =
+                   std::max(value_of(*reason, raft::Fact::EntryIndex).value_or(0), first_of_own_term(leadership));
                index != 0) {
         add_copies(leadership, index);
     }
@@ -267,7 +280,8 @@ void Reasons::add_read(const Exchange& attempt) {
         add({.kind = Kind::ReadNeedsOwnTerm, .node = attempt.to, .term = leadership->term});
         return add_copies(*leadership, own);
     }
-    if (world_.config.options.extensions.contains(raft::Rule::ReadByLease)) add({.kind = Kind::NoLease, .node = attempt.to});
+    if (world_.config.options.extensions.contains(raft::Rule::ReadByLease))
+        add({.kind = Kind::NoLease, .node = attempt.to});
     add_replies(*leadership, {.kind = Kind::Confirmations, .client = attempt.client},
                 raft::nodes_that_confirmed(leader, attempt.round),
                 nodes_at(leadership->confirmed_round, attempt.round).union_with({attempt.to}),
@@ -305,7 +319,11 @@ void Reasons::no_answer(raft::ClientId id) {
     } else if (attempt->entry.index == 0) {
         add_read(*attempt);
     } else {
-        add({.kind = Kind::Appends, .node = attempt->to, .client = id, .index = attempt->entry.index, .time = attempt->request.ended});
+        add({.kind = Kind::Appends,
+             .node = attempt->to,
+             .client = id,
+             .index = attempt->entry.index,
+             .time = attempt->request.ended});
         if (!add_if_down(attempt->to)) add_commit(attempt->entry);
     }
 }

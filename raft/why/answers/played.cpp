@@ -45,7 +45,8 @@ bool postpones_change(const raft::Judgement& judgement) {
 
 // --- Playing ---
 
-Played::Played(const history::Run& run, history::BranchTime position, Options options) : goal_(std::move(options.goal)) {
+Played::Played(const history::Run& run, history::BranchTime position, Options options)
+    : goal_(std::move(options.goal)) {
     const sim::Time start = start_of_attempts(run.history(position.branch), history::replay(run, position).world());
     sim::Cursor cursor = history::replay_before(run, {position.branch, start});
     for (const sim::InFlight* in_flight : cursor.world().network.in_flight()) {
@@ -263,9 +264,11 @@ void Played::begin_election(const raft::Node& node, bool is_pre_vote, std::uint6
 
 void Played::track_elections(const raft::Node& node, const sim::StepReport& report, sim::Time at) {
     for (const raft::NodeEvent& event : report.effects.events) {
-        const bool wins_pre_vote = event.kind == NodeEventKind::StartsElection && event.reason.rule == raft::Rule::PreVote;
+        const bool wins_pre_vote =
+            event.kind == NodeEventKind::StartsElection && event.reason.rule == raft::Rule::PreVote;
         Election* election = open_election(node.id);
-        if (election != nullptr && (election->is_pre_vote ? wins_pre_vote : event.kind == NodeEventKind::BecomesLeader)) {
+        if (election != nullptr &&
+            (election->is_pre_vote ? wins_pre_vote : event.kind == NodeEventKind::BecomesLeader)) {
             election->won = true;
             election->counted = event.reason.counted;
         }

@@ -21,9 +21,9 @@ inline constexpr sim::Time kTrialDuration = 5 * sim::kSecond;
 // One message, from the step that creates it to the step that handles it. Times that are not reached are kNever.
 struct Leg {
     sim::Time created = sim::kNever;
-    sim::Time sent = sim::kNever;    // later than `created` if the message waits for its sender's disk
-    sim::Time arrived = sim::kNever; // earlier than `ended` if the receiver is paused
-    sim::Time ended = sim::kNever;   // when the receiver handled it, or when it was lost
+    sim::Time sent = sim::kNever;               // later than `created` if the message waits for its sender's disk
+    sim::Time arrived = sim::kNever;            // earlier than `ended` if the receiver is paused
+    sim::Time ended = sim::kNever;              // when the receiver handled it, or when it was lost
     sim::LostBy lost_by = sim::LostBy::Nothing; // Stopped and never sent: the sender crashed
     std::optional<raft::Judgement> refusal = {};
 
@@ -147,7 +147,8 @@ class Played final : public sim::StepObserver {
     void on_send(const sim::TraceEvent& event, const sim::InFlight& in_flight);
     void on_crash(NodeId node, sim::Time at);
     std::optional<std::size_t> on_handled(const raft::Node& node, const sim::StepReport& report, sim::Time at);
-    void on_created(const raft::Message& message, std::uint64_t cause, std::optional<std::size_t> handled, sim::Time at);
+    void on_created(const raft::Message& message, std::uint64_t cause, std::optional<std::size_t> handled,
+                    sim::Time at);
     void track_elections(const raft::Node& node, const sim::StepReport& report, sim::Time at);
     void track_decisions(Leadership& leadership, const sim::StepReport& report) const;
     void track_role(const sim::Server& server, sim::Time at);

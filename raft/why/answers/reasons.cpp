@@ -20,7 +20,9 @@ Statement statement_about(const Exchange& exchange, Kind kind) {
 
 Kind request_loss(sim::LostBy by) {
     if (by == sim::LostBy::Stopped) return Kind::ReceiverStopped;
-    return by == sim::LostBy::Cut ? Kind::RequestCut : by == sim::LostBy::User ? Kind::RequestDropped : Kind::RequestLost;
+    return by == sim::LostBy::Cut    ? Kind::RequestCut
+           : by == sim::LostBy::User ? Kind::RequestDropped
+                                     : Kind::RequestLost;
 }
 
 Kind reply_loss(sim::LostBy by) {
@@ -107,7 +109,8 @@ void Reasons::add_fate(const Exchange& exchange) {
 
 // A leader repeats its messages. If they succeed, the next one tells what the delay is. Otherwise the last one that
 // fails tells what lasts.
-void Reasons::add_messages(const Leadership& leadership, NodeId follower, bool succeeds, const IsRelevant& is_relevant) {
+void Reasons::add_messages(const Leadership& leadership, NodeId follower, bool succeeds,
+                           const IsRelevant& is_relevant) {
     const Exchange* next = nullptr;
     const Exchange* last_failure = nullptr;
     bool sends_more = false;

@@ -133,7 +133,7 @@ struct Statement {
 
 // The names of the kinds in the catalogs, in the order of the enumerators.
 inline constexpr auto kStatementNames = std::to_array<std::string_view>({
-// clang-format off
+    // clang-format off
     "reached", "not_reached", "time_stopped", "never_committed", "stopped", "paused", "disconnected", "too_slow",
     "not_member", "no_timer", "later_term", "voted_for_other", "newer_log", "not_reported", "rule_disabled",
     "no_leader", "leader_stopped", "leader_paused", "no_candidate", "not_candidate", "transferring", "votes",
@@ -146,7 +146,7 @@ inline constexpr auto kStatementNames = std::to_array<std::string_view>({
     "lacks_entries", "conflicting_entries", "extra_entries", "change_waits", "gave_up", "appends", "entry_removed",
     "no_lease", "read_needs_own_term", "leads_without", "can_lead", "can_lead_after_crash", "can_lead_after_update",
     "others_can_lead", "no_spare_node", "no_majority", "logs_limit_votes",
-// clang-format on
+    // clang-format on
 });
 static_assert(kStatementNames.size() == static_cast<std::size_t>(Statement::Kind::LogsLimitVotes) + 1);
 

@@ -26,7 +26,8 @@ struct IsReported {
             const raft::Node& other = server.node;
             return index <= std::min(other.commit_index, other.log.last_index()) && other.log.term_at(index) != 0;
         };
-        const bool is_undecided = index <= world.committed.index && std::ranges::none_of(world.servers, reports_commit) &&
+        const bool is_undecided = index <= world.committed.index &&
+                                  std::ranges::none_of(world.servers, reports_commit) &&
                                   sim::Commitments(world).status_of(node, index) == sim::Commitment::NotCommitted;
         return known.knows_log(node) && known.knows(sim::Detail::Commit) &&
                sim::log_of(world.servers[node]).term_at(index) != 0 && !is_undecided;
@@ -36,7 +37,8 @@ struct IsReported {
     bool operator()(const KnowsCommitted& claim) const { return knows_entry(claim.node, claim.index); }
     bool operator()(const Leads& claim) const { return known.knows_state(claim.node); }
     bool operator()(const HasLeader&) const {
-        return std::ranges::all_of(world.servers, [this](const sim::Server& server) { return known.knows_state(server.node.id); });
+        return std::ranges::all_of(world.servers,
+                                   [this](const sim::Server& server) { return known.knows_state(server.node.id); });
     }
     bool operator()(const VotesFor& claim) const {
         return known.knows_state(claim.node) && known.knows(sim::Detail::VotedFor) &&
@@ -76,7 +78,8 @@ raft::NodeSet votes_for(const sim::World& world, const raft::Node& candidate) {
     raft::NodeSet votes = candidate.votes_granted;
     if (sim::Capabilities(world).knows_all_events()) return votes;
     for (const sim::Server& voter : world.servers) {
-        if (voter.node.current_term == candidate.current_term && voter.node.voted_for == candidate.id) votes.insert(voter.node.id);
+        if (voter.node.current_term == candidate.current_term && voter.node.voted_for == candidate.id)
+            votes.insert(voter.node.id);
     }
     return votes;
 }

@@ -18,7 +18,8 @@ std::optional<sim::VoteRequest> vote_request_of(const sim::World& world, NodeId 
 // Returns whether the voter's log is known to be more up to date than the candidate's (§5.4.1).
 bool has_newer_log(const sim::World& world, NodeId voter, const sim::VoteRequest& request);
 
-// Returns the votes that a candidate has counted. A trace may omit its count, so there the voters' own state counts too.
+// Returns the votes that a candidate has counted. A trace may omit its count, so there the voters' own state counts
+// too.
 raft::NodeSet votes_for(const sim::World& world, const raft::Node& candidate);
 
 } // namespace why

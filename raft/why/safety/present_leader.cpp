@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-
 namespace why {
 
 raft::Term later_term(const sim::World& world, raft::NodeId node) {

@@ -8,8 +8,8 @@
 #include "raft/core/membership.h"
 #include "raft/core/message.h"
 #include "raft/sim/logs.h"
-#include "raft/why/safety/voters.h"
 #include "raft/why/safety/pending_messages.h"
+#include "raft/why/safety/voters.h"
 
 namespace why {
 namespace {

@@ -81,7 +81,8 @@ raft::Configuration deciding_members(const sim::World& world) {
     if (!sim::Capabilities(world).knows_configurations()) return sim::configuration_of(world);
     if (const auto leader = present_leader(world)) {
         const raft::Configuration& configuration = world.servers[*leader].node.configuration;
-        if (configuration.quorum(reachable_from(world, *leader).union_with({*leader})).is_reached()) return configuration;
+        if (configuration.quorum(reachable_from(world, *leader).union_with({*leader})).is_reached())
+            return configuration;
     }
     const Voters voters = possible_voters(world);
     for (const sim::Server& server : world.servers) {
@@ -94,7 +95,8 @@ raft::Configuration deciding_members(const sim::World& world) {
     });
     const raft::Index changed = newest_committed_change(world);
     const bool knows_change = newest.up && newest.node.configuration_index >= changed;
-    if (changed != 0 && !knows_change) return raft::configuration_of(sim::Commitments(world).log()->at(changed).command);
+    if (changed != 0 && !knows_change)
+        return raft::configuration_of(sim::Commitments(world).log()->at(changed).command);
     return newest.up ? newest.node.configuration : raft::Configuration{raft::initial_members(world.config.options), {}};
 }
 

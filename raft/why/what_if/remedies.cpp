@@ -17,8 +17,10 @@ void add(Remedy& remedy, const sim::Input& input, const sim::World& world) {
 Remedy named_repairs(std::span<const Statement> reasons, const sim::World& world) {
     Remedy repairs;
     for (const Statement& reason : reasons) {
-        const bool is_cut = reason.kind == Kind::RequestCut || reason.kind == Kind::ReplyCut || reason.kind == Kind::Disconnected;
-        const bool is_lost = reason.kind == Kind::RequestLost || reason.kind == Kind::ReplyLost || reason.kind == Kind::Disconnected;
+        const bool is_cut =
+            reason.kind == Kind::RequestCut || reason.kind == Kind::ReplyCut || reason.kind == Kind::Disconnected;
+        const bool is_lost =
+            reason.kind == Kind::RequestLost || reason.kind == Kind::ReplyLost || reason.kind == Kind::Disconnected;
         for (raft::NodeId node = 0; node < world.node_count(); ++node) {
             if (!reason.nodes.contains(node)) continue;
             if (reason.kind == Kind::Stopped) add(repairs, sim::Restart{node}, world);
@@ -58,7 +60,8 @@ std::optional<sim::Input> action_for(const Statement& reason, const sim::World& 
             const auto leader = sim::current_leader(world);
             if (!leader) return std::nullopt;
             const raft::Node& node = world.servers[*leader].node;
-            const raft::NodeSet members = node.target_members.empty() ? node.configuration.members : node.target_members;
+            const raft::NodeSet members =
+                node.target_members.empty() ? node.configuration.members : node.target_members;
             return sim::ChangeMembers{members.union_with(reason.nodes)};
         }
         default: return std::nullopt;

@@ -3,13 +3,12 @@
 #include "raft/history/replay.h"
 
 #include <algorithm>
-#include <iterator>
 #include <cstdlib>
+#include <iterator>
 #include <utility>
 
 #include "raft/sim/input_group.h"
 #include "raft/why/safety/present_leader.h"
-#include "raft/why/causes/causing_inputs.h"
 #include "raft/why/what_if/remedies.h"
 
 namespace why {
@@ -190,7 +189,8 @@ void WhatIf::add_result(Finding result) {
 
 std::vector<Finding> WhatIf::findings() const {
     std::vector<Finding> found;
-    std::ranges::copy_if(results_, std::back_inserter(found), [](const Finding& result) { return result.reached.has_value(); });
+    std::ranges::copy_if(results_, std::back_inserter(found),
+                         [](const Finding& result) { return result.reached.has_value(); });
     std::ranges::stable_sort(found, {}, &Finding::kind);
     found.resize(std::min(found.size(), kMaxFindings));
     return found;
@@ -203,9 +203,9 @@ bool WhatIf::advance(const history::Run& run, std::uint64_t events) {
         if (!current_) return true;
     }
     if (trial_ == nullptr) {
-        const sim::Time latest = reached_by_itself_ ? *reached_by_itself_ - kMinImprovement - 1 : position_.at + kTrialDuration;
-        trial_ = std::make_unique<Trial>(run, position_.branch, current_->variation, *goal_, position_.at,
-latest);
+        const sim::Time latest =
+            reached_by_itself_ ? *reached_by_itself_ - kMinImprovement - 1 : position_.at + kTrialDuration;
+        trial_ = std::make_unique<Trial>(run, position_.branch, current_->variation, *goal_, position_.at, latest);
     }
     if (!trial_->advance(events)) return false;
     const auto* leads = std::get_if<Leads>(&claim_);

@@ -7,7 +7,6 @@
 #include <span>
 #include <vector>
 
-
 #include "raft/why/answers/answer.h"
 #include "raft/why/what_if/trial.h"
 

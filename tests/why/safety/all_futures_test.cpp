@@ -97,7 +97,8 @@ TEST(Safety, half_of_the_nodes_can_keep_an_entry_but_not_commit_it) {
     partition.group[0] = partition.group[1] = 1;
     sim::Config config;
     config.options.nodes = 4;
-    history::Run run(config,
+    history::Run run(
+        config,
         {{100 * kMs, sim::FireTimer{0}}, {195 * kMs, partition}, {200 * kMs, sim::Request{1, 0, {raft::Op::Set, 5}}}});
     const sim::World& world = run.at(300 * kMs);
     EXPECT_TRUE(why::threats_to(world, {1, 1}).empty());

@@ -3,8 +3,7 @@
 
 #include "raft/sim/logs.h"
 #include "raft/why/safety/threats.h"
-#include "tests/why/lecture_scenario.h"
-#include "tests/why/varied_scenario.h"
+#include "tests/sim/varied_run.h"
 
 namespace {
 
@@ -18,7 +17,8 @@ TEST(Threats, an_entry_without_threats_is_in_the_log_of_every_later_leader) {
     std::size_t safe_entries = 0;
     std::size_t early = 0; // entries that no node knew to be committed
     for (std::uint64_t seed = 1; seed <= 270 && !HasFailure(); ++seed) {
-        const sim::testing::RandomScenario scenario = why_tests::varied_scenario(seed);
+        const sim::testing::VariedRun scenario = sim::testing::varied_run(seed);
+        if (!scenario.config.options.disabled_rules.empty()) continue;
         const sim::InputSequence inputs(scenario.inputs);
         sim::Cursor cursor(scenario.config);
         std::vector<SafeEntry> safe;
@@ -94,7 +94,7 @@ sim::testing::RandomScenario rapid_leader_changes(std::uint64_t seed) {
 // Few runs actually lose an entry that could be lost, but many reach a state in which the threat is visible.
 TEST(Threats, never_appear_for_an_entry_that_had_none) {
     std::size_t early = 0; // entries that no node knew to be committed
-    for (std::uint64_t seed = 1; seed <= 10 * why_tests::lecture_count() && !HasFailure(); ++seed) {
+    for (std::uint64_t seed = 1; seed <= sim::testing::run_count(3000) && !HasFailure(); ++seed) {
         const sim::testing::RandomScenario scenario = rapid_leader_changes(seed);
         const sim::InputSequence inputs(scenario.inputs);
         sim::Cursor cursor(scenario.config);
@@ -126,7 +126,8 @@ TEST(Threats, never_appear_for_an_entry_that_had_none) {
 TEST(Threats, do_not_exist_for_a_committed_entry) {
     int entries = 0;
     for (std::uint64_t seed = 1; seed <= 200 && !HasFailure(); ++seed) {
-        const sim::testing::RandomScenario scenario = why_tests::varied_scenario(seed);
+        const sim::testing::VariedRun scenario = sim::testing::varied_run(seed);
+        if (!scenario.config.options.disabled_rules.empty()) continue;
         const sim::InputSequence inputs(scenario.inputs);
         sim::Cursor cursor(scenario.config);
         int moment = 0;
