@@ -5,8 +5,8 @@ file=$scenarios/partition-and-heal.json
 # B leads term 1 with A alone, C leads term 2.
 expect 0 explain "$file" --at 1450 --why-not committed --node B --entry 3
 has .out "Why is SET 3 not committed?"
-has .out "C D E: link cut"
-has .out "1 ms later: not within 5 s"
+has .out "to C, D and E is lost on cut links"
+has .out "What would help"
 expect 0 explain "$file" --at 1450 --why-not committed --node B --entry 3 --lang zh
 has .out "SET 3"
 expect 0 explain "$file" --at 1450 --why-not committed --node C --entry 3

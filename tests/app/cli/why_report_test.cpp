@@ -1,6 +1,10 @@
 // The explanations of the shipped scenarios, as readable golden texts. After an intended change, review the diff.
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <iterator>
+#include <sstream>
+
 #include "app/cli/why_report.h"
 #include "app/files/open_document.h"
 #include "app/text/short_text.h"
@@ -32,7 +36,7 @@ std::string event_text(const app::ExplainedEvent& event) {
 }
 
 // So many requests are in flight that the outcome without intervention is not known after one frame.
-TEST(WhyReport, reports_what_is_missing_in_a_busy_cluster) {
+TEST(WhyReport, plays_the_whole_trial_in_a_busy_cluster) {
     file::Scenario scenario;
     scenario.config.options.replicate = raft::Replicate::AtOnce;
     scenario.inputs = {{400 * sim::kMillisecond, sim::Isolate{sim::kTheLeader}}};
@@ -41,21 +45,12 @@ TEST(WhyReport, reports_what_is_missing_in_a_busy_cluster) {
     app::Session session(scenario);
     app_tests::seek_to(session, 2000 * sim::kMillisecond);
     const app::Language& language = app_tests::languages().get("en");
-    int never_count = 0;
-    for (raft::NodeId node = 0; node < 5; ++node) {
-        const why::Claim claim = why::IsUpToDate{node};
-        if (why::is_true(claim, session.world())) continue;
-        const app::WhyReport report = app::why_report(session, claim, {}, language);
-        ASSERT_FALSE(report.trials.empty());
-        const bool happens = report.trials.front().finding.reached.has_value();
-        const auto& conditions = report.data.answer->conditions;
-        EXPECT_EQ(std::ranges::count(conditions, why::Status::Missing, &app::ConditionText::status) == 0, happens)
-            << text_of(report, language.catalog);
-        if (happens) continue;
-        ++never_count;
-        EXPECT_FALSE(why::outlook_of(session.run(), session.position(), claim, 20'000)) << "it is not busy enough";
-    }
-    EXPECT_GT(never_count, 0);
+    const raft::NodeId old_leader = std::ranges::min_element(session.world().servers, {}, [](const sim::Server& server) { return server.node.current_term; })->node.id;
+    const why::Claim claim = why::IsUpToDate{old_leader};
+    const app::WhyReport report = app::why_report(session, claim, {}, language);
+    const why::Answer full = why::answer_to(session.run(), session.position(), claim);
+    EXPECT_EQ(report.data.answer.value().outcome, app::answer_text(claim, full, session.world(), false, language.catalog).outcome);
+    EXPECT_LT(why::answer_to(session.run(), session.position(), claim, 20'000).statements.at(0).time, why::kTrialDuration) << "it is not busy enough";
 }
 
 // The title of the default explanation at a time, without a question.
@@ -86,6 +81,43 @@ TEST(WhyReport, explains_a_manually_delivered_message) {
     std::vector<sim::TimedInput> inputs = scenario.inputs;
     inputs.push_back({kTime + 2, sim::Deliver{newest}});
     EXPECT_EQ(explanation_title(inputs, kTime + 2), "AppendEntries A → E is sent on by hand");
+}
+
+TEST(WhyReport, says_why_an_input_had_no_effect) {
+    file::Scenario scenario;
+    scenario.config.options.initial_members = raft::NodeSet::first(3);
+    scenario.inputs = {{0, sim::FireTimer{0}}, {100 * sim::kMillisecond, sim::TransferLeadership{3}}};
+    app::Session session(scenario);
+    app_tests::seek_to(session, 200 * sim::kMillisecond);
+    const app::WhyReport report = app::why_report(session, {}, {}, app_tests::languages().get("en"));
+    EXPECT_EQ(report.data.event.value().sentence.detail, "This has no effect, because D is not a member.");
+}
+
+// A lecturer can read an answer aloud. Asks what the window offers, in the middle and at the end.
+TEST(WhyReport, answers_in_the_shipped_scenarios_are_short) {
+    const app::Language& english = app_tests::languages().get("en");
+    std::vector<std::size_t> word_counts;
+    for (const std::string& name : app_tests::shipped_names("scenarios")) {
+        const auto scenario = std::get<file::Scenario>(app::load_scenario((app_tests::assets() / "scenarios" / (name + ".json")).string()));
+        app::Session session(scenario);
+        const sim::Time middle = scenario.inputs.empty() ? 0 : scenario.inputs[scenario.inputs.size() / 2].at;
+        for (const sim::Time at : {middle + 20 * sim::kMillisecond, session.end()}) {
+            app_tests::seek_to(session, at);
+            std::vector<why::Claim> claims = why::false_claims({}, session.world());
+            std::ranges::copy(why::false_claims(sim::NodeTarget{0}, session.world()), std::back_inserter(claims));
+            for (const why::Claim& claim : claims) {
+                app::WhyReport report = app::why_report(session, claim, {}, english);
+                report.violations.clear();
+                EXPECT_LE(report.trials.size(), 2U);
+                std::istringstream words(text_of(report, english.catalog));
+                word_counts.push_back(std::vector<std::string>(std::istream_iterator<std::string>(words), {}).size());
+                const app::AnswerText& answer = report.data.answer.value();
+                EXPECT_LE(1 + !answer.details.empty() + !answer.outcome.empty() + answer.reasons.size(), 8U) << name;
+            }
+        }
+    }
+    std::ranges::sort(word_counts);
+    EXPECT_LE(word_counts.at(word_counts.size() / 2), 60U);
 }
 
 TEST(WhyReport, names_only_the_settings_that_changed) {

@@ -31,7 +31,7 @@ history::Run old_leader_and(const std::vector<sim::TimedInput>& later_inputs) {
                                         {210 * kMs, sim::FireTimer{1}},
                                         {300 * kMs, sim::Request{1, 1, {raft::Op::Set, 8}}}};
     inputs.insert(inputs.end(), later_inputs.begin(), later_inputs.end());
-    return run_of(3, inputs);
+    return history::Run(why_tests::three_nodes(), inputs);
 }
 
 TEST(Claims, a_node_does_not_lead_where_a_majority_is_in_a_later_term) {

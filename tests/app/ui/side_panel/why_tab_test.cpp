@@ -39,11 +39,11 @@ TEST(Why, w_asks_about_the_selected_item) {
     EXPECT_EQ(ui.view_state().tab, app::Tab::Why);
     EXPECT_EQ(ui.view_state().question, why::Claim(why::Committed{1, 3}));
     ASSERT_TRUE(why_data_of(ui).answer);
-    EXPECT_EQ(why_data_of(ui).answer->satisfying_nodes.size(), 2);
-    EXPECT_EQ(why_data_of(ui).answer->needed, 3);
-    // Each condition has its number on the stage.
+    EXPECT_EQ(why_data_of(ui).answer->tally.value().counted.size(), 2);
+    EXPECT_EQ(why_data_of(ui).answer->tally.value().members.size(), 5);
+    // Each reason has its number on the stage.
     const auto& shapes = ui.program().memory().stage.shapes;
-    for (std::size_t i = 1; i <= why_data_of(ui).answer->conditions.size(); ++i) {
+    for (std::size_t i = 1; i <= why_data_of(ui).answer->reasons.size(); ++i) {
         const bool found = std::ranges::any_of(shapes, [&](const render::Shape& shape) {
             const auto* text = std::get_if<render::Text>(&shape);
             return text != nullptr && text->text == std::to_string(i) && text->weight == render::Weight::Bold;
