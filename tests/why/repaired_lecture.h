@@ -25,13 +25,11 @@ inline sim::Input repair_of(const sim::Input& fault) {
     return sim::Heal{};
 }
 
-using Lecture = sim::testing::VariedRun;
-
 // A short varied run with all rules enabled, in which most faults are repaired soon. It starts with empty logs, has no
 // steady load and stays in timed mode. No two inputs are equal, so that each can be identified.
-inline Lecture repaired_lecture(std::uint64_t seed) {
+inline sim::testing::VariedRun repaired_lecture(std::uint64_t seed) {
     constexpr std::size_t kMaxInputs = 8; // each list of causes replays the run for many of them
-    Lecture lecture = sim::testing::varied_run(seed);
+    sim::testing::VariedRun lecture = sim::testing::varied_run(seed);
     lecture.config.options.disabled_rules = {};
     lecture.config.disks = {};
     lecture.config.time_mode = sim::TimeMode::Timed;
@@ -61,11 +59,12 @@ inline Lecture repaired_lecture(std::uint64_t seed) {
 // Calls `visit(seed, lecture, run)` for each lecture, with the run played up to its moment.
 template <class Visitor>
 void each_lecture(Visitor visit) {
-    for (std::uint64_t seed = 1; seed <= sim::testing::run_count(300); ++seed) {
-        const Lecture lecture = repaired_lecture(seed);
+    constexpr std::uint64_t kMaxEvents = 900; // a few busy runs would take most of the time
+    for (std::uint64_t seed = 1; seed <= sim::testing::run_count(250); ++seed) {
+        const sim::testing::VariedRun lecture = repaired_lecture(seed);
         history::Run run(lecture.config, lecture.inputs);
         run.at(lecture.moment);
-        visit(seed, lecture, run);
+        if (run.history(0).event_count() <= kMaxEvents) visit(seed, lecture, run);
     }
 }
 

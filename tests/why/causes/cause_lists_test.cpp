@@ -42,7 +42,7 @@ Outage last_outage(const history::History& history, std::uint64_t before, raft::
 TEST(CauseLists, include_the_restoration_of_a_cut_link_that_a_message_crossed) {
     Findings findings;
     int outages = 0;
-    each_lecture([&](std::uint64_t seed, const why_tests::Lecture& lecture, history::Run& run) {
+    each_lecture([&](std::uint64_t seed, const sim::testing::VariedRun& lecture, history::Run& run) {
         const history::History& history = run.history(0);
         for (const history::RecordedEvent event : history.events(0, lecture.moment)) {
             if (event.record.kind != Record::Kind::NodeEvent || event.cause() == 0) continue;
@@ -115,7 +115,7 @@ bool is_end_of_messages(const Record& cause, const Record& effect) {
 TEST(CauseLists, include_events_of_other_nodes_only_if_a_message_could_have_reported_them) {
     Findings findings;
     int others = 0;
-    each_lecture([&](std::uint64_t seed, const why_tests::Lecture& lecture, history::Run& run) {
+    each_lecture([&](std::uint64_t seed, const sim::testing::VariedRun& lecture, history::Run& run) {
         const history::History& history = run.history(0);
         const Knowledge knowledge(history.events(0, lecture.moment));
         for (const why::EventAt& event : newest_node_events(run.history(0), lecture.moment)) {
@@ -163,7 +163,7 @@ bool was_stopped(const history::History& history, raft::NodeId node, std::uint64
 // to that of the event it led to.
 template <class Visitor>
 void for_each_cause_list(NodeEventKind kind, Visitor visit) {
-    each_lecture([&](std::uint64_t seed, const why_tests::Lecture& lecture, history::Run& run) {
+    each_lecture([&](std::uint64_t seed, const sim::testing::VariedRun& lecture, history::Run& run) {
         const history::History& history = run.history(0);
         for (const history::RecordedEvent event : history.events(0, lecture.moment)) {
             if (!event.record.is(kind)) continue;

@@ -143,7 +143,7 @@ bool happens_by_same_steps(const sim::Config& config, Inputs inputs, std::size_t
 TEST(CauseLists, include_an_input_only_if_omitting_it_changes_its_effect) {
     Findings findings;
     int checked = 0;
-    each_lecture([&](std::uint64_t seed, const why_tests::Lecture& lecture, history::Run& run) {
+    each_lecture([&](std::uint64_t seed, const sim::testing::VariedRun& lecture, history::Run& run) {
         const sim::Config& config = lecture.config;
         const Inputs& inputs = lecture.inputs;
         std::set<ListedInput> all;
