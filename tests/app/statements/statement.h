@@ -1,0 +1,151 @@
+// The test of all statements. Each key of the catalog has a kind: a label claims nothing, a general text describes Raft
+// or the program but not this run, and a statement has a predicate. Sources compute texts on random runs, and the test
+// evaluates the predicate of each statement in them. A file registers its keys and sources like this:
+//
+//     const Registration kRegistration([](Registry& registry) {
+//         registry.labels({"node.title", "menu.*"});
+//         registry.statement("node.stopped", [](const Phrase& said, const Context& context) {
+//             return !context.world.servers[said.node("node")].up;
+//         });
+//         registry.source("Node tab", [](Moment& moment) {
+//             moment.check(node_text(moment.world(), 0, moment.catalog()), {.node = 0});
+//         });
+//     });
+#pragma once
+
+#include <any>
+#include <cstdint>
+#include <functional>
+#include <initializer_list>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "app/session/session.h"
+#include "tests/app/statements/phrase.h"
+#include "tests/app/statements/recording.h"
+#include "tests/sim/varied_run.h"
+
+namespace app_tests::statements {
+
+class Moment;
+
+// What a text is about, as far as its place on the screen shows that instead of its words.
+struct Subject {
+    raft::NodeId node = raft::kNobody;
+    const Event* event = nullptr;      // of Moment::past()
+    const sim::World* world = nullptr; // the world that the text describes, if not that of the moment
+    std::any detail = {};              // anything else that a source hands to its predicates
+};
+
+// What a predicate knows. It must not ask raft/why, which is being tested.
+struct Context {
+    Moment& moment; // has the past and the future
+    const sim::World& world;
+    const Subject& subject;
+    const Phrase* parent = nullptr; // the phrase that has this one in a placeholder
+
+    // Throws if the source gave no detail of this type.
+    template <class Detail>
+    const Detail& detail() const {
+        return std::any_cast<const Detail&>(subject.detail);
+    }
+};
+
+// Returns whether the phrase is true. An exception counts as false.
+using Predicate = std::function<bool(const Phrase& said, const Context& context)>;
+
+// Computes texts with Moment::catalog() and passes them to Moment::check().
+using Source = std::function<void(Moment& moment)>;
+
+using Keys = std::initializer_list<std::string_view>;
+
+enum class Kind : std::uint8_t { Label, GeneralText, Statement };
+
+// A key that ends in "*" stands for all keys that begin like it. An exact key wins over these, and a longer beginning
+// over a shorter one. The test fails for a key that is registered twice or is not in the catalog.
+class Registry {
+  public:
+    struct Entry {
+        Kind kind = Kind::Label;
+        Predicate predicate;
+    };
+
+    void labels(Keys keys);
+    void general_texts(Keys keys);
+    void statement(std::string_view key, const Predicate& predicate);
+    void statements(Keys keys, const Predicate& predicate);
+    // Names statements that the usual number of runs need not produce. All others must occur.
+    void rare(Keys keys);
+    void source(std::string name, Source source);
+
+    // Returns nullptr if the key has no kind.
+    const Entry* find(std::string_view key) const;
+    bool is_rare(std::string_view key) const;
+    const std::vector<std::pair<std::string, Source>>& sources() const { return sources_; }
+    // Describes each key that is registered twice or matches nothing in the catalog.
+    std::vector<std::string> mistakes(const render::Catalog& catalog) const;
+
+  private:
+    void add(std::string_view key, Entry entry);
+
+    std::map<std::string, Entry, std::less<>> entries_;
+    std::set<std::string, std::less<>> rare_;
+    std::vector<std::string> repeated_;
+    std::vector<std::pair<std::string, Source>> sources_;
+};
+
+// An object at namespace scope adds to registry().
+struct Registration {
+    explicit Registration(void (*add)(Registry&));
+};
+
+const Registry& registry();
+
+// What the test has seen of one key.
+struct Findings {
+    std::uint64_t count = 0;
+    std::uint64_t false_count = 0;
+    std::string first_false; // the seed, the source, the time and the English text
+};
+using FindingsByKey = std::map<std::string, Findings, std::less<>>;
+
+// One random run, paused at its moment.
+class Moment {
+  public:
+    Moment(std::uint64_t seed, FindingsByKey& findings);
+
+    std::uint64_t seed() const { return seed_; }
+    const sim::testing::VariedRun& run() const { return run_; }
+    sim::Time now() const { return run_.moment; }
+    const sim::World& world() const { return past_.end; }
+    const Recording& past() const { return past_; }
+    // The five seconds after now(), without further inputs.
+    const Recording& future();
+    // All sources share it, so a source that moves it must move it back.
+    app::Session& session() { return session_; }
+    static const render::Catalog& catalog() { return marker_catalog(); }
+
+    // Evaluates the predicate of each statement in the text.
+    void check(std::string_view text, const Subject& subject = {});
+
+    // Runs all sources.
+    void check_all();
+
+  private:
+    void check(const Phrase& phrase, const Context& context, std::string_view text);
+
+    std::uint64_t seed_;
+    FindingsByKey& findings_;
+    sim::testing::VariedRun run_;
+    Recording past_;
+    std::optional<Recording> future_;
+    app::Session session_;
+    std::string_view source_;
+};
+
+} // namespace app_tests::statements
