@@ -16,7 +16,7 @@ namespace app_tests::statements {
 // One step of a node.
 struct Step {
     raft::NodeId node = raft::kNobody;
-    raft::Event trigger;                  // nothing but Started if the step received a message
+    bool timer_fired = false;
     std::optional<raft::Message> message; // the message that it received
     raft::Node before;
     sim::World world;                // after the step, before its messages are sent
@@ -39,10 +39,9 @@ struct Transmitted {
 struct Applied {
     sim::Input input; // with a node instead of kTheLeader
     bool same_action = false;
-    std::optional<raft::Message> message; // the message that the input names
-    raft::Node node_before;               // the affected node, if there is one
-    std::size_t held_before = 0;          // its messages that waited for its disk
-    sim::Timing timing_before;
+    std::optional<raft::Message> message = {}; // the message that the input names
+    raft::Node node_before = {};               // the affected node, if there is one
+    sim::Timing timing_before = {};
 };
 
 struct Event {

@@ -87,7 +87,7 @@ class Registry {
     const Entry* find(std::string_view key) const;
     bool is_rare(std::string_view key) const;
     const std::vector<std::pair<std::string, Source>>& sources() const { return sources_; }
-    // Describes each key that is registered twice or matches nothing in the catalog.
+    // Describes each key that has no kind or no predicate, is registered twice, or is not in the catalog.
     std::vector<std::string> mistakes(const render::Catalog& catalog) const;
 
   private:
@@ -101,7 +101,7 @@ class Registry {
 
 // An object at namespace scope adds to registry().
 struct Registration {
-    explicit Registration(void (*add)(Registry&));
+    explicit Registration(void (*add)(Registry&)) noexcept;
 };
 
 const Registry& registry();

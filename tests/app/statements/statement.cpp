@@ -1,0 +1,170 @@
+#include "tests/app/statements/statement.h"
+
+#include <algorithm>
+#include <exception>
+
+#include "tests/app/interface.h"
+
+namespace app_tests::statements {
+namespace {
+
+constexpr char kWildcard = '*';
+
+// Returns the element of a map or set that stands for the key most exactly.
+template <class Patterns>
+auto best_match(const Patterns& patterns, std::string_view key) {
+    auto found = patterns.find(key);
+    for (std::size_t size = key.size(); found == patterns.end() && size > 0; --size)
+        found = patterns.find(std::string(key.substr(0, size)) + kWildcard);
+    return found;
+}
+
+bool matches_any_key(std::string_view pattern, const render::Catalog& catalog) {
+    if (!pattern.ends_with(kWildcard)) return catalog.contains(pattern);
+    pattern.remove_suffix(1);
+    const auto next = catalog.all().lower_bound(pattern);
+    return next != catalog.all().end() && next->first.starts_with(pattern);
+}
+
+Registry& mutable_registry() {
+    static Registry all;
+    return all;
+}
+
+// Looks up each key only once.
+const Predicate* predicate_of(const std::string& key) {
+    static std::map<std::string, const Registry::Entry*> entries;
+    const auto [found, is_new] = entries.try_emplace(key);
+    if (is_new) found->second = registry().find(key);
+    const Registry::Entry* entry = found->second;
+    return entry != nullptr && entry->predicate ? &entry->predicate : nullptr;
+}
+
+} // namespace
+
+// --- Registry ---
+
+void Registry::add(std::string_view key, Entry entry) {
+    if (!entries_.emplace(key, std::move(entry)).second) repeated_.emplace_back(key);
+}
+
+void Registry::labels(Keys keys) {
+    for (const std::string_view key : keys)
+        add(key, {Kind::Label, {}});
+}
+
+void Registry::general_texts(Keys keys) {
+    for (const std::string_view key : keys)
+        add(key, {Kind::GeneralText, {}});
+}
+
+void Registry::statement(std::string_view key, const Predicate& predicate) {
+    add(key, {Kind::Statement, predicate});
+}
+
+void Registry::statements(Keys keys, const Predicate& predicate) {
+    for (const std::string_view key : keys)
+        statement(key, predicate);
+}
+
+void Registry::rare(Keys keys) {
+    for (const std::string_view key : keys)
+        rare_.emplace(key);
+}
+
+void Registry::source(std::string name, Source source) {
+    sources_.emplace_back(std::move(name), std::move(source));
+    // The order in which files register is not defined.
+    std::ranges::stable_sort(sources_, {}, &std::pair<std::string, Source>::first);
+}
+
+const Registry::Entry* Registry::find(std::string_view key) const {
+    const auto found = best_match(entries_, key);
+    return found == entries_.end() ? nullptr : &found->second;
+}
+
+bool Registry::is_rare(std::string_view key) const {
+    return best_match(rare_, key) != rare_.end();
+}
+
+std::vector<std::string> Registry::mistakes(const render::Catalog& catalog) const {
+    std::vector<std::string> found;
+    for (const auto& [key, text] : catalog.all()) {
+        const Entry* entry = find(key);
+        if (entry == nullptr) {
+            found.push_back(key + " has no kind");
+        } else if (entry->kind == Kind::Statement && !entry->predicate) {
+            found.push_back(key + " has no predicate");
+        }
+    }
+    for (const std::string& key : repeated_)
+        found.push_back(key + " is registered twice");
+    for (const auto& [key, entry] : entries_) {
+        if (!matches_any_key(key, catalog)) found.push_back(key + " is not in the catalog");
+    }
+    for (const std::string& key : rare_) {
+        if (!matches_any_key(key, catalog)) found.push_back(key + " is not in the catalog");
+    }
+    return found;
+}
+
+Registration::Registration(void (*add)(Registry&)) noexcept {
+    add(mutable_registry());
+}
+
+const Registry& registry() {
+    return mutable_registry();
+}
+
+// --- Moment ---
+
+Moment::Moment(std::uint64_t seed, FindingsByKey& findings)
+    : seed_(seed),
+      findings_(findings),
+      run_(sim::testing::varied_run(seed)),
+      past_(record(run_.config, run_.inputs, run_.moment)),
+      session_({.config = run_.config, .inputs = run_.inputs}) {
+    seek_to(session_, run_.moment);
+}
+
+const Recording& Moment::future() {
+    if (!future_) future_ = record_future(world(), 5 * sim::kSecond);
+    return *future_;
+}
+
+void Moment::check(std::string_view text, const Subject& subject) {
+    const Context context{*this, subject.world != nullptr ? *subject.world : world(), subject};
+    for (const Phrase& phrase : phrases_in(text))
+        check(phrase, context, text);
+}
+
+void Moment::check(const Phrase& phrase, const Context& context, std::string_view text) {
+    std::string problem;
+    const Context inner{*this, context.world, context.subject, &phrase};
+    for (const Phrase::Fact& fact : phrase.facts) {
+        if (fact.text == "{" + fact.name + "}") problem = "a placeholder has no value";
+        for (const Phrase& nested : fact.phrases)
+            check(nested, inner, text);
+    }
+    try {
+        const Predicate* predicate = predicate_of(phrase.key);
+        if (predicate != nullptr && !(*predicate)(phrase, context)) problem = "false";
+    } catch (const std::exception& error) {
+        problem = error.what();
+    }
+    Findings& findings = findings_[phrase.key];
+    ++findings.count;
+    if (problem.empty() || ++findings.false_count > 1) return;
+    const sim::Time at = context.subject.event != nullptr ? context.subject.event->at : context.world.now;
+    findings.first_false = "seed " + std::to_string(seed_) + ", " + std::string(source_) + " at " + std::to_string(at) +
+                           " µs, " + problem + ": " + in_english(text);
+}
+
+void Moment::check_all() {
+    for (const auto& [name, source] : registry().sources()) {
+        source_ = name;
+        source(*this);
+    }
+}
+
+} // namespace app_tests::statements

@@ -1,0 +1,65 @@
+// Everything that the program says about a run is true. See statement.h.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <iostream>
+
+#include "tests/app/statements/statement.h"
+
+namespace app_tests::statements {
+namespace {
+
+constexpr std::uint64_t kUsualRuns = 300;
+
+TEST(Statements, every_key_has_a_kind_and_every_statement_a_predicate) {
+    for (const std::string& mistake : registry().mistakes(marker_catalog()))
+        ADD_FAILURE() << mistake;
+}
+
+TEST(Statements, are_true_in_random_runs) {
+    const std::uint64_t runs = sim::testing::run_count(kUsualRuns);
+    FindingsByKey findings;
+    for (std::uint64_t seed = 1; seed <= runs; ++seed) {
+        SCOPED_TRACE("seed " + std::to_string(seed));
+        Moment(seed, findings).check_all();
+    }
+    for (const auto& [key, found] : findings) {
+        if (found.false_count == 0) continue;
+        ADD_FAILURE() << key << " fails " << found.false_count << " of " << found.count << " times, first with "
+                      << found.first_false;
+    }
+    if (runs < kUsualRuns) return;
+    for (const auto& [key, text] : marker_catalog().all()) {
+        const Registry::Entry* entry = registry().find(key);
+        if (entry == nullptr || entry->kind != Kind::Statement || findings.contains(key)) continue;
+        if (!registry().is_rare(key)) {
+            ADD_FAILURE() << "no run produced " << key;
+        } else if (runs > kUsualRuns) {
+            std::cout << "no run produced the rare " << key << "\n";
+        }
+    }
+}
+
+TEST(Statements, a_false_one_is_found_inside_another_text) {
+    FindingsByKey findings;
+    Moment moment(1, findings);
+    const render::Catalog& catalog = Moment::catalog();
+    const std::string only_node = catalog.fill("safety.see.one_node", {{"node", "B"}});
+    moment.check(catalog.fill("act.part", {{"title", "B"}, {"detail", only_node}}));
+    EXPECT_EQ(findings["act.part"].false_count, 0U);
+    EXPECT_EQ(findings["safety.see.one_node"].false_count, 1U);
+    EXPECT_THAT(findings["safety.see.one_node"].first_false, testing::HasSubstr(in_english(only_node)));
+}
+
+TEST(Statements, mistakes_in_the_kinds_are_reported) {
+    Registry kinds;
+    kinds.labels({"menu.*", "menu.open", "menu.open", "gone"});
+    kinds.statement("menu.leads", nullptr);
+    const render::Catalog catalog({{"menu.open", ""}, {"menu.save", ""}, {"menu.leads", ""}, {"new", ""}});
+    EXPECT_THAT(kinds.mistakes(catalog),
+                testing::UnorderedElementsAre("new has no kind", "menu.leads has no predicate",
+                                              "menu.open is registered twice", "gone is not in the catalog"));
+}
+
+} // namespace
+} // namespace app_tests::statements
