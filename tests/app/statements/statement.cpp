@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <exception>
 
+#include "raft/check/property.h"
 #include "tests/app/interface.h"
 
 namespace app_tests::statements {
@@ -124,7 +125,14 @@ Moment::Moment(std::uint64_t seed, FindingsByKey& findings)
       run_(sim::testing::varied_run(seed)),
       past_(record(run_.config, run_.inputs, run_.moment)),
       session_({.config = run_.config, .inputs = run_.inputs}) {
-    seek_to(session_, run_.moment);
+    session_.set_playing(false);
+    // Time stops at each broken property.
+    for (std::size_t attempt = 0; attempt <= check::kPropertyIds.size() && session_.now() < now(); ++attempt) {
+        session_.apply(app::GoTo{now()});
+        while (!session_.settled())
+            session_.tick(0);
+    }
+    seek_to(session_, now());
 }
 
 const Recording& Moment::future() {
