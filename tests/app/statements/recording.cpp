@@ -24,6 +24,7 @@ class Recorder final : public sim::StepObserver {
         if (const auto* received = std::get_if<raft::Received>(&report.event)) step.message = received->message;
         step.timer_fired = std::holds_alternative<raft::TimerFired>(report.event);
         step.before = std::exchange(nodes_[report.node], world.servers[report.node].node);
+        step.before.options = nodes_[report.node].options; // they also change between steps
         step.world = world;
         step.sent = report.effects.messages;
         step.waits_for_disk = report.waits_for_disk;

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <exception>
 
-#include "raft/check/property.h"
 #include "tests/app/interface.h"
 
 namespace app_tests::statements {
@@ -30,6 +29,14 @@ bool matches_any_key(std::string_view pattern, const render::Catalog& catalog) {
 Registry& mutable_registry() {
     static Registry all;
     return all;
+}
+
+// In manual mode a session cannot go past the last input.
+sim::testing::VariedRun run_for_session(std::uint64_t seed) {
+    sim::testing::VariedRun run = sim::testing::varied_run(seed);
+    if (sim::InputSequence(run.inputs).time_mode_after(run.config.time_mode) == sim::TimeMode::Manual)
+        run.moment = std::min(run.moment, run.inputs.back().at);
+    return run;
 }
 
 // Looks up each key only once.
@@ -122,16 +129,9 @@ const Registry& registry() {
 Moment::Moment(std::uint64_t seed, FindingsByKey& findings)
     : seed_(seed),
       findings_(findings),
-      run_(sim::testing::varied_run(seed)),
+      run_(run_for_session(seed)),
       past_(record(run_.config, run_.inputs, run_.moment)),
       session_({.config = run_.config, .inputs = run_.inputs}) {
-    session_.set_playing(false);
-    // Time stops at each broken property.
-    for (std::size_t attempt = 0; attempt <= check::kPropertyIds.size() && session_.now() < now(); ++attempt) {
-        session_.apply(app::GoTo{now()});
-        while (!session_.settled())
-            session_.tick(0);
-    }
     seek_to(session_, now());
 }
 
