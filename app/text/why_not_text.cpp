@@ -171,8 +171,7 @@ void add_timing_warning(const sim::World& world, const Catalog& catalog, std::ve
         if (warning.kind != sim::TimingWarningKind::NobodyIsElected &&
             warning.kind != sim::TimingWarningKind::HeartbeatsLate)
             continue;
-        const std::string text = catalog.fill("answer.sentence", {{"text", timing_warning_text(warning, catalog)}});
-        reasons.insert(reasons.begin(), {capitalized(text), std::nullopt});
+        reasons.insert(reasons.begin(), {timing_warning_text(warning, catalog), std::nullopt});
         return;
     }
 }

@@ -55,7 +55,7 @@ void on_event(Node& node, const Received& event, Effects& out) {
     if (!node.options.extensions.empty() && try_handle_by_extension(node, event, out)) [[unlikely]] {
         return;
     }
-    if (adopt_higher_term(node, message, out) && is_obsolete_after_term_change(message)) return;
+    if (adopt_higher_term(node, message, out) && is_obsolete_after_term_change(message)) return out.refuse();
     // Fast path for the most common messages: heartbeats and their replies.
     if (const auto* request = std::get_if<AppendEntries>(&message.body)) return handle(node, message, *request, out);
     if (const auto* reply = std::get_if<AppendEntriesReply>(&message.body)) return handle(node, message, *reply, out);

@@ -195,7 +195,7 @@ bool Reasons::not_leader(NodeId node) {
         });
         const raft::Index last = transferor->log.last_index();
         const auto has_all = [last](const Exchange& exchange) { return exchange.last_index >= last; };
-        order != all.rend() ? add_fate(*order) : add_messages(*transferor, node, false, has_all);
+        order != all.rend() ? add_fate(*order) : add_messages(*transferor, node, played_.reached().has_value(), has_all);
     }
     const Election* election = election_to_quote(node);
     election != nullptr ? add_election(*election) : add_timer(node);
@@ -234,6 +234,8 @@ void Reasons::no_vote(NodeId voter, NodeId candidate) {
         return;
     }
     add_start(*election);
+    const Exchange* request = vote_request(*election, voter);
+    if (request != nullptr && !request->request.has_failed()) return add_progress(*request); // the reply is not needed
     if (election->configuration.contains(voter)) return add_voter(*election, voter);
     if (!node.configuration.contains(voter)) add({.kind = Kind::NotMember, .node = candidate, .nodes = {voter}});
 }
@@ -242,12 +244,11 @@ void Reasons::still_leader(NodeId node) {
     if (add_if_down(node)) return;
     const Leadership& leadership = *leadership_to_quote(
         [&](const Leadership& other) { return other.leader == node && !is_future(other.started); });
-    const auto add_quorum_check = [&](const raft::Judgement& check) {
-        add_tally({.kind = Kind::Followers, .node = node, .nodes = check.counted, .is_final = true},
-                  leadership.configuration);
-    };
+    
     if (const auto& end = leadership.stepped_down) {
-        if (end->reason.rule == raft::Rule::CheckQuorum) return add_quorum_check(end->reason);
+        if (end->reason.rule == raft::Rule::CheckQuorum) {
+            return add_tally({.kind = Kind::Followers, .node = node, .nodes = end->reason.counted, .is_final = true}, leadership.configuration);
+        }
         if (end->kind != raft::NodeEventKind::AdoptsTerm) return;
         return add(
             {.kind = Kind::LearnsTerm, .node = node, .peer = end->peer, .term = end->term, .time = leadership.ended});

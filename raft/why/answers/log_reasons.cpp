@@ -44,12 +44,12 @@ raft::Index first_known_difference(const raft::Log& a, const raft::Log& b) {
 
 // --- Leaders ---
 
-// Returns the leadership of the highest term that qualifies, or nullptr.
+// Of the leaderships that qualify, returns the present one of the highest term, or else the next one, or nullptr.
 const Leadership* Reasons::leadership_to_quote(const std::function<bool(const Leadership&)>& qualifies) const {
     const Leadership* best = nullptr;
     for (const Leadership& leadership : played_.leaderships()) {
         if (!matters(leadership.started, leadership.ended) || !qualifies(leadership)) continue;
-        if (best == nullptr || leadership.term > best->term) best = &leadership;
+        if (best == nullptr || (!is_future(leadership.started) && leadership.term > best->term)) best = &leadership;
     }
     return best;
 }
@@ -60,10 +60,13 @@ void Reasons::add_if_elected_later(const Leadership& leadership) {
     add({.kind = Kind::Elected, .node = leadership.leader, .term = leadership.term, .time = leadership.started});
 }
 
-// Returns the leader whose messages matter. If there is none, says why.
+// Returns the running leader of the highest term, now or later. If there is none, says why.
 const Leadership* Reasons::add_leader() {
-    const Leadership* leadership =
-        leadership_to_quote([&](const Leadership& other) { return is_running(server(other.leader)); });
+    const Leadership* leadership = nullptr;
+    for (const Leadership& other : played_.leaderships()) {
+        const bool is_newer = leadership == nullptr || other.term > leadership->term;
+        if (is_newer && matters(other.started, other.ended) && is_running(server(other.leader))) leadership = &other;
+    }
     if (leadership != nullptr) {
         add_if_elected_later(*leadership);
     } else {
@@ -102,7 +105,10 @@ void Reasons::add_replies(const Leadership& leadership, Statement tally, raft::N
 void Reasons::add_copies(const Leadership& leadership, raft::Index index) {
     const raft::Node& leader = server(leadership.leader).node;
     const raft::NodeSet counted_now = nodes_at(leader.match_index, index);
-    const raft::NodeSet counted = nodes_at(leadership.match_index, index);
+    raft::NodeSet counted = nodes_at(leadership.match_index, index);
+    // A leader may commit the entry under another configuration than its last, or in the step in which it steps down.
+    if (leadership.commit_index >= index && !leadership.configuration.quorum(counted).is_reached())
+        counted = raft::NodeSet::first(world_.node_count());
     const std::size_t before = statements_.size();
     add_replies(leadership, {.kind = Kind::Copies, .index = index}, counted_now, counted,
                 [index](const Exchange& exchange) { return exchange.last_index >= index; });
@@ -300,17 +306,20 @@ void Reasons::no_answer(raft::ClientId id) {
         const sim::Time since = attempt.request.created - world_.now;
         return std::tuple(played_.reached() ? 0 : progress, since <= 0, since <= 0 ? since : -since);
     };
+    const auto is_attempt = [&](const Exchange& exchange) { return exchange.client == id && exchange.number == client.request; };
     const Exchange* attempt = nullptr;
     for (const Exchange& exchange : played_.exchanges()) {
-        if (exchange.client != id || exchange.number != client.request) continue;
-        if (attempt == nullptr || rank(exchange) >= rank(*attempt)) attempt = &exchange;
+        if (is_attempt(exchange) && (attempt == nullptr || rank(exchange) >= rank(*attempt))) attempt = &exchange;
     }
     if (attempt == nullptr) return;
 
     const bool is_decided = !is_future(attempt->reply.created) || attempt->outcome == raft::Outcome::Done;
-    if (attempt->request.has_failed() || attempt->reply.has_failed()) {
+    if (attempt->has_failed()) {
         add_failure(*attempt);
-        if (!sim::current_leader(world_) && attempt->request.has_failed()) add_leader();
+        if (!sim::current_leader(world_) && attempt->request.has_failed()) return static_cast<void>(add_leader());
+        const Exchange* end = played_.exchanges().data() + played_.exchanges().size();
+        const Exchange* retry = std::find_if(attempt + 1, end, is_attempt);
+        if (played_.reached() && retry != end) add_progress(*retry);
     } else if (attempt->outcome == raft::Outcome::Lost && is_decided) {
         add({.kind = Kind::EntryRemoved, .node = attempt->to, .client = id});
     } else if (!is_future(attempt->reply.created) || attempt->entry.term == 0 ||
@@ -324,7 +333,9 @@ void Reasons::no_answer(raft::ClientId id) {
              .client = id,
              .index = attempt->entry.index,
              .time = attempt->request.ended});
-        if (!add_if_down(attempt->to)) add_commit(attempt->entry);
+        if (add_if_down(attempt->to)) return;
+        const Leadership* holder = leadership_to_quote([&](const Leadership& other) { return other.leader == attempt->to && other.term == attempt->entry.term; });
+        holder != nullptr ? add_count(*holder, attempt->entry) : add_commit(attempt->entry);
     }
 }
 

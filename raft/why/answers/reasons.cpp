@@ -35,7 +35,10 @@ Kind reply_loss(sim::LostBy by) {
 
 bool Reasons::add_if_down(NodeId node) {
     if (node == raft::kClientSide || is_running(server(node))) return false;
-    add({.kind = server(node).up ? Kind::Paused : Kind::Stopped, .nodes = {node}});
+    const bool is_said = std::ranges::any_of(statements_, [&](const Statement& statement) {
+        return statement.node == node && (statement.kind == Kind::LeaderStopped || statement.kind == Kind::LeaderPaused);
+    });
+    if (!is_said) add({.kind = server(node).up ? Kind::Paused : Kind::Stopped, .nodes = {node}});
     return true;
 }
 
@@ -97,8 +100,10 @@ void Reasons::add_progress(const Exchange& exchange) {
         later.time = request.sent;
         if (request.sent != sim::kNever) add(later);
     } else if (is_future(request.ended)) {
+        if (is_future(request.sent) && add_if_down(exchange.from)) return;
         add(statement_about(exchange, is_future(request.sent) ? Kind::RequestHeld : Kind::RequestInFlight));
     } else if (!is_future(reply.created) && is_future(reply.ended)) {
+        if (is_future(reply.sent) && add_if_down(exchange.to)) return;
         add(statement_about(exchange, is_future(reply.sent) ? Kind::ReplyHeld : Kind::ReplyInFlight));
     }
 }
@@ -122,7 +127,7 @@ void Reasons::add_messages(const Leadership& leadership, NodeId follower, bool s
         if (next == nullptr && is_open && (exchange.request.has_failed() || is_relevant(exchange))) next = &exchange;
         if (exchange.has_failed() && (is_open || is_relevant(exchange))) last_failure = &exchange;
     }
-    if (next != nullptr && (succeeds || !played_.has_future() || last_failure == nullptr)) {
+    if (next != nullptr && (succeeds || !played_.has_future())) {
         // The reply is not needed before the request has arrived.
         const bool is_ahead = succeeds && !next->request.has_failed() && is_future(next->request.ended);
         return is_ahead ? add_progress(*next) : add_fate(*next);

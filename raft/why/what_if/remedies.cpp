@@ -29,6 +29,11 @@ Remedy named_repairs(std::span<const Statement> reasons, const sim::World& world
         }
         if (is_lost) add(repairs, sim::Loss{0, {}, {}}, world);
     }
+    const auto restores_link = [](const sim::Input& input) { return std::holds_alternative<sim::RestoreLink>(input); };
+    if (std::ranges::count_if(repairs, restores_link) > 1) {
+        std::erase_if(repairs, restores_link);
+        repairs.emplace_back(sim::Heal{});
+    }
     return repairs;
 }
 

@@ -162,11 +162,9 @@ void WhatIf::add_remedy_result(Finding result) {
         fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(needed_inputs_));
         return to_try_.push_back(applied_now(fewer));
     }
-    const auto is_same = [&](const Finding& finding) {
-        return finding.kind == Kind::Now && finding.inputs == working_remedy_->inputs;
-    };
-    std::erase_if(to_try_, is_same);
-    if (std::ranges::none_of(results_, is_same)) results_.push_back(std::move(*working_remedy_));
+    // The remaining remedies are less specific.
+    std::erase_if(to_try_, [](const Finding& finding) { return finding.kind == Kind::Now; });
+    results_.push_back(std::move(*working_remedy_));
     working_remedy_.reset();
 }
 

@@ -45,12 +45,18 @@ TEST(WhyReport, plays_the_whole_trial_in_a_busy_cluster) {
     app::Session session(scenario);
     app_tests::seek_to(session, 2000 * sim::kMillisecond);
     const app::Language& language = app_tests::languages().get("en");
-    const raft::NodeId old_leader = std::ranges::min_element(session.world().servers, {}, [](const sim::Server& server) { return server.node.current_term; })->node.id;
+    const raft::NodeId old_leader =
+        std::ranges::min_element(session.world().servers, {}, [](const sim::Server& server) {
+            return server.node.current_term;
+        })->node.id;
     const why::Claim claim = why::IsUpToDate{old_leader};
     const app::WhyReport report = app::why_report(session, claim, {}, language);
     const why::Answer full = why::answer_to(session.run(), session.position(), claim);
-    EXPECT_EQ(report.data.answer.value().outcome, app::answer_text(claim, full, session.world(), false, language.catalog).outcome);
-    EXPECT_LT(why::answer_to(session.run(), session.position(), claim, 20'000).statements.at(0).time, why::kTrialDuration) << "it is not busy enough";
+    EXPECT_EQ(report.data.answer.value().outcome,
+              app::answer_text(claim, full, session.world(), false, language.catalog).outcome);
+    EXPECT_LT(why::answer_to(session.run(), session.position(), claim, 20'000).statements.at(0).time,
+              why::kTrialDuration)
+        << "it is not busy enough";
 }
 
 // The title of the default explanation at a time, without a question.
@@ -98,7 +104,8 @@ TEST(WhyReport, answers_in_the_shipped_scenarios_are_short) {
     const app::Language& english = app_tests::languages().get("en");
     std::vector<std::size_t> word_counts;
     for (const std::string& name : app_tests::shipped_names("scenarios")) {
-        const auto scenario = std::get<file::Scenario>(app::load_scenario((app_tests::assets() / "scenarios" / (name + ".json")).string()));
+        const auto scenario = std::get<file::Scenario>(
+            app::load_scenario((app_tests::assets() / "scenarios" / (name + ".json")).string()));
         app::Session session(scenario);
         const sim::Time middle = scenario.inputs.empty() ? 0 : scenario.inputs[scenario.inputs.size() / 2].at;
         for (const sim::Time at : {middle + 20 * sim::kMillisecond, session.end()}) {

@@ -1,0 +1,340 @@
+// The questions "why not?", their outcomes, the changes that help, and inputs without effect.
+#include "tests/app/statements/answer_statements.h"
+
+#include <algorithm>
+#include <map>
+
+#include "app/text/short_text.h"
+#include "app/text/why_not_text.h"
+#include "raft/sim/logs.h"
+#include "tests/why/answers/all_claims.h"
+
+namespace app_tests::statements {
+namespace {
+
+using raft::NodeId;
+using raft::Role;
+
+// Decides a claim about `asked` in another world, which may be of another branch.
+struct Holds {
+    const sim::World& asked;
+    const sim::World& world;
+
+    const raft::Node& node(NodeId id) const { return world.servers[id].node; }
+    bool leads(NodeId id) const { return world.servers[id].up && node(id).role == Role::Leader; }
+    // In another branch, a client's entry may have another index.
+    bool has(NodeId id, raft::Index up_to, const raft::Entry& entry, raft::Index index) const {
+        const raft::Log& log = node(id).log;
+        for (raft::Index i = 1; i <= std::min(up_to, log.last_index()); ++i) {
+            if (log.at(i) == entry && (entry.client != 0 || i == index)) return true;
+        }
+        return false;
+    }
+    const raft::Entry& entry(NodeId id, raft::Index index) const { return sim::log_of(asked.servers[id]).at(index); }
+    bool any_node(auto matches) const {
+        return std::ranges::any_of(world.servers, [&](const sim::Server& server) { return matches(server.node.id); });
+    }
+
+    bool operator()(const why::Committed& claim) const {
+        return any_node(
+            [&](NodeId id) { return has(id, node(id).commit_index, entry(claim.node, claim.index), claim.index); });
+    }
+    bool operator()(const why::KnowsCommitted& claim) const {
+        return world.servers[claim.node].up &&
+               has(claim.node, node(claim.node).commit_index, entry(claim.node, claim.index), claim.index);
+    }
+    bool operator()(const why::Leads& claim) const { return leads(claim.node); }
+    bool operator()(const why::HasSteppedDown& claim) const { return !leads(claim.node); }
+    bool operator()(const why::HasLeader&) const {
+        return any_node([&](NodeId id) { return leads(id) && !world.servers[id].paused; });
+    }
+    bool operator()(const why::VotesFor& claim) const {
+        return node(claim.node).voted_for == claim.candidate &&
+               node(claim.node).current_term >= asked.servers[claim.candidate].node.current_term;
+    }
+    bool operator()(const why::HasLeadersLog& claim) const {
+        return any_node([&](NodeId id) {
+            const bool is_newest = !any_node(
+                [&](NodeId other) { return leads(other) && node(other).current_term > node(id).current_term; });
+            return leads(id) && is_newest && node(id).log == sim::log_of(world.servers[claim.node]);
+        });
+    }
+    bool operator()(const why::IsUpToDate& claim) const {
+        return node(claim.node).last_applied >= asked.committed.index;
+    }
+    bool operator()(const why::IsAnswered& claim) const {
+        const sim::Client* client = sim::find_client(world, claim.client);
+        const raft::RequestNumber request = sim::find_client(asked, claim.client)->request;
+        const auto is_done = [&](const auto& past) {
+            return past.request == request && past.state == sim::Client::State::Done;
+        };
+        return client != nullptr && (is_done(*client) || std::ranges::any_of(client->recent.past, is_done));
+    }
+    bool operator()(const why::HasVote& claim) const {
+        return any_node([&](NodeId id) { return leads(id) && node(id).configuration.contains(claim.node); });
+    }
+    bool operator()(const why::Arrives& claim) const { return world.network.find(claim.message) == nullptr; }
+    // tests/why/safety checks the analysis of all futures. These are its consequences that one world shows.
+    bool operator()(const why::IsSafe& claim) const {
+        const sim::EntryId id{claim.index, entry(claim.node, claim.index).term};
+        return any_node([&](NodeId other) { return sim::contains_entry(world.servers[other].disk.log, id); });
+    }
+    bool operator()(const why::SurvivesFailure&) const { return elects_after_failures(world, 1); }
+};
+
+bool holds(const Context& context, const sim::World& world) {
+    return std::visit(Holds{context.world, world}, context.detail<Asked>().claim);
+}
+
+bool is_delivered(const Context& context) {
+    const auto* arrives = std::get_if<why::Arrives>(&context.detail<Asked>().claim);
+    return arrives == nullptr || std::ranges::any_of(context.moment.future().events, [&](const Event& event) {
+               const auto* message = event.as<Transmitted>();
+               return message != nullptr && message->kind == sim::MessageEvent::Kind::Delivered &&
+                      message->in_flight.id == arrives->message;
+           });
+}
+
+bool held_in_past(const Context& context) {
+    return holds(context, context.world) || std::ranges::any_of(context.moment.past().steps, [&](const auto& step) {
+               return holds(context, step->world);
+           });
+}
+
+// Plays the branch of the outcome up to its time. A role may end again at the same time.
+bool comes_true(const Phrase& said, const Context& context) {
+    const auto& asked = context.detail<Asked>();
+    bool held = false;
+    const auto listen = [&](const sim::World& world, const sim::TraceEvent& event) {
+        held = held || (event.at == asked.reached && holds(context, world));
+    };
+    sim::Cursor cursor(context.moment.run().config);
+    cursor.play(sim::InputSequence(asked.inputs), asked.reached, listen);
+    const bool has_time =
+        said.has("time") ? said.text("time") == app::seconds_text(asked.reached) : asked.reached == context.world.now;
+    // Another branch may have committed fewer entries before the newest one.
+    const bool is_other_past =
+        std::holds_alternative<why::IsUpToDate>(asked.claim) && context.parent->key == "tried.without";
+    return has_time && is_delivered(context) && (held || holds(context, cursor.world()) || is_other_past);
+}
+
+bool stays_false(const Phrase&, const Context& context) {
+    if (std::holds_alternative<why::Arrives>(context.detail<Asked>().claim)) return !is_delivered(context);
+    const auto& steps = context.moment.future().steps;
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        const bool ends_moment = i + 1 == steps.size() || steps[i + 1]->world.now > steps[i]->world.now;
+        if (ends_moment && holds(context, steps[i]->world)) return false;
+    }
+    return true;
+}
+
+void check_answer(Moment& moment, const why::Claim& claim, bool with_findings) {
+    const sim::World& world = moment.world();
+    const history::Run& run = moment.session().run();
+    const history::BranchTime position = moment.session().position();
+    const sim::InputSequence inputs = run.inputs(position.branch);
+    Asked asked{.claim = claim, .inputs = inputs.until(world.now).to_vector()};
+    const auto check = [&](const std::string& text) { moment.check(text, {.detail = asked}); };
+    if (why::is_true(claim, world)) {
+        const app::AnswerText text = app::true_claim_text(claim, world, Moment::catalog());
+        return check(text.title + text.details);
+    }
+    const why::Answer answer = why::answer_to(run, position, claim);
+    asked.reached = answer.reached.value_or(0);
+    const app::AnswerText text = app::answer_text(claim, answer, world, moment.seed() % 2 == 0, Moment::catalog());
+    check(text.title + text.details + text.outcome);
+    Recording branch;
+    for (const app::ReasonText& reason : text.reasons) {
+        check(reason.text);
+        const Phrase said = phrases_in(reason.text).front();
+        if (said.key != "answer.if_timer_fired") continue;
+        const std::vector<sim::Input> fire{sim::SetTimeMode{sim::TimeMode::Timed}, sim::FireTimer{said.node("node")}};
+        branch = record_future(world, why::kTrialDuration, fire);
+        asked.branch = &branch;
+    }
+    if (!with_findings) return;
+    why::WhatIf what_if(run, position, claim, answer);
+    while (!what_if.advance(run, 1'000'000)) {
+    }
+    for (const why::Finding& finding : what_if.findings()) {
+        asked.inputs = why::inputs_of(finding.variation, inputs);
+        asked.reached = *finding.reached;
+        // The name of the change is a label here, because it is not an input of this run.
+        const Phrase tried = phrases_in(app::finding_text(finding, claim, inputs, world, Moment::catalog())).front();
+        moment.check(tried.phrase("outcome"), {.detail = asked}, &tried);
+    }
+}
+
+// Asks one true and one false claim of each kind.
+void check_answers(Moment& moment) {
+    std::vector<why::Claim> claims = why_tests::all_claims(moment.world());
+    sim::Random random(moment.seed());
+    std::map<std::pair<std::size_t, bool>, why::Claim> chosen;
+    std::map<std::pair<std::size_t, bool>, int> seen;
+    for (const why::Claim& claim : claims) {
+        const std::pair kind(claim.index(), why::is_true(claim, moment.world()));
+        if (random.between(0, seen[kind]++) == 0) chosen.insert_or_assign(kind, claim);
+    }
+    for (const auto& [kind, claim] : chosen)
+        check_answer(moment, claim, (moment.seed() + kind.first) % std::variant_size_v<why::Claim> == 0);
+    for (const sim::Server& server : moment.world().servers) {
+        if (server.node.role != Role::Candidate) continue;
+        const auto missing = why::missing_votes(moment.session().run(), moment.session().position(), server.node.id);
+        for (const app::ReasonText& reason : app::reason_texts(missing, moment.world(), Moment::catalog()))
+            moment.check(reason.text, {.detail = Asked{.claim = why::Leads{server.node.id}}});
+    }
+}
+
+// Each input that has no effect is checked in the world that it meets.
+void check_idle_inputs(Moment& moment) {
+    const sim::InputSequence inputs = sim::InputSequence(moment.run().inputs).until(moment.now());
+    sim::Cursor cursor(moment.run().config);
+    for (std::size_t i = 0; i < inputs.size(); ++i) {
+        cursor.play(inputs.first(i), inputs[i].at);
+        if (inputs[i].same_action || inputs.count_until(inputs[i].at) != i + 1) continue;
+        if (const auto idle = why::newest_input_if_idle(moment.session().run(), {0, inputs[i].at}))
+            moment.check(app::idle_input_text(*idle, Moment::catalog()),
+                         {.world = &cursor.world(), .detail = inputs[i].input});
+    }
+}
+
+void add_idle_inputs(Registry& registry) {
+    const auto idle = [&](std::string_view key, auto reason_holds) {
+        registry.statement(key, [reason_holds](const Phrase& said, const Context& context) {
+            sim::World after = context.world;
+            sim::apply(after, context.detail<sim::Input>());
+            return after == context.world &&
+                   reason_holds(context.world, context.world.servers[said.has("node") ? said.node("node") : 0]);
+        });
+    };
+    using World = const sim::World&;
+    using Server = const sim::Server&;
+    idle("idle.no_leader", [](World world, Server) { return !sim::current_leader(world); });
+    idle("idle.stopped", [](World, Server server) { return !server.up; });
+    idle("idle.paused", [](World, Server server) { return server.paused; });
+    idle("idle.not_member", [](World world, Server server) {
+        const auto leader = sim::current_leader(world);
+        return !server.node.configuration.contains(server.node.id) ||
+               (leader && !world.servers[*leader].node.configuration.contains(server.node.id));
+    });
+    idle("idle.already_leader", [](World, Server server) { return server.node.role == Role::Leader; });
+    idle("idle.nothing_applied",
+         [](World, Server server) { return server.node.last_applied <= server.node.snapshot.last_index(); });
+    idle("idle.nothing_to_change", [](World, Server) { return true; });
+    registry.statement("idle.no_message", [](const Phrase&, const Context& context) {
+        const auto is_gone = [&](const auto& input) {
+            if constexpr (requires { input.message; }) return context.world.network.find(input.message) == nullptr;
+            return false;
+        };
+        return std::visit(is_gone, context.detail<sim::Input>());
+    });
+    registry.rare({"idle.*"});
+}
+
+const Registration kAnswers([](Registry& registry) {
+    registry.source("why not", check_answers);
+    registry.source("inputs without effect", check_idle_inputs);
+    add_idle_inputs(registry);
+    registry.labels({"tried.*", "ask.configuration", "ask.entry", "answer.if_you_wait", "answer.without_inputs"});
+    registry.general_texts({"ask.safe.assumes"});
+    for (const auto& [key, text] : marker_catalog().all()) {
+        if (!key.starts_with("ask.")) continue;
+        if (key.ends_with(".then") || key.ends_with(".by_now")) registry.statement(key, comes_true);
+        if (key.ends_with(".not_within")) registry.statement(key, stays_false);
+    }
+    // A question presupposes that the claim is false. The two about all futures do not.
+    registry.labels({"ask.safe.why_not", "ask.survives_failure.why_not"});
+    registry.statements({"ask.accepted.why_not", "ask.answered.why_not", "ask.arrived.why_not", "ask.committed.why_not",
+                         "ask.committed.why_not_known", "ask.known_committed.why_not",
+                         "ask.known_committed.why_not_yet", "ask.leader.why_not", "ask.some_leader.why_not",
+                         "ask.stepped_down.why_not", "ask.up_to_date.why_not", "ask.voted.why_not"},
+                        [](const Phrase&, const Context& context) { return !holds(context, context.world); });
+    registry.statement("ask.has_vote.why_not", [](const Phrase& said, const Context& context) {
+        return !context.world.servers[*sim::leader_even_if_paused(context.world)].node.configuration.contains(
+            said.node("node"));
+    });
+    registry.statements({"ask.accepted.so", "ask.answered.so", "ask.has_vote.so", "ask.known_committed.so",
+                         "ask.known_committed.so_without_rules", "ask.leader.so", "ask.some_leader.so",
+                         "ask.stepped_down.so", "ask.up_to_date.so", "ask.safe.so"},
+                        [](const Phrase&, const Context& context) { return holds(context, context.world); });
+    registry.statements({"ask.committed.so", "ask.committed.so_without_rules"},
+                        [](const Phrase&, const Context& context) { return held_in_past(context); });
+    registry.statement("ask.voted.so", [](const Phrase& said, const Context& context) {
+        return std::ranges::any_of(context.moment.past().steps, [&](const auto& step) {
+            return step->node == said.node("node") && step->after().voted_for == said.node("peer");
+        });
+    });
+    registry.statements({"ask.leader.so_over", "ask.some_leader.so_over"},
+                        [](const Phrase& said, const Context& context) {
+                            raft::NodeSet not_later;
+                            for (const sim::Server& server : context.world.servers) {
+                                if (server.node.current_term <= said.number("number")) not_later.insert(server.node.id);
+                            }
+                            const raft::Node& leader = context.world.servers[said.node("node")].node;
+                            return leader.role == Role::Leader && !leader.configuration.quorum(not_later).is_reached();
+                        });
+    registry.statement("ask.up_to_date.so_equal", [](const Phrase& said, const Context& context) {
+        const auto& steps = context.moment.past().steps;
+        const bool disabled = !context.world.config.options.disabled_rules.empty();
+        return !holds(context, context.world) &&
+               (disabled || std::ranges::any_of(steps, [&](const auto& step) {
+                    return step->after().last_applied == context.world.committed.index &&
+                           step->after().machine.value == context.world.servers[said.node("node")].node.machine.value;
+                }));
+    });
+    registry.statement("ask.survives_failure.so", [](const Phrase& said, const Context& context) {
+        return elects_after_failures(context.world, static_cast<int>(said.number("number")));
+    });
+    registry.statement("ask.about_entry", [](const Phrase& said, const Context& context) {
+        return context.detail<Asked>().entry(context.world) == sim::EntryId{said.number("index"), said.number("term")};
+    });
+    registry.statement("ask.about_members", [](const Phrase& said, const Context& context) {
+        const auto running = std::ranges::count_if(
+            context.world.servers, [](const sim::Server& server) { return server.up && !server.paused; });
+        const bool is_all = std::cmp_equal(said.number("size"), context.world.node_count());
+        return said.number("needed") == said.number("size") / 2 + 1 &&
+               (is_all ? std::cmp_equal(said.number("count"), running)
+                       : std::cmp_less_equal(said.number("count"), running));
+    });
+    registry.rare({"ask.*"});
+});
+
+} // namespace
+
+sim::EntryId Asked::entry(const sim::World& world) const {
+    const auto of_claim = [&](const auto& about) {
+        if constexpr (requires { about.index; })
+            return sim::EntryId{about.index, sim::log_of(world.servers[about.node]).term_at(about.index)};
+        return world.committed;
+    };
+    return std::visit(of_claim, claim);
+}
+
+bool elects_after_failures(const sim::World& world, int failures) {
+    const auto works = [&](NodeId a, NodeId b) {
+        return a == b || (!world.network.link(a, b).cut && world.network.link(a, b).loss_percent < 100);
+    };
+    const auto end_of = [](const sim::Server& server) {
+        return std::pair(server.node.log.last_term(), server.node.log.last_index());
+    };
+    for (unsigned bits = 0; bits < 1U << world.node_count(); ++bits) {
+        const raft::NodeSet failed(static_cast<std::uint16_t>(bits));
+        const auto runs = [&](const sim::Server& server) {
+            return server.up && !server.paused && !failed.contains(server.node.id);
+        };
+        const auto can_win = [&](const sim::Server& candidate) {
+            raft::NodeSet votes;
+            for (const sim::Server& voter : world.servers) {
+                const bool is_linked =
+                    works(candidate.node.id, voter.node.id) && works(voter.node.id, candidate.node.id);
+                if (runs(voter) && is_linked && end_of(voter) <= end_of(candidate)) votes.insert(voter.node.id);
+            }
+            return runs(candidate) && sim::has_timer(candidate) &&
+                   candidate.node.configuration.quorum(votes).is_reached();
+        };
+        if (failed.size() == failures && std::ranges::none_of(world.servers, can_win)) return false;
+    }
+    return true;
+}
+
+} // namespace app_tests::statements

@@ -1,0 +1,24 @@
+// What the predicates of an answer to "why not?" know about its question.
+#pragma once
+
+#include <vector>
+
+#include "raft/why/answers/claim.h"
+#include "tests/app/statements/statement.h"
+
+namespace app_tests::statements {
+
+struct Asked {
+    why::Claim claim;
+    std::vector<sim::TimedInput> inputs = {}; // of the branch in which the claim is said to become true
+    sim::Time reached = 0;                    // when it does
+    const Recording* branch = nullptr;        // the future that the sentence quotes, if it is not the undisturbed one
+
+    // The entry that the claim names, or else the newest committed one.
+    sim::EntryId entry(const sim::World& world) const;
+};
+
+// Returns whether links and logs allow an election after any `failures` nodes stop. Ignores latencies.
+bool elects_after_failures(const sim::World& world, int failures);
+
+} // namespace app_tests::statements

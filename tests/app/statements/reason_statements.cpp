@@ -1,0 +1,605 @@
+// The reasons in an answer to "why not?".
+#include <algorithm>
+#include <utility>
+
+#include "app/text/short_text.h"
+#include "app/text/unusual_settings_text.h"
+#include "raft/sim/capabilities.h"
+#include "raft/sim/logs.h"
+#include "tests/app/statements/answer_statements.h"
+
+namespace app_tests::statements {
+namespace {
+
+using raft::NodeEventKind;
+using raft::NodeId;
+using raft::NodeSet;
+using raft::Role;
+using MessageKind = sim::MessageEvent::Kind;
+
+// One sentence, for one of the nodes that it lists, with the past and the future that it may quote.
+struct Reason {
+    const Phrase& said;
+    const Context& context;
+    NodeId one; // of {nodes}
+
+    const sim::World& world() const { return context.world; }
+    const Asked& asked() const { return context.detail<Asked>(); }
+    const Recording& future() const { return asked().branch != nullptr ? *asked().branch : context.moment.future(); }
+    NodeId node() const { return said.fact("node").phrases.empty() ? said.node("node") : raft::kClientSide; }
+    NodeId peer() const { return said.node("peer"); }
+    raft::Term term() const { return said.number("term"); }
+    raft::Index index() const { return said.number("index"); }
+    const sim::Server& server(NodeId id) const { return world().servers.at(id); }
+    const raft::Node& state(NodeId id) const { return server(id).node; }
+    bool is_at_time(sim::Time time) const { return said.text("time") == app::seconds_text(time); }
+
+    bool in_future(auto matches) const { return std::ranges::any_of(future().events, matches); }
+    bool ever(auto matches) const {
+        return std::ranges::any_of(context.moment.past().events, matches) || in_future(matches);
+    }
+    bool future_step(auto matches) const {
+        return std::ranges::any_of(future().steps, [&](const auto& step) { return matches(*step); });
+    }
+    bool any_step(auto matches) const {
+        return std::ranges::any_of(context.moment.past().steps, [&](const auto& step) { return matches(*step); }) ||
+               future_step(matches);
+    }
+    // The node's state now, or after a later step.
+    bool now_or_later(NodeId id, auto matches) const {
+        return matches(state(id)) ||
+               future_step([&](const Step& step) { return step.node == id && matches(step.after()); });
+    }
+
+    bool is_request(const raft::Message& message) const {
+        const bool has_type =
+            !said.has("message") || node() == raft::kClientSide || said.text("message") == name_of(message.body);
+        return (!said.has("node") || message.from == node()) && message.to == one && has_type;
+    }
+    bool is_reply(const raft::Message& message) const {
+        return message.from == one && message.to == node() && name_of(message.body).ends_with("Reply");
+    }
+    using Direction = bool (Reason::*)(const raft::Message&) const;
+    bool is_in_flight(Direction matches) const {
+        const auto& all = world().network.in_flight();
+        return std::any_of(all.begin(), all.end(),
+                           [&](const sim::InFlight* message) { return (this->*matches)(message->message); }) ||
+               (asked().branch != nullptr && in_future([&](const Event& event) {
+                    return event.at == world().now && event.as<Transmitted>() != nullptr &&
+                           (this->*matches)(event.as<Transmitted>()->in_flight.message);
+                }));
+    }
+    bool is_held(Direction matches) const {
+        return std::ranges::any_of(world().writes,
+                                   [&](const sim::DiskWrite& write) {
+                                       return std::ranges::any_of(write.held, [&](const auto& held) {
+                                           return (this->*matches)(held.message);
+                                       });
+                                   }) ||
+               (asked().branch != nullptr && world().config.timing.disk > 0);
+    }
+    // `why` looks at the loss event.
+    bool is_lost(Direction matches, auto why) const {
+        return ever([&](const Event& event) {
+            const auto* message = event.as<Transmitted>();
+            return message != nullptr && message->kind == MessageKind::Lost &&
+                   (this->*matches)(message->in_flight.message) && why(event, message->in_flight);
+        });
+    }
+    // The network decides about a loss when it takes the message, so one in flight may be lost already.
+    bool is_doomed(Direction matches, bool cut) const {
+        const auto& all = world().network.in_flight();
+        return std::any_of(all.begin(), all.end(), [&](const sim::InFlight* message) {
+            return message->lost && message->cut == cut && (this->*matches)(message->message);
+        });
+    }
+    bool is_cut(Direction matches) const {
+        return is_doomed(matches, true) || is_lost(matches, [](const Event& event, const sim::InFlight& lost) {
+                   return lost.cut || (lost.message.to < raft::kMaxNodes && lost.message.from < raft::kMaxNodes &&
+                                       event.world->network.link(lost.message.from, lost.message.to).cut);
+               });
+    }
+    bool is_lost_by_chance(Direction matches) const {
+        return is_doomed(matches, false) ||
+               is_lost(matches, [](const Event&, const sim::InFlight& lost) { return lost.lost && !lost.cut; });
+    }
+    bool is_dropped(Direction matches) const {
+        return ever([&](const Event& event) {
+            const auto* applied = event.as<Applied>();
+            return applied != nullptr && std::holds_alternative<sim::Drop>(applied->input) &&
+                   (this->*matches)(*applied->message);
+        });
+    }
+    // The listed node handles the request without granting it, in a state that `why` accepts.
+    bool refuses(auto why) const {
+        return any_step([&](const Step& step) {
+            if (step.node != one || !step.message || !is_request(*step.message)) return false;
+            const bool grants = std::ranges::any_of(step.sent, [&](const raft::Message& reply) {
+                return reply.to == step.message->from && name_of(reply.body).ends_with("Reply") &&
+                       sim::summarize(reply.body).positive;
+            });
+            return !grants && why(step, *step.message);
+        });
+    }
+    bool acts(NodeEventKind kind, auto matches) const {
+        return in_future([&](const Event& event) {
+            return event.node == node() && event.is(kind) && matches(event, event.as<Acted>()->event);
+        });
+    }
+    bool acts_at_time(NodeEventKind kind) const {
+        return acts(kind, [&](const Event& event, const raft::NodeEvent& what) {
+            return is_at_time(event.at) && (!said.has("term") || what.term == term());
+        });
+    }
+
+    // The listed nodes are the counted members of a group that needs more, in the node's configuration.
+    bool is_tally_of(const raft::Node& counter, NodeSet counted) const {
+        const Phrase& quorum = said.phrase("quorum");
+        const raft::Configuration& configuration = counter.configuration;
+        return std::ranges::any_of(std::array{configuration.members, configuration.old_members}, [&](NodeSet group) {
+            const NodeSet listed = said.has("nodes") ? said.nodes("nodes") : said.key.ends_with(".alone") ? NodeSet{node()} : NodeSet();
+            return std::cmp_equal(quorum.number("size"), group.size()) &&
+                   std::cmp_equal(quorum.number("needed"), group.size() / 2 + 1) &&
+                   counted.intersection_with(group) == listed && listed.size() <= group.size() / 2;
+        });
+    }
+    // The tally is right after a step that is the node's last in its role and term.
+    bool is_final_tally(auto counted) const {
+        const auto is_last = [&](const raft::Node& counter) { return is_tally_of(counter, counted(counter)); };
+        return is_last(future().end.servers[node()].node) || future_step([&](const Step& step) {
+                   const bool ends = step.timer_fired || step.before.role != step.after().role ||
+                                     step.before.current_term != step.after().current_term ||
+                                     is_pre_candidate(step.before) != is_pre_candidate(step.after());
+                   return step.node == node() && ends && is_last(step.before);
+               });
+    }
+    bool is_present_tally(auto counted) const {
+        if (asked().branch == nullptr) return is_tally_of(state(node()), counted(state(node())));
+        return future_step(
+            [&](const Step& step) { return step.node == node() && is_tally_of(step.after(), counted(step.after())); });
+    }
+    std::pair<raft::Index, raft::Index> common_and_last(NodeId id) const {
+        const raft::Log& log = sim::log_of(server(id));
+        return {raft::first_difference(sim::log_of(server(node())), state(peer()).log) - 1, log.last_index()};
+    }
+    bool has_entry(const raft::Node& holder) const { return sim::contains_entry(holder.log, asked().entry(world())); }
+    bool is_about_request() const { return std::holds_alternative<why::IsAnswered>(asked().claim); }
+};
+
+NodeSet nodes_where(auto matches) {
+    NodeSet nodes;
+    for (NodeId node = 0; node < raft::kMaxNodes; ++node) {
+        if (matches(node)) nodes.insert(node);
+    }
+    return nodes;
+}
+
+std::pair<raft::Term, raft::Index> end_of(const raft::Log& log) {
+    return {log.last_term(), log.last_index()};
+}
+
+using R = const Reason&;
+using Check = bool (*)(R);
+
+// The check must hold for each node that the sentence lists.
+void add(Registry& registry, std::string_view name, Check check) {
+    registry.statement("answer." + std::string(name), [check](const Phrase& said, const Context& context) {
+        if (!said.has("nodes")) return check({said, context, raft::kNobody});
+        const NodeSet listed = said.nodes("nodes");
+        return !listed.empty() && nodes_where([&](NodeId one) {
+                                      return listed.contains(one) && check({said, context, one});
+                                  }) == listed;
+    });
+}
+
+void add_facts(Registry& registry) {
+    add(registry, "time_stopped", [](R r) { return r.world().config.time_mode == sim::TimeMode::Manual; });
+    add(registry, "stopped", [](R r) { return !r.server(r.one).up; });
+    add(registry, "paused", [](R r) { return r.server(r.one).paused; });
+    add(registry, "disconnected", [](R r) {
+        const auto fails = [](const sim::Link& link) { return link.cut || link.loss_percent == 100; };
+        return fails(r.world().network.link(r.node(), r.one)) || fails(r.world().network.link(r.one, r.node()));
+    });
+    add(registry, "too_slow", [](R r) {
+        const sim::Timing& timing = r.world().config.timing;
+        const auto latency = [&](NodeId from, NodeId to) {
+            const sim::Range* own = r.world().network.latency(from, to);
+            return (own != nullptr ? *own : timing.latency).min + timing.disk;
+        };
+        const sim::Time fastest = r.one == r.node() ? timing.disk : latency(r.node(), r.one) + latency(r.one, r.node());
+        return sim::to_node_time(r.server(r.node()), fastest) >= timing.election.max;
+    });
+    add(registry, "not_member", [](R r) { return !r.state(r.node()).configuration.contains(r.one); });
+    add(registry, "no_timer",
+        [](R r) { return !r.state(r.one).configuration.contains(r.one) && r.server(r.one).timer_due == sim::kNever; });
+    add(registry, "later_term", [](R r) { return r.state(r.one).current_term == r.term(); });
+    add(registry, "voted_for_other",
+        [](R r) { return r.state(r.one).current_term == r.term() && r.state(r.one).voted_for == r.peer(); });
+    add(registry, "newer_log", [](R r) { return end_of(r.state(r.one).log) > end_of(r.state(r.node()).log); });
+    add(registry, "not_reported", [](R r) { return !sim::Capabilities(r.world()).knows_log(r.one); });
+    add(registry, "rule_disabled", [](R r) {
+        const raft::Rule rule =
+            raft::find_rule(r.said.phrase("rule").key.substr(std::string_view("rule.").size())).value();
+        return r.ever([&](const Event& event) {
+            return event.as<Acted>() != nullptr && event.as<Acted>()->event.ignored.contains(rule);
+        });
+    });
+    add(registry, "no_leader", [](R r) { return !sim::current_leader(r.world()); });
+    add(registry, "leader_stopped", [](R r) {
+        return !r.server(r.node()).up && r.any_step([&](const Step& step) {
+            return step.node == r.node() && step.after().role == Role::Leader && step.after().current_term == r.term();
+        });
+    });
+    add(registry, "leader_paused", [](R r) {
+        return r.server(r.node()).paused && r.state(r.node()).role == Role::Leader &&
+               r.state(r.node()).current_term == r.term();
+    });
+    add(registry, "no_candidate", [](R r) {
+        return std::ranges::none_of(r.world().servers, [](const sim::Server& server) {
+            return !server.paused && server.node.role == Role::Candidate;
+        });
+    });
+    add(registry, "not_candidate", [](R r) { return r.state(r.node()).role != Role::Candidate; });
+    add(registry, "transferring", [](R r) { return r.state(r.node()).transfer.transferee == r.peer(); });
+}
+
+void add_tallies(Registry& registry) {
+    static constexpr auto kVotes = [](const raft::Node& node) { return node.votes_granted; };
+    static constexpr auto kPreVotes = [](const raft::Node& node) { return node.pre_votes.granted; };
+    static constexpr auto kCopies = [](R r) {
+        return [&r](const raft::Node& leader) {
+            return nodes_where([&](NodeId id) { return leader.match_index[id] >= r.index(); });
+        };
+    };
+    static constexpr auto kConfirmations = [](R r) {
+        return [&r](const raft::Node& leader) {
+            const auto read = std::ranges::find(leader.reads.waiting, std::get<why::IsAnswered>(r.asked().claim).client,
+                                                &raft::WaitingRead::client);
+            return nodes_where([&](NodeId id) {
+                return read != leader.reads.waiting.end() &&
+                       (id == leader.id || leader.reads.confirmed[id] >= read->round);
+            });
+        };
+    };
+    add(registry, "votes", [](R r) { return r.is_present_tally(kVotes); });
+    add(registry, "votes.final", [](R r) { return r.is_final_tally(kVotes); });
+    add(registry, "pre_votes", [](R r) { return r.is_present_tally(kPreVotes); });
+    add(registry, "pre_votes.final", [](R r) { return r.is_final_tally(kPreVotes); });
+    add(registry, "copies", [](R r) { return r.is_present_tally(kCopies(r)); });
+    add(registry, "copies.final", [](R r) { return r.is_final_tally(kCopies(r)); });
+    add(registry, "votes.alone", [](R r) { return r.is_present_tally(kVotes) || r.is_final_tally(kVotes); });
+    add(registry, "pre_votes.alone", [](R r) { return r.is_present_tally(kPreVotes) || r.is_final_tally(kPreVotes); });
+    add(registry, "copies.alone", [](R r) { return r.is_present_tally(kCopies(r)) || r.is_final_tally(kCopies(r)); });
+    add(registry, "confirmations", [](R r) { return r.is_present_tally(kConfirmations(r)); });
+    add(registry, "confirmations.final", [](R r) { return r.is_final_tally(kConfirmations(r)); });
+    add(registry, "followers", [](R r) {
+        return r.is_final_tally(
+            [](const raft::Node& leader) { return leader.recently_active.union_with({leader.id}); });
+    });
+    // Only a node that does not count itself can count nobody.
+    add(registry, "counts_nobody", [](R r) {
+        return r.now_or_later(r.node(), [&](const raft::Node& node) {
+            const bool is_left_out =
+                !node.configuration.members.contains(node.id) ||
+                (node.configuration.is_joint() && !node.configuration.old_members.contains(node.id));
+            return r.is_tally_of(node, {}) && (node.options.slow_disk || is_left_out);
+        });
+    });
+    add(registry, "stores", [](R r) { return r.is_about_request() || r.has_entry(r.state(r.one)); });
+    add(registry, "own_disk", [](R r) { return r.state(r.node()).options.slow_disk; });
+}
+
+void add_fates(Registry& registry) {
+    add(registry, "request_later", [](R r) {
+        return r.in_future([&](const Event& event) {
+            const auto* message = event.as<Transmitted>();
+            return message != nullptr && message->kind == MessageKind::Sent &&
+                   r.is_request(message->in_flight.message) && r.is_at_time(event.at);
+        });
+    });
+    add(registry, "request_held", [](R r) { return r.is_held(&Reason::is_request); });
+    add(registry, "request_in_flight", [](R r) { return r.is_in_flight(&Reason::is_request); });
+    add(registry, "request_cut", [](R r) { return r.is_cut(&Reason::is_request); });
+    add(registry, "request_lost", [](R r) { return r.is_lost_by_chance(&Reason::is_request); });
+    add(registry, "request_dropped", [](R r) { return r.is_dropped(&Reason::is_request); });
+    add(registry, "reply_held", [](R r) { return r.is_held(&Reason::is_reply); });
+    add(registry, "reply_in_flight", [](R r) { return r.is_in_flight(&Reason::is_reply); });
+    add(registry, "reply_cut", [](R r) { return r.is_cut(&Reason::is_reply); });
+    add(registry, "reply_lost", [](R r) { return r.is_lost_by_chance(&Reason::is_reply); });
+    add(registry, "reply_dropped", [](R r) { return r.is_dropped(&Reason::is_reply); });
+    static constexpr auto kCrashes = [](R r, auto in_state) {
+        return r.ever([&](const Event& event) {
+            return event.node == r.one && event.as<Applied>() != nullptr &&
+                   std::holds_alternative<sim::Kill>(event.as<Applied>()->input) &&
+                   in_state(event.as<Applied>()->node_before);
+        });
+    };
+    add(registry, "receiver_stopped", [](R r) { return kCrashes(r, [](const raft::Node&) { return true; }); });
+    add(registry, "reply_undone",
+        [](R r) { return kCrashes(r, [](const raft::Node& node) { return node.options.slow_disk; }); });
+    add(registry, "reply_ignored", [](R r) {
+        return r.any_step([&](const Step& step) {
+            return step.node == r.node() && step.message && r.is_reply(*step.message) &&
+                   step.before.votes_granted == step.after().votes_granted &&
+                   step.before.pre_votes == step.after().pre_votes &&
+                   step.before.match_index == step.after().match_index;
+        });
+    });
+    add(registry, "nothing_sent", [](R r) {
+        return !r.future_step([&](const Step& step) {
+            return step.node == r.node() && std::ranges::any_of(step.sent, [&](const raft::Message& message) {
+                       return message.to == r.one && raft::entries_sent_by(message.body);
+                   });
+        });
+    });
+    add(registry, "entry_not_sent", [](R r) {
+        const auto& all = r.world().network.in_flight();
+        return std::none_of(all.begin(), all.end(), [&](const sim::InFlight* message) {
+            const auto sent = raft::entries_sent_by(message->message.body);
+            return r.is_request(message->message) && message->message.term == r.state(r.node()).current_term && sent &&
+                   sent->prev_index < r.index() && sent->last_index() >= r.index();
+        });
+    });
+}
+
+void add_refusals(Registry& registry) {
+    using M = const raft::Message&;
+    static constexpr Check kIsAhead = [](R r) {
+        return r.refuses([&](const Step& step, M request) {
+            return step.before.current_term == r.term() && r.term() > request.term;
+        });
+    };
+    add(registry, "refused", [](R r) { return r.refuses([](const Step&, M) { return true; }); });
+    add(registry, "refused.vote_only_in_current_term", kIsAhead);
+    add(registry, "refused.append_only_from_current_term", kIsAhead);
+    add(registry, "refused.vote_once_per_term", [](R r) {
+        return r.refuses([&](const Step& step, M request) {
+            return step.before.voted_for == r.peer() && r.peer() != request.from &&
+                   step.before.current_term == r.term();
+        });
+    });
+    add(registry, "refused.vote_only_if_up_to_date", [](R r) {
+        return r.refuses([](const Step& step, M request) {
+            const auto is_older = [&](const auto& body) {
+                if constexpr (requires { body.last_log_term; })
+                    return std::pair(body.last_log_term, body.last_log_index) < end_of(step.before.log);
+                return false;
+            };
+            return std::visit(is_older, request.body);
+        });
+    });
+    add(registry, "refused.disregard_candidates", [](R r) {
+        return r.refuses([](const Step& step, M) {
+            return step.before.leader != raft::kNobody ||
+                   step.before.options.extensions.contains(raft::Rule::ReadByLease);
+        });
+    });
+    add(registry, "refused.append_only_if_previous_matches", [](R r) {
+        return r.refuses([&](const Step& step, M request) {
+            const auto sent = raft::entries_sent_by(request.body);
+            return sent && sent->prev_index == r.index() && sent->prev_term == r.term() &&
+                   !sim::contains_entry(step.before.log, {r.index(), r.term()});
+        });
+    });
+    add(registry, "refused.follow_leader_of_this_term",
+        [](R r) { return r.refuses([](const Step& step, M) { return step.after().role == Role::Leader; }); });
+    add(registry, "refused.append_only_as_leader", [](R r) {
+        return r.refuses([](const Step& step, M request) {
+            return request.from == raft::kClientSide && step.before.role != Role::Leader;
+        });
+    });
+    add(registry, "refused.refuse_while_handing_over", [](R r) {
+        return r.refuses([&](const Step& step, M request) {
+            return request.from == raft::kClientSide && step.before.transfer.transferee == r.peer();
+        });
+    });
+}
+
+// Returns the nodes that hear from a majority between two of their timeouts, in an election that begins in the future.
+NodeSet heard_by_majority(R r) {
+    NodeSet found;
+    std::array<std::optional<NodeSet>, raft::kMaxNodes> heard;
+    std::array<raft::Term, raft::kMaxNodes> terms{};
+    for (const auto& step : r.future().steps) {
+        if (step->timer_fired) heard[step->node] = NodeSet{step->node};
+        if (step->timer_fired) terms[step->node] = step->after().current_term;
+        const bool is_reply = step->message && name_of(step->message->body).ends_with("VoteReply") &&
+                              step->message->term == terms[step->node];
+        if (!heard[step->node] || !is_reply || step->world.now - r.world().now < r.world().config.timing.election.max)
+            continue;
+        heard[step->node]->insert(step->message->from);
+        if (step->after().configuration.quorum(*heard[step->node]).is_reached()) found.insert(step->node);
+    }
+    return found;
+}
+
+void add_elections(Registry& registry) {
+    add(registry, "election_starts", [](R r) { return r.acts_at_time(NodeEventKind::StartsElection); });
+    add(registry, "pre_vote_starts", [](R r) { return r.acts_at_time(NodeEventKind::RequestsPreVotes); });
+    add(registry, "elected", [](R r) { return r.acts_at_time(NodeEventKind::BecomesLeader); });
+    add(registry, "steps_down", [](R r) { return r.acts_at_time(NodeEventKind::StepsDown); });
+    add(registry, "only_one_heard", [](R r) { return heard_by_majority(r).without({r.node()}).empty(); });
+    add(registry, "nobody_heard", [](R r) { return heard_by_majority(r).empty(); });
+    add(registry, "timer_reset", [](R r) {
+        return std::ranges::count_if(r.future().steps, [&](const auto& step) {
+                   return step->node == r.node() && step->message && step->message->from == r.peer() &&
+                          step->world.servers[step->node].timer_armed == step->world.now;
+               }) > 1;
+    });
+    add(registry, "learns_term", [](R r) {
+        return r.future_step([&](const Step& step) {
+            return step.node == r.node() && step.message && step.message->from == r.peer() &&
+                   step.before.current_term < r.term() && step.after().current_term == r.term();
+        });
+    });
+    add(registry, "no_quorum_check",
+        [](R r) { return !r.world().config.options.extensions.contains(raft::Rule::CheckQuorum); });
+}
+
+void add_entries(Registry& registry) {
+    static constexpr auto kCommitsOther = [](R r, const Step& step) {
+        return step.after().commit_index >= r.index() && sim::contains_entry(step.after().log, {r.index(), r.term()}) &&
+               !r.has_entry(step.after());
+    };
+    add(registry, "never_committed", [](R r) {
+        const raft::Index index = r.asked().entry(r.world()).index;
+        return r.index() <= index && r.any_step([&](const Step& step) {
+            return step.world.now <= r.world().now && kCommitsOther(r, step);
+        }) && !r.any_step([&](const Step& step) {
+            return step.after().commit_index >= index && r.has_entry(step.after());
+        });
+    });
+    add(registry, "other_committed",
+        [](R r) { return r.any_step([&](const Step& step) { return kCommitsOther(r, step); }); });
+    add(registry, "request_committed", [](R r) {
+        const sim::EntryId id = r.asked().entry(r.world());
+        const raft::Entry& entry = std::ranges::find_if(r.world().servers, [&](const sim::Server& server) {
+                                       return r.has_entry(server.node);
+                                   })->node.log.at(id.index);
+        return r.any_step([&](const Step& step) {
+            const raft::Node& node = step.after();
+            return node.commit_index >= r.index() && node.log.at(r.index()).client == entry.client &&
+                   node.log.at(r.index()).request == entry.request;
+        });
+    });
+    add(registry, "not_committed", [](R r) {
+        return !r.any_step([&](const Step& step) {
+            return step.world.now <= r.world().now && step.after().commit_index >= r.asked().entry(r.world()).index &&
+                   r.has_entry(step.after());
+        });
+    });
+    add(registry, "known_committed",
+        [](R r) { return r.state(r.one).commit_index >= r.asked().entry(r.world()).index; });
+    add(registry, "leader_unaware", [](R r) { return r.state(r.node()).commit_index < r.index(); });
+    add(registry, "leader_lacks", [](R r) {
+        return r.now_or_later(r.node(), [&](const raft::Node& node) {
+            return node.role == Role::Leader && node.current_term == r.term() &&
+                   (r.is_about_request() || !r.has_entry(node));
+        });
+    });
+    add(registry, "old_term_alone", [](R r) {
+        return r.now_or_later(r.node(), [&](const raft::Node& node) {
+            return node.role == Role::Leader && node.current_term > r.term() &&
+                   node.log.last_term() < node.current_term;
+        });
+    });
+    add(registry, "old_term_with", [](R r) {
+        return r.now_or_later(r.node(), [&](const raft::Node& node) {
+            return node.role == Role::Leader && node.current_term > r.term() &&
+                   sim::contains_entry(node.log, {r.index(), node.current_term});
+        });
+    });
+    add(registry, "lacks_entries", [](R r) {
+        return r.common_and_last(r.node()) == std::pair(r.index() - 1, r.index() - 1) &&
+               r.state(r.peer()).log.last_index() >= r.index();
+    });
+    add(registry, "extra_entries", [](R r) {
+        return r.common_and_last(r.peer()) == std::pair(r.index() - 1, r.index() - 1) &&
+               r.state(r.node()).log.last_index() >= r.index();
+    });
+    add(registry, "conflicting_entries",
+        [](R r) { return r.state(r.node()).log.at(r.index()) != r.state(r.peer()).log.at(r.index()); });
+}
+
+void add_changes_and_clients(Registry& registry) {
+    using N = const raft::Node&;
+    static constexpr Check kAwaitsCommit = [](R r) {
+        return r.now_or_later(
+            r.node(), [&](N node) { return node.configuration_index == r.index() && node.commit_index < r.index(); });
+    };
+    add(registry, "change_waits", [](R r) { return !r.state(r.node()).target_members.empty(); });
+    add(registry, "change_waits.change_one_at_a_time", kAwaitsCommit);
+    add(registry, "change_waits.end_joint_consensus", kAwaitsCommit);
+    add(registry, "change_waits.commit_before_change",
+        [](R r) { return raft::committed_term(r.state(r.node())) != r.state(r.node()).current_term; });
+    add(registry, "change_waits.catch_up_before_voting", [](R r) {
+        return r.now_or_later(r.node(), [&](N node) {
+            return node.target_members.contains(r.peer()) && node.match_index[r.peer()] < node.commit_index;
+        });
+    });
+    add(registry, "change_waits.refuse_while_handing_over",
+        [](R r) { return r.state(r.node()).transfer.transferee == r.peer(); });
+
+    static constexpr auto kClient = [](R r) -> const sim::Client& {
+        return *sim::find_client(r.world(), std::get<why::IsAnswered>(r.asked().claim).client);
+    };
+    static constexpr auto kQueuesRead = [](R r, auto in_state) {
+        return r.any_step([&](const Step& step) {
+            const auto& waiting = step.after().reads.waiting;
+            return step.node == r.node() &&
+                   std::ranges::count(waiting, kClient(r).id, &raft::WaitingRead::client) > 0 && in_state(step.after());
+        });
+    };
+    add(registry, "gave_up",
+        [](R r) { return kClient(r).state != sim::Client::State::Waiting && r.is_at_time(kClient(r).ended); });
+    add(registry, "appends", [](R r) {
+        return r.now_or_later(r.node(), [&](N node) {
+            return node.log.last_index() >= r.index() && node.log.at(r.index()).client == kClient(r).id &&
+                   node.log.at(r.index()).request == kClient(r).request;
+        });
+    });
+    add(registry, "entry_removed", [](R r) {
+        return r.any_step([&](const Step& step) {
+            return step.node == r.node() && std::ranges::any_of(step.sent, [&](const raft::Message& message) {
+                       const auto* reply = std::get_if<raft::ClientReply>(&message.body);
+                       return reply != nullptr && reply->client == kClient(r).id &&
+                              reply->outcome == raft::Outcome::Lost;
+                   });
+        });
+    });
+    add(registry, "no_lease", [](R r) {
+        return kQueuesRead(r, [](N node) { return node.options.extensions.contains(raft::Rule::ReadByLease); });
+    });
+    add(registry, "read_needs_own_term",
+        [](R r) { return kQueuesRead(r, [](N node) { return raft::committed_term(node) != node.current_term; }); });
+}
+
+// tests/why/safety checks that no threat is missed. These check that each named one has what the sentence says.
+void add_all_futures(Registry& registry) {
+    static constexpr auto kIsMajority = [](R r) {
+        return r.any_step([&](const Step& step) {
+            return step.after().configuration.quorum(r.said.nodes("nodes")).is_reached();
+        }) || r.state(r.node()).configuration.is_joint();
+    };
+    add(registry, "leads_without", [](R r) {
+        return r.state(r.node()).role == Role::Leader && r.state(r.node()).current_term == r.term() &&
+               !r.has_entry(r.state(r.node()));
+    });
+    add(registry, "can_lead", [](R r) {
+        const raft::Node& node = r.state(r.node());
+        const bool would_vote = end_of(r.state(r.one).log) <= end_of(node.log) || node.role != Role::Follower;
+        return !r.has_entry(node) && would_vote && node.configuration.quorum(r.said.nodes("nodes")).is_reached();
+    });
+    add(registry, "can_lead_after_crash", [](R r) { return !r.world().writes.empty() && kIsMajority(r); });
+    add(registry, "can_lead_after_update", [](R r) { return kIsMajority(r); });
+    add(registry, "others_can_lead", [](R r) {
+        return !sim::contains_entry(r.server(r.one).disk.log, r.asked().entry(r.world())) ||
+               !r.world().writes.empty() || r.world().committed.term > r.asked().entry(r.world()).term ||
+               r.state(r.one).commit_index < r.asked().entry(r.world()).index;
+    });
+    static constexpr auto kIsSlow = [](R r) {
+        return r.any_step([](const Step& step) { return step.world.config.timing != sim::Timing{}; }) ||
+               app::has_link_latencies(r.world());
+    };
+    add(registry, "no_spare_node", [](R r) {
+        return elects_after_failures(r.world(), 0) && (!elects_after_failures(r.world(), 1) || kIsSlow(r));
+    });
+    add(registry, "no_majority", [](R r) { return !elects_after_failures(r.world(), 0) || kIsSlow(r); });
+    add(registry, "logs_limit_votes", [](R r) {
+        return std::ranges::any_of(r.world().servers, [&](const sim::Server& server) {
+            return end_of(server.node.log) != end_of(r.state(0).log);
+        });
+    });
+}
+
+const Registration kReasons([](Registry& registry) {
+    registry.labels({"answer.client", "answer.request", "answer.quorum", "answer.quorum_of",
+                     "answer.if_timer_fired"});
+    for (const auto add_group : {add_facts, add_tallies, add_fates, add_refusals, add_elections, add_entries,
+                                 add_changes_and_clients, add_all_futures})
+        add_group(registry);
+    registry.rare({"answer.*"});
+});
+
+} // namespace
+} // namespace app_tests::statements
