@@ -120,8 +120,6 @@ void describe_node_event(Sentence& sentence, const history::Page& page, const hi
         sentence.detail = catalog.get("why.not_told");
         return;
     }
-    // No rule decides that a pre-vote counts, and "the reply has no later term" would not explain it.
-    if (event.kind == NodeEventKind::CountsPreVote) return;
     // The node accepts the request because it is leader. It may not append anything yet, for example during a
     // leadership transfer.
     if (event.kind == NodeEventKind::ChangesMembers || event.kind == NodeEventKind::TransfersLeadership) {

@@ -83,6 +83,7 @@ Observation observe_committed_entry(const Win& win, const Catalog& catalog) {
                                                   {"both", listed_names(win.overlap(), catalog)}})};
 }
 
+// Does not name the command: with a rule disabled, a log may have lost the entry that was applied.
 Observation observe_applied_entry(const sim::World& world, const Catalog& catalog) {
     const auto applied = why::applied_entry(world);
     if (!applied) return self_explanatory(std::string(catalog.get("safety.see.nothing_applied")));
@@ -91,12 +92,11 @@ Observation observe_applied_entry(const sim::World& world, const Catalog& catalo
     const bool covered = std::ranges::any_of(world.servers, [&](const sim::Server& server) {
         return applied->nodes.contains(server.node.id) && server.node.snapshot.last_index() >= applied->index;
     });
-    return {catalog.fill(covered                      ? "safety.see.applied_compacted"
-                         : applied->nodes.size() == 1 ? "safety.see.applied_by_one"
-                                                      : "safety.see.applied",
-                         {{"index", std::to_string(applied->index)},
-                          {"op", command_text(applied->entry.command)},
-                          {"holders", listed_names(applied->nodes, catalog)}})};
+    return {
+        catalog.fill(covered                      ? "safety.see.applied_compacted"
+                     : applied->nodes.size() == 1 ? "safety.see.applied_by_one"
+                                                  : "safety.see.applied",
+                     {{"index", std::to_string(applied->index)}, {"holders", listed_names(applied->nodes, catalog)}})};
 }
 
 Observation observe(Property property, const sim::World& world, const Win* win, const Catalog& catalog) {
@@ -134,6 +134,11 @@ std::string imported_trace_text(Property property, const sim::World& world, cons
     const bool known = knows_election && knows_applied && why::can_be_judged(property, world);
     const std::string text = known ? observe(property, world, win, catalog).text : std::string();
     return text.empty() ? std::string(catalog.get("safety.see.not_told")) : text;
+}
+
+// The entry that was found may be the no-op that the leader appended in the step in which it won.
+bool was_appended_after_election(const check::Violation& violation) {
+    return violation.property == Property::LeaderCompleteness && violation.found.term == violation.term;
 }
 
 std::string key_of(Property property, std::string_view part) {
@@ -178,7 +183,7 @@ ContradictionText text_of(const check::Violation& violation, const Catalog& cata
     if (violation.property == Property::LogMatching) {
         // Either two different entries at the same index, or two different entries before equal ones.
         if (violation.found.term != violation.expected.term) second_key = "second.before";
-    } else if (violation.index != 0 && violation.found.term == 0) {
+    } else if ((violation.index != 0 && violation.found.term == 0) || was_appended_after_election(violation)) {
         second_key = "second.nothing";
     }
     // The log of the node that first committed the entry may have changed since.
