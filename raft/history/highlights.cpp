@@ -353,6 +353,11 @@ bool Highlights::campaigns_against_live_leader(const sim::World& world, const Re
 }
 
 void Highlights::add_node_event(const sim::World& world, const Page& page, const Record& record) {
+    // A row counts one attempt for each of its moments, so a moment with several is not grouped.
+    const auto add_attempt = [&](bool& has_attempt) {
+        moment_.other_events = moment_.other_events || has_attempt;
+        has_attempt = true;
+    };
     switch (static_cast<NodeEventKind>(record.subkind)) {
         case NodeEventKind::SendsHeartbeat:
             if (record.is(Record::kAlone)) return;
@@ -360,12 +365,12 @@ void Highlights::add_node_event(const sim::World& world, const Page& page, const
             return;
         case NodeEventKind::StartsElection:
             moment_.highlight.kinds |= bit_of(EventKind::Election);
-            moment_.highlight.starts_election = true;
+            add_attempt(moment_.highlight.starts_election);
             if (cluster_.reaches_majority(record.node) && !campaigns_against_live_leader(world, record)) {
                 moment_.summary.election_term = std::max(moment_.summary.election_term, record.term);
             }
             return;
-        case NodeEventKind::RequestsPreVotes: moment_.highlight.starts_pre_vote = true; return;
+        case NodeEventKind::RequestsPreVotes: add_attempt(moment_.highlight.starts_pre_vote); return;
         case NodeEventKind::BecomesLeader: {
             // In joint consensus the event counts only the votes of one of the two majorities.
             const auto votes = cluster_.is_joint(record.node)
