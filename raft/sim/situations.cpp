@@ -277,7 +277,7 @@ MaybeInputs two_changes_with(DryRun dry_run, NodeId leader, NodeId next_leader, 
         dry_run.add(Drop{in_flight->id});
     dry_run.add(Isolate{leader});
     elect(dry_run, next_leader);
-    if (dry_run.node(next_leader).role != raft::Role::Leader) return std::nullopt;
+    if (current_leader(dry_run.world()) != next_leader) return std::nullopt; // it may lead an earlier term
     dry_run.add(ChangeMembers{members.without({leader})});
     return dry_run.take_inputs();
 }
