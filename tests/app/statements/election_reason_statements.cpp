@@ -44,9 +44,10 @@ bool begins_next_term(const StepClaim& claim) {
 
 // Returns whether the node is collecting the kind of vote that the step received, and asked for it in its present term.
 bool awaits_this_vote(const StepClaim& claim) {
-    if (claim.received<raft::RequestPreVoteReply>())
+    if (claim.received<raft::RequestPreVoteReply>()) {
         return is_pre_candidate(claim.before) &&
                claim.request<raft::RequestPreVoteReply>().request_term == claim.before.current_term;
+    }
     return claim.before.role == Role::Candidate && claim.message().term == claim.before.current_term;
 }
 

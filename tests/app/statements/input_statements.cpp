@@ -283,9 +283,10 @@ sim::World check_action(Moment& moment, const sim::World& world, std::span<const
     std::vector<app::AppliedInput> group;
     for (const Event& event : recording.events) {
         const auto* applied = event.as<Applied>();
-        if (applied != nullptr)
+        if (applied != nullptr) {
             group.push_back(
                 {.input = applied->input, .groups = sim::groups_of(*event.world), .sentence = {}, .same_group = true});
+        }
     }
     for (const app::Sentence& sentence : app::input_group_sentences(group, world.node_count(), Moment::catalog()))
         moment.check(sentence.title, {.world = &recording.end, .detail = Action{recording}});

@@ -40,9 +40,10 @@ void check_safety_tab(Moment& moment) {
     // The rows of the picture of two majorities.
     moment.check(catalog.fill("safety.voted_for", {{"leader", app::node_name(data.win->leader, catalog)}}),
                  {.detail = data.win->voters});
-    if (data.win->commit_index > 0)
+    if (data.win->commit_index > 0) {
         moment.check(catalog.fill("safety.had_entry", {{"index", std::to_string(data.win->commit_index)}}),
                      {.detail = data.win->stored_on});
+    }
 }
 
 // --- Why a property holds ---
