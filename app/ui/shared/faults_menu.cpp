@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "app/commands/cluster_commands.h"
+#include "app/text/cluster_text.h"
 #include "app/text/short_text.h"
 #include "app/ui/shared/menu_items.h"
 #include "app/ui/shared/widgets.h"
@@ -128,11 +129,7 @@ void partition_items(const Style& style, const PanelContext& context, Actions& a
             const std::string groups = groups_text(*preset.partition, world.node_count());
             input_item(style, label, world, *preset.partition, actions, groups.c_str());
         } else {
-            const auto leader = sim::leader_even_if_paused(world);
-            const std::string_view reason = !leader ? "faults.no_leader"
-                                            : world.servers[*leader].node.configuration.is_joint()
-                                                ? "faults.members_change"
-                                                : "faults.leader_outside";
+            const std::string_view reason = no_leader_partition_key(world);
             ImGui::MenuItem(label.c_str(), std::string(style.text(reason)).c_str(), false, false);
         }
     }

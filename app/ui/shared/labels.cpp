@@ -3,6 +3,7 @@
 #include <array>
 #include <string>
 
+#include "app/text/client_text.h"
 #include "app/text/short_text.h"
 #include "app/ui/shared/rich_text.h"
 #include "raft/sim/capabilities.h"
@@ -31,20 +32,14 @@ std::string role_label(const Style& style, const sim::World& world, raft::NodeId
 ClientStateLabel client_state_label(const Style& style, sim::Client::State state) {
     struct StateStyle {
         std::string_view icon;
-        std::string_view key;
         render::Color color;
     };
-    const std::array<StateStyle, 4> states{{{"… ", "client.waits", style.theme.muted_text},
-                                            {"✓ ", "client.done", style.theme.leader_text},
-                                            {"✗ ", "client.failed", style.theme.trouble_text},
-                                            {"? ", "client.unknown", style.theme.trouble_text}}};
+    const std::array<StateStyle, 4> states{{{"… ", style.theme.muted_text},
+                                            {"✓ ", style.theme.leader_text},
+                                            {"✗ ", style.theme.trouble_text},
+                                            {"? ", style.theme.trouble_text}}};
     const StateStyle& state_style = states.at(static_cast<std::size_t>(state));
-    return {std::string(state_style.icon) + std::string(style.text(state_style.key)), state_style.color};
-}
-
-std::string request_text(const Style& style, const sim::Client& client) {
-    return style.catalog.fill("stage.client_request", {{"op", command_text(client.command)},
-                                                       {"node", node_name(client.target, style.catalog)}});
+    return {std::string(state_style.icon) + std::string(style.text(client_state_key(state))), state_style.color};
 }
 
 namespace {

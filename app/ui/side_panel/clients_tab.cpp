@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "app/commands/cluster_commands.h"
+#include "app/text/client_text.h"
 #include "app/text/short_text.h"
 #include "app/ui/shared/labels.h"
 #include "app/ui/shared/rich_text.h"
@@ -17,7 +18,6 @@ namespace {
 using State = sim::Client::State;
 using Clients = std::vector<const sim::Client*>;
 
-constexpr std::size_t kMaxListed = 4;
 constexpr float kAllColumnsWidth = 23; // em; below this width the last column is left out
 
 std::string answer_text(State state, std::int64_t result) {
@@ -26,34 +26,13 @@ std::string answer_text(State state, std::int64_t result) {
 
 void current_request(const Style& style, const sim::Client& client) {
     const ClientStateLabel state = client_state_label(style, client.state);
-    text_colored(request_text(style, client), style.theme.client_text);
+    text_colored(request_text(client, style.catalog), style.theme.client_text);
     ImGui::SameLine(0, style.em);
     text_colored(state.text + answer_text(client.state, client.result), state.color);
-    if (client.attempts < 2) return;
+    const std::string retries = retries_text(client, style.catalog);
+    if (retries.empty()) return;
     ImGui::SameLine(0, style.em);
-    text_colored(style.catalog.fill("client.tries", {{"count", std::to_string(client.attempts - 1)}}),
-                 style.theme.muted_text);
-}
-
-void steady_load(const Style& style, const sim::Client& client, sim::Time now) {
-    if (!client.load.is_active()) return;
-    const std::uint64_t waiting = client.load.backlog(now);
-    text_wrapped(style.catalog.fill(waiting == 0 ? "client.steady" : "client.steady_waiting",
-                                    {{"op", command_text(client.load.command)},
-                                     {"rate", std::to_string(client.load.per_second)},
-                                     {"count", std::to_string(waiting)}}),
-                 style.theme.text);
-}
-
-void queued_requests(const Style& style, const sim::Client& client) {
-    if (client.queued.empty()) return;
-    std::string list;
-    for (const sim::Request& request : client.queued.requests().first(std::min(client.queued.size(), kMaxListed)))
-        list += (list.empty() ? "" : " · ") + command_text(request.command);
-    if (client.queued.size() > kMaxListed) {
-        list += " · +" + std::to_string(client.queued.size() - kMaxListed);
-    }
-    text_wrapped(style.catalog.fill("client.then", {{"list", list}}), style.theme.text);
+    text_colored(retries, style.theme.muted_text);
 }
 
 void past_requests(const Style& style, const sim::Client& client) {
@@ -103,8 +82,10 @@ void client_card(const Style& style, const PanelContext& context, const sim::Cli
         text_colored(client_name(client.id, style.catalog), style.theme.text);
     }
     if (client.request > 0) current_request(style, client);
-    steady_load(style, client, context.world.now);
-    queued_requests(style, client);
+    for (const std::string& text :
+         {steady_load_text(client, context.world.now, style.catalog), queued_requests_text(client, style.catalog)}) {
+        if (!text.empty()) text_wrapped(text, style.theme.text);
+    }
     past_requests(style, client);
     ImGui::Dummy({0, style.em * 0.1F});
     command_buttons(style, context, client, actions);
@@ -163,7 +144,7 @@ void client_row(const Style& style, const sim::Client& client, bool wide, bool i
     };
     if (client.request == 0) return; // the client has a steady load and has not sent a request yet
     const ClientStateLabel state = client_state_label(style, client.state);
-    cell(request_text(style, client), style.theme.client_text);
+    cell(request_text(client, style.catalog), style.theme.client_text);
     cell(state.text, state.color);
     const std::size_t queued = client.queued.size();
     const std::string queued_text = queued == 0 ? "" : "+" + std::to_string(queued); // the number of queued requests

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <string>
 
+#include "app/text/client_text.h"
 #include "app/text/short_text.h"
 #include "app/ui/shared/fact_table.h"
 #include "app/ui/shared/labels.h"
@@ -23,23 +24,10 @@ constexpr int kMaxTableNodes = 5;
 constexpr float kMargin = 1;
 constexpr float kClientLineHeight = 1.5F;
 
-std::string state_text(const Style& style, const sim::Client& client) {
-    const auto with_time = [&](std::string_view key, sim::Time at) {
-        return style.catalog.fill(key, {{"time", seconds_text(at)}});
-    };
-    switch (client.state) {
-        case sim::Client::State::Waiting: return with_time("compared.waits_since", client.since);
-        case sim::Client::State::Done: return with_time("compared.done_at", client.ended);
-        case sim::Client::State::Failed: return with_time("compared.failed_at", client.ended);
-        case sim::Client::State::Unknown: break;
-    }
-    return with_time("compared.unknown_at", client.ended);
-}
-
 void client_line(const Style& style, const sim::Client& client, ImVec2 corner, float width) {
     const std::string id = std::to_string(client.id);
-    const std::string op = command_text(client.command);
-    const std::string state = state_text(style, client);
+    const std::string op = client.request == 0 ? "" : command_text(client.command);
+    const std::string state = timed_client_state_text(client, style.catalog);
     ImDrawList& draw_list = *ImGui::GetWindowDrawList();
     const auto write = [&](float x, std::string_view label, render::Color color) {
         draw_list.AddText({std::round(corner.x + x), corner.y}, to_u32(color), label.data(),

@@ -3,6 +3,7 @@
 #include <array>
 
 #include "app/commands/cluster_commands.h"
+#include "app/text/cluster_text.h"
 #include "app/text/short_text.h"
 #include "app/text/why_not_text.h"
 #include "app/ui/shared/context_menus.h"
@@ -216,9 +217,7 @@ void client_menu(const Style& style, const ViewState& view_state, const sim::Wor
 
 // Returns an empty string if the message can be delivered.
 std::string undeliverable_reason(const Style& style, const sim::World& world, const sim::InFlight& message) {
-    if (can_arrive(world, message)) return {};
-    if (message.lost) return std::string(style.text("menu.deliver_lost"));
-    return style.catalog.fill("menu.deliver_stopped", {{"node", node_name(message.message.to, style.catalog)}});
+    return can_arrive(world, message) ? std::string() : undeliverable_text(message, style.catalog);
 }
 
 void delay_menu(const Style& style, const sim::World& world, sim::MessageId message, Actions& actions) {

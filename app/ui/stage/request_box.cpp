@@ -7,6 +7,7 @@
 
 #include <imgui_stdlib.h>
 
+#include "app/text/client_text.h"
 #include "app/text/short_text.h"
 #include "app/ui/shared/labels.h"
 #include "app/ui/shared/rich_text.h"
@@ -29,17 +30,6 @@ std::string client_preview(const Style& style, const sim::World& world, const Re
     if (!form.client && form.client_count > 1) return client_count_label(style, form.client_count);
     const std::vector<raft::ClientId> clients = clients_of(form, world);
     return clients.empty() ? std::string(style.text("app.nobody")) : client_name(clients.front(), style.catalog);
-}
-
-// Why the client cannot send a request at once; empty if it can.
-std::string client_status(const Style& style, const sim::Client& client) {
-    if (client.load.is_active()) {
-        return style.catalog.fill("client.load", {{"rate", std::to_string(client.load.per_second)}});
-    }
-    if (client.state != sim::Client::State::Waiting) return {};
-    const std::string queued = std::to_string(client.queued.size());
-    return client.queued.empty() ? std::string(style.text("facts.client_waiting"))
-                                 : style.catalog.fill("client.queued", {{"count", queued}});
 }
 
 // The status of a leader includes its term, to distinguish two leaders.
@@ -106,7 +96,7 @@ void choose_client(const Style& style, const sim::World& world, RequestForm& for
         for (int i = clipper.DisplayStart; i < clipper.DisplayEnd; ++i) {
             const sim::Client& client = world.clients[static_cast<std::size_t>(i)];
             const std::string id = "client_" + std::to_string(client.id);
-            if (list_item(client_name(client.id, style.catalog), id, client_status(style, client),
+            if (list_item(client_name(client.id, style.catalog), id, busy_client_text(client, style.catalog),
                           form.client == client.id)) {
                 form.client = client.id;
             }

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "app/panel_data/branch_data.h"
+#include "app/text/cluster_text.h"
 #include "app/text/short_text.h"
 #include "app/ui/shared/context_menus.h"
 #include "app/ui/shared/menu_items.h"
@@ -34,15 +35,7 @@ std::string outcome_text(const Style& style, const history::Run& run, history::B
     const std::optional<history::History>& history = run.branch(branch).history;
     const std::vector<sim::TimedInput>& inputs = run.branch(branch).inputs;
     if (!history || (!inputs.empty() && history->known_until() <= inputs.front().at)) return {};
-    const sim::World& world = history->newest_world();
-    std::string leader_text(style.text("futures.nobody_leads"));
-    if (const auto leader = sim::leader_even_if_paused(world)) {
-        leader_text = style.catalog.fill(world.servers[*leader].paused ? "futures.leads_paused" : "futures.leads",
-                                         {{"node", node_name(*leader, style.catalog)}});
-    }
-    return style.catalog.fill(
-        "futures.outcome",
-        {{"leads", leader_text}, {"count", std::to_string(world.committed.index)}, {"time", seconds_text(world.now)}});
+    return cluster_outcome_text(history->newest_world(), style.catalog);
 }
 
 std::vector<render::BranchLine> lines_of(const Style& style, const PanelContext& context, const BranchStripPlan& plan) {
