@@ -6,16 +6,14 @@
 #include <vector>
 
 #include "app/text/answer_text.h"
+#include "app/text/node_text.h"
 #include "app/text/short_text.h"
 #include "app/text/target_facts.h"
 #include "app/ui/shared/fact_table.h"
 #include "app/ui/shared/labels.h"
 #include "app/ui/shared/rich_text.h"
 #include "app/ui/shared/widgets.h"
-#include "raft/core/client.h"
-#include "raft/core/replication.h"
 #include "raft/sim/capabilities.h"
-#include "raft/sim/lease.h"
 #include "raft/sim/logs.h"
 #include "raft/sim/world.h"
 #include "render/format.h"
@@ -122,128 +120,25 @@ void name_and_role(const Style& style, const sim::World& world, raft::NodeId nod
     text_colored(role_label(style, world, node), role_text_color(style.theme, world.servers[node]));
 }
 
-std::vector<FactLine> disk_lines(const Style& style, const raft::Disk& disk) {
-    std::vector<FactLine> lines{
-        {"currentTerm", std::to_string(disk.current_term)},
-        {"votedFor", node_name(disk.voted_for, style.catalog)},
-        {"log[]",
-         style.catalog.fill("node.entries", {{"count", std::to_string(sim::count_entries(disk.log, disk.snapshot))}})}};
-    if (disk.snapshot) {
-        lines.insert(lines.end() - 1,
-                     {std::string(style.text("facts.snapshot")), render::covered_text(disk.snapshot.last_index())});
-    }
-    return lines;
-}
-
-// Removes the values that an imported trace does not report.
-void remove_unknown(const sim::World& world, raft::NodeId node, std::vector<FactLine>& lines) {
-    std::erase_if(lines, [&](const FactLine& line) {
-        if (line.name == "currentTerm") return !sim::Capabilities(world).knows_state(node);
-        if (line.name == "votedFor") return !sim::Capabilities(world).knows(sim::Detail::VotedFor, node);
-        return line.name == "log[]" && !sim::Capabilities(world).knows_log(node);
-    });
-}
-
 // The state on disk survives a crash. Data that a slow disk is still writing does not.
 void persistent_state(const Style& style, const sim::World& world, const sim::Server& server) {
     heading(style, "node.on_disk");
-    std::vector<FactLine> on_disk = disk_lines(style, server.disk);
-    remove_unknown(world, server.node.id, on_disk);
-    fact_table(style, on_disk);
-    const sim::DiskWrite* write = sim::write_in_progress(world, server.node.id);
-    if (write == nullptr) return;
+    fact_table(style, disk_lines(world, server.node.id, style.catalog));
+    const std::vector<FactLine> write = disk_write_lines(world, server.node.id, style.catalog);
+    if (write.empty()) return;
     heading(style, "node.being_written");
-    std::vector<FactLine> lines = disk_lines(style, write->contents);
-    lines.push_back(
-        {std::string(style.text("node.written")),
-         write->due == sim::kNever
-             ? std::string(style.text("node.written_by_hand"))
-             : style.catalog.fill("node.written_at", {{"seconds", render::seconds(write->due, 3)},
-                                                      {"left", render::milliseconds(write->due - world.now)}})});
-    if (const sim::DiskWrite* next = sim::queued_write(world, server.node.id)) {
-        lines.push_back(
-            {std::string(style.text("node.written_next")),
-             style.catalog.fill(
-                 next->contents.snapshot ? "facts.disk_with_snapshot" : "facts.disk",
-                 {{"term", std::to_string(next->contents.current_term)},
-                  {"count", std::to_string(sim::count_entries(next->contents.log, next->contents.snapshot))}})});
-    }
-    fact_table(style, lines);
+    fact_table(style, write);
 }
 
 void volatile_state(const Style& style, const sim::World& world, const sim::Server& server) {
     heading(style, "node.in_memory");
-    const raft::Node& node = server.node;
-    std::vector<FactLine> lines;
-    const auto add = [&](sim::Detail detail, std::string_view name, const std::string& value) {
-        if (sim::Capabilities(world).knows(detail, node.id)) lines.push_back({std::string(name), value});
-    };
-    add(sim::Detail::Commit, "commitIndex", std::to_string(node.commit_index));
-    add(sim::Detail::Applied, "lastApplied", std::to_string(node.last_applied));
-    add(sim::Detail::Value, style.text("facts.value"), std::to_string(node.machine.value));
-    add(sim::Detail::Leader, style.text("facts.leader"), node_name(node.leader, style.catalog));
-    if (is_transferring(node)) {
-        lines.push_back(
-            {std::string(style.text("facts.hands_over_to")), node_name(node.transfer.transferee, style.catalog)});
-    }
-    // Each node uses the latest configuration in its log. It is omitted if all nodes are members.
-    const raft::Configuration all{raft::NodeSet::first(world.node_count()), {}};
-    if (node.configuration != all || sim::configuration_of(world) != all) {
-        lines.push_back({std::string(style.text("facts.members")), command_text(command_of(node.configuration))});
-    }
-    if (server.timer_due != sim::kNever && !server.paused) {
-        const bool is_heartbeat_timer = server.timer == raft::Timer::Heartbeat;
-        const sim::Time remaining = std::max<sim::Time>(0, server.timer_due - world.now);
-        const sim::Time duration = server.timer_due - server.timer_armed;
-        lines.push_back({std::string(style.text(is_heartbeat_timer ? "node.heartbeat_in" : "node.timeout_in")),
-                         style.catalog.fill("node.left_of", {{"left", render::milliseconds(remaining)},
-                                                             {"whole", render::milliseconds(duration)}})});
-    }
-    if (server.clock_percent != 100) {
-        lines.push_back({std::string(style.text("node.clock")), std::to_string(server.clock_percent) + " %"});
-    }
-    if (node.role == raft::Role::Leader && sim::has_lease(world, node.id) && raft::trusts_lease(node)) {
-        lines.push_back({std::string(style.text("node.lease")),
-                         render::milliseconds(sim::lease_expiry(world, node.id) - world.now)});
-    }
-    const bool needs_snapshot = node.incoming_snapshot.snapshot.last_index() > node.commit_index;
-    if (node.incoming_snapshot.next_part > 1 && node.incoming_snapshot.peer == node.leader && needs_snapshot) {
-        lines.push_back(
-            {std::string(style.text("node.parts")),
-             style.catalog.fill("node.parts_of", {{"count", std::to_string(node.incoming_snapshot.next_part - 1)},
-                                                  {"all", std::to_string(node.options.snapshot_parts)}})});
-    }
-    if (!node.reads.waiting.empty()) {
-        lines.push_back({std::string(style.text("node.reads")), std::to_string(node.reads.waiting.size())});
-    }
-    if (!server.backlog.empty()) {
-        lines.push_back({std::string(style.text("node.backlog")), std::to_string(server.backlog.size())});
-    }
-    if (const std::size_t held = sim::count_held_messages(world, node.id); held > 0) {
-        lines.push_back({std::string(style.text("node.held")), std::to_string(held)});
-    }
-    fact_table(style, lines);
-}
-
-std::string names_or_none(raft::NodeSet nodes) {
-    return nodes.empty() ? "–" : spaced_names(nodes);
+    fact_table(style, memory_lines(world, server.node.id, style.catalog));
 }
 
 void votes(const Style& style, const sim::World& world, const raft::Node& node,
            std::span<const ReasonText> missing_votes) {
     heading(style, "node.votes");
-    std::vector<FactLine> lines{{std::string(style.text("node.granted")), names_or_none(node.votes_granted)},
-                                {std::string(style.text("node.refused")), names_or_none(node.votes_refused)}};
-    for (const raft::NodeSet members : {node.configuration.old_members, node.configuration.members}) {
-        if (members.empty()) continue;
-        const bool all_are_members = members.size() == world.node_count() && !node.configuration.is_joint();
-        lines.push_back({std::string(style.text("node.needed")),
-                         style.catalog.fill(
-                             all_are_members ? "node.of" : "node.of_members",
-                             {{"count", std::to_string(raft::majority_of(members.size()))},
-                              {"nodes", all_are_members ? std::to_string(members.size()) : spaced_names(members)}})});
-    }
-    fact_table(style, lines);
+    fact_table(style, vote_lines(world, node.id, style.catalog));
     const TextStyle text_style(style, kSmall);
     for (const ReasonText& reason : missing_votes)
         text_wrapped(reason.text, style.theme.muted_text);
@@ -251,14 +146,10 @@ void votes(const Style& style, const sim::World& world, const raft::Node& node,
 
 // Lists the nodes that store the newest entry that the leader knows to be committed.
 void committed_entry_holders(const Style& style, const raft::Node& leader) {
-    if (leader.commit_index == 0) return;
-    const raft::NodeSet holders = raft::nodes_storing(leader, leader.commit_index);
-    // Without a quorum, the leader learned this commit index while it was a follower.
-    if (!leader.configuration.quorum(holders).is_reached()) return;
+    const std::string text = committed_entry_holders_text(leader, style.catalog);
+    if (text.empty()) return;
     const TextStyle text_style(style, kSmall);
-    text_wrapped(style.catalog.fill("node.carried",
-                                    {{"index", std::to_string(leader.commit_index)}, {"nodes", spaced_names(holders)}}),
-                 style.theme.muted_text);
+    text_wrapped(text, style.theme.muted_text);
 }
 
 // Lists the client sessions, which detect a repeated request so that it is not applied twice (§8).
@@ -284,16 +175,9 @@ struct EntryState {
 
 EntryState state_of(const Style& style, const sim::World& world, raft::NodeId node, const sim::Commitments& commitments,
                     raft::Index index) {
-    const sim::Server& server = world.servers[node];
-    const bool knows_applied = sim::Capabilities(world).knows(sim::Detail::Applied);
-    if (knows_applied && server.up && index <= server.node.last_applied)
-        return {"node.applied", style.theme.leader_text};
-    switch (commitments.status_of(server.node.id, index)) {
-        case sim::Commitment::Known: return {"node.committed", style.theme.leader_text};
-        case sim::Commitment::NotKnownHere: return {"node.committed_unknown", style.theme.text};
-        case sim::Commitment::NotCommitted: break;
-    }
-    return {"node.uncommitted", style.theme.muted_text};
+    const std::string_view key = entry_state_key(world, commitments, node, index);
+    if (key == "node.uncommitted") return {key, style.theme.muted_text};
+    return {key, key == "node.committed_unknown" ? style.theme.text : style.theme.leader_text};
 }
 
 // The widths of the columns other than the command. If the state column does not fit, the state is stacked below the
@@ -356,9 +240,7 @@ void log_table(const Style& style, const sim::World& world, const sim::Server& s
     const sim::Commitments commitments(world);
     if (log.last_index() == 0) {
         const TextStyle text_style(style, kSmall);
-        const bool is_member = sim::configuration_of(world).contains(server.node.id);
-        const std::string_view empty_key = is_member ? "node.log_empty" : "node.log_empty_outside";
-        text_wrapped(style.text(sim::Capabilities(world).knows_all_entries() ? empty_key : "node.log_not_told"),
+        text_wrapped(style.text(sim::Capabilities(world).knows_all_entries() ? "node.log_empty" : "node.log_not_told"),
                      style.theme.muted_text);
         return;
     }
