@@ -220,7 +220,9 @@ Lines message_lines(sim::MessageId id, const sim::World& world, const Catalog& c
     if (found == nullptr) return {};
     Lines lines = message_facts(*found, sim::Capabilities(world).knows_all_fields(id), catalog);
     if (found->due != sim::kNever) {
-        add(lines, catalog.get(found->lost ? "facts.lost_at" : "facts.due"), arrival_text(*found, world, catalog));
+        const raft::NodeId to = found->message.to;
+        const bool arrives = !found->lost && (to == raft::kClientSide || world.servers[to].up);
+        add(lines, catalog.get(arrives ? "facts.due" : "facts.lost_at"), arrival_text(*found, world, catalog));
     }
     if (found->duplicate) add(lines, catalog.get("facts.copy"), yes_or_no(true, catalog));
     return lines;
@@ -236,19 +238,23 @@ std::string state_text(sim::Client::State state, const Catalog& catalog) {
     return {};
 }
 
+void add_request_lines(Lines& lines, const sim::Client& client, const Catalog& catalog) {
+    add(lines, catalog.get("facts.command"), command_text(client.command));
+    add(lines, catalog.get("facts.state"), state_text(client.state, catalog));
+    add(lines, catalog.get("facts.meant_for"),
+        client.pinned_node ? node_name(*client.pinned_node, catalog) : std::string(catalog.get("facts.whoever_leads")));
+    add(lines, catalog.get("facts.asked"), node_name(client.target, catalog));
+    if (client.state == sim::Client::State::Done)
+        add(lines, catalog.get("facts.result"), std::to_string(client.result));
+    if (client.attempts > 1) add(lines, catalog.get("facts.after_silence"), std::to_string(client.attempts - 1));
+}
+
 Lines client_lines(raft::ClientId id, const sim::World& world, const Catalog& catalog) {
     const sim::Client* client = sim::find_client(world, id);
     if (client == nullptr) return {};
     Lines lines;
-    add(lines, catalog.get("facts.command"), command_text(client->command));
-    add(lines, catalog.get("facts.state"), state_text(client->state, catalog));
-    add(lines, catalog.get("facts.meant_for"),
-        client->pinned_node ? node_name(*client->pinned_node, catalog)
-                            : std::string(catalog.get("facts.whoever_leads")));
-    add(lines, catalog.get("facts.asked"), node_name(client->target, catalog));
-    if (client->state == sim::Client::State::Done)
-        add(lines, catalog.get("facts.result"), std::to_string(client->result));
-    if (client->attempts > 1) add(lines, catalog.get("facts.after_silence"), std::to_string(client->attempts - 1));
+    // In manual mode, a client with a steady load may not have sent a request yet.
+    if (client->request > 0) add_request_lines(lines, *client, catalog);
     if (client->load.is_active()) {
         const std::string rate = std::to_string(client->load.per_second);
         add(lines, catalog.get("facts.load"), catalog.fill("client.load", {{"rate", rate}}));

@@ -163,7 +163,10 @@ void add_stalled_change(const sim::World& world, const Catalog& catalog, std::ve
     if (!leader) return;
     const raft::Node& node = world.servers[*leader].node;
     for (const raft::CatchUp& catch_up : node.catching_up) {
-        if (!node.silence.silent.contains(catch_up.server)) continue;
+        // The record of a server outlasts the cancelling of its change.
+        const bool is_joining =
+            node.target_members.contains(catch_up.server) && !node.configuration.contains(catch_up.server);
+        if (!is_joining || !node.silence.silent.contains(catch_up.server)) continue;
         texts.push_back(catalog.fill("conditions.change_waits", {{"node", node_name(catch_up.server, catalog)}}));
     }
 }

@@ -116,6 +116,20 @@ void write_fitting(const StageCanvas& canvas, Point at, const std::string& text,
     write(canvas.scene, at, text, {size * std::min(scale, 1.0F), Weight::SemiBold, Align::Center, color});
 }
 
+void write_request(const StageCanvas& canvas, const sim::Client& client, Point center) {
+    const StateLabel state = state_label(canvas, client);
+    const float first_baseline = center.y + client_radius(canvas.layout) + canvas.em(1.36F); // below the halo
+    write_fitting(canvas, {center.x, first_baseline}, request_text(canvas, client), canvas.theme.client_text);
+    const Point second_line{center.x, first_baseline + canvas.em(kLineHeight)};
+    if (!has_third_line(canvas.layout) || fits_in_column(canvas, state.text, kSmallText)) {
+        write_fitting(canvas, second_line, state.text, state.color);
+    } else {
+        const auto [upper, lower] = split_in_two_lines(state.text);
+        write_fitting(canvas, second_line, upper, state.color);
+        write_fitting(canvas, second_line + Point{0, canvas.em(kLineHeight)}, lower, state.color);
+    }
+}
+
 void draw_client(const StageCanvas& canvas, const sim::Client& client, Point center) {
     const Theme& theme = canvas.theme;
     const float radius = client_radius(canvas.layout);
@@ -136,17 +150,8 @@ void draw_client(const StageCanvas& canvas, const sim::Client& client, Point cen
     write(canvas.scene, {center.x, center.y + 0.5F * kCapHeight * size}, std::to_string(client.id),
           {size, Weight::Bold, Align::Center, theme.client_text});
 
-    const StateLabel state = state_label(canvas, client);
-    const float first_baseline = center.y + radius + canvas.em(1.36F); // below the halo
-    write_fitting(canvas, {center.x, first_baseline}, request_text(canvas, client), theme.client_text);
-    const Point second_line{center.x, first_baseline + canvas.em(kLineHeight)};
-    if (!has_third_line(canvas.layout) || fits_in_column(canvas, state.text, kSmallText)) {
-        write_fitting(canvas, second_line, state.text, state.color);
-    } else {
-        const auto [upper, lower] = split_in_two_lines(state.text);
-        write_fitting(canvas, second_line, upper, state.color);
-        write_fitting(canvas, second_line + Point{0, canvas.em(kLineHeight)}, lower, state.color);
-    }
+    // In manual mode, a client with a steady load may not have sent a request yet.
+    if (client.request > 0) write_request(canvas, client, center);
 
     canvas.space.occupy(client_box(canvas.layout, center));
     canvas.scene.hits.push_back({.target = target, .a = center, .b = center, .radius = radius, .rect = {}});
