@@ -1,0 +1,95 @@
+// The texts of panels, pictures, menus and dialogs that claim nothing about a run, and the statements that have no
+// predicate yet.
+#include "tests/app/statements/statement.h"
+
+namespace app_tests::statements::panels {
+namespace {
+
+// The groups that are mostly statements are listed key by key, so that a new key in them needs a decision.
+void add_labels(Registry& registry) {
+    registry.labels({"card.*", "cluster.*", "file.*", "film.*", "language.*", "menu.*", "steps.*", "until.*", "panel.*",
+                     "picture.time"});
+    registry.labels({"app.bring_back", "app.client", "app.client_n", "app.continue_last", "app.no", "app.nobody",
+                     "app.own_future", "app.product", "app.seed", "app.speed", "app.stop_here", "app.the_leader",
+                     "app.unnamed", "app.yes"});
+    registry.labels({"chapter.between", "client.another", "client.answer", "client.before", "client.begin_load",
+                     "client.end_load", "client.end_loads", "client.number", "client.put_all_away", "client.put_away",
+                     "client.repeat", "client.request", "client.show_all", "client.since"});
+    registry.labels({"compared.end", "compared.go_on", "compared.leader", "compared.more", "compared.values"});
+    registry.labels({"facts.entry_n", "facts.link_n", "facts.moment", "facts.node_n", "facts.on_disk", "facts.outcome",
+                     "facts.snapshot_n", "facts.state", "facts.load"});
+    registry.labels({"faults.drop_in_flight", "faults.duplicates", "faults.everybody_alone",
+                     "faults.followers_in_minority", "faults.heal", "faults.kill_*", "faults.latency",
+                     "faults.leader_alone", "faults.leader_in_minority", "faults.loss", "faults.move_node*",
+                     "faults.network", "faults.partition", "faults.processes", "faults.restart_all",
+                     "faults.set_pieces", "faults.split_vote", "faults.two_*"});
+    registry.labels({"futures.compare_button", "futures.delete", "futures.delete_several", "futures.first",
+                     "futures.new_name", "futures.title*"});
+    registry.labels(
+        {"hand.does*", "hand.drops*", "hand.ends*", "hand.next", "hand.others*", "hand.plays*", "hand.waits"});
+    registry.labels({"logs.commit", "logs.disk", "logs.knows", "logs.match", "logs.newest", "logs.next", "logs.shown",
+                     "logs.term"});
+    registry.labels({"node.answer", "node.being_written", "node.client", "node.covered", "node.follower",
+                     "node.followers", "node.in_memory", "node.last_request", "node.log", "node.needed", "node.on_disk",
+                     "node.parts", "node.sessions", "node.votes", "node.written", "node.written_next"});
+    registry.labels({"roles.why", "rules.any_node", "rules.at_node", "rules.failed", "rules.held", "rules.next",
+                     "rules.play_with*", "rules.previous", "rules.watch", "rules.without", "setup.*"});
+    registry.labels({"stage.later_entries", "stage.more_clients", "stage.more_entries", "stage.term",
+                     "stage.term_brief", "stage.value", "timeline.all_messages", "timeline.seconds"});
+}
+
+void add_general_texts(Registry& registry) {
+    // About Raft, and the legends of pictures.
+    registry.general_texts({"term.*", "logs.key_*", "roles.adopts_term", "roles.all_begin", "roles.finds_leader*",
+                            "roles.restarts", "roles.stands*", "roles.wins", "setup.lease_needs",
+                            "setup.pre_vote_alone", "setup.rule", "means.request", "means.round",
+                            "means.append.entries", "means.append_reply.success", "means.install.part",
+                            "means.install.parts"});
+    // About the shipped scenarios and lessons, which have tests of their own.
+    registry.general_texts({"scenario.*", "lesson.*"});
+    // About the program, its files and its view.
+    registry.general_texts({"help.*", "error.*", "keys.*", "spoken.types*", "sought.select_first", "compared.act_there",
+                            "compared.on_its_way", "futures.deleted*", "futures.shown", "timeline.no_heartbeats",
+                            "timeline.only_of"});
+    registry.general_texts({"app.changed_meanwhile", "app.copied*", "app.exported", "app.first_of", "app.keyboard",
+                            "app.last_run", "app.looks_ahead", "app.no_key_yet", "app.plays_differently",
+                            "app.run_is_full", "app.saved", "app.way"});
+    registry.general_texts({"keys.why_bookmark_led", "keys.why_choice", "keys.why_compare_led", "keys.why_fastest",
+                            "keys.why_first_step", "keys.why_lesson", "keys.why_no_message", "keys.why_no_panel",
+                            "keys.why_one_successor", "keys.why_redo", "keys.why_select*", "keys.why_slowest",
+                            "keys.why_still*", "keys.why_undo"});
+}
+
+// No source produces these. If one does, the test fails until the statement has a predicate.
+void add_statements_without_predicate(Registry& registry) {
+    const Predicate unchecked = [](const Phrase&, const Context&) { return false; };
+    const auto add = [&](Keys keys) {
+        registry.statements(keys, unchecked);
+        registry.rare(keys);
+    };
+    // Only imported traces have these.
+    add({"conditions.told", "facts.told_name", "keys.why_told", "logs.none_told", "node.log_not_told", "rules.not_told",
+         "rules.told"});
+    // Drawing code chooses these.
+    add({"gesture.*", "panel.no_events", "rules.not_kept_to", "rules.off", "rules.switched_off",
+         "setup.own_latencies"});
+    // Program chooses these.
+    add({"faults.why_*", "rules.matters_*"});
+    // These need merged marks, two branches that lose different messages, an explained event, a condition, or a search
+    // of a minute.
+    add({"timeline.and_more", "compared.will_be_lost", "keys.why_no_cause", "sought.already", "sought.none_condition",
+         "sought.none_property", "sought.none_row"});
+    // Nothing chooses this one.
+    add({"keys.why_not"});
+    // A new reason why a command is unavailable must not pass as a general text.
+    registry.statement("keys.why_*", unchecked);
+}
+
+const Registration kKeyKinds([](Registry& registry) {
+    add_labels(registry);
+    add_general_texts(registry);
+    add_statements_without_predicate(registry);
+});
+
+} // namespace
+} // namespace app_tests::statements::panels

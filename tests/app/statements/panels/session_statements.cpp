@@ -1,0 +1,392 @@
+// Statements about the whole history of a run: searches in it, the uses of rules, and the comparison of two branches.
+#include <optional>
+
+#include "app/panel_data/branch_data.h"
+#include "app/panel_data/rules_data.h"
+#include "app/text/comparison_text.h"
+#include "tests/app/statements/panels/seen.h"
+
+namespace app_tests::statements::panels {
+namespace {
+
+using sim::Server;
+
+// --- Searches and rules ---
+
+constexpr sim::Time kSearched = sim::kSecond;
+
+bool never_in_period(const Seen& s, auto predicate) {
+    const Recording& recording = s.place.recording != nullptr ? *s.place.recording : s.past();
+    return s.place.to < s.place.from || std::ranges::none_of(recording.between(s.place.from, s.place.to), predicate);
+}
+
+bool no_step_in_period(const Seen& s, auto predicate) {
+    return never_in_period(
+        s, [&](const Event& event) { return event.as<Acted>() != nullptr && predicate(*event.as<Acted>()->step); });
+}
+
+template <class... Inputs>
+bool no_input_in_period(const Seen& s) {
+    return never_in_period(s, [](const Event& event) {
+        return event.as<Applied>() != nullptr && (std::holds_alternative<Inputs>(event.as<Applied>()->input) || ...);
+    });
+}
+
+bool rule_was_not_named(const Seen& s) {
+    return never_in_period(s, [&](const Event& event) {
+        // These two events only record what the user asked for, and cite no rule.
+        if (event.is(raft::NodeEventKind::ChangesMembers) || event.is(raft::NodeEventKind::TransfersLeadership))
+            return false;
+        return event.as<Acted>() != nullptr && event.as<Acted>()->event.reason.rule == s.place.rule &&
+               (!s.said.has("node") || s.said.node("node") == event.node);
+    });
+}
+
+void add_search_predicates(Registry& registry) {
+    add_predicates(
+        registry,
+        {
+            {"sought.earlier_commit sought.none_commit",
+             [](const Seen& s) {
+                 return no_step_in_period(s, [](const Step& step) {
+                     return step.after().role == raft::Role::Leader &&
+                            step.after().commit_index > step.before.commit_index;
+                 });
+             }},
+            {"sought.earlier_election sought.none_election",
+             [](const Seen& s) {
+                 return no_step_in_period(s, [](const Step& step) {
+                     return step.after().role != raft::Role::Follower &&
+                            step.after().current_term > step.before.current_term;
+                 });
+             }},
+            {"sought.earlier_role sought.none_role",
+             [](const Seen& s) {
+                 return no_input_in_period<sim::Kill, sim::Restart>(s) &&
+                        no_step_in_period(s, [](const Step& step) { return step.after().role != step.before.role; });
+             }},
+            {"sought.earlier_fault sought.none_fault",
+             no_input_in_period<sim::Kill, sim::Restart, sim::Pause, sim::Resume, sim::Cut, sim::RestoreLink,
+                                sim::Partition, sim::Isolate, sim::Heal, sim::Loss, sim::Drop>},
+            {"sought.earlier_message sought.none_message",
+             [](const Seen& s) {
+                 return never_in_period(s, [&](const Event& event) {
+                     return event.as<Transmitted>() != nullptr &&
+                            event.as<Transmitted>()->kind == sim::MessageEvent::Kind::Delivered &&
+                            event.as<Transmitted>()->in_flight.message.to == s.said.node("node");
+                 });
+             }},
+            {"sought.earlier_rule sought.earlier_rule_at_node sought.none_rule sought.none_rule_at_node rules.never "
+             "rules.never_at_node",
+             rule_was_not_named},
+            {"rules.ignored",
+             [](const Seen& s) { return s.world.config.options.disabled_rules.contains(s.place.rule); }},
+            {"rules.passed",
+             [](const Seen& s) {
+                 return !never_in_period(s, [&](const Event& event) {
+                     return event.as<Acted>() != nullptr && event.as<Acted>()->event.passed.contains(s.place.rule);
+                 });
+             }},
+        });
+}
+
+// Lets a search or a seek finish.
+std::optional<app::Notice> apply_and_settle(app::Session& session, const app::SessionAction& action) {
+    std::optional<app::Notice> notice = session.apply(action);
+    while (!session.settled())
+        session.tick(0);
+    return notice ? notice : session.take_notice();
+}
+
+app::Session session_of(const Moment& moment) {
+    file::Scenario scenario;
+    scenario.config = moment.run().config;
+    scenario.inputs = moment.run().inputs;
+    app::Session session(scenario);
+    session.set_playing(false);
+    return session;
+}
+
+raft::Rule rule_of(const Moment& moment) {
+    return raft::kAllRules.at(moment.seed() / 4 % raft::kAllRules.size()).rule;
+}
+
+void check_searches(Moment& moment) {
+    if (moment.seed() % 4 != 1) return; // searches take long
+    const sim::Time now = moment.now();
+    app::Session session = session_of(moment);
+    const Recording whole = record(moment.run().config, moment.run().inputs, now + kSearched);
+    const auto search = [&](const app::SessionAction& action, sim::Time start, sim::Time from, sim::Time to) {
+        apply_and_settle(session, app::GoTo{start});
+        if (const auto notice = apply_and_settle(session, action))
+            check(moment, app::text_of(*notice, Moment::catalog()),
+                  {.recording = &whole, .from = from, .to = to, .rule = rule_of(moment)});
+    };
+    const auto search_both_ways = [&](auto target) {
+        search(app::SeekBackward{target}, now / 3, 0, now / 3 - 1);
+        search(app::SeekForward{target, true, kSearched}, now, now + 1, now + kSearched);
+    };
+    const auto node = static_cast<raft::NodeId>(moment.seed() % moment.world().servers.size());
+    for (int kind = 0; kind < history::kEventKindCount; ++kind)
+        search_both_ways(static_cast<history::EventKind>(kind));
+    search_both_ways(app::MessageTo{node});
+    search_both_ways(app::RuleApplied{rule_of(moment), std::nullopt});
+    search_both_ways(app::RuleApplied{rule_of(moment), node});
+}
+
+void check_rule_uses(Moment& moment) {
+    const render::Catalog& catalog = Moment::catalog();
+    const std::optional<raft::NodeId> node = moment.seed() % 2 == 0 ? std::optional<raft::NodeId>(0) : std::nullopt;
+    std::vector<raft::Rule> rules{rule_of(moment), raft::Rule::VoteOnlyInCurrentTerm};
+    for (const raft::RuleInfo& rule : raft::kSwitchableRules) {
+        if (moment.world().config.options.disabled_rules.contains(rule.rule)) rules.push_back(rule.rule);
+    }
+    for (const raft::Rule rule : rules) {
+        const app::RulesData data =
+            app::rules_data(moment.session().history(), {.now = moment.now(), .node = node, .expanded = rule}, catalog);
+        if (!data.latest_use) {
+            check(moment, catalog.fill(node ? "rules.never_at_node" : "rules.never", {{"node", "A"}}),
+                  {.to = moment.now(), .rule = rule});
+        } else if (const auto& use = *data.latest_use; !use.decided) {
+            check(moment, catalog.get(use.ignored ? "rules.ignored" : "rules.passed"),
+                  {.from = use.sentence.at, .to = use.sentence.at, .rule = rule});
+        }
+    }
+}
+
+// --- Two branches ---
+
+// In a row about a request, the value of the place is its command.
+bool is_command_of_row(const Seen& s, const raft::Command& command) {
+    return app::command_text(command) == s.place.value;
+}
+
+bool any_entry(const sim::World& world, auto predicate) {
+    return std::ranges::any_of(world.servers, [&](const Server& server) {
+        const raft::Log& log = sim::log_of(server);
+        for (raft::Index index = log.last_index(); index > 0; --index) {
+            if (predicate(index, log.at(index))) return true;
+        }
+        return false;
+    });
+}
+
+bool locates_entry(const Seen& s, bool committed) {
+    const raft::NodeSet nodes =
+        s.said.has("nodes") ? s.said.nodes("nodes") : raft::NodeSet::first(s.world.node_count());
+    return any_entry(s.world, [&](raft::Index index, const raft::Entry& entry) {
+        return s.says("index", index) && s.says("term", entry.term) && is_command_of_row(s, entry.command) &&
+               nodes == s.nodes_that([&](const Server& server) { return holds(sim::log_of(server), index, entry); }) &&
+               (committed ? was_committed(s, index, entry) : !is_known_committed(s, index, entry));
+    });
+}
+
+// Counts how often a client has sent, queued or completed the command of the row.
+std::ptrdiff_t count_requests(const Seen& s, raft::ClientId client, sim::ClientEvent::Kind kind) {
+    return std::ranges::count_if(s.past().events, [&](const Event& event) {
+        const auto* acted = event.as<sim::ClientEvent>();
+        return acted != nullptr && acted->client == client && acted->kind == kind &&
+               is_command_of_row(s, acted->command);
+    });
+}
+
+bool any_request_without_entry(const Seen& s, sim::ClientEvent::Kind kind) {
+    return std::ranges::any_of(s.past().events, [&](const Event& event) {
+        const auto* acted = event.as<sim::ClientEvent>();
+        return acted != nullptr && acted->kind == kind && is_command_of_row(s, acted->command) &&
+               !any_entry(s.world, [&](raft::Index, const raft::Entry& entry) {
+                   return entry.client == acted->client && entry.request == acted->request;
+               });
+    });
+}
+
+bool any_client_of_other_branch(const Seen& s, auto predicate) {
+    return std::ranges::any_of(required(s.place.before).clients,
+                               [&](const sim::Client& client) { return predicate(client.id); });
+}
+
+bool is_same_event(const Event& a, const Event& b) {
+    if (a.at != b.at || a.node != b.node || a.payload.index() != b.payload.index()) return false;
+    if (a.as<Applied>() != nullptr) return a.as<Applied>()->input == b.as<Applied>()->input;
+    if (a.as<Acted>() != nullptr) return a.as<Acted>()->event.kind == b.as<Acted>()->event.kind;
+    return true;
+}
+
+// Returns the time of the first event that only one branch has.
+sim::Time first_difference_of(const Seen& s) {
+    const auto& own = s.past().events;
+    const auto& other = required(s.place.recording).events;
+    const auto [a, b] = std::ranges::mismatch(own, other, is_same_event);
+    return std::min(a == own.end() ? sim::kNever : a->at, b == other.end() ? sim::kNever : b->at);
+}
+
+std::size_t actions_after(const Seen& s, sim::Time at) {
+    return static_cast<std::size_t>(std::ranges::count_if(
+        s.moment.run().inputs, [&](const sim::TimedInput& input) { return input.at > at && !input.same_action; }));
+}
+
+void add_comparison_predicates(Registry& registry) {
+    using enum sim::ClientEvent::Kind;
+    add_predicates(
+        registry,
+        {
+            {"compared.leads",
+             [](const Seen& s) { return runs_as_leader(s.named()) && s.says("term", s.named().node.current_term); }},
+            {"compared.leads_paused",
+             [](const Seen& s) {
+                 return leads(s.named()) && s.named().paused && s.says("term", s.named().node.current_term);
+             }},
+            {"compared.nobody_leads", [](const Seen& s) { return !s.any_node(leads); }},
+            {"compared.stopped",
+             [](const Seen& s) {
+                 return !phrases_in(s.place.value).empty() ||
+                        s.place.value ==
+                            app::spaced_names(s.nodes_that([](const Server& server) { return !server.up; }));
+             }},
+            {"compared.none_stopped", [](const Seen& s) { return std::ranges::all_of(s.world.servers, &Server::up); }},
+            {"compared.no_value", [](const Seen& s) { return !s.any_node(&Server::up); }},
+            {"compared.value",
+             [](const Seen& s) {
+                 return s.said.nodes("nodes") == s.nodes_that([&](const Server& server) {
+                     return server.up && s.says("value", server.node.machine.value);
+                 });
+             }},
+            {"compared.value_everywhere",
+             [](const Seen& s) {
+                 return !s.any_node(
+                     [&](const Server& server) { return !server.up || !s.says("value", server.node.machine.value); });
+             }},
+            {"compared.committed compared.committed.everywhere", [](const Seen& s) { return locates_entry(s, true); }},
+            {"compared.uncommitted compared.uncommitted.everywhere",
+             [](const Seen& s) { return locates_entry(s, false); }},
+            {"compared.committed_before",
+             [](const Seen& s) {
+                 return any_entry(s.world, [&](raft::Index index, const raft::Entry& entry) {
+                     return is_command_of_row(s, entry.command) && was_committed(s, index, entry) &&
+                            index <= required(s.place.before).committed.index;
+                 });
+             }},
+            {"compared.no_such_entry",
+             [](const Seen& s) {
+                 return !any_entry(s.world, [&](raft::Index index, const raft::Entry& entry) {
+                     return entry.client == 0 && is_command_of_row(s, entry.command) &&
+                            !std::ranges::any_of(required(s.place.before).servers, [&](const Server& other) {
+                                return holds(sim::log_of(other), index, entry);
+                            });
+                 });
+             }},
+            {"compared.without_entry", [](const Seen& s) { return any_request_without_entry(s, Done); }},
+            {"compared.in_no_log",
+             [](const Seen& s) {
+                 const auto is_missing_here = [&](raft::Index, const raft::Entry& other) {
+                     return is_command_of_row(s, other.command) &&
+                            !any_entry(s.world, [&](raft::Index, const raft::Entry& entry) {
+                                return entry.client == other.client && entry.request == other.request &&
+                                       entry.command == other.command;
+                            });
+                 };
+                 return any_request_without_entry(s, Asks) || any_entry(required(s.place.before), is_missing_here) ||
+                        std::ranges::any_of(s.world.clients, [&](const sim::Client& client) {
+                            return std::ranges::any_of(client.queued.requests(), [&](const sim::Request& request) {
+                                return is_command_of_row(s, request.command);
+                            });
+                        });
+             }},
+            {"compared.not_asked",
+             [](const Seen& s) {
+                 return any_client_of_other_branch(
+                     s, [&](raft::ClientId client) { return count_requests(s, client, Asks) == 0; });
+             }},
+            {"compared.not_again",
+             [](const Seen& s) {
+                 return any_client_of_other_branch(s, [&](raft::ClientId client) {
+                     return count_requests(s, client, Done) > 0 &&
+                            count_requests(s, client, Done) == count_requests(s, client, Asks);
+                 });
+             }},
+            {"compared.same_so_far", [](const Seen& s) { return first_difference_of(s) == sim::kNever; }},
+            {"compared.part_at", [](const Seen& s) { return s.says_time("time", first_difference_of(s)); }},
+            {"compared.nothing_then",
+             [](const Seen& s) {
+                 return never_in_period(s, [&](const Event& event) { return event.number > s.place.index; });
+             }},
+            {"app.future_cut app.plan_left",
+             [](const Seen& s) { return s.number("count") == actions_after(s, s.place.from); }},
+            {"app.future_cut_one app.plan_left_one", [](const Seen& s) { return actions_after(s, s.place.from) == 1; }},
+            {"futures.name futures.without", [](const Seen& s) { return s.says_time("time", s.place.from); }},
+            {"futures.nothing_done", [](const Seen& s) { return s.says_time("time", s.place.from); }},
+        });
+}
+
+// Only the column of the moment's own world is checked, on both sides of the table.
+void check_rows(Moment& moment, const sim::World& other) {
+    const auto check_column = [&](const std::string& label, const std::string& text) {
+        check(moment, label, {.value = text});
+        check(moment, text, {.value = label, .before = &other});
+    };
+    for (const app::ComparedRow& row : app::compare_worlds(moment.world(), other, Moment::catalog()))
+        check_column(row.label, row.current);
+    for (const app::ComparedRow& row : app::compare_worlds(other, moment.world(), Moment::catalog()))
+        check_column(row.label, row.other);
+}
+
+// Checks the name of a branch without the action in it, which has its own predicates.
+void check_branch_name(Moment& moment, const history::Run& run, history::BranchId branch, const Place& place) {
+    const Phrase name = phrases_in(app::branch_name(run, branch, Moment::catalog())).at(0);
+    check(moment, Moment::catalog().fill(name.key, {{"time", name.text("time")}, {"what", ""}}), place);
+}
+
+// Compares the run with one that lacks one of its actions.
+void check_comparison(Moment& moment) {
+    const sim::InputSequence inputs(moment.run().inputs);
+    std::size_t first = moment.seed() % inputs.size();
+    while (inputs[first].same_action)
+        --first;
+    const auto rest = moment.run().inputs.begin() + static_cast<std::ptrdiff_t>(inputs.end_of_group(first));
+    history::Run run(moment.run().config, moment.run().inputs);
+    const history::BranchId branch = run.fork_before(0, first, {rest, moment.run().inputs.end()});
+    check_rows(moment, run.at({branch, moment.now()}));
+    check_branch_name(moment, run, branch, {.from = inputs[first].at});
+    if (inputs.back().at > moment.now() / 2 && inputs[inputs.count_until(moment.now() / 2)].at < inputs.back().at)
+        check_branch_name(moment, run, run.fork({0, moment.now() / 2}), {.from = moment.now() / 2});
+}
+
+// Changes the past, and compares the new branch with the run.
+void check_changed_past(Moment& moment) {
+    if (moment.seed() % 4 != 2) return; // a second session takes long
+    const render::Catalog& catalog = Moment::catalog();
+    const sim::Time at = moment.now() * 3 / 4;
+    app::Session session = session_of(moment);
+    apply_and_settle(session, app::GoTo{moment.now()});
+    apply_and_settle(session, app::GoTo{at});
+    if (const auto notice = apply_and_settle(session, app::ApplyInputs{sim::Kill{0}}))
+        check(moment, app::text_of(*notice, Moment::catalog()), {.from = at});
+    const history::BranchId branch = session.position().branch;
+    if (branch == 0) return;
+    check_branch_name(moment, session.run(), branch, {.from = session.run().inputs(branch).back().at});
+    apply_and_settle(session, app::GoTo{moment.now()});
+    const Recording changed = record(moment.run().config, session.run().inputs(branch).to_vector(), moment.now());
+    app::ComparisonCache cache;
+    const app::Comparison& comparison = app::compare(cache, session, 0, catalog, "");
+    if (!comparison.divergence) return check(moment, catalog.get("compared.same_so_far"), {.recording = &changed});
+    check(moment, comparison.divergence_text, {.recording = &changed});
+    check_rows(moment, session.world());
+    if (comparison.other_event != catalog.get("compared.nothing_then")) return;
+    const history::Divergence& divergence = *comparison.divergence;
+    check(moment, comparison.other_event,
+          {.index = divergence.in_first.value_or(1) - 1, .from = divergence.at, .to = divergence.at});
+}
+
+const Registration kSessionStatements([](Registry& registry) {
+    add_search_predicates(registry);
+    add_comparison_predicates(registry);
+    registry.rare({"app.plan_left_one", "compared.committed_before", "compared.no_value", "compared.not_again",
+                   "compared.same_so_far"});
+    registry.source("searches", check_searches);
+    registry.source("uses of rules", check_rule_uses);
+    registry.source("comparison", check_comparison);
+    registry.source("changed past", check_changed_past);
+});
+
+} // namespace
+} // namespace app_tests::statements::panels

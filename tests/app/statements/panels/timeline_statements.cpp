@@ -1,0 +1,347 @@
+// The labels of the timeline. Those of inputs are checked against what the inputs change in the world.
+#include <span>
+
+#include "app/commands/cluster_commands.h"
+#include "app/panel_data/timeline_card_data.h"
+#include "raft/sim/cuts.h"
+#include "raft/sim/input_group.h"
+#include "raft/sim/situations.h"
+#include "render/timeline.h"
+#include "render/timeline/input_labels.h"
+#include "render/timeline_scene.h"
+#include "tests/app/statements/panels/seen.h"
+
+namespace app_tests::statements::panels {
+namespace {
+
+using sim::Server;
+
+const sim::World& before_inputs(const Seen& s) {
+    return required(s.place.before);
+}
+
+// Returns whether {node} names exactly the nodes that have the property now and lacked it before.
+bool nodes_became(const Seen& s, auto property, std::string_view name = "node") {
+    return s.said.nodes(name) == s.nodes_that([&](const Server& server) {
+        return property(server) && !property(before_inputs(s).servers[server.node.id]);
+    });
+}
+
+template <class Input>
+const Input& only_input(const Seen& s) {
+    return std::get<Input>(s.place.inputs.at(0));
+}
+
+template <class Input>
+bool counts_inputs(const Seen& s) {
+    const auto count = std::ranges::count_if(
+        s.place.inputs, [](const sim::Input& input) { return std::holds_alternative<Input>(input); });
+    return s.said.has("count") ? s.says("count", count) : count == 1;
+}
+
+template <class Input>
+bool names_nodes_of(const Seen& s) {
+    raft::NodeSet nodes;
+    for (const sim::Input& input : s.place.inputs) {
+        if (const auto* found = std::get_if<Input>(&input)) nodes.insert(found->node);
+    }
+    return nodes == s.said.nodes("node");
+}
+
+bool link_is(const Seen& s, bool cut, bool both) {
+    const raft::NodeId from = s.said.node("from");
+    const raft::NodeId to = s.said.node("to");
+    return s.world.network.link(from, to).cut == cut &&
+           s.world.network.link(to, from).cut == (both ? cut : before_inputs(s).network.link(to, from).cut);
+}
+
+// Returns whether all links satisfy the predicate, or all that {link} names: "A→B", "A→" or "→B".
+bool all_links(const Seen& s, auto predicate) {
+    const std::string link = s.said.has("link") ? s.said.text("link") : "→";
+    for (raft::NodeId from = 0; from < s.world.node_count(); ++from) {
+        for (raft::NodeId to = 0; to < s.world.node_count(); ++to) {
+            const bool is_named = (link.starts_with("→") || link.front() == raft::name_of(from)) &&
+                                  (link.ends_with("→") || link.back() == raft::name_of(to));
+            if (from != to && is_named && !predicate(from, to)) return false;
+        }
+    }
+    return true;
+}
+
+bool links_of_nodes_are(const Seen& s, bool cut) {
+    const raft::NodeSet nodes = s.said.nodes("node");
+    return all_links(s, [&](raft::NodeId from, raft::NodeId to) {
+        return (!nodes.contains(from) && !nodes.contains(to)) || s.world.network.link(from, to).cut == cut;
+    });
+}
+
+bool counts_changed_links(const Seen& s, bool cut) {
+    std::uint64_t count = 0;
+    const auto changed = [&](raft::NodeId from, raft::NodeId to) {
+        return s.world.network.link(from, to).cut == cut && before_inputs(s).network.link(from, to).cut != cut;
+    };
+    for (raft::NodeId a = 0; a < s.world.node_count(); ++a) {
+        for (raft::NodeId b = 0; b < a; ++b)
+            count += changed(a, b) || changed(b, a) ? 1U : 0U;
+    }
+    return s.number("count") == count;
+}
+
+bool has_load(const Seen& s, std::uint64_t rate) {
+    return required(sim::find_client(s.world, static_cast<raft::ClientId>(s.number("client")))).load.per_second == rate;
+}
+
+bool term_began(const Seen& s, std::string_view name) {
+    return s.any_step([&](const Step& step) {
+        return step.after().role != raft::Role::Follower && s.says(name, step.after().current_term);
+    });
+}
+
+bool any_event_at(const Seen& s, const std::string& time, auto predicate) {
+    return std::ranges::any_of(
+        s.past().events, [&](const Event& event) { return predicate(event) && app::seconds_text(event.at) == time; });
+}
+
+void add_timeline_predicates(Registry& registry) {
+    using raft::NodeId;
+    add_predicates(
+        registry,
+        {
+            {"timeline.kill timeline.kill_several timeline.kill_after_copy",
+             [](const Seen& s) { return nodes_became(s, [](const Server& server) { return !server.up; }); }},
+            {"timeline.restart timeline.restart_several",
+             [](const Seen& s) { return nodes_became(s, [](const Server& server) { return server.up; }); }},
+            {"timeline.pause timeline.pause_several",
+             [](const Seen& s) { return nodes_became(s, [](const Server& server) { return server.paused; }); }},
+            {"timeline.resume timeline.resume_several timeline.run_again",
+             [](const Seen& s) {
+                 return nodes_became(s, [](const Server& server) { return server.up && !server.paused; });
+             }},
+            {"timeline.timeout timeline.timeout_several", names_nodes_of<sim::FireTimer>},
+            {"timeline.split_vote",
+             [](const Seen& s) {
+                 return names_nodes_of<sim::FireTimer>(s) &&
+                        nodes_became(
+                            s, [](const Server& server) { return !server.up; }, "killed");
+             }},
+            {"timeline.two_changes",
+             [](const Seen& s) {
+                 return !s.any_node([&](const Server& server) {
+                     return s.said.nodes("node").contains(server.node.id) && server.node.target_members.empty() &&
+                            server.node.configuration == before_inputs(s).servers[server.node.id].node.configuration;
+                 });
+             }},
+            {"timeline.snapshot",
+             [](const Seen& s) {
+                 return s.said.nodes("node") == s.nodes_that([&](const Server& server) {
+                     return server.node.snapshot != before_inputs(s).servers[server.node.id].node.snapshot;
+                 });
+             }},
+            {"timeline.written", names_nodes_of<sim::EndWrite>},
+            {"timeline.clock", [](const Seen& s) { return s.says("percent", s.named().clock_percent); }},
+            {"timeline.isolate", [](const Seen& s) { return links_of_nodes_are(s, true); }},
+            {"timeline.rejoin timeline.rejoin_several", [](const Seen& s) { return links_of_nodes_are(s, false); }},
+            {"timeline.cut", [](const Seen& s) { return link_is(s, true, true); }},
+            {"timeline.cut_one_way", [](const Seen& s) { return link_is(s, true, false); }},
+            {"timeline.mend", [](const Seen& s) { return link_is(s, false, true); }},
+            {"timeline.mend_one_way", [](const Seen& s) { return link_is(s, false, false); }},
+            {"timeline.cuts", [](const Seen& s) { return counts_changed_links(s, true); }},
+            {"timeline.mends", [](const Seen& s) { return counts_changed_links(s, false); }},
+            {"timeline.heal", [](const Seen& s) { return count_cuts(s.world) == 0; }},
+            {"timeline.partition", [](const Seen& s) { return describes_groups(s.said.text("groups"), s.world); }},
+            {"timeline.loss timeline.loss_link",
+             [](const Seen& s) {
+                 return all_links(s, [&](NodeId from, NodeId to) {
+                     return s.says("percent", s.world.network.link(from, to).loss_percent);
+                 });
+             }},
+            {"timeline.no_loss timeline.no_loss_link",
+             [](const Seen& s) {
+                 return all_links(
+                     s, [&](NodeId from, NodeId to) { return s.world.network.link(from, to).loss_percent == 0; });
+             }},
+            {"timeline.latency timeline.latency_link",
+             [](const Seen& s) {
+                 return all_links(s, [&](NodeId from, NodeId to) {
+                     const sim::Range* own = s.world.network.latency(from, to);
+                     return s.says_duration("range", own != nullptr ? *own : s.world.config.timing.latency);
+                 });
+             }},
+            {"timeline.duplicate", [](const Seen& s) { return s.says("percent", s.world.network.duplicate_percent); }},
+            {"timeline.no_duplicate", [](const Seen& s) { return s.world.network.duplicate_percent == 0; }},
+            {"timeline.deliver timeline.deliver_several", counts_inputs<sim::Deliver>},
+            {"timeline.drop timeline.drop_several", counts_inputs<sim::Drop>},
+            {"timeline.copy timeline.copy_several", counts_inputs<sim::Copy>},
+            {"timeline.delay_several", counts_inputs<sim::Delay>},
+            {"timeline.delay",
+             [](const Seen& s) {
+                 const sim::MessageId id = only_input<sim::Delay>(s).message;
+                 return s.says_duration(
+                     "time", required(s.world.network.find(id)).due - required(before_inputs(s).network.find(id)).due);
+             }},
+            {"timeline.request",
+             [](const Seen& s) {
+                 return s.said.text("op") == render::short_command(only_input<sim::Request>(s).command);
+             }},
+            {"timeline.retry", counts_inputs<sim::Retry>},
+            {"timeline.load", [](const Seen& s) { return has_load(s, s.number("rate")); }},
+            {"timeline.end_load", [](const Seen& s) { return has_load(s, 0); }},
+            {"timeline.begin_loads timeline.end_loads",
+             [](const Seen& s) {
+                 return s.says("count", std::ranges::count_if(s.world.clients, [&](const sim::Client& client) {
+                                   const sim::Client* before = sim::find_client(before_inputs(s), client.id);
+                                   return client.load.is_active() == (s.said.key == "timeline.begin_loads") &&
+                                          (before == nullptr || before->load != client.load);
+                               }));
+             }},
+            {"timeline.timing",
+             [](const Seen& s) {
+                 const sim::Timing& timing = s.world.config.timing;
+                 return s.says_duration("election", timing.election) &&
+                        s.says_duration("heartbeat", timing.heartbeat) && s.says_duration("latency", timing.latency);
+             }},
+            {"timeline.snapshot_every",
+             [](const Seen& s) { return s.says("count", s.world.config.options.snapshot_every); }},
+            {"timeline.snapshots_by_hand", [](const Seen& s) { return s.world.config.options.snapshot_every == 0; }},
+            {"timeline.by_hand", [](const Seen& s) { return s.world.config.time_mode == sim::TimeMode::Manual; }},
+            {"timeline.timed", [](const Seen& s) { return s.world.config.time_mode == sim::TimeMode::Timed; }},
+            {"timeline.members",
+             [](const Seen& s) { return s.said.nodes("members") == only_input<sim::ChangeMembers>(s).members; }},
+            {"timeline.hand_over",
+             [](const Seen& s) {
+                 return s.any_node(
+                     [&](const Server& server) { return server.node.transfer.transferee == s.said.node("node"); });
+             }},
+            {"timeline.lasts_until",
+             [](const Seen& s) {
+                 return any_event_at(s, s.said.text("time"), [](const Event& event) {
+                     return event.as<Applied>() != nullptr &&
+                            sim::traits_of(event.as<Applied>()->input).acts_on == sim::ActsOn::Links;
+                 });
+             }},
+            {"timeline.more_until",
+             [](const Seen& s) {
+                 return any_event_at(s, s.said.text("time"), [](const Event& event) {
+                     return event.as<Acted>() != nullptr && event.as<Acted>()->step->after().commit_index >
+                                                                event.as<Acted>()->step->before.commit_index;
+                 });
+             }},
+            {"facts.arrived",
+             [](const Seen& s) {
+                 return any_event_at(s, s.place.value, [&](const Event& event) {
+                     return event.as<Transmitted>() != nullptr &&
+                            event.as<Transmitted>()->kind == sim::MessageEvent::Kind::Delivered &&
+                            event.as<Transmitted>()->in_flight.id == s.place.index;
+                 });
+             }},
+            {"timeline.term", [](const Seen& s) { return term_began(s, "term"); }},
+            {"timeline.terms", [](const Seen& s) { return term_began(s, "first") && term_began(s, "last"); }},
+        });
+}
+
+// Applies the inputs as one action, and checks the label of those that take effect.
+void check_action(Moment& moment, const sim::World& before, std::span<const sim::Input> inputs) {
+    sim::World world = before;
+    Place place{.world = &world, .before = &before};
+    auto collect = [&](const sim::World&, const sim::TraceEvent& event) {
+        if (const auto* applied = std::get_if<sim::InputApplied>(&event.payload))
+            place.inputs.push_back(applied->input);
+    };
+    for (const sim::Input& input : inputs)
+        sim::apply(world, input, collect);
+    if (place.inputs.empty() || (place.inputs.size() > 1 && !sim::is_named_group(place.inputs))) return;
+    check(moment, render::input_group_label(place.inputs, world.node_count(), sim::groups_of(world), Moment::catalog()),
+          place);
+}
+
+void check_inputs_of_run(Moment& moment) {
+    const sim::InputSequence inputs(moment.run().inputs);
+    sim::Cursor cursor(moment.run().config);
+    sim::for_each_input_group(inputs, 0, [&](std::size_t first, std::size_t size) {
+        cursor.play(inputs.first(first), inputs[first].at);
+        std::vector<sim::Input> group;
+        for (std::size_t i = first; i < first + size; ++i)
+            group.push_back(inputs[i].input);
+        check_action(moment, cursor.world(), group);
+    });
+}
+
+// Checks the actions that menus and keys offer for several items at once.
+void check_actions_on_several(Moment& moment) {
+    const sim::World& world = moment.world();
+    const raft::NodeSet nodes(static_cast<std::uint16_t>(1 + moment.seed() % ((1U << world.node_count()) - 1)));
+    for (const auto inputs_for : {app::kill_or_restart, app::pause_or_resume, app::isolate_or_rejoin, app::rejoin_all,
+                                  app::separate_or_reunite, app::to_each<sim::Restart>, app::to_each<sim::Resume>,
+                                  app::to_each<sim::FireTimer>, app::to_each<sim::TakeSnapshot>})
+        check_action(moment, world, inputs_for(world, nodes));
+    const std::vector<sim::MessageId> messages = app::messages_of(world, app::nodes_in(nodes).front());
+    check_action(moment, world, app::deliver_all(world, messages));
+    check_action(moment, world, app::drop_all(messages));
+    std::vector<sim::Input> copies;
+    std::vector<sim::Input> delays;
+    for (const sim::MessageId id : messages) {
+        copies.emplace_back(sim::Copy{id});
+        delays.emplace_back(sim::Delay{id, sim::kSecond});
+    }
+    std::vector<sim::Input> new_loads;
+    std::vector<sim::Input> ended_loads;
+    for (const sim::Client& client : world.clients) {
+        new_loads.emplace_back(sim::Load{client.id, 50});
+        ended_loads.emplace_back(sim::Load{client.id, 0});
+    }
+    std::vector<sim::Input> restarts;
+    std::vector<sim::Input> cuts;
+    for (raft::NodeId node = 0; node < world.node_count(); ++node) {
+        restarts.insert(restarts.end(), {sim::Restart{node}, sim::Resume{node}});
+        if (node > 0 && nodes.contains(node)) cuts.emplace_back(sim::Cut{0, node});
+    }
+    for (const auto& inputs : {copies, delays, new_loads, ended_loads, restarts, cuts, {sim::Duplicate{0}}})
+        check_action(moment, world, inputs);
+    if (moment.seed() % 4 != 0) return; // a situation takes long to find
+    if (const auto inputs = sim::inputs_for(static_cast<sim::Situation>(moment.seed() / 4 % 5), world))
+        check_action(moment, world, *inputs);
+}
+
+// Checks the card of the newest item of each kind that has ended. The texts of events in it have their own sources.
+void check_cards(Moment& moment, const std::vector<render::TimelineItemArea>& areas) {
+    using ItemKind = render::TimelineItem::Kind;
+    for (const ItemKind kind : {ItemKind::PartitionLine, ItemKind::Message, ItemKind::Commit}) {
+        const auto area = std::find_if(areas.rbegin(), areas.rend(), [&](const render::TimelineItemArea& candidate) {
+            return candidate.item.kind == kind && candidate.item.ended <= moment.now() &&
+                   candidate.item.merged_count == 0;
+        });
+        if (area == areas.rend()) continue;
+        app::TimelineCardCache cache;
+        const app::TimelineCard& card = required(app::timeline_card(
+            cache, moment.session(), app::HoveredItem{0, area->item}, moment.now(), Moment::catalog(), ""));
+        check(moment, card.remark);
+        if (kind != ItemKind::Message || card.lines.back().name != Moment::catalog().get("facts.arrived")) continue;
+        check(moment, std::vector{card.lines.back()},
+              {.index = std::get<render::MessageTarget>(area->item.target).message});
+    }
+}
+
+void check_timeline(Moment& moment) {
+    std::vector<render::TimelineItemArea> areas;
+    const sim::Time to = std::max<sim::Time>(moment.now(), 1);
+    const render::Timeline timeline = render::timeline_of(moment.session().history(), 0, to);
+    const render::View view = marker_view();
+    for (const render::Text& text :
+         texts_of(render::timeline_scene(timeline, view, {0, 0, moment.seed() % 2 == 0 ? 4000.0F : 900.0F, 600}, 0, to,
+                                         moment.now(), {.items = &areas}))) {
+        if (begins_with_key(text, "timeline.term")) check(moment, text.text);
+    }
+    check_cards(moment, areas);
+}
+
+const Registration kTimelineStatements([](Registry& registry) {
+    add_timeline_predicates(registry);
+    registry.rare({"timeline.resume_several", "timeline.run_again", "timeline.end_loads", "timeline.split_vote",
+                   "timeline.terms", "timeline.two_changes"});
+    registry.source("inputs on the timeline", check_inputs_of_run);
+    registry.source("actions on several items", check_actions_on_several);
+    registry.source("timeline", check_timeline);
+});
+
+} // namespace
+} // namespace app_tests::statements::panels
