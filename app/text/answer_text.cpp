@@ -22,9 +22,11 @@ bool is_tally(const why::Statement& statement) {
 std::string key_of(const why::Statement& statement, const Catalog& catalog) {
     const std::string key = "answer." + std::string(name_of(statement.kind));
     if (is_tally(statement) && statement.nodes.empty()) return "answer.counts_nobody";
-    if (statement.node < raft::kMaxNodes && statement.nodes == raft::NodeSet{statement.node} && catalog.contains(key + ".alone"))
+    if (statement.node < raft::kMaxNodes && statement.nodes == raft::NodeSet{statement.node} &&
+        catalog.contains(key + ".alone"))
         return key + ".alone";
-    const std::string variant = key + (statement.is_final ? ".final" : "." + std::string(info(statement.judgement.rule).id));
+    const std::string variant =
+        key + (statement.is_final ? ".final" : "." + std::string(info(statement.judgement.rule).id));
     return catalog.contains(variant) ? variant : key;
 }
 

@@ -7,9 +7,9 @@
 #include "raft/sim/logs.h"
 #include "raft/why/answers/reasons.h"
 #include "raft/why/safety/failures.h"
+#include "raft/why/safety/present_leader.h"
 #include "raft/why/safety/threats.h"
 #include "raft/why/safety/voters.h"
-#include "raft/why/safety/present_leader.h"
 
 namespace why {
 namespace {
@@ -64,8 +64,8 @@ struct AddReasons {
         const std::vector<Threat> threats = threats_to(world, entry_of(claim.node, claim.index));
         const auto leads = [&](const Threat& threat) {
             const raft::Node& node = world.servers[threat.node].node;
-            return node.role == raft::Role::Leader && kind_of(threat) == Kind::CanLead && later_term(world, node.id) == 0 &&
-                   node.current_term > entry_of(claim.node, claim.index).term;
+            return node.role == raft::Role::Leader && kind_of(threat) == Kind::CanLead &&
+                   later_term(world, node.id) == 0 && node.current_term > entry_of(claim.node, claim.index).term;
         };
         const Threat& first = *std::ranges::min_element(
             threats, {}, [&](const Threat& threat) { return leads(threat) ? Kind::LeadsWithout : kind_of(threat); });

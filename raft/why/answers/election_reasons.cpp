@@ -195,7 +195,8 @@ bool Reasons::not_leader(NodeId node) {
         });
         const raft::Index last = transferor->log.last_index();
         const auto has_all = [last](const Exchange& exchange) { return exchange.last_index >= last; };
-        order != all.rend() ? add_fate(*order) : add_messages(*transferor, node, played_.reached().has_value(), has_all);
+        order != all.rend() ? add_fate(*order)
+                            : add_messages(*transferor, node, played_.reached().has_value(), has_all);
     }
     const Election* election = election_to_quote(node);
     election != nullptr ? add_election(*election) : add_timer(node);
@@ -244,10 +245,11 @@ void Reasons::still_leader(NodeId node) {
     if (add_if_down(node)) return;
     const Leadership& leadership = *leadership_to_quote(
         [&](const Leadership& other) { return other.leader == node && !is_future(other.started); });
-    
+
     if (const auto& end = leadership.stepped_down) {
         if (end->reason.rule == raft::Rule::CheckQuorum) {
-            return add_tally({.kind = Kind::Followers, .node = node, .nodes = end->reason.counted, .is_final = true}, leadership.configuration);
+            return add_tally({.kind = Kind::Followers, .node = node, .nodes = end->reason.counted, .is_final = true},
+                             leadership.configuration);
         }
         if (end->kind != raft::NodeEventKind::AdoptsTerm) return;
         return add(

@@ -306,7 +306,9 @@ void Reasons::no_answer(raft::ClientId id) {
         const sim::Time since = attempt.request.created - world_.now;
         return std::tuple(played_.reached() ? 0 : progress, since <= 0, since <= 0 ? since : -since);
     };
-    const auto is_attempt = [&](const Exchange& exchange) { return exchange.client == id && exchange.number == client.request; };
+    const auto is_attempt = [&](const Exchange& exchange) {
+        return exchange.client == id && exchange.number == client.request;
+    };
     const Exchange* attempt = nullptr;
     for (const Exchange& exchange : played_.exchanges()) {
         if (is_attempt(exchange) && (attempt == nullptr || rank(exchange) >= rank(*attempt))) attempt = &exchange;
@@ -334,7 +336,8 @@ void Reasons::no_answer(raft::ClientId id) {
              .index = attempt->entry.index,
              .time = attempt->request.ended});
         if (add_if_down(attempt->to)) return;
-        const Leadership* holder = leadership_to_quote([&](const Leadership& other) { return other.leader == attempt->to && other.term == attempt->entry.term; });
+        const Leadership* holder = leadership_to_quote(
+            [&](const Leadership& other) { return other.leader == attempt->to && other.term == attempt->entry.term; });
         holder != nullptr ? add_count(*holder, attempt->entry) : add_commit(attempt->entry);
     }
 }

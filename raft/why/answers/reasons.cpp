@@ -36,7 +36,8 @@ Kind reply_loss(sim::LostBy by) {
 bool Reasons::add_if_down(NodeId node) {
     if (node == raft::kClientSide || is_running(server(node))) return false;
     const bool is_said = std::ranges::any_of(statements_, [&](const Statement& statement) {
-        return statement.node == node && (statement.kind == Kind::LeaderStopped || statement.kind == Kind::LeaderPaused);
+        return statement.node == node &&
+               (statement.kind == Kind::LeaderStopped || statement.kind == Kind::LeaderPaused);
     });
     if (!is_said) add({.kind = server(node).up ? Kind::Paused : Kind::Stopped, .nodes = {node}});
     return true;

@@ -159,9 +159,7 @@ void check_answer(Moment& moment, const why::Claim& claim, bool with_findings) {
     for (const why::Finding& finding : what_if.findings()) {
         asked.inputs = why::inputs_of(finding.variation, inputs);
         asked.reached = *finding.reached;
-        // The name of the change is a label here, because it is not an input of this run.
-        const Phrase tried = phrases_in(app::finding_text(finding, claim, inputs, world, Moment::catalog())).front();
-        moment.check(tried.phrase("outcome"), {.detail = asked}, &tried);
+        check(app::finding_text(finding, claim, inputs, world, Moment::catalog()));
     }
 }
 

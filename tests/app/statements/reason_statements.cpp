@@ -137,7 +137,9 @@ struct Reason {
         const Phrase& quorum = said.phrase("quorum");
         const raft::Configuration& configuration = counter.configuration;
         return std::ranges::any_of(std::array{configuration.members, configuration.old_members}, [&](NodeSet group) {
-            const NodeSet listed = said.has("nodes") ? said.nodes("nodes") : said.key.ends_with(".alone") ? NodeSet{node()} : NodeSet();
+            const NodeSet listed = said.has("nodes")              ? said.nodes("nodes")
+                                   : said.key.ends_with(".alone") ? NodeSet{node()}
+                                                                  : NodeSet();
             return std::cmp_equal(quorum.number("size"), group.size()) &&
                    std::cmp_equal(quorum.number("needed"), group.size() / 2 + 1) &&
                    counted.intersection_with(group) == listed && listed.size() <= group.size() / 2;
@@ -593,8 +595,7 @@ void add_all_futures(Registry& registry) {
 }
 
 const Registration kReasons([](Registry& registry) {
-    registry.labels({"answer.client", "answer.request", "answer.quorum", "answer.quorum_of",
-                     "answer.if_timer_fired"});
+    registry.labels({"answer.client", "answer.request", "answer.quorum", "answer.quorum_of", "answer.if_timer_fired"});
     for (const auto add_group : {add_facts, add_tallies, add_fates, add_refusals, add_elections, add_entries,
                                  add_changes_and_clients, add_all_futures})
         add_group(registry);
