@@ -109,6 +109,7 @@ void Reasons::add_copies(const Leadership& leadership, raft::Index index) {
     // A leader may commit the entry under another configuration than its last, or in the step in which it steps down.
     if (leadership.commit_index >= index && !leadership.configuration.quorum(counted).is_reached())
         counted = raft::NodeSet::first(world_.node_count());
+    if (leadership.commit_index >= index && index > leader.log.last_index()) return; // there is nothing to count yet
     const std::size_t before = statements_.size();
     add_replies(leadership, {.kind = Kind::Copies, .index = index}, counted_now, counted,
                 [index](const Exchange& exchange) { return exchange.last_index >= index; });

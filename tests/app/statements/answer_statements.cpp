@@ -56,11 +56,18 @@ struct Holds {
         return any_node([&](NodeId id) {
             const bool is_newest = !any_node(
                 [&](NodeId other) { return leads(other) && node(other).current_term > node(id).current_term; });
-            return leads(id) && is_newest && node(id).log == sim::log_of(world.servers[claim.node]);
+            raft::NodeSet not_later;
+            for (const sim::Server& server : world.servers) {
+                if (server.node.current_term <= node(id).current_term) not_later.insert(server.node.id);
+            }
+            const bool is_current = node(id).configuration.quorum(not_later).is_reached() || !world.config.options.disabled_rules.empty();
+            return leads(id) && is_newest && is_current && node(id).log == sim::log_of(world.servers[claim.node]);
         });
     }
     bool operator()(const why::IsUpToDate& claim) const {
-        return node(claim.node).last_applied >= asked.committed.index;
+        // With a rule disabled, the node may have applied another entry at that index.
+        const bool has_it = &world == &asked || sim::contains_entry(node(claim.node).log, asked.committed);
+        return has_it && node(claim.node).last_applied >= asked.committed.index;
     }
     bool operator()(const why::IsAnswered& claim) const {
         const sim::Client* client = sim::find_client(world, claim.client);
@@ -114,7 +121,7 @@ bool comes_true(const Phrase& said, const Context& context) {
         said.has("time") ? said.text("time") == app::seconds_text(asked.reached) : asked.reached == context.world.now;
     // Another branch may have committed fewer entries before the newest one.
     const bool is_other_past =
-        std::holds_alternative<why::IsUpToDate>(asked.claim) && context.parent->key == "tried.without";
+        std::holds_alternative<why::IsUpToDate>(asked.claim) && asked.has_other_past;
     return has_time && is_delivered(context) && (held || holds(context, cursor.world()) || is_other_past);
 }
 
@@ -145,8 +152,8 @@ void check_answer(Moment& moment, const why::Claim& claim, bool with_findings) {
     check(text.title + text.details + text.outcome);
     Recording branch;
     for (const app::ReasonText& reason : text.reasons) {
-        check(reason.text);
         const Phrase said = phrases_in(reason.text).front();
+        if (said.key.starts_with("answer.")) check(reason.text); // a warning about the timing has a source of its own
         if (said.key != "answer.if_timer_fired") continue;
         const std::vector<sim::Input> fire{sim::SetTimeMode{sim::TimeMode::Timed}, sim::FireTimer{said.node("node")}};
         branch = record_future(world, why::kTrialDuration, fire);
@@ -159,7 +166,9 @@ void check_answer(Moment& moment, const why::Claim& claim, bool with_findings) {
     for (const why::Finding& finding : what_if.findings()) {
         asked.inputs = why::inputs_of(finding.variation, inputs);
         asked.reached = *finding.reached;
-        check(app::finding_text(finding, claim, inputs, world, Moment::catalog()));
+        asked.has_other_past = finding.kind != why::Finding::Kind::Now;
+        const std::string tried = app::finding_text(finding, claim, inputs, world, Moment::catalog());
+        moment.check_part(phrases_in(tried).front().phrase("outcome"), tried, {.detail = asked});
     }
 }
 

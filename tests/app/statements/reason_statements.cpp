@@ -535,8 +535,9 @@ void add_changes_and_clients(Registry& registry) {
     add(registry, "gave_up",
         [](R r) { return kClient(r).state != sim::Client::State::Waiting && r.is_at_time(kClient(r).ended); });
     add(registry, "appends", [](R r) {
-        return r.now_or_later(r.node(), [&](N node) {
-            return node.log.last_index() >= r.index() && node.log.at(r.index()).client == kClient(r).id &&
+        return r.any_step([&](const Step& step) {
+            N node = step.after();
+            return step.node == r.node() && node.log.last_index() >= r.index() && node.log.at(r.index()).client == kClient(r).id &&
                    node.log.at(r.index()).request == kClient(r).request;
         });
     });

@@ -141,9 +141,12 @@ const Recording& Moment::future() {
 }
 
 void Moment::check(std::string_view text, const Subject& subject) {
-    const Context context{*this, subject.world != nullptr ? *subject.world : world(), subject};
     for (const Phrase& phrase : phrases_in(text))
-        check(phrase, context, text);
+        check_part(phrase, text, subject);
+}
+
+void Moment::check_part(const Phrase& phrase, std::string_view text, const Subject& subject) {
+    check(phrase, {*this, subject.world != nullptr ? *subject.world : world(), subject}, text);
 }
 
 void Moment::check(const Phrase& phrase, const Context& context, std::string_view text) {

@@ -132,6 +132,8 @@ class Moment {
 
     // Evaluates the predicate of each statement in the text.
     void check(std::string_view text, const Subject& subject = {});
+    // The same for one of its phrases.
+    void check_part(const Phrase& phrase, std::string_view text, const Subject& subject);
 
     // Runs all sources.
     void check_all();
