@@ -89,14 +89,29 @@ bool describes_loads(const Seen& s) {
     return s.says("rate", rate);
 }
 
+// Inside the sentence about an input, the phrase states a timing that was set. On its own, it states the present one.
+Predicate states_timing(auto sim::Timing::*field) {
+    return [field](const Phrase& said, const Context& context) {
+        const auto is_said = [&](const sim::Timing& timing) {
+            return said.text("time") == render::milliseconds(timing.*field);
+        };
+        if (context.parent == nullptr) return is_said(context.world.config.timing);
+        return std::ranges::any_of(context.moment.run().inputs, [&](const sim::TimedInput& timed) {
+            const auto* set = std::get_if<sim::SetTiming>(&timed.input);
+            return set != nullptr && is_said(set->timing);
+        });
+    };
+}
+
 void add_setting_predicates(Registry& registry) {
+    registry.statement("conditions.election", states_timing(&sim::Timing::election));
+    registry.statement("conditions.heartbeat", states_timing(&sim::Timing::heartbeat));
+    registry.statement("conditions.latency", states_timing(&sim::Timing::latency));
     add_predicates(
         registry,
         {
             {"conditions.by_hand", [](const Seen& s) { return sim::next_due(s.world) == sim::kNever; }},
-            {"conditions.election", [](const Seen& s) { return s.says_duration("time", timing_of(s).election); }},
-            {"conditions.heartbeat", [](const Seen& s) { return s.says_duration("time", timing_of(s).heartbeat); }},
-            {"conditions.latency", [](const Seen& s) { return s.says_duration("time", timing_of(s).latency); }},
+
             {"conditions.disk", [](const Seen& s) { return s.says_duration("time", timing_of(s).disk); }},
             {"conditions.clock", [](const Seen& s) { return s.says("percent", s.named().clock_percent); }},
             {"conditions.duplicates",
@@ -290,9 +305,7 @@ bool won_with(const Seen& s, std::uint64_t votes) {
     return winners_of_term(s) == s.said.nodes("node") && s.any_step([&](const Step& step) {
         if (!is_win(step) || !s.says("term", step.after().current_term)) return false;
         const raft::NodeSet granted =
-            step.before.role == raft::Role::Candidate && step.before.current_term == step.after().current_term
-                ? step.before.votes_granted
-                : raft::NodeSet{};
+            step.before.current_term == step.after().current_term ? step.before.votes_granted : raft::NodeSet{};
         const bool is_vote = step.message && std::holds_alternative<raft::RequestVoteReply>(step.message->body);
         const raft::NodeSet voters = granted.union_with({is_vote ? step.message->from : step.node});
         return static_cast<std::uint64_t>(voters.intersection_with(step.before.configuration.members).size()) == votes;
@@ -323,7 +336,9 @@ sim::Time leaderless_time(const Seen& s) {
     bool had_leader = false;
     for (const Event& event : s.past().events) {
         if (event.world == nullptr) continue;
-        const bool has_leader = std::ranges::any_of(event.world->servers, leads);
+        // A node may win and step down in one step.
+        const bool has_leader =
+            event.is(raft::NodeEventKind::BecomesLeader) || std::ranges::any_of(event.world->servers, leads);
         if (has_leader && event.at > s.place.from) return event.at - from;
         if (had_leader && !has_leader) from = event.at;
         had_leader = has_leader;

@@ -68,6 +68,9 @@ bool is_known_committed(const Seen& seen, raft::Index index, const raft::Entry& 
 }
 
 bool was_committed(const Seen& seen, raft::Index index, const raft::Entry& entry) {
+    // The program identifies committed entries by index and term, which works only as long as Log Matching holds.
+    if (seen.moment.session().history().first_violation(::check::Property::LogMatching, seen.moment.now()) != nullptr)
+        return true;
     return seen.any_step(
         [&](const Step& step) { return step.after().commit_index >= index && holds(step.after().log, index, entry); });
 }

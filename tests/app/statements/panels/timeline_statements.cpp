@@ -131,12 +131,7 @@ void add_timeline_predicates(Registry& registry) {
                             server.node.configuration == before_inputs(s).servers[server.node.id].node.configuration;
                  });
              }},
-            {"timeline.snapshot",
-             [](const Seen& s) {
-                 return s.said.nodes("node") == s.nodes_that([&](const Server& server) {
-                     return server.node.snapshot != before_inputs(s).servers[server.node.id].node.snapshot;
-                 });
-             }},
+            {"timeline.snapshot", names_nodes_of<sim::TakeSnapshot>},
             {"timeline.written", names_nodes_of<sim::EndWrite>},
             {"timeline.clock", [](const Seen& s) { return s.says("percent", s.named().clock_percent); }},
             {"timeline.isolate", [](const Seen& s) { return links_of_nodes_are(s, true); }},
