@@ -282,11 +282,13 @@ std::string text_of_election(const history::LeadershipPeriod& period, bool super
 sim::Time time_without_leader(const history::LeadershipPeriods& periods, std::size_t period, sim::Time now) {
     const auto& all = periods.all();
     const sim::Time from = periods.no_leader_since(all[period].start_time);
-    for (std::size_t i = period + 1; i < all.size() && all[i].start_time <= now; ++i) {
+    // An election may be won after a later one.
+    sim::Time end = now;
+    for (std::size_t i = period + 1; i < all.size() && all[i].start_time <= end; ++i) {
         if (all[i].leadership.leader != raft::kNobody) return all[i].start_time - from;
-        if (!all[i].wins.empty() && all[i].wins.front().at <= now) return all[i].wins.front().at - from;
+        if (!all[i].wins.empty()) end = std::min(end, all[i].wins.front().at);
     }
-    return now - from;
+    return end - from;
 }
 
 std::string text_of_leadership(const history::LeadershipPeriod& period, sim::Time leaderless_time,
