@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
 #include <variant>
 
 namespace sim {
@@ -118,6 +119,17 @@ bool is_split(Inputs inputs, const Groups& groups_after) {
     });
 }
 
+// The name of a group counts its links or clients, so each input must stand for one of its own.
+bool can_be_counted(Inputs inputs) {
+    std::set<raft::ClientId> clients;
+    for (const Input& input : inputs) {
+        const auto* load = std::get_if<Load>(&input);
+        if (load != nullptr && !clients.insert(load->client).second) return false;
+    }
+    const auto isolates = [](const Input& input) { return std::holds_alternative<Isolate>(input); };
+    return std::ranges::all_of(inputs, isolates) || std::ranges::none_of(inputs, isolates);
+}
+
 } // namespace
 
 Kind group_kind_of(const Input& input) {
@@ -132,7 +144,7 @@ bool is_named_group(Inputs inputs) {
     if (inputs.size() < 2 || size_of_situation(inputs) == inputs.size()) return true;
     const Kind kind = group_kind_of(inputs.front());
     const auto is_same_kind = [&](const Input& input) { return group_kind_of(input) == kind; };
-    return kind != Kind::Single && std::ranges::all_of(inputs, is_same_kind);
+    return kind != Kind::Single && std::ranges::all_of(inputs, is_same_kind) && can_be_counted(inputs);
 }
 
 InputGroup input_group_of(Inputs inputs, int nodes, const Groups& groups_after) {

@@ -75,6 +75,12 @@ TEST(InputGroup, inputs_of_different_kinds_have_no_common_name) {
     EXPECT_TRUE(is_named_group(std::vector<Input>{Heal{}}));
 }
 
+TEST(InputGroup, inputs_that_cannot_be_counted_have_no_common_name) {
+    EXPECT_FALSE(is_named_group(std::vector<Input>{Load{1, 5}, Load{1, 9}}));
+    EXPECT_FALSE(is_named_group(std::vector<Input>{Cut{0, 1}, Isolate{2}}));
+    EXPECT_TRUE(is_named_group(std::vector<Input>{Load{1, 5}, Load{2, 9}}));
+}
+
 TEST(InputGroup, inputs_marked_as_same_action_belong_to_one_group) {
     const std::vector<TimedInput> inputs{{5, Kill{0}}, {5, Kill{1}, true}, {5, Heal{}}, {7, Kill{2}}};
     std::vector<std::pair<std::size_t, std::size_t>> actions;
