@@ -22,6 +22,13 @@ Commitment Commitments::status_of(raft::NodeId node, raft::Index index) const {
     const raft::Log& log = log_of(server);
     assert(1 <= index && index <= log.last_index());
     if (server.up && index <= server.node.commit_index) return Commitment::Known;
+    // If a rule is disabled, nodes may commit different entries, and world_.committed follows only some of them.
+    const auto knows_committed = [&](const Server& other) {
+        return other.up && index <= std::min(other.node.commit_index, other.node.log.last_index()) &&
+               other.node.log.at(index) == log.at(index);
+    };
+    if (!world_.config.options.disabled_rules.empty() && std::ranges::any_of(world_.servers, knows_committed))
+        return Commitment::NotKnownHere;
     const bool in_committed_range = committed_ != nullptr && index <= world_.committed.index;
     const auto agrees = [&](const raft::Log& other) {
         return other.term_at(index) == log.term_at(index) &&
