@@ -279,14 +279,18 @@ std::string text_of_election(const history::LeadershipPeriod& period, bool super
 }
 
 // The duration without a leader around this period, as far as known at `now`.
-sim::Time time_without_leader(const history::LeadershipPeriods& periods, std::size_t period, sim::Time now) {
-    const auto& all = periods.all();
-    const sim::Time from = periods.no_leader_since(all[period].start_time);
-    // An election may be won after a later one.
+sim::Time time_without_leader(const history::Highlights& highlights, std::size_t period, sim::Time now) {
+    const auto& all = highlights.periods().all();
+    const sim::Time from = highlights.periods().no_leader_since(all[period].start_time);
+    // A win belongs to the period of its election, which may be any earlier one, so it is found among the highlights.
     sim::Time end = now;
+    const auto& moments = highlights.all();
+    for (std::size_t i = highlights.first_after(all[period].start_time); i < moments.size() && moments[i].at < end;
+         ++i) {
+        if (moments[i].wins_election) end = moments[i].at;
+    }
     for (std::size_t i = period + 1; i < all.size() && all[i].start_time <= end; ++i) {
         if (all[i].leadership.leader != raft::kNobody) return all[i].start_time - from;
-        if (!all[i].wins.empty()) end = std::min(end, all[i].wins.front().at);
     }
     return end - from;
 }
@@ -328,7 +332,8 @@ std::string leadership_text(const history::Highlights& highlights, std::size_t p
     }
     if (current.election_term == 0) {
         if (!text.empty()) text += separator;
-        text += text_of_leadership(current, time_without_leader(highlights.periods(), period, now), catalog);
+        const bool has_leader = current.leadership.leader != raft::kNobody;
+        text += text_of_leadership(current, has_leader ? 0 : time_without_leader(highlights, period, now), catalog);
     }
     const raft::Index committed = std::max(current.committed, highlights.committed_at(end)) - current.committed;
     if (committed == 0) return text;
