@@ -145,6 +145,8 @@ struct ApplyInputs {
     ApplyInputs(const sim::Input& input) : inputs{input} {} // NOLINT(google-explicit-constructor): usually one input
     explicit ApplyInputs(std::vector<sim::Input> group) : inputs(std::move(group)) {}
 };
+// Adds a server that is not a member, unless there are nine. It changes nothing until it is asked to join, and stays.
+struct AddServer {};
 // Returns to the branch that was replaced when the user last applied an input in the past. In a lesson, returns to the
 // user's own branch.
 struct RestoreBranch {};
@@ -173,8 +175,8 @@ struct Redo {};
 
 using SessionAction =
     std::variant<PlayOrPause, StepToNextEvent, StepToPreviousEvent, StepToRow, SeekForward, SeekBackward, GoTo,
-                 GoToStart, GoToEnd, SetSpeed, Faster, Slower, ApplyInputs, RestoreBranch, ShowBranch, ShowVariation,
-                 RenameBranch, DeleteBranch, SetBookmark, CancelSeek, Undo, Redo>;
+                 GoToStart, GoToEnd, SetSpeed, Faster, Slower, ApplyInputs, AddServer, RestoreBranch, ShowBranch,
+                 ShowVariation, RenameBranch, DeleteBranch, SetBookmark, CancelSeek, Undo, Redo>;
 
 // --- Actions on the view, handled by ViewState ---
 

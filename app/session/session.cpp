@@ -234,6 +234,15 @@ Session::Result Session::handle(const ApplyInputs& action) {
                   .offer = Notice::Offer::ReplacedBranch};
 }
 
+Session::Result Session::handle(AddServer) {
+    if (!sim::Capabilities(run_.config()).accepts_inputs()) return Notice{.key = "keys.why_told", .values = {}};
+    if (world_.node_count() == raft::kMaxNodes) return {};
+    run_.add_server(sim::leader_even_if_paused(world_).value_or(0));
+    checkpoints_.clear(); // they are fingerprints of the smaller cluster
+    ++version_;
+    return {};
+}
+
 // Anything that is known or scripted after this time stays on the old branch.
 void Session::step_in_manual_mode() {
     const bool known = run_.inputs_after(position()) > 0 || run_.known_until(branch_) > now_ + kManualStep;

@@ -130,6 +130,7 @@ class Session {
     Result handle(Faster);
     Result handle(Slower);
     Result handle(const ApplyInputs& action);
+    Result handle(AddServer);
     Result handle(RestoreBranch);
     Result handle(const ShowBranch& action);
     Result handle(const ShowVariation& action);

@@ -62,6 +62,25 @@ Run Run::with_inputs(BranchId branch, std::vector<sim::TimedInput> new_inputs) c
     return other;
 }
 
+void Run::add_server(raft::NodeId neighbor) {
+    const raft::NodeId server = config_.options.nodes;
+    config_ = sim::with_spare_server(config_);
+    view_.reset();
+    std::vector<BranchTime> known;
+    for (BranchId id = 0; id < branches_.size(); ++id) {
+        Branch& branch = *branches_[id];
+        if (branch.history) known.push_back({id, branch.history->known_until()});
+        branch.history.reset();
+        branch.identity = Identity::make();
+        for (sim::TimedInput& timed : branch.inputs) {
+            auto* partition = std::get_if<sim::Partition>(&timed.input);
+            if (partition != nullptr) partition->group[server] = partition->group[neighbor];
+        }
+    }
+    for (const BranchTime position : known)
+        at(position);
+}
+
 BranchId Run::add(Branch branch) {
     if (!std::ranges::is_sorted(branch.inputs, {}, &sim::TimedInput::at)) {
         std::ranges::stable_sort(branch.inputs, {}, &sim::TimedInput::at);

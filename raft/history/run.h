@@ -47,6 +47,10 @@ class Run {
     // Returns a separate run with these inputs, sorted by time, which reuses the past that it shares with this branch.
     Run with_inputs(BranchId branch, std::vector<sim::TimedInput> new_inputs) const;
 
+    // Adds a spare server to all branches, which then have the same past apart from its presence. In each partition it
+    // is in the group of `neighbor`. The known parts are played again, and get new identities. See with_spare_server.
+    void add_server(raft::NodeId neighbor);
+
     // The tree.
     std::size_t branch_count() const { return branches_.size(); }
     const Branch& branch(BranchId id) const { return *branches_[id]; }

@@ -306,6 +306,8 @@ struct Apply {
     }
     void operator()(const ChangeMembers& input, const Input& variant) const {
         const NodeId leader = *current_leader(world);
+        while (!input.members.without(raft::NodeSet::first(world.node_count() - world.config.spare_servers)).empty())
+            --world.config.spare_servers;
         emit_input(variant);
         simulator.change_members(leader, {input.members, input.one_at_a_time});
     }

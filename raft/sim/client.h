@@ -164,6 +164,7 @@ struct Client {
     RequestQueue queued; // requests that wait for the current one to end
     SteadyLoad load;     // sent whenever no other request is queued
     Recent recent;
+    bool retries = true; // of the current request; see Request
 
     friend bool operator==(const Client&, const Client&) = default;
 };

@@ -33,4 +33,12 @@ std::vector<TimingWarning> timing_warnings(const Timing& timing, int nodes) {
     return warnings;
 }
 
+Config with_spare_server(Config config) {
+    config.options.initial_members = raft::initial_members(config.options);
+    ++config.options.nodes;
+    ++config.spare_servers;
+    if (!config.disks.empty()) config.disks.emplace_back();
+    return config;
+}
+
 } // namespace sim

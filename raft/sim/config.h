@@ -79,9 +79,15 @@ struct Config {
 
     // Set if the run is an imported trace. All of the above is then ignored, except for the number of nodes.
     SharedTrace imported;
+    // The last servers, this many, are unknown to the clients until a membership change names them. So a server can be
+    // added to a run without changing its past.
+    std::uint8_t spare_servers = 0;
 
     friend bool operator==(const Config&, const Config&) = default;
 };
+
+// Returns the configuration with one more spare server, which has an empty disk. Requires fewer than kMaxNodes.
+Config with_spare_server(Config config);
 
 // Returns the number of heartbeat intervals in the minimum election timeout, rounded up.
 inline std::uint32_t heartbeats_in_timeout(const Timing& timing) {

@@ -145,7 +145,12 @@ class Digest {
     // Types of the simulator.
     void add(const Range& range) { add_fields<2>(range); }
     void add(const Timing& timing) { add_fields<6>(timing); }
-    void add(const Config& config) { add_fields<6>(config); }
+    // Spare servers are hashed only if there are any.
+    void add(const Config& config) {
+        const auto& [options, seed, timing, time_mode, disks, imported, spare_servers] = config;
+        add_all(options, seed, timing, time_mode, disks, imported);
+        if (spare_servers != 0) add(spare_servers);
+    }
     void add(const InFlight& in_flight) { add_fields<12>(in_flight); }
     void add(const Groups& groups) { add_fields<2>(groups); }
     void add(const Link& link) { add_fields<2>(link); }
@@ -159,8 +164,17 @@ class Digest {
     }
     void add(const DiskWrite::HeldMessage& held) { add_fields<2>(held); }
     void add(const DiskWrite& write) { add_fields<7>(write); }
-    void add(const Request& request) { add_fields<3>(request); }
-    void add(const Client& client) { add_fields<22>(client); }
+    // The choice to retry is hashed only if it is not the default.
+    void add(const Request& request) {
+        const auto& [client, to, command, retries] = request;
+        add_all(client, to, command);
+        if (!retries) add(retries);
+    }
+    void add(const Client& client) {
+        const auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, retries] = client;
+        add_all(a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v);
+        if (!retries) add(retries);
+    }
     // A load is hashed only if it is active.
     void add(const SteadyLoad& load) {
         if (load.is_active()) add_fields<7>(load);

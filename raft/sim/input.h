@@ -112,6 +112,8 @@ struct Request {
     raft::ClientId client;
     std::optional<NodeId> to;
     raft::Command command;
+    // If false, the client sends the request again only after a refusal, or if the user makes it retry.
+    bool retries = true;
     friend bool operator==(const Request&, const Request&) = default;
 };
 

@@ -8,12 +8,16 @@
 namespace sim {
 namespace {
 
+int known_server_count(const World& world) {
+    return world.node_count() - world.config.spare_servers;
+}
+
 // A client that does not know the leader picks a random node other than the one it tried last (§8).
 NodeId random_other_node(const World& world, Client& client) {
-    if (world.node_count() == 1) return client.target;
+    if (known_server_count(world) == 1) return 0;
     const Draw draw(world.config.seed, DrawPurpose::ClientTarget, DrawSubject::client(client.id), world.now,
                     client.target_draws.next(world.now, 0));
-    const auto other = static_cast<NodeId>(draw.between(0, world.node_count() - 2));
+    const auto other = static_cast<NodeId>(draw.between(0, known_server_count(world) - 2));
     return other < client.target ? other : static_cast<NodeId>(other + 1);
 }
 
@@ -96,6 +100,7 @@ void Simulator::start_request(Client& client, const Request& request, bool from_
     }
     client.recent.from_load = from_load;
     client.command = request.command;
+    client.retries = request.retries;
     client.state = Client::State::Waiting;
     client.since = world_.now;
     client.ended = 0;
@@ -144,6 +149,7 @@ void Simulator::on_retry_timer(raft::ClientId id) {
     const bool timed_out = !std::exchange(client.backing_off, false);
     if (timed_out && client.attempts >= kMaxAttempts) return give_up(client, raft::kNobody);
     if (timed_out) ++client.attempts;
+    if (timed_out && !client.retries) return wait_until(client, world_.now + reply_timeout(world_.config.timing));
     resend(client);
 }
 
@@ -172,7 +178,7 @@ void Simulator::handle_reply(const raft::Message& message, const raft::ClientRep
             return finish_request(client, ClientEvent::Kind::Done, message.from);
         // The replying node no longer has the entry, but a copy may survive elsewhere.
         case raft::Outcome::Lost:
-            if (is_current && client.pinned_node) return give_up(client, message.from);
+            if (is_current && (client.pinned_node || !client.retries)) return give_up(client, message.from);
             if (is_current) follow_redirect(client, reply);
             return;
         case raft::Outcome::TransfersLeadership:
@@ -185,7 +191,7 @@ void Simulator::handle_reply(const raft::Message& message, const raft::ClientRep
 void Simulator::follow_redirect(Client& client, const raft::ClientReply& reply) {
     const NodeId from = client.target;
     // Two nodes with stale state may redirect a client back and forth, so it backs off after a full round.
-    const bool may_redirect = client.redirects++ < world_.node_count();
+    const bool may_redirect = client.redirects++ < known_server_count(world_);
     if (may_redirect && reply.leader != raft::kNobody) {
         client.target = reply.leader;
         return send_request(client, ClientEvent::Kind::Redirected);

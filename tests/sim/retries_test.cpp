@@ -46,5 +46,25 @@ TEST(RetryQueue, clients_due_at_the_same_time_are_ordered_by_id) {
     EXPECT_EQ(std::vector(order.begin(), order.begin() + 3), (std::vector<raft::ClientId>{1, 2, 3}));
 }
 
+TEST(Retries, can_be_turned_off_so_that_the_write_of_a_minority_stays_lost) {
+    const auto final_value = [](bool retries) {
+        World world = make_world({});
+        apply(world, FireTimer{0});
+        advance(world, 100 * kMillisecond);
+        apply(world, Partition{{0, 0, 1, 1, 1}});
+        apply(world, Request{1, std::nullopt, {raft::Op::Set, 3}, retries});
+        apply(world, FireTimer{2});
+        advance(world, 200 * kMillisecond);
+        apply(world, Request{2, 2, {raft::Op::Set, 8}});
+        advance(world, 2 * kSecond);
+        apply(world, Heal{});
+        advance(world, 4 * kSecond);
+        EXPECT_EQ(find_client(world, 1)->state, retries ? Client::State::Done : Client::State::Unknown);
+        return world.servers[0].node.machine.value;
+    };
+    EXPECT_EQ(final_value(true), 3);
+    EXPECT_EQ(final_value(false), 8);
+}
+
 } // namespace
 } // namespace sim::testing

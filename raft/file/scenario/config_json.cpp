@@ -1,5 +1,6 @@
 #include "raft/file/scenario/config_json.h"
 
+#include <bit>
 #include <charconv>
 
 #include <nlohmann/json.hpp>
@@ -320,6 +321,11 @@ sim::Config read_config(const Fields& fields) {
         const raft::NodeSet initial_members =
             read_nodes(members, servers, "the names of the first members, such as \"ABC\", of ");
         if (initial_members != raft::NodeSet::first(servers)) config.options.initial_members = initial_members;
+    }
+    if (const Field spare = fields["spare_servers"]; spare.present()) {
+        // The clients know every initial member, and all servers before it.
+        const int known = std::bit_width(raft::initial_members(config.options).bits());
+        config.spare_servers = static_cast<std::uint8_t>(spare.integer(0, config.options.nodes - known));
     }
     read_disks(fields["disks"], config);
     return config;

@@ -95,6 +95,7 @@ constexpr auto kScenarioKeys = std::to_array<ScenarioKey>({
     {"rules_off", [](const Scenario& s) { return format_of_rules(s.config.options.disabled_rules); }},
     {"additions", [](const Scenario& s) { return format_of_rules(s.config.options.extensions); }},
     {"members", [](const Scenario& s) { return if_used(has_members_key(s.config), 6); }},
+    {"spare_servers", [](const Scenario& s) { return if_used(s.config.spare_servers != 0, 9); }},
     {"disks", [](const Scenario& s) { return newest_format(s.config.disks, format_of_disk); }},
     {"told", first_format},
     {"inputs", [](const Scenario& s) { return format_of_inputs(s.inputs); }},
@@ -123,6 +124,7 @@ int required_format(const Scenario& scenario) {
 }
 
 int required_format(const sim::Input& input) {
+    if (const auto* request = std::get_if<sim::Request>(&input); request != nullptr && !request->retries) return 9;
     return std::visit([]<class Kind>(const Kind&) { return sim::InputSchema<Kind>::kFormat; }, input);
 }
 

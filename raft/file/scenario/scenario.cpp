@@ -118,6 +118,7 @@ std::string write_scenario(const Scenario& scenario, int format) {
     if (!config.options.extensions.empty()) add_key("additions", one_line(rules_json(config.options.extensions)));
     if (!config.options.initial_members.empty() && !config.imported)
         add_key("members", in_quotes(raft::names_of(config.options.initial_members)));
+    if (config.spare_servers != 0) add_key("spare_servers", std::to_string(config.spare_servers));
     if (!config.disks.empty()) add_key("disks", write_disks(config.disks));
     if (config.imported) add_key("told", write_embedded_trace(config.imported));
 

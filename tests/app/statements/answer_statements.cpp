@@ -60,7 +60,8 @@ struct Holds {
             for (const sim::Server& server : world.servers) {
                 if (server.node.current_term <= node(id).current_term) not_later.insert(server.node.id);
             }
-            const bool is_current = node(id).configuration.quorum(not_later).is_reached() || !world.config.options.disabled_rules.empty();
+            const bool is_current =
+                node(id).configuration.quorum(not_later).is_reached() || !world.config.options.disabled_rules.empty();
             return leads(id) && is_newest && is_current && node(id).log == sim::log_of(world.servers[claim.node]);
         });
     }
@@ -120,8 +121,7 @@ bool comes_true(const Phrase& said, const Context& context) {
     const bool has_time =
         said.has("time") ? said.text("time") == app::seconds_text(asked.reached) : asked.reached == context.world.now;
     // Another branch may have committed fewer entries before the newest one.
-    const bool is_other_past =
-        std::holds_alternative<why::IsUpToDate>(asked.claim) && asked.has_other_past;
+    const bool is_other_past = std::holds_alternative<why::IsUpToDate>(asked.claim) && asked.has_other_past;
     return has_time && is_delivered(context) && (held || holds(context, cursor.world()) || is_other_past);
 }
 

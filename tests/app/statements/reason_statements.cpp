@@ -537,7 +537,8 @@ void add_changes_and_clients(Registry& registry) {
     add(registry, "appends", [](R r) {
         return r.any_step([&](const Step& step) {
             N node = step.after();
-            return step.node == r.node() && node.log.last_index() >= r.index() && node.log.at(r.index()).client == kClient(r).id &&
+            return step.node == r.node() && node.log.last_index() >= r.index() &&
+                   node.log.at(r.index()).client == kClient(r).id &&
                    node.log.at(r.index()).request == kClient(r).request;
         });
     });
