@@ -20,7 +20,7 @@ namespace {
 constexpr std::uint64_t kEventsPerFrame = 20'000;
 
 // While time runs, and until a long trial is complete, an answer plays the run on for only this many events.
-constexpr std::uint64_t kQuickAnswerEvents = 10'000;
+constexpr std::uint64_t kQuickAnswerEvents = 5'000;
 
 // While time runs, causes are followed back only this far, so that no frame takes long.
 constexpr sim::Time kCauseHorizon = 2 * sim::kSecond;

@@ -21,7 +21,8 @@ bool is_tally(const why::Statement& statement) {
 // A rule without a sentence of its own gets the general one, which quotes the rule.
 std::string key_of(const why::Statement& statement, const Catalog& catalog) {
     const std::string key = "answer." + std::string(name_of(statement.kind));
-    if (is_tally(statement) && statement.nodes.empty()) return "answer.counts_nobody";
+    if (is_tally(statement) && statement.nodes.empty())
+        return catalog.contains(key + ".none") ? key + ".none" : "answer.counts_nobody";
     if (statement.node < raft::kMaxNodes && statement.nodes == raft::NodeSet{statement.node} &&
         catalog.contains(key + ".alone"))
         return key + ".alone";
@@ -51,6 +52,7 @@ std::string quorum_text(const why::Statement& tally, const sim::World& world, co
                          {"group", catalog.get(quorum_group_key(tally.group))}});
 }
 
+// A statement that quotes a judgement takes its peer, term and index from the facts that the rule examined.
 std::string sentence_of(const why::Statement& statement, const sim::World& world, const Catalog& catalog) {
     using raft::Fact;
     const auto fact = [&](Fact first, Fact second, std::uint64_t otherwise) {

@@ -165,15 +165,33 @@ std::string change_text(const why::Finding& finding, const sim::InputSequence& s
     return text;
 }
 
-// If no leader can last with this timing, that comes before all other reasons.
-void add_timing_warning(const sim::World& world, const Catalog& catalog, std::vector<ReasonText>& reasons) {
+// Returns the warning about the timing that bears on an outcome that is not reached. It comes before all other reasons.
+std::optional<sim::TimingWarning> timing_obstacle(std::span<const why::Statement> reasons, const sim::World& world) {
+    using enum sim::TimingWarningKind;
+    const bool loses_election = std::ranges::any_of(reasons, [](const why::Statement& reason) {
+        return reason.kind == Kind::Votes || reason.kind == Kind::PreVotes;
+    });
+    const bool is_split = std::ranges::find(reasons, Kind::SplitVote, &why::Statement::kind) != reasons.end();
     for (const sim::TimingWarning& warning : timing_warnings(world, world.config.timing)) {
-        if (warning.kind != sim::TimingWarningKind::NobodyIsElected &&
-            warning.kind != sim::TimingWarningKind::HeartbeatsLate)
-            continue;
-        reasons.insert(reasons.begin(), {timing_warning_text(warning, catalog), std::nullopt});
-        return;
+        if (warning.kind == NobodyIsElected || warning.kind == (loses_election ? VotesMayBeLate : HeartbeatsLate) ||
+            (is_split && warning.kind == TimeoutsTooClose))
+            return warning;
     }
+    return std::nullopt;
+}
+
+// If there are too many reasons, those that only lead up to others go first, and then the last ones.
+std::vector<ReasonText> shortened_reasons(std::vector<why::Statement> reasons, std::size_t max_count,
+                                          const sim::World& world, const Catalog& catalog) {
+    std::vector<ReasonText> texts = reason_texts(reasons, world, catalog);
+    for (const Kind minor : {Kind::NoLeader, Kind::NobodyHeard, Kind::NotCommitted, Kind::LeaderUnaware, Kind::Stores,
+                             Kind::ElectionStarts, Kind::PreVoteStarts}) {
+        if (texts.size() <= max_count) break;
+        if (std::erase_if(reasons, [&](const why::Statement& reason) { return reason.kind == minor; }) > 0)
+            texts = reason_texts(reasons, world, catalog);
+    }
+    texts.resize(std::min(texts.size(), max_count));
+    return texts;
 }
 
 } // namespace
@@ -200,15 +218,16 @@ AnswerText answer_text(const why::Claim& claim, const why::Answer& answer, const
         return catalog.fill(omits_inputs ? "answer.without_inputs" : "answer.if_you_wait", {{"outcome", clause}});
     };
     std::span<const why::Statement> reasons = answer.statements;
-    if (!reasons.empty() && reasons.front().kind <= Kind::NeverCommitted) {
+    if (!reasons.empty() && is_outcome(reasons.front().kind)) {
         text.outcome = outcome_text(reasons.front());
         reasons = reasons.subspan(1);
     }
     const bool ends_with_outcome = !reasons.empty() && reasons.back().kind == Kind::Reached;
-    text.reasons = reason_texts(reasons.first(reasons.size() - (ends_with_outcome ? 1 : 0)), world, catalog);
-    if (!answer.statements.empty() && answer.statements.front().kind == Kind::NotReached)
-        add_timing_warning(world, catalog, text.reasons);
-    text.reasons.resize(std::min(text.reasons.size(), kMaxReasons));
+    const bool fails = !answer.statements.empty() && answer.statements.front().kind == Kind::NotReached;
+    const auto warning = fails ? timing_obstacle(reasons, world) : std::nullopt;
+    text.reasons = shortened_reasons({reasons.begin(), reasons.end() - (ends_with_outcome ? 1 : 0)},
+                                     kMaxReasons - (warning ? 1 : 0), world, catalog);
+    if (warning) text.reasons.insert(text.reasons.begin(), {timing_warning_text(*warning, catalog), std::nullopt});
     if (ends_with_outcome) text.reasons.push_back({outcome_text(reasons.back()), std::nullopt});
 
     const auto tally =

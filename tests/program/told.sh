@@ -66,12 +66,12 @@ printf '%s\n' '{"event": "cluster", "nodes": [1, 2, 3]}' '{"node": 1, "role": "l
     '{"node": 2, "role": "leader"}' '{"node": 1, "role": "follower", "voted_for": 2}' >termless.jsonl
 expect 0 check termless.jsonl
 
-# A vote for a candidate that reports nothing has the voter's term.
+# A vote counts even if its candidate reports nothing.
 printf '%s\n' '{"event": "cluster", "nodes": 3}' \
     '{"event": "message_delivered", "type": "RequestVote", "from": "B", "to": "A", "term": 7}' \
     '{"node": "A", "term": 7, "voted_for": "B"}' >voter.jsonl
 expect 0 explain voter.jsonl --at 2 --why-not voted --node A --candidate B
-has .out "A has voted for B in term 7"
+has .out "A has voted for B"
 
 echo '{"node": 4, "role": "leader"}' >>short.jsonl
 refused 'short.jsonl: line 5: node: is 4, expected one of the nodes 1, 2, 3' run short.jsonl

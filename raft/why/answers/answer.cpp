@@ -47,11 +47,14 @@ struct AddReasons {
     void operator()(const IsAnswered& claim) { reasons.no_answer(claim.client); }
     void operator()(const Arrives& claim) { reasons.not_arrived(claim.message); }
     void operator()(const HasSteppedDown& claim) { reasons.still_leader(claim.node); }
-    void operator()(const HasVote& claim) { reasons.not_member(claim.node); }
+    void operator()(const HasVote& claim) { reasons.not_joined(claim.node); }
 
     // A node that starts no election gets one in a branch, where time also runs in manual mode.
     void operator()(const Leads& claim) {
-        if (reasons.not_leader(claim.node) || !sim::has_effect(world, sim::FireTimer{claim.node})) return;
+        reasons.not_leader(claim.node);
+        const bool has_no_election = !statements.empty() && (statements.back().kind == Kind::TimerReset ||
+                                                             statements.back().kind == Kind::NotCandidate);
+        if (!has_no_election || !sim::has_effect(world, sim::FireTimer{claim.node})) return;
         Played branch(run, position,
                       {.max_events = kElectionEvents,
                        .inputs = {sim::SetTimeMode{sim::TimeMode::Timed}, sim::FireTimer{claim.node}}});

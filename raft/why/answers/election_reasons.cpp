@@ -97,8 +97,30 @@ void Reasons::add_voter_facts(NodeId voter, NodeId candidate) {
 
 void Reasons::add_voter(const Election& election, NodeId voter) {
     const std::size_t before = statements_.size();
-    if (const Exchange* exchange = vote_request(election, voter)) add_fate(*exchange);
+    if (const Exchange* exchange = vote_request(election, voter)) {
+        add_fate(*exchange);
+        // One refusal may hide another that lasts.
+        const auto& refusal = exchange->request.refusal;
+        const bool hides_log = refusal && refusal->rule != raft::Rule::VoteOnlyIfUpToDate && !played_.reached();
+        const raft::Log& log = server(election.candidate).node.log;
+        if (hides_log && has_newer_log(world_, voter, {0, sim::EntryId{log.last_index(), log.last_term()}}))
+            add({.kind = Kind::NewerLog, .node = election.candidate, .nodes = {voter}});
+    }
     if (statements_.size() == before && !is_future(election.started)) add_voter_facts(voter, election.candidate);
+}
+
+// Returns whether nobody wins the election's term, and the votes for others would have made a majority.
+bool Reasons::is_split(const Election& election) const {
+    if (election.is_pre_vote || election.ended == sim::kNever) return false;
+    raft::NodeSet voters = election.counted;
+    for_each_node(all_members(election.configuration), [&](NodeId voter) {
+        const Exchange* exchange = vote_request(election, voter);
+        if (exchange == nullptr || !exchange->request.refusal) return;
+        if (value_of(*exchange->request.refusal, raft::Fact::VotedFor)) voters.insert(voter);
+    });
+    const auto& leaderships = played_.leaderships();
+    return election.configuration.quorum(voters).is_reached() &&
+           std::ranges::find(leaderships, election.term, &Leadership::term) == leaderships.end();
 }
 
 void Reasons::add_election(const Election& election) {
@@ -108,6 +130,7 @@ void Reasons::add_election(const Election& election) {
     const bool is_final = played_.has_future() && !election.won;
     raft::NodeSet counted = election.is_pre_vote ? candidate.pre_votes.granted : votes_for(world_, candidate);
     if (is_final) counted = election.counted;
+    if (is_final && is_split(election)) add({.kind = Kind::SplitVote, .term = election.term});
     add_tally({.kind = election.is_pre_vote ? Kind::PreVotes : Kind::Votes,
                .node = election.candidate,
                .nodes = counted,
@@ -175,12 +198,14 @@ void Reasons::add_timer(NodeId node) {
         if (played_.timer_resets(node, other) > played_.timer_resets(node, sender)) sender = other;
     }
     const bool is_reset = played_.timer_resets(node, sender) > 1;
+    const Leadership* leadership = leadership_to_quote([&](const Leadership& other) { return other.leader == sender; });
+    if (is_reset && leadership != nullptr) add_if_elected_later(*leadership);
     add(is_reset ? Statement{.kind = Kind::TimerReset, .node = node, .peer = sender}
                  : Statement{.kind = Kind::NotCandidate, .node = node});
 }
 
-bool Reasons::not_leader(NodeId node) {
-    if (add_if_down(node)) return true;
+void Reasons::not_leader(NodeId node) {
+    if (add_if_down(node)) return;
     const auto leader = present_leader(world_);
     if (leader && !replicates_to(server(*leader).node, node) && can_start_election(world_, node))
         add({.kind = Kind::NotMember, .node = *leader, .nodes = {node}});
@@ -200,7 +225,6 @@ bool Reasons::not_leader(NodeId node) {
     }
     const Election* election = election_to_quote(node);
     election != nullptr ? add_election(*election) : add_timer(node);
-    return election != nullptr || transferor != nullptr;
 }
 
 void Reasons::lost_election(NodeId candidate) {
@@ -236,15 +260,15 @@ void Reasons::no_vote(NodeId voter, NodeId candidate) {
     }
     add_start(*election);
     const Exchange* request = vote_request(*election, voter);
-    if (request != nullptr && !request->request.has_failed()) return add_progress(*request); // the reply is not needed
+    if (request != nullptr && !request->request.has_failed() && is_future(request->request.ended)) return add_progress(*request); // the reply is not needed
     if (election->configuration.contains(voter)) return add_voter(*election, voter);
     if (!node.configuration.contains(voter)) add({.kind = Kind::NotMember, .node = candidate, .nodes = {voter}});
 }
 
 void Reasons::still_leader(NodeId node) {
-    if (add_if_down(node)) return;
-    const Leadership& leadership = *leadership_to_quote(
-        [&](const Leadership& other) { return other.leader == node && !is_future(other.started); });
+    const Leadership* present = leadership_to_quote([&](const Leadership& other) { return other.leader == node; });
+    if (add_if_down(node) || present == nullptr) return;
+    const Leadership& leadership = *present;
 
     if (const auto& end = leadership.stepped_down) {
         if (end->reason.rule == raft::Rule::CheckQuorum) {

@@ -136,20 +136,24 @@ void Reasons::add_count(const Leadership& leadership, const sim::EntryId& entry)
     if (sim::Capabilities(world_).knows_all_events()) add_copies(leadership, index);
 }
 
+void Reasons::add_holders(const sim::EntryId& entry) {
+    Statement stores{.kind = Kind::Stores, .term = entry.term, .index = entry.index};
+    for (const sim::Server& other : world_.servers) {
+        if (sim::contains_entry(sim::log_of(other), entry)) stores.nodes.insert(other.node.id);
+    }
+    if (!stores.nodes.empty()) add_tally(stores, sim::configuration_of(world_));
+    for (NodeId node = 0; node < world_.node_count(); ++node) {
+        if (!sim::Capabilities(world_).knows_log(node)) add({.kind = Kind::NotReported, .nodes = {node}});
+    }
+}
+
 void Reasons::add_commit(const sim::EntryId& entry) {
     const auto has_entry = [&](const Leadership& leadership) { return sim::contains_entry(leadership.log, entry); };
     const Leadership* leadership = leadership_to_quote(
         [&](const Leadership& other) { return has_entry(other) && other.commit_index >= entry.index; });
     if (leadership == nullptr) leadership = leadership_to_quote(has_entry);
     if (leadership == nullptr || !sim::Capabilities(world_).knows_all_events()) {
-        Statement stores{.kind = Kind::Stores, .term = entry.term, .index = entry.index};
-        for (const sim::Server& other : world_.servers) {
-            if (sim::contains_entry(sim::log_of(other), entry)) stores.nodes.insert(other.node.id);
-        }
-        if (!stores.nodes.empty()) add_tally(stores, sim::configuration_of(world_));
-        for (NodeId node = 0; node < world_.node_count(); ++node) {
-            if (!sim::Capabilities(world_).knows_log(node)) add({.kind = Kind::NotReported, .nodes = {node}});
-        }
+        add_holders(entry);
     }
     if (leadership != nullptr) {
         add_if_elected_later(*leadership);
@@ -191,7 +195,9 @@ void Reasons::not_committed(NodeId node, raft::Index index) {
     const bool has_leader = leadership_to_quote([&](const Leadership& leadership) {
                                 return sim::contains_entry(leadership.log, entry);
                             }) != nullptr;
-    if (!add_displacement(node, index) || has_leader) add_commit(entry);
+    if (!add_displacement(node, index) || has_leader) return add_commit(entry);
+    add_holders(entry);
+    add_if_down(node);
 }
 
 // --- Followers ---
@@ -224,16 +230,14 @@ void Reasons::commit_unknown(NodeId node, const sim::EntryId& entry) {
     }
     const Leadership* leadership = add_leader();
     if (leadership == nullptr) return;
-    const bool knows_now =
-        !is_future(leadership->started) && server(leadership->leader).node.commit_index >= entry.index;
+    const bool knows_now = server(leadership->leader).node.commit_index >= entry.index;
     if (knows_now || (!played_.reached() && leadership->commit_index >= entry.index)) {
         return add_follower(*leadership, node, [&](const Exchange& exchange) {
             return std::min(exchange.commit_index, exchange.last_index) >= entry.index ||
                    exchange.type == "InstallSnapshot";
         });
     }
-    if (server(leadership->leader).node.commit_index < entry.index)
-        add({.kind = Kind::LeaderUnaware, .node = leadership->leader, .index = entry.index});
+    add({.kind = Kind::LeaderUnaware, .node = leadership->leader, .index = entry.index});
     if (sim::contains_entry(leadership->log, entry)) add_count(*leadership, entry);
 }
 
@@ -252,11 +256,11 @@ void Reasons::other_log(NodeId node) {
         add_follower(*leadership, node, [&](const Exchange& exchange) { return exchange.last_index >= differs; });
 }
 
-void Reasons::not_member(NodeId node) {
+void Reasons::not_joined(NodeId node) {
     const NodeId leader = *present_leader(world_);
-    if (add_if_down(leader)) return;
-    const Leadership& leadership = *leadership_to_quote(
-        [&](const Leadership& other) { return other.leader == leader && !is_future(other.started); });
+    const Leadership* present = leadership_to_quote([&](const Leadership& other) { return other.leader == leader; });
+    if (add_if_down(leader) || present == nullptr) return;
+    const Leadership& leadership = *present;
     const auto& reason =
         played_.reached() && leadership.postponed_now ? leadership.postponed_now : leadership.postponed;
     if (!reason) return static_cast<void>(add_if_down(node));
@@ -314,15 +318,18 @@ void Reasons::no_answer(raft::ClientId id) {
     for (const Exchange& exchange : played_.exchanges()) {
         if (is_attempt(exchange) && (attempt == nullptr || rank(exchange) >= rank(*attempt))) attempt = &exchange;
     }
-    if (attempt == nullptr) return;
+    if (attempt == nullptr) return static_cast<void>(add_if_down(client.target));
 
-    const bool is_decided = !is_future(attempt->reply.created) || attempt->outcome == raft::Outcome::Done;
-    if (attempt->has_failed()) {
-        add_failure(*attempt);
-        if (!sim::current_leader(world_) && attempt->request.has_failed()) return static_cast<void>(add_leader());
+    const auto add_retry = [&] {
+        if (!sim::current_leader(world_)) return static_cast<void>(add_leader());
         const Exchange* end = played_.exchanges().data() + played_.exchanges().size();
         const Exchange* retry = std::find_if(attempt + 1, end, is_attempt);
         if (played_.reached() && retry != end) add_progress(*retry);
+    };
+    const bool is_decided = !is_future(attempt->reply.created) || attempt->outcome == raft::Outcome::Done;
+    if (attempt->has_failed()) {
+        add_failure(*attempt);
+        if (attempt->request.has_failed() || played_.reached()) add_retry();
     } else if (attempt->outcome == raft::Outcome::Lost && is_decided) {
         add({.kind = Kind::EntryRemoved, .node = attempt->to, .client = id});
     } else if (!is_future(attempt->reply.created) || attempt->entry.term == 0 ||
@@ -336,7 +343,10 @@ void Reasons::no_answer(raft::ClientId id) {
              .client = id,
              .index = attempt->entry.index,
              .time = attempt->request.ended});
-        if (add_if_down(attempt->to)) return;
+        if (add_if_down(attempt->to)) {
+            if (played_.reached()) add_retry();
+            return;
+        }
         const Leadership* holder = leadership_to_quote(
             [&](const Leadership& other) { return other.leader == attempt->to && other.term == attempt->entry.term; });
         holder != nullptr ? add_count(*holder, attempt->entry) : add_commit(attempt->entry);

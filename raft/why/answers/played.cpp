@@ -25,7 +25,7 @@ sim::Time start_of_attempts(const history::History& history, const sim::World& w
             start = std::min(start, server.timer_armed);
     }
     for (const sim::Client& client : world.clients) {
-        if (client.state == sim::Client::State::Waiting) start = std::min(start, client.since);
+        if (client.state != sim::Client::State::Done) start = std::min(start, client.since);
     }
     if (world.events > kMaxPastEvents) start = std::max(start, history.event(world.events - kMaxPastEvents).record.at);
     return std::max<sim::Time>(start, 0);

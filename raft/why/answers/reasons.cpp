@@ -79,6 +79,7 @@ void Reasons::add_failure(const Exchange& exchange) {
     if (request.refusal) {
         Statement refused = statement_about(exchange, Kind::Refused);
         refused.judgement = *request.refusal;
+        if (value_of(refused.judgement, raft::Fact::VotedFor) == exchange.to) refused.kind = Kind::VotedForItself;
         add(refused);
     }
     if (reply.is_unread() || (reply.lost_by == sim::LostBy::Stopped && reply.sent != sim::kNever)) {

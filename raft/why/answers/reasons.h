@@ -28,8 +28,7 @@ class Reasons {
 
     // election_reasons.cpp
     void no_leader();
-    // Returns false if the node starts no election, so that there is none to quote.
-    bool not_leader(NodeId node);
+    void not_leader(NodeId node);
     void no_vote(NodeId voter, NodeId candidate);
     void still_leader(NodeId node);
     void lost_election(NodeId candidate); // nothing if the node wins
@@ -39,7 +38,7 @@ class Reasons {
     void not_committed(NodeId node, raft::Index index);
     void commit_unknown(NodeId node, const sim::EntryId& entry);
     void other_log(NodeId node);
-    void not_member(NodeId node);
+    void not_joined(NodeId node);
     void no_answer(raft::ClientId client);
 
     // reasons.cpp
@@ -63,6 +62,7 @@ class Reasons {
     const Election* election_to_quote(std::optional<NodeId> candidate) const;
     const Exchange* vote_request(const Election& election, NodeId voter) const;
     raft::NodeSet heard_in(const Election& election) const;
+    bool is_split(const Election& election) const;
     void add_election(const Election& election);
     void add_start(const Election& election);
     void add_voter(const Election& election, NodeId voter);
@@ -75,6 +75,7 @@ class Reasons {
     const Leadership* add_leader();
     void add_if_elected_later(const Leadership& leadership);
     bool add_displacement(NodeId node, raft::Index index);
+    void add_holders(const sim::EntryId& entry);
     void add_commit(const sim::EntryId& entry);
     void add_count(const Leadership& leadership, const sim::EntryId& entry);
     void add_copies(const Leadership& leadership, raft::Index index);

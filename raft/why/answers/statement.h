@@ -59,7 +59,8 @@ struct Statement {
         RequestLost,
         RequestDropped,
         ReceiverStopped,
-        Refused, // by `judgement`
+        Refused,        // by `judgement`
+        VotedForItself, // a refusal in `term`
         ReplyHeld,
         ReplyInFlight,
         ReplyCut,
@@ -73,6 +74,7 @@ struct Statement {
         // Elections.
         ElectionStarts, // `node` for `term`, at `time`
         PreVoteStarts,  // `node` at `time`
+        SplitVote,      // nobody wins `term`, in which several nodes get votes
         OnlyOneHeard,   // of all candidates, only `node` gets replies from a majority
         NobodyHeard,
         TimerReset,   // of `node`, again and again, by `peer`
@@ -103,7 +105,7 @@ struct Statement {
         NoLease,          // `node` had none when the read arrived
         ReadNeedsOwnTerm, // `node` has committed no entry of its term
 
-        // What can happen in any future.
+        // What can happen in any future. The threats are in the order in which they are preferred.
         LeadsWithout,       // `node` leads `term` and lacks the entry
         CanLead,            // `node` could be elected without it by `nodes`
         CanLeadAfterCrash,  // the same, after crashes that lose what is not on disk
@@ -131,6 +133,11 @@ struct Statement {
     bool is_final = false; // the count at the end of an attempt that fails, instead of the present one
 };
 
+constexpr bool is_outcome(Statement::Kind kind) {
+    using enum Statement::Kind;
+    return kind == Reached || kind == NotReached || kind == TimeStopped || kind == NeverCommitted;
+}
+
 // The names of the kinds in the catalogs, in the order of the enumerators.
 inline constexpr auto kStatementNames = std::to_array<std::string_view>({
     // clang-format off
@@ -138,14 +145,15 @@ inline constexpr auto kStatementNames = std::to_array<std::string_view>({
     "not_member", "no_timer", "later_term", "voted_for_other", "newer_log", "not_reported", "rule_disabled",
     "no_leader", "leader_stopped", "leader_paused", "no_candidate", "not_candidate", "transferring", "votes",
     "pre_votes", "copies", "confirmations", "followers", "stores", "own_disk", "request_later", "request_held",
-    "request_in_flight", "request_cut", "request_lost", "request_dropped", "receiver_stopped", "refused", "reply_held",
-    "reply_in_flight", "reply_cut", "reply_lost", "reply_dropped", "reply_undone", "reply_ignored", "nothing_sent",
-    "entry_not_sent", "election_starts", "pre_vote_starts", "only_one_heard", "nobody_heard", "timer_reset",
-    "if_timer_fired", "elected", "steps_down", "learns_term", "no_quorum_check", "not_committed", "known_committed",
-    "leader_unaware", "other_committed", "request_committed", "leader_lacks", "old_term_alone", "old_term_with",
-    "lacks_entries", "conflicting_entries", "extra_entries", "change_waits", "gave_up", "appends", "entry_removed",
-    "no_lease", "read_needs_own_term", "leads_without", "can_lead", "can_lead_after_crash", "can_lead_after_update",
-    "others_can_lead", "no_spare_node", "no_majority", "logs_limit_votes",
+    "request_in_flight", "request_cut", "request_lost", "request_dropped", "receiver_stopped", "refused",
+    "voted_for_itself", "reply_held", "reply_in_flight", "reply_cut", "reply_lost", "reply_dropped", "reply_undone",
+    "reply_ignored", "nothing_sent", "entry_not_sent", "election_starts", "pre_vote_starts", "split_vote",
+    "only_one_heard", "nobody_heard", "timer_reset", "if_timer_fired", "elected", "steps_down", "learns_term",
+    "no_quorum_check", "not_committed", "known_committed", "leader_unaware", "other_committed", "request_committed",
+    "leader_lacks", "old_term_alone", "old_term_with", "lacks_entries", "conflicting_entries", "extra_entries",
+    "change_waits", "gave_up", "appends", "entry_removed", "no_lease", "read_needs_own_term", "leads_without",
+    "can_lead", "can_lead_after_crash", "can_lead_after_update", "others_can_lead", "no_spare_node", "no_majority",
+    "logs_limit_votes",
     // clang-format on
 });
 static_assert(kStatementNames.size() == static_cast<std::size_t>(Statement::Kind::LogsLimitVotes) + 1);

@@ -58,6 +58,10 @@ std::optional<sim::Input> action_for(const Statement& reason, const sim::World& 
         case Kind::ElectionStarts:
         case Kind::PreVoteStarts:
         case Kind::TimerReset: return sim::FireTimer{reason.node};
+        case Kind::NoCandidate: {
+            const auto next = std::ranges::min_element(world.servers, {}, &sim::Server::timer_due);
+            return sim::FireTimer{next->node.id};
+        }
         case Kind::OldTermAlone:
         case Kind::ExtraEntries: return sim::Request{sim::free_client(world), std::nullopt, {raft::Op::Get, 0}};
         case Kind::NotMember:

@@ -6,167 +6,12 @@
 #include "app/text/unusual_settings_text.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
-#include "tests/app/statements/answer_statements.h"
+#include "tests/app/statements/reason.h"
 
-namespace app_tests::statements {
+namespace app_tests::statements::reasons {
 namespace {
 
-using raft::NodeEventKind;
-using raft::NodeId;
-using raft::NodeSet;
 using raft::Role;
-using MessageKind = sim::MessageEvent::Kind;
-
-// One sentence, for one of the nodes that it lists, with the past and the future that it may quote.
-struct Reason {
-    const Phrase& said;
-    const Context& context;
-    NodeId one; // of {nodes}
-
-    const sim::World& world() const { return context.world; }
-    const Asked& asked() const { return context.detail<Asked>(); }
-    const Recording& future() const { return asked().branch != nullptr ? *asked().branch : context.moment.future(); }
-    NodeId node() const { return said.fact("node").phrases.empty() ? said.node("node") : raft::kClientSide; }
-    NodeId peer() const { return said.node("peer"); }
-    raft::Term term() const { return said.number("term"); }
-    raft::Index index() const { return said.number("index"); }
-    const sim::Server& server(NodeId id) const { return world().servers.at(id); }
-    const raft::Node& state(NodeId id) const { return server(id).node; }
-    bool is_at_time(sim::Time time) const { return said.text("time") == app::seconds_text(time); }
-
-    bool in_future(auto matches) const { return std::ranges::any_of(future().events, matches); }
-    bool ever(auto matches) const {
-        return std::ranges::any_of(context.moment.past().events, matches) || in_future(matches);
-    }
-    bool future_step(auto matches) const {
-        return std::ranges::any_of(future().steps, [&](const auto& step) { return matches(*step); });
-    }
-    bool any_step(auto matches) const {
-        return std::ranges::any_of(context.moment.past().steps, [&](const auto& step) { return matches(*step); }) ||
-               future_step(matches);
-    }
-    // The node's state now, or after a later step.
-    bool now_or_later(NodeId id, auto matches) const {
-        return matches(state(id)) ||
-               future_step([&](const Step& step) { return step.node == id && matches(step.after()); });
-    }
-
-    bool is_request(const raft::Message& message) const {
-        const bool has_type =
-            !said.has("message") || node() == raft::kClientSide || said.text("message") == name_of(message.body);
-        return (!said.has("node") || message.from == node()) && message.to == one && has_type;
-    }
-    bool is_reply(const raft::Message& message) const {
-        return message.from == one && message.to == node() && name_of(message.body).ends_with("Reply");
-    }
-    using Direction = bool (Reason::*)(const raft::Message&) const;
-    bool is_in_flight(Direction matches) const {
-        const auto& all = world().network.in_flight();
-        return std::any_of(all.begin(), all.end(),
-                           [&](const sim::InFlight* message) { return (this->*matches)(message->message); }) ||
-               (asked().branch != nullptr && in_future([&](const Event& event) {
-                    return event.at == world().now && event.as<Transmitted>() != nullptr &&
-                           (this->*matches)(event.as<Transmitted>()->in_flight.message);
-                }));
-    }
-    bool is_held(Direction matches) const {
-        return std::ranges::any_of(world().writes,
-                                   [&](const sim::DiskWrite& write) {
-                                       return std::ranges::any_of(write.held, [&](const auto& held) {
-                                           return (this->*matches)(held.message);
-                                       });
-                                   }) ||
-               (asked().branch != nullptr && world().config.timing.disk > 0);
-    }
-    // `why` looks at the loss event.
-    bool is_lost(Direction matches, auto why) const {
-        return ever([&](const Event& event) {
-            const auto* message = event.as<Transmitted>();
-            return message != nullptr && message->kind == MessageKind::Lost &&
-                   (this->*matches)(message->in_flight.message) && why(event, message->in_flight);
-        });
-    }
-    // The network decides about a loss when it takes the message, so one in flight may be lost already.
-    bool is_doomed(Direction matches, bool cut) const {
-        const auto& all = world().network.in_flight();
-        return std::any_of(all.begin(), all.end(), [&](const sim::InFlight* message) {
-            return message->lost && message->cut == cut && (this->*matches)(message->message);
-        });
-    }
-    bool is_cut(Direction matches) const {
-        return is_doomed(matches, true) || is_lost(matches, [](const Event& event, const sim::InFlight& lost) {
-                   return lost.cut || (lost.message.to < raft::kMaxNodes && lost.message.from < raft::kMaxNodes &&
-                                       event.world->network.link(lost.message.from, lost.message.to).cut);
-               });
-    }
-    bool is_lost_by_chance(Direction matches) const {
-        return is_doomed(matches, false) ||
-               is_lost(matches, [](const Event&, const sim::InFlight& lost) { return lost.lost && !lost.cut; });
-    }
-    bool is_dropped(Direction matches) const {
-        return ever([&](const Event& event) {
-            const auto* applied = event.as<Applied>();
-            return applied != nullptr && std::holds_alternative<sim::Drop>(applied->input) &&
-                   (this->*matches)(*applied->message);
-        });
-    }
-    // The listed node handles the request without granting it, in a state that `why` accepts.
-    bool refuses(auto why) const {
-        return any_step([&](const Step& step) {
-            if (step.node != one || !step.message || !is_request(*step.message)) return false;
-            const bool grants = std::ranges::any_of(step.sent, [&](const raft::Message& reply) {
-                return reply.to == step.message->from && name_of(reply.body).ends_with("Reply") &&
-                       sim::summarize(reply.body).positive;
-            });
-            return !grants && why(step, *step.message);
-        });
-    }
-    bool acts(NodeEventKind kind, auto matches) const {
-        return in_future([&](const Event& event) {
-            return event.node == node() && event.is(kind) && matches(event, event.as<Acted>()->event);
-        });
-    }
-    bool acts_at_time(NodeEventKind kind) const {
-        return acts(kind, [&](const Event& event, const raft::NodeEvent& what) {
-            return is_at_time(event.at) && (!said.has("term") || what.term == term());
-        });
-    }
-
-    // The listed nodes are the counted members of a group that needs more, in the node's configuration.
-    bool is_tally_of(const raft::Node& counter, NodeSet counted) const {
-        const Phrase& quorum = said.phrase("quorum");
-        const raft::Configuration& configuration = counter.configuration;
-        return std::ranges::any_of(std::array{configuration.members, configuration.old_members}, [&](NodeSet group) {
-            const NodeSet listed = said.has("nodes")              ? said.nodes("nodes")
-                                   : said.key.ends_with(".alone") ? NodeSet{node()}
-                                                                  : NodeSet();
-            return std::cmp_equal(quorum.number("size"), group.size()) &&
-                   std::cmp_equal(quorum.number("needed"), group.size() / 2 + 1) &&
-                   counted.intersection_with(group) == listed && listed.size() <= group.size() / 2;
-        });
-    }
-    // The tally is right after a step that is the node's last in its role and term.
-    bool is_final_tally(auto counted) const {
-        const auto is_last = [&](const raft::Node& counter) { return is_tally_of(counter, counted(counter)); };
-        return is_last(future().end.servers[node()].node) || future_step([&](const Step& step) {
-                   const bool ends = step.timer_fired || step.before.role != step.after().role ||
-                                     step.before.current_term != step.after().current_term ||
-                                     is_pre_candidate(step.before) != is_pre_candidate(step.after());
-                   return step.node == node() && ends && is_last(step.before);
-               });
-    }
-    bool is_present_tally(auto counted) const {
-        if (asked().branch == nullptr) return is_tally_of(state(node()), counted(state(node())));
-        return future_step(
-            [&](const Step& step) { return step.node == node() && is_tally_of(step.after(), counted(step.after())); });
-    }
-    std::pair<raft::Index, raft::Index> common_and_last(NodeId id) const {
-        const raft::Log& log = sim::log_of(server(id));
-        return {raft::first_difference(sim::log_of(server(node())), state(peer()).log) - 1, log.last_index()};
-    }
-    bool has_entry(const raft::Node& holder) const { return sim::contains_entry(holder.log, asked().entry(world())); }
-    bool is_about_request() const { return std::holds_alternative<why::IsAnswered>(asked().claim); }
-};
 
 NodeSet nodes_where(auto matches) {
     NodeSet nodes;
@@ -279,14 +124,16 @@ void add_tallies(Registry& registry) {
             [](const raft::Node& leader) { return leader.recently_active.union_with({leader.id}); });
     });
     // Only a node that does not count itself can count nobody.
-    add(registry, "counts_nobody", [](R r) {
+    static constexpr Check kCountsNobody = [](R r) {
         return r.now_or_later(r.node(), [&](const raft::Node& node) {
             const bool is_left_out =
                 !node.configuration.members.contains(node.id) ||
                 (node.configuration.is_joint() && !node.configuration.old_members.contains(node.id));
             return r.is_tally_of(node, {}) && (node.options.slow_disk || is_left_out);
         });
-    });
+    };
+    for (const std::string_view name : {"counts_nobody", "votes.none", "copies.none"})
+        add(registry, name, kCountsNobody);
     add(registry, "stores", [](R r) { return r.is_about_request() || r.has_entry(r.state(r.one)); });
     add(registry, "own_disk", [](R r) { return r.state(r.node()).options.slow_disk; });
 }
@@ -360,6 +207,11 @@ void add_refusals(Registry& registry) {
                    step.before.current_term == r.term();
         });
     });
+    add(registry, "voted_for_itself", [](R r) {
+        return r.refuses([&](const Step& step, M) {
+            return step.before.voted_for == r.one && step.before.current_term == r.term();
+        });
+    });
     add(registry, "refused.vote_only_if_up_to_date", [](R r) {
         return r.refuses([](const Step& step, M request) {
             const auto is_older = [&](const auto& body) {
@@ -420,6 +272,15 @@ void add_elections(Registry& registry) {
     add(registry, "pre_vote_starts", [](R r) { return r.acts_at_time(NodeEventKind::RequestsPreVotes); });
     add(registry, "elected", [](R r) { return r.acts_at_time(NodeEventKind::BecomesLeader); });
     add(registry, "steps_down", [](R r) { return r.acts_at_time(NodeEventKind::StepsDown); });
+    add(registry, "split_vote", [](R r) {
+        NodeSet candidates;
+        const bool is_won = r.any_step([&](const Step& step) {
+            const raft::Node& node = step.after();
+            if (node.current_term == r.term() && node.voted_for != raft::kNobody) candidates.insert(node.voted_for);
+            return node.current_term == r.term() && node.role == Role::Leader;
+        });
+        return !is_won && candidates.size() > 1;
+    });
     add(registry, "only_one_heard", [](R r) { return heard_by_majority(r).without({r.node()}).empty(); });
     add(registry, "nobody_heard", [](R r) { return heard_by_majority(r).empty(); });
     add(registry, "timer_reset", [](R r) {
@@ -601,8 +462,8 @@ const Registration kReasons([](Registry& registry) {
     for (const auto add_group : {add_facts, add_tallies, add_fates, add_refusals, add_elections, add_entries,
                                  add_changes_and_clients, add_all_futures})
         add_group(registry);
-    registry.rare({"answer.*"});
+    registry.rare({"answer.*"}); // RARE
 });
 
 } // namespace
-} // namespace app_tests::statements
+} // namespace app_tests::statements::reasons

@@ -88,7 +88,9 @@ TEST(Answers, a_split_vote_names_the_other_candidate) {
                         {0, sim::FireTimer{kC}}};
     const why::Answer answer = ask(history::Run(config, inputs), 30 * kMs, why::Leads{kA});
     EXPECT_EQ(nodes_in(answer, Kind::Votes), (NodeSet{kA, kB}));
-    EXPECT_EQ(nodes_in(answer, Kind::Refused), (NodeSet{kC, kD}));
+    EXPECT_EQ(first(answer, Kind::SplitVote).term, 1U);
+    EXPECT_EQ(nodes_in(answer, Kind::VotedForItself), NodeSet{kC});
+    EXPECT_EQ(nodes_in(answer, Kind::Refused), NodeSet{kD});
     EXPECT_EQ(value_of(first(answer, Kind::Refused).judgement, raft::Fact::VotedFor), kC);
 }
 

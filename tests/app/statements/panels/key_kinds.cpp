@@ -1,5 +1,4 @@
-// The texts of panels, pictures, menus and dialogs that claim nothing about a run, and the statements that have no
-// predicate yet.
+// The texts of panels, pictures, menus and dialogs that claim nothing about a run.
 #include "tests/app/statements/statement.h"
 
 namespace app_tests::statements::panels {
@@ -47,6 +46,8 @@ void add_general_texts(Registry& registry) {
                             "means.install.parts"});
     // About the shipped scenarios and lessons, which have tests of their own.
     registry.general_texts({"scenario.*", "lesson.*"});
+    // About the user's gesture, about the labels of a picture, and what a situation needs that was not found.
+    registry.general_texts({"gesture.*", "timeline.and_more", "faults.why_*"});
     // About the program, its files and its view.
     registry.general_texts({"help.*", "error.*", "keys.*", "spoken.types*", "sought.select_first", "compared.act_there",
                             "compared.on_its_way", "futures.deleted*", "futures.shown", "timeline.no_heartbeats",
@@ -60,35 +61,15 @@ void add_general_texts(Registry& registry) {
                             "keys.why_still*", "keys.why_undo"});
 }
 
-// No source produces these. If one does, the test fails until the statement has a predicate.
-void add_statements_without_predicate(Registry& registry) {
-    const Predicate unchecked = [](const Phrase&, const Context&) { return false; };
-    const auto add = [&](Keys keys) {
-        registry.statements(keys, unchecked);
-        registry.rare(keys);
-    };
-    // Only imported traces have these.
-    add({"conditions.told", "facts.told_name", "keys.why_told", "logs.none_told", "node.log_not_told", "rules.not_told",
-         "rules.told"});
-    // Drawing code chooses these.
-    add({"gesture.*", "panel.no_events", "rules.not_kept_to", "rules.off", "rules.switched_off",
-         "setup.own_latencies"});
-    // Program chooses these.
-    add({"faults.why_*", "rules.matters_*"});
-    // These need merged marks, two branches that lose different messages, an explained event, a condition, or a search
-    // of a minute.
-    add({"timeline.and_more", "compared.will_be_lost", "keys.why_no_cause", "sought.already", "sought.none_condition",
-         "sought.none_property", "sought.none_row"});
-    // Nothing chooses this one.
-    add({"keys.why_not"});
+void add_reasons_of_commands(Registry& registry) {
     // A new reason why a command is unavailable must not pass as a general text.
-    registry.statement("keys.why_*", unchecked);
+    registry.statement("keys.why_*", [](const Phrase&, const Context&) { return false; });
 }
 
 const Registration kKeyKinds([](Registry& registry) {
     add_labels(registry);
     add_general_texts(registry);
-    add_statements_without_predicate(registry);
+    add_reasons_of_commands(registry);
 });
 
 } // namespace
