@@ -64,10 +64,10 @@ class ClientRecorder {
 
 std::string verdict_line(const std::string& name, const CheckedRun& checked_run,
                          const std::optional<std::string>& violation) {
-    if (violation) return fmt::format("{}: broken: {}\n", name, *violation);
+    if (violation) return fmt::format("{}: violated: {}\n", name, *violation);
     if (checked_run.differs_at) {
-        return fmt::format("{}: plays differently from {} ms on than when it was recorded, with another version\n",
-                           name, file::write_milliseconds(*checked_run.differs_at));
+        return fmt::format("{}: was recorded with another version, and plays differently from {} ms on\n", name,
+                           file::write_milliseconds(*checked_run.differs_at));
     }
     const bool knows_clients = sim::Capabilities(checked_run.world).knows_clients();
     return fmt::format(
@@ -109,25 +109,25 @@ int check_files(const CheckOptions& options) {
 } // namespace
 
 void add_check(Subcommand& program) {
-    Subcommand& command = program.add_subcommand("check", "Check the safety properties of Raft");
+    Subcommand& command = program.add_subcommand("check", "Check Raft's safety properties");
     auto& options = command.make_options<CheckOptions>();
-    command.parser().add_option("FILE", options.files, "Scenarios to check; without one, random fault schedules");
-    command.option("--schedules", "N", "How many random schedules (default: 1000)", options.random.schedules,
+    command.parser().add_option("FILE", options.files, "Scenarios to check (default: random fault schedules)");
+    command.option("--schedules", "N", "Number of random schedules (default: 1000)", options.random.schedules,
                    as_unsigned);
-    command.option("--seed", "S", "The first one's seed (default: 1)", options.random.seed, as_unsigned);
+    command.option("--seed", "S", "Seed of the first schedule (default: 1)", options.random.seed, as_unsigned);
     command.parser()
-        .add_option("--off", options.random.disabled_rules, "Switch this rule off, to see what breaks without it")
+        .add_option("--off", options.random.disabled_rules, "Disable this rule, to see what breaks without it")
         ->type_name("RULE")
         ->expected(1)
         ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
     command.option("--out", "OUT",
-                   "Write the first schedule that breaks something as a scenario, as small as it can be made; "
-                   "- is standard output (default: it is printed)",
+                   "Write the first failing schedule as a minimized scenario; "
+                   "- is standard output (default: standard output)",
                    options.random.out);
     add_max_events_option(command, options.max_events);
     command.set_handler([&](const MediaBackend&) {
         if (options.files.empty() && command.has("--max-events"))
-            throw OptionError{"--max-events", "is without FILE, expected a scenario"};
+            throw OptionError{"--max-events", "is given without FILE, expected a scenario"};
         if (options.files.empty()) return check_schedules(options.random);
         for (const char* option : {"--seed", "--schedules", "--off", "--out"}) {
             if (command.has(option)) throw OptionError{option, "cannot be combined with FILE, expected one of the two"};

@@ -32,13 +32,15 @@ int report_failure(const check::ScheduleSearch::Failure& failure, const std::opt
     const check::ShrinkResult shrunk = *check::shrink(failure.schedule);
     const raft::Options& options = shrunk.schedule.config.options;
     std::string report =
-        fmt::format("schedule with seed {}: broken: {}\nmade small: {} nodes, {} inputs, broken: {}\n", failure.seed,
+        fmt::format("schedule with seed {}: violated: {}\nminimized: {} nodes, {} inputs, violated: {}\n", failure.seed,
                     describe(failure.finding), options.nodes, shrunk.schedule.inputs.size(), describe(shrunk.finding));
     if (!failure.schedule.config.options.disabled_rules.empty())
-        report += options.disabled_rules.empty() ? "it fails with all rules too\n" : "it passes with all rules\n";
+        report += options.disabled_rules.empty() ? "it also fails with all rules enabled\n"
+                                                 : "it passes with all rules enabled\n";
     if (check::is_liveness_finding(shrunk.finding)) {
         report += fmt::format(
-            "the faults end at {} ms, but the cluster does not recover as it should; check FILE does not judge that\n",
+            "the faults end at {} ms, but the cluster does not recover as it should; check FILE does not test "
+            "recovery\n",
             file::write_milliseconds(shrunk.schedule.calm_from));
     }
     const std::string text = file::write_scenario(scenario_of(failure.seed, shrunk));

@@ -14,7 +14,7 @@ namespace {
 std::string_view describe_disorder(check::Disorder disorder) {
     switch (disorder) {
         case check::Disorder::CommitDecreased: return "its commit index decreased without a restart";
-        case check::Disorder::CommitBeyondLog: return "its commit index lies beyond the end of its log";
+        case check::Disorder::CommitBeyondLog: return "its commit index is beyond the end of its log";
         case check::Disorder::AppliedDecreased: return "its applied index decreased without a restart";
         case check::Disorder::AppliedBeyondCommit: return "it applied an entry beyond its commit index";
         case check::Disorder::Progress: return "a matchIndex decreased or is out of range";

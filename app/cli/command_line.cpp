@@ -25,12 +25,12 @@ std::string as_png_name(const Argument& argument) {
 
 // --picture is hidden from the help: `dev` uses it on a machine without a display, and so do tests.
 void add_window_options(Subcommand& program, StartupRequest& request) {
-    program.option("FILE", "TEXT", "A scenario, lesson or events to open in the window; none: the walkthrough",
+    program.option("FILE", "TEXT", "A scenario, lesson or trace to open in the window (default: the walkthrough)",
                    request.file);
-    program.option("--beat", "N", "Begin at this beat of the lesson, counted from 1", request.step, as_unsigned);
-    program.option("--at", "MS", "Begin paused at this moment of the scenario, in simulated ms", request.at, as_time);
-    program.option("--lang", "LANG", "en, zh … (default: as it was last)", request.language);
-    program.option("--theme", "THEME", "light or dark (default: as it was last)", request.dark, as_dark_theme);
+    program.option("--beat", "N", "Start at this step of the lesson, counting from 1", request.step, as_unsigned);
+    program.option("--at", "MS", "Start paused at this moment of the scenario, in simulated ms", request.at, as_time);
+    program.option("--lang", "LANG", "en, zh … (default: the last one used)", request.language);
+    program.option("--theme", "THEME", "light or dark (default: the last one used)", request.dark, as_dark_theme);
     program.parser().add_flag("--present", request.present, "Presentation size: large text and nodes");
     program.option("--picture", "OUT", "", request.picture, as_png_name)->group("");
 }
@@ -67,7 +67,7 @@ std::variant<int, StartupRequest> run_command_line(int argc, const char* const* 
     app.footer(
         "Exit code 0: success. 1: a safety property of Raft was violated, a check\n"
         "failed, or a recording plays differently than before. 2: bad usage or bad\n"
-        "input; one line says where.");
+        "input; a one-line message says where.");
     // For packaging: the manual page and the icon.
     app.add_flag("--man")->group("");
     app.add_flag("--icon")->group("");
@@ -86,7 +86,7 @@ std::variant<int, StartupRequest> run_command_line(int argc, const char* const* 
         if (program.has("--man")) return print(man_page(app), kExitSuccess);
         if (program.has("--icon")) return print(icon_svg(), kExitSuccess);
         program.parse_values();
-        if (request.at && !request.file) throw OptionError{"--at", "is without FILE, expected a scenario"};
+        if (request.at && !request.file) throw OptionError{"--at", "is given without FILE, expected a scenario"};
         return request;
     } catch (const CLI::CallForHelp&) {
         return print(app.help(), kExitSuccess);
@@ -99,7 +99,7 @@ std::variant<int, StartupRequest> run_command_line(int argc, const char* const* 
     } catch (const std::bad_alloc&) {
         // Unwinding has freed the command's memory and removed its unfinished files.
         return report_bad_input(program.selected().parser().get_name(), "memory",
-                                "is used up, expected a smaller file, an earlier moment or more memory");
+                                "is exhausted, expected a smaller file, an earlier moment or more memory");
     }
 }
 

@@ -40,17 +40,17 @@ int convert_log(const ConvertOptions& options) {
 } // namespace
 
 void add_convert(Subcommand& program) {
-    Subcommand& command = program.add_subcommand("convert", "Convert the log of another program into events");
+    Subcommand& command = program.add_subcommand("convert", "Convert another program's log into a trace");
     auto& options = command.make_options<ConvertOptions>();
     command.parser()
         .add_option("FILE", options.files,
-                    "The log, or several files or a folder of one run, merged by time; - is standard input")
+                    "A log, or several files or a folder from one run, which are merged by time; - is standard input")
         ->required();
     command.option("--from", "FORMAT",
                    "dslogs: printed logs of the MIT labs; etcd: server logs, or the state trace of its raft; "
-                   "tlc: an error trace of TLC (default: what it looks like)",
+                   "tlc: a TLC error trace (default: detected from the content)",
                    options.from, as_log_format);
-    command.option("--out", "OUT", "- is standard output (default: it is printed)", options.out);
+    command.option("--out", "OUT", "- is standard output (default: standard output)", options.out);
     command.set_handler([&](const MediaBackend&) { return convert_log(options); });
 }
 

@@ -26,8 +26,9 @@ std::string event_count_text(std::uint64_t count) {
 } // namespace
 
 void add_max_events_option(Subcommand& command, std::uint64_t& max_events) {
-    command.option("--max-events", "N", "Refuse to play more events (default: " + event_count_text(max_events) + ")",
-                   max_events, as_unsigned);
+    command.option("--max-events", "N",
+                   "Maximum number of events to play (default: " + event_count_text(max_events) + ")", max_events,
+                   as_unsigned);
 }
 
 EventLimit::EventLimit(std::string subject, std::uint64_t max_events)

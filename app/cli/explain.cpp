@@ -43,7 +43,7 @@ std::size_t as_claim_index(const Argument& argument) {
 raft::NodeId as_node(const Argument& argument) {
     const std::string_view name = argument.text;
     if (name.size() != 1 || name[0] < 'A' || name[0] >= 'A' + raft::kMaxNodes) {
-        argument.reject("the letter of a node, from A on");
+        argument.reject("a node's letter, such as A");
     }
     return static_cast<raft::NodeId>(name[0] - 'A');
 }
@@ -134,40 +134,40 @@ int explain_run(const ExplainOptions& options) {
     }
     if (claim && !why::is_applicable(*claim, session.world())) {
         if (!sim::Capabilities(session.world()).knows_all_events()) {
-            return report_bad_usage("--why-not", "asks for more than the file tells at " + seconds_text(options.at) +
-                                                     ", expected a question about terms, votes or logs that it tells");
+            return report_bad_usage("--why-not",
+                                    "asks for more than the trace reports at " + seconds_text(options.at) +
+                                        ", expected a question about the terms, votes or logs that it reports");
         }
         const bool needs_rules =
             std::holds_alternative<why::IsSafe>(*claim) || std::holds_alternative<why::SurvivesFailure>(*claim);
         if (needs_rules && !session.world().config.options.disabled_rules.empty()) {
             return report_bad_usage("--why-not",
-                                    "asks what Raft promises, but a rule is switched off and it promises "
-                                    "nothing, expected another question");
+                                    "asks about a guarantee of Raft, which does not apply while a rule is "
+                                    "disabled, expected another question");
         }
         if (std::holds_alternative<why::HasVote>(*claim)) {
-            return report_bad_usage(
-                "--why-not",
-                "asks about a server that is to join, but no leader of a present term is asked for that at " +
-                    seconds_text(options.at) + ", expected another node or moment");
+            return report_bad_usage("--why-not",
+                                    "has_vote needs a current leader, and a node that is a member or is being added, "
+                                    "which is not the case at " +
+                                        seconds_text(options.at) + ", expected another node or moment");
         }
         if (std::holds_alternative<why::Arrives>(*claim)) {
-            return report_bad_usage("--why-not", "asks about a message that is not on its way at " +
+            return report_bad_usage("--why-not", "asks about a message that is not in flight at " +
                                                      seconds_text(options.at) +
-                                                     " (it has arrived, is lost, or is not sent yet), expected one "
+                                                     " (it has arrived, was lost, or is not sent yet), expected one "
                                                      "that `run --state` lists under messages");
         }
         const bool about_old_leader = std::holds_alternative<why::HasSteppedDown>(*claim);
         if (about_old_leader || std::holds_alternative<why::HasLeadersLog>(*claim)) {
             return report_bad_usage(
                 "--why-not",
-                std::string(about_old_leader
-                                ? "asks about a leader of an old term, but there is none"
-                                : "asks about the log of the leader, but no node leads a term that is not over") +
+                std::string(about_old_leader ? "asks about a leader of an old term, but there is none"
+                                             : "asks about the leader's log, but there is no current leader") +
                     " at " + seconds_text(options.at) + ", expected another question or moment");
         }
         return report_bad_usage("--why-not",
-                                "speaks of something that is not there at " + seconds_text(options.at) +
-                                    ", expected a running node, or an entry, client or message of that moment");
+                                "refers to something that does not exist at " + seconds_text(options.at) +
+                                    ", expected a running node, or an entry, client or message that exists then");
     }
     std::optional<render::Target> selected;
     if (options.node) selected = render::NodeTarget{*options.node};
@@ -179,17 +179,16 @@ int explain_run(const ExplainOptions& options) {
 void add_explain(Subcommand& program) {
     Subcommand& command = program.add_subcommand("explain", "Explain why something happened in a run, or why not");
     auto& options = command.make_options<ExplainOptions>();
-    command.parser()
-        .add_option("FILE", options.file, "A scenario, or the events of a run; - is standard input")
-        ->required();
+    command.parser().add_option("FILE", options.file, "A scenario or a trace; - is standard input")->required();
     command.option("--at", "MS", "The moment, in simulated ms", options.at, as_time)->required();
-    command.option("--why-not", "WHAT", "Why is this not so: " + claim_names() + " (default: explain the newest event)",
+    command.option("--why-not", "WHAT",
+                   "Explain why this is not true: " + claim_names() + " (default: explain the latest event)",
                    options.why_not, as_claim_index);
-    command.option("--node", "NODE", "About this node (default: the leader)", options.node, as_node);
-    command.option("--entry", "N", "About this entry of its log (default: the newest)", options.entry, as_unsigned);
-    command.option("--candidate", "NODE", "voted: for this one", options.candidate, as_node);
-    command.option("--client", "N", "answered: this one", options.client, as_client);
-    command.option("--message", "N", "arrived: this one, by its number", options.message, as_unsigned);
+    command.option("--node", "NODE", "The node to ask about (default: the leader)", options.node, as_node);
+    command.option("--entry", "N", "The log entry to ask about (default: the last)", options.entry, as_unsigned);
+    command.option("--candidate", "NODE", "The candidate, for --why-not voted", options.candidate, as_node);
+    command.option("--client", "N", "The client, for --why-not answered", options.client, as_client);
+    command.option("--message", "N", "The message number, for --why-not arrived", options.message, as_unsigned);
     command.option("--lang", "LANG", "en, zh … (default: en)", options.language);
     add_max_events_option(command, options.max_events);
     command.set_handler([&](const MediaBackend&) { return explain_run(options); });

@@ -56,7 +56,7 @@ std::pair<std::uint64_t, std::uint64_t> as_step_range(const Argument& argument) 
     std::uint64_t last = 0;
     const bool parsed = parse_number(value.substr(0, dash), first) &&
                         parse_number(dash == std::string_view::npos ? value : value.substr(dash + 1), last);
-    if (!parsed || first < 1 || last < first) argument.reject("beats such as 4 or 4-9");
+    if (!parsed || first < 1 || last < first) argument.reject("steps such as 4 or 4-9");
     return {first, last};
 }
 
@@ -161,7 +161,7 @@ int record_film(const FilmOptions& options, const FilmWriterFactory& start_film)
     if (const int* code = std::get_if<int>(&languages)) return *code;
     const render::Catalog& catalog = std::get<Languages>(languages).find(options.style.language)->catalog;
     if (options.file != "-" && same_file(options.out, options.file)) {
-        return report_bad_usage("--out", "is the file itself, expected another one");
+        return report_bad_usage("--out", "is the input file, expected another file");
     }
     show_reading(options.file);
     auto loaded_parts = parts_of(options, catalog);
@@ -203,13 +203,13 @@ void add_film(Subcommand& program) {
     Subcommand& command = program.add_subcommand("film", "Record a film of a run or lesson; needs ffmpeg");
     auto& options = command.make_options<FilmOptions>();
     command.parser().add_option("FILE", options.file, "A scenario, or a lesson; - is standard input")->required();
-    command.option("--from", "MS", "Where it begins, in simulated ms (default: 0)", options.from, as_time);
-    command.option("--to", "MS", "Where it ends, in simulated ms", options.to, as_time);
-    command.option("--beats", "N-M", "Beats of a lesson, counted from 1: 4 or 4-9", options.steps, as_step_range);
-    command.option("--speed", "SPEED", "1/20, 0.5, 2 … (default: 1/20; in a lesson, that of each beat)", options.speed,
-                   as_speed);
+    command.option("--from", "MS", "Start time, in simulated ms (default: 0)", options.from, as_time);
+    command.option("--to", "MS", "End time, in simulated ms", options.to, as_time);
+    command.option("--beats", "N-M", "Steps of a lesson, counting from 1: 4 or 4-9", options.steps, as_step_range);
+    command.option("--speed", "SPEED", "1/20, 0.5, 2 … (default: 1/20; in a lesson, each step's own speed)",
+                   options.speed, as_speed);
     command.parser().add_flag("--slow-elections", options.slow_elections,
-                              "Slow motion while nodes vote, as in the window");
+                              "Slow motion during elections, as in the window");
     command.option("--out", "OUT", "X.mp4, X.webm or X.gif", options.out, as_film_name)->required();
     add_style_options(command, options.style);
     add_max_events_option(command, options.max_events);

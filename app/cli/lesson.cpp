@@ -78,7 +78,7 @@ int new_lesson(const std::string& path) {
     const auto assets = find_assets(environment_variable("RAFTARIUM_ASSETS"), program_file());
     if (!assets) {
         return report_bad_input("assets", "reading",
-                                "not found beside the program, expected a folder that $RAFTARIUM_ASSETS names");
+                                "not found next to the program, expected their folder in $RAFTARIUM_ASSETS");
     }
     const std::string template_path = (*assets / "templates" / "lesson.json").string();
     const auto text = read_whole_file(template_path);
@@ -86,7 +86,7 @@ int new_lesson(const std::string& path) {
         return report_bad_input(template_path, "reading", problem->message);
     std::error_code error;
     if (!is_standard_output(path) && std::filesystem::exists(path, error)) {
-        return report_bad_input(path, "writing", "is there already, expected the name of a new file");
+        return report_bad_input(path, "writing", "already exists, expected the name of a new file");
     }
     return write_output(path, std::get<std::string>(text), kExitSuccess);
 }
@@ -106,7 +106,8 @@ int print_lesson(const LessonPrintOptions& options) {
         return print(
             lesson::print(compiled, language, ui_language ? print_labels(*ui_language) : lesson::PrintLabels()), code);
     }
-    return report_bad_usage("--lang", "\"" + language + "\" is not a language of this lesson, expected one of those");
+    return report_bad_usage("--lang",
+                            "\"" + language + "\" is not a language of this lesson, expected one of its languages");
 }
 
 } // namespace
@@ -115,24 +116,20 @@ void add_lesson(Subcommand& program) {
     Subcommand& command = program.add_subcommand("lesson", "Check, print or create lessons");
     command.parser().require_subcommand(1);
 
-    Subcommand& check = command.add_subcommand("check", "Report the mistakes of lessons");
+    Subcommand& check = command.add_subcommand("check", "Report errors in lessons");
     auto& files = check.make_options<std::vector<std::string>>();
-    check.parser()
-        .add_option("FILE", files, "Lessons: files, or names of those that come with the program")
-        ->required();
+    check.parser().add_option("FILE", files, "Lesson files, or names of built-in lessons")->required();
     check.set_handler([&](const MediaBackend&) { return check_lessons(files); });
 
     Subcommand& create = command.add_subcommand("new", "Create a small lesson to start from");
     auto& path = create.make_options<std::string>();
-    create.parser().add_option("FILE", path, "A file that is not there yet; - is standard output")->required();
+    create.parser().add_option("FILE", path, "The file to create; - is standard output")->required();
     create.set_handler([&](const MediaBackend&) { return new_lesson(path); });
 
-    Subcommand& print = command.add_subcommand("print", "Print its beats as text");
+    Subcommand& print = command.add_subcommand("print", "Print a lesson's steps as text");
     auto& options = print.make_options<LessonPrintOptions>();
-    print.parser()
-        .add_option("LESSON", options.lesson, "A file, or the name of one that comes with the program")
-        ->required();
-    print.parser().add_flag("--html", options.html, "As a web page with a picture for each beat");
+    print.parser().add_option("LESSON", options.lesson, "A lesson file, or the name of a built-in lesson")->required();
+    print.parser().add_flag("--html", options.html, "Print a web page with a picture for each step");
     print.parser().add_option("--lang", options.language, "en, zh … (default: the lesson's first)")->type_name("LANG");
     print.set_handler([&](const MediaBackend&) { return print_lesson(options); });
 }

@@ -79,7 +79,7 @@ std::optional<file::Problem> validate_step_number(const lesson::CompiledLesson& 
                                                   std::uint64_t step) {
     if (step >= 1 && step <= lesson.steps.size()) return std::nullopt;
     return file::Problem{std::string(option), "is " + std::to_string(step) +
-                                                  ", expected a beat of the lesson, from 1 to " +
+                                                  ", expected a step of the lesson, from 1 to " +
                                                   std::to_string(lesson.steps.size())};
 }
 

@@ -58,9 +58,10 @@ std::string missing_glyphs_text(std::string_view text, const std::u32string& mis
         text.remove_prefix(next.bytes);
     }
     if (std::ranges::all_of(missing, is_emoji))
-        return fmt::format("note: no font here has {}, so the window, PNG files and films show a placeholder", names);
+        return fmt::format("note: no available font has {}, so the window, PNG files and films show a placeholder",
+                           names);
     return fmt::format(
-        "holds {}, which no font here has, expected letters of Europe, China, Japan or Korea, or common signs", names);
+        "contains {}, which no available font has, expected European or CJK characters, or common symbols", names);
 }
 
 } // namespace
@@ -119,7 +120,7 @@ std::variant<Languages, int> load_languages_requiring(const std::string& code) {
     if (!assets) {
         return report_bad_input(
             "assets", "reading",
-            "i18n/en.json is missing, expected the program's assets beside it or in $RAFTARIUM_ASSETS");
+            "i18n/en.json is missing, expected the program's assets next to it or in $RAFTARIUM_ASSETS");
     }
     auto loaded = Languages::load(*assets);
     if (const auto* error = std::get_if<std::string>(&loaded)) return report_bad_input("assets", "reading", *error);

@@ -111,11 +111,11 @@ std::string summary_of(const CheckedRun& checked_run, const file::Scenario& scen
                             server.paused ? "  paused" : "");
     }
     if (checked_run.differs_at) {
-        text += fmt::format("plays differently from {} ms on than when it was recorded, with another version\n",
+        text += fmt::format("was recorded with another version, and plays differently from {} ms on\n",
                             file::write_milliseconds(*checked_run.differs_at));
     }
     if (checked_run.violations.empty()) return text + describe_held_properties(scenario.config) + '\n';
-    return text + "broken: " + describe(checked_run.violations.front()) + '\n';
+    return text + "violated: " + describe(checked_run.violations.front()) + '\n';
 }
 
 // Flushes all files to disk before any of them is moved to its final name.
@@ -200,13 +200,11 @@ int run(const RunOptions& options) {
 void add_run(Subcommand& program) {
     Subcommand& command = program.add_subcommand("run", "Play a scenario without a window and save the results");
     auto& options = command.make_options<RunOptions>();
-    command.parser()
-        .add_option("FILE", options.file, "A scenario, or the events of a run; - is standard input")
-        ->required();
+    command.parser().add_option("FILE", options.file, "A scenario or a trace; - is standard input")->required();
     command.option("--until", "MS", "When the run ends, in simulated ms (default: the scenario's)", options.until,
                    as_time);
-    command.option("--seed", "N", "Another seed than the scenario's", options.seed, as_unsigned);
-    command.option("--state", "OUT", "Write the state at the end as JSON; - is standard output", options.state);
+    command.option("--seed", "N", "Override the scenario's seed", options.seed, as_unsigned);
+    command.option("--state", "OUT", "Write the final state as JSON; - is standard output", options.state);
     command.option("--events", "OUT", "Write every event as a line of JSON; - is standard output", options.events);
     command.option("--shiviz", "OUT", "Write a log with vector clocks for ShiViz; - is standard output",
                    options.shiviz);

@@ -87,12 +87,12 @@ int write_shot(const ShotOptions& options, const PngPainter& paint_png) {
 
 void add_shot(Subcommand& program) {
     Subcommand& command =
-        program.add_subcommand("shot", "Paint one moment of a scenario or lesson; .svg needs no display");
+        program.add_subcommand("shot", "Render one moment of a scenario or lesson; .svg needs no display");
     auto& options = command.make_options<ShotOptions>();
     command.parser().add_option("FILE", options.file, "A scenario, or a lesson; - is standard input")->required();
     command.option("--at", "MS", "The moment of a scenario, in simulated ms", options.at, as_time);
-    command.option("--beat", "N", "The end of this beat of a lesson, counted from 1", options.step, as_unsigned);
-    command.option("--out", "OUT", "X.png or X.svg; - is standard output and takes SVG", options.out, as_picture_name)
+    command.option("--beat", "N", "The end of this step of a lesson, counting from 1", options.step, as_unsigned);
+    command.option("--out", "OUT", "X.png or X.svg; - writes SVG to standard output", options.out, as_picture_name)
         ->required();
     add_style_options(command, options.style);
     add_max_events_option(command, options.max_events);

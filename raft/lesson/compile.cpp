@@ -146,14 +146,14 @@ class ChapterCompiler {
         if (const auto late = player.last_pending_input_time()) {
             report_world_defect(episode.first_step, "world.inputs",
                                 "has an input at " + format_ms(*late) +
-                                    ", expected none after the first beat begins, at " + format_ms(player.world().now));
+                                    ", expected none after the first step begins, at " + format_ms(player.world().now));
         }
         for (std::size_t step_index = episode.first_step; step_index < end_step; ++step_index)
             compile_step(player, step_index);
         for (const OpenQuestion& question : open_questions_) {
             if (stuck_) break;
             report(question.index_in_chapter, "ask.decided_at",
-                   "is no beat of the same world at or after this one, expected one");
+                   "is not a step of the same world at or after this one, expected one");
         }
         out_.episodes.push_back({episode.setup.config, player.inputs()});
     }
@@ -205,7 +205,7 @@ class ChapterCompiler {
         if (stuck_) return;
 
         if (step.camera && compiled.camera.empty()) {
-            report(step_index, "camera", "looks at nobody at the beat's end, expected a node that is there");
+            report(step_index, "camera", "shows no node at the step's end, expected a node that exists");
         }
         check_inputs(player, step, compiled, step_index);
         check_claims(player, step, step_index);
@@ -228,7 +228,7 @@ class ChapterCompiler {
         // A condition that holds from the start gives the step nothing to wait for, which is a defect.
         stuck_ = true;
         if (holds(*until.condition, player.progress())) {
-            return report_defect("is true when the beat begins, expected a condition to wait for");
+            return report_defect("is true when the step begins, expected a condition to wait for");
         }
         if (!player.play_until(*until.condition, start + until.within)) {
             return report_defect(
@@ -245,13 +245,14 @@ class ChapterCompiler {
         for (std::size_t i = 0; i < step.inputs.size(); ++i) {
             if (compiled.start + step.inputs[i].at <= compiled.end) continue;
             report(step_index, "inputs",
-                   "has one after " + format_ms(step.inputs[i].at) + ", expected none after the beat's end, at " +
+                   "has one after " + format_ms(step.inputs[i].at) + ", expected none after the step's end, at " +
                        format_ms(compiled.end - compiled.start));
         }
         for (const sim::TimedInput& input : player.ineffective_inputs()) {
             report(step_index, "inputs",
                    "has a \"" + std::string(sim::name_of(input.input)) + "\" after " +
-                       format_ms(input.at - compiled.start) + " that changes nothing, expected inputs that do");
+                       format_ms(input.at - compiled.start) +
+                       " that changes nothing, expected an input with an effect");
         }
     }
 
@@ -259,7 +260,7 @@ class ChapterCompiler {
         for (std::size_t i = 0; i < step.expect.size(); ++i) {
             if (holds(step.expect[i], player.progress())) continue;
             report(step_index, element_path("expect", i),
-                   "is not true at the beat's end, at " + format_ms(player.world().now) + " of its world (" +
+                   "is not true at the step's end, at " + format_ms(player.world().now) + " of its world (" +
                        describe_actual(step.expect[i], player.progress()) + "), expected a true claim");
         }
     }
@@ -268,8 +269,8 @@ class ChapterCompiler {
         for (std::size_t i = 0; i < step.pointers.size(); ++i) {
             if (!resolve(std::span(&step.pointers[i], 1), player.world()).empty()) continue;
             report(step_index, element_path("point", i),
-                   "points at nothing at the beat's end, at " + format_ms(player.world().now) +
-                       " of its world, expected something that is there");
+                   "points at nothing at the step's end, at " + format_ms(player.world().now) +
+                       " of its world, expected something that exists");
         }
     }
 
@@ -281,8 +282,8 @@ class ChapterCompiler {
             if (question.decided_at != step.id) continue;
             if (answered) {
                 report(open.index_in_chapter, "ask.decided_at",
-                       "is beat \"" + step.id +
-                           "\", which answers another question already, expected a beat that answers one");
+                       "is step \"" + step.id +
+                           "\", which already answers another question, expected a step that answers one");
             }
             answer(player, open, question);
             answered = true;
@@ -302,7 +303,7 @@ class ChapterCompiler {
         }
         if (true_choices != 1) {
             return report(open.index_in_chapter, "ask.choices",
-                          std::to_string(true_choices) + " of them come true at beat \"" + question.decided_at +
+                          std::to_string(true_choices) + " of them come true at step \"" + question.decided_at +
                               "\", expected exactly one");
         }
         out_.steps[open.index_in_lesson].question = CompiledQuestion{correct, out_.steps.size() - 1};
@@ -371,7 +372,7 @@ void check_text(const TextLocation& location, const Texts& texts, const std::vec
                  "has " + std::to_string(length) + " characters, expected at most " + std::to_string(kMaxTextLength)});
         }
         if (count_bold_markers(texts.in(language)) % 2 != 0) {
-            defects.push_back({location.step, path, "has a ** without its other, expected pairs"});
+            defects.push_back({location.step, path, "has an unmatched **, expected pairs"});
         }
     }
 }
@@ -404,12 +405,12 @@ void check_step(const Step& step, const HiddenParts& hidden, const TextLocation&
                 std::vector<Defect>& defects) {
     if (step.until && step.until->condition && step.waits_for.empty()) {
         defects.push_back({location.step, location.path + "waits_for",
-                           "is missing, expected a few words for what the beat waits for"});
+                           "is missing, expected a few words that say what the step waits for"});
     }
     for (std::size_t i = 0; i < step.pointers.size(); ++i) {
         if (!hidden.contains(std::visit(PartNameOfPointer{}, step.pointers[i]))) continue;
         defects.push_back({location.step, location.path + "point[" + std::to_string(i) + ']',
-                           "points at what is hidden here, expected something that is shown"});
+                           "points at something that is hidden here, expected something visible"});
     }
 }
 

@@ -317,7 +317,7 @@ struct DescribeActual {
             if (group.contains(server.node.id)) nodes.push_back(server_text(condition, server));
         }
         if (!nodes.empty()) return join(nodes, "; ");
-        return condition.group.kind == Group::Kind::Leader ? "there is no leader" : "no process runs";
+        return condition.group.kind == Group::Kind::Leader ? "there is no leader" : "no node is running";
     }
     std::string operator()(const RoleCount& condition) const {
         return "in the role " + std::string(file::name_of(condition.role)) + ": " +
@@ -341,7 +341,7 @@ struct DescribeActual {
         return logs.empty() ? "there is no leader" : join(logs, "; ");
     }
     std::string operator()(const InFlight& condition) const {
-        return "under way: " + std::to_string(count_of(condition, progress.world));
+        return "in flight: " + std::to_string(count_of(condition, progress.world));
     }
     std::string operator()(const LinksAre&) const {
         const auto nodes = static_cast<raft::NodeId>(progress.world.node_count());
@@ -355,7 +355,7 @@ struct DescribeActual {
     }
     std::string operator()(const ClaimIs& condition) const {
         if (!why::is_applicable(condition.claim, progress.world)) return "there is nothing of that kind";
-        return why::is_true(condition.claim, progress.world) ? "it is so" : "it is not so";
+        return why::is_true(condition.claim, progress.world) ? "it is true" : "it is false";
     }
     std::string operator()(const Happened& condition) const {
         return condition.name + ": " + std::to_string(progress.event_counts.count(condition)) + " times";

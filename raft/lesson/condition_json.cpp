@@ -150,7 +150,7 @@ Condition read_links(const Fields& fields, int nodes) {
 // Reads { "so": "committed", "node": "B", "entry": 3 }.
 Condition read_claim(const Fields& fields, int nodes) {
     fields.allow_only({"so", "node", "candidate", "entry", "client"});
-    constexpr std::string_view kExpected = "what \"raftarium explain --why-not\" knows, such as \"committed\"";
+    constexpr std::string_view kExpected = "a value of \"raftarium explain --why-not\", such as \"committed\"";
     const auto* name = std::ranges::find(why::kClaimNames, fields["so"].name(kExpected));
     // "arrived" needs a message, and the author of a lesson cannot know its number.
     if (name == why::kClaimNames.end() || *name == "arrived") fields["so"].reject(kExpected);
@@ -197,7 +197,7 @@ Condition read_event(const Fields& fields, int nodes) {
 std::vector<Condition> read_conditions(const Field& field, int nodes) {
     std::vector<Condition> parts;
     const std::size_t count = field.list("a list of conditions").size();
-    if (count == 0) field.reject("one condition or more");
+    if (count == 0) field.reject("at least one condition");
     for (std::size_t i = 0; i < count; ++i)
         parts.push_back(read_condition(field.element(i), nodes));
     return parts;

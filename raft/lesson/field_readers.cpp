@@ -50,7 +50,7 @@ Pointer read_link(const Field& field, int nodes) {
         return LinkPointer{};
     }
     const LinkPointer link{field.element(0).node(nodes), field.element(1).node(nodes)};
-    if (link.from == link.to) field.element(1).reject("another node than the first");
+    if (link.from == link.to) field.element(1).reject("a node other than the first");
     return link;
 }
 

@@ -102,7 +102,7 @@ Question read_question(const Field& field, const StepContext& context, const std
     question.text = read_texts(fields["question"], context.languages);
     for_each_element(fields["choices"], "a list of choices",
                      [&](const Field& choice) { question.choices.push_back(read_choice(choice, context)); });
-    if (question.choices.size() < 2) fields["choices"].reject("a list of two choices or more");
+    if (question.choices.size() < 2) fields["choices"].reject("a list of at least two choices");
     question.decided_at = fields["decided_at"].present() ? read_id(fields["decided_at"]) : step_id;
     question.explanation = read_texts(fields["why"], context.languages);
     return question;
@@ -126,7 +126,7 @@ Until read_until(const Field& field, int nodes) {
 // Reads the names of parts to show or to hide.
 std::vector<std::string> read_parts(const Field& field, const PartNames& parts) {
     std::vector<std::string> names;
-    for_each_element(field, "a list of what is to be seen",
+    for_each_element(field, "a list of parts of the window",
                      [&](const Field& name) { names.push_back(read_name(name, parts.to_hide)); });
     return names;
 }
@@ -159,7 +159,7 @@ Step read_step(const Field& field, const StepContext& context) {
 // Reads language codes: "en", "zh", "pt-br".
 void read_languages(const Field& field, std::vector<std::string>& languages) {
     const std::size_t count = field.list("a list of languages such as [\"en\", \"zh\"]").size();
-    if (count == 0) field.reject("a list of one language or more");
+    if (count == 0) field.reject("a list of at least one language");
     for (std::size_t i = 0; i < count; ++i) {
         const std::string language = read_language(field.element(i));
         if (std::ranges::find(languages, language) != languages.end()) field.element(i).reject("each language once");
@@ -184,7 +184,7 @@ class UniqueIds {
   public:
     void add(const Field& field, const std::string& id) {
         const auto first = std::ranges::find(used_, id, &UsedId::id);
-        if (first != used_.end()) field.reject("a name that no other has: " + first->path + " has it");
+        if (first != used_.end()) field.reject("a unique name: " + first->path + " already has it");
         used_.push_back({id, field.path()});
     }
 
@@ -209,14 +209,13 @@ Chapter read_chapter(const Field& field, const std::vector<std::string>& languag
     sim::Timing current_timing;
     chapter.episodes.push_back({read_world_setup(fields["world"], current_timing), 0});
     const Field steps = fields["beats"];
-    const std::size_t count = steps.list("a list of beats").size();
-    if (count == 0) steps.reject("one beat or more");
+    const std::size_t count = steps.list("a list of steps").size();
+    if (count == 0) steps.reject("at least one step");
     for (std::size_t i = 0; i < count && !field.problem().found(); ++i) {
         const Field step = steps.element(i);
         const Fields step_fields(step);
         if (const Field world = step_fields["world"]; world.present()) {
-            if (i == 0)
-                world.problem().add(world.path(), "stands in a chapter's first beat, expected it in the chapter");
+            if (i == 0) world.problem().add(world.path(), "is in a chapter's first step, expected it in the chapter");
             chapter.episodes.push_back({read_world_setup(world, current_timing), i});
         }
         const int nodes = chapter.episodes.back().setup.config.options.nodes;
@@ -264,7 +263,7 @@ std::variant<Lesson, file::Problem> read_lesson(std::string_view json_text, cons
 
     const Field chapters = fields["chapters"];
     const std::size_t count = chapters.list("a list of chapters").size();
-    if (count == 0) chapters.reject("one chapter or more");
+    if (count == 0) chapters.reject("at least one chapter");
     UniqueIds chapter_ids;
     UniqueIds step_ids;
     for (std::size_t i = 0; i < count && !problem.found(); ++i) {
@@ -337,7 +336,7 @@ class TranslationReader {
         const Fields fields(field);
         fields.allow_only({"title", "beats"});
         add(fields["title"], chapter.title);
-        read_by_id(fields["beats"], "beat of this chapter", [&](const std::string& id, const Field& step_field) {
+        read_by_id(fields["beats"], "step of this chapter", [&](const std::string& id, const Field& step_field) {
             const auto step = std::ranges::find(chapter.steps, id, &Step::id);
             if (step == chapter.steps.end()) return false;
             read_step(step_field, *step);
@@ -351,7 +350,8 @@ class TranslationReader {
         add(fields["text"], step.text);
         add(fields["waits_for"], step.waits_for);
         for (const std::string_view key : {"question", "why", "choices"}) {
-            if (!step.question && fields[key].present()) return fields[key].reject("nothing: this beat asks nothing");
+            if (!step.question && fields[key].present())
+                return fields[key].reject("nothing: this step has no question");
         }
         if (!step.question) return;
         add(fields["question"], step.question->text);

@@ -65,7 +65,7 @@ std::variant<Scenario, Problem> read_events_header(std::string_view text) {
     const JsonValue* scenario = find_member(std::get<JsonValue>(parsed), kHeaderEvent);
     if (scenario != nullptr) return read_scenario(*scenario, std::string(kHeaderEvent));
     return Problem{"line 1",
-                   "is an event that does not say of which run, expected the event \"scenario\", with which "
+                   "is an event that does not identify its run, expected the event \"scenario\", with which "
                    "raftarium run --events begins, or " +
                        std::string(kTraceHint)};
 }

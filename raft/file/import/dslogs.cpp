@@ -221,7 +221,7 @@ class DslogsConverter {
         result_.note_skipped_lines(lines.size() - understood + test.other_lines);
         if (understood > 0) return std::move(result_);
         return Problem{"line 1",
-                       "no line says what a server is or does in words that are known, expected some of those "
+                       "no line describes a server's state or action in a known form, expected one of those "
                        "that docs/your-raft.md lists, such as \"Saved State T:1 VF:1\""};
     }
 
@@ -230,7 +230,7 @@ class DslogsConverter {
         const auto failed = std::ranges::find_if(tests, &TestRun::failed);
         const TestRun& test = failed != tests.end() ? *failed : tests.back();
         if (tests.size() > 1) {
-            result_.notes.push_back("holds " + std::to_string(tests.size()) + " tests; the " +
+            result_.notes.push_back("contains " + std::to_string(tests.size()) + " tests; the " +
                                     (test.failed ? "first that failed" : "last") + " is used" +
                                     (test.name.empty() ? "" : ": " + test.name));
         }
@@ -333,7 +333,7 @@ class DslogsConverter {
         const std::int64_t printed = text.number_after("ci").value_or(-1);
         const bool is_taken = printed >= 0 && static_cast<std::uint64_t>(printed) >= server.commit;
         const std::string note =
-            "a commit index goes back; its highest value is kept, since restarts may not be printed";
+            "a commit index decreases; its highest value is kept, since restarts may not be printed";
         if (printed >= 0 && !is_taken && std::ranges::count(result_.notes, note) == 0) result_.notes.push_back(note);
         if (is_taken) server.commit = static_cast<std::uint64_t>(printed);
         const bool is_in_log = server.commit <= server.last_index.value_or(server.commit);

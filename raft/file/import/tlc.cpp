@@ -249,9 +249,10 @@ class TlcConverter {
     explicit TlcConverter(TlcTrace trace) : trace_(std::move(trace)) {}
 
     ConversionResult run() {
-        if (trace_.states.empty()) return Problem{"line 1", "no state of TLC follows, expected \"State 1: <…>\""};
+        if (trace_.states.empty()) return Problem{"line 1", "no TLC state follows, expected \"State 1: <…>\""};
         if (trace_.behaviors > 1)
-            result_.notes.push_back("holds " + std::to_string(trace_.behaviors) + " error traces; the first is used");
+            result_.notes.push_back("contains " + std::to_string(trace_.behaviors) +
+                                    " error traces; the first is used");
         std::size_t skipped_lines = 0;
         for (TlcState& state : trace_.states) {
             for (const auto& [name, text] : state.variable_texts) {
@@ -273,7 +274,7 @@ class TlcConverter {
         const TlaValue* terms = first.variable({"currentTerm", "current_term", "term"});
         if (terms == nullptr || (terms->values.empty())) {
             return Problem{location,
-                           "has no term of each node, expected a variable such as "
+                           "does not give each node's term, expected a variable such as "
                            "\"/\\ currentTerm = (n1 :> 1 @@ n2 :> 1)\""};
         }
         for (std::size_t i = 0; i < terms->values.size(); ++i)
@@ -292,7 +293,7 @@ class TlcConverter {
             now_ += kStepMs;
         }
         if (lowers_commit_)
-            result_.notes.emplace_back("a commitIndex goes back without a restart; its highest value is kept");
+            result_.notes.emplace_back("a commitIndex decreases without a restart; its highest value is kept");
         return std::move(result_);
     }
 

@@ -97,9 +97,9 @@ ImportResult import_files(std::span<const TraceFile> files, std::optional<Foreig
         }
         if (&file == &files.front()) format = own_format;
         if (own_format == format) continue;
-        return TraceFileProblem{
-            file.name,
-            {"line 1", "has another format than " + printable(files.front().name) + ", expected the files of one run"}};
+        return TraceFileProblem{file.name,
+                                {"line 1", "has a different format from " + printable(files.front().name) +
+                                               ", expected the files of one run"}};
     }
     if (format) return import_logs(files, *format);
     return files.size() == 1 ? import_trace(files.front()) : import_traces(files);

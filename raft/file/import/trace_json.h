@@ -20,7 +20,7 @@ namespace file {
 // For error messages: explains how to open another program's log.
 inline constexpr std::string_view kTraceHint =
     "a line such as { \"event\": \"cluster\", \"nodes\": [1, 2, 3] }; "
-    "raftarium convert makes one of dslogs, etcd and tlc logs";
+    "raftarium convert creates such lines from dslogs, etcd and tlc logs";
 
 // Returns whether the event marks the start of a trace.
 bool starts_trace(std::string_view event);

@@ -38,7 +38,7 @@ bool starts_with_real_entry(const Field& list) {
 bool WorkBudget::spend(std::size_t entries, std::size_t unit_cost, const Field& field) {
     spent_ += std::min(entries, kLimit) * unit_cost;
     if (spent_ <= kLimit) return true;
-    field.problem().add(field.path(), "speaks of too many entries that no line lists, expected fewer");
+    field.problem().add(field.path(), "refers to too many entries that no line lists, expected fewer");
     return false;
 }
 

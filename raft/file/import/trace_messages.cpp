@@ -223,7 +223,7 @@ raft::Message TraceMessages::read_message(const Fields& line, raft::NodeId from,
     const TraceNames& names = cluster.names;
     const Field to = line["to"].present() ? line["to"] : line["node"];
     raft::Message message{.from = from, .to = names.node(to)};
-    if (message.from == message.to) to.reject("another node than the sender");
+    if (message.from == message.to) to.reject("a node other than the sender");
     const raft::Node& sender = nodes[from].node();
     message.term = sender.current_term;
     if (line["term"].present()) message.term = line["term"].unsigned_integer(0, sim::kMaxTerm);

@@ -28,7 +28,7 @@ constexpr const char* kNamesHint = "; the first line may name them: \"nodes\": [
 } // namespace
 
 void TraceNames::read(const Field& nodes) {
-    constexpr std::string_view kExpected = "how many nodes there are, from 1 to 9, or a list of their names";
+    constexpr std::string_view kExpected = "the number of nodes, from 1 to 9, or a list of their names";
     const bool is_list = nodes.present() && std::holds_alternative<JsonValue::List>(nodes.value()->value);
     if (!is_list) {
         const auto number = nodes.present() ? number_in(*nodes.value()) : std::nullopt;
@@ -47,7 +47,7 @@ void TraceNames::read(const Field& nodes) {
     for (std::size_t i = 0; i < count; ++i) {
         const Field element = nodes.element(i);
         const auto name = name_in(*element.value());
-        if (!name) return element.reject("a name, a text or a number");
+        if (!name) return element.reject("a name, as a string or a number");
         if (std::ranges::count(names_, *name) > 0) return element.reject("each node once");
         names_.push_back(*name);
     }

@@ -24,7 +24,7 @@ constexpr bool kIsImportable = sim::kActsOn<Kind> == sim::ActsOn::Process || sim
 template <class Link>
 Link read_link(const Fields& line, const TraceNames& names) {
     Link link{.from = names.node(line["from"]), .to = names.node(line["to"])};
-    if (link.from == link.to) line["to"].reject("another node than \"from\"");
+    if (link.from == link.to) line["to"].reject("a node other than \"from\"");
     if (line["both"].present()) link.both = line["both"].boolean();
     return link;
 }
@@ -231,7 +231,7 @@ void TraceReader::advance_time(const Field& at) {
     if (!start_time_) start_time_ = timestamp > sim::kLatest ? timestamp : 0;
     const sim::Time time = std::max<sim::Time>(timestamp - *start_time_, 1);
     if (time + kMaxClockSkew < now_) {
-        at.reject("lines in order of time: the one before is at " + write_milliseconds(now_ + *start_time_));
+        at.reject("lines in time order: the previous one is at " + write_milliseconds(now_ + *start_time_));
     }
     if (time > sim::kLatest) at.reject("at most " + write_milliseconds(sim::kLatest) + " ms after the first line");
     now_ = std::max(now_, time);

@@ -91,35 +91,35 @@ DiskErrorMessage describe_disk_problem(const sim::Config& config, const sim::Dis
     const std::string term = "term " + std::to_string(problem.term);
     const std::string candidate = "is \"" + node_name(problem.other) + "\", ";
     switch (problem.fault) {
-        case DiskFault::WrongDiskCount: return {DiskPart::All, "are not as many as the nodes", "one for each"};
+        case DiskFault::WrongDiskCount: return {DiskPart::All, "do not match the number of nodes", "one for each"};
         case DiskFault::TermTooLarge:
             return {problem.index == 0 ? DiskPart::Term : DiskPart::Entry, "has too high a term",
                     "at most " + std::to_string(sim::kMaxTerm)};
-        case DiskFault::InvalidEntryTerm: return {DiskPart::Entry, "", "a term that is not below the one before"};
+        case DiskFault::InvalidEntryTerm: return {DiskPart::Entry, "", "a term no lower than the previous entry's"};
         case DiskFault::EntryNewerThanTerm: return {DiskPart::Term, "", "at least the term of the log's last entry"};
         case DiskFault::VoteForUnknownNode:
             return {DiskPart::Vote, candidate + "which the cluster does not have", "one of its nodes"};
         case DiskFault::VoteInTermZero:
-            return {DiskPart::Vote, candidate + "but no node stands for election in term 0", "null or a term from 1"};
+            return {DiskPart::Vote, candidate + "but term 0 has no candidates", "null or a term from 1"};
         case DiskFault::CandidateBehind:
-            return {DiskPart::Vote, candidate + "which never reached " + term, "a node that stood for election in it"};
+            return {DiskPart::Vote, candidate + "which never reached " + term, "a candidate of that term"};
         case DiskFault::CandidateVotedOtherwise:
-            return {DiskPart::Vote, candidate + "which did not vote for itself in " + term,
-                    "a node that stood for election in it"};
+            return {DiskPart::Vote, candidate + "which did not vote for itself in " + term, "a candidate of that term"};
         case DiskFault::NoCandidate:
-            return {DiskPart::Vote, "no node stood for election in " + term + ", the highest",
-                    "a node of that term that voted for itself"};
+            return {DiskPart::Vote, "no node was a candidate in " + term + ", the highest",
+                    "a node in that term that voted for itself"};
         case DiskFault::LogsDiffer:
             return {DiskPart::Entry,
-                    "has the index and term of an entry of " + node_name(problem.other) +
-                        ", but it or one before it is another",
-                    "logs that one run could have left"};
+                    "has the index and term of an entry on " + node_name(problem.other) +
+                        ", but it or an earlier entry differs",
+                    "logs that a single run could produce"};
         case DiskFault::TwoLeaders:
-            return {DiskPart::Entry, "follows another entry than the first of its term on " + node_name(problem.other),
-                    "one leader in a term, which only appends"};
+            return {DiskPart::Entry,
+                    "has a different predecessor than the first entry of its term on " + node_name(problem.other),
+                    "one leader per term, which only appends"};
         case DiskFault::TermWithoutMajority:
             return {DiskPart::Entry,
-                    "is of " + term + ", which " + std::to_string(problem.reached) + " of " +
+                    "is from " + term + ", which " + std::to_string(problem.reached) + " of " +
                         std::to_string(config.options.nodes) + " nodes reached",
                     "a majority of " + std::to_string(raft::majority_of(config.options.nodes)) +
                         " that elected its leader"};
@@ -189,7 +189,7 @@ void read_disks(const Field& field, sim::Config& config) {
         }
         if (seen_nodes.contains(*node)) {
             return field.problem().add(field.path() + '.' + printable(member.key),
-                                       "the node stands twice, expected it once");
+                                       "the node appears twice, expected it once");
         }
         seen_nodes.insert(*node);
         if (fields[member.key].present() && read_disk(fields[member.key], nodes, config.disks[*node]))
@@ -314,12 +314,12 @@ sim::Config read_config(const Fields& fields) {
     config.options.extensions = read_rules(fields["additions"], raft::is_extension, raft::Rule::BeginTermWithNoOp);
     if (config.options.extensions.contains(raft::Rule::ReadByLease) &&
         !config.options.extensions.contains(raft::Rule::DisregardCandidates)) {
-        fields["additions"].reject("\"disregard_candidates\" as well: a lease rests on it");
+        fields["additions"].reject("\"disregard_candidates\" as well: a lease depends on it");
     }
     if (const Field members = fields["members"]; members.present()) {
         const int servers = config.options.nodes;
         const raft::NodeSet initial_members =
-            read_nodes(members, servers, "the names of the first members, such as \"ABC\", of ");
+            read_nodes(members, servers, "the names of the initial members, such as \"ABC\", of ");
         if (initial_members != raft::NodeSet::first(servers)) config.options.initial_members = initial_members;
     }
     if (const Field spare = fields["spare_servers"]; spare.present()) {

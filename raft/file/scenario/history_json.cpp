@@ -63,7 +63,7 @@ void reject_inputs_before(const Field& list, sim::Time fork_time) {
     for (std::size_t i = 0; i < count; ++i) {
         const Field at = Fields(list.element(i))["at"];
         if (at.time(0, sim::kLatest) >= fork_time) continue;
-        return at.reject(write_milliseconds(fork_time) + " or later: when the branch has left its parent");
+        return at.reject(write_milliseconds(fork_time) + " or later, when the branch forks from its parent");
     }
 }
 
@@ -83,7 +83,7 @@ ScenarioBranch read_branch(const Field& field, const sim::Config& config, int fo
         owner = owner_of(timings, *branch.parent, branch.at);
         current_timing = timings[owner].timing_at(branch.at);
     } else if (fields["at"].present()) {
-        fields["at"].reject("nothing: a branch without a parent leaves none");
+        fields["at"].reject("nothing: a branch without a parent has no fork time");
     }
     const sim::Timing initial_timing = current_timing;
     branch.inputs = read_inputs(fields["inputs"], config.options.nodes, current_timing, format);
@@ -141,7 +141,7 @@ constexpr int kHex = 16;
 
 // The 64 bits are stored as a string, because other programs read JSON numbers as floating point.
 std::uint64_t read_hash(const Field& field) {
-    constexpr std::string_view kExpected = "a text of 16 hexadecimal digits";
+    constexpr std::string_view kExpected = "a string of 16 hexadecimal digits";
     const std::string& text = field.text(kExpected);
     std::uint64_t hash = 0;
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), hash, kHex);

@@ -41,7 +41,7 @@ void read_group(const Field& field, int nodes, std::uint8_t number, sim::Partiti
         if (!node) return field.reject("only nodes, " + node_names(nodes));
         if ((assigned >> *node & 1U) != 0) {
             return field.problem().add(
-                field.path(), raft::name_of(*node) + std::string(" stands twice, expected each node in one group"));
+                field.path(), raft::name_of(*node) + std::string(" appears twice, expected each node in one group"));
         }
         assigned = static_cast<std::uint16_t>(assigned | 1U << *node);
         partition.group[*node] = number;
@@ -154,7 +154,7 @@ sim::Input read_input_of_kind(const Fields& fields, int nodes, int format) {
     sim::each_field(input, ReadField{fields, nodes});
     if constexpr (requires { input.from == input.to; }) {
         if (std::optional(input.from) == std::optional(input.to) && fields["to"].present())
-            fields["to"].reject("another node than \"from\"");
+            fields["to"].reject("a node other than \"from\"");
     }
     return input;
 }
@@ -315,7 +315,7 @@ std::vector<sim::TimedInput> sort_and_complete(std::vector<ParsedInput>&& parsed
 ParsedInput read_relative_input(const Field& field, int nodes) {
     const Fields fields(field);
     fields["after"].time(0, sim::kLatest);
-    if (fields["at"].present()) fields["at"].reject("\"after\", a time since the beat's start");
+    if (fields["at"].present()) fields["at"].reject("\"after\", a time since the step's start");
     if (field.problem().found()) return {};
     JsonValue renamed = *field.value();
     for (JsonMember& member : std::get<JsonValue::Object>(renamed.value)) {
@@ -328,7 +328,7 @@ ParsedInput read_relative_input(const Field& field, int nodes) {
 void check_input_group(const std::vector<ParsedInput>& parsed, const Field& last_element) {
     const sim::TimedInput& input = parsed.back().input;
     if (!input.same_action || (parsed.size() > 1 && parsed[parsed.size() - 2].input.at == input.at)) return;
-    Fields(last_element)[kSameAction].reject("an input of the same time before it");
+    Fields(last_element)[kSameAction].reject("a preceding input with the same time");
 }
 
 template <class Read>

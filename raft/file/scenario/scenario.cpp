@@ -37,7 +37,7 @@ bool is_not_a_scenario(std::string_view text) {
 }
 
 Problem unknown_file_problem() {
-    return {"line 1", "begins neither a scenario nor a file of events, expected " + std::string(kTraceHint)};
+    return {"line 1", "begins neither a scenario nor a trace, expected " + std::string(kTraceHint)};
 }
 
 // The version is read first, so that a newer file is reported as newer rather than for its unknown keys.

@@ -10,7 +10,7 @@
 namespace file {
 
 // Describes the syntax that parse_command accepts, for error messages.
-inline constexpr std::string_view kCommandForms = "SET n, ADD n or GET with a number n of 64 bits";
+inline constexpr std::string_view kCommandForms = "SET n, ADD n or GET with a 64-bit integer n";
 
 // Accepts only these exact forms: "set 5" in an imported trace is a command of another program.
 std::optional<raft::Command> parse_command(std::string_view text);

@@ -116,7 +116,7 @@ sim::Time Field::time(sim::Time min, sim::Time max) const {
 }
 
 sim::Range Field::range(sim::Time min, sim::Time max) const {
-    constexpr std::string_view kExpected = "a list of two numbers of ms, the least and the most";
+    constexpr std::string_view kExpected = "a list of two numbers of ms, the minimum and the maximum";
     const JsonValue::List& bounds = list(kExpected);
     if (bounds.size() != 2) {
         if (&bounds != &kEmptyList) {
@@ -129,7 +129,7 @@ sim::Range Field::range(sim::Time min, sim::Time max) const {
     const sim::Range range{element(0).time(min, max), element(1).time(min, max)};
     if (range.min > range.max) {
         problem_->add(path_, write_milliseconds(range.min) + " is more than " + write_milliseconds(range.max) +
-                                 ", expected the least first");
+                                 ", expected the minimum first");
     }
     return range;
 }
@@ -154,7 +154,7 @@ void Fields::allow_only(std::span<const std::string_view> keys) const {
         const auto known = find_name(keys, member.key);
         if (known != keys.end() && find(*known) == &member) continue;
         if (known != keys.end()) {
-            return object_.problem().add(prefix + printable_key(member.key), "the key stands twice, expected it once");
+            return object_.problem().add(prefix + printable_key(member.key), "the key appears twice, expected it once");
         }
         std::string list;
         for (const std::string_view key : keys)

@@ -191,7 +191,7 @@ class TreeBuilder {
         const bool is_duplicate =
             std::ranges::any_of(object, [&](const JsonMember& member) { return member.key == key; });
         object.push_back({key, {}});
-        if (is_duplicate) return fail(path(), "the key stands twice, expected it once");
+        if (is_duplicate) return fail(path(), "the key appears twice, expected it once");
         if (object.size() > kMaxKeys)
             return fail(path(), "too many keys, expected at most " + std::to_string(kMaxKeys));
         return true;
@@ -201,7 +201,7 @@ class TreeBuilder {
         const std::size_t offset = position == 0 ? 0 : position - 1;
         const std::string location = line_and_column(text_, begin_, offset);
         // Error 406 is not a syntax error: the number overflows a double.
-        if (error.id == 406) return fail(location, "a number is too large, expected one that fits 64 bits");
+        if (error.id == 406) return fail(location, "a number is too large, expected one that fits in 64 bits");
         error_character = offset < text_.size() ? text_[offset] : ' ';
         return fail(location, reason_of(error.what()));
     }

@@ -370,7 +370,7 @@ std::variant<std::string, Problem> decode_text(std::string bytes) {
         std::string text;
         if (!read_utf16(bytes, *order, text)) {
             return Problem{location_at_end_of(text),
-                           "half a character of UTF-16, expected the whole file in UTF-16 or UTF-8"};
+                           "an incomplete UTF-16 character, expected the whole file in UTF-16 or UTF-8"};
         }
         bytes = std::move(text);
     } else if (bytes.starts_with(kUtf8Bom)) {
