@@ -28,7 +28,7 @@ std::string verdict_line(const std::string& name, const lesson::CompiledLesson& 
     std::string languages;
     for (const std::string& language : compiled.lesson.languages)
         languages += (languages.empty() ? "" : ", ") + language;
-    return fmt::format("{}: sound, chapters: {}, beats: {}, languages: {}\n", name, compiled.lesson.chapters.size(),
+    return fmt::format("{}: valid, chapters: {}, steps: {}, languages: {}\n", name, compiled.lesson.chapters.size(),
                        compiled.steps.size(), languages);
 }
 

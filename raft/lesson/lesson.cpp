@@ -31,7 +31,7 @@ std::string name_of_step(const Lesson& lesson, std::size_t chapter, std::size_t 
     std::size_t earlier_steps = 0;
     for (std::size_t i = 0; i < chapter; ++i)
         earlier_steps += lesson.chapters[i].steps.size();
-    return "beat " + std::to_string(earlier_steps + index_in_chapter + 1) + " '" +
+    return "step " + std::to_string(earlier_steps + index_in_chapter + 1) + " '" +
            lesson.chapters[chapter].steps[index_in_chapter].id + "'";
 }
 

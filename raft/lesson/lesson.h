@@ -181,17 +181,17 @@ struct Lesson {
 // A mistake in a lesson that does not prevent reading and playing it.
 struct Defect {
     std::size_t step = 0; // index over all chapters; for a chapter or the whole lesson, that of its first step
-    std::string location; // "beat 4 'after': expect[1]", "chapters[0].title.zh"
+    std::string location; // "step 4 'after': expect[1]", "chapters[0].title.zh"
     std::string message;  // "is …, expected …"
 };
 
-// Returns a step's number and id: "beat 4 'after'". Steps are numbered from 1 across all chapters, as in `shot --beat`.
+// Returns a step's number and id: "step 4 'after'". Steps are numbered from 1 across all chapters, as in `shot --beat`.
 std::string name_of_step(const Lesson& lesson, std::size_t chapter, std::size_t index_in_chapter);
 
 // The location of a text, in the same form as in a Defect.
 struct TextLocation {
     std::size_t step = 0;
-    std::string path; // "beat 4 'after': text"
+    std::string path; // "step 4 'after': text"
 };
 
 // Calls `visit(location, texts)` for every text of the lesson.
