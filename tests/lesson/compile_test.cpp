@@ -118,7 +118,7 @@ TEST(LessonDefects, include_a_condition_that_never_becomes_true) {
     EXPECT_EQ(defects_of(lesson_with_steps(step("a", R"("until": { "when": { "leader": "B" }, "within": 300 },
                                               "waits_for": { "en": "x", "zh": "y" })") +
                                            "," + step("b", R"("expect": [{ "leader": "B" }])"))),
-              "beat 1 'a': until: is not met within 300 ms (B: follower), expected a condition that comes true; in the "
+              "step 1 'a': until: is not met within 300 ms (B: follower), expected a condition that comes true; in the "
               "end: A: leader, term 1, log [], commit index 0; B: follower, term 1, log [], commit index 0; C: "
               "follower, term 1, log [], commit index 0\n");
 }
@@ -126,13 +126,13 @@ TEST(LessonDefects, include_a_condition_that_never_becomes_true) {
 TEST(LessonDefects, include_a_condition_that_is_true_from_the_start) {
     EXPECT_EQ(defects_of(lesson_with_steps(step("a", R"("until": { "when": { "leader": "A" } },
                                               "waits_for": { "en": "x", "zh": "y" })"))),
-              "beat 1 'a': until: is true when the beat begins, expected a condition to wait for\n");
+              "step 1 'a': until: is true when the step begins, expected a condition to wait for\n");
 }
 
 TEST(LessonDefects, include_a_false_claim) {
     const std::string found =
         defects_of(lesson_with_steps(step("a", R"("expect": [{ "leader": "A" }, { "leader": "B" }])")));
-    EXPECT_EQ(found.substr(0, found.find(", at")), "beat 1 'a': expect[1]: is not true at the beat's end");
+    EXPECT_EQ(found.substr(0, found.find(", at")), "step 1 'a': expect[1]: is not true at the step's end");
 }
 
 TEST(LessonDefects, describe_the_actual_state_for_each_kind_of_claim) {
@@ -151,7 +151,7 @@ TEST(LessonDefects, describe_the_actual_state_for_each_kind_of_claim) {
     EXPECT_EQ(actual_state_for(R"({ "leaders": 2 })"), "in the role leader: 1");
     EXPECT_EQ(actual_state_for(R"({ "client": 1, "state": "done" })"), "there is no client 1");
     EXPECT_EQ(actual_state_for(R"({ "logs": "differ" })"), "A: []; B: []; C: []");
-    EXPECT_EQ(actual_state_for(R"({ "under_way": { "type": "RequestVote" } })"), "under way: 0");
+    EXPECT_EQ(actual_state_for(R"({ "under_way": { "type": "RequestVote" } })"), "in flight: 0");
     EXPECT_EQ(actual_state_for(R"({ "links": ["A", "BC"] })"), "no link is cut");
     EXPECT_EQ(actual_state_for(R"({ "event": "becomes_leader" })"), "becomes_leader: 0 times");
     EXPECT_EQ(actual_state_for(R"({ "not": { "leader": "exists" } })"), "A: up");
@@ -173,23 +173,23 @@ TEST(LessonDefects, do_not_prevent_showing_every_step) {
 TEST(LessonDefects, include_a_camera_on_no_node) {
     EXPECT_EQ(defects_of(lesson_with_steps(step("a", R"("inputs": [{ "after": 0, "do": "kill", "node": "A" }],
                                               "camera": "leader")"))),
-              "beat 1 'a': camera: looks at nobody at the beat's end, expected a node that is there\n");
+              "step 1 'a': camera: shows no node at the step's end, expected a node that exists\n");
     EXPECT_EQ(defects_of(lesson_with_steps(step("a", R"("camera": "AB")"))), "");
 }
 
 TEST(LessonDefects, include_a_pointer_at_nothing) {
     const std::string found =
         defects_of(lesson_with_steps(step("a", R"("point": [{ "node": "A" }, { "client": 1 }])")));
-    EXPECT_EQ(found.substr(0, found.find(", at")), "beat 1 'a': point[1]: points at nothing at the beat's end");
+    EXPECT_EQ(found.substr(0, found.find(", at")), "step 1 'a': point[1]: points at nothing at the step's end");
 }
 
 TEST(LessonDefects, include_an_input_after_its_step_or_without_effect) {
     EXPECT_EQ(
         defects_of(lesson_with_steps(step("a", R"("until": 5, "inputs": [{ "after": 6, "do": "kill", "node": "A" }])") +
                                      "," + step("b", "\"until\": 5"))),
-        "beat 1 'a': inputs: has one after 6 ms, expected none after the beat's end, at 5 ms\n");
+        "step 1 'a': inputs: has one after 6 ms, expected none after the step's end, at 5 ms\n");
     EXPECT_EQ(defects_of(lesson_with_steps(step("a", R"("until": 5, "inputs": [{ "after": 2, "do": "heal" }])"))),
-              "beat 1 'a': inputs: has a \"heal\" after 2 ms that changes nothing, expected inputs that do\n");
+              "step 1 'a': inputs: has a \"heal\" after 2 ms that changes nothing, expected an input with an effect\n");
 }
 
 TEST(LessonDefects, include_a_question_without_exactly_one_answer) {
@@ -201,9 +201,9 @@ TEST(LessonDefects, include_a_question_without_exactly_one_answer) {
                second + "}] }";
     };
     EXPECT_EQ(defects_of(lesson_with_steps(step("a", question("a", R"({ "leader": "exists" })")))),
-              "beat 1 'a': ask.choices: 2 of them come true at beat \"a\", expected exactly one\n");
+              "step 1 'a': ask.choices: 2 of them come true at step \"a\", expected exactly one\n");
     EXPECT_EQ(defects_of(lesson_with_steps(step("a", question("z", R"({ "leader": "B" })")))),
-              "beat 1 'a': ask.decided_at: is no beat of the same world at or after this one, expected one\n");
+              "step 1 'a': ask.decided_at: is not a step of the same world at or after this one, expected one\n");
 }
 
 // The lesson card can show only one answer.
@@ -213,7 +213,7 @@ TEST(LessonDefects, include_a_step_that_answers_two_questions) {
         "choices": [{ "answer": "no", "right_when": { "nodes": "A", "up": false } },
                     { "answer": "yes", "right_when": { "nodes": "A", "up": true } }] })";
     EXPECT_EQ(defects_of(lesson_with_steps(step("a", question) + "," + step("b", question) + "," + step("c"))),
-              "beat 2 'b': ask.decided_at: is beat \"c\", which answers another question already, expected a beat that "
+              "step 2 'b': ask.decided_at: is step \"c\", which already answers another question, expected a step that "
               "answers one\n");
 }
 
@@ -222,22 +222,22 @@ TEST(LessonDefects, include_a_text_that_is_missing_empty_too_long_or_badly_marke
         return defects_of(lesson_with_steps(R"({ "id": "a", "text": )" + text + " }"));
     };
     EXPECT_EQ(with_text(R"({ "en": "x" })"),
-              "beat 1 'a': text.zh: is missing, expected the text in every language of the lesson\n");
-    EXPECT_EQ(with_text(R"({ "en": "x", "zh": "" })"), "beat 1 'a': text.zh: is empty, expected a text\n");
+              "step 1 'a': text.zh: is missing, expected the text in every language of the lesson\n");
+    EXPECT_EQ(with_text(R"({ "en": "x", "zh": "" })"), "step 1 'a': text.zh: is empty, expected a text\n");
     EXPECT_EQ(with_text(R"({ "en": ")" + std::string(301, 'x') + R"(", "zh": "y" })"),
-              "beat 1 'a': text.en: has 301 characters, expected at most 300\n");
+              "step 1 'a': text.en: has 301 characters, expected at most 300\n");
     EXPECT_EQ(with_text(R"({ "en": "a **b", "zh": "y" })"),
-              "beat 1 'a': text.en: has a ** without its other, expected pairs\n");
+              "step 1 'a': text.en: has an unmatched **, expected pairs\n");
 }
 
 TEST(LessonDefects, include_a_waiting_step_without_waits_for) {
     EXPECT_EQ(defects_of(lesson_with_steps(step("a", R"("until": { "when": { "event": "sends_heartbeat" } })"))),
-              "beat 1 'a': waits_for: is missing, expected a few words for what the beat waits for\n");
+              "step 1 'a': waits_for: is missing, expected a few words that say what the step waits for\n");
 }
 
 TEST(LessonDefects, include_a_pointer_at_a_hidden_part) {
     EXPECT_EQ(defects_of(lesson_with_steps(step("a", R"("hide": ["rings"], "point": [{ "ring": "B" }])"))),
-              "beat 1 'a': point[0]: points at what is hidden here, expected something that is shown\n");
+              "step 1 'a': point[0]: points at something that is hidden here, expected something visible\n");
 }
 
 TEST(LessonDefects, exclude_a_pointer_at_a_node_message_while_clients_are_hidden) {

@@ -52,10 +52,10 @@ TEST(ReadLesson, rejects_unknown_keys_at_every_level) {
 
 TEST(ReadLesson, rejects_a_lesson_without_chapters_steps_or_languages) {
     const std::string head = R"({ "raftarium": 1, "languages": ["en"], "title": { "en": "T" }, "chapters": )";
-    EXPECT_EQ(read_error(head + "[] }"), "chapters: is a list, expected one chapter or more");
-    EXPECT_EQ(read_error(lesson_with_steps("")), "chapters[0].beats: is a list, expected one beat or more");
+    EXPECT_EQ(read_error(head + "[] }"), "chapters: is a list, expected at least one chapter");
+    EXPECT_EQ(read_error(lesson_with_steps("")), "chapters[0].beats: is a list, expected at least one step");
     EXPECT_EQ(read_error(R"({ "raftarium": 1, "languages": [], "title": { "en": "T" } })"),
-              "languages: is a list, expected a list of one language or more");
+              "languages: is a list, expected a list of at least one language");
     EXPECT_EQ(read_error(R"({ "raftarium": 1, "languages": ["en", "en"], "title": { "en": "T" } })"),
               "languages[1]: is \"en\", expected each language once");
 }
@@ -67,8 +67,8 @@ TEST(ReadLesson, rejects_texts_in_a_language_that_the_lesson_does_not_have) {
 
 TEST(ReadLesson, rejects_duplicate_or_malformed_ids) {
     EXPECT_EQ(read_error(lesson_with_steps(step("b") + "," + step("b"))),
-              "chapters[0].beats[1].id: is \"b\", expected a name that no other has: chapters[0].beats[0].id has it");
-    EXPECT_NE(read_error(lesson_with_steps(step("big-one") + "," + step("Big one"))).find("no other has"),
+              "chapters[0].beats[1].id: is \"b\", expected a unique name: chapters[0].beats[0].id already has it");
+    EXPECT_NE(read_error(lesson_with_steps(step("big-one") + "," + step("Big one"))).find("a unique name"),
               std::string::npos);
     EXPECT_EQ(read_error(lesson_with_steps(step(" "))),
               "chapters[0].beats[0].id: is \" \", expected a name such as \"first-election\"");
@@ -85,7 +85,7 @@ TEST(ReadLesson, rejects_invalid_inputs_and_names_their_original_keys) {
     EXPECT_EQ(error_with(R"("inputs": [{ "do": "kill", "node": "A" }])"),
               path + ".after: is missing, expected a number of ms from 0 to 1000000000");
     EXPECT_EQ(error_with(R"("inputs": [{ "after": 1, "at": 1, "do": "kill", "node": "A" }])"),
-              path + ".at: is 1, expected \"after\", a time since the beat's start");
+              path + ".at: is 1, expected \"after\", a time since the step's start");
     EXPECT_EQ(error_with(R"("inputs": [{ "after": 1, "do": "kill", "node": "D" }])"),
               path + ".node: is \"D\", expected \"leader\" or a node, A to C");
 }
@@ -108,7 +108,7 @@ TEST(ReadLesson, rejects_invalid_conditions) {
               path + ".event: is \"explodes\", expected the name of an event such as \"becomes_leader\"");
     EXPECT_EQ(condition_error(R"({ "event": "kill", "rule": "none" })"),
               path + ".rule: is \"none\", expected a rule's id such as \"step_down_on_higher_term\"");
-    EXPECT_EQ(condition_error(R"({ "all": [] })"), path + ".all: is a list, expected one condition or more");
+    EXPECT_EQ(condition_error(R"({ "all": [] })"), path + ".all: is a list, expected at least one condition");
     EXPECT_EQ(condition_error(R"({ "nodes": "A", "log": ["SET 5"] })"),
               path +
                   ".log[0]: is \"SET 5\", expected an entry such as \"1: SET 5\", its term from 1 to "
@@ -130,7 +130,7 @@ TEST(ReadLesson, rejects_invalid_pointers) {
                   ".star: unknown key, expected one of node, ring, value, term, votes, log, entry, message, link, "
                   "client, panel");
     EXPECT_EQ(pointer_error(R"({ "link": ["A", "A"] })"),
-              path + ".link[1]: is \"A\", expected another node than the first");
+              path + ".link[1]: is \"A\", expected a node other than the first");
     EXPECT_EQ(pointer_error(R"({ "link": ["A"] })"),
               path + ".link: is a list, expected a list of two nodes such as [\"A\", \"B\"]");
     EXPECT_EQ(pointer_error(R"({ "panel": "kitchen" })"),
@@ -147,7 +147,7 @@ TEST(ReadLesson, rejects_invalid_pointers) {
 TEST(ReadLesson, rejects_invalid_questions) {
     const std::string texts = R"({ "en": "x", "zh": "y" })";
     EXPECT_EQ(error_with(R"("ask": { "question": )" + texts + R"(, "choices": [], "why": )" + texts + "}"),
-              std::string(kStepPath) + "ask.choices: is a list, expected a list of two choices or more");
+              std::string(kStepPath) + "ask.choices: is a list, expected a list of at least two choices");
     EXPECT_EQ(error_with(R"("ask": { "question": )" + texts + R"(, "choices": [{ "answer": "perhaps" }], "why": )" +
                          texts + "}"),
               std::string(kStepPath) + "ask.choices[0].answer: is \"perhaps\", expected one of yes, no");
@@ -166,7 +166,7 @@ TEST(ReadLesson, rejects_invalid_speeds_times_and_part_names) {
 
 TEST(ReadLesson, rejects_a_second_world_in_the_first_step) {
     EXPECT_EQ(error_with("\"world\": {}"),
-              std::string(kStepPath) + "world: stands in a chapter's first beat, expected it in the chapter");
+              std::string(kStepPath) + "world: is in a chapter's first step, expected it in the chapter");
 }
 
 TEST(IsLesson, distinguishes_lessons_from_scenarios) {

@@ -41,7 +41,7 @@ TEST(Translation, missing_text_is_a_defect) {
     const auto defects = lesson::check(lesson).defects;
     ASSERT_EQ(defects.size(), 2U);
     EXPECT_EQ(defects[0].location, "chapters[0].title.de");
-    EXPECT_EQ(defects[1].location, "beat 1 'b': text.de");
+    EXPECT_EQ(defects[1].location, "step 1 'b': text.de");
 }
 
 TEST(Translation, covers_the_misconceptions_of_a_lesson) {
@@ -65,10 +65,10 @@ TEST(Translation, rejects_what_does_not_fit_the_lesson) {
               "chapters.x: unknown key, expected the id of a chapter");
     EXPECT_EQ(
         translation_error(R"({ "raftarium": 1, "language": "de", "chapters": { "c": { "beats": { "x": {} } } } })"),
-        "chapters.c.beats.x: unknown key, expected the id of a beat of this chapter");
+        "chapters.c.beats.x: unknown key, expected the id of a step of this chapter");
     EXPECT_EQ(translation_error(R"({ "raftarium": 1, "language": "de",
                            "chapters": { "c": { "beats": { "b": { "why": "x" } } } } })"),
-              "chapters.c.beats.b.why: is \"x\", expected nothing: this beat asks nothing");
+              "chapters.c.beats.b.why: is \"x\", expected nothing: this step has no question");
 }
 
 } // namespace

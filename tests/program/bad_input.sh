@@ -15,7 +15,7 @@ refused "empty.json: line 1, column 1: the file is empty" run empty.json --state
 head -c 300 "$scenarios/story.json" >truncated.json
 refused "truncated.json: line 9, column" run truncated.json --state state.json
 echo "hello" >text.json
-refused "text.json: line 1: begins neither a scenario nor a file of events" run text.json
+refused "text.json: line 1: begins neither a scenario nor a trace" run text.json
 printf '\177ELF\002\001\000\377\376\200' >binary.json
 refused "binary.json: line 1: is not UTF-8" run binary.json
 truncate -s 65M huge.json
@@ -31,8 +31,8 @@ refused "newer.json: raftarium: is 10, a newer format" run newer.json
 echo '{"raftarium": 1, "nodes": "five"}' >typed.json
 refused 'typed.json: nodes: is "five", expected an integer from 1 to 9' run typed.json
 echo '{"raftarium": 1, "inputs": [{"at": 1, "do": "partition", "groups": ["AB", "BC"]}]}' >torn.json
-refused "torn.json: inputs[0].groups[1]: B stands twice, expected" run torn.json
-refused "torn.json: inputs[0].groups[1]: B stands twice, expected" check "$scenarios/story.json" torn.json
+refused "torn.json: inputs[0].groups[1]: B appears twice, expected" run torn.json
+refused "torn.json: inputs[0].groups[1]: B appears twice, expected" check "$scenarios/story.json" torn.json
 cp text.json $'two\nlines.json'
 refused "two?lines.json: line 1" run $'two\nlines.json'
 

@@ -3,7 +3,7 @@ source "$(dirname "$0")/expectations.bash"
 
 expect 1 check "$scenarios"/*.json
 [ "$(wc -l <.out)" = "$(ls "$scenarios"/*.json | wc -l)" ] || fail "check does not say a line for each file"
-has .out "stale-read.json: broken: not_linearizable at 700 ms (event 226, client 1): 5 for GET"
+has .out "stale-read.json: violated: not_linearizable at 700 ms (event 226, client 1): 5 for GET"
 [ "$(grep -vc 'all 11 properties held' .out)" = 1 ] || fail "another shipped scenario breaks a property"
 
 # What the disks held before the run is no surprise to a client.
@@ -24,20 +24,20 @@ has .out "nothing was played"
 
 # What breaks without a rule is shown as small as it can be made, and breaks again when it is played.
 expect 1 check --off vote_once_per_term
-has .out "made small: "
+has .out "minimized: "
 expect 1 check --off vote_once_per_term --out small.json
-has .out "broken: "
+has .out "violated: "
 [ "$(grep -c '"at"' small.json)" -le 6 ] || fail "the counterexample is not small"
 expect 1 check small.json
-has .out "broken: "
+has .out "violated: "
 expect 1 check --off vote_once_per_term --out -
 mv .out again.json
 same small.json again.json
 # Without this guard a cluster may also stall, but a lost entry is the better counterexample. The rule prevents it.
 expect 1 check --off commit_before_change --out lost.json
-has .out "it passes with all rules"
+has .out "it passes with all rules enabled"
 expect 1 check lost.json
-has .out "broken: leader_completeness"
+has .out "violated: leader_completeness"
 grep -v '"rules_off"' lost.json >kept.json
 expect 0 check kept.json
 expect 1 check --off heartbeat_when_due

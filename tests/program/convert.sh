@@ -35,7 +35,7 @@ echo 'raft2024/03/02 10:00:04 INFO: b2 became leader at term 8' >>logs/b.log
 expect 1 check logs
 expect 0 check logs/a.log logs/b.log # two runs
 cp both.jsonl logs
-refused 'logs: both.jsonl: line 1: has another format' run logs
+refused 'logs: both.jsonl: line 1: has a different format' run logs
 
 printf '%s\n' '{"level":"info","msg":"entering follower state"}' '{"level":"info","msg":"entering candidate state"}' >other.log
 refused 'other.log: line 1: ' run other.log

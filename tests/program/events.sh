@@ -20,6 +20,6 @@ same state.json some.json
 
 # Without that line it is not known which run they are of.
 tail -n +2 events.jsonl >headless.jsonl
-refused 'headless.jsonl: line 1: is an event that does not say of which run, expected the event "scenario"' \
+refused 'headless.jsonl: line 1: is an event that does not identify its run, expected the event "scenario"' \
     run headless.jsonl
 finish

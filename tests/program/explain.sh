@@ -15,7 +15,7 @@ has .out "SET 8 is committed"
 # An election leads back to the timer that began it.
 expect 0 explain "$file" --at 1074
 has .out "C becomes leader of term 2"
-has .out "The election timer of C runs out"
+has .out "C’s election timer expires"
 
 for what in committed known_committed leader accepted up_to_date; do
     expect 0 explain "$file" --at 1450 --why-not $what --node A
@@ -24,7 +24,7 @@ expect 0 explain "$file" --at 50 --why-not some_leader
 expect 0 explain "$file" --at 1060 --why-not voted --node E --candidate C
 expect 0 explain "$file" --at 1450 --why-not answered --client 1
 
-refused "--why-not: speaks of something that is not there" explain "$file" --at 1450 --why-not committed --entry 9
+refused "--why-not: refers to something that does not exist" explain "$file" --at 1450 --why-not committed --entry 9
 refused "--why-not: asks about a message that is not on its way" explain "$file" --at 1450 --why-not arrived --message 1
 refused "--node: is not in this cluster" explain "$file" --at 1450 --why-not leader --node F
 refused '--node: "b" is not understood' explain "$file" --at 1450 --node b

@@ -15,7 +15,7 @@ refused "--to: is not after --from" film "$file" --from 50 --to 50 --out a.mp4
 refused '--out: "a.avi" is not understood, expected a name that ends in .mp4, .webm or .gif' film "$file" --to 50 --out a.avi
 refused '--speed: "fast" is not understood' film "$file" --to 50 --speed fast --out a.mp4
 refused '--beats: "3-2" is not understood' film walkthrough --beats 3-2 --out a.mp4
-refused "walkthrough: --beats: is 999, expected a beat of the lesson" film walkthrough --beats 1-999 --out a.mp4
+refused "walkthrough: --beats: is 999, expected a step of the lesson" film walkthrough --beats 1-999 --out a.mp4
 refused '--size: "641x360" is not understood, expected even numbers' film "$file" --to 50 --size 641x360 --out a.mp4
 PATH=/nowhere "$program" film "$file" --to 50 --out b.mp4 2>.err && fail "a film without ffmpeg"
 has .err "raftarium: b.mp4: film: ffmpeg is missing, expected it for films: install the package ffmpeg"

@@ -4,36 +4,36 @@ lessons=$source/assets/lessons
 
 expect 0 lesson check "$lessons"/*.json
 [ "$(wc -l <.out)" = "$(ls "$lessons"/*.json | wc -l)" ] || fail "lesson check does not say a line for each lesson"
-[ "$(grep -c ': sound, chapters: ' .out)" = "$(wc -l <.out)" ] || fail "a shipped lesson is not sound: $(cat .err)"
+[ "$(grep -c ': valid, chapters: ' .out)" = "$(wc -l <.out)" ] || fail "a shipped lesson is not valid: $(cat .err)"
 expect 0 lesson check walkthrough
-has .out "walkthrough: sound, chapters: 5, beats: "
+has .out "walkthrough: valid, chapters: 5, steps: "
 
-# What is wrong is said with its place: bad input where the file is no lesson, a failed check where the lesson is not sound.
+# What is wrong is said with its place: bad input where the file is no lesson, a failed check where the lesson is not valid.
 refused "missing.json: reading: no such file" lesson check missing.json
 refused "nowhere: reading: no such file" lesson print nowhere
 echo '{"raftarium": 1, "languages": ["en"], "title": {"en": "T"}, "chapters": []}' >empty.json
-refused "empty.json: chapters: is a list, expected one chapter or more" lesson check empty.json
+refused "empty.json: chapters: is a list, expected at least one chapter" lesson check empty.json
 cat >false.json <<'JSON'
 { "raftarium": 1, "languages": ["en"], "title": { "en": "T" }, "chapters": [ { "id": "c", "title": { "en": "C" },
   "world": {}, "beats": [ { "id": "b", "text": { "en": "A leads." }, "expect": [ { "leader": "A" } ] } ] } ] }
 JSON
 expect 1 lesson check false.json
-has .err "raftarium: false.json: beat 1 'b': expect[0]: is not true at the beat's end, at 0 ms of its world (A: follower)"
+has .err "raftarium: false.json: step 1 'b': expect[0]: is not true at the step's end, at 0 ms of its world (A: follower)"
 
-# An unsound lesson can be read and looked at, to find out why; the exit code says that it is not sound.
+# An unsound lesson can be read and looked at, to find out why; the exit code says that it is not valid.
 expect 1 lesson print false.json
 has .out "A leads."
-has .err "beat 1 'b': expect[0]: is not true"
+has .err "step 1 'b': expect[0]: is not true"
 expect 1 shot false.json --beat 1 --out unsound.svg
 has unsound.svg "A leads."
-has .err "beat 1 'b': expect[0]: is not true"
+has .err "step 1 'b': expect[0]: is not true"
 refused "command line: " lesson
 refused "command line: " lesson check
 
 # What no font has is named, once for each text and with its place.
 sed 's/A leads\./ก leads, ก and 𓀀./; s/, "expect": [^]]*\]//' false.json >odd.json
 expect 1 lesson check odd.json
-has .err "raftarium: odd.json: beat 1 'b': text.en: holds ก (U+0E01), 𓀀 (U+13000), which no font here has"
+has .err "raftarium: odd.json: step 1 'b': text.en: contains ก (U+0E01), 𓀀 (U+13000), which no available font has"
 sed 's/A leads\./阈值 лекция カナ 한국어 Ελληνικά/; s/, "expect": [^]]*\]//' false.json >foreign.json
 expect 0 lesson check foreign.json
 
@@ -45,8 +45,8 @@ JSON
 echo '{ "raftarium": 1, "language": "pt-BR", "title": "T", "chapters": { "LEADER ELECTION":
   { "title": "C", "beats": { "step \"1\"": { "text": "Olhe." } } } } }' >loose.pt.json
 expect 0 lesson check loose.json
-has .out "loose.json: sound, chapters: 1, beats: 1, languages: en, pt-br"
-has .err "raftarium: loose.json: title.en: note: no font here has 🚀 (U+1F680)"
+has .out "loose.json: valid, chapters: 1, steps: 1, languages: en, pt-br"
+has .err "raftarium: loose.json: title.en: note: no available font has 🚀 (U+1F680)"
 expect 0 lesson print loose.json --html
 has .out "<h1>Raft 🚀"
 has .out '<figure id="step-&quot;1&quot;">'
@@ -68,19 +68,19 @@ expect 0 shot walkthrough --beat 20 --out a.svg
 has a.svg "Raft in two minutes"
 expect 0 shot walkthrough --beat 20 --out zh.svg --lang zh
 has zh.svg "两分钟了解 Raft"
-refused "walkthrough: --beat: is 0, expected a beat of the lesson, from 1 to" shot walkthrough --beat 0 --out b.svg
+refused "walkthrough: --beat: is 0, expected a step of the lesson, from 1 to" shot walkthrough --beat 0 --out b.svg
 refused "walkthrough: --beat: is 1000, expected" shot walkthrough --beat 1000 --out b.svg
 refused '--beat: "two" is not understood' shot walkthrough --beat two --out b.svg
 refused "command line: shot needs --at or --beat" shot walkthrough --at 5 --beat 5 --out b.svg
 cp "$lessons/vote-refused.json" mine.svg
 refused "--out: is the lesson itself" shot mine.svg --beat 1 --out ./mine.svg
 
-# A small lesson to begin from is sound, and never takes the place of a file.
+# A small lesson to begin from is valid, and never takes the place of a file.
 expect 0 lesson new mine.json
 expect 0 lesson check mine.json
-has .out "mine.json: sound, chapters: 1, beats: 3, languages: en, zh"
+has .out "mine.json: valid, chapters: 1, steps: 3, languages: en, zh"
 echo mine >mine.json
-refused "mine.json: writing: is there already, expected the name of a new file" lesson new mine.json
+refused "mine.json: writing: already exists, expected the name of a new file" lesson new mine.json
 has mine.json mine
 expect 0 lesson new -
 has .out '"misconceptions"'

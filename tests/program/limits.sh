@@ -36,7 +36,7 @@ if limited 64000 --version; then
     { printf '{"raftarium": 1, "inputs": ['; yes '[],' | head -n 3000000; echo '[]]}'; } >large.json
     limited 64000 shot large.json --at 0 --out a.svg
     [ $? = 2 ] || fail "running out of memory does not end with 2"
-    has .err "raftarium: shot: memory: is used up"
+    has .err "raftarium: shot: memory: is exhausted"
     [ ! -e a.svg ] || fail "a command without memory has left a file"
 fi
 finish

@@ -32,11 +32,11 @@ same a.svg plain.svg
 # The moment may lie behind the scenario's end.
 expect 0 shot "$file" --at 60000 --out end.svg
 
-# A name in letters that no font here has is named; the picture is made all the same.
+# A name in letters that no available font has is named; the picture is made all the same.
 echo '{"raftarium": 1, "name": "ก 阈值 лекция カナ 한국어", "until": 1}' >odd.json
 expect 0 shot odd.json --at 0 --out odd.svg
 [ "$(wc -l <.err)" = 1 ] || fail "shot said not one line: $(cat .err)"
-has .err 'raftarium: odd.json: "ก 阈值 лекция カナ 한국어": holds ก (U+0E01), which no font here has'
+has .err 'raftarium: odd.json: "ก 阈值 лекция カナ 한국어": contains ก (U+0E01), which no available font has'
 has odd.svg "ก 阈值"
 
 # A PNG needs OpenGL 3.3. Where there is none, that is said, and no file is left.

@@ -22,7 +22,7 @@ same events.jsonl again.jsonl
 # Two leaders of one term; another entry committed.
 sed 's/{"at":1500,"first":5/{"at":1500,"node":3,"role":"leader"}\n&/' "$trace" >two.jsonl
 expect 1 run two.jsonl
-has .out "broken: election_safety at 1500 ms"
+has .out "violated: election_safety at 1500 ms"
 sed '/{"at":1505.5,/s/x=3/x=9/' "$trace" >other.jsonl
 expect 1 check other.jsonl
 
@@ -47,14 +47,14 @@ trace_of '{"node": "B", "term": 1, "log": []}' '{"node": "A", "commit": 2}'
 expect 0 check commit.jsonl
 trace_of '{"node": "B", "term": 1, "log": []}' '{"node": "C", "term": 1, "log": [1]}' '{"node": "A", "commit": 2}'
 expect 1 check commit.jsonl
-has .out "broken: stored_by_majority"
+has .out "violated: stored_by_majority"
 echo '{"node": "B", "log": [1, 1]}' >>commit.jsonl # reported late, as with clocks that differ
 expect 0 check commit.jsonl
 trace_of '{"node": "B", "term": 1, "log": [1]}' '{"node": "B", "commit": 2}'
 expect 0 check commit.jsonl
 trace_of '{"node": "B", "term": 1, "log": [1], "commit": 2}'
 expect 1 check commit.jsonl
-has .out "its commit index lies beyond the end of its log"
+has .out "its commit index is beyond the end of its log"
 trace_of '{"node": "A", "commit": 2}' '{"node": "A", "commit": 1}'
 expect 1 check commit.jsonl
 has .out "its commit index decreased without a restart"

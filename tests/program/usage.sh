@@ -38,7 +38,7 @@ refused '--theme: "blue" is not understood, expected light or dark' shot here.js
 refused '--lang: "de" is not understood, expected en or zh' shot here.json --at 5 --out x.svg --lang de
 refused '--schedules: "many" is not understood' check --schedules many
 refused '--seed: cannot be combined with FILE' check here.json --seed 5
-refused '--at: is without FILE, expected a scenario' --at 5
+refused '--at: is given without FILE, expected a scenario' --at 5
 refused '--at: "abc" is not understood' here.json --at abc
 refused '--theme: "blue" is not understood, expected light or dark' here.json --theme blue
 refused '--lang: "de" is not understood, expected en or zh' --lang de

@@ -98,7 +98,7 @@ TEST(RoleDiagram, check_quorum_step_down_is_not_labeled_as_higher_term) {
             return text != nullptr && text->text == expected;
         });
     };
-    EXPECT_TRUE(has_text("no majority answers"));
+    EXPECT_TRUE(has_text("no majority replies"));
     EXPECT_FALSE(has_text("higher term"));
 }
 

@@ -156,7 +156,7 @@ TEST(Stage, in_manual_mode_shows_no_milliseconds) {
         const auto* text = std::get_if<Text>(&shape);
         return text != nullptr && text->text.ends_with(" ms");
     }));
-    EXPECT_TRUE(has_text(scene, "waits for its timeout"));
+    EXPECT_TRUE(has_text(scene, "waiting for timeout"));
 }
 
 TEST(Stage, nodes_links_messages_clients_and_entries_have_hit_areas) {

@@ -78,7 +78,7 @@ def the_second_tab_on_a_plain_http_site_keeps_nothing_and_says_so(page):
     page.browser.switch_to.new_window("tab")
     page.open(address + "?second#scenario=story&at=300")
     page.press("3", "z")
-    page.notes("does not keep your run")
+    page.notes("cannot store your run")
     page.browser.close()
     page.browser.switch_to.window(first)
     page.open(address + "?again#scenario=story&at=300")
@@ -103,13 +103,13 @@ def a_closed_connection_to_the_browsers_storage_is_opened_again(page):
 @test(link="#scenario=story&at=300", keeps=False)
 def whoever_acts_is_told_that_nothing_is_kept_where_the_browser_forbids_it(page):
     page.press("2", "k")
-    page.notes("does not keep your run")
+    page.notes("cannot store your run")
 
 
 @test(link="#scenario=story&at=300", has_room=False)
 def whoever_acts_is_told_that_nothing_is_kept_where_the_browser_has_no_room(page):
     page.press("2", "k")
-    page.notes("does not keep your run")
+    page.notes("cannot store your run")
 
 
 @test(link="#scenario=story&at=300&lang=en")

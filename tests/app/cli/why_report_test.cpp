@@ -86,7 +86,7 @@ TEST(WhyReport, explains_a_manually_delivered_message) {
     const sim::MessageId newest = session.world().network.next_id() - 1;
     std::vector<sim::TimedInput> inputs = scenario.inputs;
     inputs.push_back({kTime + 2, sim::Deliver{newest}});
-    EXPECT_EQ(explanation_title(inputs, kTime + 2), "AppendEntries A → E is sent on by hand");
+    EXPECT_EQ(explanation_title(inputs, kTime + 2), "You deliver AppendEntries A → E now");
 }
 
 TEST(WhyReport, says_why_an_input_had_no_effect) {
@@ -132,10 +132,10 @@ TEST(WhyReport, names_only_the_settings_that_changed) {
     sim::Timing timing;
     timing.max_entries = 1;
     EXPECT_EQ(explanation_title({{kTime, sim::SetTiming{timing}}}, kTime),
-              "New settings: entries in an AppendEntries: at most 1");
+              "New settings: entries per AppendEntries: at most 1");
     timing.heartbeat = 30 * sim::kMillisecond;
     EXPECT_EQ(explanation_title({{kTime, sim::SetTiming{timing}}, {2 * kTime, sim::SetTiming{{}}}}, 2 * kTime),
-              "New settings: heartbeat 50 ms, any number of entries in an AppendEntries");
+              "New settings: heartbeat 50 ms, any number of entries per AppendEntries");
 }
 
 class Explanations : public testing::TestWithParam<std::string> {};

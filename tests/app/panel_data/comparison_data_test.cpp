@@ -271,7 +271,7 @@ TEST(ComparedRows, agree_with_both_worlds) {
     const auto early = app::compare_worlds(requested, not_requested, catalog_for());
     found = find_row(early, "SET 8");
     ASSERT_NE(found, nullptr);
-    EXPECT_EQ(found->current, "this request is in no log");
+    EXPECT_EQ(found->current, "this request is not in any log");
     EXPECT_EQ(found->other, "not requested");
 }
 

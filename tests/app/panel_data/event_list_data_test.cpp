@@ -70,11 +70,11 @@ TEST(EventList, has_a_heading_for_each_period_of_leadership) {
     app_tests::seek_to(session, 2000 * kMs);
     const auto headings = list.headings();
     ASSERT_GE(headings.size(), 4U);
-    EXPECT_EQ(headings[0], "Election of term 1: C wins with 3 votes");
+    EXPECT_EQ(headings[0], "Election in term 1: C wins with 3 votes");
     EXPECT_EQ(headings[1], "Term 1 · C leads · 1 entry committed");
     // C is killed at 0.9 s.
     EXPECT_TRUE(headings[2].starts_with("No leader for 0.")) << headings[2];
-    EXPECT_TRUE(headings[3].starts_with("Election of term 2: ")) << headings[3];
+    EXPECT_TRUE(headings[3].starts_with("Election in term 2: ")) << headings[3];
 }
 
 TEST(EventList, rows_up_to_now_do_not_depend_on_later_events) {
@@ -175,7 +175,7 @@ TEST(EventList, lists_a_minor_event_of_the_current_time_below_the_last_row) {
     const app::ListedEvent& row = list.rows[list.past_count - 1];
     EXPECT_LT(row.at, session.now());
     ASSERT_EQ(row.details.size(), 1U);
-    EXPECT_TRUE(row.details.front().ends_with("A accepts the heartbeat of C")) << row.details.front();
+    EXPECT_TRUE(row.details.front().ends_with("A accepts the heartbeat from C")) << row.details.front();
 }
 
 TEST(EventList, drops_the_events_of_a_replaced_branch) {
@@ -211,7 +211,7 @@ TEST(Sentence, mentions_a_disabled_rule_that_was_ignored) {
     sim::Config config;
     config.options.disabled_rules.insert(raft::Rule::VoteOncePerTerm);
     history::Run run(config, {{10 * kMs, sim::FireTimer{0}}, {10 * kMs, sim::FireTimer{1}}});
-    const std::string note = "; the rule “one vote in a term” (RequestVote 2 · §5.2) is switched off and was ignored";
+    const std::string note = "; the rule “one vote per term” (RequestVote 2 · §5.2) is disabled and was ignored";
     int second_votes = 0;
     for (const app::Sentence& sentence : sentences_until(run, {0, 60 * kMs}, true)) {
         if (!sentence.detail.ends_with(note)) continue;
@@ -236,7 +236,7 @@ TEST(Sentence, has_the_event_its_reason_and_the_rule) {
         }
         if (sentence.title.find("becomes leader of term 1") != std::string::npos) {
             wins = true;
-            EXPECT_EQ(sentence.detail, "it has counted 3 votes of 5; a majority is 3");
+            EXPECT_EQ(sentence.detail, "it has counted 3 votes out of 5; a majority is 3");
             EXPECT_EQ(sentence.citation, "Candidates · §5.2");
         }
     }

@@ -84,11 +84,11 @@ TEST(ImportedTraceWindow, lists_events_and_says_that_no_reason_was_given) {
     const auto votes = sentences_at(session, 1140 * kMs, "en");
     ASSERT_EQ(votes.size(), 1U);
     EXPECT_EQ(votes[0].title, "D starts an election");
-    EXPECT_EQ(votes[0].detail, "the file does not say why");
+    EXPECT_EQ(votes[0].detail, "the trace does not report why");
     EXPECT_EQ(votes[0].citation, "");
     const auto partitioned = sentences_at(session, 900 * kMs, "en");
     EXPECT_THAT(partitioned.front().title, testing::HasSubstr("A E | B C D"));
-    EXPECT_EQ(sentences_at(session, 1140 * kMs, "zh")[0].detail, "文件没有说明原因");
+    EXPECT_EQ(sentences_at(session, 1140 * kMs, "zh")[0].detail, "跟踪文件没有报告原因");
 }
 
 // An event is explained only if the trace names its rule and all the facts that the sentence needs.
@@ -102,10 +102,10 @@ TEST(ImportedTraceWindow, explains_only_what_the_trace_explains) {
         return sentences_at(session, 5 * kMs, "en").front();
     };
     const app::Sentence complete = sentence_with(R"(, "rule": "lead_with_majority", "why": {"votes": 2, "needed": 2})");
-    EXPECT_EQ(complete.detail, "it has counted 2 votes of 3; a majority is 2");
+    EXPECT_EQ(complete.detail, "it has counted 2 votes out of 3; a majority is 2");
     EXPECT_EQ(complete.citation, "Candidates · §5.2");
     EXPECT_EQ(sentence_with(R"(, "rule": "lead_with_majority", "why": {"votes": 2})").detail,
-              "the file does not say why");
+              "the trace does not report why");
     EXPECT_EQ(sentence_with("").citation, "");
 }
 
@@ -140,7 +140,7 @@ TEST(ImportedTraceWindow, node_facts_are_only_the_reported_ones) {
     const render::Catalog& catalog = app_tests::languages().get("en").catalog;
     for (const app::FactLine& line : app::facts_of(render::NodeTarget{1}, run.at(*scenario.until), catalog))
         names.push_back(line.name + ": " + line.value);
-    EXPECT_THAT(names, testing::ElementsAre("Name in the file: n2", "role: Leader", "term: 1"));
+    EXPECT_THAT(names, testing::ElementsAre("Name in the trace: n2", "role: Leader", "term: 1"));
 }
 
 TEST(ImportedTraceWindow, is_saved_and_autosaved_with_the_whole_trace) {

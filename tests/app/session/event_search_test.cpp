@@ -167,7 +167,7 @@ TEST(RunUntil, says_what_is_wrong_with_a_condition) {
         const auto* notice = std::get_if<app::Notice>(&result);
         return notice == nullptr ? std::string() : text_of(*notice, app_tests::languages().get("en").catalog);
     };
-    EXPECT_EQ(problem({.choice = Choice::Committed, .entry = "x"}), "Enter the number of an entry, from 1 to 1000000.");
+    EXPECT_EQ(problem({.choice = Choice::Committed, .entry = "x"}), "Enter the index of an entry, from 1 to 1000000.");
     EXPECT_EQ(problem({.choice = Choice::Value, .value = ""}), "Enter a whole number.");
     EXPECT_NE(problem({.choice = Choice::Custom, .custom = "{"}).find("line 1"), std::string::npos);
     EXPECT_NE(problem({.choice = Choice::Custom, .custom = R"({ "leader": "Z" })"}).find("leader"), std::string::npos);

@@ -49,7 +49,7 @@ TEST(EventRows, mention_an_abandoned_membership_change_only_if_it_was_not_append
     const std::string change =
         R"({"at": 200, "do": "members", "members": "ABC"}, {"at": 900, "do": "timeout", "node": "B"})";
     EXPECT_THAT(lines_of_rows(R"("members": "AB")", R"({"at": 100, "do": "kill", "node": "C"}, )" + change),
-                Contains(HasSubstr("A forgets the changes")));
+                Contains(HasSubstr("A discards the membership changes")));
     EXPECT_THAT(lines_of_rows(R"("members": "AB")", change), Not(Contains(HasSubstr("forgets"))));
     const std::string joint = R"({"at": 100, "do": "request", "client": 1, "to": "A", "op": "SET 1"},
         {"at": 300, "do": "members", "members": "AB", "one_at_a_time": false}, {"at": 301, "do": "kill", "node": "A"})";

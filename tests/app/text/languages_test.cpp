@@ -101,7 +101,7 @@ TEST(Catalog, a_judgement_with_one_vote_uses_the_singular) {
     const raft::Judgement won{.rule = raft::Rule::LeadWithMajority,
                               .held = true,
                               .facts = {raft::FactValue{raft::Fact::Votes, 1}, {raft::Fact::Needed, 1}}};
-    EXPECT_EQ(app::judgement_text(won, {}, 1, catalog), "it has counted 1 vote of 1; a majority is 1");
+    EXPECT_EQ(app::judgement_text(won, {}, 1, catalog), "it has counted 1 vote out of 1; a majority is 1");
 }
 
 TEST(Catalog, every_event_judgement_and_property_has_a_sentence) {
@@ -194,7 +194,7 @@ TEST(Assets, are_looked_up_in_the_environment_variable_first) {
 
 TEST(Catalog, input_that_ends_a_fault_has_its_own_text) {
     const render::Catalog& catalog = catalog_of("en");
-    EXPECT_EQ(app::input_text(sim::Loss{0, {}, {}}, 5, catalog), "No more messages are lost by chance (everywhere)");
+    EXPECT_EQ(app::input_text(sim::Loss{0, {}, {}}, 5, catalog), "Messages are no longer lost at random (everywhere)");
     EXPECT_EQ(app::input_text(sim::Duplicate{0}, 5, catalog), "Messages between nodes are no longer duplicated");
     EXPECT_EQ(app::input_text(sim::Kill{sim::kTheLeader}, 5, catalog).find("nobody"), std::string::npos);
 }

@@ -27,7 +27,7 @@ constexpr const char* kLateWinInputs = R"({"at": 0, "do": "pause", "node": "C"},
 
 TEST(Heading, shows_the_win_of_an_election_that_began_without_a_majority) {
     const auto titles = headings(kLateWinInputs, 560 * kMs);
-    EXPECT_TRUE(std::ranges::count(titles, "Election of term 1: A wins with 3 votes") == 1)
+    EXPECT_TRUE(std::ranges::count(titles, "Election in term 1: A wins with 3 votes") == 1)
         << testing::PrintToString(titles);
     EXPECT_EQ(titles.back(), "No leader for 0.1 s");
 }
@@ -35,8 +35,8 @@ TEST(Heading, shows_the_win_of_an_election_that_began_without_a_majority) {
 TEST(Heading, does_not_call_an_election_lost_while_votes_are_in_flight) {
     constexpr const char* kCutDuringElection =
         R"({"at": 100, "do": "timeout", "node": "A"}, {"at": 110, "do": "isolate", "node": "E"})";
-    EXPECT_EQ(headings(kCutDuringElection, 118 * kMs)[1], "Election of term 1");
-    EXPECT_EQ(headings(kCutDuringElection, 300 * kMs)[1], "Election of term 1: A wins with 3 votes");
+    EXPECT_EQ(headings(kCutDuringElection, 118 * kMs)[1], "Election in term 1");
+    EXPECT_EQ(headings(kCutDuringElection, 300 * kMs)[1], "Election in term 1: A wins with 3 votes");
 }
 
 TEST(Heading, counts_leaderless_time_from_the_loss_of_the_last_leader) {
@@ -53,7 +53,7 @@ TEST(Heading, a_one_way_link_does_not_make_a_majority) {
         {"at": 200, "do": "partition", "groups": ["AB", "CDE"]},
         {"at": 250, "do": "mend", "from": "A", "to": "C", "both": false})",
                                  300 * kMs, R"("timing": {"election_ms": [500, 900]}, )");
-    EXPECT_EQ(titles.back(), "Some links are still cut · A leads, but too few members answer it");
+    EXPECT_EQ(titles.back(), "Some links are still cut · A leads, but too few members reply to it");
 }
 
 TEST(Heading, uses_the_configuration_in_the_leaders_log) {
@@ -64,7 +64,7 @@ TEST(Heading, uses_the_configuration_in_the_leaders_log) {
         {"at": 305, "do": "members", "members": "ABC"})",
                                  306 * kMs, R"("members": "ABCD", )");
     ASSERT_GE(titles.size(), 2U);
-    EXPECT_TRUE(titles[titles.size() - 2].ends_with("A leads, but too few members answer it"))
+    EXPECT_TRUE(titles[titles.size() - 2].ends_with("A leads, but too few members reply to it"))
         << testing::PrintToString(titles);
     EXPECT_EQ(titles.back(), "Term 1 · A leads");
 }
@@ -74,7 +74,7 @@ TEST(Heading, credits_a_departing_leaders_last_commit_and_omits_joint_vote_count
         {"at": 200, "do": "members", "members": "CDE", "one_at_a_time": false},
         {"at": 285, "do": "kill", "node": "A"}, {"at": 290, "do": "timeout", "node": "B"})",
                                  500 * kMs, R"("members": "ABC", )");
-    EXPECT_THAT(titles, testing::Contains("Election of term 2: B wins"));
+    EXPECT_THAT(titles, testing::Contains("Election in term 2: B wins"));
     EXPECT_THAT(titles, testing::Contains("Term 2 · B leads · 3 entries committed"));
     EXPECT_EQ(titles.back(), "No leader for 0.1 s");
 }
@@ -110,7 +110,7 @@ TEST(Heading, reports_simultaneous_wins_and_a_winner_that_stops_at_once) {
         {"at": 50, "do": "latency", "from": "C", "to": "A", "ms": [40, 40]},
         {"at": 100, "do": "timeout", "node": "A"}, {"at": 130, "do": "timeout", "node": "B"})",
                                400 * kMs, cluster);
-    EXPECT_THAT(both, testing::Contains("Election of term 1: A wins with 2 votes"));
+    EXPECT_THAT(both, testing::Contains("Election in term 1: A wins with 2 votes"));
     const auto stops = headings(R"({"at": 1000, "do": "timeout", "node": "A"}, {"at": 1020, "do": "kill", "node": "A"},
         {"at": 1100, "do": "pause", "node": "B"})",
                                 1220 * kMs, cluster);
@@ -120,7 +120,7 @@ TEST(Heading, reports_simultaneous_wins_and_a_winner_that_stops_at_once) {
 TEST(Heading, counts_a_link_that_loses_all_messages_as_cut) {
     const auto titles =
         headings(R"({"at": 10, "do": "timeout", "node": "A"}, {"at": 100, "do": "loss", "percent": 100})", 150 * kMs);
-    EXPECT_THAT(titles.back(), testing::EndsWith("too few members answer it"));
+    EXPECT_THAT(titles.back(), testing::EndsWith("too few members reply to it"));
 }
 
 } // namespace

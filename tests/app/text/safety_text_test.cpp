@@ -18,9 +18,9 @@ TEST(ContradictionText, distinguishes_two_requests_with_the_same_command) {
     check::Violation violation{.property = Property::LogMatching, .node = 1, .other = 4, .term = 1, .index = 1};
     violation.expected = {.term = 1, .command = {.op = raft::Op::Get}, .client = 0, .request = 1};
     violation.found = {.term = 1, .command = {.op = raft::Op::Get}, .client = 1, .request = 1};
-    EXPECT_EQ(app::text_of(violation, english()).second, "B has another GET there, of the same term.");
+    EXPECT_EQ(app::text_of(violation, english()).second, "B has another GET there, from the same term.");
     violation.found.command = {.op = raft::Op::Set, .number = 7};
-    EXPECT_EQ(app::text_of(violation, english()).second, "B has SET 7 there, of the same term.");
+    EXPECT_EQ(app::text_of(violation, english()).second, "B has SET 7 there, from the same term.");
 }
 
 TEST(ContradictionText, does_not_count_the_no_op_of_a_new_leader_as_part_of_the_log_that_won) {

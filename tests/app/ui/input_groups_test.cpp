@@ -38,7 +38,7 @@ TEST(InputGroups, are_one_expandable_row) {
     ui.pause_at(700 * kMs);
     ui.key(ImGuiKey_I);
     ui.run_frames();
-    EXPECT_EQ(count_titles(ui, "A rejoins"), 1);
+    EXPECT_EQ(count_titles(ui, "A is reconnected"), 1);
     EXPECT_EQ(count_titles(ui, "Link mended: A – B"), 0);
     EXPECT_EQ(last_input_group(ui).parts.size(), 4U);
     EXPECT_FALSE(ui.view_state().expanded.contains(last_input_group(ui).number));
@@ -71,7 +71,7 @@ TEST(InputGroups, survive_reopening_and_are_undone_one_at_a_time) {
 
     Interface other({.scenario = saved});
     other.pause_at(750 * kMs);
-    EXPECT_EQ(count_titles(other, "A rejoins"), 1);
+    EXPECT_EQ(count_titles(other, "A is reconnected"), 1);
 }
 
 TEST(InputGroups, keep_the_event_list_in_order) {
@@ -92,7 +92,7 @@ TEST(InputGroups, are_listed_after_earlier_events_at_the_same_time) {
     ui.program().apply(app::CreateSituation{sim::Situation::KillAfterFirstCopy});
     ui.run_frames();
     const auto events = sentences(ui);
-    EXPECT_TRUE(events.back().title.ends_with(" is killed after one message was delivered")) << events.back().title;
+    EXPECT_TRUE(events.back().title.ends_with(" is killed after one message is delivered")) << events.back().title;
 }
 
 TEST(InputGroups, have_one_mark_on_the_timeline) {

@@ -65,8 +65,9 @@ TEST(Dslogs, tests_are_told_apart_by_every_kind_of_heading) {
         const std::string log = heading + "One\n001000 PERS S0 Saved State T:5 VF:0\n" + heading +
                                 "Two\n151000 PERS S0 Saved State T:1 VF:0\n";
         EXPECT_THAT(violations_in(converted(log)), IsEmpty()) << heading;
-        EXPECT_THAT(conversion_of(log).notes, ElementsAre(testing::AllOf(StartsWith("holds 2 tests; the last is used"),
-                                                                         testing::EndsWith("Two"))));
+        EXPECT_THAT(
+            conversion_of(log).notes,
+            ElementsAre(testing::AllOf(StartsWith("contains 2 tests; the last is used"), testing::EndsWith("Two"))));
     }
 }
 
@@ -205,7 +206,7 @@ TEST(TlcTrace, node_that_forgets_its_commit_index_has_restarted) {
 TEST(TlcTrace, commit_index_that_goes_back_otherwise_is_kept_with_a_note) {
     const std::string log = tlc_state(1, "<<>>", "<<1, 2>>", 2) + tlc_state(2, "<<>>", "<<1, 2>>", 1);
     EXPECT_EQ(at_end(converted(log)).servers[0].node.commit_index, 2U);
-    EXPECT_THAT(conversion_of(log).notes, ElementsAre(StartsWith("a commitIndex goes back")));
+    EXPECT_THAT(conversion_of(log).notes, ElementsAre(StartsWith("a commitIndex decreases")));
 }
 
 TEST(TlcTrace, new_term_keeps_the_role_and_reports_no_vote_without_that_variable) {
@@ -218,7 +219,7 @@ TEST(TlcTrace, only_the_first_of_several_is_used) {
     const std::string two =
         std::string(kTlc) + "\nError: Invariant Other is violated.\n" + tlc_state(1, "<<>>", "<<1, 1>>");
     EXPECT_EQ(conversion_of(two).events, conversion_of(std::string(kTlc)).events);
-    EXPECT_THAT(conversion_of(two).notes, ElementsAre("holds 2 error traces; the first is used"));
+    EXPECT_THAT(conversion_of(two).notes, ElementsAre("contains 2 error traces; the first is used"));
     EXPECT_THAT(conversion_of(std::string(kTlc)).notes, IsEmpty());
 }
 
@@ -253,7 +254,7 @@ TEST(ForeignLog, wrong_format_is_rejected_with_what_was_expected) {
     EXPECT_FALSE(detect_log_format("{\"level\":\"info\",\"msg\":\"entering follower state\"}\nhello\n"));
     EXPECT_FALSE(detect_log_format(""));
     EXPECT_THAT(conversion_error(ForeignLog::Dslogs, "hello"), HasSubstr("expected lines such as"));
-    EXPECT_THAT(conversion_error(ForeignLog::Dslogs, "001000 TIMR S1 hello"), HasSubstr("expected some of those"));
+    EXPECT_THAT(conversion_error(ForeignLog::Dslogs, "001000 TIMR S1 hello"), HasSubstr("expected one of those"));
     EXPECT_THAT(conversion_error(ForeignLog::Etcd, "hello"), HasSubstr("expected an object"));
     EXPECT_THAT(conversion_error(ForeignLog::Etcd, "{\"nid\":"), HasSubstr("line 1, column 8: unexpected end"));
     EXPECT_THAT(conversion_error(ForeignLog::Tlc, "hello"), HasSubstr("expected \"State 1"));

@@ -62,7 +62,7 @@ TEST(TraceFiles, problem_names_its_own_file_and_line) {
     EXPECT_THAT(error_with(R"({ "at": 5, "node": "A" })"),
                 StartsWith("b: line 2: reports node A at the same time as a"));
     const std::string etcd = R"({"name":"Ready","nid":"1","state":{"term":1}})";
-    EXPECT_THAT(import_error({first, {"b", etcd}}), StartsWith("b: line 1: has another format than a"));
+    EXPECT_THAT(import_error({first, {"b", etcd}}), StartsWith("b: line 1: has a different format from a"));
     EXPECT_THAT(import_error({{"a", etcd + "\n{\"nid\":"}, {"b", etcd + "\n{\"nid\":\"2\",\"log\":\"x\"}"}}),
                 StartsWith("b: line 2: log: is \"x\""));
 }

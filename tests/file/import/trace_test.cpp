@@ -256,7 +256,7 @@ TEST(ImportedTrace, error_names_the_line_and_what_was_expected) {
     EXPECT_THAT(error_for(R"({ "event": "message_sent", "from": "A", "to": "B", "type": "Ping" })"),
                 StartsWith("line 4: type: is \"Ping\", expected one of RequestVote"));
     EXPECT_THAT(error_for(R"({ "node": "A", "at": 9000 })" + std::string("\n{ \"node\": \"A\", \"at\": 70 }")),
-                StartsWith("line 5: at: is 70, expected lines in order of time"));
+                StartsWith("line 5: at: is 70, expected lines in time order"));
     EXPECT_THAT(trace_error(R"({ "event": "cluster", "nodes": 12 })"), StartsWith("line 1: nodes: is 12, expected"));
     EXPECT_THAT(problem_of(scenario_with(R"("told": [{ "event": "cluster", "nodes": 3 }, { "node": 7 }])")).location,
                 HasSubstr("told, line 2"));

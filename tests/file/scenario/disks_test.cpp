@@ -104,35 +104,30 @@ INSTANTIATE_TEST_SUITE_P(
     Each, DisksNoRunLeaves,
     testing::Values(
         InvalidDisks{R"("A": { "log": ["2: SET 5", "1: SET 6"] })",
-                     "disks.A.log[1]: is \"1: SET 6\", expected a term that is not below the one before"},
+                     "disks.A.log[1]: is \"1: SET 6\", expected a term no lower than the previous entry's"},
         InvalidDisks{R"("A": { "term": 1, "log": ["2: SET 5"] })",
                      "disks.A.term: is 1, expected at least the term of the log's last entry"},
         InvalidDisks{R"("A": { "voted_for": "B" })",
-                     "disks.A.voted_for: is \"B\", but no node stands for election in term "
-                     "0, expected null or a term from 1"},
-        InvalidDisks{
-            R"("A": { "term": 3, "voted_for": "B" }, "B": { "term": 2 }, "C": { "term": 3 })",
-            "disks.A.voted_for: is \"B\", which never reached term 3, expected a node that stood for election in "
-            "it"},
+                     "disks.A.voted_for: is \"B\", but term 0 has no candidates, expected null or a term from 1"},
+        InvalidDisks{R"("A": { "term": 3, "voted_for": "B" }, "B": { "term": 2 }, "C": { "term": 3 })",
+                     "disks.A.voted_for: is \"B\", which never reached term 3, expected a candidate of that term"},
         InvalidDisks{
             R"("A": { "term": 3, "voted_for": "B" }, "B": { "term": 3, "voted_for": "C" }, "C": { "term": 3 })",
-            "disks.A.voted_for: is \"B\", which did not vote for itself in term 3, expected a node that stood for "
-            "election in it"},
-        InvalidDisks{
-            R"("A": { "term": 3, "voted_for": null }, "B": { "term": 2 })",
-            "disks.A.voted_for: no node stood for election in term 3, the highest, expected a node of that term "
-            "that voted for itself"},
+            "disks.A.voted_for: is \"B\", which did not vote for itself in term 3, expected a candidate of that term"},
+        InvalidDisks{R"("A": { "term": 3, "voted_for": null }, "B": { "term": 2 })",
+                     "disks.A.voted_for: no node was a candidate in term 3, the highest, expected a node in that term "
+                     "that voted for itself"},
         InvalidDisks{
             R"("A": { "log": ["1: SET 5"] }, "B": { "log": ["1: SET 6"] })",
-            "disks.B.log[0]: has the index and term of an entry of A, but it or one before it is another, expected "
-            "logs that one run could have left"},
-        InvalidDisks{
-            R"("A": { "log": ["1: SET 5", "3: SET 6"] }, "B": { "log": ["3: SET 6"] }, "C": { "term": 3 })",
-            "disks.B.log[0]: follows another entry than the first of its term on A, expected one leader in a term, "
-            "which only appends"},
+            "disks.B.log[0]: has the index and term of an entry on A, but it or an earlier entry differs, expected "
+            "logs that a single run could produce"},
+        InvalidDisks{R"("A": { "log": ["1: SET 5", "3: SET 6"] }, "B": { "log": ["3: SET 6"] }, "C": { "term": 3 })",
+                     "disks.B.log[0]: has a different predecessor than the first entry of its term on A, expected one "
+                     "leader per term, "
+                     "which only appends"},
         InvalidDisks{
             R"("A": { "log": ["2: SET 1"] }, "B": { "log": ["2: SET 1"] }, "C": { "log": ["3: SET 9"] })",
-            "disks.C.log[0]: is of term 3, which 1 of 3 nodes reached, expected a majority of 2 that elected its "
+            "disks.C.log[0]: is from term 3, which 1 of 3 nodes reached, expected a majority of 2 that elected its "
             "leader"}));
 
 TEST(DisksJson, accepts_disks_that_a_disabled_rule_makes_possible) {

@@ -72,7 +72,7 @@ TEST(InputGroups, inputs_of_a_group_must_have_the_same_time) {
     const std::string head = R"({"raftarium": 2, "inputs": [{"at": 5, "do": "heal")";
     const Problem first = problem_of(head + R"(, "same_action": true}]})");
     EXPECT_EQ(first.location, "inputs[0].same_action");
-    EXPECT_EQ(first.message, "is true, expected an input of the same time before it");
+    EXPECT_EQ(first.message, "is true, expected a preceding input with the same time");
     EXPECT_EQ(problem_of(head + R"(}, {"at": 6, "do": "heal", "same_action": true}]})").location,
               "inputs[1].same_action");
     EXPECT_EQ(problem_of(R"({"raftarium": 1, "inputs": [{"at": 5, "do": "heal", "same_action": true}]})").location,

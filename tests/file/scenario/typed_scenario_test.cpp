@@ -83,7 +83,7 @@ TEST(TypedJson, ambiguous_text_is_rejected) {
 TEST(TypedKey, duplicate_key_in_different_case_is_rejected) {
     const Problem problem = problem_of(scenario_with("\"nodes\": 3, \"Nodes\": 5"));
     EXPECT_EQ(problem.location, "Nodes");
-    EXPECT_EQ(problem.message, "the key stands twice, expected it once");
+    EXPECT_EQ(problem.message, "the key appears twice, expected it once");
     EXPECT_EQ(problem_of(scenario_with("\"nodes\": 3, \"disks\": {\"A\": {}, \"a\": {}}")).location, "disks.a");
 }
 

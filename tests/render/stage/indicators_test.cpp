@@ -250,8 +250,8 @@ TEST(Role, non_voter_is_dotted_and_server_outside_the_cluster_has_no_ring) {
 
 TEST(Role, label_shows_a_leadership_transfer) {
     history::Run run = render_tests::with_leader_c({{ms(400), sim::TransferLeadership{1}}});
-    EXPECT_FALSE(has_text(stage_scene(run.at(ms(399)), render_tests::view(), kArea), "Hands over"));
-    EXPECT_TRUE(has_text(stage_scene(run.at(ms(400)), render_tests::view(), kArea), "Hands over"));
+    EXPECT_FALSE(has_text(stage_scene(run.at(ms(399)), render_tests::view(), kArea), "Transferring"));
+    EXPECT_TRUE(has_text(stage_scene(run.at(ms(400)), render_tests::view(), kArea), "Transferring"));
 }
 
 // The number is of no interest as long as at most one node can have appended the request.

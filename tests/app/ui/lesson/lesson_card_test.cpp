@@ -42,7 +42,7 @@ TEST(LessonWindow, invalid_lesson_opens_and_reports_its_error) {
     EXPECT_EQ(lesson_of(ui).content().id, "b");
     ASSERT_TRUE(ui.program().view_state().notice);
     EXPECT_EQ(ui.program().view_state().notice->key, "error.unsound_one");
-    EXPECT_EQ(ui.program().view_state().notice->values.at(1).second.find("beat 1 'b': expect[0]: is not true"), 0U);
+    EXPECT_EQ(ui.program().view_state().notice->values.at(1).second.find("step 1 'b': expect[0]: is not true"), 0U);
 }
 
 TEST(LessonWindow, buttons_do_not_move_between_steps) {

@@ -131,12 +131,12 @@ TEST(Glossary, every_term_has_a_definition_in_each_language) {
 
 TEST(Glossary, matches_whole_words_and_prefers_the_longest_term) {
     const app::Glossary glossary(app_tests::languages().get("en").catalog);
-    const std::string_view text = "The election timer of C runs out; determined";
+    const std::string_view text = "C’s election timer expires; determined";
     const auto timer = glossary.term_at(text, text.find("timer"));
     ASSERT_TRUE(timer);
     EXPECT_EQ(text.substr(timer->first, timer->size), "election timer");
     EXPECT_FALSE(glossary.term_at(text, text.find("termi")));
-    EXPECT_FALSE(glossary.term_at(text, text.find("runs")));
+    EXPECT_FALSE(glossary.term_at(text, text.find("expires")));
 }
 
 TEST(Glossary, hovered_term_shows_a_tooltip) {

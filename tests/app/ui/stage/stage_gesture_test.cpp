@@ -105,7 +105,8 @@ TEST(Slash, through_the_whole_stage_splits_the_cluster_with_one_undo) {
     ui.run_frames();
     EXPECT_TRUE(app::is_isolated(ui.world(), 0));
     EXPECT_EQ(count_links(ui, LinkState::Cut), 4);
-    EXPECT_EQ(ui.program().data().events->rows.back().sentences.back().title, "The cluster is split: A | B C D E");
+    EXPECT_EQ(ui.program().data().events->rows.back().sentences.back().title,
+              "The cluster is partitioned: A | B C D E");
     ui.key(ImGuiKey_Z, ImGuiMod_Ctrl);
     EXPECT_EQ(count_links(ui, LinkState::Intact), 10);
 }
