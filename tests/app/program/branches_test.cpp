@@ -37,7 +37,7 @@ TEST(Branches, replaced_branches_are_named_and_can_be_shown_later) {
     EXPECT_EQ(session.undo_history().dropped_actions(), 0U) << "the latest action dropped nothing";
     const auto branches = app::other_branches(session, false, english());
     ASSERT_EQ(branches.size(), 2U);
-    EXPECT_EQ(branches[0].name, "D isolated at 0.600 s");
+    EXPECT_EQ(branches[0].name, "Isolate D at 0.600 s");
     EXPECT_EQ(branches[1].name, "Original");
 
     const Inputs current_inputs = app_tests::inputs_of(session);
@@ -189,7 +189,7 @@ TEST(Branches, name_says_the_leader_if_the_input_targets_the_leader) {
     };
     const sim::Time at = 400 * kMs;
     EXPECT_EQ(name_of({{at, sim::Kill{sim::kTheLeader}}, {at, sim::Kill{1}}}), "The leader stops at 0.400 s");
-    EXPECT_EQ(name_of({{at, sim::Isolate{sim::kTheLeader}}}), "The leader isolated at 0.400 s");
+    EXPECT_EQ(name_of({{at, sim::Isolate{sim::kTheLeader}}}), "Isolate the leader at 0.400 s");
     EXPECT_EQ(name_of({{at, sim::Cut{sim::kTheLeader, 1}}}), "Cut the leader–B at 0.400 s");
 }
 

@@ -43,7 +43,7 @@ TEST(Members, stage_names_a_silent_learner_until_it_is_withdrawn) {
     const auto texts_at = [&](sim::Time now) {
         return app::unusual_settings(session_at(now, inputs).world(), app_tests::languages().get("en").catalog);
     };
-    EXPECT_THAT(texts_at(800), testing::ElementsAre(HasSubstr("waits for D")));
+    EXPECT_THAT(texts_at(800), testing::ElementsAre(HasSubstr("is waiting for D")));
     EXPECT_THAT(texts_at(1000), testing::IsEmpty());
 }
 
