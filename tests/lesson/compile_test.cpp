@@ -255,7 +255,7 @@ TEST(LessonDefects, are_listed_in_file_order) {
     const std::string text = defects_of(lesson_with_steps(steps));
     std::size_t at = 0;
     for (int i = 0; i < 12; ++i) {
-        at = text.find("beat " + std::to_string(i + 1) + " 'b" + std::to_string(i) + "':", at);
+        at = text.find("step " + std::to_string(i + 1) + " 'b" + std::to_string(i) + "':", at);
         ASSERT_NE(at, std::string::npos) << i;
     }
 }

@@ -252,7 +252,7 @@ TEST(ImportedTrace, error_names_the_line_and_what_was_expected) {
     EXPECT_THAT(error_for(R"({ "node": "A", "role": "boss" })"),
                 StartsWith("line 4: role: is \"boss\", expected \"follower\""));
     EXPECT_THAT(error_for(R"({ "event": "message_sent", "from": "A", "to": "A", "type": "RequestVote" })"),
-                StartsWith("line 4: to: is \"A\", expected another node"));
+                StartsWith("line 4: to: is \"A\", expected a node other than"));
     EXPECT_THAT(error_for(R"({ "event": "message_sent", "from": "A", "to": "B", "type": "Ping" })"),
                 StartsWith("line 4: type: is \"Ping\", expected one of RequestVote"));
     EXPECT_THAT(error_for(R"({ "node": "A", "at": 9000 })" + std::string("\n{ \"node\": \"A\", \"at\": 70 }")),

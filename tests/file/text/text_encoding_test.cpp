@@ -29,8 +29,8 @@ TEST(DecodeText, replaces_lone_carriage_returns_with_newlines) {
 }
 
 TEST(DecodeText, rejects_a_truncated_utf16_character) {
-    EXPECT_EQ(decoded("\xFF\xFE{\0\n\0{"s).substr(0, 12), "line 2: half");
-    EXPECT_EQ(decoded("\xFF\xFE{\0\x3D\xD8"s).substr(0, 12), "line 1: half");
+    EXPECT_EQ(decoded("\xFF\xFE{\0\n\0{"s).substr(0, 21), "line 2: an incomplete");
+    EXPECT_EQ(decoded("\xFF\xFE{\0\x3D\xD8"s).substr(0, 21), "line 1: an incomplete");
 }
 
 TEST(DecodeText, strips_prose_around_fenced_json) {
