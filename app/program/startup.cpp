@@ -36,7 +36,7 @@ std::string error_line(const std::string& name, const file::Problem& problem) {
 
 std::variant<Startup, std::string> prepare_startup(StartupRequest request) {
     const auto assets = find_assets(environment_variable("RAFTARIUM_ASSETS"), program_file());
-    if (!assets) return "assets: not found beside the program, expected a folder that $RAFTARIUM_ASSETS names";
+    if (!assets) return "assets: not found next to the program, expected their folder in $RAFTARIUM_ASSETS";
     auto languages = Languages::load(*assets);
     if (auto* error = std::get_if<std::string>(&languages)) return std::move(*error);
     auto& known_languages = std::get<Languages>(languages);
@@ -100,7 +100,7 @@ std::variant<Startup, std::string> prepare_startup(StartupRequest request) {
     if (request.step) {
         const std::size_t steps = startup.lesson ? startup.lesson->steps.size() : 0;
         if (*request.step < 1 || *request.step > steps) {
-            return path + ": --beat: is " + std::to_string(*request.step) + ", expected a beat of a lesson" +
+            return path + ": --beat: is " + std::to_string(*request.step) + ", expected a step of a lesson" +
                    (steps > 0 ? ", from 1 to " + std::to_string(steps) : "");
         }
         startup.step = *request.step - 1;
