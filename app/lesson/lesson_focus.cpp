@@ -136,12 +136,18 @@ LessonFocus focus_of(const lesson::CompiledLesson& lesson, std::size_t step, con
     return focus;
 }
 
+LessonFocus question_focus_of(const lesson::CompiledLesson& lesson, std::size_t step, const sim::World& world) {
+    LessonFocus focus = visible_parts(lesson, lesson.steps[step]);
+    add_choices(focus, *lesson.step(step).question);
+    add_logs(focus, lesson.step(step), world);
+    return focus;
+}
+
 LessonFocus focus_of(const LessonPlayer& lesson, const sim::World& world) {
     if (lesson.taken_over()) return {};
-    const bool asking = lesson.phase() == LessonPlayer::Phase::Asking;
-    if (!asking && !lesson.expects_answer()) return focus_of(lesson.lesson(), lesson.step(), world);
+    if (lesson.phase() == LessonPlayer::Phase::Asking) return question_focus_of(lesson.lesson(), lesson.step(), world);
+    if (!lesson.expects_answer()) return focus_of(lesson.lesson(), lesson.step(), world);
     LessonFocus focus = visible_parts(lesson.lesson(), lesson.compiled_step());
-    if (asking) add_choices(focus, *lesson.content().question);
     add_logs(focus, lesson.content(), world);
     return focus;
 }

@@ -42,6 +42,9 @@ struct LessonFocus {
 // Returns the focus of a step in this state of the world. It depends on the world because messages come and go.
 LessonFocus focus_of(const lesson::CompiledLesson& lesson, std::size_t step, const sim::World& world);
 
+// Returns the focus while the question of this step waits for its answer. The step must have a question.
+LessonFocus question_focus_of(const lesson::CompiledLesson& lesson, std::size_t step, const sim::World& world);
+
 // Returns the current focus. While a question is open, it points at the choices and not at the answer.
 LessonFocus focus_of(const LessonPlayer& lesson, const sim::World& world);
 
