@@ -52,33 +52,37 @@ std::string html_of(std::string_view text) {
     return html;
 }
 
-// `episode`: the run in which the step takes place.
-std::string picture_of(const lesson::CompiledLesson& lesson, std::size_t step, history::Run& episode,
+std::string picture_of(const sim::World& world, const LessonFocus& focus, const lesson::Step& step,
                        const render::Catalog& catalog) {
-    const sim::World& world = episode.at(lesson.steps[step].end);
     render::View view;
     view.theme = &render::light_theme();
     view.catalog = &catalog;
     view.font_size = kFontSize;
-    view.speed = speed_of(lesson.step(step));
+    view.speed = speed_of(step);
     view.seconds_paused = render::kLongestEffect;
-    const std::array scenes{
-        render::stage_scene(world, view_with_focus(view, focus_of(lesson, step, world)), kPictureRect)};
+    const std::array scenes{render::stage_scene(world, view_with_focus(view, focus), kPictureRect)};
     return render::to_svg(scenes, kPictureRect, view.theme->background);
+}
+
+std::string label_html(std::string_view label) {
+    return "<strong>" + escape_xml(label) + "</strong>";
 }
 
 std::string question_of(const lesson::CompiledLesson& lesson, std::size_t step, const Language& language) {
     const lesson::Question& question = *lesson.step(step).question;
     const lesson::PrintLabels labels = print_labels(language);
-    std::string html = "<p>" + html_of(localized_text(question.text, language.code)) + "</p>\n<ol>";
+    std::string html =
+        "<p>" + label_html(labels.question) + html_of(localized_text(question.text, language.code)) + "</p>\n<ol>";
     for (std::size_t choice = 0; choice < question.choices.size(); ++choice)
         html += "<li>" + escape_xml(lesson::choice_text(lesson, step, choice, labels, language.code)) + "</li>";
-    html += "</ol>\n";
-    const auto& answer = lesson.steps[step].question;
-    if (!answer) return html; // the lesson is faulty: no step decides the question
-    return html + "<details><summary>" + escape_xml(labels.answer) + "</summary>" +
-           escape_xml(lesson::choice_text(lesson, step, answer->correct, labels, language.code)) + " – " +
-           html_of(localized_text(question.explanation, language.code)) + "</details>\n";
+    return html + "</ol>";
+}
+
+std::string answer_of(const lesson::CompiledLesson& lesson, const lesson::Answer& answer, const Language& language) {
+    const lesson::PrintLabels labels = print_labels(language);
+    return "<p>" + label_html(labels.answer) +
+           escape_xml(lesson::choice_text(lesson, answer.asked_at, answer.correct, labels, language.code)) + " – " +
+           html_of(localized_text(lesson.step(answer.asked_at).question->explanation, language.code)) + "</p>";
 }
 
 } // namespace
@@ -112,12 +116,21 @@ std::string lesson_page(const lesson::CompiledLesson& lesson, const Language& la
         if (lesson.steps[i].index_in_chapter == 0)
             html += "<h2>" + escape_xml(localized_text(lesson.chapter_of(i).title, code)) + "</h2>\n";
         html += "<figure id=\"" + escape_xml(step.id) + "\">\n";
-        if (step.question) html += question_of(lesson, i, language);
+        if (step.question) {
+            // The question has a figure of its own, which shows the moment before the step plays.
+            const sim::World& before = episode->at(lesson.steps[i].start);
+            previous_picture = picture_of(before, question_focus_of(lesson, i, before), step, language.catalog);
+            html += previous_picture + "<figcaption>" + question_of(lesson, i, language) +
+                    "</figcaption>\n</figure>\n<figure>\n";
+        }
+        const sim::World& after = episode->at(lesson.steps[i].end);
         // Several steps may share a picture.
-        std::string picture = picture_of(lesson, i, *episode, language.catalog);
+        std::string picture = picture_of(after, focus_of(lesson, i, after), step, language.catalog);
         if (picture != previous_picture) html += picture;
         previous_picture = std::move(picture);
         html += "<figcaption><p>" + html_of(localized_text(step.text, code)) + "</p>";
+        for (const lesson::Answer& answer : lesson::answers_at(lesson, i))
+            html += answer_of(lesson, answer, language);
         if (!lesson_url.empty()) {
             html += "<small><a href=\"" + escape_xml(lesson_url + "&beat=" + step.id + "&lang=" + code) + "\">" +
                     escape_xml(language.catalog.get("lesson.play_here")) + "</a></small>";

@@ -1,5 +1,6 @@
 // Exports a lesson as a web page, with the text and picture of each step. The page needs no script, so it can be
-// printed, read aloud and indexed.
+// printed, read aloud and indexed. A question comes with the picture that it is asked about, and its answer follows the
+// step that decides it.
 #pragma once
 
 #include <string>

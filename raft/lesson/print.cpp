@@ -18,21 +18,35 @@ std::string entry_text(const Choice& choice, const std::optional<raft::Command>&
     return command ? replace_first(name, "{op}", file::write_command(*command)) : name;
 }
 
-std::string print_question(const CompiledLesson& compiled, std::size_t i, std::string_view language,
-                           const PrintLabels& labels) {
+// The width of a step's number and the blanks that follow it.
+constexpr std::size_t kIndent = 5;
+
+std::string question_line(const CompiledLesson& compiled, std::size_t i, std::string_view language,
+                          const PrintLabels& labels) {
     const Question& question = *compiled.step(i).question;
-    const CompiledStep& step = compiled.steps[i];
     std::string choices;
     for (std::size_t choice = 0; choice < question.choices.size(); ++choice)
         choices += (choice == 0 ? "" : " / ") + choice_text(compiled, i, choice, labels, language);
-    std::string text = "     " + labels.question + strip_markup(question.text.in(language)) +
-                       replace_first(labels.choices, "{choices}", choices) + '\n';
-    if (!step.question) return text; // the lesson has a defect: no step decides the question
-    return text + "     " + labels.answer + choice_text(compiled, i, step.question->correct, labels, language) + " — " +
-           strip_markup(question.explanation.in(language)) + '\n';
+    return labels.question + strip_markup(question.text.in(language)) +
+           replace_first(labels.choices, "{choices}", choices) + '\n';
+}
+
+std::string answer_line(const CompiledLesson& compiled, const Answer& answer, std::string_view language,
+                        const PrintLabels& labels) {
+    return labels.answer + choice_text(compiled, answer.asked_at, answer.correct, labels, language) + " — " +
+           strip_markup(compiled.step(answer.asked_at).question->explanation.in(language)) + '\n';
 }
 
 } // namespace
+
+std::vector<Answer> answers_at(const CompiledLesson& compiled, std::size_t step) {
+    std::vector<Answer> answers;
+    for (std::size_t i = 0; i <= step; ++i) {
+        const std::optional<CompiledQuestion>& question = compiled.steps[i].question;
+        if (question && question->decided_at == step) answers.push_back({.asked_at = i, .correct = question->correct});
+    }
+    return answers;
+}
 
 std::string choice_text(const CompiledLesson& compiled, std::size_t i, std::size_t choice, const PrintLabels& labels,
                         std::string_view language) {
@@ -60,9 +74,12 @@ std::string print(const CompiledLesson& compiled, std::string_view language, con
                     strip_markup(compiled.chapter_of(i).title.in(language)) + "\n\n";
         }
         const std::string number = std::to_string(i + 1);
-        text += std::string(number.size() < 3 ? 3 - number.size() : 0, ' ') + number + "  " +
-                strip_markup(compiled.step(i).text.in(language)) + '\n';
-        if (compiled.step(i).question) text += print_question(compiled, i, language, labels);
+        const std::string indent(kIndent, ' ');
+        text += std::string(number.size() < 3 ? 3 - number.size() : 0, ' ') + number + "  ";
+        if (compiled.step(i).question) text += question_line(compiled, i, language, labels) + indent;
+        text += strip_markup(compiled.step(i).text.in(language)) + '\n';
+        for (const Answer& answer : answers_at(compiled, i))
+            text += indent + answer_line(compiled, answer, language, labels);
     }
     return text;
 }

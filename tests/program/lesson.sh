@@ -52,6 +52,27 @@ has .out "<h1>Raft 🚀"
 has .out '<figure id="step-&quot;1&quot;">'
 grep -q $'\e' .out && fail "the page holds a control character"
 
+# A reader meets a question before its outcome, and the answer after the step that decides it.
+cat >asks.json <<'JSON'
+{ "raftarium": 1, "languages": ["en"], "title": { "en": "T" }, "chapters": [ { "id": "c", "title": { "en": "C" },
+  "world": { "nodes": 3, "inputs": [{ "at": 0, "do": "timeout", "node": "A" }], "begin": { "when": { "leader": "A" } } },
+  "beats": [
+    { "id": "crash", "text": { "en": "@crash" }, "inputs": [{ "after": 0, "do": "kill", "node": "A" }],
+      "ask": { "question": { "en": "@question" }, "why": { "en": "@why" }, "decided_at": "outcome", "choices": [
+        { "answer": "yes", "right_when": { "leader": "exists" } }, { "answer": "no", "right_when": { "leader": "none" } } ] } },
+    { "id": "outcome", "text": { "en": "@outcome" }, "until": 2000 },
+    { "id": "end", "text": { "en": "@end" } } ] } ] }
+JSON
+in_order() { grep -oE "$1" .out | uniq | tr '\n' ' '; }
+expect 0 lesson print asks.json
+[ "$(in_order '@[a-z]+')" = "@question @crash @outcome @why @end " ] || fail "the text has the order $(in_order '@[a-z]+')"
+expect 0 lesson print asks.json --html
+order=$(in_order '@[a-z]+|<svg')
+[ "$order" = "<svg @question <svg @crash <svg @outcome @why @end " ] || fail "the page has the order $order"
+# The question's picture shows A before its crash.
+order=$(in_order '@question|@crash|>Leader<')
+[ "${order%%@crash*}" = ">Leader< @question " ] || fail "the page shows the leader in the order $order"
+
 expect 0 lesson print walkthrough
 has .out "How Raft works"
 has .out "database"
