@@ -141,7 +141,7 @@ void Reasons::add_holders(const sim::EntryId& entry) {
     for (const sim::Server& other : world_.servers) {
         if (sim::contains_entry(sim::log_of(other), entry)) stores.nodes.insert(other.node.id);
     }
-    if (!stores.nodes.empty()) add_tally(stores, sim::configuration_of(world_));
+    add_tally(stores, sim::configuration_of(world_));
     for (NodeId node = 0; node < world_.node_count(); ++node) {
         if (!sim::Capabilities(world_).knows_log(node)) add({.kind = Kind::NotReported, .nodes = {node}});
     }

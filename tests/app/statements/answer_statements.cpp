@@ -174,6 +174,8 @@ void check_answer(Moment& moment, const why::Claim& claim, bool with_findings) {
 
 // Asks one true and one false claim of each kind.
 void check_answers(Moment& moment) {
+    // An index and a term then no longer identify an entry, so no sentence can say which one it means.
+    if (moment.session().history().first_violation(check::Property::LogMatching, moment.now()) != nullptr) return;
     std::vector<why::Claim> claims = why_tests::all_claims(moment.world());
     sim::Random random(moment.seed());
     std::map<std::pair<std::size_t, bool>, why::Claim> chosen;
@@ -303,7 +305,7 @@ const Registration kAnswers([](Registry& registry) {
                (is_all ? std::cmp_equal(said.number("count"), running)
                        : std::cmp_less_equal(said.number("count"), running));
     });
-    registry.rare({"ask.*"});
+    registry.rare({"ask.voted.by_now"});
 });
 
 } // namespace

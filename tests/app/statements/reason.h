@@ -52,7 +52,7 @@ struct Reason {
 
     bool is_request(const raft::Message& message) const {
         const bool has_type =
-            !said.has("message") || node() == raft::kClientSide || said.text("message") == name_of(message.body);
+            !said.has("message") || message.from == raft::kClientSide || said.text("message") == name_of(message.body);
         return (!said.has("node") || message.from == node()) && message.to == one && has_type;
     }
     bool is_reply(const raft::Message& message) const {
