@@ -128,11 +128,10 @@ void answer_view(const Style& style, const PanelContext& context, const AnswerTe
         gap(style, 0.3F);
     }
     reason_rows(style, context, answer, actions);
-    what_if_section(style, context.data, actions);
     if (const auto& tally = answer.tally) {
-        gap(style, 0.3F);
         majority_tally(style, {tally->counted, raft::majority_of(tally->members.size()), tally->members, tally->label});
     }
+    what_if_section(style, context.data, actions);
     if (is_about_logs(*context.view_state.question)) logs_of_claim(style, context, actions);
 }
 
