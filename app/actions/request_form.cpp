@@ -73,7 +73,7 @@ std::vector<sim::Input> inputs_of(const RequestForm& form, const sim::World& wor
     std::vector<sim::Input> inputs;
     for (const raft::ClientId client : clients_of(form, world)) {
         if (form.per_second == 0) {
-            inputs.emplace_back(sim::Request{client, form.to, command});
+            inputs.emplace_back(sim::Request{client, form.to, command, form.retries});
         } else {
             inputs.emplace_back(sim::Load{client, static_cast<std::uint16_t>(form.per_second), form.to, command});
         }

@@ -24,6 +24,7 @@ struct RequestForm {
     std::optional<raft::ClientId> client; // nullopt: use idle clients
     int client_count = 1;                 // the number of idle clients to use
     int per_second = 0;                   // requests per second; 0 sends a single request
+    bool retries = true;                  // see sim::Request; a steady load always retries
 
     friend bool operator==(const RequestForm&, const RequestForm&) = default;
 };

@@ -119,14 +119,6 @@ Inputs first_nonempty(const Inputs& first, const Inputs& second) {
     return first.empty() ? second : first;
 }
 
-// Returns the members as they will be once the leader has completed all requested changes.
-raft::NodeSet target_members(const sim::World& world) {
-    const auto leader = sim::current_leader(world);
-    if (!leader) return sim::configuration_of(world).members;
-    const raft::Node& node = world.servers[*leader].node;
-    return node.target_members.empty() ? node.configuration.members : node.target_members;
-}
-
 } // namespace
 
 std::vector<raft::NodeId> nodes_in(raft::NodeSet nodes) {
@@ -174,9 +166,18 @@ Inputs pause_or_resume(const sim::World& world, raft::NodeSet nodes) {
     return first_nonempty(to_each<sim::Pause>(world, nodes), to_each<sim::Resume>(world, nodes));
 }
 
-bool has_leaving_leader(const sim::World& world) {
+std::string_view membership_obstacle(const sim::World& world) {
     const auto leader = sim::current_leader(world);
-    return leader && !world.servers[*leader].node.configuration.members.contains(*leader);
+    if (!leader) return "keys.why_no_leader";
+    // A leader that is being removed steps down before it could begin another change.
+    return world.servers[*leader].node.configuration.members.contains(*leader) ? "" : "keys.why_leader_leaves";
+}
+
+raft::NodeSet target_members(const sim::World& world) {
+    const auto leader = sim::current_leader(world);
+    if (!leader) return sim::configuration_of(world).members;
+    const raft::Node& node = world.servers[*leader].node;
+    return node.target_members.empty() ? node.configuration.members : node.target_members;
 }
 
 bool includes_target_member(const sim::World& world, raft::NodeSet nodes) {
@@ -184,7 +185,7 @@ bool includes_target_member(const sim::World& world, raft::NodeSet nodes) {
 }
 
 Inputs join_or_leave(const sim::World& world, raft::NodeSet nodes) {
-    if (!sim::current_leader(world) || has_leaving_leader(world)) return {};
+    if (!membership_obstacle(world).empty()) return {};
     const raft::NodeSet members = target_members(world);
     return set_members(world, includes_target_member(world, nodes) ? members.without(nodes) : members.union_with(nodes),
                        false);
@@ -193,6 +194,13 @@ Inputs join_or_leave(const sim::World& world, raft::NodeSet nodes) {
 Inputs set_members(const sim::World& world, raft::NodeSet nodes, bool jointly) {
     const sim::ChangeMembers change{nodes, !jointly};
     return sim::has_effect(world, change) ? Inputs{change} : Inputs{};
+}
+
+Inputs cancel_membership_change(const sim::World& world) {
+    const auto leader = sim::current_leader(world);
+    if (!leader) return {};
+    const raft::Node& node = world.servers[*leader].node;
+    return node.target_members.empty() ? Inputs{} : set_members(world, node.configuration.members, false);
 }
 
 Inputs transfer_leadership_to(const sim::World& world, raft::NodeSet nodes) {
@@ -250,8 +258,9 @@ std::vector<ClientCommand> client_commands(const render::Catalog& catalog, const
     if (can_retry) commands.back().actions = {ApplyInputs{sim::Retry{client.id}}};
     if (client.request > 0) {
         const std::string command = command_text(client.command);
-        commands.push_back({catalog.fill("client.repeat", {{"op", command}}) + "###repeat",
-                            {ApplyInputs{sim::Request{client.id, client.pinned_node, client.command}}}});
+        commands.push_back(
+            {catalog.fill("client.repeat", {{"op", command}}) + "###repeat",
+             {ApplyInputs{sim::Request{client.id, client.pinned_node, client.command, client.retries}}}});
     }
     RequestForm form = view_state.request_form;
     form.client = client.id;

@@ -69,14 +69,18 @@ Inputs reunite(const sim::World& world, raft::NodeSet nodes);
 // Each returns the inputs of its first operation, or of the second if the first would change nothing.
 Inputs kill_or_restart(const sim::World& world, raft::NodeSet nodes);
 Inputs pause_or_resume(const sim::World& world, raft::NodeSet nodes);
-// True if the leader is being removed: it steps down before it could begin another change.
-bool has_leaving_leader(const sim::World& world);
+// Returns the catalog key of the reason why no membership change can be requested, or an empty string if one can.
+std::string_view membership_obstacle(const sim::World& world);
+// Returns the members as they will be once the leader has completed all requested changes.
+raft::NodeSet target_members(const sim::World& world);
 // True if one of these nodes will be a member once all requested changes are complete.
 bool includes_target_member(const sim::World& world, raft::NodeSet nodes);
 // Asks the leader to remove these nodes if includes_target_member(), and to add them otherwise.
 Inputs join_or_leave(const sim::World& world, raft::NodeSet nodes);
 // Makes exactly these nodes the members. If `jointly`, changes them all at once by joint consensus.
 Inputs set_members(const sim::World& world, raft::NodeSet nodes, bool jointly);
+// Withdraws the part of a requested change that is not in the leader's log yet.
+Inputs cancel_membership_change(const sim::World& world);
 
 // Transfers leadership to the node. Empty if `nodes` holds more than one.
 Inputs transfer_leadership_to(const sim::World& world, raft::NodeSet nodes);

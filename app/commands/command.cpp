@@ -79,9 +79,10 @@ raft::NodeId node_of_digit(const CommandState& state) {
 }
 
 Outcome if_digit_is_node(const CommandState& state, Action action) {
-    const auto nodes = static_cast<std::size_t>(state.world.node_count());
-    if (state.digit <= nodes) return {{std::move(action)}};
-    return unavailable(nodes == 1 ? "keys.why_one_node" : "keys.why_node", {{"count", std::to_string(nodes)}});
+    if (state.digit <= static_cast<std::size_t>(state.world.node_count())) return {{std::move(action)}};
+    const bool can_add = !outcome_of(Command::AddServer, state).why_not;
+    return unavailable(can_add ? "keys.why_no_node_yet" : "keys.why_no_node",
+                       {{"node", render::node_name(node_of_digit(state))}});
 }
 
 Outcome toggle_selected(State s) {
@@ -133,9 +134,20 @@ Outcome take_snapshots(const CommandState& state) {
 
 Outcome join_or_leave_cluster(const CommandState& state) {
     return node_command(state, join_or_leave, [](const sim::World& world, raft::NodeSet) {
-        if (has_leaving_leader(world)) return "keys.why_leader_leaves";
-        return sim::current_leader(world) ? "keys.why_last_member" : "keys.why_no_leader";
+        const std::string_view obstacle = membership_obstacle(world);
+        return obstacle.empty() ? "keys.why_last_member" : obstacle;
     });
+}
+
+// The user's branches in a lesson share their run with its steps, whose texts describe a fixed set of nodes.
+Outcome add_server(const CommandState& state) {
+    if (state.has_lesson) return unavailable("keys.why_lesson_servers");
+    const int nodes = state.world.node_count();
+    if (nodes == raft::kMaxNodes) return unavailable("keys.why_max_servers", {{"count", std::to_string(nodes)}});
+    // A notice may still say that the node does not exist.
+    Outcome outcome{{DismissNotice{}, AddServer{}, Select{render::NodeTarget{static_cast<raft::NodeId>(nodes)}}}};
+    if (state.view_state.zoomed_node) outcome.actions.emplace_back(ZoomToNode{});
+    return outcome;
 }
 
 Outcome transfer_leadership(const CommandState& state) {
@@ -240,26 +252,28 @@ constexpr unsigned kTextSizeTraits = Repeats | WorksInHelp;
 
 // In the order of the help.
 constexpr auto kCommands = std::to_array<CommandInfo>({
-    {Command::ContinueLesson, {"Enter"}, "keys.lesson_continue", "", continue_lesson, 0, "Enter  PgDn"},
-    {Command::NextLesson, {"PgDn"}, "keys.lesson_continue", "", always<ContinueLesson>, 0, "Enter  PgDn"},
-    {Command::LessonBack, {"Backspace", "PgUp"}, "keys.lesson_back", "", lesson_back, 0, "Backspace  PgUp"},
     {Command::PlayOrPause, {"Space"}, "keys.play", "", play_or_pause},
     {Command::NextEvent, {"→"}, "keys.next_event", "", next_event, Repeats},
     {Command::PreviousEvent, {"←"}, "keys.previous_event", "", previous_event, Repeats},
     {Command::NextOfKind, {"Shift →"}, "keys.next_of_kind", "", next_of_kind, Repeats, "Shift → ←"},
     {Command::PreviousOfKind, {"Shift ←"}, "keys.next_of_kind", "", previous_of_kind, Repeats, "Shift → ←"},
     {Command::RunUntil, {"U"}, "keys.run_until", "steps.run_until", open_or_close<Dialog::RunUntil>},
-    {Command::ManualMode, {"M"}, "keys.by_hand", "", switch_manual_mode, ChangesCluster},
-    {Command::SelectAbove, {"↑"}, "keys.next_choice", "", select_above, Repeats, "↑ ↓"},
-    {Command::SelectBelow, {"↓"}, "keys.next_choice", "", select_below, Repeats, "↑ ↓"},
-    {Command::DropSelected, {"Del"}, "keys.drop", "", drop_selected, ChangesCluster},
-    {Command::AskWhy, {"W"}, "keys.ask_why", "", ask_next_question},
-    {Command::GoToCause, {"Shift W"}, "keys.go_to_cause", "", go_to_cause},
     {Command::Start, {"Home"}, "keys.start", "menu.to_start", go_to_start},
     {Command::End, {"End"}, "keys.end", "menu.to_end", go_to_end},
     {Command::Slower, {"["}, "keys.speed", "", slower, Repeats, "[  ]"},
     {Command::Faster, {"]"}, "keys.speed", "", faster, Repeats, "[  ]"},
+    {Command::Bookmark, {"B"}, "keys.bookmark", "", bookmark},
+    {Command::ManualMode, {"M"}, "keys.by_hand", "", switch_manual_mode, ChangesCluster},
+    {Command::SelectAbove, {"↑"}, "keys.next_choice", "", select_above, Repeats, "↑ ↓"},
+    {Command::SelectBelow, {"↓"}, "keys.next_choice", "", select_below, Repeats, "↑ ↓"},
+    {Command::DropSelected, {"Del"}, "keys.drop", "", drop_selected, ChangesCluster},
+    {Command::ContinueLesson, {"Enter"}, "keys.lesson_continue", "", continue_lesson, 0, "Enter  PgDn"},
+    {Command::NextLesson, {"PgDn"}, "keys.lesson_continue", "", always<ContinueLesson>, 0, "Enter  PgDn"},
+    {Command::LessonBack, {"Backspace", "PgUp"}, "keys.lesson_back", "", lesson_back, 0, "Backspace  PgUp"},
+    {Command::AskWhy, {"W"}, "keys.ask_why", "", ask_next_question},
+    {Command::GoToCause, {"Shift W"}, "keys.go_to_cause", "", go_to_cause},
     {Command::SelectNode, {"1 … 9"}, "keys.select", "", select_node_or_answer},
+    {Command::ToggleSelected, {"Ctrl 1 … 9"}, "keys.select_also", "", toggle_selected},
     {Command::KillOrRestart, {"K"}, "keys.kill", "", node_process_command<kill_or_restart>, ChangesCluster},
     {Command::PauseOrResume, {"Z"}, "keys.pause", "", node_process_command<pause_or_resume>, ChangesCluster},
     {Command::FireTimer, {"T"}, "keys.timer", "", node_process_command<to_each<sim::FireTimer>>, ChangesCluster},
@@ -267,13 +281,29 @@ constexpr auto kCommands = std::to_array<CommandInfo>({
     {Command::JoinOrLeave, {"J"}, "keys.join", "", join_or_leave_cluster, ChangesCluster},
     {Command::TransferLeadership, {"A"}, "keys.hand_over", "", transfer_leadership, ChangesCluster},
     {Command::IsolateOrRejoin, {"I"}, "keys.isolate", "", link_command<isolate_or_rejoin>, ChangesCluster},
-    {Command::ToggleSelected, {"Ctrl 1 … 9"}, "keys.select_also", "", toggle_selected},
     {Command::SeparateOrReunite, {"S"}, "keys.separate", "", link_command<separate_or_reunite>, ChangesCluster},
+    {Command::ZoomToNode, {"N"}, "keys.look_closer", "menu.look_at_all", toggle_zoom},
+    {Command::OpenMenu, {"Menu", "Shift F10"}, "keys.menu", "", open_menu},
+    {Command::Request, {"C"}, "keys.request", "menu.ask", always<FocusRequestBox>, ChangesCluster},
     {Command::Heal, {"H"}, "keys.heal", "faults.heal", heal, ChangesCluster},
+    {Command::AddServer, {"Shift J"}, "keys.add_server", "menu.add_server", add_server, ChangesCluster},
+    {Command::Timing, {"Ctrl T"}, "keys.timing", "menu.timing", open_or_close<Dialog::Timing>, ChangesCluster},
+    {Command::NewCluster, {"Ctrl N"}, "keys.new_cluster", "menu.new_cluster", open_or_close<Dialog::NewCluster>},
     {Command::Undo, {"Ctrl Z"}, "keys.undo", "menu.undo", undo},
     {Command::Redo, {"Ctrl Y", "Ctrl Shift Z"}, "keys.redo", "menu.redo", redo},
-    {Command::Request, {"C"}, "keys.request", "menu.ask", always<FocusRequestBox>, ChangesCluster},
+    {Command::NextBranch, {"F"}, "keys.next_future", "", next_branch},
+    {Command::Compare, {"="}, "keys.compare", "", compare},
+    {Command::Open, {"Ctrl O"}, "keys.open", "menu.open", open_or_close<Dialog::Open>},
+    {Command::Save, {"Ctrl S"}, "keys.save", "menu.save", always<Save>},
+    {Command::SaveAs, {"Ctrl Shift S"}, "keys.save_as", "menu.save_as", open_or_close<Dialog::Save>},
+    {Command::CopyRun, {"Ctrl C"}, "keys.copy", "menu.copy_run", always<CopyRun>},
+    {Command::PasteRun, {"Ctrl V"}, "keys.paste", "menu.paste_run", always<PasteRun>},
+    {Command::Export, {"Ctrl E"}, "keys.export", "menu.export", open_or_close<Dialog::Export>},
     {Command::NextTab, {"Tab"}, "keys.next_tab", "", next_tab},
+    {Command::KeyboardFocus, {"F6"}, "keys.keyboard_focus", "", always<FocusNextPart>},
+    {Command::TogglePanels, {"F9"}, "keys.fold", "menu.fold", always<TogglePanels>},
+    {Command::FullScreen, {"F11"}, "keys.full_screen", "menu.full_screen", always<ToggleFullScreen>, WorksInHelp},
+    {Command::Present, {"P"}, "keys.present", "menu.present", always<TogglePresenting>, WorksInHelp},
     {Command::Theme, {"D"}, "keys.theme", "menu.theme", always<SwitchTheme>, WorksInHelp},
     {Command::Language, {"L"}, "keys.language", "", always<SwitchLanguage>, WorksInHelp},
     {Command::TextLarger,
@@ -297,24 +327,7 @@ constexpr auto kCommands = std::to_array<CommandInfo>({
      always<TextNormal>,
      kTextSizeTraits,
      "Ctrl + − 0"},
-    {Command::Present, {"P"}, "keys.present", "menu.present", always<TogglePresenting>, WorksInHelp},
-    {Command::TogglePanels, {"F9"}, "keys.fold", "menu.fold", always<TogglePanels>},
-    {Command::ZoomToNode, {"N"}, "keys.look_closer", "menu.look_at_all", toggle_zoom},
-    {Command::OpenMenu, {"Menu", "Shift F10"}, "keys.menu", "", open_menu},
-    {Command::Bookmark, {"B"}, "keys.bookmark", "", bookmark},
-    {Command::Compare, {"="}, "keys.compare", "", compare},
-    {Command::NextBranch, {"F"}, "keys.next_future", "", next_branch},
-    {Command::NewCluster, {"Ctrl N"}, "keys.new_cluster", "menu.new_cluster", open_or_close<Dialog::NewCluster>},
-    {Command::Timing, {"Ctrl T"}, "keys.timing", "menu.timing", open_or_close<Dialog::Timing>, ChangesCluster},
-    {Command::Open, {"Ctrl O"}, "keys.open", "menu.open", open_or_close<Dialog::Open>},
-    {Command::Save, {"Ctrl S"}, "keys.save", "menu.save", always<Save>},
-    {Command::SaveAs, {"Ctrl Shift S"}, "keys.save_as", "menu.save_as", open_or_close<Dialog::Save>},
-    {Command::CopyRun, {"Ctrl C"}, "keys.copy", "menu.copy_run", always<CopyRun>},
-    {Command::PasteRun, {"Ctrl V"}, "keys.paste", "menu.paste_run", always<PasteRun>},
-    {Command::Export, {"Ctrl E"}, "keys.export", "menu.export", open_or_close<Dialog::Export>},
-    {Command::KeyboardFocus, {"F6"}, "keys.keyboard_focus", "", always<FocusNextPart>},
     {Command::Help, {"F1", "?"}, "keys.help", "menu.help", open_or_close<Dialog::Help>, WorksInHelp, "F1  ?"},
-    {Command::FullScreen, {"F11"}, "keys.full_screen", "menu.full_screen", always<ToggleFullScreen>, WorksInHelp},
     {Command::Quit, {"Ctrl Q"}, "keys.quit", "", always<Quit>, WorksInHelp},
     // Not in the help.
     {Command::Escape, {"Esc"}, "", "", escape, WorksInHelp | WorksInDialogs},
@@ -338,6 +351,22 @@ static_assert(
     }(),
     "kCommands must list every command, in the order of the enumerators");
 
+struct GroupStart {
+    Command command;
+    std::string_view heading;
+};
+constexpr auto kGroupStarts = std::to_array<GroupStart>({
+    {Command::PlayOrPause, "keys.group_time"},
+    {Command::ManualMode, "keys.group_manual"},
+    {Command::ContinueLesson, "keys.group_lessons"},
+    {Command::SelectNode, "keys.group_nodes"},
+    {Command::Request, "keys.group_cluster"},
+    {Command::Undo, "keys.group_undo"},
+    {Command::Open, "keys.group_files"},
+    {Command::NextTab, "keys.group_window"},
+});
+static_assert(kGroupStarts.front().command == kCommands.front().command);
+
 } // namespace
 
 Outcome unavailable(std::string_view why_not, std::vector<std::pair<std::string, std::string>> values) {
@@ -358,13 +387,16 @@ const CommandInfo* command_of_key(std::string_view key) {
     return found == kCommands.end() ? nullptr : &*found;
 }
 
-std::vector<const CommandInfo*> help_rows() {
-    std::vector<const CommandInfo*> rows;
+std::vector<KeyGroup> key_groups() {
+    std::vector<KeyGroup> groups;
     for (const CommandInfo& command : kCommands) {
+        const auto* start = std::ranges::find(kGroupStarts, command.command, &GroupStart::command);
+        if (start != kGroupStarts.end()) groups.push_back({start->heading, {}});
+        std::vector<const CommandInfo*>& rows = groups.back().rows;
         const bool listed = !rows.empty() && rows.back()->help == command.help;
         if (!command.help.empty() && !listed) rows.push_back(&command);
     }
-    return rows;
+    return groups;
 }
 
 std::optional<Notice> read_only_reason(const sim::World& world) {

@@ -19,26 +19,28 @@
 namespace app {
 
 enum class Command : std::uint8_t {
-    ContinueLesson,
-    NextLesson,
-    LessonBack,
     PlayOrPause,
     NextEvent,
     PreviousEvent,
     NextOfKind,
     PreviousOfKind,
     RunUntil,
-    ManualMode,
-    SelectAbove,
-    SelectBelow,
-    DropSelected,
-    AskWhy,
-    GoToCause,
     Start,
     End,
     Slower,
     Faster,
+    Bookmark,
+    ManualMode,
+    SelectAbove,
+    SelectBelow,
+    DropSelected,
+    ContinueLesson,
+    NextLesson,
+    LessonBack,
+    AskWhy,
+    GoToCause,
     SelectNode,
+    ToggleSelected,
     KillOrRestart,
     PauseOrResume,
     FireTimer,
@@ -46,36 +48,35 @@ enum class Command : std::uint8_t {
     JoinOrLeave,
     TransferLeadership,
     IsolateOrRejoin,
-    ToggleSelected,
     SeparateOrReunite,
-    Heal,
-    Undo,
-    Redo,
-    Request,
-    NextTab,
-    Theme,
-    Language,
-    TextLarger,
-    TextSmaller,
-    TextNormal,
-    Present,
-    TogglePanels,
     ZoomToNode,
     OpenMenu,
-    Bookmark,
-    Compare,
-    NextBranch,
-    NewCluster,
+    Request,
+    Heal,
+    AddServer,
     Timing,
+    NewCluster,
+    Undo,
+    Redo,
+    NextBranch,
+    Compare,
     Open,
     Save,
     SaveAs,
     CopyRun,
     PasteRun,
     Export,
+    NextTab,
     KeyboardFocus,
-    Help,
+    TogglePanels,
     FullScreen,
+    Present,
+    Theme,
+    Language,
+    TextLarger,
+    TextSmaller,
+    TextNormal,
+    Help,
     Quit,
     Escape,
     SelectAll,
@@ -98,9 +99,10 @@ struct CommandState {
     // The open lesson, set only for key presses. Menus and buttons leave it null: they control the run, and the
     // lesson's card has its own buttons.
     const LessonPlayer* lesson = nullptr;
-    const WhyData* why = nullptr; // nullptr while its tab is not open
-    raft::NodeSet nodes = {};     // the nodes whose menu is open; empty: the selected nodes
-    std::size_t digit = 0;        // which of the keys 1 … 9 was pressed
+    const WhyData* why = nullptr;        // nullptr while its tab is not open
+    raft::NodeSet nodes = {};            // the nodes whose menu is open; empty: the selected nodes
+    std::size_t digit = 0;               // which of the keys 1 … 9 was pressed
+    bool has_lesson = lesson != nullptr; // menus and buttons set this too
 
     // Returns whether the lesson, rather than the user, decides what comes next.
     bool lesson_in_control() const { return lesson != nullptr && !lesson->taken_over(); }
@@ -137,7 +139,12 @@ std::span<const CommandInfo> all_commands();
 const CommandInfo& info(Command command);
 const CommandInfo* command_of_key(std::string_view key);
 
-std::vector<const CommandInfo*> help_rows(); // the first command of each row
+// A heading of the help and of docs/keys.md, with the first command of each row below it.
+struct KeyGroup {
+    std::string_view heading; // catalog key
+    std::vector<const CommandInfo*> rows;
+};
+std::vector<KeyGroup> key_groups();
 
 // Returns what the command does at this moment, or why it is unavailable.
 Outcome outcome_of(Command command, const CommandState& state);

@@ -298,6 +298,10 @@ std::optional<FileProblem> Autosave::resume_earlier(const EarlierRun& earlier, c
     return problem;
 }
 
+void Autosave::follow(const history::Identity& before, const history::Run& run) {
+    if (run_ == before) run_ = run.identity(0);
+}
+
 std::optional<FileProblem> Autosave::close(const Session& session) {
     if (run_ != session.run().identity(0)) return std::nullopt;
     file::Scenario scenario = session.scenario();

@@ -125,6 +125,8 @@ class Autosave {
 
     // Call when the user continues an earlier run.
     std::optional<FileProblem> resume_earlier(const EarlierRun& earlier, const Session& session);
+    // The run with the identity `before` has a new one since a server was added. Its file is not set aside for that.
+    void follow(const history::Identity& before, const history::Run& run);
 
     // The runs that the user can go back to, the newest first, without the current run and the offered one.
     const std::vector<EarlierRun>& earlier() const { return earlier_; }

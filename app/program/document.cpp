@@ -34,6 +34,9 @@ void Document::play_faster(double factor) {
 }
 
 std::optional<Notice> Document::apply(const SessionAction& action) {
+    // The lesson's steps play in the same run as the user's branches.
+    if (lesson_ && std::holds_alternative<AddServer>(action))
+        return Notice{.key = "keys.why_lesson_servers", .values = {}};
     return lesson_ ? lesson_->apply(session_, action) : session_.apply(action);
 }
 

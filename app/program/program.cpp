@@ -367,7 +367,9 @@ void Program::handle(const SessionAction& action) {
     // The notice about an action is obsolete after undo.
     if (std::holds_alternative<Undo>(action) || std::holds_alternative<Redo>(action)) view_state_.notice.reset();
     const std::uint64_t version = session.version();
+    const history::Identity run = session.run().identity(0);
     if (auto notice = document_.apply(action)) show_notice(view_state_, std::move(*notice));
+    if (std::holds_alternative<AddServer>(action)) autosave_.follow(run, session.run());
     sync_with_session(view_state_, session);
     // In presentation mode the branch tree may be hidden, so announce the current branch.
     if (std::holds_alternative<ShowBranch>(action) && settings().presenting && !document_.lesson_in_control()) {

@@ -246,8 +246,8 @@ ShareLink Program::link() const {
     }
     const Session& session = document_.session();
     // An unchanged bundled scenario needs only its name.
-    const bool unchanged =
-        !document_.lesson_in_control() && !session.undo_history().can_undo() && session.run().branch_count() == 1;
+    const bool unchanged = !document_.lesson_in_control() && !session.undo_history().can_undo() &&
+                           session.run().branch_count() == 1 && session.run().config().spare_servers == 0;
     if (unchanged) link.scenario = document_.origin().name;
     if (link.scenario.empty()) link.run = file::write_compactly(session.scenario());
     link.at = session.now();

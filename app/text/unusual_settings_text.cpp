@@ -157,20 +157,6 @@ void add_loads(const sim::World& world, const Catalog& catalog, std::vector<std:
                                   {"rate", std::to_string(rate)}}));
 }
 
-// A membership change waits without end for a new server that does not reply.
-void add_stalled_change(const sim::World& world, const Catalog& catalog, std::vector<std::string>& texts) {
-    const auto leader = sim::current_leader(world);
-    if (!leader) return;
-    const raft::Node& node = world.servers[*leader].node;
-    for (const raft::CatchUp& catch_up : node.catching_up) {
-        // The record of a server outlasts the cancelling of its change.
-        const bool is_joining =
-            node.target_members.contains(catch_up.server) && !node.configuration.contains(catch_up.server);
-        if (!is_joining || !node.silence.silent.contains(catch_up.server)) continue;
-        texts.push_back(catalog.fill("conditions.change_waits", {{"node", node_name(catch_up.server, catalog)}}));
-    }
-}
-
 } // namespace
 
 std::string timing_warning_text(const sim::TimingWarning& warning, const render::Catalog& catalog) {
@@ -199,7 +185,6 @@ std::vector<sim::TimingWarning> timing_warnings(const sim::World& world, const s
 std::vector<std::string> unusual_settings(const sim::World& world, const Catalog& catalog) {
     std::vector<std::string> texts;
     if (!sim::Capabilities(world).accepts_inputs()) return {std::string(catalog.get("conditions.told"))};
-    add_stalled_change(world, catalog, texts);
     add_rules(world, catalog, texts);
     add_extensions(world, catalog, texts);
     if (const std::uint32_t every = world.config.options.snapshot_every; every > 0) {

@@ -3,6 +3,7 @@
 #include <imgui_stdlib.h>
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 #include "app/session/cluster_form.h"
@@ -20,17 +21,42 @@ constexpr float kFieldWidth = 5.5F;
 constexpr float kNarrowWidth = 34; // in a narrower dialog the labels are above the fields
 constexpr float kTimingWidth = 44;
 // Wide enough for the extensions to fit in two lines, which leaves space for warnings below the buttons.
-constexpr float kNewClusterWidth = 60;
+constexpr float kNewClusterWidth = 70;
+constexpr float kHeadingWidth = 10;
+constexpr float kMinWidthForHeadings = 62; // in a narrower dialog the headings are above their groups
 
 bool is_narrow(const Style& style) {
     return ImGui::GetWindowWidth() < style.em * kNarrowWidth;
 }
 
+float label_x(const Style& style) {
+    return ImGui::GetWindowWidth() < style.em * kMinWidthForHeadings ? 0 : style.em * kHeadingWidth;
+}
+
+// Begins a group of rows. Beside its first row, a heading needs no height of its own.
+void group_heading(const Style& style, std::string_view key, bool is_first = false) {
+    if (!is_first) {
+        // The line is closer to its neighbors than a row, so that the warnings still fit in a window of 720 pixels.
+        const float overlap = std::round(style.em * 0.15F);
+        ImGui::SetCursorPosY(ImGui::GetCursorPosY() - overlap);
+        ImGui::Separator();
+        ImGui::SetCursorPosY(ImGui::GetCursorPosY() - overlap);
+    }
+    const bool beside = label_x(style) > 0;
+    if (beside) ImGui::AlignTextToFramePadding();
+    {
+        const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
+        text_colored(style.text(key), style.theme.text);
+    }
+    if (beside) ImGui::SameLine();
+}
+
 // Draws a label, so that the fields start at the same horizontal position in every row.
 void field_label(const Style& style, std::string_view key) {
+    if (label_x(style) > 0) ImGui::SetCursorPosX(label_x(style));
     ImGui::AlignTextToFramePadding();
     text_colored(style.text(key), style.theme.muted_text);
-    if (!is_narrow(style)) ImGui::SameLine(style.em * kLabelWidth);
+    if (!is_narrow(style)) ImGui::SameLine(label_x(style) + style.em * kLabelWidth);
 }
 
 // A number field with two buttons that change it by one step. A narrow dialog has no space for the buttons.
@@ -59,16 +85,6 @@ void unit_label(const Style& style, std::string_view text) {
     ImGui::SameLine(0, style.em * 0.5F);
     ImGui::AlignTextToFramePadding();
     text_colored(text, style.theme.muted_text);
-}
-
-// A button of a group of which exactly one is selected.
-bool segment_button(const Style& style, const std::string& label, bool selected) {
-    ImGui::PushStyleColor(ImGuiCol_Button, to_u32(selected ? style.theme.text : style.theme.sunken));
-    ImGui::PushStyleColor(ImGuiCol_ButtonHovered, to_u32(selected ? style.theme.text : style.theme.border));
-    ImGui::PushStyleColor(ImGuiCol_Text, to_u32(selected ? style.theme.surface : style.theme.text));
-    const bool pressed = ImGui::Button(label.c_str(), {button_width(style, label), 0});
-    ImGui::PopStyleColor(3);
-    return pressed;
 }
 
 // The digit keys also select a number, unless the user is typing in a field. Returns whether one of the buttons has the
@@ -120,7 +136,7 @@ class SegmentGroup {
         if (!std::exchange(first_, false)) ImGui::SameLine(0, style_.em * 0.25F);
         if (ImGui::GetContentRegionAvail().x < button_width(style_, name)) {
             ImGui::NewLine();
-            if (!is_narrow(style_)) ImGui::SetCursorPosX(style_.em * kLabelWidth);
+            if (!is_narrow(style_)) ImGui::SetCursorPosX(label_x(style_) + style_.em * kLabelWidth);
         }
         return segment_button(style_, name, selected);
     }
@@ -233,9 +249,17 @@ bool ClusterDialog::draw_fields(const Style& style) {
 
     const bool focus = std::exchange(focus_requested_, false);
     choice_focused_ = false;
-    if (open_dialog_ == Dialog::NewCluster) {
+    const bool is_new = open_dialog_ == Dialog::NewCluster;
+    if (is_new) {
+        group_heading(style, "setup.group_cluster", true);
         choice_focused_ = node_count_row(style, form_, focus);
+        members_row(style, form_);
         preset_row(style, form_);
+        field_label(style, "setup.seed");
+        field(ClusterField::Seed, "seed");
+        ImGui::SameLine(0, style.em * 0.5F);
+        if (ImGui::Button(style.imgui_label("setup.roll", "roll").c_str())) randomize_seed(form_);
+        group_heading(style, "setup.group_timers");
     } else if (focus) {
         ImGui::SetKeyboardFocusHere();
     }
@@ -243,30 +267,28 @@ bool ClusterDialog::draw_fields(const Style& style) {
     field_label(style, "setup.heartbeat");
     field(ClusterField::Heartbeat, "heartbeat");
     unit_label(style, "ms");
+    if (is_new) group_heading(style, "setup.group_network");
     range("setup.latency", ClusterField::LatencyMin, ClusterField::LatencyMax, "latency_least", "latency_most");
     field_label(style, "setup.disk");
     field(ClusterField::Disk, "disk");
     unit_label(style, "ms");
-    if (open_dialog_ == Dialog::Timing) {
+    if (!is_new) {
         snapshots();
         return entered;
     }
     field_label(style, "setup.loss");
     field(ClusterField::Loss, "loss");
     unit_label(style, "%");
+    group_heading(style, "setup.group_snapshots");
+    snapshots();
+    field_label(style, "setup.snapshot_parts");
+    field(ClusterField::SnapshotParts, "snapshot_parts");
+    group_heading(style, "setup.group_algorithm");
     two_choice_row(style, "setup.replicate", form_.replicate, "with_heartbeat", raft::Replicate::Heartbeat, "at_once",
                    raft::Replicate::AtOnce);
     two_choice_row(style, "setup.back_up", form_.back_up, "back_up_by_one", raft::BackUp::ByOne, "back_up_by_term",
                    raft::BackUp::ByTerm);
-    snapshots();
-    field_label(style, "setup.snapshot_parts");
-    field(ClusterField::SnapshotParts, "snapshot_parts");
-    members_row(style, form_);
     extensions_row(style, form_);
-    field_label(style, "setup.seed");
-    field(ClusterField::Seed, "seed");
-    ImGui::SameLine(0, style.em * 0.5F);
-    if (ImGui::Button(style.imgui_label("setup.roll", "roll").c_str())) randomize_seed(form_);
     return entered;
 }
 

@@ -131,34 +131,46 @@ void help_heading(const Style& style, std::string_view key) {
     ImGui::Dummy({0, style.em * 0.1F});
 }
 
+void key_group(const Style& style, const KeyGroup& group, float keys_width) {
+    help_heading(style, group.heading);
+    const float left = ImGui::GetCursorPosX();
+    for (const CommandInfo* command : group.rows) {
+        key_cap(style, command->keys_in_help());
+        ImGui::SameLine();
+        ImGui::SetCursorPosX(left + keys_width);
+        const TextStyle text_style(style, kSmall);
+        text_wrapped(style.text(command->help), style.theme.text);
+    }
+    ImGui::Dummy({0, style.em * 0.8F});
+}
+
+// Distributes the groups over columns of about equal height, so that all keys fit in a small window.
 void keys_page(const Style& style) {
-    const std::vector<const CommandInfo*> commands = help_rows();
-    // Use several columns, filled one after another, so that all rows fit in a small window.
-    const std::size_t columns = dialog_columns(style, 20, 3);
-    const std::size_t rows = (commands.size() + columns - 1) / columns;
-    // Applies to the whole table, because ImGui also reads the padding at the start of each row.
-    ImGui::PushStyleVar(ImGuiStyleVar_CellPadding, {style.em * 0.4F, style.em * 0.03F});
-    if (ImGui::BeginTable("###keys", 2 * static_cast<int>(columns))) {
-        for (std::size_t column = 0; column < columns; ++column) {
-            float widest = style.em * 5;
-            for (std::size_t i = column * rows; i < std::min(commands.size(), (column + 1) * rows); ++i)
-                widest = std::max(widest, key_cap_width(style, commands[i]->keys_in_help()) + style.em * 0.4F);
-            ImGui::TableSetupColumn("", ImGuiTableColumnFlags_WidthFixed, widest);
-            ImGui::TableSetupColumn("", ImGuiTableColumnFlags_WidthFixed, style.em * 16);
+    const std::vector<KeyGroup> groups = key_groups();
+    const auto lines_of = [](const KeyGroup& group) { return group.rows.size() + 2; };
+    std::size_t total_lines = 0;
+    for (const KeyGroup& group : groups)
+        total_lines += lines_of(group);
+    std::vector<std::vector<const KeyGroup*>> columns(dialog_columns(style, 22, 3));
+    std::size_t line = 0;
+    for (const KeyGroup& group : groups) {
+        columns[(line + lines_of(group) / 2) * columns.size() / total_lines].push_back(&group);
+        line += lines_of(group);
+    }
+    if (!ImGui::BeginTable("###keys", static_cast<int>(columns.size()), ImGuiTableFlags_SizingStretchSame)) return;
+    ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {style.em * 0.4F, style.em * 0.2F});
+    for (const auto& column : columns) {
+        ImGui::TableNextColumn();
+        float widest = 0;
+        for (const KeyGroup* group : column) {
+            for (const CommandInfo* command : group->rows)
+                widest = std::max(widest, key_cap_width(style, command->keys_in_help()));
         }
-        for (std::size_t row = 0; row < rows; ++row) {
-            ImGui::TableNextRow();
-            for (std::size_t i = row; i < commands.size(); i += rows) {
-                ImGui::TableNextColumn();
-                key_cap(style, commands[i]->keys_in_help());
-                ImGui::TableNextColumn();
-                const TextStyle text_style(style, kSmall);
-                text_wrapped(style.text(commands[i]->help), style.theme.text);
-            }
-        }
-        ImGui::EndTable();
+        for (const KeyGroup* group : column)
+            key_group(style, *group, widest + style.em * 0.6F);
     }
     ImGui::PopStyleVar();
+    ImGui::EndTable();
 }
 
 // The symbols that the legend explains.

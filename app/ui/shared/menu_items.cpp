@@ -9,7 +9,10 @@
 namespace app {
 
 CommandState command_state(const PanelContext& context) {
-    return {context.session, context.world, context.view_state};
+    return {.session = context.session,
+            .world = context.world,
+            .view_state = context.view_state,
+            .has_lesson = context.lesson != nullptr};
 }
 
 void command_item(const Style& style, const PanelContext& context, Command command, Actions& actions,

@@ -156,6 +156,15 @@ bool flat_button(const Style& style, const char* label) {
     return pressed;
 }
 
+bool segment_button(const Style& style, const std::string& label, bool selected) {
+    ImGui::PushStyleColor(ImGuiCol_Button, to_u32(selected ? style.theme.text : style.theme.sunken));
+    ImGui::PushStyleColor(ImGuiCol_ButtonHovered, to_u32(selected ? style.theme.text : style.theme.border));
+    ImGui::PushStyleColor(ImGuiCol_Text, to_u32(selected ? style.theme.surface : style.theme.text));
+    const bool pressed = ImGui::Button(label.c_str(), {button_width(style, label), 0});
+    ImGui::PopStyleColor(3);
+    return pressed;
+}
+
 bool checkbox(const Style& style, const char* label, bool* checked) {
     ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, std::max(1.0F, 0.09F * style.em));
     ImGui::PushStyleVar(ImGuiStyleVar_FrameRounding, style.em * 0.25F);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <initializer_list>
+#include <string>
 #include <string_view>
 
 #include "app/ui/shared/style.h"
@@ -16,6 +17,9 @@ bool raised_button(const Style& style, const char* label);
 
 // A button that looks like text. Its background appears only while it is hovered.
 bool flat_button(const Style& style, const char* label);
+
+// A button of a row of choices. It is dark while it is selected.
+bool segment_button(const Style& style, const std::string& label, bool selected);
 
 // A checkbox with a border that is visible on every background.
 bool checkbox(const Style& style, const char* label, bool* checked);

@@ -135,6 +135,8 @@ void command_button(const Style& style, const PanelContext& context, Command com
 void node_buttons(const Style& style, const PanelContext& context, raft::NodeId node, Actions& actions) {
     const sim::World& world = context.world;
     const bool up = world.servers[node].up;
+    if (!includes_target_member(world, {node}))
+        command_button(style, context, Command::JoinOrLeave, "card.join", node, actions);
     command_button(style, context, Command::KillOrRestart, up ? "card.kill" : "card.restart", node, actions);
     command_button(style, context, Command::IsolateOrRejoin,
                    is_isolated(world, node) ? "card.reconnect" : "card.isolate", node, actions);

@@ -10,6 +10,7 @@
 #include "app/ui/shared/fact_table.h"
 #include "app/ui/shared/menu_items.h"
 #include "app/ui/shared/widgets.h"
+#include "app/ui/stage/members_bar.h"
 #include "raft/core/reflection.h"
 #include "raft/sim/world.h"
 
@@ -20,12 +21,14 @@ std::string node_item_label(const Style& style, std::string_view key, raft::Node
     return style.catalog.fill(key, {{"node", node_name(node, style.catalog)}}) + "###" + std::string(key);
 }
 
-void request_items(const Style& style, const sim::World& world, raft::ClientId client, std::optional<raft::NodeId> to,
-                   Actions& actions) {
+// The requests retry if the request box says so.
+void request_items(const Style& style, const ViewState& view_state, const sim::World& world, raft::ClientId client,
+                   std::optional<raft::NodeId> to, Actions& actions) {
     const std::int64_t value = 5;
     for (const raft::Command& command :
          {raft::Command{raft::Op::Set, value}, raft::Command{raft::Op::Add, 2}, raft::Command{raft::Op::Get, 0}}) {
-        input_item(style, command_text(command), world, sim::Request{client, to, command}, actions);
+        input_item(style, command_text(command), world,
+                   sim::Request{client, to, command, view_state.request_form.retries}, actions);
     }
 }
 
@@ -119,7 +122,7 @@ void node_menu(const Style& style, const PanelContext& context, raft::NodeId nod
     item(Command::IsolateOrRejoin, is_isolated(world, node) ? "menu.rejoin" : "menu.isolate");
     menu_separator();
     if (const Submenu menu(style, node_item_label(style, "menu.request", node)); menu) {
-        request_items(style, world, free_client(world), node, actions);
+        request_items(style, context.view_state, world, free_client(world), node, actions);
     }
     if (const Submenu menu(style, node_item_label(style, "menu.messages", node)); menu) {
         messages_items(style, world, messages_of(world, node), actions);
@@ -212,7 +215,7 @@ void client_menu(const Style& style, const ViewState& view_state, const sim::Wor
         menu_separator();
     }
     text_colored(style.text("menu.ask_leader"), style.theme.muted_text);
-    request_items(style, world, client, std::nullopt, actions);
+    request_items(style, view_state, world, client, std::nullopt, actions);
 }
 
 // Returns an empty string if the message can be delivered.
@@ -272,7 +275,11 @@ void context_menu(const Style& style, const PanelContext& context, Actions& acti
         if (ImGui::GetWindowPos().y > max_y || ImGui::GetWindowPos().y < 0) {
             ImGui::SetWindowPos({ImGui::GetWindowPos().x, std::clamp(ImGui::GetWindowPos().y, 0.0F, max_y)});
         }
-        if (view_state.menu && !view_state.menu->target) stage_context_menu(style, context, actions);
+        if (view_state.menu && !view_state.menu->target) {
+            stage_context_menu(style, context, actions);
+            menu_separator();
+            membership_items(style, context, actions);
+        }
         if (view_state.menu && view_state.menu->target) {
             const render::Target& target = *view_state.menu->target;
             {

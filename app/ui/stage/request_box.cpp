@@ -5,6 +5,7 @@
 #include <cmath>
 #include <string>
 
+#include <imgui_internal.h>
 #include <imgui_stdlib.h>
 
 #include "app/text/client_text.h"
@@ -182,6 +183,37 @@ std::string_view send_label_key(const RequestForm& form) {
     return form.per_second == 0 ? "request.send" : "request.start";
 }
 
+constexpr float kCheckSize = 1; // em
+constexpr float kCheckGap = 0.35F;
+
+float retries_width(const Style& style) {
+    return std::max(style.touch_size,
+                    std::ceil(style.em * (kCheckSize + kCheckGap) + text_width(style.text("request.retries"))));
+}
+
+// A checkbox whose box has the size of the text. ImGui's own is as wide as a touch target, for which a phone has no
+// space in this line.
+void choose_retries(const Style& style, RequestForm& form, bool is_load) {
+    ImGui::BeginDisabled(is_load);
+    const ImVec2 corner = ImGui::GetCursorScreenPos();
+    const float height = ImGui::GetFrameHeight();
+    if (ImGui::InvisibleButton("###retries", {retries_width(style), height}, ImGuiButtonFlags_EnableNav))
+        form.retries = !form.retries;
+    ImDrawList& draw = *ImGui::GetWindowDrawList();
+    const ImU32 color = ImGui::GetColorU32(ImGuiCol_Text);
+    const float side = std::round(kCheckSize * style.em);
+    const ImVec2 box{std::round(corner.x), std::round(corner.y + (height - side) / 2)};
+    outlines::rect(draw, box, {box.x + side, box.y + side}, ImGui::GetColorU32(ImGuiCol_TextDisabled), 0.2F * side,
+                   std::max(1.0F, 0.09F * side));
+    if (form.retries || is_load)
+        ImGui::RenderCheckMark(&draw, {box.x + 0.17F * side, box.y + 0.17F * side}, color, 0.66F * side);
+    const std::string_view label = style.text("request.retries");
+    draw.AddText({box.x + side + kCheckGap * style.em, corner.y + ImGui::GetStyle().FramePadding.y}, color,
+                 label.data(), label.data() + label.size());
+    ImGui::EndDisabled();
+    item_tooltip(style, style.text(is_load ? "help.retries_of_load" : "help.retries"));
+}
+
 // The width that never changes: margins, arrow and button.
 float fixed_width(const Style& style) {
     const ImGuiStyle& imgui = ImGui::GetStyle();
@@ -207,16 +239,20 @@ float min_request_box_width(const Style& style) {
     return std::ceil(fixed_width(style) + style.em * (kOpWidth.min + kNumberWidth.min + kTargetWidth.min + 1));
 }
 
-// If there is little space, the client and the rate are hidden first; then the other parts get narrower.
+// If there is little space, the client and the rate are hidden first; then the other parts get narrower. The choice to
+// retry is never hidden.
 RequestBoxPlan plan_request_box(const Style& style, const PanelContext& context, float width) {
     const float em = style.em;
     const float gap = ImGui::GetStyle().ItemSpacing.x;
     const float top_margin = std::round(em * 0.2F);
-    const float fixed = fixed_width(style);
     const float preferred_controls = em * (kOpWidth.preferred + kNumberWidth.preferred + kTargetWidth.preferred);
     const float available_width = width - em;
-    float remaining = available_width - fixed - preferred_controls;
+    const float min_controls = em * (kOpWidth.min + kNumberWidth.min + kTargetWidth.min);
     RequestBoxPlan plan;
+    plan.retries_below = available_width < fixed_width(style) + min_controls + retries_width(style) + gap;
+    const float fixed = fixed_width(style) + (plan.retries_below ? 0 : retries_width(style) + gap);
+    // The client and the rate may take half of the width that the other parts can spare.
+    float remaining = available_width - fixed - (preferred_controls + min_controls) / 2;
     for (const auto& [part_width, preferred] :
          {std::pair(&plan.client_width, kClientWidth), std::pair(&plan.rate_width, kRateWidth)}) {
         if (remaining < em * preferred + gap) continue;
@@ -224,9 +260,7 @@ RequestBoxPlan plan_request_box(const Style& style, const PanelContext& context,
         remaining -= *part_width + gap;
     }
     // 1: all parts have their preferred width; 0: all have the smallest width.
-    const float min_controls = em * (kOpWidth.min + kNumberWidth.min + kTargetWidth.min);
-    const float fraction =
-        std::clamp((available_width - fixed - min_controls) / (preferred_controls - min_controls), 0.0F, 1.0F);
+    const float fraction = std::clamp(0.5F + remaining / (preferred_controls - min_controls), 0.0F, 1.0F);
     const auto width_of = [&](const Width& range) {
         return std::round(em * (range.min + fraction * (range.preferred - range.min)));
     };
@@ -237,7 +271,7 @@ RequestBoxPlan plan_request_box(const Style& style, const PanelContext& context,
     for (const float part_width : {plan.client_width, plan.rate_width})
         total += part_width > 0 ? part_width + gap : 0;
     total = std::min(available_width, std::ceil(total));
-    float height = std::round(ImGui::GetFrameHeight() + em * 0.8F);
+    float height = std::round(ImGui::GetFrameHeight() * (plan.retries_below ? 2.0F : 1.0F) + em * 0.8F);
     if (const std::string_view error_key =
             validation_error(visible_part(context.view_state.request_form, plan), context.world);
         !error_key.empty()) {
@@ -282,6 +316,10 @@ void request_box(const Style& style, const PanelContext& context, const RequestB
         ImGui::SameLine();
         choose_rate(style, form, plan.rate_width);
     }
+    if (!plan.retries_below) {
+        ImGui::SameLine();
+        choose_retries(style, form, effective.per_second > 0);
+    }
     ImGui::SameLine(0, em * kSendGap);
 
     effective = visible_part(form, plan);
@@ -289,6 +327,10 @@ void request_box(const Style& style, const PanelContext& context, const RequestB
     const bool can_send =
         std::ranges::any_of(inputs, [&](const sim::Input& input) { return sim::has_effect(world, input); });
     const bool pressed = primary_button(style, style.imgui_label(send_label_key(effective), "send").c_str(), can_send);
+    if (plan.retries_below) {
+        ImGui::SetCursorScreenPos({top_left.x + em * kMargin, ImGui::GetItemRectMax().y});
+        choose_retries(style, form, effective.per_second > 0);
+    }
     if (!plan.error.empty()) {
         const TextStyle text_style(style, kSmall);
         const float width = plan.frame.width - 2 * kMargin * em;

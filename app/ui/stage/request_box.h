@@ -1,4 +1,5 @@
-// The box for sending a client's request: which client, which operation, to which node, and how often.
+// The box for sending a client's request: which client, which operation, to which node, how often, and whether it
+// retries.
 #pragma once
 
 #include <string>
@@ -20,7 +21,8 @@ struct RequestBoxPlan {
     float number_width = 0;
     float target_width = 0;
     float rate_width = 0;
-    std::string error; // what is wrong with the input, and what was expected; shown in a line of its own
+    bool retries_below = false; // the choice to retry has a line of its own
+    std::string error;          // what is wrong with the input, and what was expected; shown in a line of its own
 };
 
 // Returns the smallest width in which all required parts fit.

@@ -129,7 +129,7 @@ std::vector<MenuRow> scenario_rows(const Style& style, std::span<const LibrarySc
     return rows;
 }
 
-void file_and_branch_submenus(const Style& style, const PanelContext& context, Actions& actions) {
+void recent_submenus(const Style& style, const PanelContext& context, Actions& actions) {
     std::vector<MenuRow> files;
     for (const RecentFile& file : context.recent_files)
         files.push_back({file.name + "###" + file.path, OpenScenario{file.path}, false, file.path});
@@ -139,7 +139,9 @@ void file_and_branch_submenus(const Style& style, const PanelContext& context, A
     for (const EarlierRun& run : context.earlier_runs)
         runs.push_back({run.modified + "###" + run.path, ContinueEarlierRun{run.path}});
     submenu_of_rows(style, style.imgui_label("menu.earlier_runs", "earlier_runs"), runs, actions);
+}
 
+void branch_submenus(const Style& style, const PanelContext& context, Actions& actions) {
     std::vector<MenuRow> branches;
     for (const NamedBranch& other : other_branches(context.session, context.lesson != nullptr, style.catalog))
         branches.push_back({other.name + "###future" + std::to_string(other.branch), ShowBranch{other.branch}});
@@ -158,24 +160,30 @@ void file_and_branch_submenus(const Style& style, const PanelContext& context, A
 
 void scenario_items(const Style& style, const PanelContext& context, Actions& actions) {
     command_item(style, context, Command::NewCluster, actions);
+    command_item(style, context, Command::AddServer, actions);
     menu_separator();
     const std::span<const LibraryScenario> scenarios = context.scenarios;
     const std::size_t top_level_count = std::min(scenarios.size(), kMaxTopLevelScenarios);
     menu_rows(style, scenario_rows(style, scenarios.first(top_level_count)), actions);
     submenu_of_rows(style, style.imgui_label("menu.more_scenarios", "more_scenarios"),
                     scenario_rows(style, scenarios.subspan(top_level_count)), actions);
-    if (!scenarios.empty()) menu_separator();
+    branch_submenus(style, context, actions);
+}
+
+void file_items(const Style& style, const PanelContext& context, Actions& actions) {
     command_item(style, context, Command::Open, actions);
-    file_and_branch_submenus(style, context, actions);
+    recent_submenus(style, context, actions);
     command_item(style, context, Command::Save, actions);
     command_item(style, context, Command::SaveAs, actions);
+    menu_separator();
+    menu_heading(style, style.text("menu.sharing"));
     if (context.can_share) command_item(style, context, Command::ShareRun, actions);
     for (const Command command : {Command::CopyRun, Command::PasteRun})
         command_item(style, context, command, actions);
-    if (const Submenu menu(style, style.imgui_label("menu.exports", "exports")); menu) {
-        for (const Command command : {Command::Export, Command::ExportStage, Command::Film})
-            command_item(style, context, command, actions);
-    }
+    menu_separator();
+    menu_heading(style, style.text("menu.exports"));
+    for (const Command command : {Command::Export, Command::ExportStage, Command::Film})
+        command_item(style, context, command, actions);
 }
 
 void view_items(const Style& style, const PanelContext& context, Actions& actions) {
@@ -211,7 +219,8 @@ struct Menu {
     void (*items)(const Style&, const PanelContext&, Actions&);
 };
 
-constexpr std::array<Menu, 4> kMenus{{{"menu.lesson", "lesson", lesson_menu_items},
+constexpr std::array<Menu, 5> kMenus{{{"menu.file", "file", file_items},
+                                      {"menu.lesson", "lesson", lesson_menu_items},
                                       {"menu.scenario", "scenario", scenario_items},
                                       {"menu.faults", "faults", faults_menu_items},
                                       {"menu.view", "view", view_items}}};

@@ -87,6 +87,23 @@ TEST(CommandTable, matches_the_key_documentation) {
         ADD_FAILURE() << "docs/keys.md: no command has the keys " << keys;
 }
 
+TEST(CommandTable, has_the_same_groups_as_the_key_documentation) {
+    std::ostringstream content;
+    content << std::ifstream(tests::source_folder() / "docs" / "keys.md").rdbuf();
+    const std::string page = without_separators(content.str());
+    const nlohmann::json catalog = catalog_json("en");
+    for (const app::KeyGroup& group : app::key_groups()) {
+        const std::string heading = catalog.at(group.heading);
+        const std::size_t start = page.find("\n##" + without_separators(heading) + "\n");
+        ASSERT_NE(start, std::string::npos) << "docs/keys.md lacks the heading " << heading;
+        const std::string section = page.substr(start, page.find("\n##", start + 1) - start);
+        for (const app::CommandInfo* command : group.rows) {
+            EXPECT_NE(section.find("\n|" + without_separators(command->keys_in_help()) + "|"), std::string::npos)
+                << command->keys_in_help() << " is not under " << heading;
+        }
+    }
+}
+
 // Returns the catalog key of the reason, or an empty string if the command is available.
 std::string why_not(const file::Scenario& scenario, Command command) {
     const app::Session session(scenario);

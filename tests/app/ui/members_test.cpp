@@ -3,8 +3,8 @@
 
 #include "app/commands/cluster_commands.h"
 #include "app/panel_data/rules_data.h"
+#include "app/text/membership_text.h"
 #include "app/text/safety_text.h"
-#include "app/text/unusual_settings_text.h"
 #include "tests/app/interface.h"
 
 namespace {
@@ -41,9 +41,9 @@ TEST(Members, stage_names_a_silent_learner_until_it_is_withdrawn) {
     const std::string inputs = R"({"at": 300, "do": "kill", "node": "D"},
         {"at": 310, "do": "members", "members": "ABCD"}, {"at": 900, "do": "members", "members": "ABC"})";
     const auto texts_at = [&](sim::Time now) {
-        return app::unusual_settings(session_at(now, inputs).world(), app_tests::languages().get("en").catalog);
+        return app::pending_change_text(session_at(now, inputs).world(), app_tests::languages().get("en").catalog);
     };
-    EXPECT_THAT(texts_at(800), testing::ElementsAre(HasSubstr("is waiting for D")));
+    EXPECT_THAT(texts_at(800), HasSubstr("waits for D"));
     EXPECT_THAT(texts_at(1000), testing::IsEmpty());
 }
 

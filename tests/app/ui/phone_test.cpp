@@ -58,10 +58,10 @@ TEST(Phone, keeps_the_active_field_above_the_keyboard) {
     Interface ui = phone({393, 660});
     ui.apply(app::ShowDialog{app::Dialog::NewCluster});
     ui.run_frames(5); // the focus moves to the first control
-    EXPECT_GT(ui.rect_of("heartbeat").value().bottom(), 390) << "otherwise the field would be visible anyway";
-    ui.click("heartbeat");
+    EXPECT_GT(ui.rect_of("seed").value().bottom(), 390) << "otherwise the field would be visible anyway";
+    ui.click("seed");
     ui.resize({393, 390});
-    EXPECT_TRUE(is_tappable_within(ui, "heartbeat", app_tests::window_of("###body")->Rect()));
+    EXPECT_TRUE(is_tappable_within(ui, "seed", app_tests::window_of("###body")->Rect()));
 }
 
 TEST(Phone, notices_do_not_cover_nodes) {

@@ -165,9 +165,9 @@ TEST(Escape, closes_a_menu_with_its_submenu) {
     Interface ui;
     ui.pause_at(300 * kMs);
     ui.click("scenario");
-    ui.click("exports");
+    ui.click("more_scenarios");
     ui.run_frames(30);
-    ASSERT_TRUE(ui.exists("menu.export_stage"));
+    ASSERT_TRUE(ui.exists("figure-8"));
     ui.key(ImGuiKey_Escape);
     ui.run_frames(30);
     EXPECT_FALSE(ui.view_state().menu_open);

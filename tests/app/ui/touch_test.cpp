@@ -92,7 +92,7 @@ TEST_P(TouchScreen, menu_items_are_touch_sized) {
     ASSERT_TRUE(ui.exists("all")) << "no device here has space for the menus side by side";
     ui.click("all");
     expect_touch_sized(ui, "menu");
-    for (const char* menu : {"playback", "lesson", "scenario", "faults", "view"}) {
+    for (const char* menu : {"playback", "file", "lesson", "scenario", "faults", "view"}) {
         ui.click(menu);
         expect_touch_sized(ui, menu);
         ui.click(menu);

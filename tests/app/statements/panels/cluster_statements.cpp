@@ -161,14 +161,6 @@ void add_setting_predicates(Registry& registry) {
                             s.world.config.options.disabled_rules.contains(rule.rule);
                  });
              }},
-            {"conditions.change_waits",
-             [](const Seen& s) {
-                 const raft::NodeId node = s.said.node("node");
-                 return s.any_node([&](const Server& leader) {
-                     return runs_as_leader(leader) && leader.node.target_members.contains(node) &&
-                            !members_by_log(leader).contains(node) && leader.node.silence.silent.contains(node);
-                 });
-             }},
             {"setup.doubt_nobody",
              [](const Seen& s) {
                  return warns_rightly(s, vote_round_trip(s, timing_of(s).latency.min), timing_of(s).election.max) &&
@@ -218,8 +210,10 @@ void add_command_predicates(Registry& registry) {
         registry,
         {
             {"keys.why_all", [](const Seen& s) { return s.place.selected.size() == s.world.node_count(); }},
-            {"keys.why_alone keys.why_one_node", [](const Seen& s) { return s.world.node_count() == 1; }},
-            {"keys.why_node", [](const Seen& s) { return s.says("count", s.world.node_count()); }},
+            {"keys.why_alone", [](const Seen& s) { return s.world.node_count() == 1; }},
+            {"keys.why_no_node keys.why_no_node_yet",
+             [](const Seen& s) { return s.said.node("node") >= s.world.node_count(); }},
+            {"keys.why_max_servers", [](const Seen& s) { return s.says("count", s.world.node_count()); }},
             {"keys.why_heal", [](const Seen& s) { return count_cuts(s.world) == 0; }},
             {"keys.why_stopped keys.why_stopped.finger", [](const Seen& s) { return !s.named().up; }},
             {"keys.why_paused keys.why_paused.finger keys.why_paused_snapshot",
@@ -473,7 +467,7 @@ const Registration kClusterStatements([](Registry& registry) {
     add_heading_predicates(registry);
     registry.labels({"conditions.links", "conditions.more"}); // parts of other texts
     registry.general_texts({"conditions.clients_reach"});
-    registry.rare({"chapter.election_won_twice", "faults.leader_outside", "keys.why_nothing_next",
+    registry.rare({"chapter.election_won_twice", "faults.leader_outside", "keys.why_no_node", "keys.why_nothing_next",
                    "keys.why_paused.finger", "keys.why_stopped.finger", "keys.why_timed.finger"});
     registry.source("settings", check_settings);
     registry.source("commands", check_commands);

@@ -50,7 +50,7 @@ TEST(Keys, digits_select_and_letter_keys_apply_to_the_selected_node) {
     ui.pause_at(600 * kMs);
     ui.type("9"); // there is no ninth node
     EXPECT_FALSE(ui.view_state().selected_node());
-    EXPECT_EQ(notice_of(ui), "keys.why_node");
+    EXPECT_EQ(notice_of(ui), "keys.why_no_node_yet");
     for (const ImGuiKey key : {ImGuiKey_K, ImGuiKey_Z, ImGuiKey_T, ImGuiKey_O, ImGuiKey_I}) {
         ui.program().apply(app::DismissNotice{});
         ui.key(key);
@@ -122,8 +122,8 @@ TEST(Keys, every_reason_has_a_text) {
                                           "first_step",
                                           "slowest",
                                           "fastest",
-                                          "node",
-                                          "one_node",
+                                          "no_node",
+                                          "no_node_yet",
                                           "choice",
                                           "not",
                                           "no_snapshot",

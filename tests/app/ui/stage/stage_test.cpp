@@ -128,7 +128,7 @@ TEST(Window, top_bar_items_do_not_overlap_at_any_text_size) {
                               .size = size});
                 float right = 0;
                 for (const char* id :
-                     {"to_start", "to_end", "speed", "lesson", "scenario", "faults", "language", "all"}) {
+                     {"to_start", "to_end", "speed", "file", "lesson", "scenario", "faults", "language", "all"}) {
                     const auto rect = ui.rect_of(id);
                     if (!rect) continue; // hidden for lack of space
                     EXPECT_GE(rect->x, right - 1) << id << " at " << percent << " % of " << size.x;
@@ -166,8 +166,8 @@ TEST(Window, everything_stays_inside_from_one_to_nine_nodes_at_every_size) {
                 float right = 0;
                 // In the smallest window one menu may hold them all.
                 const bool one_menu = size.x < 1280 && ui.exists("all");
-                const std::vector<const char*> all{"to_start", "to_end",   "speed", "scenario", "faults",
-                                                   "view",     "language", "theme", "help"};
+                const std::vector<const char*> all{"to_start", "to_end", "speed",    "file",  "scenario",
+                                                   "faults",   "view",   "language", "theme", "help"};
                 const std::vector<const char*> collapsed{"to_start", "to_end", "speed", "all"};
                 for (const char* id : one_menu ? collapsed : all) {
                     const auto rect = ui.rect_of(id);

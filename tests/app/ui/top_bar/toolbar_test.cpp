@@ -146,7 +146,7 @@ TEST(Help, fits_without_scrolling) {
         for (const char* page : {"help_keys", "help_mouse", "help_signs"}) {
             ui.click(page);
             ui.run_frames(3);
-            const ImGuiWindow* window = ImGui::FindWindowByName("###help_window");
+            const ImGuiWindow* window = app_tests::window_of("###body"); // only this part of a dialog scrolls
             ASSERT_NE(window, nullptr);
             EXPECT_LT(window->ScrollMax.y, 1) << "apart from a fraction of a pixel: " << page;
         }

@@ -1,0 +1,30 @@
+// Arranges the controls below the nodes: the members bar, the request box, and the button that adds a server.
+#pragma once
+
+#include <optional>
+
+#include <imgui.h>
+
+#include "app/actions/action.h"
+#include "app/ui/shared/panel_context.h"
+#include "app/ui/shared/style.h"
+#include "app/ui/stage/members_bar.h"
+#include "app/ui/stage/request_box.h"
+
+namespace app {
+
+struct StageControlsPlan {
+    float height = 0;
+    std::optional<MembersBarPlan> members;
+    std::optional<RequestBoxPlan> request;
+    std::optional<ImVec2> add_button; // its position, if it is not in the members bar
+};
+
+// `size` is that of the stage together with these controls.
+StageControlsPlan plan_stage_controls(const Style& style, const PanelContext& context, ImVec2 size,
+                                      bool has_request_box);
+
+// Draws at ImGui's cursor.
+void stage_controls(const Style& style, const PanelContext& context, const StageControlsPlan& plan, Actions& actions);
+
+} // namespace app
