@@ -18,8 +18,8 @@
 #include "app/ui/side_panel/next_events_list.h"
 #include "app/ui/stage/banners.h"
 #include "app/ui/stage/comparison_view.h"
-#include "app/ui/stage/request_box.h"
 #include "app/ui/stage/stage.h"
+#include "app/ui/stage/stage_controls.h"
 #include "app/ui/timeline/overview_strip.h"
 #include "app/ui/timeline/timeline.h"
 #include "app/ui/top_bar/status_bars.h"
@@ -312,16 +312,14 @@ void Window::draw_stage(const render::Rect& rect) {
         return ImGui::EndChild();
     }
     const float top_margin = draw_unusual_settings(rect.width);
-    std::optional<RequestBoxPlan> request;
-    if (focus_.request_box && sim::Capabilities(context_.world).accepts_inputs())
-        request = plan_request_box(style_, context_, rect.width);
-    const float available_height = std::max(1.0F, rect.height - (request ? request->height : 0));
+    const auto controls = plan_stage_controls(style_, context_, {rect.width, rect.height}, focus_.request_box);
+    const float available_height = std::max(1.0F, rect.height - controls.height);
     ImGui::SetCursorPos({0, 0});
     memory_.stage = stage(style_, context_, focus_, {rect.width, available_height}, top_margin,
                           {memory_.node_positions, memory_.gesture}, actions_);
-    if (request) {
+    if (controls.height > 0) {
         ImGui::SetCursorPos({0, available_height});
-        request_box(style_, context_, *request, actions_);
+        stage_controls(style_, context_, controls, actions_);
     }
     ImGui::EndChild();
 }

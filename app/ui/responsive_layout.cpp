@@ -82,7 +82,10 @@ ResponsiveLayout responsive_layout(LessonFocus focus, const Style& style, const 
     }
     if (visible.timeline) height_left -= timeline_height;
     if (visible.request_box && !visible.points_at(Panel::Request)) {
-        visible.request_box = height_left >= kRequestBoxHeight * em || context.view_state.request_revealed;
+        // A touch screen has no key that reveals the box.
+        const bool is_required =
+            context.view_state.request_revealed || (style.touch_size > 0 && context.lesson == nullptr);
+        visible.request_box = height_left >= kRequestBoxHeight * em || is_required;
     }
     result.panel_and_request_box_fit =
         window.x - side_panel_width(style, window.x) >= min_request_box_width(style) + em;
