@@ -2,130 +2,117 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 #include <numeric>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
 #include "render/draw.h"
-#include "render/format.h"
+#include "render/stage/annotations.h"
 #include "render/stage/entry_picture.h"
+#include "render/stage/node_picture.h"
 #include "render/stage/role_style.h"
 #include "render/text_layout.h"
 
 namespace render {
 
-// --- Columns ---
-
 namespace {
 
-constexpr float kMinWidth = 3.4F; // em; wide enough for ordinary commands, so that their columns are equally wide
+// In em of the table.
+constexpr float kHeaderHeight = 1.5F; // the row of indexes
+constexpr float kPitch = 2.95F;       // from one row to the next
+constexpr float kMinPitch = 2.15F;
+constexpr float kMaxLargePitch = 3.8F;
+constexpr float kBarHeight = 1.7F;      // below the large table: which entries are committed
+constexpr float kNextIndexWidth = 0.9F; // after the last entry, for a next_index past the end of the log
+constexpr float kNumberWidth = 2.6F;    // a column of numbers
+constexpr float kRoleWidth = 6.5F;
+constexpr float kMinCellWidth = 1.15F;
+constexpr float kMinStackedHeight = 2.05F; // of a cell with the command below the term
 
-float width_of(const sim::World& world, raft::Index index, const LogColumnsOptions& options) {
-    const float em = options.em;
-    float width = text_width(std::to_string(index), crisp_size(em * kSmallText), Weight::Bold);
-    for (const sim::Server& server : world.servers) {
-        const raft::Log& log = sim::log_of(server);
-        if (index > log.last_index()) continue;
-        const std::string command = short_command(log.at(index).command);
-        width = std::max(width, text_width(command, crisp_size(em * kNormalText), Weight::Bold) + em * options.padding);
+constexpr float kCellShare = 0.74F; // of a row's height; the markers take the rest
+
+// The sizes of a table in pixels.
+struct Sizes {
+    float em = 0;
+    float pitch = 0;
+    float bar_height = 0;
+
+    float cell_height() const { return kCellShare * pitch; }
+    float marker_height() const { return pitch - cell_height(); }
+    float node_radius() const { return std::min(cell_height() / 2, 1.1F * em); }
+    float gap() const { return 0.09F * cell_height(); }
+    float height(int nodes) const { return kHeaderHeight * em + pitch * static_cast<float>(nodes) + bar_height; }
+    CellText cell_text(bool shows_command) const {
+        const bool stacked = cell_height() >= kMinStackedHeight * em;
+        const float share = shows_command && stacked ? 0.46F : 0.62F;
+        return {.term_size = std::max(share * cell_height(), std::min(em, 0.85F * cell_height())),
+                .command_size = shows_command ? std::min(kSmallText * em, 0.75F * cell_height()) : 0,
+                .stacked = stacked};
     }
-    return std::max(width, em * kMinWidth);
+};
+
+Sizes sizes_for(int nodes, float em, const LogTableOptions& options) {
+    const auto rows = static_cast<float>(nodes);
+    const Rect area = options.area;
+    if (!options.large) return {em, std::clamp((area.height - kHeaderHeight * em) / rows, em, kPitch * em), 0};
+    constexpr float kMaxScale = 1.6F;
+    constexpr float kWidthPerEm = 52; // for Figure 7 with all numbers
+    constexpr float kTightPitch = 1.7F;
+    const float roomy_em =
+        std::min(area.height / (kHeaderHeight + kPitch * rows + kBarHeight), area.width / kWidthPerEm);
+    const float tight_em = area.height / (kHeaderHeight + kTightPitch * rows);
+    Sizes sizes{.em = std::max(1.0F, std::min(std::clamp(roomy_em, em, kMaxScale * em), tight_em))};
+    const float height = area.height - kHeaderHeight * sizes.em;
+    if (height >= (kMinPitch * rows + kBarHeight) * sizes.em) sizes.bar_height = kBarHeight * sizes.em;
+    sizes.pitch = std::clamp((height - sizes.bar_height) / rows, 1.0F, kMaxLargePitch * sizes.em);
+    return sizes;
 }
-
-// The columns from one index on, as many as fit.
-std::vector<LogColumn> columns_from(const sim::World& world, const LogColumnsOptions& options, raft::Index first,
-                                    raft::Index newest) {
-    std::vector<LogColumn> columns;
-    float x = options.x;
-    for (raft::Index index = first; index <= newest; ++index) {
-        const float width = width_of(world, index, options);
-        if (!columns.empty() && x + width > options.x + options.width) break;
-        columns.push_back({index, x, std::min(width, options.width)});
-        x += width + options.gap;
-    }
-    return columns;
-}
-
-// The first index from which all entries up to the newest fit.
-raft::Index first_of_last_page(const sim::World& world, const LogColumnsOptions& options, raft::Index newest) {
-    float used = width_of(world, newest, options);
-    raft::Index first = newest;
-    while (first > 1) {
-        used += width_of(world, first - 1, options) + options.gap;
-        if (used > options.width) break;
-        --first;
-    }
-    return first;
-}
-
-} // namespace
-
-raft::Index newest_index(const sim::World& world) {
-    raft::Index newest = 0;
-    for (const sim::Server& server : world.servers)
-        newest = std::max(newest, sim::log_of(server).last_index());
-    return newest;
-}
-
-std::vector<LogColumn> log_columns(const sim::World& world, const LogColumnsOptions& options) {
-    const raft::Index newest = newest_index(world);
-    if (newest == 0) return {};
-    const raft::Index last_page_start = first_of_last_page(world, options, newest);
-    raft::Index first = options.from > 0 ? std::min(options.from, last_page_start) : last_page_start;
-    // Also show the entry before the one that must be visible, for comparison.
-    if (options.from == 0 && options.required_index > 0 && options.required_index < last_page_start)
-        first = std::max<raft::Index>(1, options.required_index - 1);
-    return columns_from(world, options, first, newest);
-}
-
-// --- The table ---
-
-namespace {
-
-// In em.
-constexpr float kHeaderHeight = 1.5F;   // height of the row of indexes
-constexpr float kEntryHeight = 1.6F;    // height of an entry
-constexpr float kDetailHeight = 1.35F;  // height of the line below the entries: terms, match_index and next_index
-constexpr float kNameWidth = 2.3F;      // width of the column of node names
-constexpr float kGap = 0.3F;            // between entries
-constexpr float kNextIndexWidth = 0.9F; // width after the last entry, for a next_index past the end of the log
-constexpr float kNumberWidth = 3;       // width of a column of numbers
-constexpr float kCompactGap = 0.55F;    // replaces kDetailHeight if the table is too short for that line
-constexpr float kMinEntriesWidth = 15;
 
 struct Table {
     const StageCanvas& canvas;
-    Rect area;
+    Sizes sizes;
+    float top = 0;
     std::vector<LogColumn> columns;
-    raft::Index newest;
-    bool has_detail_line; // there is space for the line below the entries
+    raft::Index newest = 0;
     std::optional<raft::NodeId> leader;
     sim::AuthoritativeLog authoritative_log;
 
-    float pitch() const { return canvas.em(kEntryHeight + (has_detail_line ? kDetailHeight : kCompactGap)); }
     float row_top(std::size_t node) const {
-        return area.y + canvas.em(kHeaderHeight) + pitch() * static_cast<float>(node);
+        return top + canvas.em(kHeaderHeight) + sizes.pitch * static_cast<float>(node);
     }
-    float baseline(float top, float height, float size) const {
-        return top + canvas.em(height / 2) + 0.5F * kCapHeight * crisp_size(canvas.em(size));
+    float row_middle(std::size_t node) const { return row_top(node) + sizes.cell_height() / 2; }
+    float header_middle() const { return top + canvas.em(0.45F * kHeaderHeight); }
+    // The middle of the line below a node's entries, on which the markers are.
+    float marker_y(std::size_t node) const {
+        return row_top(node) + sizes.cell_height() + 0.42F * sizes.marker_height();
     }
+    // The em for draw_log_marker().
+    float marker_size() const { return 1.25F * sizes.marker_height(); }
     Rect box(const LogColumn& column, std::size_t node) const {
-        return {column.x, row_top(node), column.width, canvas.em(kEntryHeight)};
+        return {column.x, row_top(node), column.width, sizes.cell_height()};
     }
     raft::Index first() const { return columns.front().index; }
     raft::Index last() const { return columns.back().index; }
+
     // The x coordinate of the gap after the entry at `index`, clamped to the visible columns.
     float x_after(raft::Index index) const {
-        const float half = canvas.em(kGap / 2);
+        const float half = sizes.gap() / 2;
         if (index < first()) return columns.front().x - half;
         const LogColumn& column = columns[std::min(index, last()) - first()];
         return column.x + column.width + half;
     }
     const sim::Server& server(std::size_t node) const { return canvas.world.servers[node]; }
+
+    // Writes text whose capitals are centred on `at.y`.
+    void write_at(Point at, std::string text, const TextFormat& format) const {
+        write(canvas.scene, {at.x, at.y + 0.5F * kCapHeight * crisp_size(format.size)}, std::move(text), format);
+    }
 };
 
 void draw_indices(const Table& table) {
@@ -136,47 +123,67 @@ void draw_indices(const Table& table) {
             return entry != nullptr && entry->index == column.index;
         };
         const bool highlighted = is_in_column(canvas.view.selected) || is_in_column(canvas.view.hovered);
-        write(canvas.scene, {column.x + column.width / 2, table.baseline(table.area.y, kHeaderHeight, kSmallText)},
-              std::to_string(column.index),
-              {canvas.em(kSmallText), highlighted ? Weight::Bold : Weight::Regular, Align::Center,
-               highlighted ? canvas.theme.text : canvas.theme.muted_text});
+        table.write_at({column.x + column.width / 2, table.header_middle()}, std::to_string(column.index),
+                       {canvas.em(kSmallText), highlighted ? Weight::Bold : Weight::Regular, Align::Center,
+                        highlighted ? canvas.theme.text : canvas.theme.muted_text});
     }
 }
 
-// The name reacts to the mouse like the node on the stage.
-void draw_name(const Table& table, raft::NodeId node) {
+// Draws a small form of the node, which reacts to the mouse like the node on the stage.
+void draw_node(const Table& table, raft::NodeId node, float center_x, bool shows_role) {
     const StageCanvas& canvas = table.canvas;
     const DisplayedRole role = displayed_role_of(table.server(node));
-    const float top = table.row_top(node);
-    const bool highlighted = canvas.is_selected(NodeTarget{node}) || canvas.is_hovered(NodeTarget{node});
-    write(canvas.scene, {table.area.x, table.baseline(top, kEntryHeight, kNormalText)},
-          std::string(1, raft::name_of(node)),
-          {canvas.em(kNormalText), Weight::Bold, Align::Left,
-           highlighted || role != DisplayedRole::Stopped ? canvas.theme.text : canvas.theme.muted_text});
-    const Point star_center{table.area.x + canvas.em(1.45F), top + canvas.em(kEntryHeight / 2)};
-    if (role == DisplayedRole::Leader) draw_star(canvas.scene, star_center, canvas.em(0.45F), canvas.theme.leader);
-    if (role == DisplayedRole::Stopped && table.has_detail_line) {
-        write(canvas.scene, {table.area.x, table.baseline(top + canvas.em(kEntryHeight), kDetailHeight, kSmallText)},
-              std::string(canvas.catalog.get("logs.disk")),
-              {canvas.em(kSmallText), Weight::Regular, Align::Left, canvas.theme.muted_text});
+    const RoleColors colors = colors_of(canvas.theme, role);
+    const float radius = table.sizes.node_radius();
+    const Point center{center_x, table.row_middle(node)};
+    const Rect bounds = grown({center.x, center.y, 0, 0}, radius);
+    if (canvas.is_highlighted(node, NodePart::Node)) {
+        draw_halo(canvas, center, radius, 0.45F * table.sizes.marker_height() / canvas.em());
     }
-    canvas.scene.hits.push_back({.target = NodeTarget{node},
-                                 .a = {},
-                                 .b = {},
-                                 .radius = 0,
-                                 .rect = Rect{table.area.x, top, canvas.em(kNameWidth - kGap), table.pitch()}});
+    const bool focused = canvas.is_selected(NodeTarget{node}) || canvas.is_hovered(NodeTarget{node});
+    const float line_width = std::max(1.0F, radius * (role == DisplayedRole::Follower && !focused ? 0.07F : 0.14F));
+    const float dash = role == DisplayedRole::Candidate ? 0.4F * radius : 0;
+    canvas.scene.shapes.emplace_back(
+        Circle{.center = center,
+               .radius = radius - line_width / 2,
+               .fill = colors.fill,
+               .stroke = {focused ? canvas.theme.text : colors.line, line_width, dash, 0.6F * dash}});
+    table.write_at(center, std::string(1, raft::name_of(node)),
+                   {1.15F * radius, Weight::Bold, Align::Center,
+                    role == DisplayedRole::Stopped ? canvas.theme.muted_text : canvas.theme.text});
+    const Point badge = center + Point{0.9F * radius, -0.75F * radius};
+    if (role == DisplayedRole::Leader) draw_star(canvas.scene, badge, 0.5F * radius, canvas.theme.leader);
+    if (role == DisplayedRole::Stopped)
+        draw_cross(canvas.scene, badge, 0.24F * radius, {canvas.theme.text, line_width});
+    if (shows_role) {
+        table.write_at({bounds.x - canvas.em(0.6F), center.y},
+                       std::string(canvas.catalog.get(role_label_key(canvas.world, node))),
+                       {canvas.em(kSmallText), Weight::SemiBold, Align::Right, colors.text});
+    }
+    canvas.scene.hits.push_back({.target = NodeTarget{node}, .a = center, .b = center, .radius = 0, .rect = bounds});
 }
 
-void draw_conflict(Scene& scene, const Theme& theme, Point left, float width, float em) {
-    scene.shapes.emplace_back(Box{.rect = {left.x, left.y, width, em * 0.17F}, .fill = theme.trouble, .stroke = {}});
+void draw_bar(Scene& scene, float left, float right, float y, float thickness, Color color) {
+    scene.shapes.emplace_back(
+        Box{.rect = {left, y - thickness / 2, right - left, thickness}, .fill = color, .stroke = {}});
+}
+
+// The thickness of the bars below entries, in em of a marker.
+constexpr float kConflictThickness = 0.36F;
+constexpr float kMatchThickness = 0.14F;
+
+void draw_empty_log(const Table& table, raft::NodeId node, float x) {
+    const StageCanvas& canvas = table.canvas;
+    table.write_at({x + canvas.em(0.4F), table.row_middle(node)}, std::string(canvas.catalog.get("stage.empty_log")),
+                   {canvas.em(kSmallText), Weight::Regular, Align::Left, canvas.theme.muted_text});
 }
 
 void draw_entries(const Table& table, raft::NodeId node) {
     const StageCanvas& base_canvas = table.canvas;
     const raft::Log& log = sim::log_of(table.server(node));
-    const float detail_baseline =
-        table.baseline(table.row_top(node) + base_canvas.em(kEntryHeight), kDetailHeight, kSmallText);
-    draw_snapshot(base_canvas, node, table.columns, table.box(table.columns.front(), node));
+    const Rect row = table.box(table.columns.front(), node);
+    draw_snapshot(base_canvas, node, table.columns, row);
+    draw_hidden_counts(base_canvas, node, table.columns, row, base_canvas.em(kSmallText));
     const raft::Index snapshot_index = sim::snapshot_of(table.server(node)).last_index();
     for (const LogColumn& column : table.columns) {
         if (column.index > log.last_index()) break;
@@ -185,41 +192,26 @@ void draw_entries(const Table& table, raft::NodeId node) {
         const StageCanvas canvas =
             base_canvas.view.compared_with != nullptr ? base_canvas.for_target(target) : base_canvas;
         const Rect box = table.box(column, node);
-        const raft::Entry& entry = log.at(column.index);
-        draw_full_entry(canvas, entry, entry_state(base_canvas, table.authoritative_log.commitments(), target), box);
+        draw_cell(canvas, log.at(column.index), entry_state(base_canvas, table.authoritative_log.commitments(), target),
+                  box, table.sizes.cell_text(column.shows_command));
         if (table.authoritative_log.differs(node, column.index)) {
-            draw_conflict(canvas.scene, canvas.theme, {box.x, box.bottom() + canvas.em(0.08F)}, box.width, canvas.em());
-        }
-        // Write a term only below the first of its entries.
-        const bool starts_term = column.index == table.first() || column.index == snapshot_index + 1 ||
-                                 log.term_at(column.index - 1) != entry.term;
-        if (starts_term && table.has_detail_line && entry.term != 0) { // 0: the trace does not report the term
-            write(canvas.scene, {box.x + canvas.em(0.1F), detail_baseline},
-                  canvas.catalog.fill("stage.term_brief", {{"term", std::to_string(entry.term)}}),
-                  {canvas.em(kSmallText), Weight::Regular, Align::Left, canvas.theme.muted_text});
+            draw_bar(canvas.scene, box.x, box.right(), table.marker_y(node), kConflictThickness * table.marker_size(),
+                     canvas.theme.trouble);
         }
         draw_entry_focus(base_canvas, target, box, base_canvas.em(0.12F));
         base_canvas.scene.hits.push_back({.target = target, .a = {}, .b = {}, .radius = 0, .rect = box});
     }
-    if (log.last_index() >= table.first()) return;
-    // The node's entries are all to the left of the visible columns.
-    const std::string label =
-        log.last_index() == 0 ? std::string(base_canvas.catalog.get("stage.empty_log"))
-                              : base_canvas.catalog.fill("logs.ends_at", {{"index", std::to_string(log.last_index())}});
-    write(
-        base_canvas.scene,
-        {table.columns.front().x + base_canvas.em(0.1F), table.baseline(table.row_top(node), kEntryHeight, kSmallText)},
-        label, {base_canvas.em(kSmallText), Weight::Regular, Align::Left, base_canvas.theme.muted_text});
+    if (log.last_index() == 0) draw_empty_log(table, node, row.x);
 }
 
 Stroke commit_line_stroke(const Theme& theme, float em) {
-    return {theme.text, std::max(1.5F, em * 0.13F)};
+    return {theme.text, std::max(1.5F, em * 0.15F)};
 }
 
 // Draws each node's commit index as a stepped line. A stopped node has no commit index.
 void draw_commit_line(const Table& table) {
     const StageCanvas& canvas = table.canvas;
-    if (canvas.world.committed.index == 0) return;
+    if (!has_log_marker(canvas.world, LogMarker::Committed)) return;
     const Stroke stroke = commit_line_stroke(canvas.theme, canvas.em());
     std::vector<Point> points;
     const auto finish = [&] {
@@ -232,12 +224,38 @@ void draw_commit_line(const Table& table) {
             continue;
         }
         const float x = table.x_after(table.server(node).node.commit_index);
-        const float top = table.row_top(node) - canvas.em(0.15F);
+        const float top = table.row_top(node) - 0.15F * table.sizes.marker_height();
         if (!points.empty() && points.back().x == x) points.pop_back();
         points.push_back({x, top});
-        points.push_back({x, top + table.pitch()});
+        points.push_back({x, top + table.sizes.pitch});
     }
     finish();
+}
+
+// Draws a bar below the table that says which indexes the cluster has committed, whether the nodes know it or not.
+void draw_committed_bar(const Table& table) {
+    const StageCanvas& canvas = table.canvas;
+    if (table.sizes.bar_height <= 0 || !sim::Capabilities(canvas.world).knows(sim::Detail::Commit)) return;
+    const float y = table.row_top(canvas.world.servers.size()) + canvas.em(0.2F);
+    const auto draw_part = [&](raft::Index after, raft::Index last, bool committed) {
+        const float left = table.x_after(after) + table.sizes.gap() / 2;
+        const float right = table.x_after(last) - table.sizes.gap() / 2;
+        if (right <= left) return;
+        const Color color = committed ? canvas.theme.text : canvas.theme.muted_text;
+        const float dash = committed ? 0 : canvas.em(0.35F);
+        canvas.scene.shapes.emplace_back(
+            Line{{left, y}, {right, y}, {color, canvas.em(committed ? 0.25F : 0.12F), dash, dash}});
+        // The labels extend away from the boundary between the two parts, so that they never touch.
+        const std::string label(canvas.catalog.get(committed ? "logs.committed" : "logs.uncommitted"));
+        const float width = text_width(label, crisp_size(canvas.em(kSmallText)), Weight::SemiBold);
+        const float centered = (left + right - width) / 2;
+        const float x = committed ? std::min(centered, right - width - canvas.em(0.3F))
+                                  : std::max(centered, left + canvas.em(0.3F));
+        if (x < canvas.scene.area.x || x + width > canvas.scene.area.right()) return;
+        table.write_at({x, y + canvas.em(0.85F)}, label, {canvas.em(kSmallText), Weight::SemiBold, Align::Left, color});
+    };
+    draw_part(0, canvas.world.committed.index, true);
+    draw_part(canvas.world.committed.index, table.newest, false);
 }
 
 // The leader whose match_index the table shows, or nullopt if there is no leader or an imported trace does not report
@@ -246,25 +264,28 @@ std::optional<raft::NodeId> leader_with_progress(const sim::World& world) {
     return sim::Capabilities(world).knows(sim::Detail::Match) ? sim::leader_even_if_paused(world) : std::nullopt;
 }
 
-// Draws match_index and next_index of a follower.
+// Draws match_index of a follower as a line up to that entry, and next_index as an arrowhead.
 void draw_progress(const Table& table, const raft::Node& leader, raft::NodeId node) {
     const StageCanvas& canvas = table.canvas;
-    const float y = table.row_top(node) + canvas.em(kEntryHeight + 0.64F);
+    const float y = table.marker_y(node);
     const auto center_x = [&](raft::Index index) {
         const LogColumn& column = table.columns[index - table.first()];
         return column.x + column.width / 2;
     };
     const raft::Index match = leader.match_index[node];
-    if (match >= table.first() && match <= table.last()) {
-        draw_log_marker(canvas.scene, canvas.theme, LogMarker::Match, {center_x(match), y}, canvas.em());
+    if (match >= table.first()) {
+        const float end = match <= table.last() ? center_x(match) : table.x_after(match);
+        draw_bar(canvas.scene, table.columns.front().x, end, y, kMatchThickness * table.marker_size(),
+                 canvas.theme.leader);
+        if (match <= table.last())
+            draw_log_marker(canvas.scene, canvas.theme, LogMarker::Match, {end, y}, table.marker_size());
     }
-    if (!sim::Capabilities(canvas.world).knows(sim::Detail::Next)) return;
+    if (!has_log_marker(canvas.world, LogMarker::Next)) return;
     const raft::Index next = leader.next_index[node];
     const bool past_last_entry = next == table.newest + 1 && table.last() == table.newest;
     if (next < table.first() || (next > table.last() && !past_last_entry)) return;
-    const float x =
-        past_last_entry ? table.x_after(table.last()) + canvas.em(kNextIndexWidth / 2 + 0.05F) : center_x(next);
-    draw_log_marker(canvas.scene, canvas.theme, LogMarker::Next, {x, y}, canvas.em());
+    const float x = past_last_entry ? table.x_after(table.last()) + canvas.em(kNextIndexWidth / 2) : center_x(next);
+    draw_log_marker(canvas.scene, canvas.theme, LogMarker::Next, {x, y}, table.marker_size());
 }
 
 // A column of numbers at the right of the entries.
@@ -307,113 +328,178 @@ constexpr std::array<NumberColumn, 4> kNumberColumns{{{"logs.commit", commit_tex
                                                       {"logs.match", match_index_text},
                                                       {"logs.next", next_index_text}}};
 
-void draw_number_column(const Table& table, const NumberColumn& column, float right) {
+void draw_number_column(const Table& table, const NumberColumn& column, float center_x) {
     const StageCanvas& canvas = table.canvas;
-    write(canvas.scene, {right, table.baseline(table.area.y, kHeaderHeight, kSmallText)},
-          std::string(canvas.catalog.get(column.header_key)),
-          {canvas.em(kSmallText), Weight::Regular, Align::Right, canvas.theme.muted_text});
+    table.write_at({center_x, table.header_middle()}, std::string(canvas.catalog.get(column.header_key)),
+                   {canvas.em(kSmallText), Weight::Regular, Align::Center, canvas.theme.muted_text});
     for (std::size_t node = 0; node < canvas.world.servers.size(); ++node) {
         std::string text = column.text_of(table, static_cast<raft::NodeId>(node));
         if (text.empty()) continue;
-        write(canvas.scene, {right, table.baseline(table.row_top(node), kEntryHeight, kNormalText)}, std::move(text),
-              {canvas.em(kNormalText), Weight::SemiBold, Align::Right, canvas.theme.text});
+        table.write_at({center_x, table.row_middle(node)}, std::move(text),
+                       {canvas.em(kNormalText), Weight::SemiBold, Align::Center, canvas.theme.text});
     }
 }
 
-// The widths of the number columns that fit, in their order.
-std::vector<float> number_widths(const View& view, float available_width) {
-    std::vector<float> widths;
-    const float em = view.font_size;
+// The horizontal parts of a table from left to right, in pixels.
+struct Widths {
+    float role = 0;
+    float node = 0;
+    float entries = 0;
+    std::vector<float> numbers;
+
+    float total() const { return std::accumulate(numbers.begin(), numbers.end(), role + node + entries); }
+};
+
+// The entries come first: numbers, and then roles, get only the space that the entries leave at a comfortable size.
+Widths widths_for(const sim::World& world, const View& view, const Sizes& sizes, const LogTableOptions& options) {
+    constexpr float kMinEntriesWidth = 15;    // em
+    constexpr float kMaxEntriesWidth = 30;    // em; longer logs are folded anyway
+    constexpr float kComfortablePitch = 2.4F; // em
+    const float em = sizes.em;
+    const raft::Index newest = newest_index(world);
+    const float needed =
+        em * std::clamp(kComfortablePitch * static_cast<float>(newest), kMinEntriesWidth, kMaxEntriesWidth);
+    Widths widths{.node = 2.7F * sizes.node_radius() + 0.2F * em, .numbers = {}};
+    widths.entries = options.area.width - widths.node;
+    const auto take = [&](float width) {
+        if (widths.entries - width < needed) return false;
+        widths.entries -= width;
+        return true;
+    };
+    const float digits = text_width(std::to_string(newest + 1), crisp_size(em * kNormalText), Weight::SemiBold);
     for (const NumberColumn& column : kNumberColumns) {
-        const float header_width =
+        const float header =
             text_width(view.catalog->get(column.header_key), crisp_size(em * kSmallText), Weight::Regular);
-        const float width = std::max(em * kNumberWidth, header_width + em);
-        if (available_width - width < em * kMinEntriesWidth) break;
-        available_width -= width;
-        widths.push_back(width);
+        const float width = std::max(em * kNumberWidth, std::max(header, digits) + 0.7F * em);
+        if (!options.show_numbers || !take(width)) return widths;
+        widths.numbers.push_back(width);
     }
+    if (options.large && take(kRoleWidth * em)) widths.role = kRoleWidth * em;
     return widths;
+}
+
+std::vector<LogColumn> columns_for(const sim::World& world, const View& view, const Sizes& sizes, float width,
+                                   raft::Index from) {
+    raft::Term max_term = 0;
+    for (const sim::Server& server : world.servers)
+        max_term = std::max(max_term, sim::log_of(server).last_term());
+    const CellText text = sizes.cell_text(true);
+    const auto term_width = [&](float size) { return text_width(std::to_string(max_term), size, Weight::Bold); };
+    const float min_width = std::max(kMinCellWidth * sizes.em, term_width(sizes.em) + 0.3F * sizes.em);
+    return log_columns(
+        world, view,
+        {.width = width - kNextIndexWidth * sizes.em,
+         .gap = sizes.gap(),
+         .min_width = min_width,
+         .max_width = std::max(min_width, 1.2F * sizes.cell_height()),
+         .command_size = text.command_size,
+         .command_padding = text.stacked ? 0.7F * sizes.em : term_width(text.term_size) + 1.3F * sizes.em,
+         .count_size = kSmallText * sizes.em,
+         .from = from});
 }
 
 } // namespace
 
+bool has_log_marker(const sim::World& world, LogMarker marker) {
+    const bool has_progress = leader_with_progress(world) && world.node_count() > 1;
+    switch (marker) {
+        case LogMarker::Committed: return world.committed.index > 0;
+        case LogMarker::Conflict:
+            return sim::first_conflict(world) > 0 && (sim::leader_even_if_paused(world) || world.committed.index > 0);
+        case LogMarker::Match: return has_progress;
+        case LogMarker::Next: return has_progress && sim::Capabilities(world).knows(sim::Detail::Next);
+    }
+    return false;
+}
+
 void draw_log_marker(Scene& scene, const Theme& theme, LogMarker marker, Point center, float em) {
-    const float half = em * 0.3F;
+    const float half = em * 0.32F;
     switch (marker) {
         case LogMarker::Committed:
             scene.shapes.emplace_back(
                 Line{{center.x, center.y - em / 2}, {center.x, center.y + em / 2}, commit_line_stroke(theme, em)});
             break;
-        case LogMarker::Conflict: draw_conflict(scene, theme, {center.x - em / 2, center.y - em * 0.1F}, em, em); break;
+        case LogMarker::Conflict:
+            draw_bar(scene, center.x - em / 2, center.x + em / 2, center.y, kConflictThickness * em, theme.trouble);
+            break;
         case LogMarker::Match:
+            draw_bar(scene, center.x - em / 2, center.x, center.y, kMatchThickness * em, theme.leader);
             scene.shapes.emplace_back(
-                Circle{.center = center, .radius = em * 0.24F, .fill = theme.leader, .stroke = {}});
+                Circle{.center = center, .radius = em * 0.28F, .fill = theme.leader, .stroke = {}});
             break;
         case LogMarker::Next:
             scene.shapes.emplace_back(Polygon{.points = {{center.x, center.y - half},
-                                                         {center.x + half, center.y + half},
-                                                         {center.x - half, center.y + half}},
+                                                         {center.x + 1.2F * half, center.y + half},
+                                                         {center.x - 1.2F * half, center.y + half}},
                                               .fill = theme.surface,
-                                              .stroke = {theme.leader, em * 0.12F}});
+                                              .stroke = {theme.leader, em * 0.14F}});
             break;
     }
 }
 
 float log_table_height(int nodes, float em) {
-    return em * (kHeaderHeight + (kEntryHeight + kDetailHeight) * static_cast<float>(nodes));
+    return Sizes{em, kPitch * em, 0}.height(nodes);
 }
 
 float min_log_table_height(int nodes, float em) {
-    return em * (kHeaderHeight + (kEntryHeight + kCompactGap) * static_cast<float>(nodes));
+    return Sizes{em, kMinPitch * em, 0}.height(nodes);
 }
 
 LogTable log_table(const sim::World& world, const View& view, const LogTableOptions& options) {
-    LogTable result{.scene = {.area = options.area, .shapes = {}, .hits = {}, .halos = {}}};
-    const float em = view.font_size;
-    const StageLayout layout{.em = em, .lines = {}, .nodes = {}, .client_column = {}};
-    FreeSpace space(options.area);
+    const Rect area = options.area;
+    LogTable result{.scene = {.area = area, .shapes = {}, .hits = {}, .halos = {}}, .newest = newest_index(world)};
+    const Sizes sizes = sizes_for(world.node_count(), view.font_size, options);
+    const StageLayout layout{.em = sizes.em, .lines = {}, .nodes = {}, .client_column = {}};
+    FreeSpace space(area);
     const StageThemes themes = stage_themes(view, world);
     const StageCanvas canvas{world, view, themes.normal, *view.catalog, layout, result.scene, space, themes};
 
-    const float available_width = options.area.width - em * (kNameWidth + kNextIndexWidth);
-    const std::vector<float> column_widths =
-        options.show_numbers ? number_widths(view, available_width) : std::vector<float>();
-    const float numbers_width = std::accumulate(column_widths.begin(), column_widths.end(), 0.0F);
-    const auto* selected = view.selected ? std::get_if<EntryTarget>(&*view.selected) : nullptr;
-    result.newest = newest_index(world);
+    Widths widths = widths_for(world, view, sizes, options);
+    std::vector<LogColumn> columns = columns_for(world, view, sizes, widths.entries, options.from);
+    Point corner{area.x, area.y};
+    if (options.large) {
+        // Short logs keep their numbers near. The table widens in large steps, so that it rarely moves.
+        const float step = 18 * sizes.em;
+        const float used = columns.empty() ? 0 : columns.back().x + columns.back().width;
+        if (columns.size() == result.newest)
+            widths.entries = std::min(widths.entries, step * std::ceil((used + canvas.em(kNextIndexWidth)) / step));
+        corner = area.center() - Point{widths.total(), sizes.height(world.node_count())} * 0.5F;
+    }
+    const float entries_x = corner.x + widths.role + widths.node;
+    for (LogColumn& column : columns)
+        column.x += entries_x;
     const Table table{canvas,
-                      options.area,
-                      log_columns(world, {.em = em,
-                                          .x = options.area.x + em * kNameWidth,
-                                          .width = available_width - numbers_width,
-                                          .gap = em * kGap,
-                                          .from = options.from,
-                                          .required_index = selected != nullptr ? selected->index : 0}),
+                      sizes,
+                      corner.y,
+                      std::move(columns),
                       result.newest,
-                      options.area.height + 1 >= log_table_height(world.node_count(), em),
                       leader_with_progress(world),
                       sim::AuthoritativeLog(world)};
-    for (std::size_t node = 0; node < world.servers.size(); ++node)
-        draw_name(table, static_cast<raft::NodeId>(node));
-    float right = options.area.right() - numbers_width;
-    for (std::size_t i = 0; i < column_widths.size(); ++i) {
-        right += column_widths[i];
-        draw_number_column(table, kNumberColumns[i], right);
+
+    const auto nodes = static_cast<raft::NodeId>(world.node_count());
+    for (raft::NodeId node = 0; node < nodes; ++node)
+        draw_node(table, node, corner.x + widths.role + sizes.node_radius(), widths.role > 0);
+    float x = entries_x + widths.entries;
+    for (std::size_t i = 0; i < widths.numbers.size(); x += widths.numbers[i++])
+        draw_number_column(table, kNumberColumns[i], x + widths.numbers[i] / 2);
+    result.shows_progress = widths.numbers.size() == kNumberColumns.size();
+    if (table.columns.empty()) {
+        for (raft::NodeId node = 0; node < nodes && options.large; ++node)
+            draw_empty_log(table, node, entries_x);
+        return result;
     }
-    result.shows_progress = column_widths.size() == kNumberColumns.size();
-    if (table.columns.empty()) return result;
 
     result.first = table.first();
     result.last = table.last();
+    for (raft::NodeId node = 0; node < nodes; ++node)
+        draw_log_halos(canvas, node, table.columns, table.box(table.columns.front(), node), sizes.gap() / 2);
     draw_indices(table);
-    for (std::size_t node = 0; node < world.servers.size(); ++node)
-        draw_entries(table, static_cast<raft::NodeId>(node));
-    for (std::size_t node = 0; node < world.servers.size(); ++node) {
-        const auto follower = static_cast<raft::NodeId>(node);
-        const bool shows_markers = table.has_detail_line && is_follower(table, follower);
-        if (shows_markers) draw_progress(table, world.servers[*table.leader].node, follower);
+    for (raft::NodeId node = 0; node < nodes; ++node) {
+        draw_entries(table, node);
+        if (is_follower(table, node)) draw_progress(table, world.servers[*table.leader].node, node);
     }
     draw_commit_line(table);
+    draw_committed_bar(table);
     return result;
 }
 

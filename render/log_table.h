@@ -1,42 +1,23 @@
-// The table of all logs of a cluster, and the choice of its columns.
+// The table of all logs of a cluster, as in Figures 6 to 8 of the paper: a row for each node, a column for each index,
+// and the term of each entry in a filled cell. It shows each node's commit index, the entries that conflict with the
+// authoritative log, and what the leader knows about its followers.
 #pragma once
 
-#include <vector>
-
+#include "raft/core/types.h"
 #include "raft/sim/world.h"
+#include "render/geometry.h"
+#include "render/log_columns.h"
 #include "render/scene.h"
+#include "render/theme.h"
 #include "render/view.h"
 
 namespace render {
 
-struct LogColumn {
-    raft::Index index = 0;
-    float x = 0; // left edge
-    float width = 0;
-};
-
-struct LogColumnsOptions {
-    float em = 16;
-    float x = 0; // left edge of the first column
-    float width = 0;
-    float gap = 0;
-    float padding = 0.6F;           // in em, the total for both sides of a command
-    raft::Index from = 0;           // the first index; 0: show the newest entries, as many as fit
-    raft::Index required_index = 0; // an index that must be visible if `from` is 0; 0: none
-};
-
-// Chooses the indexes to show and the positions of their columns. Each column is as wide as its widest entry, so a long
-// command only widens its own column. Returns at least one column if any log has an entry. Only visible entries are
-// measured.
-std::vector<LogColumn> log_columns(const sim::World& world, const LogColumnsOptions& options);
-
-// The highest index in any log.
-raft::Index newest_index(const sim::World& world);
-
 struct LogTableOptions {
-    Rect area; // with the height from log_table_height; if it is shorter, the line below the entries is omitted
-    raft::Index from = 0;     // the first column; 0: chosen so that the selected or the newest entries are visible
+    Rect area;                // the rows share its height
+    raft::Index from = 0;     // the first column; 0: chosen so that the focused or the newest entries are visible
     bool show_numbers = true; // show the columns of numbers at the right, as many as fit
+    bool large = false;       // the table grows with its area, is centred in it, and names roles and committed entries
 };
 
 struct LogTable {
@@ -52,9 +33,6 @@ struct LogTable {
 float log_table_height(int nodes, float em);
 float min_log_table_height(int nodes, float em);
 
-// Draws all logs of a cluster as a table, with a row for each node and a column for each index. It shows which entries
-// a node has, its commit index (a stepped line), which entries conflict with the authoritative log, and what the leader
-// knows about the followers.
 LogTable log_table(const sim::World& world, const View& view, const LogTableOptions& options);
 
 // The markers between and below the entries.
@@ -64,6 +42,10 @@ enum class LogMarker {
     Match,     // match_index: the last entry that the follower is known to have
     Next,      // next_index: the next entry that the leader sends to the follower
 };
+
+// Returns whether the table of this world can contain the marker.
+bool has_log_marker(const sim::World& world, LogMarker marker);
+
 // Draws a single marker, for the table's legend.
 void draw_log_marker(Scene& scene, const Theme& theme, LogMarker marker, Point center, float em);
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "render/draw.h"
+#include "render/log_view.h"
 #include "render/stage/annotations.h"
 #include "render/stage/camera.h"
 #include "render/stage/canvas.h"
@@ -75,6 +76,7 @@ Scene stage_scene(const sim::World& world, const View& view, Rect area) {
 }
 
 Scene stage_scene(const sim::World& world, const View& view, Rect area, LayoutCache& layout_cache) {
+    if (view.shows_log_view()) return log_view(world, view, area).scene;
     Scene scene{.area = area, .shapes = {}, .hits = {}, .halos = {}};
     scene.shapes.reserve(256);
     scene.hits.reserve(64);

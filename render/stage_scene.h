@@ -1,5 +1,5 @@
 // Draws the stage: nodes, links, messages, clients, logs and faults of a world. A pure function: the same world, view
-// and area give the same scene.
+// and area give the same scene. If the view asks for the log view (log_view.h), that takes the place of all these.
 #pragma once
 
 #include "raft/sim/world.h"

@@ -75,6 +75,11 @@ struct View {
     // Another world of the same cluster that is shown next to this one: dim what is the same in both.
     const sim::World* compared_with = nullptr;
     Camera camera;
+
+    bool log_view = false;     // the table of all logs takes the place of the nodes, unless the logs are hidden
+    raft::Index logs_from = 0; // its first column; 0: follow the focused or the newest entries
+
+    bool shows_log_view() const { return log_view && visible.logs; }
 };
 
 // The durations of effects, in real seconds at any playback speed. An effect is a short animation for a recent event.

@@ -241,6 +241,9 @@ struct ShowAllMessages {}; // Clears the timeline's message filters.
 struct ShowLogsFrom {      // Sets the first column of the log table. 0 shows the newest entries or the selection.
     raft::Index index = 0;
 };
+struct ShowLogView { // Shows the log view on the stage, or the nodes.
+    bool visible = true;
+};
 // The tool that the next line drawn on the stage uses when no modifier key is held. It is chosen in the stage's menu.
 enum class LineTool { None, Cut, Heal, Select };
 struct SetLineTool {
@@ -289,7 +292,7 @@ using ViewAction =
                  ShowTimeRange, FilterLane, ShowHeartbeats, ShowAllMessages, ShowLogsFrom, ToggleMinorEvents,
                  ToggleEventExpanded, ToggleRuleExpanded, TogglePropertyExpanded, RememberStepKind, DismissNotice,
                  ClosePanel, DismissHint, ShowNotice, ZoomToNode, Compare, SelectNext, HideClients, ShowAllClients,
-                 SetLineTool, RequestForm>;
+                 SetLineTool, RequestForm, ShowLogView>;
 
 // --- Lesson actions, handled by the LessonPlayer of Document ---
 // After a lesson has ended, LessonBack reopens it and ContinueLesson opens the next one; the others do nothing.

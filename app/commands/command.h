@@ -50,6 +50,7 @@ enum class Command : std::uint8_t {
     IsolateOrRejoin,
     SeparateOrReunite,
     ZoomToNode,
+    LogView,
     OpenMenu,
     Request,
     Heal,

@@ -71,6 +71,7 @@ LessonFocus visible_parts(const lesson::CompiledLesson& lesson, const lesson::Co
     focus.request_box = false;
     focus.layers = layers_without(compiled.hidden);
     focus.layers.client_column = shows_clients(lesson, compiled.chapter);
+    focus.log_view = lesson.lesson.chapters[compiled.chapter].steps[compiled.index_in_chapter].log_view;
     focus.timeline = is_visible(Panel::Timeline);
     focus.tabs = {};
     if (is_visible(Panel::Events)) focus.tabs.insert(Tab::Events);
@@ -157,6 +158,7 @@ render::View view_with_focus(render::View view, const LessonFocus& focus) {
     view.highlighted = focus.pointed_spots;
     view.dim_rest = focus.dim_rest;
     view.camera = focus.camera;
+    view.log_view = focus.log_view;
     return view;
 }
 

@@ -26,6 +26,7 @@ struct LessonFocus {
     render::VisibleParts layers;
     std::vector<sim::TextTarget> pointed_spots;
     bool dim_rest = false;
+    bool log_view = false;
     render::Camera camera; // the target that the camera moves to
 
     // The parts of the window around the stage.

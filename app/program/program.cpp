@@ -270,6 +270,7 @@ void Program::frame(double seconds) {
     view_state_.panel_collapsed = memory_.panel_collapsible;
     if (!view_state_.panel_collapsed) view_state_.panel_revealed = false; // the panel is not collapsed
     view_state_.panel_and_request_box_fit = memory_.panel_and_request_box_fit;
+    view_state_.shows_log_view = memory_.shows_log_view;
     view_state_.drawing = memory_.gesture.active();
     // Dialogs are ImGui popups too, but do not count as menus.
     const bool menu_open = view_state_.dialog == Dialog::None && ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup);
@@ -409,6 +410,8 @@ void Program::handle(const LessonAction& action) {
     const bool was_asking = lesson()->is_asking();
     const bool had_user_changes = lesson()->taken_over() && !document_.session().undo_history().empty();
     view_state_.zoomed_node.reset();
+    view_state_.log_view.reset();
+    view_state_.logs_from = 0;
     document_.apply(action, lesson_options());
     sync_with_session(view_state_, document_.session());
     if (lesson() != nullptr && lesson()->is_asking() != was_asking) focus_question();

@@ -189,6 +189,7 @@ void apply(ViewState& view_state, const ViewAction& action) {
                    },
                    [&](const ShowHeartbeats& show) { view_state.message_filter.show_heartbeats = show.visible; },
                    [&](ShowAllMessages) { view_state.message_filter = {}; },
+                   [&](const ShowLogView& show) { view_state.log_view = show.visible; },
                    [&](const ShowLogsFrom& show) { view_state.logs_from = show.index; },
                    [&](ToggleMinorEvents) { view_state.minor_events = !view_state.minor_events; },
                    [&](const ToggleEventExpanded& toggle) {

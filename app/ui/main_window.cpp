@@ -18,6 +18,7 @@
 #include "app/ui/side_panel/next_events_list.h"
 #include "app/ui/stage/banners.h"
 #include "app/ui/stage/comparison_view.h"
+#include "app/ui/stage/log_view_buttons.h"
 #include "app/ui/stage/stage.h"
 #include "app/ui/stage/stage_controls.h"
 #include "app/ui/timeline/overview_strip.h"
@@ -304,6 +305,7 @@ render::Rect Window::draw_strip(const Strip& strip, float y) {
 void Window::draw_stage(const render::Rect& rect) {
     begin_region("###stage", rect, style_.theme.background, Region::Stage);
     memory_.stage_corner = {rect.x, rect.y};
+    memory_.shows_log_view = focus_.layers.logs && context_.view_state.log_view.value_or(focus_.log_view);
     if (comparison_) {
         memory_.stage_corner.y += comparison_->header_height;
         memory_.stage =
@@ -317,6 +319,7 @@ void Window::draw_stage(const render::Rect& rect) {
     ImGui::SetCursorPos({0, 0});
     memory_.stage = stage(style_, context_, focus_, {rect.width, available_height}, top_margin,
                           {memory_.node_positions, memory_.gesture}, actions_);
+    log_view_buttons(style_, context_, focus_, memory_.stage, actions_);
     if (controls.height > 0) {
         ImGui::SetCursorPos({0, available_height});
         stage_controls(style_, context_, controls, actions_);

@@ -1,6 +1,7 @@
 #include "raft/lesson/compile.h"
 
 #include <algorithm>
+#include <array>
 #include <cassert>
 
 #include "raft/file/text/numbers.h"
@@ -401,14 +402,23 @@ struct PartNameOfPointer {
     std::string_view operator()(const PartPointer& pointer) const { return pointer.name; }
 };
 
+constexpr std::array<std::string_view, 7> kPartsNotInLogView{"roles",   "values", "terms",   "rings",
+                                                             "clients", "links",  "messages"};
+
 void check_step(const Step& step, const HiddenParts& hidden, const TextLocation& location,
                 std::vector<Defect>& defects) {
     if (step.until && step.until->condition && step.waits_for.empty()) {
         defects.push_back({location.step, location.path + "waits_for",
                            "is missing, expected a few words that say what the step waits for"});
     }
+    if (step.log_view && hidden.contains("logs")) {
+        defects.push_back({location.step, location.path + "log_view",
+                           "is true while the logs are hidden, expected them to be shown"});
+    }
     for (std::size_t i = 0; i < step.pointers.size(); ++i) {
-        if (!hidden.contains(std::visit(PartNameOfPointer{}, step.pointers[i]))) continue;
+        const std::string_view part = std::visit(PartNameOfPointer{}, step.pointers[i]);
+        const bool is_replaced = step.log_view && std::ranges::count(kPartsNotInLogView, part) > 0;
+        if (!hidden.contains(part) && !is_replaced) continue;
         defects.push_back({location.step, location.path + "point[" + std::to_string(i) + ']',
                            "points at something that is hidden here, expected something visible"});
     }

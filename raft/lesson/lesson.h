@@ -117,6 +117,7 @@ struct Step {
     std::vector<Pointer> pointers;
     bool dim_rest = false; // dim everything that is not pointed at
 
+    bool log_view = false;       // the table of all logs takes the place of the nodes during the step
     std::optional<Group> camera; // nodes to zoom in on during the step; nullopt: show the whole stage
 
     std::int64_t speed = 50;             // simulated ms per real second, from 1 to 4000

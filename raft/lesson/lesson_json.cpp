@@ -133,8 +133,8 @@ std::vector<std::string> read_parts(const Field& field, const PartNames& parts) 
 
 Step read_step(const Field& field, const StepContext& context) {
     const Fields fields(field);
-    fields.allow_only({"id", "world", "text", "point", "dim_rest", "camera", "speed", "inputs", "until", "waits_for",
-                       "goes_on", "show", "hide", "expect", "ask"});
+    fields.allow_only({"id", "world", "text", "point", "dim_rest", "log_view", "camera", "speed", "inputs", "until",
+                       "waits_for", "goes_on", "show", "hide", "expect", "ask"});
     Step step;
     step.id = read_id(fields["id"]);
     step.text = read_texts(fields["text"], context.languages);
@@ -142,6 +142,7 @@ Step read_step(const Field& field, const StepContext& context) {
         step.pointers.push_back(read_pointer(pointer, context.nodes, context.parts));
     });
     if (fields["dim_rest"].present()) step.dim_rest = fields["dim_rest"].boolean();
+    if (fields["log_view"].present()) step.log_view = fields["log_view"].boolean();
     if (fields["camera"].present()) step.camera = read_group(fields["camera"], context.nodes);
     if (fields["speed"].present()) step.speed = fields["speed"].integer(1, 4000);
     step.inputs = file::read_relative_inputs(fields["inputs"], context.nodes, context.current_timing);

@@ -2,11 +2,14 @@
 
 #include <algorithm>
 #include <string>
+#include <utility>
 
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
 #include "render/draw.h"
 #include "render/format.h"
+#include "render/stage/annotations.h"
+#include "render/stage/log_layout.h"
 #include "render/text_layout.h"
 #include "render/theme.h"
 #include "render/view.h"
@@ -15,7 +18,18 @@ namespace render {
 
 namespace {
 
-void draw_check_mark(const StageCanvas& canvas, Rect box, Color color) {
+bool is_configuration(const raft::Entry& entry) {
+    return entry.command.op == raft::Op::Members;
+}
+
+// Returns the radius of an entry's corners: `ordinary`, or that of the round ends of a configuration.
+float rounding_of(const raft::Entry& entry, Rect box, float ordinary) {
+    return is_configuration(entry) ? std::min(box.width, box.height) / 2 : ordinary;
+}
+
+// A configuration has no corner for the check mark, and it is in effect before it is applied.
+void draw_check_mark(const StageCanvas& canvas, const raft::Entry& entry, Rect box, Color color) {
+    if (is_configuration(entry)) return;
     // Smaller in a flat box, to stay clear of the command.
     const float unit = std::min(canvas.em(0.11F), 0.062F * box.height);
     const Point at{box.right() - 4.6F * unit, box.y + 2.7F * unit};
@@ -66,6 +80,10 @@ void draw_unfilled_part(const StageCanvas& canvas, const EntryState& state, Rect
                                              .stroke = {}});
 }
 
+std::string term_text(const raft::Entry& entry) {
+    return entry.term == 0 ? "?" : std::to_string(entry.term); // 0: unknown in an imported trace
+}
+
 void draw_text(const StageCanvas& canvas, Rect box, const std::string& text, float max_size, float padding,
                Color text_color) {
     const float width = text_width(text, max_size, Weight::Bold);
@@ -90,15 +108,15 @@ void draw_full_entry(const StageCanvas& canvas, const raft::Entry& entry, EntryS
     const EntryStyle style = style_of(theme, state.commitment, term);
     canvas.scene.shapes.emplace_back(Box{
         .rect = box,
-        .rounding = canvas.em(0.3F),
+        .rounding = rounding_of(entry, box, canvas.em(0.3F)),
         .fill = style.fill,
         .stroke = {term.fill, canvas.em(0.1F + 0.12F * commit_effect_strength(state)),
                    style.dashed ? canvas.em(0.26F) : 0, canvas.em(0.19F)},
     });
-    draw_unfilled_part(canvas, state, grown(box, canvas.em(-0.05F)), canvas.em(0.14F), term);
+    draw_unfilled_part(canvas, state, grown(box, canvas.em(-0.05F)), rounding_of(entry, box, canvas.em(0.14F)), term);
     draw_text(canvas, box, short_command(entry.command), canvas.em(kNormalText * canvas.layout.lines.entry_text_scale),
               canvas.em(0.3F), style.text_color);
-    if (state.applied) draw_check_mark(canvas, box, style.text_color);
+    if (state.applied) draw_check_mark(canvas, entry, box, style.text_color);
 }
 
 void draw_compact_entry(const StageCanvas& canvas, const raft::Entry& entry, EntryState state, Rect box) {
@@ -108,14 +126,66 @@ void draw_compact_entry(const StageCanvas& canvas, const raft::Entry& entry, Ent
     const EntryStyle style = style_of(theme, state.commitment, term);
     canvas.scene.shapes.emplace_back(Box{
         .rect = {box.x + line_width / 2, box.y + line_width / 2, box.width - line_width, box.height - line_width},
-        .rounding = canvas.em(0.12F),
+        .rounding = rounding_of(entry, grown(box, -line_width / 2), canvas.em(0.12F)),
         .fill = style.fill,
         .stroke = {term.fill, line_width, style.dashed ? canvas.em(0.22F) : 0, canvas.em(0.16F)},
     });
-    draw_unfilled_part(canvas, state, grown(box, -line_width), canvas.em(0.06F), term);
-    const std::string text = entry.term == 0 ? "?" : std::to_string(entry.term); // 0: unknown in an imported trace
-    draw_text(canvas, box, text, canvas.em(kNormalText), canvas.em(0.18F), style.text_color);
-    if (state.applied) draw_check_mark(canvas, box, style.text_color);
+    draw_unfilled_part(canvas, state, grown(box, -line_width), rounding_of(entry, box, canvas.em(0.06F)), term);
+    draw_text(canvas, box, term_text(entry), canvas.em(kNormalText), canvas.em(0.18F), style.text_color);
+    if (state.applied) draw_check_mark(canvas, entry, box, style.text_color);
+}
+
+void draw_cell(const StageCanvas& canvas, const raft::Entry& entry, EntryState state, Rect box, const CellText& text) {
+    const TermColors& term = term_colors(canvas.theme, entry.term);
+    const float rounding = rounding_of(entry, box, 0.12F * std::min(box.width, box.height));
+    canvas.scene.shapes.emplace_back(Box{.rect = box, .rounding = rounding, .fill = term.fill, .stroke = {}});
+    draw_unfilled_part(canvas, state, box, rounding, term);
+    if (state.applied) draw_check_mark(canvas, entry, box, term.on_fill);
+
+    const auto write_in = [&](Rect part, const std::string& label, float max_size, Weight weight) {
+        const float fitting = (part.width - canvas.em(0.25F)) / std::max(text_width(label, 1, weight), 0.1F);
+        const float size = std::max(1.0F, std::min(max_size, fitting));
+        write(canvas.scene, {part.center().x, part.center().y + 0.5F * kCapHeight * crisp_size(size)}, label,
+              {size, weight, Align::Center, term.on_fill});
+    };
+    if (text.command_size <= 0) return write_in(box, term_text(entry), text.term_size, Weight::Bold);
+    Rect term_part{box.x, box.y + 0.06F * box.height, box.width, 0.54F * box.height};
+    Rect command_part{box.x, box.y + 0.56F * box.height, box.width, 0.38F * box.height};
+    if (!text.stacked) {
+        const float term_width = text_width(term_text(entry), text.term_size, Weight::Bold) + canvas.em(0.4F);
+        term_part = {box.x + canvas.em(0.15F), box.y, term_width, box.height};
+        command_part = {term_part.right(), box.y, box.right() - canvas.em(0.35F) - term_part.right(), box.height};
+    }
+    write_in(term_part, term_text(entry), text.term_size, Weight::Bold);
+    write_in(command_part, short_command(entry.command), text.command_size, Weight::SemiBold);
+}
+
+void draw_hidden_counts(const StageCanvas& canvas, raft::NodeId node, const std::vector<LogColumn>& columns, Rect row,
+                        float size) {
+    const raft::Index last = sim::log_of(canvas.world.servers[node]).last_index();
+    const float y = row.center().y + 0.5F * kCapHeight * crisp_size(size);
+    const float gap = 0.35F * size;
+    const auto write_count = [&](float x, std::string text, Align align) {
+        write(canvas.scene, {x, y}, std::move(text), {size, Weight::SemiBold, align, canvas.theme.muted_text});
+    };
+    if (const raft::Index earlier = std::min(last, columns.front().index - 1); earlier > 0)
+        write_count(row.x - gap, earlier_entries_text(canvas, earlier), Align::Right);
+    if (const LogColumn& end = columns.back(); last > end.index)
+        write_count(end.x + end.width + gap, later_entries_text(canvas, last - end.index), Align::Left);
+}
+
+void draw_log_halos(const StageCanvas& canvas, raft::NodeId node, const std::vector<LogColumn>& columns, Rect row,
+                    float margin) {
+    const raft::Index last = sim::log_of(canvas.world.servers[node]).last_index();
+    Rect log = row;
+    for (const LogColumn& column : columns) {
+        if (column.index > last) break;
+        const Rect box{column.x, row.y, column.width, row.height};
+        log = bounding_rect(log, box);
+        if (canvas.is_highlighted(EntryTarget{node, column.index}))
+            draw_halo(canvas, grown(box, margin), canvas.em(0.3F));
+    }
+    if (canvas.is_highlighted(node, NodePart::Log)) draw_halo(canvas, grown(log, margin), canvas.em(0.3F));
 }
 
 void draw_entry_focus(const StageCanvas& canvas, const EntryTarget& entry, Rect box, float margin) {

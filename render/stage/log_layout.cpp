@@ -2,13 +2,17 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdint>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "raft/sim/logs.h"
 #include "render/format.h"
+#include "render/log_columns.h"
 #include "render/stage/canvas.h"
 #include "render/stage/entry_picture.h"
+#include "render/stage/tally_picture.h"
 #include "render/text_layout.h"
 
 namespace render {
@@ -18,6 +22,7 @@ namespace {
 constexpr float kGap = 0.25F;        // em, between entries in the full form and next to the numbers of hidden ones
 constexpr float kCompactGap = 0.06F; // em
 
+constexpr float kShrunkWidth = 1.15F; // em, of an entry without its command in the full form
 // The widths to try: the first with which all logs fit is used, the last if none does.
 constexpr std::array kCompactWidths{1.9F, 1.6F, 1.4F, 1.2F, 1.05F, 0.92F}; // em
 
@@ -39,6 +44,12 @@ float full_width(const StageCanvas& canvas, const sim::Server& server, raft::Ind
         text_width(is_snapshot ? covered_text(index) : std::to_string(index) + "·t" + std::to_string(entry.term),
                    crisp_size(small_text_size(canvas)), Weight::Regular);
     return std::max(command_width + canvas.em(kPadding), caption_width + canvas.em(0.1F));
+}
+
+float shrunk_width(const StageCanvas& canvas, const sim::Server& server, raft::Index index) {
+    const std::string widest = std::to_string(std::max<std::uint64_t>(index, log_of(server).term_at(index)));
+    const float width = text_width(widest, crisp_size(canvas.em(kNormalText)), Weight::Bold) + canvas.em(0.2F);
+    return std::max(width, canvas.em(kShrunkWidth));
 }
 
 // Returns the number of compact entries that fit in the given width.
@@ -118,6 +129,39 @@ void align_window_starts(const StageCanvas& canvas, LogLayout& layout) {
     }
 }
 
+// Returns the layout that shows all entries and as many commands as possible, or nullopt if there is none.
+std::optional<LogLayout> unfolded_layout(const StageCanvas& canvas) {
+    const raft::Index newest = newest_index(canvas.world);
+    for (std::size_t i = 0; i < canvas.layout.nodes.size(); ++i) {
+        const sim::Server& server = canvas.world.servers[i];
+        const auto count = static_cast<float>(sim::count_entries(log_of(server), sim::snapshot_of(server)));
+        if (count * canvas.em(kShrunkWidth) > canvas.layout.nodes[i].label.width) return std::nullopt;
+    }
+    LogLayout layout{.gap = canvas.em(kGap), .windows = {}};
+    for (std::size_t i = 0; i < canvas.layout.nodes.size();) {
+        const auto node = static_cast<raft::NodeId>(i);
+        const sim::Server& server = canvas.world.servers[i];
+        const raft::Index last = log_of(server).last_index();
+        LogWindow window{.log_start = log_start_of(server), .first = log_start_of(server), .widths = {}};
+        for (raft::Index index = window.first; index <= last; ++index) {
+            window.widths.push_back(layout.shows_command(canvas, {node, index}) ? full_width(canvas, server, index)
+                                                                                : shrunk_width(canvas, server, index));
+        }
+        window.visible_count = window.widths.size();
+        if (layout.width(window) <= canvas.layout.nodes[i].label.width) {
+            layout.windows.push_back(std::move(window));
+            ++i;
+            continue;
+        }
+        // Shrink the entries at one more index in all logs, so that equal logs look equal.
+        layout.commands_from = std::max(layout.commands_from, window.first) + 1;
+        if (layout.commands_from > std::min(newest, last + 1)) return std::nullopt;
+        layout.windows.clear();
+        i = 0;
+    }
+    return layout;
+}
+
 bool hides_important_entry(const StageCanvas& canvas, const LogLayout& full) {
     raft::Index first = 1; // from this index on, all logs are visible
     bool is_comparing_logs = false;
@@ -185,6 +229,14 @@ std::optional<EntryRange> focused_entries(const StageCanvas& canvas, raft::NodeI
     return focused;
 }
 
+bool LogLayout::shows_command(const StageCanvas& canvas, const EntryTarget& entry) const {
+    if (compact) return false;
+    const sim::Server& server = canvas.world.servers[entry.node];
+    return entry.index >= commands_from || entry.index == sim::snapshot_of(server).last_index() ||
+           log_of(server).at(entry.index).command.op == raft::Op::Members || canvas.is_highlighted(entry) ||
+           has_tally(canvas, entry.node, entry.index);
+}
+
 float LogLayout::width_of(const LogWindow& window, raft::Index index) const {
     return compact ? entry_width : window.widths[index - window.first];
 }
@@ -202,6 +254,7 @@ float LogLayout::width(const LogWindow& window) const {
 }
 
 LogLayout layout_logs(const StageCanvas& canvas) {
+    if (std::optional<LogLayout> unfolded = unfolded_layout(canvas)) return std::move(*unfolded);
     LogLayout layout{.compact = false, .gap = canvas.em(kGap), .windows = {}};
     const auto available_width = [&](std::size_t node) { return canvas.layout.nodes[node].label.width; };
     const auto last = [&](std::size_t node) { return log_of(canvas.world.servers[node]).last_index(); };

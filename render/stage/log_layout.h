@@ -1,7 +1,8 @@
 // Chooses how the logs on the stage are drawn, and which entries of each are visible. All logs have the same form, so
 // that they can be compared.
 //
-// In the full form an entry is a box with its command, and a long log shows only its newest entries. In the compact
+// In the full form an entry is a box with its command. If a log does not fit like this, its oldest entries shrink to
+// their terms, and if that is not enough, it shows only its newest entries. In the compact
 // form, that of the paper's Figure 7, entries are narrow cells with their terms, so that long logs fit. The compact
 // form is used if the full form would hide an important entry:
 // * a highlighted or selected entry;
@@ -40,6 +41,9 @@ struct LogLayout {
     float entry_width = 0; // width of an entry in pixels, in the compact form
     float gap = 0;         // between entries
     std::vector<LogWindow> windows;
+    raft::Index commands_from = 1; // in the full form, entries before this index shrink if they may
+
+    bool shows_command(const StageCanvas& canvas, const EntryTarget& entry) const;
 
     // `width_of` returns the width of a visible entry, `left_of` its distance from the left edge of the first one, and
     // `width` the width of the whole window.

@@ -3,15 +3,14 @@
 #include <algorithm>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "raft/sim/logs.h"
 #include "render/draw.h"
-#include "render/log_table.h"
-#include "render/stage/annotations.h"
+#include "render/log_columns.h"
 #include "render/stage/canvas.h"
 #include "render/stage/entry_picture.h"
-#include "render/stage/log_layout.h"
 #include "render/stage/tally_picture.h"
 #include "render/text_layout.h"
 
@@ -28,6 +27,7 @@ constexpr float kReplicaCountWidth = 3.2F;
 constexpr float kGap = 0.2F;
 // Includes space for the check mark, because the rows are too flat to have it above the command.
 constexpr float kPadding = 1.1F;
+constexpr float kCompactPadding = 0.6F;
 constexpr float kCompactGap = 0.06F;
 constexpr float kMaxCompactWidth = 1.9F;
 constexpr float kMinCompactWidth = 1.05F;
@@ -35,7 +35,6 @@ constexpr float kMinCompactWidth = 1.05F;
 struct Rows {
     const StageCanvas& canvas;
     std::vector<LogColumn> columns;
-    bool compact = false; // entries show only their term
 
     Rect area() const { return canvas.layout.log_rows; }
     float top(std::size_t node) const { return area().y + canvas.em(kRowHeight) * static_cast<float>(node); }
@@ -47,58 +46,23 @@ struct Rows {
     }
 };
 
-// Returns the index that must be visible, or 0 if there is none. It is the first highlighted or selected index of any
-// log or, while a whole log is highlighted, the first index at which logs conflict. The latter does not depend on which
-// log is highlighted, so that the rows do not move while a lesson compares several logs.
-raft::Index focused_index(const StageCanvas& canvas) {
-    raft::Index first = 0;
-    bool is_comparing_logs = false;
-    for (int i = 0; i < canvas.world.node_count(); ++i) {
-        const auto node = static_cast<raft::NodeId>(i);
-        is_comparing_logs = is_comparing_logs || canvas.is_highlighted(node, NodePart::Log);
-        const std::optional<EntryRange> focused = focused_entries(canvas, node);
-        if (focused && (first == 0 || focused->first < first)) first = focused->first;
-    }
-    return first == 0 && is_comparing_logs ? sim::first_conflict(canvas.world) : first;
-}
-
-// Shows all entries with their commands if they fit, otherwise all with their terms, otherwise the newest ones or those
-// from the focused index on.
 Rows layout_rows(const StageCanvas& canvas) {
     const Rect area = canvas.layout.log_rows;
-    const float left = area.x + canvas.em(kNameWidth);
-    const float width = area.width - canvas.em(kNameWidth + kReplicaCountWidth);
-    const raft::Index newest = newest_index(canvas.world);
-    const raft::Index focused = focused_index(canvas);
-    Rows rows{.canvas = canvas,
-              .columns = log_columns(canvas.world, {.em = canvas.em(),
-                                                    .x = left,
-                                                    .width = width,
-                                                    .gap = canvas.em(kGap),
-                                                    .padding = kPadding,
-                                                    .required_index = focused})};
-    if (rows.columns.size() == newest) return rows;
-    rows.compact = true;
-    const float gap = canvas.em(kCompactGap);
-    const float pitch = std::clamp((width + gap) / static_cast<float>(newest), canvas.em(kMinCompactWidth) + gap,
-                                   canvas.em(kMaxCompactWidth) + gap);
-    const auto fitting_count = [&](float space) {
-        return std::clamp<raft::Index>(static_cast<raft::Index>((space + gap) / pitch), 1, newest);
-    };
-    // Only the leader's row has a replica count after its entries, so longer logs may use that space.
-    const auto leader = sim::current_leader(canvas.world);
-    const raft::Index past_leader = leader ? newest - sim::log_of(canvas.world.servers[*leader]).last_index() : 0;
-    const float full_width = area.right() - left;
-    raft::Index count = fitting_count(std::min(width + pitch * static_cast<float>(past_leader), full_width));
-    raft::Index first = newest - count + 1;
-    if (focused > 0 && focused < first) {
-        first = focused;
-        count = std::min(fitting_count(full_width), newest - first + 1);
-    }
-    rows.columns.clear();
-    for (raft::Index i = 0; i < count; ++i)
-        rows.columns.push_back({first + i, left + pitch * static_cast<float>(i), pitch - gap});
-    return rows;
+    LogColumnsOptions options{.x = area.x + canvas.em(kNameWidth),
+                              .width = area.width - canvas.em(kNameWidth + kReplicaCountWidth),
+                              .gap = canvas.em(kGap),
+                              .min_width = canvas.em(kMinCompactWidth),
+                              .max_width = canvas.em(kMaxCompactWidth),
+                              .command_size = canvas.em(kNormalText),
+                              .command_padding = canvas.em(kPadding),
+                              .count_size = small_text_size(canvas)};
+    std::vector<LogColumn> columns = log_columns(canvas.world, canvas.view, options);
+    if (columns.size() == newest_index(canvas.world)) return {canvas, std::move(columns)};
+    // Entries matter more than the replica count and the gaps.
+    options.width += canvas.em(kReplicaCountWidth);
+    options.gap = canvas.em(kCompactGap);
+    options.command_padding = canvas.em(kCompactPadding);
+    return {canvas, log_columns(canvas.world, canvas.view, options)};
 }
 
 void draw_name(const Rows& rows, raft::NodeId node) {
@@ -113,10 +77,8 @@ void draw_entry(const Rows& rows, const sim::Commitments& commitments, const Ent
     const StageCanvas canvas =
         base_canvas.for_target(base_canvas.view.compared_with != nullptr ? Target(target) : NodeTarget{target.node});
     const Rect box = rows.box(column, target.node);
-    if (base_canvas.is_highlighted(target))
-        draw_halo(base_canvas, grown(box, base_canvas.em(0.08F)), base_canvas.em(0.3F));
     const raft::Entry& entry = sim::log_of(base_canvas.world.servers[target.node]).at(target.index);
-    const auto draw = rows.compact ? draw_compact_entry : draw_full_entry;
+    const auto draw = column.shows_command ? draw_full_entry : draw_compact_entry;
     draw(canvas, entry, entry_state(base_canvas, commitments, target), box);
     draw_entry_focus(base_canvas, target, box, base_canvas.em(0.08F));
     base_canvas.scene.hits.push_back({.target = target, .a = {}, .b = {}, .radius = 0, .rect = box});
@@ -126,16 +88,10 @@ void draw_log(const Rows& rows, const sim::Commitments& commitments, raft::NodeI
     const StageCanvas& canvas = rows.canvas;
     draw_name(rows, node);
     const raft::Index last = sim::log_of(canvas.world.servers[node]).last_index();
-    const float left = rows.columns.front().x;
-    if (canvas.is_highlighted(node, NodePart::Log)) {
-        const auto visible_count =
-            std::ranges::count_if(rows.columns, [&](const LogColumn& column) { return column.index <= last; });
-        const LogColumn& last_column =
-            rows.columns[static_cast<std::size_t>(std::max<std::ptrdiff_t>(visible_count, 1)) - 1];
-        const Rect log_rect{left, rows.top(node), last_column.x + last_column.width - left, canvas.em(kEntryHeight)};
-        draw_halo(canvas, grown(log_rect, canvas.em(0.1F)), canvas.em(0.3F));
-    }
-    draw_snapshot(canvas, node, rows.columns, rows.box(rows.columns.front(), node));
+    const Rect row = rows.box(rows.columns.front(), node);
+    draw_log_halos(canvas, node, rows.columns, row, canvas.em(0.08F));
+    draw_snapshot(canvas, node, rows.columns, row);
+    draw_hidden_counts(canvas, node, rows.columns, row, small_text_size(canvas));
     const raft::Index snapshot_index = sim::snapshot_of(canvas.world.servers[node]).last_index();
     for (const LogColumn& column : rows.columns) {
         if (snapshot_index < column.index && column.index <= last)
@@ -168,7 +124,7 @@ std::optional<raft::Term> common_term(const sim::World& world, raft::Index index
 // themselves.
 std::string index_text(const Rows& rows, const LogColumn& column, float size) {
     std::string index = std::to_string(column.index);
-    const auto term = rows.compact ? std::nullopt : common_term(rows.canvas.world, column.index);
+    const auto term = column.shows_command ? common_term(rows.canvas.world, column.index) : std::nullopt;
     if (!term) return index;
     const std::string with_term = index + "·t" + std::to_string(*term);
     return text_width(with_term, size, Weight::Regular) <= column.width ? with_term : index;
@@ -180,7 +136,7 @@ void draw_indices(const Rows& rows) {
     const float nominal_size = small_text_size(canvas);
     const float size = crisp_size(nominal_size);
     const float widest = text_width(std::to_string(rows.columns.back().index), size, Weight::Regular);
-    const float pitch = rows.columns.front().width + canvas.em(kCompactGap);
+    const float pitch = std::ranges::min(rows.columns, {}, &LogColumn::width).width + canvas.em(kCompactGap);
     const auto step = static_cast<raft::Index>(1 + (widest + canvas.em(0.15F)) / std::max(pitch, 1.0F));
     const float y = rows.top(canvas.world.servers.size()) + canvas.em(0.65F);
     for (const LogColumn& column : rows.columns) {

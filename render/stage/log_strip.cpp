@@ -57,7 +57,7 @@ void draw_entry(const Strip& strip, raft::Index index) {
     const Rect box = strip.box(index);
     const EntryTarget target{strip.node, index};
     const EntryState state = entry_state(strip.canvas, strip.commitments, target);
-    const auto draw = strip.layout.compact ? draw_compact_entry : draw_full_entry;
+    const auto draw = strip.layout.shows_command(strip.canvas, target) ? draw_full_entry : draw_compact_entry;
     // When comparing with another world, each entry is dimmed or not on its own, depending on whether it differs.
     const bool dims_individually = strip.canvas.view.compared_with != nullptr;
     const StageCanvas canvas = dims_individually ? strip.canvas.for_target(target) : strip.canvas;
@@ -123,7 +123,8 @@ void draw_index_and_term(const Strip& strip, raft::Index index) {
     const bool is_snapshot = index == strip.snapshot().last_index();
     std::string text = is_snapshot ? covered_text(index) : std::to_string(index);
     const raft::Term term = strip.log().term_at(index);
-    if (term != 0 && !is_snapshot) text += "·t" + std::to_string(term); // 0: not reported by an imported trace
+    if (term != 0 && !is_snapshot && strip.layout.shows_command(canvas, {strip.node, index}))
+        text += "·t" + std::to_string(term); // 0: not reported by an imported trace
     const float size = index_font_size(strip);
     if (text_width(text, size, Weight::Regular) > box.width + canvas.em(0.2F)) text = std::to_string(index);
     write_over_links(canvas, {box.center().x, strip.baseline()}, std::move(text), index_text_style(strip, index));

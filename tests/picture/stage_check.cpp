@@ -170,6 +170,11 @@ void expect_halos(const Scene& scene, const sim::World& world, const View& view)
 
 void expect_stage(const Scene& scene, const sim::World& world, const View& view) {
     const HitAreas hits(scene);
+    if (view.shows_log_view()) {
+        EXPECT_EQ(hits.nodes.size(), world.servers.size());
+        expect_logs(scene, hits, world, view);
+        return expect_halos(scene, world, view);
+    }
     expect_roles(scene, hits, world, view);
     if (view.visible.logs) expect_logs(scene, hits, world, view);
     expect_messages(scene, hits, world, view);

@@ -10,6 +10,8 @@
 #include "render/theme.h"
 #include "tests/picture/scene_checks.h"
 #include "tests/render/worlds.h"
+#include "render/log_view.h"
+#include "render/stage_scene.h"
 
 namespace render {
 namespace {
@@ -41,9 +43,8 @@ bool has_bar_below(const Scene& scene, const Theme& theme, const Rect& rect) {
     });
 }
 
-// Expects each entry in a visible column to have one of the three styles, and a bar below it if it will be overwritten.
+// Expects each entry in a visible column to have the colour of its term, and a bar below it if it will be overwritten.
 void expect_cells(const LogTable& table, const sim::World& world, const View& view) {
-    const sim::Commitments commitments(world);
     const sim::AuthoritativeLog authoritative_log(world);
     for (int i = 0; i < world.node_count(); ++i) {
         const auto node = static_cast<raft::NodeId>(i);
@@ -55,11 +56,7 @@ void expect_cells(const LogTable& table, const sim::World& world, const View& vi
             if (!is_visible) continue;
             const Box* box = box_at(table.scene, *hit_area->rect);
             ASSERT_NE(box, nullptr);
-            const TermColors& term = term_colors(*view.theme, log.term_at(index));
-            const sim::Commitment commitment = commitments.status_of(node, index);
-            EXPECT_EQ(box->stroke.dash > 0, commitment == sim::Commitment::NotCommitted);
-            const Color filled = commitment == sim::Commitment::Known ? term.fill : pale_fill(*view.theme, term);
-            EXPECT_EQ(box->fill, commitment == sim::Commitment::NotCommitted ? view.theme->surface : filled);
+            EXPECT_EQ(box->fill, term_colors(*view.theme, log.term_at(index)).fill);
             EXPECT_EQ(has_bar_below(table.scene, *view.theme, *hit_area->rect), authoritative_log.differs(node, index));
         }
     }
@@ -95,7 +92,9 @@ TEST(LogTable, matches_every_entry_and_is_readable) {
         for (sim::Time at = 0; at <= ms(2600); at += ms(130)) {
             const sim::World& world = run.at(at);
             const float width = static_cast<float>(random.between(300, 900));
-            const LogTable table = log_table(world, view, {.area = area(world, view, width)});
+            const auto height = static_cast<float>(random.between(260, 700));
+            const LogTable table = random.between(0, 1) == 0 ? log_table(world, view, {.area = area(world, view, width)})
+                                                             : log_view(world, view, {3, 5, 1.3F * width, height});
             expect_cells(table, world, view);
             picture_tests::expect_readable(table.scene, *view.theme);
             ASSERT_FALSE(HasFailure()) << "seed " << seed << " at " << at << ", " << width << " wide";
@@ -114,13 +113,39 @@ TEST(LogTable, draws_only_the_visible_few_of_thousands_of_entries) {
     const LogTable newest = log_table(world, view, {.area = area(world, view, 640)});
     EXPECT_EQ(newest.last, 5000U);
     EXPECT_GE(newest.last - newest.first, 2U);
-    EXPECT_LT(newest.scene.shapes.size(), 100U);
+    EXPECT_LT(newest.scene.shapes.size(), 150U);
     picture_tests::expect_readable(newest.scene, *view.theme);
 
     const LogTable scrolled_back = log_table(world, view, {.area = area(world, view), .from = 2});
     EXPECT_EQ(scrolled_back.first, 2U);
     EXPECT_NE(hit_area_of(scrolled_back.scene, EntryTarget{1, 3}), nullptr);
     EXPECT_EQ(log_table(world, view, {.area = area(world, view), .from = 4999}).last, 5000U);
+}
+
+TEST(LogTable, shows_all_of_figure_7_in_the_side_panel) {
+    history::Run run = render_tests::with_logs(render_tests::figure_7());
+    const View view = render_tests::view();
+    const LogTable table = log_table(run.at(0), view, {.area = area(run.at(0), view, 23 * view.font_size)});
+    EXPECT_EQ(table.first, 1U);
+    EXPECT_EQ(table.last, 12U);
+}
+
+TEST(LogTable, configuration_has_round_ends_and_a_write_does_not) {
+    history::Run run = render_tests::with_leader_c(
+        {{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}, {ms(300), sim::ChangeMembers{raft::NodeSet{0, 1, 2, 3}}}});
+    const sim::World& world = run.at(ms(600));
+    View view = render_tests::view();
+    for (const bool shows_log_view : {false, true}) {
+        view.log_view = shows_log_view;
+        const Scene scene = stage_scene(world, view, {0, 0, 1130, 690});
+        const auto is_round = [&](raft::Index index) {
+            const Box* box = box_at(scene, hit_area_of(scene, EntryTarget{2, index})->rect.value());
+            return box != nullptr && 2 * box->rounding >= std::min(box->rect.width, box->rect.height);
+        };
+        ASSERT_EQ(sim::log_of(world.servers[2]).last_index(), 2U);
+        EXPECT_FALSE(is_round(1));
+        EXPECT_TRUE(is_round(2));
+    }
 }
 
 TEST(LogTable, scrolls_selected_entry_into_view) {

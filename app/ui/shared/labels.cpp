@@ -6,7 +6,6 @@
 #include "app/text/client_text.h"
 #include "app/text/short_text.h"
 #include "app/ui/shared/rich_text.h"
-#include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
 #include "render/log_table.h"
 #include "render/stage/node_picture.h"
@@ -55,19 +54,18 @@ void legend_line(const Style& style, render::LogMarker symbol, const std::string
 
 } // namespace
 
-void log_legend(const Style& style, const sim::World& world, bool shows_progress) {
+void log_legend(const Style& style, const sim::World& world) {
     using render::LogMarker;
     const TextStyle text_style(style, kSmall);
     ImGui::Dummy({0, style.em * 0.3F});
-    if (world.committed.index > 0) legend_line(style, LogMarker::Committed, std::string(style.text("logs.key_commit")));
-    if (sim::first_conflict(world) > 0)
-        legend_line(style, LogMarker::Conflict, std::string(style.text("logs.key_conflict")));
+    const auto has = [&](LogMarker marker) { return render::has_log_marker(world, marker); };
+    if (has(LogMarker::Committed)) legend_line(style, LogMarker::Committed, std::string(style.text("logs.key_commit")));
+    if (has(LogMarker::Conflict)) legend_line(style, LogMarker::Conflict, std::string(style.text("logs.key_conflict")));
     const auto leader = sim::leader_even_if_paused(world);
-    if (!shows_progress || !leader || world.node_count() == 1 || !sim::Capabilities(world).knows(sim::Detail::Match))
-        return;
+    if (!leader || !has(LogMarker::Match)) return;
     const std::string name = node_name(*leader, style.catalog);
     legend_line(style, LogMarker::Match, style.catalog.fill("logs.key_match", {{"leader", name}}));
-    if (!sim::Capabilities(world).knows(sim::Detail::Next)) return;
+    if (!has(LogMarker::Next)) return;
     legend_line(style, LogMarker::Next, style.catalog.fill("logs.key_next", {{"leader", name}}));
 }
 

@@ -26,7 +26,10 @@ render::View view_of(const Style& style, const ViewState& view_state, double spe
                             .selected_nodes = view_state.multi_selection,
                             .hovered = view_state.hovered,
                             .hidden_clients = view_state.hidden_clients};
-    return view_with_focus(view, focus);
+    render::View focused = view_with_focus(view, focus);
+    focused.log_view = view_state.log_view.value_or(focus.log_view);
+    focused.logs_from = view_state.logs_from;
+    return focused;
 }
 
 void update_hover(const ViewState& view_state, Picture picture, bool under_mouse,

@@ -29,18 +29,6 @@ void select_target(const render::LogTable& table, const render::Target& target, 
     actions.emplace_back(ShowLogsFrom{table.last == table.newest ? 0 : table.first});
 }
 
-void handle_wheel(const render::LogTable& table, Actions& actions) {
-    const ImGuiIO& io = ImGui::GetIO();
-    const bool all_visible = table.first == 1 && table.last == table.newest;
-    // The vertical wheel scrolls the panel if it can scroll; Shift and the wheel then scroll the table.
-    const bool panel_scrolls = ImGui::GetScrollMaxY() > 0 && !io.KeyShift;
-    const float steps = io.MouseWheelH + (panel_scrolls ? 0 : io.MouseWheel);
-    if (all_visible || steps == 0) return;
-    const auto columns = static_cast<raft::Index>(std::ceil(std::abs(steps)));
-    const raft::Index first = steps < 0 ? table.first + columns : table.first - std::min(table.first, columns);
-    actions.emplace_back(scroll_logs_to(table, first));
-}
-
 void handle_mouse(const ViewState& view_state, const LogTableParams& params, const render::LogTable& table,
                   ImVec2 corner, bool under_mouse, Actions& actions) {
     const ImVec2 mouse = ImGui::GetIO().MousePos;
@@ -48,7 +36,7 @@ void handle_mouse(const ViewState& view_state, const LogTableParams& params, con
         under_mouse ? render::hit_test(table.scene, {mouse.x - corner.x, mouse.y - corner.y}) : std::nullopt;
     update_hover(view_state, params.picture, under_mouse, target, actions);
     if (!under_mouse) return;
-    handle_wheel(table, actions);
+    scroll_logs_with_wheel(table, actions);
     if (!target) return;
     const bool opens_menu = ImGui::IsMouseClicked(ImGuiMouseButton_Right) && params.picture != Picture::ComparisonStage;
     if (opens_menu || ImGui::IsMouseClicked(ImGuiMouseButton_Left)) select_target(table, *target, actions);
@@ -80,6 +68,18 @@ ShowLogsFrom scroll_logs_to(const render::LogTable& table, raft::Index first) {
     const raft::Index visible_columns = table.last - table.first + 1;
     first = std::max<raft::Index>(first, 1);
     return {first + visible_columns > table.newest ? 0 : first};
+}
+
+void scroll_logs_with_wheel(const render::LogTable& table, Actions& actions) {
+    const ImGuiIO& io = ImGui::GetIO();
+    const bool all_visible = table.first == 1 && table.last == table.newest;
+    // The vertical wheel scrolls the panel if it can scroll; Shift and the wheel then scroll the table.
+    const bool panel_scrolls = ImGui::GetScrollMaxY() > 0 && !io.KeyShift;
+    const float steps = io.MouseWheelH + (panel_scrolls ? 0 : io.MouseWheel);
+    if (all_visible || steps == 0) return;
+    const auto columns = static_cast<raft::Index>(std::ceil(std::abs(steps)));
+    const raft::Index first = steps < 0 ? table.first + columns : table.first - std::min(table.first, columns);
+    actions.emplace_back(scroll_logs_to(table, first));
 }
 
 render::LogTable log_table(const Style& style, const ViewState& view_state, const LogTableParams& params,
@@ -163,7 +163,10 @@ void logs_tab(const Style& style, const PanelContext& context, Actions& actions)
     logs_scrollbar(style, table, actions);
     const raft::Index conflict = sim::first_conflict(context.world);
     conflict_button(style, conflict, table, actions);
-    log_legend(style, context.world, true);
+    if (!context.view_state.shows_log_view &&
+        flat_button(style, style.imgui_label("logs.enlarge", "logs_enlarge").c_str()))
+        actions.emplace_back(ShowLogView{});
+    log_legend(style, context.world);
     const auto leader = sim::leader_even_if_paused(context.world);
     const bool is_known = leader && sim::Capabilities(context.world).knows(sim::Detail::Match, *leader);
     if (is_known && !table.shows_progress && context.world.node_count() > 1) {

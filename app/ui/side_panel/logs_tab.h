@@ -26,6 +26,9 @@ render::LogTable log_table(const Style& style, const ViewState& view_state, cons
 // follow to fill it.
 ShowLogsFrom scroll_logs_to(const render::LogTable& table, raft::Index first);
 
+// Call while the mouse is over the table.
+void scroll_logs_with_wheel(const render::LogTable& table, Actions& actions);
+
 void logs_tab(const Style& style, const PanelContext& context, Actions& actions);
 
 } // namespace app

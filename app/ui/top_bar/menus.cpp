@@ -195,6 +195,7 @@ void view_items(const Style& style, const PanelContext& context, Actions& action
     item(Command::Present, settings.presenting);
     item(Command::TogglePanels, settings.panels_hidden);
     item(Command::ShowTimeline, settings.timeline);
+    item(Command::LogView, context.view_state.shows_log_view);
     menu_separator();
     item(Command::PointerHalo, settings.pointer_halo);
     item(Command::PressedKeys, settings.pressed_keys);

@@ -1,10 +1,17 @@
-// Entries that a lesson talks about are visible: at the end of each step, every log on the stage shows all its entries.
+// The window shows what a lesson talks about, also on a phone, and hides no entry without a sign.
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <cctype>
 #include <set>
-#include <utility>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
 
 #include "app/lesson/lesson_focus.h"
+#include "raft/sim/logs.h"
+#include "render/format.h"
 #include "tests/app/interface.h"
 
 namespace {
@@ -12,48 +19,116 @@ namespace {
 using app_tests::Interface;
 using Phase = app::LessonPlayer::Phase;
 
-std::set<std::pair<raft::NodeId, raft::Index>> all_entries(const sim::World& world) {
-    std::set<std::pair<raft::NodeId, raft::Index>> all;
-    for (std::size_t node = 0; node < world.servers.size(); ++node) {
-        const sim::Server& server = world.servers[node];
-        const raft::Index last = (server.up ? server.node.log : server.disk.log).last_index();
-        for (raft::Index index = 1; index <= last; ++index)
-            all.emplace(static_cast<raft::NodeId>(node), index);
-    }
-    return all;
+bool shows(const render::Scene& stage, const render::Target& target) {
+    return std::ranges::any_of(stage.hits, [&](const render::HitArea& hit) {
+        return hit.target == target && stage.area.contains(hit.rect ? hit.rect->center() : (hit.a + hit.b) * 0.5F);
+    });
 }
 
-std::set<std::pair<raft::NodeId, raft::Index>> visible_entries(const render::Scene& stage) {
-    std::set<std::pair<raft::NodeId, raft::Index>> visible;
-    for (const render::HitArea& area : stage.hits) {
-        if (const auto* entry = std::get_if<render::EntryTarget>(&area.target))
-            visible.emplace(entry->node, entry->index);
+// Returns whether the text contains these words, and not just as a part of longer ones.
+bool mentions(std::string_view text, std::string_view words) {
+    const auto is_in_word = [&](std::size_t at) {
+        return at < text.size() && std::isalnum(static_cast<unsigned char>(text[at])) != 0;
+    };
+    for (std::size_t at = text.find(words); at != std::string_view::npos; at = text.find(words, at + 1)) {
+        if ((at == 0 || !is_in_word(at - 1)) && !is_in_word(at + words.size())) return true;
     }
-    return visible;
+    return false;
 }
 
-TEST(LessonLogs, every_entry_is_visible_at_every_step) {
-    for (const char* lesson : {"log-repair", "walkthrough", "old-term-commit", "nine-nodes"}) {
-        for (const ImVec2 size : {ImVec2{1024, 640}, ImVec2{1280, 720}, ImVec2{1600, 1000}, ImVec2{2560, 1440}}) {
-            app_tests::Setup setup{.scenario = {}, .settings = {.ask_first = false}, .lesson = lesson};
-            setup.size = size;
-            Interface ui(setup);
-            const app::LessonPlayer& player = *ui.program().lesson();
-            const std::size_t steps = player.lesson().steps.size();
-            std::size_t seen = 0;
-            for (std::size_t step = 0; step < steps; ++step) {
-                ui.program().apply(app::GoToStep{step});
-                if (player.phase() == Phase::Playing) ui.program().apply(app::ContinueLesson{});
-                ui.run_frames(1);
-                if (!app::focus_of(player, ui.world()).layers.logs) continue;
-                const auto all = all_entries(ui.world());
-                EXPECT_EQ(visible_entries(ui.program().memory().stage), all)
-                    << lesson << ", " << player.content().id << " at " << size.x;
-                seen += all.size();
+bool shows_words(const render::Scene& stage, std::string_view words) {
+    return std::ranges::any_of(stage.shapes, [&](const render::Shape& shape) {
+        const auto* text = std::get_if<render::Text>(&shape);
+        return text != nullptr && stage.area.contains(text->at) && mentions(text->text, words);
+    });
+}
+
+void expect_pointed_items(const render::Scene& stage, const app::LessonFocus& focus) {
+    for (std::size_t i = 0; i < focus.pointed_spots.size(); ++i) {
+        const sim::TextTarget& spot = focus.pointed_spots[i];
+        const auto* part = std::get_if<sim::PartTarget>(&spot);
+        if (part != nullptr && part->part == sim::NodePart::Log) continue; // see expect_entries()
+        EXPECT_TRUE(shows(stage, part != nullptr ? render::NodeTarget{part->node} : std::get<render::Target>(spot)))
+            << "item " << i << " of those that it points at is not visible";
+    }
+}
+
+void expect_mentioned_commands(const render::Scene& stage, const sim::World& world, std::string_view text) {
+    std::set<std::string> commands;
+    for (const sim::Server& server : world.servers) {
+        const raft::Log& log = sim::log_of(server);
+        for (raft::Index index = sim::snapshot_of(server).last_index() + 1; index <= log.last_index(); ++index)
+            commands.insert(render::short_command(log.at(index).command));
+    }
+    for (const std::string& command : commands)
+        EXPECT_TRUE(!mentions(text, command) || shows_words(stage, command)) << command << " is not visible";
+}
+
+// Each entry is drawn or, if `may_fold`, counted.
+void expect_entries(const render::Scene& stage, const sim::World& world, bool may_fold) {
+    for (raft::NodeId node = 0; node < world.node_count(); ++node) {
+        const raft::Index snapshot = sim::snapshot_of(world.servers[node]).last_index();
+        raft::Index earlier = 0;
+        raft::Index later = 0;
+        bool any_drawn = false;
+        for (raft::Index index = snapshot + 1; index <= sim::log_of(world.servers[node]).last_index(); ++index) {
+            const render::Target entry = render::EntryTarget{node, index};
+            const bool drawn = std::ranges::count(stage.hits, entry, &render::HitArea::target) > 0;
+            any_drawn = any_drawn || drawn;
+            if (!drawn) ++(any_drawn ? later : earlier);
+        }
+        const auto is_counted = [&](raft::Index count) {
+            return may_fold && std::ranges::any_of(stage.shapes, [&](const render::Shape& shape) {
+                       const auto* text = std::get_if<render::Text>(&shape);
+                       return text != nullptr && text->text.find("+" + std::to_string(count)) != std::string::npos;
+                   });
+        };
+        EXPECT_TRUE(earlier == 0 || is_counted(earlier) || is_counted(earlier + snapshot)) << raft::name_of(node);
+        EXPECT_TRUE(later == 0 || is_counted(later)) << raft::name_of(node);
+    }
+}
+
+void expect_step(Interface& ui, const lesson::Texts& texts, bool may_fold) {
+    ui.run_frames(1);
+    const app::LessonFocus focus = app::focus_of(*ui.program().lesson(), ui.world());
+    const render::Scene& stage = ui.program().memory().stage;
+    expect_pointed_items(stage, focus);
+    if (!focus.layers.logs) return;
+    expect_mentioned_commands(stage, ui.world(), texts.in("en"));
+    expect_entries(stage, ui.world(), may_fold);
+}
+
+class LessonWindow : public testing::TestWithParam<std::string> {};
+
+TEST_P(LessonWindow, shows_what_each_text_and_question_names) {
+    const std::set<std::string> never_folded{"log-repair", "walkthrough", "old-term-commit", "nine-nodes"};
+    std::vector<ImVec2> sizes{{393, 660}, {683, 325}, {1280, 720}};
+    if (never_folded.contains(GetParam())) sizes.insert(sizes.end(), {{1024, 640}, {2560, 1440}});
+    for (const ImVec2 size : sizes) {
+        const bool phone = size.x < 1000;
+        const bool may_fold = phone || !never_folded.contains(GetParam());
+        Interface ui({.scenario = {},
+                      .settings = {.reduced_motion = true},
+                      .size = size,
+                      .lesson = GetParam(),
+                      .pointing_device = phone ? app::PointingDevice::Touch : app::PointingDevice::Mouse});
+        const app::LessonPlayer& player = *ui.program().lesson();
+        for (std::size_t step = 0; step < player.lesson().steps.size(); ++step) {
+            ui.program().apply(app::GoToStep{step});
+            const lesson::Step& content = player.content();
+            SCOPED_TRACE(testing::Message() << content.id << " at " << size.x << " × " << size.y);
+            if (player.is_asking()) {
+                SCOPED_TRACE("its question");
+                expect_step(ui, content.question->text, may_fold);
+                ui.program().apply(app::ContinueLesson{});
             }
-            EXPECT_GT(seen, 50U) << lesson;
+            if (player.phase() == Phase::Playing) ui.program().apply(app::ContinueLesson{});
+            expect_step(ui, content.text, may_fold);
         }
     }
 }
+
+INSTANTIATE_TEST_SUITE_P(Lessons, LessonWindow, testing::ValuesIn(app_tests::shipped_names("lessons")),
+                         [](const auto& test) { return app_tests::test_name(test.param); });
 
 } // namespace

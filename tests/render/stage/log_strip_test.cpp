@@ -14,6 +14,7 @@
 #include "render/stage_scene.h"
 #include "render/text_layout.h"
 #include "tests/render/worlds.h"
+#include "render/format.h"
 
 namespace render {
 namespace {
@@ -67,10 +68,10 @@ std::vector<raft::Index> index_range(raft::Index first, raft::Index last) {
     return all;
 }
 
-// Returns whether the entries are narrower than the narrowest box of the full form.
+// Returns whether all entries are narrower than the narrowest box of the full form.
 bool is_compact(const Scene& scene, float em) {
     const Entries entries = entries_of(scene);
-    return !entries.empty() && entries.begin()->second.width < 2.4F * em;
+    return !entries.empty() && std::ranges::all_of(entries, [em](const auto& entry) { return entry.second.width < 2.4F * em; });
 }
 
 float em_of(const View& view, int nodes, Rect area) {
@@ -196,6 +197,16 @@ TEST(LogForm, short_logs_use_the_full_form_whatever_is_highlighted) {
             EXPECT_FALSE(is_compact(logs, view, {0, 0, size.width, size.height})) << nodes << " at " << size.width;
         }
     }
+}
+
+TEST(LogForm, old_entries_shrink_before_any_is_hidden) {
+    history::Run run = render_tests::with_logs(std::vector<Terms>(5, repeated(6, 1)));
+    View view = render_tests::view();
+    view.font_size = 14;
+    const Scene scene = stage_scene(run.at(0), view, {0, 0, 900, 560});
+    for (raft::NodeId node = 0; node < 5; ++node)
+        EXPECT_EQ(visible_indexes(scene, node), index_range(1, 6));
+    EXPECT_TRUE(has_text(scene, short_command(run.at(0).servers[0].node.log.at(6).command)));
 }
 
 TEST(LogForm, logs_that_differ_only_in_length_use_the_full_form) {

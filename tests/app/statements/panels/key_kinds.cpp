@@ -26,8 +26,9 @@ void add_labels(Registry& registry) {
                      "futures.new_name", "futures.title*"});
     registry.labels(
         {"hand.does*", "hand.drops*", "hand.ends*", "hand.next", "hand.others*", "hand.plays*", "hand.waits"});
-    registry.labels({"logs.commit", "logs.disk", "logs.knows", "logs.match", "logs.newest", "logs.next", "logs.shown",
-                     "logs.term"});
+    registry.labels({"logs.commit", "logs.knows", "logs.match", "logs.newest", "logs.next", "logs.shown", "logs.term"});
+    registry.labels({"logs.committed", "logs.earlier", "logs.enlarge", "logs.later", "logs.name_*", "logs.show_logs",
+                     "logs.show_nodes", "logs.switch", "logs.uncommitted"});
     registry.labels({"node.answer", "node.being_written", "node.client", "node.covered", "node.follower",
                      "node.followers", "node.in_memory", "node.last_request", "node.log", "node.needed", "node.on_disk",
                      "node.parts", "node.sessions", "node.votes", "node.written", "node.written_next"});

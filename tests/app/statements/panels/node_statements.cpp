@@ -342,7 +342,6 @@ void add_entry_predicates(Registry& registry) {
             {"facts.committed_nowhere node.uncommitted",
              [](const Seen& s) { return !is_known_committed(s, s.place.index, entry_of(s)); }},
             {"node.log_empty stage.empty_log", [](const Seen& s) { return sim::log_of(s.server()).last_index() == 0; }},
-            {"logs.ends_at", [](const Seen& s) { return s.says("index", sim::log_of(s.server()).last_index()); }},
             {"logs.none logs.none.finger",
              [](const Seen& s) {
                  return !s.any_node([](const Server& server) { return sim::log_of(server).last_index() > 0; });

@@ -61,7 +61,7 @@ TEST(SidePanel, logs_tab_and_stage_highlight_the_same_entry) {
     ASSERT_TRUE(table);
     // The first entry of the first node is to the right of its name.
     const float em = ImGui::GetStyle().FontSizeBase / 1.21F;
-    const render::Point entry{table->x + 4 * em, table->y + 2.3F * em};
+    const render::Point entry{table->x + 4 * em, table->y + 2.5F * em};
     const render::Target target = render::EntryTarget{0, 1};
     ui.move_to(entry);
     ui.run_frames(2);

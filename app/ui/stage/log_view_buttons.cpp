@@ -1,0 +1,90 @@
+#include "app/ui/stage/log_view_buttons.h"
+
+#include <imgui.h>
+
+#include <algorithm>
+#include <cmath>
+#include <optional>
+#include <variant>
+
+#include "app/ui/shared/scene_view.h"
+#include "app/ui/shared/widgets.h"
+#include "app/ui/side_panel/logs_tab.h"
+#include "render/log_columns.h"
+#include "render/log_view.h"
+#include "render/text_layout.h"
+
+namespace app {
+
+namespace {
+
+bool covers_something(const render::Scene& stage, const render::Rect& rect) {
+    const auto covers_item = [&](const render::HitArea& hit) {
+        // Messages pass by, and would make the buttons jump.
+        if (std::holds_alternative<render::MessageTarget>(hit.target) || (!hit.rect && hit.a != hit.b)) return false;
+        return render::overlap(rect, hit.rect.value_or(render::grown({hit.a.x, hit.a.y, 0, 0}, hit.radius)));
+    };
+    const auto covers_text = [&](const render::Shape& shape) {
+        const auto* text = std::get_if<render::Text>(&shape);
+        return text != nullptr && render::overlap(rect, render::text_box(*text));
+    };
+    return std::ranges::any_of(stage.hits, covers_item) || std::ranges::any_of(stage.shapes, covers_text);
+}
+
+// Returns the upper left corner of the buttons. The log view keeps its lower right corner free. Among the nodes they
+// take the first free corner; if there is none, the menu has the same command.
+std::optional<ImVec2> position_of(const render::Scene& stage, ImVec2 size, float margin, bool shows_log_view) {
+    const render::Rect area = render::grown(stage.area, -margin);
+    const float right = area.right() - size.x;
+    const float bottom = area.bottom() - size.y;
+    for (const ImVec2 at :
+         {ImVec2{right, bottom}, ImVec2{right, area.y}, ImVec2{area.x, bottom}, ImVec2{area.x, area.y}}) {
+        if (shows_log_view || !covers_something(stage, {at.x, at.y, size.x, size.y}))
+            return ImVec2{std::round(at.x), std::round(at.y)};
+    }
+    return std::nullopt;
+}
+
+// Scrolls by half of the visible columns.
+void scroll_buttons(const Style& style, const render::LogTable& table, ImVec2 size, float gap, Actions& actions) {
+    const raft::Index half = (table.last - table.first) / 2 + 1;
+    if (icon_button(style, "###earlier_entries", Icon::Back, size, table.first > 1))
+        actions.emplace_back(scroll_logs_to(table, table.first - std::min(table.first, half)));
+    item_tooltip(style, style.text("logs.earlier"));
+    ImGui::SameLine(0, gap);
+    if (icon_button(style, "###later_entries", Icon::Forward, size, table.last < table.newest))
+        actions.emplace_back(scroll_logs_to(table, table.first + half));
+    item_tooltip(style, style.text("logs.later"));
+    ImGui::SameLine(0, gap);
+}
+
+} // namespace
+
+void log_view_buttons(const Style& style, const PanelContext& context, const LessonFocus& focus,
+                      const render::Scene& stage, Actions& actions) {
+    const render::View view = view_of(style, context.view_state, context.session.speed(), focus);
+    const bool shows_log_view = view.shows_log_view();
+    if (!shows_log_view && (!view.visible.logs || render::newest_index(context.world) == 0)) return;
+    const render::LogTable table =
+        shows_log_view ? render::log_view(context.world, view, stage.area) : render::LogTable{};
+    const bool scrolls = table.first > 1 || table.last < table.newest;
+    if (scrolls && ImGui::IsWindowHovered() && !ImGui::GetIO().KeyCtrl) scroll_logs_with_wheel(table, actions);
+
+    const char* key = shows_log_view ? "logs.show_nodes" : "logs.show_logs";
+    const float height = ImGui::GetFrameHeight();
+    const float gap = std::round(0.3F * style.em);
+    const float width = button_width(style, style.text(key));
+    const ImVec2 size{width + (scrolls ? 2 * (height + gap) : 0), height};
+    const std::optional<ImVec2> at = position_of(stage, size, gap, shows_log_view);
+    if (!at) return;
+    ImGui::SetCursorPos(*at);
+    // A child window, so that the stage below does not get the clicks.
+    ImGui::BeginChild("###log_view_buttons", size, ImGuiChildFlags_NavFlattened, ImGuiWindowFlags_NoScrollbar);
+    if (scrolls) scroll_buttons(style, table, {height, height}, gap, actions);
+    if (ImGui::Button(style.imgui_label(key, "log_view").c_str(), {width, height}))
+        actions.emplace_back(ShowLogView{!shows_log_view});
+    item_tooltip(style, style.text("logs.switch"));
+    ImGui::EndChild();
+}
+
+} // namespace app

@@ -1,0 +1,16 @@
+// The buttons in a corner of the stage: one switches between the nodes and the log view, and two scroll long logs.
+#pragma once
+
+#include "app/actions/action.h"
+#include "app/lesson/lesson_focus.h"
+#include "app/ui/shared/panel_context.h"
+#include "app/ui/shared/style.h"
+#include "render/scene.h"
+
+namespace app {
+
+// Call after the stage has been drawn in the current window. `stage` is its scene.
+void log_view_buttons(const Style& style, const PanelContext& context, const LessonFocus& focus,
+                      const render::Scene& stage, Actions& actions);
+
+} // namespace app
