@@ -82,7 +82,8 @@ class ColumnLayout {
             if (!shows_command) return;
             const float size = crisp_size(options_.command_size);
             const float command = text_width(short_command(entry.command), size, Weight::Bold);
-            width = std::max(width, std::max(command, kMinCommandWidth * size) + options_.command_padding);
+            const float min_command = entry.command.op == raft::Op::Members ? 0 : kMinCommandWidth * size;
+            width = std::max(width, std::max(command, min_command) + options_.command_padding);
         });
         return {.index = index, .x = 0, .width = width, .shows_command = shows_command};
     }

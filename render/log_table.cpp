@@ -330,14 +330,17 @@ constexpr std::array<NumberColumn, 4> kNumberColumns{{{"logs.commit", commit_tex
 
 void draw_number_column(const Table& table, const NumberColumn& column, float center_x) {
     const StageCanvas& canvas = table.canvas;
-    table.write_at({center_x, table.header_middle()}, std::string(canvas.catalog.get(column.header_key)),
-                   {canvas.em(kSmallText), Weight::Regular, Align::Center, canvas.theme.muted_text});
+    bool is_empty = true;
     for (std::size_t node = 0; node < canvas.world.servers.size(); ++node) {
         std::string text = column.text_of(table, static_cast<raft::NodeId>(node));
         if (text.empty()) continue;
+        is_empty = false;
         table.write_at({center_x, table.row_middle(node)}, std::move(text),
                        {canvas.em(kNormalText), Weight::SemiBold, Align::Center, canvas.theme.text});
     }
+    if (is_empty) return;
+    table.write_at({center_x, table.header_middle()}, std::string(canvas.catalog.get(column.header_key)),
+                   {canvas.em(kSmallText), Weight::Regular, Align::Center, canvas.theme.muted_text});
 }
 
 // The horizontal parts of a table from left to right, in pixels.
@@ -355,12 +358,15 @@ Widths widths_for(const sim::World& world, const View& view, const Sizes& sizes,
     constexpr float kMinEntriesWidth = 15;    // em
     constexpr float kMaxEntriesWidth = 30;    // em; longer logs are folded anyway
     constexpr float kComfortablePitch = 2.4F; // em
+    constexpr float kCommandPitch = 4; // em
     const float em = sizes.em;
     const raft::Index newest = newest_index(world);
-    const float needed =
-        em * std::clamp(kComfortablePitch * static_cast<float>(newest), kMinEntriesWidth, kMaxEntriesWidth);
     Widths widths{.node = 2.7F * sizes.node_radius() + 0.2F * em, .numbers = {}};
     widths.entries = options.area.width - widths.node;
+    float needed = em * std::clamp(kComfortablePitch * static_cast<float>(newest), kMinEntriesWidth, kMaxEntriesWidth);
+    // The panels around the small table show its numbers too, so there the commands matter more.
+    const float with_commands = em * (kCommandPitch * static_cast<float>(newest) + kNextIndexWidth);
+    if (!options.large && with_commands <= widths.entries) needed = std::max(needed, with_commands);
     const auto take = [&](float width) {
         if (widths.entries - width < needed) return false;
         widths.entries -= width;
@@ -459,7 +465,7 @@ LogTable log_table(const sim::World& world, const View& view, const LogTableOpti
     Point corner{area.x, area.y};
     if (options.large) {
         // Short logs keep their numbers near. The table widens in large steps, so that it rarely moves.
-        const float step = 18 * sizes.em;
+        const float step = 12 * sizes.em;
         const float used = columns.empty() ? 0 : columns.back().x + columns.back().width;
         if (columns.size() == result.newest)
             widths.entries = std::min(widths.entries, step * std::ceil((used + canvas.em(kNextIndexWidth)) / step));
@@ -492,7 +498,7 @@ LogTable log_table(const sim::World& world, const View& view, const LogTableOpti
     result.first = table.first();
     result.last = table.last();
     for (raft::NodeId node = 0; node < nodes; ++node)
-        draw_log_halos(canvas, node, table.columns, table.box(table.columns.front(), node), sizes.gap() / 2);
+        draw_log_halos(canvas, node, table.columns, table.box(table.columns.front(), node), 0.8F * sizes.gap());
     draw_indices(table);
     for (raft::NodeId node = 0; node < nodes; ++node) {
         draw_entries(table, node);

@@ -27,7 +27,8 @@ constexpr float kReplicaCountWidth = 3.2F;
 constexpr float kGap = 0.2F;
 // Includes space for the check mark, because the rows are too flat to have it above the command.
 constexpr float kPadding = 1.1F;
-constexpr float kCompactPadding = 0.6F;
+constexpr float kCompactCommandSize = 0.8F;
+constexpr float kCompactPadding = 0.4F;
 constexpr float kCompactGap = 0.06F;
 constexpr float kMaxCompactWidth = 1.9F;
 constexpr float kMinCompactWidth = 1.05F;
@@ -58,9 +59,10 @@ Rows layout_rows(const StageCanvas& canvas) {
                               .count_size = small_text_size(canvas)};
     std::vector<LogColumn> columns = log_columns(canvas.world, canvas.view, options);
     if (columns.size() == newest_index(canvas.world)) return {canvas, std::move(columns)};
-    // Entries matter more than the replica count and the gaps.
+    // Entries matter more than the replica count, the gaps and the size of commands.
     options.width += canvas.em(kReplicaCountWidth);
     options.gap = canvas.em(kCompactGap);
+    options.command_size = canvas.em(kCompactCommandSize);
     options.command_padding = canvas.em(kCompactPadding);
     return {canvas, log_columns(canvas.world, canvas.view, options)};
 }
