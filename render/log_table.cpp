@@ -358,7 +358,7 @@ Widths widths_for(const sim::World& world, const View& view, const Sizes& sizes,
     constexpr float kMinEntriesWidth = 15;    // em
     constexpr float kMaxEntriesWidth = 30;    // em; longer logs are folded anyway
     constexpr float kComfortablePitch = 2.4F; // em
-    constexpr float kCommandPitch = 4; // em
+    constexpr float kCommandPitch = 4;        // em
     const float em = sizes.em;
     const raft::Index newest = newest_index(world);
     Widths widths{.node = 2.7F * sizes.node_radius() + 0.2F * em, .numbers = {}};

@@ -57,7 +57,8 @@ void draw_legend(Scene& scene, const sim::World& world, const View& view, Rect a
 LogTable log_view(const sim::World& world, const View& view, Rect area) {
     const float em = view.font_size;
     const float footer = std::min(kFooterHeight * em, area.height / 4);
-    const Rect inside{area.x + kMargin * em, area.y + kMargin * em / 2, area.width - 2 * kMargin * em, area.height - footer - kMargin * em / 2};
+    const Rect inside{area.x + kMargin * em, area.y + kMargin * em / 2, area.width - 2 * kMargin * em,
+                      area.height - footer - kMargin * em / 2};
     LogTable table = log_table(world, view, {.area = inside, .from = view.logs_from, .large = true});
     table.scene.area = area;
     const bool scrolls = table.first > 1 || table.last < table.newest;

@@ -47,6 +47,7 @@ struct Rows {
     }
 };
 
+// Tries ordinary entries, then tight ones, and only then takes the space of the replica count.
 Rows layout_rows(const StageCanvas& canvas) {
     const Rect area = canvas.layout.log_rows;
     LogColumnsOptions options{.x = area.x + canvas.em(kNameWidth),
@@ -58,12 +59,15 @@ Rows layout_rows(const StageCanvas& canvas) {
                               .command_padding = canvas.em(kPadding),
                               .count_size = small_text_size(canvas)};
     std::vector<LogColumn> columns = log_columns(canvas.world, canvas.view, options);
-    if (columns.size() == newest_index(canvas.world)) return {canvas, std::move(columns)};
-    // Entries matter more than the replica count, the gaps and the size of commands.
-    options.width += canvas.em(kReplicaCountWidth);
+    const raft::Index newest = newest_index(canvas.world);
+    if (columns.size() == newest && std::ranges::all_of(columns, &LogColumn::shows_command))
+        return {canvas, std::move(columns)};
     options.gap = canvas.em(kCompactGap);
     options.command_size = canvas.em(kCompactCommandSize);
     options.command_padding = canvas.em(kCompactPadding);
+    columns = log_columns(canvas.world, canvas.view, options);
+    if (columns.size() == newest) return {canvas, std::move(columns)};
+    options.width += canvas.em(kReplicaCountWidth); // entries matter more
     return {canvas, log_columns(canvas.world, canvas.view, options)};
 }
 
