@@ -112,10 +112,12 @@ class ColumnLayout {
         return columns;
     }
 
-    float count_width() const {
+    // The space for a number of hidden entries. It depends only on the number of digits.
+    float count_width(raft::Index count) const {
+        if (count == 0) return 0;
         const std::string widest =
-            view_.catalog->fill("stage.more_entries", {{"count", std::string(std::to_string(newest_).size(), '0')}});
-        return text_width(widest, crisp_size(options_.count_size), Weight::SemiBold) + 0.5F * options_.count_size;
+            view_.catalog->fill("stage.more_entries", {{"count", std::string(std::to_string(count).size(), '0')}});
+        return text_width(widest, crisp_size(options_.count_size), Weight::SemiBold) + 0.4F * options_.count_size;
     }
 
     // A column in a window is never narrower than its index, because the first columns no longer tell it.
@@ -123,29 +125,29 @@ class ColumnLayout {
         LogColumn column = measure(index, needs_command(index));
         const float index_width = text_width(std::to_string(index), crisp_size(options_.count_size), Weight::Bold);
         column.width = std::min(std::max(column.width, index_width + 0.2F * options_.count_size),
-                                std::max(options_.min_width, options_.width - 2 * count_width()));
+                                std::max(options_.min_width, options_.width - 2 * count_width(newest_)));
         return column;
     }
 
     // The first index from which all entries up to the newest fit.
     raft::Index first_of_last_page() const {
-        float used = count_width() + measure_in_window(newest_).width;
+        float used = measure_in_window(newest_).width;
         raft::Index first = newest_;
         for (; first > 1; --first) {
             used += measure_in_window(first - 1).width + options_.gap;
-            if (used > options_.width) break;
+            if (used + count_width(first - 2) > options_.width) break;
         }
         return first;
     }
 
     std::vector<LogColumn> window_from(raft::Index first, bool is_last_page) const {
-        const float before = first > 1 ? count_width() : 0;
-        float spare = options_.width + options_.gap - before - count_width();
+        const float before = count_width(first - 1);
+        float spare = options_.width + options_.gap - before;
         std::vector<LogColumn> columns;
         for (raft::Index index = first; index <= newest_; ++index) {
             const LogColumn column = measure_in_window(index);
             spare -= column.width + options_.gap;
-            if (spare < 0 && !is_last_page && !columns.empty()) break;
+            if (spare < count_width(newest_ - index) && !is_last_page && !columns.empty()) break;
             columns.push_back(column);
         }
         place(columns, options_.x + before);
@@ -160,9 +162,10 @@ class ColumnLayout {
         if (options_.from > 0) return from(options_.from);
         const raft::Index focused = focused_index(world_, view_);
         if (focused == 0 || focused >= last_page) return from(last_page);
-        // Also show the entry before the focused one, for comparison.
+        // If there is space, also show the entry before the focused one, for comparison.
+        constexpr std::size_t kMinColumnsForContext = 6;
         std::vector<LogColumn> columns = from(std::max<raft::Index>(1, focused - 1));
-        return columns.back().index >= focused ? columns : from(focused);
+        return columns.size() >= kMinColumnsForContext ? columns : from(focused);
     }
 
     const sim::World& world_;

@@ -7,11 +7,11 @@
 
 #include "raft/sim/logs.h"
 #include "raft/sim/random.h"
+#include "render/log_view.h"
+#include "render/stage_scene.h"
 #include "render/theme.h"
 #include "tests/picture/scene_checks.h"
 #include "tests/render/worlds.h"
-#include "render/log_view.h"
-#include "render/stage_scene.h"
 
 namespace render {
 namespace {
@@ -93,8 +93,9 @@ TEST(LogTable, matches_every_entry_and_is_readable) {
             const sim::World& world = run.at(at);
             const float width = static_cast<float>(random.between(300, 900));
             const auto height = static_cast<float>(random.between(260, 700));
-            const LogTable table = random.between(0, 1) == 0 ? log_table(world, view, {.area = area(world, view, width)})
-                                                             : log_view(world, view, {3, 5, 1.3F * width, height});
+            const LogTable table = random.between(0, 1) == 0
+                                       ? log_table(world, view, {.area = area(world, view, width)})
+                                       : log_view(world, view, {3, 5, 1.3F * width, height});
             expect_cells(table, world, view);
             picture_tests::expect_readable(table.scene, *view.theme);
             ASSERT_FALSE(HasFailure()) << "seed " << seed << " at " << at << ", " << width << " wide";

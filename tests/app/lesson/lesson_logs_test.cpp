@@ -98,9 +98,9 @@ void expect_step(Interface& ui, const lesson::Texts& texts, bool may_fold) {
     expect_entries(stage, ui.world(), may_fold);
 }
 
-class LessonWindow : public testing::TestWithParam<std::string> {};
+class StepWindow : public testing::TestWithParam<std::string> {};
 
-TEST_P(LessonWindow, shows_what_each_text_and_question_names) {
+TEST_P(StepWindow, shows_what_each_text_and_question_names) {
     const std::set<std::string> never_folded{"log-repair", "walkthrough", "old-term-commit", "nine-nodes"};
     std::vector<ImVec2> sizes{{393, 660}, {683, 325}, {1280, 720}};
     if (never_folded.contains(GetParam())) sizes.insert(sizes.end(), {{1024, 640}, {2560, 1440}});
@@ -128,7 +128,7 @@ TEST_P(LessonWindow, shows_what_each_text_and_question_names) {
     }
 }
 
-INSTANTIATE_TEST_SUITE_P(Lessons, LessonWindow, testing::ValuesIn(app_tests::shipped_names("lessons")),
+INSTANTIATE_TEST_SUITE_P(Lessons, StepWindow, testing::ValuesIn(app_tests::shipped_names("lessons")),
                          [](const auto& test) { return app_tests::test_name(test.param); });
 
 } // namespace

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "render/stage_scene.h"
 #include "tests/render/worlds.h"
@@ -47,6 +48,13 @@ TEST(LogRows, show_where_a_highlighted_log_differs) {
         const std::set<raft::Index> visible = entries_of(stage_scene(run.at(0), view, area), 5);
         EXPECT_TRUE(visible.contains(6) && visible.contains(7)) << area.width << " wide";
     }
+}
+
+TEST(LogRows, count_the_entries_of_a_log_that_ends_before_the_visible_columns) {
+    history::Run run = render_tests::with_logs({std::vector<raft::Term>(60, 1), {1, 1, 1, 1}, {}, {}, {}});
+    const Scene scene = stage_scene(run.at(0), phone_view(), kPhone);
+    ASSERT_TRUE(entries_of(scene, 1).empty());
+    EXPECT_TRUE(has_text(scene, "…+4"));
 }
 
 TEST(LogRows, show_the_term_of_an_entry_below_it) {

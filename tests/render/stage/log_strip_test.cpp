@@ -9,12 +9,12 @@
 #include <tuple>
 #include <vector>
 
+#include "render/format.h"
 #include "render/scene.h"
 #include "render/stage/node_layout.h"
 #include "render/stage_scene.h"
 #include "render/text_layout.h"
 #include "tests/render/worlds.h"
-#include "render/format.h"
 
 namespace render {
 namespace {
@@ -71,7 +71,8 @@ std::vector<raft::Index> index_range(raft::Index first, raft::Index last) {
 // Returns whether all entries are narrower than the narrowest box of the full form.
 bool is_compact(const Scene& scene, float em) {
     const Entries entries = entries_of(scene);
-    return !entries.empty() && std::ranges::all_of(entries, [em](const auto& entry) { return entry.second.width < 2.4F * em; });
+    return !entries.empty() &&
+           std::ranges::all_of(entries, [em](const auto& entry) { return entry.second.width < 2.4F * em; });
 }
 
 float em_of(const View& view, int nodes, Rect area) {
@@ -245,7 +246,7 @@ TEST(LogForm, highlighting_or_selecting_a_hidden_entry_makes_all_logs_compact) {
     view.highlighted = {Target(NodeTarget{1}), Target(EntryTarget{1, 10}), PartTarget{1, NodePart::Value}};
     EXPECT_FALSE(is_compact(logs, view));
     view.highlighted = {PartTarget{0, NodePart::Log}};
-    EXPECT_TRUE(is_compact({repeated(2, 1), repeated(9, 1), {}, {}, {}}, view)) << "compared with one that is long";
+    EXPECT_TRUE(is_compact({repeated(2, 1), repeated(20, 1), {}, {}, {}}, view)) << "compared with one that is long";
     EXPECT_FALSE(is_compact({repeated(2, 1), repeated(3, 1), {}, {}, {}}, view)) << "both logs are fully visible";
     view.highlighted.clear();
     view.selected = EntryTarget{2, 1};
