@@ -124,8 +124,7 @@ class ColumnLayout {
     LogColumn measure_in_window(raft::Index index) const {
         LogColumn column = measure(index, needs_command(index));
         const float index_width = text_width(std::to_string(index), crisp_size(options_.count_size), Weight::Bold);
-        column.width = std::min(std::max(column.width, index_width + 0.2F * options_.count_size),
-                                std::max(options_.min_width, options_.width - 2 * count_width(newest_)));
+        column.width = std::max(column.width, index_width + 0.2F * options_.count_size);
         return column;
     }
 
@@ -150,6 +149,9 @@ class ColumnLayout {
             if (spare < count_width(newest_ - index) && !is_last_page && !columns.empty()) break;
             columns.push_back(column);
         }
+        // A single column may be wider than the whole space.
+        const float max_width = options_.width - before - count_width(newest_ - first);
+        columns.front().width = std::min(columns.front().width, std::max(max_width, options_.min_width));
         place(columns, options_.x + before);
         return columns;
     }

@@ -462,6 +462,15 @@ LogTable log_table(const sim::World& world, const View& view, const LogTableOpti
 
     Widths widths = widths_for(world, view, sizes, options);
     std::vector<LogColumn> columns = columns_for(world, view, sizes, widths.entries, options.from);
+    if (columns.size() < result.newest && !widths.numbers.empty()) {
+        // Wide entries, such as configurations, may fit without the numbers.
+        const Widths plain{.node = widths.node, .entries = area.width - widths.node, .numbers = {}};
+        std::vector<LogColumn> more = columns_for(world, view, sizes, plain.entries, options.from);
+        if (more.size() == result.newest) {
+            widths = plain;
+            columns = std::move(more);
+        }
+    }
     Point corner{area.x, area.y};
     if (options.large) {
         // Short logs keep their numbers near. The table widens in large steps, so that it rarely moves.
@@ -500,9 +509,10 @@ LogTable log_table(const sim::World& world, const View& view, const LogTableOpti
     for (raft::NodeId node = 0; node < nodes; ++node)
         draw_log_halos(canvas, node, table.columns, table.box(table.columns.front(), node), 0.8F * sizes.gap());
     draw_indices(table);
+    const bool shows_progress = options.large || area.height + 1 >= log_table_height(world.node_count(), sizes.em);
     for (raft::NodeId node = 0; node < nodes; ++node) {
         draw_entries(table, node);
-        if (is_follower(table, node)) draw_progress(table, world.servers[*table.leader].node, node);
+        if (shows_progress && is_follower(table, node)) draw_progress(table, world.servers[*table.leader].node, node);
     }
     draw_commit_line(table);
     draw_committed_bar(table);

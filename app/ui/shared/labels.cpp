@@ -54,7 +54,7 @@ void legend_line(const Style& style, render::LogMarker symbol, const std::string
 
 } // namespace
 
-void log_legend(const Style& style, const sim::World& world) {
+void log_legend(const Style& style, const sim::World& world, bool shows_progress) {
     using render::LogMarker;
     const TextStyle text_style(style, kSmall);
     ImGui::Dummy({0, style.em * 0.3F});
@@ -62,7 +62,7 @@ void log_legend(const Style& style, const sim::World& world) {
     if (has(LogMarker::Committed)) legend_line(style, LogMarker::Committed, std::string(style.text("logs.key_commit")));
     if (has(LogMarker::Conflict)) legend_line(style, LogMarker::Conflict, std::string(style.text("logs.key_conflict")));
     const auto leader = sim::leader_even_if_paused(world);
-    if (!leader || !has(LogMarker::Match)) return;
+    if (!shows_progress || !leader || !has(LogMarker::Match)) return;
     const std::string name = node_name(*leader, style.catalog);
     legend_line(style, LogMarker::Match, style.catalog.fill("logs.key_match", {{"leader", name}}));
     if (!has(LogMarker::Next)) return;

@@ -166,7 +166,7 @@ void logs_tab(const Style& style, const PanelContext& context, Actions& actions)
     if (!context.view_state.shows_log_view &&
         flat_button(style, style.imgui_label("logs.enlarge", "logs_enlarge").c_str()))
         actions.emplace_back(ShowLogView{});
-    log_legend(style, context.world);
+    log_legend(style, context.world, true);
     const auto leader = sim::leader_even_if_paused(context.world);
     const bool is_known = leader && sim::Capabilities(context.world).knows(sim::Detail::Match, *leader);
     if (is_known && !table.shows_progress && context.world.node_count() > 1) {

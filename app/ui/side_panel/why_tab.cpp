@@ -113,7 +113,7 @@ void logs_of_claim(const Style& style, const PanelContext& context, Actions& act
     const render::View view = view_of(style, context.view_state, context.session.speed());
     log_table(style, context.view_state, {.world = context.world, .view = view, .id = "###why_logs", .size = size},
               actions);
-    log_legend(style, context.world);
+    log_legend(style, context.world, false);
 }
 
 void answer_view(const Style& style, const PanelContext& context, const AnswerText& answer, Actions& actions) {

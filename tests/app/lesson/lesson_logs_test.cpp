@@ -37,9 +37,11 @@ bool mentions(std::string_view text, std::string_view words) {
 }
 
 bool shows_words(const render::Scene& stage, std::string_view words) {
+    constexpr float kMinReadableSize = 8; // pixels
     return std::ranges::any_of(stage.shapes, [&](const render::Shape& shape) {
         const auto* text = std::get_if<render::Text>(&shape);
-        return text != nullptr && stage.area.contains(text->at) && mentions(text->text, words);
+        return text != nullptr && text->size >= kMinReadableSize && stage.area.contains(text->at) &&
+               mentions(text->text, words);
     });
 }
 
