@@ -10,6 +10,7 @@
 #include "render/draw.h"
 #include "render/format.h"
 #include "render/stage/annotations.h"
+#include "render/stage/emphasis.h"
 #include "render/stage/message_text.h"
 #include "render/text_layout.h"
 #include "render/theme.h"
@@ -52,9 +53,10 @@ std::vector<const sim::Client*> highest_priority(std::vector<const sim::Client*>
                                                  std::size_t capacity) {
     if (clients.size() <= capacity) return clients;
     const auto rank = [&](const sim::Client* client) {
-        const bool selected = view.selected == Target(ClientTarget{client->id});
+        const Target target = ClientTarget{client->id};
+        const bool focused = view.selected == target || is_highlighted(view, target);
         const bool is_waiting = client->state == sim::Client::State::Waiting;
-        const int group = selected ? 0 : client->load.is_active() ? 2 : is_waiting ? 1 : 3;
+        const int group = focused ? 0 : client->load.is_active() ? 2 : is_waiting ? 1 : 3;
         return std::tuple(group, client->load.is_active() ? 0 : -std::max(client->since, client->ended), client->id);
     };
     std::sort(clients.begin(), clients.end(), [&](const auto* a, const auto* b) { return rank(a) < rank(b); });
