@@ -41,7 +41,11 @@ Scene timeline_part(const history::History& history, sim::Time at, const View& v
     constexpr sim::Time kTimeAfter = 150 * sim::kMillisecond;
     const sim::Time from = std::max<sim::Time>(0, at - kTimeBefore);
     const Timeline timeline = timeline_of(history, from, at);
-    Scene content = timeline_scene(timeline, view, area, from, from + kTimeBefore + kTimeAfter, at);
+    std::vector<Alarm> alarms;
+    if (!view.violation.facts.empty()) alarms.push_back({view.violation.at, view.violation.title});
+    TimelineOptions options;
+    options.alarms = alarms;
+    Scene content = timeline_scene(timeline, view, area, from, from + kTimeBefore + kTimeAfter, at, options);
     Scene scene{.area = area, .shapes = {}, .hits = std::move(content.hits)};
     scene.shapes.emplace_back(Box{.rect = area, .rounding = 0, .fill = view.theme->surface, .stroke = {}});
     scene.shapes.emplace_back(Line{{area.x, area.y}, {area.right(), area.y}, {view.theme->border, 1}});

@@ -9,6 +9,7 @@
 #include "render/stage/camera.h"
 #include "render/stage/canvas.h"
 #include "render/stage/client_picture.h"
+#include "render/stage/lease_picture.h"
 #include "render/stage/links_picture.h"
 #include "render/stage/log_layout.h"
 #include "render/stage/log_rows.h"
@@ -18,6 +19,7 @@
 #include "render/stage/node_layout.h"
 #include "render/stage/node_picture.h"
 #include "render/stage/partition_picture.h"
+#include "render/stage/violation_picture.h"
 
 namespace render {
 
@@ -75,8 +77,13 @@ Scene stage_scene(const sim::World& world, const View& view, Rect area) {
     return stage_scene(world, view, area, empty_cache);
 }
 
-Scene stage_scene(const sim::World& world, const View& view, Rect area, LayoutCache& layout_cache) {
-    if (view.shows_log_view()) return log_view(world, view, area).scene;
+Scene stage_scene(const sim::World& world, const View& view, Rect whole_area, LayoutCache& layout_cache) {
+    const Rect area = area_above_violation(view, whole_area);
+    if (view.shows_log_view()) {
+        Scene logs = log_view(world, view, area).scene;
+        draw_violation(logs, view, whole_area);
+        return logs;
+    }
     Scene scene{.area = area, .shapes = {}, .hits = {}, .halos = {}};
     scene.shapes.reserve(256);
     scene.hits.reserve(64);
@@ -103,11 +110,13 @@ Scene stage_scene(const sim::World& world, const View& view, Rect area, LayoutCa
         if (view.visible.logs && !logs_in_rows) draw_log(canvas, node, logs);
     }
     if (view.visible.clients) draw_clients(canvas, clients);
+    draw_leases(canvas, partition_lines);
     const Rect caption = view.visible.links ? draw_partition(canvas, groups, partition_lines) : Rect{};
     draw_messages(canvas, place_messages(world, layout, clients, {area, std::move(cuts), caption}));
     apply_camera(canvas);
     if (view.visible.logs && logs_in_rows) draw_log_rows(canvas);
     draw_number_badges(scene, view);
+    draw_violation(scene, view, whole_area);
     return scene;
 }
 

@@ -12,6 +12,6 @@ namespace render {
 Scene stage_scene(const sim::World& world, const View& view, Rect area);
 
 // The same for repeated calls, such as once per frame: `layout_cache` keeps the layout as long as it does not change.
-Scene stage_scene(const sim::World& world, const View& view, Rect area, LayoutCache& layout_cache);
+Scene stage_scene(const sim::World& world, const View& view, Rect whole_area, LayoutCache& layout_cache);
 
 } // namespace render

@@ -8,6 +8,7 @@
 #include "render/timeline/arrows.h"
 #include "render/timeline/canvas.h"
 #include "render/timeline/lanes.h"
+#include "render/timeline/leases.h"
 #include "render/timeline/marks.h"
 #include "render/timeline/operations.h"
 
@@ -85,6 +86,7 @@ Scene timeline_scene(const Timeline& timeline, const View& view, Rect area, sim:
     if (canvas.pitch() >= canvas.em(0.95F) && canvas.fits_another_row()) canvas.label_rows = 1;
     if (canvas.pitch() >= canvas.em(1.45F) && canvas.fits_another_row()) canvas.label_rows = 2;
     draw_axis(canvas);
+    draw_lease_bands(canvas);
     const std::vector<Loss> losses = draw_arrows(canvas);
     draw_partition_lines(canvas);
     draw_lanes(canvas);

@@ -11,6 +11,7 @@
 #include "render/catalog.h"
 #include "render/scene.h"
 #include "render/theme.h"
+#include "render/violation_marks.h"
 
 namespace render {
 
@@ -75,6 +76,7 @@ struct View {
     // Another world of the same cluster that is shown next to this one: dim what is the same in both.
     const sim::World* compared_with = nullptr;
     Camera camera;
+    ViolationMarks violation;
 
     bool log_view = false;     // the table of all logs takes the place of the nodes, unless the logs are hidden
     raft::Index logs_from = 0; // its first column; 0: follow the focused or the newest entries

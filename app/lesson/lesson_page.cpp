@@ -7,6 +7,7 @@
 #include "app/lesson/lesson_player.h"
 #include "app/text/languages.h"
 #include "app/text/text_analysis.h"
+#include "app/text/violation_marks.h"
 #include "render/stage_scene.h"
 #include "render/svg.h"
 #include "render/theme.h"
@@ -52,7 +53,7 @@ std::string html_of(std::string_view text) {
     return html;
 }
 
-std::string picture_of(const sim::World& world, const LessonFocus& focus, const lesson::Step& step,
+std::string picture_of(const history::History& history, const sim::World& world, const LessonFocus& focus, const lesson::Step& step,
                        const render::Catalog& catalog) {
     render::View view;
     view.theme = &render::light_theme();
@@ -60,6 +61,7 @@ std::string picture_of(const sim::World& world, const LessonFocus& focus, const 
     view.font_size = kFontSize;
     view.speed = speed_of(step);
     view.seconds_paused = render::kLongestEffect;
+    view.violation = violation_marks(history, world, catalog);
     const std::array scenes{render::stage_scene(world, view_with_focus(view, focus), kPictureRect)};
     return render::to_svg(scenes, kPictureRect, view.theme->background);
 }
@@ -119,13 +121,13 @@ std::string lesson_page(const lesson::CompiledLesson& lesson, const Language& la
         if (step.question) {
             // The question has a figure of its own, which shows the moment before the step plays.
             const sim::World& before = episode->at(lesson.steps[i].start);
-            previous_picture = picture_of(before, question_focus_of(lesson, i, before), step, language.catalog);
+            previous_picture = picture_of(episode->history(lesson.steps[i].start.branch), before, question_focus_of(lesson, i, before), step, language.catalog);
             html += previous_picture + "<figcaption>" + question_of(lesson, i, language) +
                     "</figcaption>\n</figure>\n<figure>\n";
         }
         const sim::World& after = episode->at(lesson.steps[i].end);
         // Several steps may share a picture.
-        std::string picture = picture_of(after, focus_of(lesson, i, after), step, language.catalog);
+        std::string picture = picture_of(episode->history(lesson.steps[i].end.branch), after, focus_of(lesson, i, after), step, language.catalog);
         if (picture != previous_picture) html += picture;
         previous_picture = std::move(picture);
         html += "<figcaption><p>" + html_of(localized_text(step.text, code)) + "</p>";

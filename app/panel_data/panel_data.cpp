@@ -1,5 +1,7 @@
 #include "app/panel_data/panel_data.h"
 
+#include "app/text/violation_marks.h"
+
 namespace app {
 
 PanelData panel_data(PanelDataCache& cache, const Session& session, const ViewState& view_state, const PanelView& view,
@@ -19,6 +21,7 @@ PanelData panel_data(PanelDataCache& cache, const Session& session, const ViewSt
                                catalog);
     data.events_version = cache.events.version();
     data.timeline = render::timeline_of(history, view_state.visible_from, view_state.visible_to);
+    data.violation = violation_marks(history, session.world(), session.wrong_answer(), catalog);
     data.timeline_card =
         timeline_card(cache.timeline_card, session, view.hovered, view_state.visible_from, catalog, language);
     if (is_open(Tab::Safety)) data.safety = &safety_data(cache.safety, session);

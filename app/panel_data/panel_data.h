@@ -14,6 +14,7 @@
 #include "app/panel_data/why_data.h"
 #include "app/session/view_state.h"
 #include "render/timeline.h"
+#include "render/violation_marks.h"
 
 namespace app {
 
@@ -21,6 +22,7 @@ struct PanelData {
     const EventListData* events = nullptr;
     std::uint64_t events_version = 0; // changes with the event list
     render::Timeline timeline;
+    render::ViolationMarks violation;
     const TimelineCard* timeline_card = nullptr; // of the item under the mouse
     const SafetyData* safety = nullptr;          // nullptr if the tab is not open; likewise for the other tabs
     const WhyData* why = nullptr;

@@ -6,6 +6,7 @@
 #include "app/io/file_system.h"
 #include "app/lesson/lesson_focus.h"
 #include "app/text/text_analysis.h"
+#include "app/text/violation_marks.h"
 #include "app/ui/shared/scene_view.h"
 #include "raft/history/replay.h"
 #include "render/picture.h"
@@ -48,6 +49,7 @@ PictureExport export_of(Style style, const ViewState& view_state, const PictureM
     view.seconds_paused = moment.seconds_frozen;
     view.selected.reset();
     view.hovered.reset();
+    view.violation = violation_marks(moment.history, moment.world, style.catalog);
     const render::Caption caption{.name = contents.title,
                                   .narration = text_runs(contents.narration),
                                   .show_timeline = focus.timeline && contents.timeline,

@@ -2,12 +2,14 @@
 
 #include <algorithm>
 #include <type_traits>
+#include <utility>
 
 #include "app/actions/request_form.h"
 #include "raft/core/reflection.h"
 #include "raft/history/replay.h"
 #include "raft/lesson/condition_json.h"
 #include "raft/sim/capabilities.h"
+#include "raft/why/safety/clients_verdict.h"
 
 namespace app {
 namespace {
@@ -67,12 +69,21 @@ std::optional<sim::Time> EventSearch::RuleWatch::match_time(const sim::World& wo
     return applied ? std::optional(world.now) : std::nullopt;
 }
 
-std::optional<sim::Time> EventSearch::SafetyWatch::match_time(const sim::World& world, sim::Time from) const {
+void EventSearch::SafetyWatch::operator()(const sim::World& world, const sim::TraceEvent& event) {
+    monitor.observe(world, event);
+    operations.add(world, event);
+}
+
+std::optional<sim::Time> EventSearch::SafetyWatch::match_time(const sim::World& world, sim::Time from) {
     for (const check::Violation& violation : monitor.violations()) {
         const bool in_figure3 = static_cast<std::size_t>(violation.property) < check::kFigure3PropertyCount;
         if ((in_figure3 || !sim::Capabilities(world).trusts_nodes()) && violation.at > from) return violation.at;
     }
-    return std::nullopt;
+    const std::size_t answers = operations.log_order().answer_count();
+    if (has_wrong_answer || std::exchange(checked_answers, answers) == answers) return std::nullopt;
+    const auto wrong = why::judge_clients(operations, world.config, world.now).first_inconsistent;
+    has_wrong_answer = wrong.has_value();
+    return wrong && wrong->at > from ? std::optional(wrong->at) : std::nullopt;
 }
 
 std::optional<sim::Time> EventSearch::ConditionWatch::match_time(const sim::World& world, sim::Time) const {

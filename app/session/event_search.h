@@ -82,9 +82,12 @@ class EventSearch {
     };
     struct SafetyWatch {
         check::Monitor monitor;
+        history::Operations operations = {};
+        std::size_t checked_answers = 0;
+        bool has_wrong_answer = false;
 
-        void operator()(const sim::World& world, const sim::TraceEvent& event) { monitor.observe(world, event); }
-        std::optional<sim::Time> match_time(const sim::World& world, sim::Time from) const;
+        void operator()(const sim::World& world, const sim::TraceEvent& event);
+        std::optional<sim::Time> match_time(const sim::World& world, sim::Time from);
     };
     struct ConditionWatch {
         lesson::Condition condition;

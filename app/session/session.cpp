@@ -381,23 +381,37 @@ void Session::advance_time(double seconds) {
     const sim::Time until = std::min(now_ + step, last);
     // If a frame cannot simulate all its events, simulated time passes more slowly.
     const sim::Time before = std::exchange(now_, simulate_until(until) ? until : run_.known_until(branch_));
-    // Pause at a new violation, except in a lesson, which decides itself where to stop.
-    const check::Violation* new_violation = nullptr;
-    if (!stop_) {
-        const auto violations = history().first_violations();
-        const auto just_passed = [&](const auto* violation) { return before < violation->at && violation->at <= now_; };
-        const auto found = std::ranges::find_if(violations, just_passed);
-        if (found != violations.end()) new_violation = *found;
-    }
-    if (new_violation != nullptr) {
-        now_ = new_violation->at;
-        remainder_ = 0;
-        pending_notice_ = Notice{
-            .is_error = true, .key = "safety." + std::string(check::id_of(*new_violation)) + ".broken", .values = {}};
-    }
-    if (now_ != last && new_violation == nullptr) return;
+    // A lesson decides itself where to stop.
+    const bool is_violated = !stop_ && pause_at_violation(before);
+    if (now_ != last && !is_violated) return;
     playing_ = false;
     pause_at_.reset();
+}
+
+// Goes back to the first violation between `after` and now(), and returns whether there is one.
+bool Session::pause_at_violation(sim::Time after) {
+    std::string id;
+    const auto consider = [&](sim::Time at, std::string_view property) {
+        if (at <= after || at > now_ || (at == now_ && !id.empty())) return;
+        now_ = at;
+        id = property;
+    };
+    for (const check::Violation* violation : history().first_violations())
+        consider(violation->at, check::id_of(*violation));
+    if (const why::WrongAnswer* wrong = wrong_answer()) consider(wrong->answer.at, "linearizable");
+    if (id.empty()) return false;
+    remainder_ = 0;
+    pending_notice_ = Notice{.is_error = true, .key = "safety." + id + ".broken", .values = {}};
+    return true;
+}
+
+const why::WrongAnswer* Session::wrong_answer() const {
+    CheckedAnswers& checked = checked_answers_;
+    if (checked.identity != identity()) checked = {.identity = identity(), .count = 0, .wrong = std::nullopt};
+    const std::size_t count = history().operations().log_order().answer_count();
+    if (!checked.wrong && std::exchange(checked.count, count) != count)
+        checked.wrong = why::first_wrong_answer(history(), history().known_until());
+    return checked.wrong ? &*checked.wrong : nullptr;
 }
 
 void Session::show_as_saved(sim::Time now) {

@@ -16,6 +16,7 @@
 #include "raft/file/scenario/scenario.h"
 #include "raft/history/run.h"
 #include "raft/sim/bookmark.h"
+#include "raft/why/safety/wrong_answer.h"
 
 namespace app {
 
@@ -50,6 +51,8 @@ class Session {
     const history::Run& run() const { return run_; }
     const history::Identity& identity() const { return run_.identity(branch_); }
 
+    // The first wrong answer in the known history, which may be after now(); nullptr if there is none.
+    const why::WrongAnswer* wrong_answer() const;
     // The latest time that is simulated or scripted; never before now().
     sim::Time end() const;
     bool has_input_after(sim::Time t) const;
@@ -149,6 +152,7 @@ class Session {
     void continue_seek();
     bool simulate_until(sim::Time until);
     void advance_time(double seconds);
+    bool pause_at_violation(sim::Time after);
     void continue_search();
     sim::Time playback_limit() const;
     void compare_with_recording();
@@ -173,6 +177,13 @@ class Session {
     std::optional<sim::Time> recorded_until_;
     history::BranchId recorded_branch_ = 0;
     std::vector<file::Checkpoint> checkpoints_;
+    // The result of the latest search for a wrong answer, and the history that was searched.
+    struct CheckedAnswers {
+        history::Identity identity;
+        std::size_t count = 0;
+        std::optional<why::WrongAnswer> wrong;
+    };
+    mutable CheckedAnswers checked_answers_;
     std::optional<Notice> pending_notice_;
 
     UndoHistory undo_;

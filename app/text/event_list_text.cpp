@@ -46,7 +46,8 @@ bool has_own_line(const history::Page& page, const history::Record& record) {
     if (record.is(NodeEventKind::AppendsRequest))
         return page.node_event_of(record).entry.command.op == raft::Op::Members;
     return record.is(NodeEventKind::BacksUp) || record.is(NodeEventKind::AbortsTransfer) ||
-           record.is(NodeEventKind::InstallsSnapshot) ||
+           record.is(NodeEventKind::InstallsSnapshot) || record.is(NodeEventKind::RemovesConflict) ||
+           (record.is(NodeEventKind::SendsSnapshot) && record.is(history::Record::kAwaited)) ||
            (record.is(NodeEventKind::StepsDown) && record.rule == raft::Rule::StepDownWhenRemoved);
 }
 

@@ -192,6 +192,21 @@ ContradictionText text_of(const check::Violation& violation, const Catalog& cata
     return {fill(unknown ? "first.nobody" : "first"), fill(second_key)};
 }
 
+ContradictionText text_of(const why::WrongAnswer& wrong, const Catalog& catalog) {
+    const auto fill = [&](std::string_view key, const history::Answer& answer) {
+        return catalog.fill(key, {{"client", std::to_string(answer.client)},
+                                  {"op", command_text(answer.command)},
+                                  {"result", std::to_string(answer.result)}});
+    };
+    return {
+        wrong.earlier ? fill("safety.linearizable.first", *wrong.earlier) : std::string(),
+        fill(wrong.is_stale_read ? "safety.linearizable.second.stale" : "safety.linearizable.second", wrong.answer)};
+}
+
+std::string name_of(const why::WrongAnswer& wrong, const Catalog& catalog) {
+    return std::string(catalog.get(wrong.is_stale_read ? "safety.stale_read" : "safety.not_linearizable"));
+}
+
 std::string text_of(const why::ClientsVerdict& verdict, const Catalog& catalog) {
     if (verdict.answer_count == 0) return std::string(catalog.get("safety.linearizable.no_answers"));
     if (!verdict.first_inconsistent) {

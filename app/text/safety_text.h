@@ -7,6 +7,7 @@
 #include "raft/sim/world.h"
 #include "raft/why/safety/clients_verdict.h"
 #include "raft/why/safety/evidence.h"
+#include "raft/why/safety/wrong_answer.h"
 #include "render/catalog.h"
 
 namespace app {
@@ -22,6 +23,11 @@ struct ContradictionText {
     std::string second;
 };
 ContradictionText text_of(const check::Violation& violation, const render::Catalog& catalog);
+
+// `first` is empty if no other client request had been answered.
+ContradictionText text_of(const why::WrongAnswer& wrong, const render::Catalog& catalog);
+// Returns "Stale read", or a general name for other wrong answers.
+std::string name_of(const why::WrongAnswer& wrong, const render::Catalog& catalog);
 
 // Describes whether the answers to the clients are linearizable.
 std::string text_of(const why::ClientsVerdict& verdict, const render::Catalog& catalog);

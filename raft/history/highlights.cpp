@@ -15,8 +15,8 @@ using enum raft::NodeEventKind;
 
 // --- The importance of events ---
 
-// Sorted from least to most important. Sending a snapshot is minor because it repeats with each heartbeat until it is
-// answered. Counting a refusal is minor because the voter's own event already shows it.
+// Sorted from least to most important. Sending a snapshot is minor when it only repeats with each heartbeat
+// (see is_minor). Counting a refusal is minor because the voter's own event already shows it.
 constexpr std::array kByWeight{
     Importance{IgnoresStaleReply, Tone::Quiet, true},
     Importance{IgnoresLateVote, Tone::Quiet, true},
@@ -108,6 +108,7 @@ const Importance& importance_of(raft::NodeEventKind kind) {
 bool is_minor(const Page& page, const Record& record) {
     switch (record.kind) {
         case Record::Kind::NodeEvent:
+            if (record.is(SendsSnapshot)) return !record.is(Record::kAwaited);
             return importance_of(static_cast<raft::NodeEventKind>(record.subkind)).minor ||
                    (record.is(IgnoresRule) && applies_every_heartbeat(record.rule));
         case Record::Kind::Message:

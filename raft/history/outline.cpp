@@ -5,6 +5,7 @@
 #include <utility>
 #include <variant>
 
+#include "raft/sim/lease.h"
 #include "raft/sim/world.h"
 
 namespace history {
@@ -59,6 +60,7 @@ bool may_change_members(const sim::TraceEvent& event) {
 
 Outline::Outline(const sim::World& start)
     : snapshots_(start.servers.size()),
+      leases_(start.servers.size()),
       configuration_(sim::configuration_of(start)),
       time_mode_(start.config.time_mode) {
     for (const sim::Server& server : start.servers)
@@ -68,6 +70,7 @@ Outline::Outline(const sim::World& start)
 }
 
 void Outline::add(const sim::World& world, const sim::TraceEvent& event) {
+    if (world.config.options.extensions.contains(raft::Rule::ReadByLease)) update_leases(world, event);
     if (const auto* message = std::get_if<sim::MessageEvent>(&event.payload)) return add_message(world, *message);
     if (const auto* applied = std::get_if<sim::InputApplied>(&event.payload)) add_input(world, event, *applied);
     if (may_change_members(event)) update_configuration(world);
@@ -85,6 +88,7 @@ void Outline::add(const sim::World& world, const sim::TraceEvent& event) {
         case raft::NodeEventKind::StartsElection: return add_mark(Mark::Kind::NewTerm);
         case raft::NodeEventKind::BecomesLeader:
             add_mark(Mark::Kind::Leader);
+            add_successor(event.node, {marks_.back().term, event.at});
             return add_win({marks_.back().term, event.at});
         case raft::NodeEventKind::Commits: return add_commit(event, acted->event);
         case raft::NodeEventKind::TakesSnapshot:
@@ -135,6 +139,34 @@ void Outline::update_groups(const sim::Groups& groups, sim::Time at) {
         const bool split = groups.by_node[lane] != groups.by_node[lane + 1];
         if (is_open && !split) partition_lines_.mutable_at(line - 1).to = at;
         if (!is_open && split) partition_lines_.push_back({.above = static_cast<raft::NodeId>(lane), .from = at});
+    }
+}
+
+// A node may renew its lease in a step without events. The next event reveals that, and the step took place at the time
+// of the previous event, which triggered it.
+void Outline::update_leases(const sim::World& world, const sim::TraceEvent& event) {
+    const sim::Time previous = std::exchange(previous_event_at_, event.at);
+    const sim::Time changed_at = std::holds_alternative<sim::InputApplied>(event.payload) ? event.at : previous;
+    for (const sim::Server& server : world.servers) {
+        SharedList<LeaseSpan>& spans = leases_[server.node.id];
+        const bool leads = server.up && server.node.role == raft::Role::Leader;
+        const sim::Time expiry = leads && !server.node.reads.lease_revoked ? sim::lease_expiry(world, server.node.id) : 0;
+        if (!spans.empty() && spans.back().to > changed_at) {
+            const sim::Time end = std::max(expiry, changed_at);
+            if (spans.back().to != end) spans.mutable_back().to = end;
+        } else if (expiry > changed_at) {
+            spans.push_back({.from = changed_at, .to = expiry, .term = server.node.current_term});
+        }
+    }
+}
+
+void Outline::add_successor(raft::NodeId node, const Win& win) {
+    for (SharedList<LeaseSpan>& spans : leases_) {
+        if (spans.empty()) continue;
+        const LeaseSpan& lease = spans.back();
+        if (lease.to <= win.at || lease.term >= win.term || lease.successor != raft::kNobody) continue;
+        spans.mutable_back().successor = node;
+        spans.mutable_back().succeeded_at = win.at;
     }
 }
 

@@ -27,6 +27,16 @@ struct RoleSpan {
     bool member = true; // according to configuration_of()
 };
 
+// An interval during which a leader holds a lease without interruption.
+struct LeaseSpan {
+    sim::Time from = 0;
+    sim::Time to = 0; // when it ended, or when it will expire unless it is renewed
+    raft::Term term = 0;
+    // The first node that won a later term during the lease. From then on, a read under the lease may be stale.
+    raft::NodeId successor = raft::kNobody;
+    sim::Time succeeded_at = sim::kNever;
+};
+
 // A line between the lanes of two adjacent nodes that are in different partitions. While it lasts, no message passes
 // between them.
 struct PartitionLine {
@@ -92,6 +102,7 @@ class Outline {
     const SharedList<CommitBurst>& commits() const { return commits_; }
     // The times at which the node took or installed a snapshot.
     const SharedList<sim::Time>& snapshots(raft::NodeId node) const { return snapshots_[node]; }
+    const SharedList<LeaseSpan>& leases(raft::NodeId node) const { return leases_[node]; }
     const SharedList<Traffic>& traffic() const { return traffic_; }
 
     // Returns the timing in effect at a time. Single links may have their own latencies.
@@ -119,6 +130,8 @@ class Outline {
     void update_state(const sim::World& world, raft::NodeId node);
     void add_input(const sim::World& world, const sim::TraceEvent& event, const sim::InputApplied& applied);
     void update_groups(const sim::Groups& groups, sim::Time at);
+    void update_leases(const sim::World& world, const sim::TraceEvent& event);
+    void add_successor(raft::NodeId node, const Win& win);
     void add_win(const Win& win);
     void add_commit(const sim::TraceEvent& event, const raft::NodeEvent& node_event);
     void add_message(const sim::World& world, const sim::MessageEvent& event);
@@ -126,6 +139,7 @@ class Outline {
 
     std::vector<SharedList<RoleSpan>> lanes_;      // one for each node
     std::vector<SharedList<sim::Time>> snapshots_; // one for each node
+    std::vector<SharedList<LeaseSpan>> leases_;    // one for each node
     SharedList<Mark> marks_;
     SharedList<PartitionLine> partition_lines_;
     SharedList<CommitBurst> commits_;
@@ -135,6 +149,7 @@ class Outline {
     raft::Configuration configuration_;
     sim::Groups groups_;
     sim::TimeMode time_mode_;
+    sim::Time previous_event_at_ = 0; // only kept in a cluster that uses leases
     sim::Time bucket_end_ = 0;
     std::uint64_t sent_count_ = 0;
 };

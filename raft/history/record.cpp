@@ -74,6 +74,25 @@ std::uint8_t send_flags(const raft::Node& leader, raft::NodeEventKind kind) {
     return alone ? Record::kAlone : 0;
 }
 
+// A leader repeats its snapshot with each heartbeat until it is answered. Returns whether this one begins a transfer
+// that can succeed.
+bool is_awaited_snapshot(const sim::World& world, const raft::Node& leader, const raft::NodeEvent& event) {
+    const sim::Server& receiver = world.servers[event.peer];
+    if (!receiver.up || receiver.paused || receiver.node.commit_index >= event.index) return false;
+    const auto is_dead = [](const sim::Link& link) { return link.cut || link.loss_percent == 100; };
+    if (is_dead(world.network.link(leader.id, event.peer)) || is_dead(world.network.link(event.peer, leader.id)))
+        return false;
+    for (const raft::SnapshotTransfer& transfer : leader.outgoing_snapshots) {
+        if (transfer.peer == event.peer && transfer.next_part > 1) return false;
+    }
+    for (const sim::InFlight* earlier : world.network.in_flight()) {
+        const raft::Message& message = earlier->message;
+        const bool is_snapshot = std::holds_alternative<raft::InstallSnapshot>(message.body);
+        if (is_snapshot && message.to == event.peer && earlier->sent < world.now && !earlier->lost) return false;
+    }
+    return true;
+}
+
 } // namespace
 
 std::uint8_t state_of(const sim::Server& server) {
@@ -120,6 +139,8 @@ void Page::write_other(const sim::World& world, const sim::TraceEvent& event, Re
         record.client = client->client;
         record.peer = client->node;
         if (client->from_load) record.flags |= Record::kFromLoad;
+        const sim::Client* sender = sim::find_client(world, client->client);
+        if (sender != nullptr && !sender->retries) record.flags |= Record::kNoRetries;
         std::uint64_t* word = words_.prepare(kMaxRecordWords);
         *word++ = static_cast<std::uint64_t>(client->command.op);
         *word++ = static_cast<std::uint64_t>(client->command.number);
@@ -148,8 +169,12 @@ void Page::write_node_event(const sim::World& world, const raft::NodeEvent& even
     record.rule = event.reason.rule;
     if (event.reason.held) record.flags |= Record::kHeld;
     // An imported trace does not report the configurations, from which the leader's receivers are derived.
-    if (sim::Capabilities(world).knows_all_events())
-        record.flags |= send_flags(world.servers[record.node].node, event.kind);
+    if (sim::Capabilities(world).knows_all_events()) {
+        const raft::Node& node = world.servers[record.node].node;
+        record.flags |= send_flags(node, event.kind);
+        if (event.kind == raft::NodeEventKind::SendsSnapshot && is_awaited_snapshot(world, node, event))
+            record.flags |= Record::kAwaited;
+    }
     if (event.repeated) record.state |= Record::kRepeated;
     std::uint64_t* const words = words_.prepare(kMaxRecordWords);
     std::uint64_t* word = words;

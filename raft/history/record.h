@@ -95,6 +95,8 @@ struct Record {
     static constexpr std::uint8_t kManual = 16;     // Timer: the user fired it; Input: in manual mode
     static constexpr std::uint8_t kFromClient = 32; // Message: it was sent by a client
     static constexpr std::uint8_t kFromLoad = 2;    // Client: the request belongs to a steady load
+    static constexpr std::uint8_t kNoRetries = 4;   // Client: the request is sent without retries
+    static constexpr std::uint8_t kAwaited = 32;    // NodeEvent: a snapshot is sent that its receiver lacks and can get
     static constexpr std::uint8_t kRefusal = 64;    // NodeEvent: a vote was refused, and the voter gave the rule
     static constexpr std::uint8_t kIgnored = 128;   // NodeEvent: disabled rules were ignored
     // Bits of `state`.

@@ -132,6 +132,19 @@ void point_at_entry(const StageCanvas& canvas, Rect rect, Rect label) {
     canvas.space.occupy(box);
 }
 
+void draw_number_badge(Scene& scene, const View& view, Point center, std::size_t number, Color fill) {
+    const float em = view.font_size;
+    scene.shapes.emplace_back(
+        Circle{center, kBadgeRadius * em, fill, {view.theme->surface, std::max(1.0F, 0.1F * em)}});
+    const float size = kSmallText * em;
+    scene.shapes.emplace_back(Text{.at = {center.x, center.y + 0.36F * size},
+                                   .text = std::to_string(number),
+                                   .size = size,
+                                   .weight = Weight::Bold,
+                                   .align = Align::Center,
+                                   .color = view.theme->surface});
+}
+
 void draw_number_badges(Scene& scene, const View& view) {
     const float em = view.font_size;
     for (std::size_t i = 0; i < view.numbered.size(); ++i) {
@@ -143,15 +156,7 @@ void draw_number_badges(Scene& scene, const View& view) {
             std::count(view.numbered.begin(), view.numbered.begin() + static_cast<std::ptrdiff_t>(i), target);
         const Point position = badge_position(*area, static_cast<int>(earlier_badges), em);
         const Point center{std::min(position.x, scene.area.right() - em), std::max(position.y, scene.area.y + em)};
-        scene.shapes.emplace_back(
-            Circle{center, kBadgeRadius * em, view.theme->text, {view.theme->surface, std::max(1.0F, 0.1F * em)}});
-        const float size = kSmallText * em;
-        scene.shapes.emplace_back(Text{.at = {center.x, center.y + 0.36F * size},
-                                       .text = std::to_string(i + 1),
-                                       .size = size,
-                                       .weight = Weight::Bold,
-                                       .align = Align::Center,
-                                       .color = view.theme->surface});
+        draw_number_badge(scene, view, center, i + 1, view.theme->text);
     }
 }
 

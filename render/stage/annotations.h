@@ -1,6 +1,7 @@
 // Annotations that direct attention to items on the stage: halos, arrows and numbered badges.
 #pragma once
 
+#include <cstddef>
 #include <functional>
 
 #include "render/scene.h"
@@ -26,6 +27,8 @@ void point_at_message(const StageCanvas& canvas, Point center, float radius,
 
 // Draws an arrow to an entry from below if it fits. The arrow may cover `label`, the label of the entry's own node.
 void point_at_entry(const StageCanvas& canvas, Rect rect, Rect label);
+
+void draw_number_badge(Scene& scene, const View& view, Point center, std::size_t number, Color fill);
 
 // Draws numbered badges on the items to which the sentences next to the picture refer (View::numbered). Must be called
 // when the scene is complete, because it finds them by their hit areas.

@@ -73,12 +73,29 @@ struct StateLabel {
     Color color;
 };
 
+bool has_wrong_answer(const StageCanvas& canvas, const sim::Client& client) {
+    return client.state == sim::Client::State::Done && canvas.view.violation.is_wrong({client.id, client.ended});
+}
+
+StateLabel waiting_label(const StageCanvas& canvas, const sim::Client& client) {
+    if (const int count = retry_count(client); count > 0)
+        return {canvas.catalog.fill("stage.retry", {{"count", std::to_string(count)}}), canvas.theme.text};
+    return {std::string(canvas.catalog.get(client.retries ? "stage.waiting" : "stage.waiting_once")),
+            canvas.theme.muted_text};
+}
+
+StateLabel answer_label(const StageCanvas& canvas, const sim::Client& client) {
+    const bool is_wrong = has_wrong_answer(canvas, client);
+    const char* key = is_wrong ? "stage.wrong" : retry_count(client) > 0 ? "stage.done_retried" : "stage.done";
+    return {canvas.catalog.fill(key, {{"result", short_number(client.result)}}),
+            is_wrong ? canvas.theme.trouble_text : canvas.theme.leader_text};
+}
+
 StateLabel state_label(const StageCanvas& canvas, const sim::Client& client) {
     const Theme& theme = canvas.theme;
     switch (client.state) {
-        case sim::Client::State::Waiting: return {std::string(canvas.catalog.get("stage.waiting")), theme.muted_text};
-        case sim::Client::State::Done:
-            return {canvas.catalog.fill("stage.done", {{"result", short_number(client.result)}}), theme.leader_text};
+        case sim::Client::State::Waiting: return waiting_label(canvas, client);
+        case sim::Client::State::Done: return answer_label(canvas, client);
         case sim::Client::State::Failed: return {std::string(canvas.catalog.get("stage.failed")), theme.trouble_text};
         case sim::Client::State::Unknown: return {std::string(canvas.catalog.get("stage.unknown")), theme.trouble_text};
     }
@@ -145,7 +162,7 @@ void draw_client(const StageCanvas& canvas, const sim::Client& client, Point cen
                    .fill = kNone,
                    .stroke = {faded(theme.text, selected ? 1 : 0.55F), canvas.em(selected ? 0.14F : 0.1F)}});
     }
-    Stroke outline{theme.client, canvas.em(0.18F)};
+    Stroke outline{has_wrong_answer(canvas, client) ? theme.trouble : theme.client, canvas.em(0.18F)};
     if (client.state == sim::Client::State::Unknown) outline.dash = outline.gap = canvas.em(0.3F);
     canvas.scene.shapes.emplace_back(Circle{center, radius, theme.surface, outline});
     const float size = crisp_size(canvas.em(kNormalText));

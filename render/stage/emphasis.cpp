@@ -94,7 +94,10 @@ bool is_highlighted(const View& view, raft::NodeId node, NodePart part) {
 }
 
 bool is_emphasized(const View& view, const sim::World& world, const Target& target) {
-    return is_highlighted(view, target) ||
+    const bool is_evidence = std::ranges::any_of(view.violation.facts, [&](const ViolationMarks::Fact& fact) {
+        return std::ranges::count(fact.targets, target) > 0;
+    });
+    return is_evidence || is_highlighted(view, target) ||
            (view.compared_with != nullptr && sim::differs(world, *view.compared_with, target));
 }
 

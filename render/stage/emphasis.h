@@ -11,8 +11,8 @@ namespace render {
 bool is_highlighted(const View& view, const Target& target);
 bool is_highlighted(const View& view, raft::NodeId node, NodePart part);
 
-// Returns whether the target keeps its colours while others are dimmed, because it is highlighted or differs from the
-// compared world.
+// Returns whether the target keeps its colours while others are dimmed, because it is highlighted, is part of
+// a violation, or differs from the compared world.
 bool is_emphasized(const View& view, const sim::World& world, const Target& target);
 
 bool is_client_message(const raft::Message& message);

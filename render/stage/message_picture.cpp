@@ -40,7 +40,7 @@ constexpr float kLabelSpacing = 0.6F; // em between two labels on one line
 constexpr float kDistanceStep = 0.7F; // em between the distances to try
 constexpr float kFarDistance = 1.6F;  // em; a label further from its message may seem to belong to a node
 constexpr int kDistanceSteps = 3;     // number of distances to try
-constexpr int kDistanceStepsIfFocused = 6;
+constexpr int kDistanceStepsIfNeeded = 6;
 constexpr std::size_t kMaxLabels = 24;    // more labels are unreadable, and positioning each takes time
 constexpr std::size_t kCrowdedCount = 10; // with more messages than this, a sender's repeated text is written only once
 
@@ -144,7 +144,7 @@ class LabelPlacer {
     }
 
     // True if the label cannot be mistaken for that of another message. Messages in the same colour need more
-    // distance.
+    // distance, unless they are less important: a heartbeat must not silence a message that travels with it.
     bool is_unambiguous(const Rect& box, const LabeledMessage& message) const {
         const auto gap = [&](const LabeledMessage& candidate) {
             const Point at = candidate.position->at;
@@ -154,7 +154,8 @@ class LabelPlacer {
         };
         const float own_gap = gap(message) + canvas_.em(0.2F);
         return std::ranges::none_of(messages_, [&](const LabeledMessage& other) {
-            const float min_gap = other.color == message.color ? own_gap : 0.5F * own_gap;
+            const bool is_rival = other.color == message.color && other.texts.priority >= message.texts.priority;
+            const float min_gap = is_rival ? own_gap : 0.5F * own_gap;
             return &other != &message && gap(other) < min_gap && !shares_label(message, other, sharing_distance());
         });
     }
@@ -178,7 +179,8 @@ class LabelPlacer {
         const bool highlighted = canvas_.is_highlighted(MessageTarget{message.position->message->id});
         const float min_offset = message.radius + canvas_.em(highlighted ? kMessageHalo + 0.1F : kDotGap);
         const Point at = message.position->at;
-        const int steps = message.focused ? kDistanceStepsIfFocused : kDistanceSteps;
+        const bool is_needed = message.focused || message.texts.priority == MessagePriority::Rare;
+        const int steps = is_needed ? kDistanceStepsIfNeeded : kDistanceSteps;
         // Try the right-hand side of the path first, at every distance: a label that changes sides is hard to read.
         const Point right{-message.position->heading.y, message.position->heading.x};
         for (const bool on_right : {true, false}) {
@@ -397,15 +399,18 @@ void draw_messages(const StageCanvas& canvas, const std::vector<MessagePosition>
         const float radius = std::max(style.radius, loss_progress(position) > 0 ? canvas.em(0.5F) : 0);
         canvas.space.occupy({position.at.x - radius, position.at.y - radius, 2 * radius, 2 * radius});
         if (position.just_lost) continue;
-        MessageTexts texts = message_texts(canvas.world, message, canvas.catalog);
+        MessageTexts texts = message_texts(canvas.world, *position.message, canvas.catalog);
         const bool routine = texts.priority == MessagePriority::Routine && style.hollow;
+        // Stepping stops when a rare message is sent, so that one has its label from the start.
+        const bool is_early =
+            position.progress < kLabelStart && !position.is_waiting && texts.priority != MessagePriority::Rare;
         labeled.push_back(
             {.position = &position,
              .radius = radius,
              .color = style.colors.text,
              .texts = std::move(texts),
              .focused = canvas.is_highlighted(target) || canvas.is_selected(target) || canvas.is_hovered(target),
-             .is_minor = routine || (position.progress < kLabelStart && !position.is_waiting)});
+             .is_minor = routine || is_early});
     }
     draw_message_labels(canvas, labeled);
 }

@@ -85,7 +85,7 @@ class MessageTextBuilder {
                                                                {"parts", std::to_string(request.parts)}}));
         }
         std::string brief = with_term(text);
-        return {joined("InstallSnapshot", brief), brief, MessagePriority::Entry};
+        return {joined("InstallSnapshot", brief), brief, MessagePriority::Rare};
     }
 
     MessageTexts operator()(const raft::InstallSnapshotReply& reply) const {
@@ -103,7 +103,7 @@ class MessageTextBuilder {
 
     MessageTexts operator()(const raft::TimeoutNow&) const {
         const std::string text = with_term("TimeoutNow");
-        return {text, text, MessagePriority::Vote};
+        return {text, text, MessagePriority::Rare};
     }
 
     MessageTexts operator()(const raft::ClientRequest& request) const {
@@ -176,6 +176,17 @@ class MessageTextBuilder {
 
 MessageTexts message_texts(const sim::World& world, const raft::Message& message, const Catalog& catalog) {
     return std::visit(MessageTextBuilder(world, message, catalog), message.body);
+}
+
+MessageTexts message_texts(const sim::World& world, const sim::InFlight& in_flight, const Catalog& catalog) {
+    MessageTexts texts = message_texts(world, in_flight.message, catalog);
+    const auto* request = std::get_if<raft::ClientRequest>(&in_flight.message.body);
+    const sim::Client* client = request == nullptr ? nullptr : sim::find_client(world, request->client);
+    // The client's count applies only to its latest attempt, with which its wait began.
+    if (client == nullptr || retry_count(*client) == 0 || in_flight.cause < client->retry_cause) return texts;
+    texts.brief = catalog.fill("message.retry", {{"count", std::to_string(retry_count(*client))}});
+    texts.full += " · " + texts.brief;
+    return texts;
 }
 
 } // namespace render

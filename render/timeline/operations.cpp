@@ -125,8 +125,9 @@ class OperationPainter {
     void draw_bar(raft::ClientId client, const Operation& operation, float left, float right) const {
         const Rect rect{left, rect_.y, right - left, rect_.height};
         const bool shows_outcome = operation.ended <= canvas_.now || operation.started > canvas_.now;
+        const bool is_wrong = canvas_.view.violation.is_wrong({client, operation.ended});
         const bool is_failure =
-            shows_outcome && (operation.state == State::Failed || operation.state == State::Unknown);
+            shows_outcome && (is_wrong || operation.state == State::Failed || operation.state == State::Unknown);
         const float line_width = std::min(canvas_.em(0.1F), 0.25F * rect_.height);
         Stroke stroke{is_failure ? canvas_.theme.trouble : canvas_.theme.client, line_width};
         // A dashed outline means that it is not known when, or whether, the operation took effect.
@@ -135,7 +136,7 @@ class OperationPainter {
         canvas_.scene.shapes.emplace_back(Box{
             .rect = {rect.x + inset, rect.y + inset, std::max(rect.width - line_width, 0.5F), rect.height - line_width},
             .rounding = std::min(0.25F * rect.height, 0.3F * rect.width),
-            .fill = canvas_.theme.surface,
+            .fill = is_wrong ? mixed(canvas_.theme.trouble, canvas_.theme.surface, 0.12F) : canvas_.theme.surface,
             .stroke = stroke});
         canvas_.scene.hits.push_back({.target = ClientTarget{client}, .a = {}, .b = {}, .radius = 0, .rect = rect});
         canvas_.add_item(item_of(client, operation), rect);

@@ -38,7 +38,7 @@ std::vector<DrawnMessage> messages_of(const Scene& scene, const sim::World& worl
         const auto* target = std::get_if<MessageTarget>(&area.target);
         if (target == nullptr) continue;
         const sim::InFlight* message = world.network.find(target->message);
-        found.push_back({message, area.a, message_texts(world, message->message, *view.catalog)});
+        found.push_back({message, area.a, message_texts(world, *message, *view.catalog)});
     }
     return found;
 }

@@ -16,9 +16,9 @@ constexpr float kNumberRadius = 0.68F;
 constexpr float kTextX = 2.1F;
 constexpr float kRowGap = 0.55F; // space below a row
 
-void draw_number(const Style& style, ImVec2 center, int number) {
+void draw_number(const Style& style, ImVec2 center, int number, render::Color fill) {
     ImDrawList& draw = *ImGui::GetWindowDrawList();
-    draw.AddCircleFilled(center, style.em * kNumberRadius, to_u32(style.theme.text), 32);
+    draw.AddCircleFilled(center, style.em * kNumberRadius, to_u32(fill), 32);
     const TextStyle text_style(style, kSmall, render::Weight::Bold);
     const std::string digits = std::to_string(number);
     const ImVec2 size = ImGui::CalcTextSize(digits.c_str());
@@ -80,7 +80,7 @@ RowState evidence_row(const Style& style, const EvidenceRow& row, const char* id
         draw.AddLine({disc.x, disc.y + em * kNumberRadius}, {disc.x, corner.y + height + em * 0.1F},
                      to_u32(style.theme.border), std::max(1.0F, em * 0.1F));
     }
-    draw_number(style, disc, row.number);
+    draw_number(style, disc, row.number, row.is_violation ? style.theme.trouble_text : style.theme.text);
     const float x = corner.x + em * kTextX;
     {
         const TextStyle text_style(style, kNormal, row.weight);

@@ -17,6 +17,7 @@ struct EvidenceRow {
     std::string_view right_text = {};                 // text at the right end, such as a time; may be empty
     render::Weight weight = render::Weight::SemiBold; // of the title
     bool connects_to_next = false;                    // draw a line to the next row
+    bool is_violation = false;                        // the number has the colour of trouble
 };
 
 struct RowState {

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <optional>
 
+#include "app/text/safety_text.h"
 #include "app/text/short_text.h"
 #include "app/ui/shared/rich_text.h"
 #include "app/ui/shared/widgets.h"
@@ -54,6 +55,32 @@ void single_line_summary(const Style& style, const SafetyView& safety, const Saf
     const float padding_y = row_padding_y(style, 0);
     ImGui::GetWindowDrawList()->AddText({position.x, position.y + padding_y},
                                         to_u32(color_of(style, violated ? Verdict::Violated : summary)), name.c_str());
+}
+
+// A client can get a wrong answer while all five properties hold. Five check marks would then look like success.
+bool has_only_wrong_answer(const SafetyView& safety) {
+    if (safety.wrong_answer == nullptr || safety.wrong_answer->answer.at > safety.now) return false;
+    for (std::size_t i = 0; i < check::kFigure3PropertyCount; ++i) {
+        if (verdict_of(safety, static_cast<check::Property>(i)) == Verdict::Violated) return false;
+    }
+    return true;
+}
+
+void wrong_answer_summary(const Style& style, const SafetyView& safety, const SafetySummaryPlan& plan,
+                          Actions& actions) {
+    const why::WrongAnswer& wrong = *safety.wrong_answer;
+    const ImVec2 corner = ImGui::GetCursorScreenPos();
+    if (ImGui::InvisibleButton("###wrong_answer", {plan.width, plan.height}, ImGuiButtonFlags_EnableNav)) {
+        if (safety.has_tab) {
+            actions.emplace_back(ShowTab{Tab::Safety});
+        } else {
+            actions.emplace_back(GoTo{wrong.answer.at});
+        }
+    }
+    item_tooltip(style, style.text("safety.linearizable.means"));
+    const std::string name = std::string(icon_of(Verdict::Violated)) + " " + name_of(wrong, style.catalog);
+    ImGui::GetWindowDrawList()->AddText({corner.x, corner.y + (plan.height - ImGui::GetTextLineHeight()) / 2},
+                                        to_u32(color_of(style, Verdict::Violated)), name.c_str());
 }
 
 } // namespace
@@ -117,6 +144,7 @@ void safety_summary(const Style& style, const SafetyView& safety, const SafetySu
         const TextStyle regular(style, kSmall);
         return text_wrapped(style.text("safety.nothing_yet"), style.theme.muted_text, plan.width);
     }
+    if (has_only_wrong_answer(safety)) return wrong_answer_summary(style, safety, plan, actions);
     if (plan.items.empty()) return single_line_summary(style, safety, plan, actions);
     for (const SafetySummaryPlan::Item& item : plan.items) {
         const Verdict verdict = verdict_of(safety, item.property);

@@ -8,6 +8,7 @@
 #include "app/actions/action.h"
 #include "app/ui/shared/style.h"
 #include "raft/history/history.h"
+#include "raft/why/safety/wrong_answer.h"
 
 namespace app {
 
@@ -16,8 +17,9 @@ struct SafetyView {
     const history::History& history;
     const sim::World& world;
     sim::Time now = 0;
-    bool nothing_to_check = false; // no event so far could have violated a property
-    bool has_tab = false;          // the Safety tab is available
+    bool nothing_to_check = false;                  // no event so far could have violated a property
+    bool has_tab = false;                           // the Safety tab is available
+    const why::WrongAnswer* wrong_answer = nullptr; // the first one in the history, which may be after `now`
 };
 
 enum class Verdict { Holds, Violated, Unknown };

@@ -2,12 +2,15 @@
 
 #include <algorithm>
 #include <cmath>
+#include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "app/text/rule_reason_text.h"
 #include "app/text/safety_text.h"
 #include "app/text/short_text.h"
+#include "app/ui/shared/evidence.h"
 #include "app/ui/shared/rich_text.h"
 #include "app/ui/shared/safety_summary.h"
 #include "app/ui/shared/scene_view.h"
@@ -29,28 +32,6 @@ std::string id_of(Property property, std::string_view prefix) {
 Verdict verdict_of(const why::ClientsVerdict& clients, bool knows_clients) {
     if (!knows_clients) return Verdict::Unknown;
     return clients.first_inconsistent ? Verdict::Violated : Verdict::Holds;
-}
-
-// Shows whether the clients' history is linearizable. The five properties are about the nodes; together they provide
-// this guarantee.
-void linearizability_section(const Style& style, const why::ClientsVerdict& clients, bool knows_clients) {
-    const Verdict verdict = verdict_of(clients, knows_clients);
-    {
-        const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
-        const ImVec2 corner = ImGui::GetCursorScreenPos();
-        const std::string_view icon = icon_of(verdict);
-        ImGui::GetWindowDrawList()->AddText(corner, to_u32(color_of(style, verdict)), icon.data(),
-                                            icon.data() + icon.size());
-        ImGui::Indent(style.em * kIndent);
-        text_colored(style.text("safety.linearizable"), color_of(style, verdict));
-    }
-    const TextStyle text_style(style, kSmall);
-    text_wrapped(style.text("safety.linearizable.means"), style.theme.muted_text);
-    text_wrapped(
-        knows_clients ? text_of(clients, style.catalog) : std::string(style.text("safety.linearizable.not_told")),
-        style.theme.text);
-    ImGui::Unindent(style.em * kIndent);
-    ImGui::Dummy({0, style.em * 0.45F});
 }
 
 // Draws the icon and the name of the property. A click expands or collapses its details.
@@ -75,40 +56,80 @@ void property_header(const Style& style, Property property, Verdict verdict, Act
     draw.AddText({corner.x + style.em * kIndent, y}, color, name.data(), name.data() + name.size());
 }
 
-// One of the two facts of a contradiction. A click goes to its time and selects its node or entry.
-void fact_button(const Style& style, const std::string& id, const std::string& text,
-                 const why::Contradiction::Side& side, Actions& actions) {
-    const TextStyle text_style(style, kSmall);
-    const std::string time = seconds_text(side.at);
-    const float width = ImGui::GetContentRegionAvail().x;
-    const float available_width = width - text_width(time) - style.em * 1.9F;
-    const float padding_y = row_padding_y(style, style.em * 0.25F);
-    const float height = std::round(wrapped_height(text, available_width) + 2 * padding_y);
-    const ImVec2 corner = ImGui::GetCursorScreenPos();
-    if (ImGui::InvisibleButton(id.c_str(), {width, height}, ImGuiButtonFlags_EnableNav)) {
-        actions.emplace_back(GoTo{side.at});
-        if (side.node < raft::kMaxNodes) {
-            const bool is_entry = side.index != 0;
-            actions.emplace_back(Select{is_entry ? render::Target(render::EntryTarget{side.node, side.index})
-                                                 : render::Target(render::NodeTarget{side.node})});
-        }
+// One of the facts of a contradiction, with the number that marks it on the stage.
+struct Fact {
+    int number = 1;
+    std::string text;
+    sim::Time at = 0;
+    std::optional<render::Target> target;
+};
+
+Fact fact_of(int number, std::string text, const why::Contradiction::Side& side) {
+    Fact fact{number, std::move(text), side.at, std::nullopt};
+    if (side.node < raft::kMaxNodes) {
+        fact.target = side.index != 0 ? render::Target(render::EntryTarget{side.node, side.index})
+                                      : render::Target(render::NodeTarget{side.node});
     }
-    ImDrawList& draw = *ImGui::GetWindowDrawList();
-    const render::Color fill = ImGui::IsItemHovered() ? style.theme.border : style.theme.sunken;
-    draw.AddRectFilled(corner, {corner.x + width, corner.y + height}, to_u32(fill), style.em * 0.35F);
-    draw.AddRectFilled(corner, {corner.x + style.em * 0.22F, corner.y + height}, to_u32(style.theme.trouble),
-                       style.em * 0.11F);
-    const float y = corner.y + padding_y;
-    draw_wrapped({corner.x + style.em * 0.7F, y}, available_width, text, style.theme.text);
-    draw.AddText({corner.x + width - text_width(time) - style.em * 0.5F, y}, to_u32(style.theme.muted_text),
-                 time.c_str());
+    return fact;
+}
+
+// A click goes to the time of the fact and selects its target.
+void fact_button(const Style& style, const std::string& id, const Fact& fact, Actions& actions) {
+    const std::string time = seconds_text(fact.at);
+    const EvidenceRow row{.number = fact.number,
+                          .title = fact.text,
+                          .right_text = time,
+                          .weight = render::Weight::Regular,
+                          .is_violation = true};
+    if (!evidence_row(style, row, id.c_str()).pressed) return;
+    actions.emplace_back(GoTo{fact.at});
+    if (fact.target) actions.emplace_back(Select{fact.target});
 }
 
 void contradiction_view(const Style& style, const check::Violation& violation, const why::Contradiction& sides,
                         Actions& actions) {
     const ContradictionText text = text_of(violation, style.catalog);
-    fact_button(style, id_of(violation.property, "first"), text.first, sides.first, actions);
-    fact_button(style, id_of(violation.property, "second"), text.second, sides.second, actions);
+    fact_button(style, id_of(violation.property, "first"), fact_of(1, text.first, sides.first), actions);
+    fact_button(style, id_of(violation.property, "second"), fact_of(2, text.second, sides.second), actions);
+}
+
+void contradiction_view(const Style& style, const why::WrongAnswer& wrong, Actions& actions) {
+    const ContradictionText text = text_of(wrong, style.catalog);
+    if (wrong.earlier) {
+        fact_button(style, "###first_linearizable",
+                    {1, text.first, wrong.earlier->at, render::ClientTarget{wrong.earlier->client}}, actions);
+    }
+    fact_button(style, "###second_linearizable",
+                {wrong.earlier ? 2 : 1, text.second, wrong.answer.at, render::ClientTarget{wrong.answer.client}},
+                actions);
+}
+
+// Shows whether the clients' history is linearizable. The five properties are about the nodes; together they provide
+// this guarantee.
+void linearizability_section(const Style& style, const PanelContext& context, bool knows_clients, Actions& actions) {
+    const why::ClientsVerdict& clients = context.data.safety->clients;
+    const Verdict verdict = verdict_of(clients, knows_clients);
+    {
+        const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
+        const ImVec2 corner = ImGui::GetCursorScreenPos();
+        const std::string_view icon = icon_of(verdict);
+        ImGui::GetWindowDrawList()->AddText(corner, to_u32(color_of(style, verdict)), icon.data(),
+                                            icon.data() + icon.size());
+        ImGui::Indent(style.em * kIndent);
+        text_colored(style.text("safety.linearizable"), color_of(style, verdict));
+    }
+    const TextStyle text_style(style, kSmall);
+    text_wrapped(style.text("safety.linearizable.means"), style.theme.muted_text);
+    const why::WrongAnswer* wrong = context.session.wrong_answer();
+    if (verdict == Verdict::Violated && wrong != nullptr) {
+        contradiction_view(style, *wrong, actions);
+    } else {
+        text_wrapped(
+            knows_clients ? text_of(clients, style.catalog) : std::string(style.text("safety.linearizable.not_told")),
+            style.theme.text);
+    }
+    ImGui::Unindent(style.em * kIndent);
+    ImGui::Dummy({0, style.em * 0.45F});
 }
 
 // Shows the voters and the nodes that had stored the committed entry: two majorities always have a node in common.
@@ -163,8 +184,9 @@ void other_violations(const Style& style, const PanelContext& context, Actions& 
             text_colored("✗ " + name, style.theme.trouble_text);
         }
         ImGui::Indent(style.em * kIndent);
-        fact_button(style, id_of(violation->property, "told"), imported_violation_text(*violation, style.catalog),
-                    {violation->at, violation->node, 0}, actions);
+        fact_button(style, id_of(violation->property, "told"),
+                    fact_of(1, imported_violation_text(*violation, style.catalog), {violation->at, violation->node, 0}),
+                    actions);
         ImGui::Unindent(style.em * kIndent);
         ImGui::Dummy({0, style.em * 0.45F});
     }
@@ -211,7 +233,7 @@ void safety_tab(const Style& style, const PanelContext& context, Actions& action
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {style.em * 0.4F, style.em * 0.2F});
     // Violations come first, because the tab may be taller than the window.
     const bool clients_first = verdict_of(data.clients, knows_clients) == Verdict::Violated;
-    if (clients_first) linearizability_section(style, data.clients, knows_clients);
+    if (clients_first) linearizability_section(style, context, knows_clients, actions);
     for (const bool violated : {true, false}) {
         for (std::size_t i = 0; i < check::kFigure3PropertyCount; ++i) {
             const auto property = static_cast<Property>(i);
@@ -220,7 +242,7 @@ void safety_tab(const Style& style, const PanelContext& context, Actions& action
         }
         if (violated) other_violations(style, context, actions);
     }
-    if (!clients_first) linearizability_section(style, data.clients, knows_clients);
+    if (!clients_first) linearizability_section(style, context, knows_clients, actions);
     ImGui::PopStyleVar();
 }
 

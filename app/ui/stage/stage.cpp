@@ -251,6 +251,7 @@ render::Scene stage(const Style& style, const PanelContext& context, const Lesso
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     const auto manual = manual_mode_of(context.session, world, view_state);
     render::View view = view_of(style, view_state, context.session.speed(), focus);
+    view.violation = context.data.violation;
     if (context.data.why != nullptr && context.data.why->answer) {
         for (const ReasonText& reason : context.data.why->answer->reasons)
             view.numbered.push_back(reason.target.value_or(render::TimeTarget{}));

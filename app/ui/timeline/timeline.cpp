@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "app/panel_data/why_data.h"
+#include "app/text/safety_text.h"
 #include "app/text/short_text.h"
 #include "app/ui/shared/context_menus.h"
 #include "app/ui/shared/fact_table.h"
@@ -146,7 +147,7 @@ std::span<const render::Occurrence> occurrences_of(const PanelContext& context) 
                               : std::span<const render::Occurrence>();
 }
 
-// The times when a property of Figure 3 was violated. Violations at the same time are one alarm with several names.
+// The times when a property was first violated. Violations at the same time are one alarm with several names.
 std::vector<render::Alarm> alarms_of(const Style& style, const Session& session) {
     std::vector<render::Alarm> alarms;
     for (const check::Violation* violation : session.history().first_violations()) {
@@ -157,6 +158,8 @@ std::vector<render::Alarm> alarms_of(const Style& style, const Session& session)
             alarms.push_back({violation->at, "✗ " + name});
         }
     }
+    if (const why::WrongAnswer* wrong = session.wrong_answer())
+        alarms.push_back({wrong->answer.at, "✗ " + name_of(*wrong, style.catalog)});
     return alarms;
 }
 
@@ -179,6 +182,7 @@ void draw_timeline(const Style& style, const PanelContext& context, const Timeli
         causes = context.data.why->event->path;
     }
     const bool is_current_branch = source.branch == session.position().branch;
+    if (is_current_branch) view.violation = context.data.violation;
     const std::vector<render::Alarm> alarms =
         is_current_branch ? alarms_of(style, session) : std::vector<render::Alarm>();
     const render::TimelineOptions options{

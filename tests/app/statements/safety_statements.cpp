@@ -36,6 +36,10 @@ void check_safety_tab(Moment& moment) {
         }
     }
     moment.check(app::text_of(data.clients, catalog));
+    if (const why::WrongAnswer* wrong = moment.session().wrong_answer(); wrong && wrong->answer.at <= moment.now()) {
+        const app::ContradictionText text = app::text_of(*wrong, catalog);
+        moment.check(text.first + text.second + app::name_of(*wrong, catalog));
+    }
     if (!data.win || data.win->voters.empty()) return;
     // The rows of the picture of two majorities.
     moment.check(catalog.fill("safety.voted_for", {{"leader", app::node_name(data.win->leader, catalog)}}),
@@ -294,6 +298,56 @@ bool may_be_linearizable(const std::vector<check::Operation>& operations, const 
     });
 }
 
+// Returns whether the phrase describes an answer whose event satisfies `test`.
+template <class Test>
+bool any_answer(const Phrase& said, const Context& context, Test test) {
+    return std::ranges::any_of(context.moment.past().events, [&](const Event& event) {
+        const auto* answer = event.as<sim::ClientEvent>();
+        return answer != nullptr && answer->kind == sim::ClientEvent::Kind::Done &&
+               (!said.has("client") || said.number("client") == answer->client) &&
+               (!said.has("op") || said.text("op") == app::command_text(answer->command)) &&
+               (!said.has("result") || said.text("result") == std::to_string(answer->result)) && test(event);
+    });
+}
+
+bool is_wrong_answer(const Event& event, const Context& context) {
+    return !may_be_linearizable(operations(context, event.at, true), context);
+}
+
+// Returns whether the answer is to a read that was sent after a write had been answered with another value.
+bool misses_write(const Event& event, const Context& context) {
+    const sim::ClientEvent& read = *event.as<sim::ClientEvent>();
+    bool has_write = false;
+    for (const Event& earlier : context.moment.past().events) {
+        const auto* other = earlier.as<sim::ClientEvent>();
+        if (other == nullptr) continue;
+        if (other->client == read.client && other->request == read.request) break;
+        has_write = has_write || (other->kind == sim::ClientEvent::Kind::Done && other->command.op != raft::Op::Get &&
+                                  other->result != read.result);
+    }
+    return has_write && read.command.op == raft::Op::Get;
+}
+
+void add_wrong_answers(Registry& registry) {
+    registry.statement("safety.linearizable.first", [](const Phrase& said, const Context& context) {
+        return any_answer(said, context, [](const Event&) { return true; });
+    });
+    registry.statements(
+        {"safety.linearizable.second", "safety.linearizable.broken", "safety.not_linearizable", "stage.wrong"},
+        [](const Phrase& said, const Context& context) {
+            return any_answer(said, context, [&](const Event& event) { return is_wrong_answer(event, context); });
+        });
+    registry.statements({"safety.linearizable.second.stale", "safety.stale_read"},
+                        [](const Phrase& said, const Context& context) {
+                            return any_answer(said, context, [&](const Event& event) {
+                                return misses_write(event, context) && is_wrong_answer(event, context);
+                            });
+                        });
+    // The usual runs are too few for these.
+    registry.rare({"safety.linearizable.first", "safety.linearizable.second", "safety.linearizable.second.stale",
+                   "safety.linearizable.broken", "safety.not_linearizable", "safety.stale_read", "stage.wrong"});
+}
+
 void add_client_verdicts(Registry& registry) {
     registry.statement("safety.linearizable.no_answers",
                        [](const Phrase&, const Context& context) { return count_answers(context) == 0; });
@@ -302,13 +356,8 @@ void add_client_verdicts(Registry& registry) {
                may_be_linearizable(operations(context, context.world.now, false), context);
     });
     registry.statement("safety.linearizable.misfit", [](const Phrase& said, const Context& context) {
-        return std::ranges::any_of(context.moment.past().events, [&](const Event& event) {
-            const auto* answer = event.as<sim::ClientEvent>();
-            return answer != nullptr && answer->kind == sim::ClientEvent::Kind::Done &&
-                   said.text("time") == app::seconds_text(event.at) && said.number("client") == answer->client &&
-                   said.text("op") == app::command_text(answer->command) &&
-                   said.text("result") == std::to_string(answer->result) &&
-                   !may_be_linearizable(operations(context, event.at, true), context);
+        return any_answer(said, context, [&](const Event& event) {
+            return said.text("time") == app::seconds_text(event.at) && is_wrong_answer(event, context);
         });
     });
 }
@@ -319,6 +368,7 @@ const Registration kSafety([](Registry& registry) {
     add_log_observations(registry);
     add_guarantees(registry);
     add_client_verdicts(registry);
+    add_wrong_answers(registry);
     registry.statements(
         {"safety.see.not_told", "safety.not_told", "safety.not_told_logs", "safety.linearizable.not_told"},
         [](const Phrase&, const Context& context) { return !sim::Capabilities(context.world).knows_all_events(); });

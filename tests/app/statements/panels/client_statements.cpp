@@ -14,6 +14,7 @@ struct NewestRequest {
     sim::Time last_at = 0;
     raft::NodeId target = raft::kNobody;
     int unanswered_retries = 0;
+    int resends = 0; // for any reason
 
     bool waits() const {
         return last.kind == ClientKind::Asks || last.kind == ClientKind::Retries || last.kind == ClientKind::Redirected;
@@ -40,6 +41,7 @@ NewestRequest newest_request(const Seen& s) {
         if (acted->kind == ClientKind::Retries && !answered && !by_user) ++request.unanswered_retries;
         request.last = *acted;
         request.last_at = event.at;
+        if (request.waits() && acted->kind != ClientKind::Asks) ++request.resends;
         if (request.waits()) request.target = acted->node;
         answered = false;
     }
@@ -73,6 +75,7 @@ bool describes_load(const Seen& s, std::uint64_t unsent) {
 }
 
 void add_client_predicates(Registry& registry) {
+    registry.rare({"message.retry", "stage.done_retried", "stage.waiting_once"});
     add_predicates(
         registry,
         {
@@ -86,6 +89,18 @@ void add_client_predicates(Registry& registry) {
              [](const Seen& s) {
                  return ended_as(s, ClientKind::Done) && s.says("result", newest_request(s).last.result);
              }},
+            {"stage.done_retried",
+             [](const Seen& s) {
+                 const NewestRequest request = newest_request(s);
+                 return ended_as(s, ClientKind::Done) && s.says("result", request.last.result) && request.resends > 0;
+             }},
+            {"stage.retry message.retry",
+             [](const Seen& s) {
+                 const NewestRequest request = newest_request(s);
+                 const auto count = static_cast<int>(s.said.number("count"));
+                 return request.waits() && count >= 1 && count <= request.resends;
+             }},
+            {"stage.waiting_once", [](const Seen& s) { return newest_request(s).waits() && !s.client().retries; }},
             {"stage.client_request",
              [](const Seen& s) {
                  return s.said.text("op").starts_with(render::short_command(newest_request(s).last.command)) &&

@@ -380,6 +380,11 @@ void check_messages(Moment& moment) {
     const render::Catalog& catalog = Moment::catalog();
     for (const sim::InFlight* message : world.network.in_flight()) {
         check(moment, app::facts_of(render::MessageTarget{message->id}, world, catalog), {.message = message});
+        if (const auto* request = std::get_if<raft::ClientRequest>(&message->message.body)) {
+            Place place{.message = message};
+            place.client = request->client;
+            check(moment, render::message_texts(world, *message, catalog).full, place);
+        }
         if (!app::can_arrive(world, *message))
             check(moment, app::undeliverable_text(*message, catalog), {.message = message});
     }

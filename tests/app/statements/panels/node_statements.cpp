@@ -1,7 +1,9 @@
 // Statements about nodes, links and entries: tooltips, the Node and Logs tabs, the stage and the role diagram.
+#include <algorithm>
 #include <cmath>
 #include <cstdlib>
 #include <limits>
+#include <optional>
 
 #include "app/panel_data/rules_data.h"
 #include "app/text/node_text.h"
@@ -16,6 +18,18 @@ namespace {
 
 using raft::Role;
 using sim::Server;
+
+// A lease bar may lie nearer to another node than to its own, so any leader counts. `test` gets the time that is left,
+// or nullopt if the leader has no lease to use.
+template <class Test>
+bool any_lease(const Seen& s, Test test) {
+    return std::ranges::any_of(s.world.servers, [&](const Server& server) {
+        const sim::Time length =
+            s.world.config.timing.election.min * 100 / (100 + sim::kClockMargin) * 100 / server.clock_percent;
+        const bool has_none = server.lease.since == sim::kNever || server.node.reads.lease_revoked;
+        return leads(server) && test(has_none ? std::nullopt : std::optional(server.lease.since + length - s.world.now));
+    });
+}
 
 bool has_role(const Seen& s, Role role) {
     return s.server().up && s.node().role == role;
@@ -231,6 +245,16 @@ void add_node_predicates(Registry& registry) {
                  return leads(s.server()) && !s.node().reads.lease_revoked &&
                         s.place.value == render::milliseconds(s.server().lease.since + length - s.world.now);
              }},
+            {"stage.lease",
+             [](const Seen& s) {
+                 return any_lease(s, [&](std::optional<sim::Time> left) {
+                     return left && *left > 0 && s.said.text("time") == std::to_string((*left + 999) / 1000) + " ms";
+                 });
+             }},
+            {"stage.lease_expired",
+             [](const Seen& s) { return any_lease(s, [](std::optional<sim::Time> left) { return left && *left <= 0; }); }},
+            {"stage.no_lease",
+             [](const Seen& s) { return any_lease(s, [](std::optional<sim::Time> left) { return !left; }); }},
             {"node.parts_of",
              [](const Seen& s) {
                  return s.number("count") < s.number("all") && s.any_step([&](const Step& step) {
@@ -463,7 +487,7 @@ void check_role_diagram(Moment& moment) {
 const Registration kNodeStatements([](Registry& registry) {
     add_node_predicates(registry);
     add_entry_predicates(registry);
-    registry.rare({"logs.none.finger", "roles.told"});
+    registry.rare({"logs.none.finger", "roles.told", "stage.lease_expired", "stage.no_lease"});
     registry.source("nodes", [](Moment& moment) {
         for (const Server& server : moment.world().servers)
             check_node(moment, server);

@@ -1,0 +1,56 @@
+#include "raft/why/safety/wrong_answer.h"
+
+#include <algorithm>
+#include <cstddef>
+
+#include "raft/why/safety/clients_verdict.h"
+
+namespace why {
+namespace {
+
+using history::Answer;
+using history::Operation;
+
+// Sets `wrong.earlier` to the latest answer up to `until` that `accepts`, other than the wrong one.
+template <class Predicate>
+void find_earlier(const history::Operations& operations, sim::Time until, Predicate accepts, WrongAnswer& wrong) {
+    wrong.earlier.reset();
+    for (const history::ClientOperations& client : operations.clients()) {
+        const auto after = std::ranges::upper_bound(client.all, until, {}, &Operation::ended);
+        for (auto i = static_cast<std::size_t>(after - client.all.begin()); i-- > 0;) {
+            const Operation& operation = client.all[i];
+            const Answer answer{client.client, operation.command, operation.result, operation.ended};
+            if (operation.state != sim::Client::State::Done || answer == wrong.answer || !accepts(answer)) continue;
+            if (!wrong.earlier || answer.at > wrong.earlier->at) {
+                wrong.earlier = answer;
+                wrong.earlier_request = static_cast<raft::RequestNumber>(i + 1);
+            }
+            break;
+        }
+    }
+}
+
+sim::Time requested_at(const history::Operations& operations, const Answer& answer) {
+    const history::SharedList<Operation>& all = operations.find(answer.client)->all;
+    return std::ranges::lower_bound(all, answer.at, {}, &Operation::ended)->started;
+}
+
+bool is_write(const Answer& answer) {
+    return answer.command.op != raft::Op::Get;
+}
+
+} // namespace
+
+std::optional<WrongAnswer> first_wrong_answer(const history::History& history, sim::Time now) {
+    const std::optional<Answer> answer = judge_clients(history, now).first_inconsistent;
+    if (!answer) return std::nullopt;
+    const history::Operations& operations = history.operations();
+    WrongAnswer wrong{.answer = *answer, .earlier = std::nullopt};
+    find_earlier(operations, requested_at(operations, *answer), is_write, wrong);
+    wrong.is_stale_read = !is_write(*answer) && wrong.earlier && wrong.earlier->result != answer->result;
+    const auto any_answer = [](const Answer&) { return true; };
+    if (!wrong.is_stale_read) find_earlier(operations, answer->at, any_answer, wrong);
+    return wrong;
+}
+
+} // namespace why

@@ -1,0 +1,22 @@
+// Finds the first answer that makes the clients' history non-linearizable, and the earlier answer that it contradicts.
+#pragma once
+
+#include <optional>
+
+#include "raft/history/history.h"
+
+namespace why {
+
+struct WrongAnswer {
+    history::Answer answer;
+    // For a stale read, the write that it missed. Otherwise the latest other answer, if there is one.
+    std::optional<history::Answer> earlier;
+    raft::RequestNumber earlier_request = 0;
+    // The answer is to a read that was sent after `earlier`, a write, had been answered with another value.
+    bool is_stale_read = false;
+};
+
+// Considers the answers up to and including `now`. If one does not fit the log's order, this takes a search.
+std::optional<WrongAnswer> first_wrong_answer(const history::History& history, sim::Time now);
+
+} // namespace why

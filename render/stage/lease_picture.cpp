@@ -1,0 +1,121 @@
+#include "render/stage/lease_picture.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <string>
+
+#include "raft/sim/lease.h"
+#include "render/draw.h"
+#include "render/format.h"
+#include "render/text_layout.h"
+
+namespace render {
+namespace {
+
+// In em.
+constexpr float kBarWidth = 7;
+constexpr float kBarHeight = 0.6F;
+constexpr float kTextHeight = 1.3F;
+constexpr float kGap = 0.35F; // from the node
+
+// The directions from the node in which a bar may lie, the preferred ones first.
+constexpr float kDiagonal = 0.7071F;
+constexpr std::array<Point, 8> kSides{{{0, 1},
+                                       {0, -1},
+                                       {-kDiagonal, kDiagonal},
+                                       {kDiagonal, kDiagonal},
+                                       {-kDiagonal, -kDiagonal},
+                                       {kDiagonal, -kDiagonal},
+                                       {1, 0},
+                                       {-1, 0}}};
+
+bool leads(const sim::Server& server) {
+    return server.up && server.node.role == raft::Role::Leader;
+}
+
+bool has_successor(const sim::World& world, const sim::Server& leader) {
+    return std::ranges::any_of(world.servers, [&](const sim::Server& other) {
+        return leads(other) && other.node.current_term > leader.node.current_term;
+    });
+}
+
+// Returns a rectangle on one side of the node, whose nearest edge or corner faces it.
+Rect beside(const StageCanvas& canvas, Point center, Point side, Point size) {
+    const Point touch = center + side * (canvas.layout.outer_radius() + canvas.em(kGap));
+    return {touch.x + (std::round(side.x) - 1) * size.x / 2, touch.y + (std::round(side.y) - 1) * size.y / 2, size.x,
+            size.y};
+}
+
+bool is_on_line(const Rect& rect, const std::vector<Curve>& lines) {
+    return std::ranges::any_of(lines, [&](const Curve& line) {
+        return std::ranges::any_of(line, [&](Point point) { return rect.contains(point); });
+    });
+}
+
+// Returns an empty rectangle if no side is free.
+Rect find_space(const StageCanvas& canvas, Point center, Point size, const std::vector<Curve>& partition_lines) {
+    for (const bool on_lines : {false, true}) {
+        for (const Point side : kSides) {
+            const Rect rect = beside(canvas, center, side, size);
+            if (!canvas.space.is_free(rect)) continue;
+            if (on_lines || (!canvas.space.is_crossed(rect) && !is_on_line(rect, partition_lines))) return rect;
+        }
+    }
+    return {};
+}
+
+void draw_bar(const StageCanvas& canvas, Rect bar, float fraction, Color color) {
+    canvas.scene.shapes.emplace_back(
+        Box{.rect = bar, .rounding = 0, .fill = canvas.theme.surface, .stroke = {color, canvas.em(0.08F)}});
+    bar.width *= fraction;
+    if (bar.width > 0) canvas.scene.shapes.emplace_back(Box{.rect = bar, .rounding = 0, .fill = color, .stroke = {}});
+}
+
+void draw_lease(const StageCanvas& canvas, const sim::Server& leader, const std::vector<Curve>& partition_lines) {
+    const sim::World& world = canvas.world;
+    const Theme& theme = canvas.theme;
+    const bool had_lease = leader.lease.since != sim::kNever && !leader.node.reads.lease_revoked;
+    const sim::Time expiry = had_lease ? sim::lease_expiry(world, leader.node.id) : 0;
+    const sim::Time remaining = std::max<sim::Time>(expiry - world.now, 0);
+    const sim::Time duration = std::max<sim::Time>(from_node_time(leader, lease_duration(world.config.timing)), 1);
+    const float fraction = std::min(static_cast<float>(remaining) / static_cast<float>(duration), 1.0F);
+
+    std::string text(canvas.catalog.get(had_lease ? "stage.lease_expired" : "stage.no_lease"));
+    Color bar_color = theme.muted_text;
+    Color text_color = theme.muted_text;
+    if (remaining > 0) {
+        const sim::Time rounded_up = (remaining + sim::kMillisecond - 1) / sim::kMillisecond * sim::kMillisecond;
+        text = canvas.catalog.fill("stage.lease", {{"time", milliseconds(rounded_up)}});
+        const bool overlaps = has_successor(world, leader);
+        bar_color = overlaps ? theme.trouble : theme.leader;
+        text_color = overlaps ? theme.trouble_text : theme.leader_text;
+    }
+
+    const Point center = canvas.layout_of(leader.node.id).center;
+    const float size = crisp_size(canvas.em(kNormalText));
+    const float width = std::max(canvas.em(kBarWidth), text_width(text, size, Weight::SemiBold));
+    Rect rect = find_space(canvas, center, {width, canvas.em(kTextHeight + kBarHeight)}, partition_lines);
+    if (rect.width > 0) {
+        write_over_links(canvas, {rect.center().x, rect.y + 0.95F * size}, text,
+                         {size, Weight::SemiBold, Align::Center, text_color});
+    } else { // on a crowded stage, the bar lies across the bottom of the node, without text
+        const float radius = canvas.layout.outer_radius();
+        rect = {center.x - 0.7F * radius, center.y + radius - canvas.em(kBarHeight), 1.4F * radius,
+                canvas.em(kBarHeight)};
+    }
+    draw_bar(canvas, {rect.x, rect.bottom() - canvas.em(kBarHeight), rect.width, canvas.em(kBarHeight)}, fraction,
+             bar_color);
+    canvas.space.occupy(rect);
+}
+
+} // namespace
+
+void draw_leases(const StageCanvas& canvas, const std::vector<Curve>& partition_lines) {
+    if (!canvas.view.visible.roles || !canvas.world.config.options.extensions.contains(raft::Rule::ReadByLease)) return;
+    for (const sim::Server& server : canvas.world.servers) {
+        if (leads(server)) draw_lease(canvas.for_target(NodeTarget{server.node.id}), server, partition_lines);
+    }
+}
+
+} // namespace render

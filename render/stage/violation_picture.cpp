@@ -1,0 +1,128 @@
+#include "render/stage/violation_picture.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "render/draw.h"
+#include "render/stage/annotations.h"
+#include "render/text_layout.h"
+
+namespace render {
+namespace {
+
+// In em.
+constexpr float kCaptionMargin = 0.4F;  // around the caption
+constexpr float kPadding = 0.5F; // inside it
+constexpr float kIndent = 1.8F;  // of a fact, after its number
+constexpr float kRowGap = 0.2F;
+constexpr float kTitleGap = 1.2F;       // between the title and facts beside it
+constexpr float kMinWidthBeside = 24;   // of facts beside the title; with less they are below it
+constexpr float kMaxHeightShare = 0.3F; // of the stage
+
+struct CaptionLayout {
+    Rect box;
+    Point title;                                    // the left end of its baseline
+    std::vector<std::pair<Point, Paragraph>> facts; // with their upper left corners
+};
+
+float title_size(const View& view) {
+    return crisp_size(kLargeText * view.font_size);
+}
+
+std::optional<CaptionLayout> layout_caption(const View& view, Rect area) {
+    const ViolationMarks& violation = view.violation;
+    if (violation.facts.empty()) return std::nullopt;
+    const float em = view.font_size;
+    const float max_width = area.width - 2 * (kCaptionMargin + 2 * kPadding) * em;
+    const float title_width = text_width(violation.title, title_size(view), Weight::Bold);
+    if (title_width > max_width) return std::nullopt;
+    const bool beside = max_width - title_width >= kMinWidthBeside * em;
+    const float title_height = 1.3F * title_size(view);
+
+    // The positions are relative to the content until its size is known.
+    CaptionLayout layout;
+    Point next{kIndent * em + (beside ? title_width + kTitleGap * em : 0), beside ? 0 : title_height};
+    float width = title_width;
+    for (const ViolationMarks::Fact& fact : violation.facts) {
+        Paragraph text = layout_paragraph({{fact.text}}, em, max_width - next.x);
+        for (const Paragraph::Piece& piece : text.pieces)
+            width = std::max(width, next.x + piece.x + text_width(piece.text, text.size, Weight::Regular));
+        const float height = text.height();
+        layout.facts.emplace_back(next, std::move(text));
+        next.y += height + kRowGap * em;
+    }
+    const float height = std::max(next.y - kRowGap * em, title_height);
+    const Point corner{area.center().x - width / 2, area.bottom() - (kCaptionMargin + kPadding) * em - height};
+    layout.box = grown({corner.x - kPadding * em, corner.y, width + 2 * kPadding * em, height}, kPadding * em);
+    if (area.bottom() - layout.box.y > kMaxHeightShare * area.height) return std::nullopt;
+    layout.title = corner + Point{0, ((beside ? height : title_height) + kCapHeight * title_size(view)) / 2};
+    for (auto& fact : layout.facts)
+        fact.first = fact.first + corner;
+    return layout;
+}
+
+void draw_caption(Scene& scene, const View& view, const CaptionLayout& layout) {
+    const Theme& theme = *view.theme;
+    const float em = view.font_size;
+    scene.shapes.emplace_back(
+        Box{.rect = layout.box, .rounding = 0.5F * em, .fill = theme.surface, .stroke = {theme.trouble, 0.14F * em}});
+    write(scene, layout.title, view.violation.title, {title_size(view), Weight::Bold, Align::Left, theme.trouble_text});
+    for (std::size_t i = 0; i < layout.facts.size(); ++i) {
+        const auto& [corner, text] = layout.facts[i];
+        draw_number_badge(scene, view, corner + Point{-0.6F * kIndent * em, text.pitch / 2}, i + 1, theme.trouble_text);
+        write(scene, text, corner, theme.text);
+    }
+}
+
+// A node has several hit areas; its disc is preferred to its label.
+const HitArea* hit_area_of(const Scene& scene, const ViolationMarks::Fact& fact) {
+    for (const Target& target : fact.targets) {
+        const HitArea* found = nullptr;
+        for (const HitArea& hit : scene.hits) {
+            if (hit.target == target && (found == nullptr || !hit.rect)) found = &hit;
+        }
+        if (found != nullptr) return found;
+    }
+    return nullptr;
+}
+
+// Outlines the item, and returns the position for its number.
+Point draw_outline(Scene& scene, const View& view, const HitArea& item) {
+    const float em = view.font_size;
+    const Stroke stroke{view.theme->trouble, 0.2F * em};
+    if (item.rect) {
+        const Rect rect = grown(*item.rect, 0.1F * em);
+        scene.shapes.emplace_back(Box{.rect = rect, .rounding = 0.4F * em, .fill = kNone, .stroke = stroke});
+        return {rect.center().x, rect.bottom() + 0.6F * em};
+    }
+    scene.shapes.emplace_back(Circle{item.a, item.radius + 0.1F * em, kNone, stroke});
+    return item.a + Point{0.92F, -0.39F} * (item.radius + 0.5F * em);
+}
+
+} // namespace
+
+Rect area_above_violation(const View& view, Rect area) {
+    if (const std::optional<CaptionLayout> caption = layout_caption(view, area)) area.height = caption->box.y - area.y;
+    return area;
+}
+
+void draw_violation(Scene& scene, const View& view, Rect area) {
+    scene.area = area;
+    const float em = view.font_size;
+    const HitArea* previous = nullptr;
+    for (std::size_t i = 0; i < view.violation.facts.size(); ++i) {
+        const HitArea* item = hit_area_of(scene, view.violation.facts[i]);
+        if (item == nullptr) continue;
+        Point center = draw_outline(scene, view, *item);
+        if (std::exchange(previous, item) == item) center.y += 1.5F * em;
+        center = {std::min(center.x, area.right() - em), std::min(center.y, area.bottom() - em)};
+        draw_number_badge(scene, view, center, i + 1, view.theme->trouble_text);
+    }
+    if (const std::optional<CaptionLayout> caption = layout_caption(view, area)) draw_caption(scene, view, *caption);
+}
+
+} // namespace render
