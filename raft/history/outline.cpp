@@ -150,7 +150,8 @@ void Outline::update_leases(const sim::World& world, const sim::TraceEvent& even
     for (const sim::Server& server : world.servers) {
         SharedList<LeaseSpan>& spans = leases_[server.node.id];
         const bool leads = server.up && server.node.role == raft::Role::Leader;
-        const sim::Time expiry = leads && !server.node.reads.lease_revoked ? sim::lease_expiry(world, server.node.id) : 0;
+        const sim::Time expiry =
+            leads && !server.node.reads.lease_revoked ? sim::lease_expiry(world, server.node.id) : 0;
         if (!spans.empty() && spans.back().to > changed_at) {
             const sim::Time end = std::max(expiry, changed_at);
             if (spans.back().to != end) spans.mutable_back().to = end;

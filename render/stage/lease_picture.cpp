@@ -65,11 +65,28 @@ Rect find_space(const StageCanvas& canvas, Point center, Point size, const std::
     return {};
 }
 
-void draw_bar(const StageCanvas& canvas, Rect bar, float fraction, Color color) {
+void draw_bar(const StageCanvas& canvas, Rect bar, float fraction, Color color, float opacity = 1) {
     canvas.scene.shapes.emplace_back(
         Box{.rect = bar, .rounding = 0, .fill = canvas.theme.surface, .stroke = {color, canvas.em(0.08F)}});
     bar.width *= fraction;
-    if (bar.width > 0) canvas.scene.shapes.emplace_back(Box{.rect = bar, .rounding = 0, .fill = color, .stroke = {}});
+    if (bar.width <= 0) return;
+    canvas.scene.shapes.emplace_back(Box{.rect = bar, .rounding = 0, .fill = faded(color, opacity), .stroke = {}});
+}
+
+// On a crowded stage, the bar lies across the bottom of the node. The text is inside it if the node is wide enough.
+void draw_bar_on_node(const StageCanvas& canvas, Point center, float fraction, Color color, const std::string& text) {
+    const float radius = canvas.layout.outer_radius();
+    const float size = crisp_size(small_text_size(canvas));
+    const float text_space = text_width(text, size, Weight::SemiBold) + canvas.em(0.5F);
+    const bool has_text = text_space <= 2.2F * radius;
+    const float width = std::max(1.4F * radius, has_text ? text_space : 0);
+    const float height = has_text ? 1.35F * size : canvas.em(kBarHeight);
+    const Rect bar{center.x - width / 2, center.y + radius - 0.75F * height, width, height};
+    draw_bar(canvas, bar, fraction, color, has_text ? 0.3F : 1);
+    canvas.space.occupy(bar);
+    if (!has_text) return;
+    write(canvas.scene, {center.x, bar.center().y + 0.5F * kCapHeight * size}, text,
+          {size, Weight::SemiBold, Align::Center, canvas.theme.text});
 }
 
 void draw_lease(const StageCanvas& canvas, const sim::Server& leader, const std::vector<Curve>& partition_lines) {
@@ -95,15 +112,10 @@ void draw_lease(const StageCanvas& canvas, const sim::Server& leader, const std:
     const Point center = canvas.layout_of(leader.node.id).center;
     const float size = crisp_size(canvas.em(kNormalText));
     const float width = std::max(canvas.em(kBarWidth), text_width(text, size, Weight::SemiBold));
-    Rect rect = find_space(canvas, center, {width, canvas.em(kTextHeight + kBarHeight)}, partition_lines);
-    if (rect.width > 0) {
-        write_over_links(canvas, {rect.center().x, rect.y + 0.95F * size}, text,
-                         {size, Weight::SemiBold, Align::Center, text_color});
-    } else { // on a crowded stage, the bar lies across the bottom of the node, without text
-        const float radius = canvas.layout.outer_radius();
-        rect = {center.x - 0.7F * radius, center.y + radius - canvas.em(kBarHeight), 1.4F * radius,
-                canvas.em(kBarHeight)};
-    }
+    const Rect rect = find_space(canvas, center, {width, canvas.em(kTextHeight + kBarHeight)}, partition_lines);
+    if (rect.width <= 0) return draw_bar_on_node(canvas, center, fraction, bar_color, text);
+    write_over_links(canvas, {rect.center().x, rect.y + 0.95F * size}, text,
+                     {size, Weight::SemiBold, Align::Center, text_color});
     draw_bar(canvas, {rect.x, rect.bottom() - canvas.em(kBarHeight), rect.width, canvas.em(kBarHeight)}, fraction,
              bar_color);
     canvas.space.occupy(rect);

@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <variant>
 #include <vector>
 
 #include "render/draw.h"
@@ -15,9 +16,9 @@ namespace render {
 namespace {
 
 // In em.
-constexpr float kCaptionMargin = 0.4F;  // around the caption
-constexpr float kPadding = 0.5F; // inside it
-constexpr float kIndent = 1.8F;  // of a fact, after its number
+constexpr float kCaptionMargin = 0.4F; // around the caption
+constexpr float kPadding = 0.5F;       // inside it
+constexpr float kIndent = 1.8F;        // of a fact, after its number
 constexpr float kRowGap = 0.2F;
 constexpr float kTitleGap = 1.2F;       // between the title and facts beside it
 constexpr float kMinWidthBeside = 24;   // of facts beside the title; with less they are below it
@@ -99,8 +100,10 @@ Point draw_outline(Scene& scene, const View& view, const HitArea& item) {
         scene.shapes.emplace_back(Box{.rect = rect, .rounding = 0.4F * em, .fill = kNone, .stroke = stroke});
         return {rect.center().x, rect.bottom() + 0.6F * em};
     }
+    // Only the client that got a wrong answer looks wrong, and it has an outline of its own.
+    if (std::holds_alternative<ClientTarget>(item.target)) return item.a + Point{item.radius + 0.8F * em, 0};
     scene.shapes.emplace_back(Circle{item.a, item.radius + 0.1F * em, kNone, stroke});
-    return item.a + Point{0.92F, -0.39F} * (item.radius + 0.5F * em);
+    return item.a + Point{0.75F, -0.66F} * (item.radius + 0.2F * em);
 }
 
 } // namespace

@@ -136,7 +136,7 @@ class OperationPainter {
         canvas_.scene.shapes.emplace_back(Box{
             .rect = {rect.x + inset, rect.y + inset, std::max(rect.width - line_width, 0.5F), rect.height - line_width},
             .rounding = std::min(0.25F * rect.height, 0.3F * rect.width),
-            .fill = is_wrong ? mixed(canvas_.theme.trouble, canvas_.theme.surface, 0.12F) : canvas_.theme.surface,
+            .fill = is_wrong ? faded(canvas_.theme.trouble, 0.12F) : canvas_.theme.surface,
             .stroke = stroke});
         canvas_.scene.hits.push_back({.target = ClientTarget{client}, .a = {}, .b = {}, .radius = 0, .rect = rect});
         canvas_.add_item(item_of(client, operation), rect);

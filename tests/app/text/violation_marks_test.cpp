@@ -165,7 +165,8 @@ TEST(Retry, is_named_on_the_message_and_the_client_unless_retries_are_off) {
         const std::vector<std::string> texts = texts_on_stage(session);
         const auto names_retry = [](const std::string& text) { return text.find("retry 1") != std::string::npos; };
         EXPECT_EQ(std::ranges::count_if(texts, names_retry), retries ? 2 : 0);
-        const std::string request = app::text_of_moment(session.history(), 110 * kMs, false, english()).sentences[0].title;
+        const std::string request =
+            app::text_of_moment(session.history(), 110 * kMs, false, english()).sentences[0].title;
         EXPECT_EQ(testing::Value(request, HasSubstr("without retries")), !retries);
     }
 }
@@ -178,7 +179,8 @@ TEST(EventRows, show_the_entry_that_a_deposed_leader_drops) {
     session.apply(app::GoTo{400 * kMs});
     std::vector<std::string> titles;
     for (const history::Highlight& highlight : session.history().highlights().all()) {
-        for (const app::Sentence& sentence : app::text_of_moment(session.history(), highlight.at, false, english()).sentences)
+        for (const app::Sentence& sentence :
+             app::text_of_moment(session.history(), highlight.at, false, english()).sentences)
             titles.push_back(sentence.title);
     }
     EXPECT_THAT(titles, Contains(StartsWith("A removes entry 2")));

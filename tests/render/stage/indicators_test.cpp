@@ -265,7 +265,7 @@ TEST(RequestNumber, is_shown_once_a_client_retries) {
     EXPECT_TRUE(has_text(stage_scene(run.at(ms(410)), view, kArea), "ADD 7 → C"));
     const Scene retried = stage_scene(run.at(ms(506)), view, kArea);
     EXPECT_TRUE(has_text(retried, "ADD 7 #2 → C"));
-    EXPECT_TRUE(has_text(retried, "ADD 7 #2")) << "beside the request in flight";
+    EXPECT_TRUE(has_text(retried, "ADD 7 #2 · retry 1")) << "beside the request in flight";
     picture_tests::expect_readable(retried, *view.theme);
 }
 

@@ -27,7 +27,8 @@ bool any_lease(const Seen& s, Test test) {
         const sim::Time length =
             s.world.config.timing.election.min * 100 / (100 + sim::kClockMargin) * 100 / server.clock_percent;
         const bool has_none = server.lease.since == sim::kNever || server.node.reads.lease_revoked;
-        return leads(server) && test(has_none ? std::nullopt : std::optional(server.lease.since + length - s.world.now));
+        return leads(server) &&
+               test(has_none ? std::nullopt : std::optional(server.lease.since + length - s.world.now));
     });
 }
 
@@ -252,7 +253,9 @@ void add_node_predicates(Registry& registry) {
                  });
              }},
             {"stage.lease_expired",
-             [](const Seen& s) { return any_lease(s, [](std::optional<sim::Time> left) { return left && *left <= 0; }); }},
+             [](const Seen& s) {
+                 return any_lease(s, [](std::optional<sim::Time> left) { return left && *left <= 0; });
+             }},
             {"stage.no_lease",
              [](const Seen& s) { return any_lease(s, [](std::optional<sim::Time> left) { return !left; }); }},
             {"node.parts_of",
