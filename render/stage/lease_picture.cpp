@@ -55,11 +55,11 @@ bool is_on_line(const Rect& rect, const std::vector<Curve>& lines) {
 
 // Returns an empty rectangle if no side is free.
 Rect find_space(const StageCanvas& canvas, Point center, Point size, const std::vector<Curve>& partition_lines) {
-    for (const bool on_lines : {false, true}) {
+    for (const bool on_links : {false, true}) {
         for (const Point side : kSides) {
             const Rect rect = beside(canvas, center, side, size);
-            if (!canvas.space.is_free(rect)) continue;
-            if (on_lines || (!canvas.space.is_crossed(rect) && !is_on_line(rect, partition_lines))) return rect;
+            if (!canvas.space.is_free(rect) || is_on_line(rect, partition_lines)) continue;
+            if (on_links || !canvas.space.is_crossed(rect)) return rect;
         }
     }
     return {};

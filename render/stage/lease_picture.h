@@ -9,7 +9,7 @@
 namespace render {
 
 // Draws nothing unless the cluster reads by lease. A lease that lasts although a later term has a leader is drawn in
-// the colour of trouble. The bars avoid links and `partition_lines` if they can.
+// the colour of trouble. The bars avoid `partition_lines`, and links if they can.
 void draw_leases(const StageCanvas& canvas, const std::vector<Curve>& partition_lines);
 
 } // namespace render

@@ -1,6 +1,7 @@
 #include "render/stage/violation_picture.h"
 
 #include <algorithm>
+#include <array>
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -91,6 +92,29 @@ const HitArea* hit_area_of(const Scene& scene, const ViolationMarks::Fact& fact)
     return nullptr;
 }
 
+// Returns the nearest position for a number beside an entry at which it covers no text, such as the entry's index.
+Point position_beside(const Scene& scene, const Rect& entry, float em) {
+    const Point middle = entry.center();
+    const std::array<Point, 5> candidates{{{middle.x, entry.bottom() + 0.7F * em},
+                                           {entry.right() + 0.7F * em, middle.y},
+                                           {middle.x, entry.bottom() + 1.9F * em},
+                                           {entry.x - 0.7F * em, middle.y},
+                                           {middle.x, entry.y - 0.7F * em}}};
+    for (const Point center : candidates) {
+        const Rect badge = grown({center.x, center.y, 0, 0}, 0.65F * em);
+        const bool covers_text = std::ranges::any_of(scene.shapes, [&](const Shape& shape) {
+            const auto* text = std::get_if<Text>(&shape);
+            return text != nullptr && overlap(text_box(*text), badge);
+        });
+        const bool covers_node = std::ranges::any_of(scene.hits, [&](const HitArea& hit) {
+            const bool is_node = !hit.rect && std::holds_alternative<NodeTarget>(hit.target);
+            return is_node && distance(hit.a, center) < hit.radius + 0.65F * em;
+        });
+        if (!covers_text && !covers_node) return center;
+    }
+    return {entry.right(), entry.y};
+}
+
 // Outlines the item, and returns the position for its number.
 Point draw_outline(Scene& scene, const View& view, const HitArea& item) {
     const float em = view.font_size;
@@ -98,7 +122,7 @@ Point draw_outline(Scene& scene, const View& view, const HitArea& item) {
     if (item.rect) {
         const Rect rect = grown(*item.rect, 0.1F * em);
         scene.shapes.emplace_back(Box{.rect = rect, .rounding = 0.4F * em, .fill = kNone, .stroke = stroke});
-        return {rect.center().x, rect.bottom() + 0.6F * em};
+        return position_beside(scene, rect, em);
     }
     // Only the client that got a wrong answer looks wrong, and it has an outline of its own.
     if (std::holds_alternative<ClientTarget>(item.target)) return item.a + Point{item.radius + 0.8F * em, 0};

@@ -75,6 +75,7 @@ Fact fact_of(int number, std::string text, const why::Contradiction::Side& side)
 
 // A click goes to the time of the fact and selects its target.
 void fact_button(const Style& style, const std::string& id, const Fact& fact, Actions& actions) {
+    if (fact.number == 1) ImGui::Dummy({0, style.em * 0.2F});
     const std::string time = seconds_text(fact.at);
     const EvidenceRow row{.number = fact.number,
                           .title = fact.text,
