@@ -21,22 +21,22 @@ namespace {
 
 // --- Placement of labels ---
 
-constexpr float kLabelGap = 0.35F;      // em from a mark's line to its label, and from a label to another line
-constexpr float kMaxLabelDistance = 12; // em from a mark to the start of its label
+constexpr float kLabelGap = 0.35F; // em from a mark's line to its label, and from a label to another line
 
 // The x coordinate after a label from which lines are allowed again.
 float end_of(const TimelineCanvas& canvas, const Rect& label) {
     return label.right() + canvas.em(kLabelGap);
 }
 
-// Places the labels of marks: in one of the rows at the top, directly to the right of the mark or, if that spot is
-// taken, further right with a connector. Labels keep their distance from each other and from each other's lines.
+// Places the labels of marks in the rows at the top. A label always touches the line of its mark, so that labels are in
+// the order of time: it is to the right of the line if possible, and otherwise to the left. Labels keep their distance
+// from each other and from each other's lines.
 class LabelPlacer {
   public:
     explicit LabelPlacer(const TimelineCanvas& canvas) : canvas_(canvas) {}
 
-    // Places the label of a mark at `x` and returns its index for rect(), or nullopt if there is no space nearby. Call
-    // rect() only after the last add(), because labels may still move up a row to make space for others.
+    // Places the label of a mark at `x` and returns its index for rect(), or nullopt if there is no space. Call rect()
+    // only after the last add(), because labels may still move to make space for others.
     std::optional<std::size_t> add(float x, float width);
     const Rect& rect(std::size_t index) const { return labels_[index].box; }
 
@@ -45,87 +45,81 @@ class LabelPlacer {
         float stem = 0; // x coordinate of the line from the lanes to the label
         int row = 0;    // 0: the lowest row, next to the lanes
         Rect box;
-        bool is_adjacent = true; // directly to the right of its mark
+        bool on_left = false;
     };
-    Rect box_at(float x, float width, int row) const;
-    const Label* find_conflict(const Label& label, const Label* ignored) const;
-    bool make_space(const Label& label);
+    std::vector<Label> positions(float x, float width) const;
+    bool conflict(const Label& a, const Label& b) const;
+    bool make_space(std::size_t placed, int depth);
 
     const TimelineCanvas& canvas_;
     std::vector<Label> labels_;
 };
 
-Rect LabelPlacer::box_at(float x, float width, int row) const {
-    const float above = static_cast<float>(canvas_.label_rows - 1 - row) * canvas_.label_row_height();
-    // At the right edge the label moves left, above the line of its mark.
-    const float left = std::min(x + canvas_.em(kLabelGap), canvas_.scene.area.right() - width);
-    return {left, canvas_.lanes.y + above, width, canvas_.label_row_height()};
-}
-
-// Returns a label that is too close in the same row, or whose line would cross this label or be crossed by its line.
-// Skips `ignored`.
-const LabelPlacer::Label* LabelPlacer::find_conflict(const Label& label, const Label* ignored) const {
-    const auto crosses = [&](const Label& above, const Label& below) {
-        return above.stem > below.box.x - canvas_.em(0.12F) && above.stem < end_of(canvas_, below.box);
-    };
-    for (const Label& other : labels_) {
-        if (&other == ignored) continue;
-        if (other.row > label.row && crosses(other, label)) return &other;
-        if (other.row < label.row && crosses(label, other)) return &other;
-        if (other.row != label.row) continue;
-        const float left = label.box.x - canvas_.em(kLabelGap);
-        const bool apart =
-            left >= end_of(canvas_, other.box) || other.box.x - canvas_.em(kLabelGap) >= end_of(canvas_, label.box);
-        if (!apart) return &other;
+// Returns the possible positions of a label, the preferred one first.
+std::vector<LabelPlacer::Label> LabelPlacer::positions(float x, float width) const {
+    std::vector<Label> found;
+    for (const bool on_left : {false, true}) {
+        // At the right edge a label moves left, above the line of its mark.
+        const float left = on_left ? x - canvas_.em(kLabelGap + 0.02F) - width
+                                   : std::min(x + canvas_.em(kLabelGap), canvas_.scene.area.right() - width);
+        // The labels of marks after the current time leave the past as it is.
+        const float now_x = canvas_.x_of(canvas_.now);
+        if (left < canvas_.lanes.x || (on_left && x > now_x && left < now_x)) continue;
+        for (int row = 0; row < canvas_.label_rows; ++row) {
+            const float above = static_cast<float>(canvas_.label_rows - 1 - row) * canvas_.label_row_height();
+            found.push_back({x, row, {left, canvas_.lanes.y + above, width, canvas_.label_row_height()}, on_left});
+        }
     }
-    return nullptr;
+    return found;
 }
 
-// Tries to move the conflicting label up a row. Returns true if there is space now.
-bool LabelPlacer::make_space(const Label& label) {
-    const Label* other = find_conflict(label, nullptr);
-    if (other == nullptr || other->row != label.row || !other->is_adjacent || other->row + 1 >= canvas_.label_rows)
-        return false;
-    Label moved = *other;
-    moved.box.y -= canvas_.label_row_height();
-    ++moved.row;
-    const bool crosses = moved.stem > label.box.x - canvas_.em(0.12F) && moved.stem < end_of(canvas_, label.box);
-    if (crosses || find_conflict(label, other) != nullptr || find_conflict(moved, other) != nullptr) return false;
-    labels_[static_cast<std::size_t>(other - labels_.data())] = moved;
-    return true;
+// Returns whether the labels are too close in the same row, or the line of the upper one would cross the lower one.
+bool LabelPlacer::conflict(const Label& a, const Label& b) const {
+    if (a.row != b.row) {
+        const Label& above = a.row > b.row ? a : b;
+        const Label& below = a.row > b.row ? b : a;
+        return above.stem > below.box.x - canvas_.em(0.12F) && above.stem < end_of(canvas_, below.box);
+    }
+    const Label& first = a.box.x < b.box.x ? a : b;
+    const Label& second = a.box.x < b.box.x ? b : a;
+    // Without a line between them, two labels need more distance.
+    const float gap = canvas_.em(!first.on_left && second.on_left ? 2 * kLabelGap : kLabelGap);
+    return second.box.x - gap < end_of(canvas_, first.box);
+}
+
+// Moves the label that conflicts with `labels_[placed]`, which in turn may move another, up to `depth` labels. Returns
+// whether no conflict remains; otherwise no label has moved.
+bool LabelPlacer::make_space(std::size_t placed, int depth) {
+    std::optional<std::size_t> blocker;
+    for (std::size_t i = 0; i < labels_.size(); ++i) {
+        if (i == placed || !conflict(labels_[i], labels_[placed])) continue;
+        if (blocker || depth == 0) return false;
+        blocker = i;
+    }
+    if (!blocker) return true;
+    const Label before = labels_[*blocker];
+    for (const Label& moved : positions(before.stem, before.box.width)) {
+        if (conflict(moved, labels_[placed])) continue;
+        labels_[*blocker] = moved;
+        if (make_space(*blocker, depth - 1)) return true;
+    }
+    labels_[*blocker] = before;
+    return false;
 }
 
 std::optional<std::size_t> LabelPlacer::add(float x, float width) {
-    const auto store = [&](const Label& label) {
-        labels_.push_back(label);
-        return labels_.size() - 1;
-    };
-    if (box_at(x, width, 0).x < canvas_.lanes.x) return std::nullopt;
-    for (int row = 0; row < canvas_.label_rows; ++row) {
-        const Label label{.stem = x, .row = row, .box = box_at(x, width, row)};
-        if (find_conflict(label, nullptr) == nullptr || make_space(label)) return store(label);
+    constexpr int kMaxMoves = 3;
+    const std::size_t index = labels_.size();
+    const std::vector<Label> candidates = positions(x, width);
+    labels_.emplace_back();
+    for (int moves = 0; moves <= kMaxMoves; ++moves) {
+        for (const Label& label : candidates) {
+            labels_[index] = label;
+            if (make_space(index, moves)) return index;
+        }
     }
-    // Otherwise use the lowest row further right, with a line from the mark.
-    const float now_x = canvas_.x_of(canvas_.now);
-    Label label{.stem = x, .row = 0, .box = box_at(x, width, 0), .is_adjacent = false};
-    while (const Label* other = find_conflict(label, nullptr)) {
-        const float from = other->row == 0 ? end_of(canvas_, other->box) : other->stem;
-        label.box.x = std::max(from, label.box.x) + canvas_.em(kLabelGap + 0.05F);
-        label.stem = label.box.x - canvas_.em(kLabelGap);
-        if (label.box.x > x + canvas_.em(kMaxLabelDistance)) return std::nullopt;
-        if (x <= now_x && label.stem > now_x) return std::nullopt; // that space is for marks after the current time
-    }
-    if (label.box.right() > canvas_.scene.area.right()) return std::nullopt;
-    return store(label);
-}
-
-// Draws the line from a mark to a label that is not directly beside it.
-void draw_label_connector(const TimelineCanvas& canvas, float x, const Rect& label, Color color) {
-    const float stem_x = label.x - canvas.em(kLabelGap);
-    if (stem_x - x < 1) return; // the label is directly beside the mark
-    const float bottom = label.bottom() + canvas.em(0.2F);
-    canvas.scene.shapes.emplace_back(
-        Polyline{{{x, bottom}, {stem_x, bottom}, {stem_x, label.y}}, {color, canvas.em(0.1F)}});
+    labels_.pop_back();
+    return std::nullopt;
 }
 
 // --- Marks ---
@@ -341,8 +335,12 @@ void write_labels(const TimelineCanvas& canvas, std::vector<MarkStyle>& styles) 
     }
     for (MarkStyle& style : styles) {
         if (!style.box) continue;
-        write(canvas.scene, {style.box->x, style.box->center().y + 0.36F * size},
-              style.label + count_suffix(style.merged_count), {size, Weight::SemiBold, Align::Left, style.text_color});
+        std::string text = style.label + count_suffix(style.merged_count);
+        // The box may have space for a count. A label to the left of its mark ends at the mark all the same.
+        const bool on_left = style.box->right() < canvas.x_of(style.at);
+        const float x = on_left ? style.box->right() - text_width(text, size, Weight::SemiBold) : style.box->x;
+        write(canvas.scene, {x, style.box->center().y + 0.36F * size}, std::move(text),
+              {size, Weight::SemiBold, Align::Left, style.text_color});
     }
 }
 
@@ -383,7 +381,7 @@ void draw_mark(const TimelineCanvas& canvas, const MarkStyle& style, const std::
     // Start at the mark's own label or, if it has none, below the label rows.
     const float label_top = style.box ? style.box->y : canvas.lanes.y + canvas.labels_height();
     const float top = std::max(top_of_line(canvas, x, labels), label_top);
-    if (style.box) draw_label_connector(canvas, x, *style.box, style.line);
+
     if (style.spans_all_lanes) {
         draw_line(canvas, style, x, top);
     } else {

@@ -77,6 +77,33 @@ TEST(TimelineScene, marks_close_together_all_get_labels) {
     }
 }
 
+TEST(TimelineScene, label_touches_the_line_of_its_mark) {
+    for (sim::Time spacing = ms(5); spacing < ms(120); spacing += ms(10)) {
+        history::Run run =
+            render_tests::with_leader_c({{ms(900), sim::Request{1, 2, {raft::Op::Set, 5}}},
+                                         {ms(900) + spacing, sim::Loss{30, {}, {}}},
+                                         {ms(900) + 2 * spacing, sim::Request{2, 2, {raft::Op::Set, 3}}}});
+        const Rect area{0, 0, 1280, 150}; // for one row of labels
+        const Rect lanes = lanes_area(area, render_tests::view().font_size);
+        const std::pair<const char*, sim::Time> marks[]{
+            {"SET 5", ms(900)}, {"loss 30%", ms(900) + spacing}, {"SET 3", ms(900) + 2 * spacing}};
+        int label_count = 0;
+        for (const Shape& shape : draw(run, 0, ms(2000), ms(2000), area).shapes) {
+            const auto* text = std::get_if<Text>(&shape);
+            if (text == nullptr || text->at.y > area.height / 2) continue;
+            for (const auto& [name, at] : marks) {
+                if (!text->text.starts_with(name)) continue;
+                ++label_count;
+                const float x = lanes.x + lanes.width * static_cast<float>(at) / static_cast<float>(ms(2000));
+                const Rect box = text_box(*text);
+                EXPECT_LT(std::min(std::abs(box.x - x), std::abs(box.right() - x)), 0.5F * text->size)
+                    << name << " at " << spacing;
+            }
+        }
+        EXPECT_GE(label_count, 2) << spacing;
+    }
+}
+
 TEST(TimelineScene, timers_that_expire_together_begin_one_term) {
     sim::Config config = render_tests::config(5);
     config.timing.election = {ms(150), ms(150)};
