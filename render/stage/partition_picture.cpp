@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <iterator>
 #include <limits>
+#include <numbers>
 #include <optional>
 #include <string>
 #include <utility>
@@ -259,6 +260,59 @@ void connect_ends(Curve& curve, const std::vector<Curve>& earlier, const Rect& a
     if (!at_edge(curve.back())) curve.push_back(nearest_point(curve.back()));
 }
 
+// The strip between two groups, as distances along `normal`. Its width is negative if they overlap in that direction.
+struct Strip {
+    Point normal;
+    float from = -kInfinity;
+    float to = kInfinity;
+
+    float width() const { return to - from; }
+};
+
+// `normal` is a unit vector from the first group to the second.
+Strip strip_between(const StageLayout& layout, const Groups& groups, Point normal) {
+    Strip strip{normal};
+    for (std::size_t i = 0; i < layout.nodes.size(); ++i) {
+        const auto exclude = [&](Point center, float extent) {
+            const float at = center.x * normal.x + center.y * normal.y;
+            if (groups.by_node[i] == 0) strip.from = std::max(strip.from, at + extent);
+            if (groups.by_node[i] != 0) strip.to = std::min(strip.to, at - extent);
+        };
+        const Rect label = label_bounds(layout, layout.nodes[i]);
+        exclude(layout.nodes[i].center, layout.outer_radius());
+        exclude(label.center(), (std::abs(normal.x) * label.width + std::abs(normal.y) * label.height) / 2);
+    }
+    return strip;
+}
+
+// Returns a straight line between two groups if there is space for one: horizontal or vertical if possible, otherwise
+// in the widest strip. It has as many points as a curve, because the caption looks for a position at each.
+std::optional<Curve> straight_line(const StageCanvas& canvas, const Groups& groups, const Rect& area) {
+    constexpr int kDirections = 120;
+    const float min_width = canvas.em(0.24F);
+    std::optional<Strip> best;
+    for (const int stride : {kDirections / 4, 1}) {
+        for (int i = 0; i < kDirections; i += stride) {
+            const float angle = 2 * std::numbers::pi_v<float> * static_cast<float>(i) / kDirections;
+            const Strip strip = strip_between(canvas.layout, groups, {std::cos(angle), std::sin(angle)});
+            if (strip.width() > (best ? best->width() : min_width)) best = strip;
+        }
+        if (best) break;
+    }
+    if (!best) return std::nullopt;
+    const Point normal = best->normal;
+    const Point center = area.center();
+    const Point middle = center + normal * ((best->from + best->to) / 2 - center.x * normal.x - center.y * normal.y);
+    const float step = canvas.em(0.75F);
+    const int steps = static_cast<int>(std::hypot(area.width, area.height) / 2 / step);
+    Curve line;
+    for (int i = -steps; i <= steps; ++i) {
+        const Point point = middle + Point{normal.y, -normal.x} * (step * static_cast<float>(i));
+        if (area.contains(point)) line.push_back(point);
+    }
+    return line.size() >= 2 ? std::optional(std::move(line)) : std::nullopt;
+}
+
 // Returns whether nothing is drawn in the box yet. The box may lie in space that is reserved for longer logs.
 bool is_blank(const StageCanvas& canvas, const std::vector<Curve>& curves, const Rect& box) {
     const Rect& area = canvas.scene.area;
@@ -325,6 +379,7 @@ Rect draw_caption(const StageCanvas& canvas, const Groups& groups, const std::ve
 std::vector<Curve> compute_partition_lines(const StageCanvas& canvas, const Groups& groups) {
     if (groups.count < 2) return {};
     const Rect area = bounds_of_nodes(canvas);
+    if (auto line = groups.count == 2 ? straight_line(canvas, groups, area) : std::nullopt) return {std::move(*line)};
     std::vector<Curve> lines;
     for (int group = 0; group + 1 < groups.count; ++group) {
         const auto value = [&](Point p) {

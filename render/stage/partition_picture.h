@@ -21,8 +21,8 @@ std::string group_names(const Groups& groups, int nodes);
 // ends at its first point.
 std::vector<Curve> zero_curves(const std::function<float(Point)>& value, Rect area, float cell);
 
-// Returns smooth curves between the groups. On a curve, the two nearest groups are equally far away, so it never
-// touches a node or its label.
+// Returns a straight line between two groups if one fits, and otherwise smooth curves on which the two nearest groups
+// are equally far away. They never touch a node or its label.
 std::vector<Curve> compute_partition_lines(const StageCanvas& canvas, const Groups& groups);
 
 // Draws the lines and their caption. Returns the rectangle of the caption; empty if there is none.

@@ -57,6 +57,22 @@ TEST(Partition, caption_does_not_cover_links) {
     }
 }
 
+TEST(Partition, line_between_the_upper_and_the_lower_nodes_is_horizontal) {
+    sim::World world = sim::make_world(render_tests::config(5));
+    sim::apply(world, sim::Partition{{0, 0, 1, 1, 1}});
+    for (const Rect area : {Rect{0, 0, 1280, 400}, Rect{0, 0, 904, 380}, Rect{0, 0, 1130, 800}}) {
+        int lines = 0;
+        for (const Shape& shape : stage_scene(world, render_tests::view(), area).shapes) {
+            const auto* line = std::get_if<Polyline>(&shape);
+            if (line == nullptr || line->stroke.dash == 0) continue;
+            ++lines;
+            for (const Point point : line->points)
+                EXPECT_NEAR(point.y, line->points.front().y, 0.1) << area.height;
+        }
+        EXPECT_EQ(lines, 1) << area.height;
+    }
+}
+
 TEST(Contour, zero_curve_of_a_circle_is_closed_and_round) {
     const auto value = [](Point p) { return std::sqrt(p.x * p.x + p.y * p.y) - 50; };
     const auto curves = zero_curves(value, {-100, -100, 200, 200}, 8);
