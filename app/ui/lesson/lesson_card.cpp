@@ -73,11 +73,23 @@ render::Paragraph layout_paragraph(const Style& style, const CardParagraph& para
                                     width);
 }
 
-constexpr float kChoiceGap = 0.5F; // em
-constexpr float kDigitSize = 1.15F;
+constexpr float kChoiceGap = 0.5F;  // em
+constexpr float kDigitSize = 1.15F; // relative to the size of a choice's text
 
-float choice_width(const Style& style, std::string_view text) {
-    return std::max(style.em * 4, text_width(text) + std::round(style.em * kDigitSize) + style.em * 1.9F);
+// Choices are as large as their question, and never smaller than ordinary text.
+float choice_text_size(float question_size) {
+    return std::max(question_size, kNormalText);
+}
+
+float choice_width(const Style& style, std::string_view text, float size) {
+    const TextStyle text_style(style, choice_text_size(size));
+    return std::max(style.em * 4,
+                    text_width(text) + std::round(style.em * choice_text_size(size) * kDigitSize) + style.em * 1.9F);
+}
+
+float choice_height(const Style& style, float size) {
+    const TextStyle text_style(style, choice_text_size(size));
+    return ImGui::GetFrameHeight();
 }
 
 // The positions of the choice buttons, which fill rows from left to right. The last position is for the hint that
@@ -87,10 +99,10 @@ struct ChoiceLayout {
     float height = 0;
 };
 
-ChoiceLayout layout_choices(const Style& style, const CardBody& body, float width) {
+ChoiceLayout layout_choices(const Style& style, const CardBody& body, float size, float width) {
     ChoiceLayout layout;
     if (body.choices.empty()) return layout;
-    const float row = ImGui::GetFrameHeight() + std::round(style.em * kChoiceGap);
+    const float row = choice_height(style, size) + std::round(style.em * kChoiceGap);
     float x = 0;
     float y = std::round(style.em * kRowGap);
     const auto add_item = [&](float item_width) {
@@ -102,9 +114,9 @@ ChoiceLayout layout_choices(const Style& style, const CardBody& body, float widt
         x += item_width + style.em * kChoiceGap;
     };
     for (const std::string& choice : body.choices)
-        add_item(choice_width(style, choice));
+        add_item(choice_width(style, choice, size));
     if (body.has_stage_choices) add_item(text_width(style.text("lesson.on_stage")) + style.em * kChoiceGap);
-    layout.height = y + ImGui::GetFrameHeight();
+    layout.height = y + choice_height(style, size);
     return layout;
 }
 
@@ -136,7 +148,7 @@ float body_height(const Style& style, const CardBody& body, float requested_size
         if (height > 0) height += style.em * kParagraphGap;
         height += layout_paragraph(style, paragraph, size, width).height();
     }
-    return std::ceil(height + layout_choices(style, body, width).height);
+    return std::ceil(height + layout_choices(style, body, size, width).height);
 }
 
 // Draws a ring that shows how much of the step has been played.
@@ -231,11 +243,12 @@ void step_dots(const Style& style, const LessonPlayer& lesson, ImVec2 size, Acti
 }
 
 // A button for a choice, with the digit that selects it.
-bool choice_button(const Style& style, std::size_t number, const std::string& text) {
+bool choice_button(const Style& style, std::size_t number, const std::string& text, float size) {
+    const TextStyle choice_style(style, choice_text_size(size));
     const std::string digit = std::to_string(number);
     const float em = style.em;
-    const float key_cap_size = std::round(em * kDigitSize);
-    const float width = choice_width(style, text);
+    const float key_cap_size = std::round(em * choice_text_size(size) * kDigitSize);
+    const float width = choice_width(style, text, size);
     const bool pressed = ImGui::Button(("###choice" + digit).c_str(), {width, 0});
     const ImVec2 min = ImGui::GetItemRectMin();
     const float middle = std::round((min.y + ImGui::GetItemRectMax().y) / 2);
@@ -245,28 +258,29 @@ bool choice_button(const Style& style, std::size_t number, const std::string& te
                  to_u32(style.theme.text), text.c_str());
     draw.AddRectFilled({left, middle - key_cap_size / 2}, {left + key_cap_size, middle + key_cap_size / 2},
                        to_u32(style.theme.surface), em * 0.3F);
-    const TextStyle text_style(style, kSmall, render::Weight::SemiBold);
+    const TextStyle text_style(style, size > kLargeText ? kLargeText : kSmall, render::Weight::SemiBold);
     draw.AddText({std::round(left + (key_cap_size - text_width(digit)) / 2),
                   std::round(middle - ImGui::GetTextLineHeight() / 2)},
                  to_u32(style.theme.text), digit.c_str());
     return pressed;
 }
 
-void choice_buttons(const Style& style, const CardBody& body, float width, bool focus, Actions& actions) {
+void choice_buttons(const Style& style, const CardBody& body, float size, float width, bool focus, Actions& actions) {
     const ImVec2 corner = ImGui::GetCursorPos();
-    const ChoiceLayout layout = layout_choices(style, body, width);
+    const ChoiceLayout layout = layout_choices(style, body, size, width);
     const auto move_cursor_to = [&](std::size_t i) {
         ImGui::SetCursorPos({corner.x + layout.positions[i].x, corner.y + layout.positions[i].y});
     };
     for (std::size_t i = 0; i < body.choices.size(); ++i) {
         move_cursor_to(i);
         if (focus && i == 0) ImGui::SetKeyboardFocusHere();
-        if (choice_button(style, i + 1, body.choices[i])) actions.emplace_back(ChooseAnswer{i});
+        if (choice_button(style, i + 1, body.choices[i], size)) actions.emplace_back(ChooseAnswer{i});
     }
     if (!body.has_stage_choices) return;
     move_cursor_to(body.choices.size());
     ImGui::SetCursorPosX(ImGui::GetCursorPosX() + style.em * kChoiceGap);
-    ImGui::AlignTextToFramePadding();
+    ImGui::SetCursorPosY(ImGui::GetCursorPosY() +
+                         std::round((choice_height(style, size) - ImGui::GetTextLineHeight()) / 2));
     text_colored(style.text("lesson.on_stage"), style.theme.muted_text);
 }
 
@@ -288,7 +302,7 @@ void draw_body(const Style& style, const CardBody& body, float size, float width
     ImGui::Dummy({1, y - corner.y});
     ImGui::PopStyleVar();
     if (body.choices.empty()) return;
-    choice_buttons(style, body, width, focus, actions);
+    choice_buttons(style, body, size, width, focus, actions);
 }
 
 } // namespace

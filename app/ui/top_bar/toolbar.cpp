@@ -141,6 +141,12 @@ float playback_width(const Style& style, int buttons) {
     return static_cast<float>(buttons) * (playback_button_width(style) + style.em * kButtonGap) - style.em * kButtonGap;
 }
 
+// Includes the mark of unsaved changes, so that the buttons do not move when it appears.
+float title_width(const Style& style, std::string_view title) {
+    constexpr std::string_view kUnsavedMark = "• ";
+    return std::ceil(text_width(title) + (title.starts_with(kUnsavedMark) ? 0 : text_width(kUnsavedMark)) + style.em);
+}
+
 std::string time_label(const Session& session) {
     return "t = " + seconds_text(session.now());
 }
@@ -192,7 +198,7 @@ ToolbarPlan preferred_plan(const Style& style, const Session& session, bool use_
         const TextStyle text_style(style, kTitle, render::Weight::Bold);
         plan.product_name = text_width(style.text("app.product"));
     }
-    plan.title = em * kTitleWidth; // fixed, so that the buttons never move
+    plan.title = em * kTitleWidth; // enough for most titles, so that the buttons rarely move
     plan.playback = playback_width(style, 6);
     plan.step_menu = step_menu_width(style);
     plan.speed_label = text_width(style.text("app.speed")) + em * 1.4F;
@@ -227,13 +233,17 @@ ToolbarPlan plan_toolbar(const Style& style, const PanelContext& context, float 
         // The combined menu also has the commands that otherwise need a keyboard.
         if (style.touch_size > 0 && !use_combined_menu) continue;
         plan = preferred_plan(style, context.session, use_combined_menu);
+        plan.title = std::max(plan.title, title_width(style, context.title));
         if (slack() < 0) plan.slider = std::max(em * 6, plan.slider + slack());
         if (slack() < 0) plan.seed = 0;
         if (slack() < 0) plan.speed_label = em * 0.6F;
         if (slack() < 0 && style.presenting) plan.product_name = 0; // an audience does not need the program's name
+        // An audience needs the title more than separate menus.
+        if (slack() < 0 && style.presenting && !use_combined_menu) continue;
+        if (plan.title + slack() < title_width(style, context.title)) plan.product_name = 0;
+        const bool fits = plan.title + slack() >= 0;
         if (slack() < 0) plan.title = std::max(0.0F, plan.title + slack());
-        if (slack() < 0) plan.product_name = 0;
-        if (slack() >= 0) break;
+        if (fits) break;
     }
     // With very large text in a small window, omit the controls that also have a shortcut.
     for (float* part : {&plan.slider, &plan.speed_label, &plan.speed_value, &plan.step_menu}) {
