@@ -237,15 +237,19 @@ TEST(Message, labels_overlap_nothing) {
                                                     {ms(300), sim::FireTimer{0}},
                                                     {ms(303), sim::FireTimer{4}}});
     const StageLayout layout = layout_nodes(5, kArea, 16);
-    const float size = crisp_size(0.75F * layout.em);
+    int label_count = 0;
     for (sim::Time at = ms(100); at < ms(420); at += ms(3)) {
-        const Scene scene = stage_scene(run.at(at), render_tests::view(), kArea);
+        View view = render_tests::view();
+        const Scene scene = stage_scene(run.at(at), view, kArea);
+        view.visible.messages = false;
+        const Scene without_messages = stage_scene(run.at(at), view, kArea);
         std::vector<Rect> labels;
         for (const Shape& shape : scene.shapes) {
             const auto* text = std::get_if<Text>(&shape);
-            const bool is_label = text != nullptr && text->size == size && text->align == Align::Left &&
-                                  text->weight == Weight::SemiBold && text->text.find('+') == std::string::npos;
+            const bool is_label = text != nullptr && text->align == Align::Left &&
+                                  std::ranges::count(without_messages.shapes, shape) == 0;
             if (is_label) labels.push_back(text_box(*text));
+            label_count += is_label ? 1 : 0;
         }
         for (std::size_t i = 0; i < labels.size(); ++i) {
             const auto apart = [&](const Rect& a, const Rect& b) {
@@ -260,6 +264,7 @@ TEST(Message, labels_overlap_nothing) {
             }
         }
     }
+    EXPECT_GT(label_count, 0);
 }
 
 // Text below the name of a node would be read as a statement about that node.
