@@ -35,12 +35,12 @@ constexpr Theme kLight{
     .leader_text = rgb(0x00714F),
     .client_text = rgb(0xA0427D),
     .trouble_text = rgb(0xA8330A),
-    .terms = {{{rgb(0x35508F), rgb(0xFFFFFF), rgb(0x35508F)},
-               {rgb(0x9A7CC8), rgb(0x14191F), rgb(0x6C4DA3)},
-               {rgb(0x5A5A00), rgb(0xFFFFFF), rgb(0x5A5A00)},
-               {rgb(0xC07386), rgb(0x14191F), rgb(0x9E4A5E)},
-               {rgb(0x783446), rgb(0xFFFFFF), rgb(0x783446)},
-               {rgb(0x789A14), rgb(0x14191F), rgb(0x56700A)}}},
+    .terms = {{{rgb(0x2B4684), rgb(0xFFFFFF), rgb(0x2B4684)},
+               {rgb(0x895BD0), rgb(0xFFFFFF), rgb(0x6F45B5)},
+               {rgb(0x4E4E00), rgb(0xFFFFFF), rgb(0x4E4E00)},
+               {rgb(0xB05966), rgb(0xFFFFFF), rgb(0x9E4A5E)},
+               {rgb(0x6C2B3E), rgb(0xFFFFFF), rgb(0x6C2B3E)},
+               {rgb(0x607E07), rgb(0xFFFFFF), rgb(0x56700A)}}},
     .no_term = {rgb(0x57636F), rgb(0xFFFFFF), rgb(0x57636F)},
 };
 

@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "raft/sim/lease.h"
+#include "raft/sim/membership.h"
 #include "raft/sim/world.h"
 
 namespace history {
@@ -30,13 +31,13 @@ std::uint16_t Traffic::NodeCounts::*counter_of(const raft::Body& body) {
 }
 
 // A stopped node shows what is on its disk.
-RoleSpan span_of(const sim::Server& server, const raft::Configuration& configuration, sim::Time from) {
-    return {.from = from,
+RoleSpan span_of(const sim::World& world, const sim::Server& server) {
+    return {.from = world.now,
             .term = server.node.current_term,
             .role = server.up ? server.node.role : raft::Role::Follower,
             .up = server.up,
             .paused = server.paused,
-            .member = configuration.contains(server.node.id)};
+            .member = sim::is_member(world, server.node.id)};
 }
 
 bool is_same_state(const RoleSpan& a, const RoleSpan& b) {
@@ -64,7 +65,7 @@ Outline::Outline(const sim::World& start)
       configuration_(sim::configuration_of(start)),
       time_mode_(start.config.time_mode) {
     for (const sim::Server& server : start.servers)
-        lanes_.emplace_back().push_back(span_of(server, configuration_, start.now));
+        lanes_.emplace_back().push_back(span_of(start, server));
     timings_.push_back({start.now, start.config.timing});
     update_groups(sim::groups_of(start), start.now);
 }
@@ -97,6 +98,7 @@ void Outline::add(const sim::World& world, const sim::TraceEvent& event) {
     }
 }
 
+// In an imported trace, the event of one node can change the membership of all.
 void Outline::update_configuration(const sim::World& world) {
     const raft::Configuration configuration = sim::configuration_of(world);
     if (std::exchange(configuration_, configuration) == configuration) return;
@@ -106,7 +108,7 @@ void Outline::update_configuration(const sim::World& world) {
 
 void Outline::update_state(const sim::World& world, raft::NodeId node) {
     SharedList<RoleSpan>& lane = lanes_[node];
-    const RoleSpan next = span_of(world.servers[node], configuration_, world.now);
+    const RoleSpan next = span_of(world, world.servers[node]);
     if (is_same_state(lane.back(), next)) return;
     // Drop a span of zero length, which would be invisible.
     if (lane.back().from == world.now && lane.size() > 1) lane.pop_back();

@@ -375,10 +375,84 @@ StagePlan best_plan(int nodes, Rect area, float font_size, const VisibleParts& v
     return plan;
 }
 
+float ring_radius_of(const StagePlan& plan) {
+    return plan.ring_scale * kRingInEm * plan.em;
+}
+
+// Returns the plan with the largest circles, up to its own `ring_scale`, that fit and are `min_gap` em apart.
+std::optional<StagePlan> with_largest_circles(StagePlan plan, int nodes, Rect area, float min_gap) {
+    constexpr float kStep = 0.025F;
+    constexpr float kSmallest = 0.6F;
+    const float largest = plan.ring_scale;
+    for (int step = 0; largest - kStep * static_cast<float>(step) >= kSmallest; ++step) {
+        plan.ring_scale = largest - kStep * static_cast<float>(step);
+        const StageLayout layout = layout_for(plan, nodes, area);
+        if (fits(layout, area) && has_gaps(layout, min_gap, min_gap)) return plan;
+    }
+    return std::nullopt;
+}
+
+// Replaces `plan` if the circles of `other` are larger by more than the factor `min_gain`.
+void prefer_if_larger(StagePlan& plan, const std::optional<StagePlan>& other, float min_gain) {
+    if (other && ring_radius_of(*other) > min_gain * ring_radius_of(plan)) plan = *other;
+}
+
+bool can_stack_labels(int nodes) {
+    return nodes >= 3 && nodes <= 5;
+}
+
+// Enlarges circles that labels beside them keep small. A tall stage has space for the labels above and below the ring.
+// On a flat stage for presenting, the rows are spaced more evenly, and the labels may become flat.
+StagePlan with_larger_nodes(StagePlan plan, int nodes, Rect area, float font_size, bool presenting) {
+    constexpr float kLargeEnough = 1.1F; // relative to kRingInEm
+    constexpr float kMaxRingScale = 1.35F;
+    constexpr float kMinGain = 1.1F;       // for another kind of label
+    constexpr float kMinLinkLength = 1.6F; // em
+    const bool has_logs = plan.detail == LabelDetail::Full || plan.detail == LabelDetail::WithoutTimer;
+    if (!has_logs || plan.labels_below || nodes < 3 || ring_radius_of(plan) >= kLargeEnough * kRingInEm * font_size)
+        return plan;
+    StagePlan other = plan;
+    other.em = font_size;
+    other.ring_scale = kMaxRingScale;
+    if (presenting) {
+        for (const LabelDetail detail : {plan.detail, LabelDetail::WithoutTimer}) {
+            other.detail = detail;
+            for (const float evenness : {0.0F, 0.2F, 0.35F, 0.5F}) {
+                other.evenness = evenness;
+                prefer_if_larger(plan, with_largest_circles(other, nodes, area, kMinLinkLength),
+                                 detail == plan.detail ? 1 : kMinGain);
+            }
+        }
+    }
+    if (!can_stack_labels(nodes)) return plan;
+    other.detail = LabelDetail::Full;
+    other.stacks_labels = true;
+    prefer_if_larger(plan, with_largest_circles(other, nodes, area, nodes == 5 ? kPresentingGap : kGapToEnlarge),
+                     kMinGain);
+    return plan;
+}
+
+// Returns the plan for one half of a comparison, where a table shows the logs and the clients.
+std::optional<StagePlan> plan_for_comparison(int nodes, Rect area, float font_size) {
+    constexpr float kMinLinkLength = 2.4F; // em
+    std::optional<StagePlan> plan = plan_with_names(nodes, area, font_size, false);
+    if (!can_stack_labels(nodes)) return plan;
+    const auto stacked = with_largest_circles({.em = font_size,
+                                               .ring_scale = 1.2F,
+                                               .detail = LabelDetail::WithoutLog,
+                                               .min_label_width = kNameLabelWidth,
+                                               .has_client_column = false,
+                                               .stacks_labels = true},
+                                              nodes, area, kMinLinkLength);
+    if (!plan) return stacked;
+    prefer_if_larger(*plan, stacked, 1);
+    return plan;
+}
+
 } // namespace
 
 LabelLines label_lines(LabelDetail detail, const VisibleParts& visible, bool presenting) {
-    // From a distance, the ring shows the remaining time better than a line of changing numbers.
+    // When presenting, the larger entries need the space of the status line.
     const bool timer = detail == LabelDetail::Full && visible.rings && !presenting;
     const bool log = (detail == LabelDetail::Full || detail == LabelDetail::WithoutTimer) && visible.logs;
     LabelLines lines{.name = 1.1F, .height = 1.5F};
@@ -421,7 +495,9 @@ StageLayout layout_nodes(int nodes, Rect area, float font_size, const VisiblePar
                          const TextOptions& text_options) {
     assert(nodes >= 1);
     const bool only_names = shows_only_names(visible);
-    const StagePlan plan = best_plan(nodes, area, font_size, visible, text_options);
+    StagePlan plan = best_plan(nodes, area, font_size, visible, text_options);
+    if (text_options.presenting || !is_small(area, font_size))
+        plan = with_larger_nodes(plan, nodes, area, font_size, text_options.presenting);
     StageLayout layout = layout_for(plan, nodes, area);
     // On a phone, logs below the nodes push them apart, so that the ring is not round, and logs beside them leave space
     // only for small nodes.
@@ -434,7 +510,7 @@ StageLayout layout_nodes(int nodes, Rect area, float font_size, const VisiblePar
         with_log_rows->has_rings = visible.rings;
         return *with_log_rows;
     }
-    if (nodes <= 4 || only_names) {
+    if ((nodes <= 4 || only_names) && !plan.stacks_labels) {
         layout = center_nodes(plan, std::move(layout), nodes, area);
     } else {
         shift_to_middle(layout, area, text_options.presenting ? kThreeEntriesWidth : kMaxLabelWidth);
@@ -457,7 +533,7 @@ const StageLayout& LayoutCache::get(int nodes, Rect area, const View& view) {
     text_options_ = text_options;
     layout_ = layout_nodes(nodes, area, font_size_, visible_, text_options_);
     if (view.compared_with == nullptr || visible_.logs) return layout_;
-    if (const auto plan = plan_with_names(nodes, area, font_size_, false)) {
+    if (const auto plan = plan_for_comparison(nodes, area, font_size_)) {
         layout_ = layout_for(*plan, nodes, area);
         layout_.lines = label_lines(layout_.detail, visible_);
         layout_.has_rings = visible_.rings;

@@ -13,19 +13,24 @@ namespace render {
 
 enum class Side { Left, Right, Below }; // the side of a node on which its label is
 
+// On a tall stage, labels are above and below the ring of nodes. They begin at the inner edge of their node and extend
+// to its `Side`.
+enum class LabelLevel { Beside, Above, Below };
+
 // The contents of the labels, from most to least space needed.
 enum class LabelDetail { Full, WithoutTimer, WithoutLog, OnlyName, OnlyInitial };
 
 struct NodeLayout {
     Point center;
     Side side = Side::Right;
-    Rect label; // for name and role, timer and log
+    LabelLevel level = LabelLevel::Beside;
+    Rect label; // for name and role, status and log
 };
 
 // The lines of a label, in em from its top: baselines of text, and the row of log entries. 0: the line is left out.
 struct LabelLines {
     float name = 0;
-    float timer = 0;
+    float timer = 0; // the status, such as a highlighted timer; usually empty
     float entry_row = 0;
     float entry_height = 0;
     float entry_text_scale = 1; // relative size of the command in an entry
@@ -47,9 +52,9 @@ struct StageLayout {
     Rect client_column; // at the right
     Rect log_rows;      // one row per log; empty if the logs are in the labels
 
-    float body_radius() const { return ring_radius * (has_rings ? 0.807F : 0.95F); } // of a node's circle
-    float ring_width() const { return ring_radius * 0.105F; }
-    float outer_radius() const { return ring_radius + (has_rings ? ring_width() : 0); } // of the circle and its ring
+    float body_radius() const { return 0.95F * ring_radius; } // of a node's circle, whose border the ring covers
+    float ring_width() const { return 0.16F * ring_radius; }
+    float outer_radius() const { return ring_radius * (has_rings ? 1.105F : 1); } // of the circle and its ring
 };
 
 // Returns the part of a label that is in use.

@@ -19,19 +19,19 @@ namespace render {
 namespace {
 
 // In radii of the node's circle. If the names fit, term and value are in two rows:
-constexpr float kRowFontSize = 0.5F;
-constexpr float kTermRowY = -0.18F; // middle of the row, measured downwards from the center
-constexpr float kValueRowY = 0.38F; // likewise
-constexpr float kRowPlateHalfHeight = 0.26F;
-constexpr float kRowPadding = 0.11F;  // between the text and the edge of its plate
+constexpr float kRowFontSize = 0.44F;
+constexpr float kTermRowY = -0.15F; // middle of the row, measured downwards from the center
+constexpr float kValueRowY = 0.41F; // likewise
+constexpr float kRowPlateHalfHeight = 0.27F;
+constexpr float kRowPadding = 0.12F;  // between the text and the edge of its plate
 constexpr float kNameGap = 0.1F;      // between a name and its number
-constexpr float kMaxNameSize = 0.37F; // font size
+constexpr float kMaxNameSize = 0.33F; // font size
 constexpr float kTextRadius = 0.9F;   // text stays within this part of the circle
 // Otherwise they are side by side in two columns:
-constexpr float kColumnFontSize = 0.58F;
+constexpr float kColumnFontSize = 0.52F;
 constexpr float kValueOnlyFontSize = 0.61F; // for a value without a term beside it
 constexpr float kColumnY = -0.03F;          // middle of both numbers, measured downwards from the center
-constexpr float kPlateHalfHeight = 0.28F;
+constexpr float kPlateHalfHeight = 0.3F;
 constexpr float kTermPadding = 0.13F; // between the term and the edge of its plate
 constexpr float kMinPlateWidth = 0.56F;
 constexpr float kGap = 0.12F; // between the plate and the value
@@ -102,15 +102,16 @@ Row fitting_row(const StageCanvas& canvas, const RowText& text, float padding, E
     const auto fits = [&](const Row& row) {
         return std::hypot(row.width() / 2 + padding * radius, edge_distance(row.number.size)) <= kTextRadius * radius;
     };
+    const float min_size = canvas.em(canvas.view.presenting ? kNormalText : kSmallText);
     for (const float name_size : {kNormalText, kSmallText}) {
         if (canvas.em(name_size) > kMaxNameSize * radius || (name_size > kSmallText && !canvas.view.presenting))
             continue;
         for (const float scale : {1.1F, 1.0F, 0.9F, 0.85F, 0.8F}) {
+            if (scale * kRowFontSize * radius < min_size) break;
             if (Row row = row_of(text.with_name, scale, name_size); fits(row)) return row;
         }
     }
     // Digits matter more than their size, as long as they can be read.
-    const float min_size = canvas.em(canvas.view.presenting ? kNormalText : kSmallText);
     for (const std::string& number : text.without_name) {
         for (const float scale : {1.1F, 1.0F, 0.9F, 0.8F, 0.7F, 0.65F, 0.6F}) {
             if (scale * kRowFontSize * radius < min_size) break;
@@ -261,8 +262,8 @@ void draw_term_below(const StageCanvas& canvas, raft::NodeId node, Point center)
         std::min(1.0F, available_width / std::max(text_width(text, preferred_size, Weight::Bold), 1.0F));
     const Number term = number_of(text, preferred_size * scale, Weight::Bold);
     const Point middle{center.x, center.y + baseline_offset - 0.5F * kCapHeight * term.size};
-    const Rect plate{middle.x - term.width / 2 - 0.2F * term.size, middle.y - 0.5F * term.size,
-                     term.width + 0.4F * term.size, term.size};
+    const Rect plate{middle.x - term.width / 2 - 0.25F * term.size, middle.y - 0.56F * term.size,
+                     term.width + 0.5F * term.size, 1.12F * term.size};
     if (canvas.is_highlighted(node, NodePart::Term))
         draw_halo(canvas, grown(plate, 0.2F * term.size), 0.5F * term.size);
     const TermStyle style = term_style(canvas, server);

@@ -7,6 +7,7 @@
 
 #include "raft/core/membership.h"
 #include "raft/sim/capabilities.h"
+#include "raft/sim/membership.h"
 #include "raft/sim/world.h"
 #include "render/draw.h"
 #include "render/format.h"
@@ -31,16 +32,16 @@ sim::Time time_left(const StageCanvas& canvas, const sim::Server& server) {
     return std::max<sim::Time>(server.timer_due - canvas.world.now, 0);
 }
 
-// Draws the ring that shows the time left on the node's timer. A full ring is the largest election timeout, for a
-// leader the heartbeat interval.
+// Draws the time left on the node's timer as a thick part of its border. A full ring is the largest election timeout,
+// for a leader the heartbeat interval.
 void draw_timer_ring(const StageCanvas& canvas, raft::NodeId node) {
     const sim::Server& server = canvas.world.servers[node];
     const Point center = canvas.layout_of(node).center;
     const float radius = canvas.layout.ring_radius;
     const float width = canvas.layout.ring_width();
-    canvas.scene.shapes.emplace_back(Circle{center, radius, kNone, {canvas.theme.ring_track, width}});
+
     const bool has_deadline = server.timer_due != sim::kNever || server.frozen_timer.has_started();
-    if (!server.up || !has_deadline) return;
+    if (!sim::has_timer(server) || !has_deadline) return;
 
     // All nodes use the largest timeout as the full ring, so that different random timeouts look different.
     const sim::Timing& timing = canvas.world.config.timing;
@@ -56,8 +57,9 @@ void draw_timer_ring(const StageCanvas& canvas, raft::NodeId node) {
                                          .stroke = {faded(color, server.paused ? 0.4F : 1), width}});
 }
 
-// The time left on the timer as text, or the reason why it does not run.
-std::string timer_text(const StageCanvas& canvas, raft::NodeId node) {
+// The line below the name: why the node does not run, or else the time left on a highlighted timer. The ring shows that
+// time anyway.
+std::string status_text(const StageCanvas& canvas, raft::NodeId node) {
     const sim::Server& server = canvas.world.servers[node];
     const Catalog& catalog = canvas.catalog;
     if (!server.up) return std::string(catalog.get("stage.on_disk"));
@@ -66,7 +68,7 @@ std::string timer_text(const StageCanvas& canvas, raft::NodeId node) {
         return catalog.fill("stage.paused_backlog", {{"count", std::to_string(server.backlog.size())}});
     }
     if (!sim::Capabilities(canvas.world).knows_timing()) return {}; // an imported trace has no timers
-    if (!sim::has_timer(server)) return {};
+    if (!sim::has_timer(server) || !canvas.is_highlighted(node, NodePart::Timer)) return {};
     const bool heartbeat = server.timer == raft::Timer::Heartbeat;
     if (server.timer_due == sim::kNever) {
         return std::string(catalog.get(heartbeat ? "stage.heartbeat_by_hand" : "stage.election_by_hand"));
@@ -86,15 +88,23 @@ void add_half_ellipse(std::vector<Point>& points, Point middle, float radius_x, 
     }
 }
 
+constexpr float kIconRadius = 0.25F; // relative to the ring's radius
+
+// Draws a disc on the ring, in the given direction from the node's center, and returns the center of the disc.
+Point draw_icon_disc(const StageCanvas& canvas, raft::NodeId node, Point direction) {
+    const float ring_radius = canvas.layout.ring_radius;
+    const Point at = canvas.layout_of(node).center + direction * (0.77F * ring_radius);
+    canvas.scene.shapes.emplace_back(
+        Circle{at, kIconRadius * ring_radius, canvas.theme.text, {canvas.theme.background, 0.05F * ring_radius}});
+    return at;
+}
+
 // Draws a disk (cylinder) icon at the lower left while the node's disk is writing.
 void draw_disk_icon(const StageCanvas& canvas, raft::NodeId node) {
     if (sim::write_in_progress(canvas.world, node) == nullptr) return;
-    const float ring_radius = canvas.layout.ring_radius;
-    const float radius = 0.26F * ring_radius;
+    const float radius = kIconRadius * canvas.layout.ring_radius;
     const Theme& theme = canvas.theme;
-    const Point at = canvas.layout_of(node).center + Point{-0.71F * ring_radius, 0.71F * ring_radius};
-    canvas.scene.shapes.emplace_back(Circle{at, radius, theme.text, {theme.background, 0.05F * ring_radius}});
-
+    const Point at = draw_icon_disc(canvas, node, {-1, 1});
     const float radius_x = 0.48F * radius;
     const float radius_y = 0.36F * radius_x;
     const Point top = at - Point{0, 0.42F * radius};
@@ -113,33 +123,23 @@ void draw_disk_icon(const StageCanvas& canvas, raft::NodeId node) {
     }
 }
 
-// Draws a disc on the ring, in the given direction from the node's center, and returns the center of the disc.
-Point draw_icon_disc(const StageCanvas& canvas, raft::NodeId node, Point direction) {
-    const float ring_radius = canvas.layout.ring_radius;
-    const Point at =
-        canvas.layout_of(node).center + Point{0.71F * ring_radius * direction.x, 0.71F * ring_radius * direction.y};
-    canvas.scene.shapes.emplace_back(
-        Circle{at, 0.26F * ring_radius, canvas.theme.text, {canvas.theme.background, 0.05F * ring_radius}});
-    return at;
-}
-
 // Draws a clock at the upper left if the node's clock does not run at normal speed.
 void draw_clock_icon(const StageCanvas& canvas, raft::NodeId node) {
     const sim::Server& server = canvas.world.servers[node];
     if (!server.up || server.clock_percent == 100) return;
     const Point at = draw_icon_disc(canvas, node, {-1, -1});
-    const float radius = 0.26F * canvas.layout.ring_radius;
+    const float radius = kIconRadius * canvas.layout.ring_radius;
     const Stroke stroke{canvas.theme.surface, 0.14F * radius};
     canvas.scene.shapes.emplace_back(Circle{at, 0.66F * radius, kNone, stroke});
     canvas.scene.shapes.emplace_back(
         Polyline{{at - Point{0, 0.48F * radius}, at, at + Point{0.34F * radius, 0.12F * radius}}, stroke});
 }
 
-// Draws a question mark at the lower right while a leader confirms its leadership before it answers a read.
+// Draws a question mark at the upper right while a leader confirms its leadership before it answers a read.
 void draw_read_icon(const StageCanvas& canvas, raft::NodeId node) {
     const sim::Server& server = canvas.world.servers[node];
     if (!server.up || server.node.reads.waiting.empty()) return;
-    const Point at = draw_icon_disc(canvas, node, {1, 1});
+    const Point at = draw_icon_disc(canvas, node, {1, -1});
     const float size = 0.4F * canvas.layout.ring_radius;
     canvas.scene.shapes.emplace_back(Text{.at = {at.x, at.y + 0.36F * size},
                                           .text = "?",
@@ -149,13 +149,11 @@ void draw_read_icon(const StageCanvas& canvas, raft::NodeId node) {
                                           .color = canvas.theme.surface});
 }
 
-// Draws two bars at the lower right.
-void draw_pause_icon(const StageCanvas& canvas, Point center) {
-    const float ring_radius = canvas.layout.ring_radius;
-    const Point at = center + Point{0.71F * ring_radius, 0.71F * ring_radius};
-    const float radius = 0.26F * ring_radius;
-    canvas.scene.shapes.emplace_back(
-        Circle{at, radius, canvas.theme.text, {canvas.theme.background, 0.05F * ring_radius}});
+// Draws two bars at the lower right while the node is paused.
+void draw_pause_icon(const StageCanvas& canvas, raft::NodeId node) {
+    if (!canvas.world.servers[node].paused) return;
+    const Point at = draw_icon_disc(canvas, node, {1, 1});
+    const float radius = kIconRadius * canvas.layout.ring_radius;
     for (const float side : {-1.0F, 1.0F}) {
         const Rect bar{at.x + side * 0.36F * radius - 0.16F * radius, at.y - 0.48F * radius, 0.32F * radius,
                        0.96F * radius};
@@ -198,9 +196,9 @@ void draw_focus(const StageCanvas& canvas, raft::NodeId node) {
                .stroke = {faded(canvas.theme.text, selected ? 1 : 0.55F), canvas.em(selected ? 0.16F : 0.1F)}});
 }
 
-// A server that is not a voting member has a dotted border.
+// A server that is not a member according to its own log has a dotted border.
 Stroke border_of(const StageCanvas& canvas, DisplayedRole role, bool is_member, float extra_width) {
-    const float unit = std::min(canvas.layout.body_radius() / 46, canvas.em(0.08F)); // not thicker on a larger stage
+    const float unit = std::min(canvas.layout.body_radius() / 58, canvas.em(0.075F)); // not thicker on a larger stage
     const Color color = colors_of(canvas.theme, role).line;
     if (!is_member && role != DisplayedRole::Stopped) return {color, 3 * unit, 3 * unit, 5 * unit};
     switch (role) {
@@ -210,33 +208,6 @@ Stroke border_of(const StageCanvas& canvas, DisplayedRole role, bool is_member, 
         case DisplayedRole::Stopped: return {color, 2.6F * unit};
     }
     return {};
-}
-
-bool is_member(const sim::World& world, raft::NodeId node) {
-    return sim::configuration_of(world).contains(node);
-}
-
-// Returns whether the leader is about to add the server as a member.
-bool is_learner(const sim::World& world, raft::NodeId node) {
-    const auto leader = sim::current_leader(world);
-    return !is_member(world, node) && leader && world.servers[*leader].node.target_members.contains(node);
-}
-
-// Returns whether the server is removed by a configuration entry that is not committed yet and may still be lost.
-bool is_being_removed(const sim::World& world, raft::NodeId node) {
-    if (!sim::Capabilities(world).knows_configurations()) return false;
-    const raft::Configuration current = sim::configuration_of(world);
-    return std::ranges::any_of(world.servers, [&](const sim::Server& server) {
-        const raft::Node& state = server.node;
-        const raft::Index committed = std::max(world.committed.index, state.snapshot.last_index());
-        return state.configuration == current && state.configuration_index > committed &&
-               raft::configuration_at(state, committed).configuration.contains(node);
-    });
-}
-
-// Returns whether the server is up, but neither a member nor about to become one.
-bool is_outside_cluster(const sim::World& world, raft::NodeId node) {
-    return world.servers[node].up && !is_member(world, node) && !is_learner(world, node);
 }
 
 void draw_body(const StageCanvas& canvas, raft::NodeId node, DisplayedRole role) {
@@ -250,14 +221,15 @@ void draw_body(const StageCanvas& canvas, raft::NodeId node, DisplayedRole role)
     if (role == DisplayedRole::Stopped) hatch = faded(colors.line, 0.35F);
     canvas.scene.shapes.emplace_back(Circle{center, radius, canvas.theme.surface, {}});
     // Only members and learners are filled.
-    const bool outside = role == DisplayedRole::Follower && is_outside_cluster(canvas.world, node);
+    const sim::Membership membership = sim::membership_of(canvas.world, node);
+    const bool outside = role == DisplayedRole::Follower && membership == sim::Membership::Outside;
     canvas.scene.shapes.emplace_back(Circle{.center = center,
-                                            .radius = radius * 0.93F,
+                                            .radius = radius * (role == DisplayedRole::Stopped ? 0.93F : 1),
                                             .fill = outside ? canvas.theme.background : colors.fill,
                                             .stroke = {hatch, hatch == kNone ? 0 : canvas.em(0.08F)},
                                             .hatched = role == DisplayedRole::Stopped});
-    canvas.scene.shapes.emplace_back(
-        Circle{center, radius, kNone, border_of(canvas, role, is_member(canvas.world, node), 3 * (1 - progress))});
+    canvas.scene.shapes.emplace_back(Circle{
+        center, radius, kNone, border_of(canvas, role, membership == sim::Membership::Member, 3 * (1 - progress))});
 }
 
 // If roles are hidden, all running nodes look the same.
@@ -307,18 +279,29 @@ void draw_inside(const StageCanvas& canvas, raft::NodeId node, DisplayedRole rol
         draw_star(canvas.scene, center - Point{0, 0.61F * radius}, 0.19F * radius, canvas.theme.leader);
 }
 
+// Returns the role beside the name. The remark that a server was removed is left out of a narrow label.
+std::string_view role_text_of(const StageCanvas& canvas, raft::NodeId node) {
+    constexpr float kNameWidth = 1.5F; // em, including the gap
+    const std::string_view text = canvas.catalog.get(role_label_key(canvas.world, node));
+    const float width = canvas.em(kNameWidth) + text_width(text, crisp_size(canvas.em(kNormalText)), Weight::SemiBold);
+    if (width <= canvas.layout_of(node).label.width || !sim::has_missed_its_removal(canvas.world, node)) return text;
+    return canvas.catalog.get(role_key(displayed_role_of(canvas.world.servers[node])));
+}
+
 void draw_name(const StageCanvas& canvas, raft::NodeId node, DisplayedRole role) {
     const NodeLayout& node_layout = canvas.layout_of(node);
     const LabelLines& lines = canvas.layout.lines;
-    const float y = node_layout.label.y + canvas.em(lines.name);
+    const std::string status = lines.timer > 0 ? status_text(canvas, node) : std::string();
+    // Without a status between them, the name is directly above the log.
+    const bool moves_down = lines.timer > 0 && lines.entry_row > 0 && status.empty();
+    const float y = node_layout.label.y + canvas.em(moves_down ? lines.timer - 0.1F : lines.name);
     const float size = crisp_size(canvas.em(kLargeText));
     const std::string name = node_name(node);
     const float gap = canvas.em(0.4F);
     const bool knows_role = canvas.view.visible.roles && sim::Capabilities(canvas.world).knows_state(node);
     const bool role_fits = canvas.layout.detail != LabelDetail::OnlyInitial; // otherwise only the circle shows the role
     const bool shows_role = role_fits && (knows_role || role == DisplayedRole::Stopped);
-    const std::string role_text =
-        shows_role ? std::string(canvas.catalog.get(role_label_key(canvas.world, node))) : std::string();
+    const std::string role_text(shows_role ? role_text_of(canvas, node) : "");
     const TextFormat role_style{canvas.em(kNormalText), Weight::SemiBold, Align::Left,
                                 colors_of(canvas.theme, role).text};
     const float name_width = text_width(name, size, Weight::Bold);
@@ -339,8 +322,8 @@ void draw_name(const StageCanvas& canvas, raft::NodeId node, DisplayedRole role)
         write_over_links(canvas, {on_left ? x - role_offset : x + role_offset, y}, role_text,
                          {role_style.size, role_style.weight, align, role_style.color});
     }
-    if (lines.timer <= 0) return;
-    write_over_links(canvas, {x, node_layout.label.y + canvas.em(lines.timer)}, timer_text(canvas, node),
+    if (status.empty()) return;
+    write_over_links(canvas, {x, node_layout.label.y + canvas.em(lines.timer)}, status,
                      {canvas.em(kSmallText), Weight::Regular, align, canvas.theme.muted_text});
 }
 
@@ -350,9 +333,12 @@ std::string_view role_label_key(const sim::World& world, raft::NodeId node) {
     const sim::Server& server = world.servers[node];
     const DisplayedRole role = displayed_role_of(server);
     if (role == DisplayedRole::Leader && is_transferring(server.node)) return "role.hands_over";
-    if (role != DisplayedRole::Follower || is_member(world, node)) return role_key(role);
-    if (is_learner(world, node)) return "role.learner";
-    return is_being_removed(world, node) ? "role.leaves" : "role.no_member";
+    if (role == DisplayedRole::Leader || role == DisplayedRole::Stopped) return role_key(role);
+    if (sim::has_missed_its_removal(world, node))
+        return role == DisplayedRole::Candidate ? "role.removed_candidate" : "role.removed_follower";
+    const sim::Membership membership = sim::membership_of(world, node);
+    if (role != DisplayedRole::Follower || membership == sim::Membership::Member) return role_key(role);
+    return membership == sim::Membership::Learner ? "role.learner" : "role.no_member";
 }
 
 void draw_node(const StageCanvas& base_canvas, raft::NodeId node) {
@@ -365,12 +351,10 @@ void draw_node(const StageCanvas& base_canvas, raft::NodeId node) {
         draw_halo(canvas, center, canvas.layout.outer_radius(), kNodeHalo);
     draw_focus(canvas, node);
     draw_pulse(canvas, node, colors_of(canvas.theme, role).line);
-    // A server outside the cluster has no timer. One that was removed may not know it, and still times out.
-    const bool has_ring = sim::has_timer(server) || !is_outside_cluster(canvas.world, node);
-    if (canvas.view.visible.rings && has_ring) draw_timer_ring(canvas, node);
     draw_body(canvas, node, role);
+    if (canvas.view.visible.rings) draw_timer_ring(canvas, node);
     draw_inside(canvas, node, role);
-    if (server.paused) draw_pause_icon(canvas, center);
+    draw_pause_icon(canvas, node);
     draw_disk_icon(canvas, node);
     draw_clock_icon(canvas, node);
     draw_read_icon(canvas, node);

@@ -10,8 +10,8 @@ namespace render {
 // Draws a node: its circle with term and value, the timer ring, the votes, and its name and role next to it.
 void draw_node(const StageCanvas& canvas, raft::NodeId node);
 
-// Returns the catalog key of the text beside the node's name: its role, unless it is not a voting member or is
-// transferring leadership.
+// Returns the catalog key of the text beside the node's name: its role, its membership (see sim::Membership) if it is
+// not an ordinary member, or that it is transferring leadership.
 std::string_view role_label_key(const sim::World& world, raft::NodeId node);
 
 } // namespace render

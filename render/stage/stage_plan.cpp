@@ -13,6 +13,8 @@ constexpr float kMinClientColumnWidth = 4.9F; // in em; on a narrow stage, for a
 constexpr float kMinGap = 3.2F;   // em between two nodes of a row, so that a message is visible between them
 constexpr float kTightGap = 1.2F; // the same on a very small stage
 
+constexpr float kStackedLabelGap = 0.4F; // em between a node and a label above or below it
+
 // Returns the position of a node relative to the ellipse: -1 to 1 in both directions.
 Point on_ellipse(int node, int nodes, float evenness) {
     if (nodes == 1) return {0, 0};
@@ -66,6 +68,38 @@ float label_above(const StageLayout& layout, bool lowest) {
     return std::clamp(height - layout.outer_radius(), height / 2 - 1.4F * layout.em, height / 2 - 0.9F * layout.em);
 }
 
+// How far from its node's centre a label begins, in the direction of its side.
+float label_offset(const NodeLayout& node_layout, const StageLayout& layout) {
+    if (node_layout.level == LabelLevel::Beside) return layout.outer_radius() + kLabelGap * layout.em;
+    return -0.8F * layout.outer_radius();
+}
+
+// Places the nodes on a round ring within `bounds`, with the labels of the top row above it and the others below their
+// nodes, where no link passes. The lowest of three nodes has space beside it.
+void place_with_stacked_labels(StageLayout& layout, const StagePlan& plan, int nodes, Rect bounds) {
+    constexpr float kMaxHalfWidth = 17; // em
+    const float radius = layout.outer_radius();
+    const float label_width = plan.label_width() * plan.em;
+    const float label_height = label_lines(plan.detail).height * plan.em;
+    const float above = radius + kStackedLabelGap * plan.em + label_height;
+    const float below = nodes == 3 ? std::max(radius, label_height - label_above(layout, true)) : above;
+    const float max_half_height = (bounds.height - above - below) / 2;
+    const float outermost = on_ellipse(nodes == 5 ? 2 : 1, nodes, 0).x;
+    const float overhang = std::max(radius, label_width + label_offset({.level = LabelLevel::Above}, layout));
+    const float half_width = std::min({(bounds.width / 2 - overhang) / outermost, kMaxHalfWidth * plan.em,
+                                       kRoundAspect * max_half_height / round_height(nodes)});
+    const float half_height = std::min(max_half_height, round_height(nodes) * half_width);
+    const Point middle{bounds.center().x, bounds.y + above + max_half_height};
+    for (int i = 0; i < nodes; ++i) {
+        const Point at = on_ellipse(i, nodes, 0);
+        NodeLayout& node_layout = layout.nodes.emplace_back();
+        node_layout.center = middle + Point{at.x * half_width, at.y * half_height};
+        node_layout.side = at.x < -0.01F ? Side::Left : Side::Right;
+        node_layout.level = i < 2 ? LabelLevel::Above : nodes == 3 ? LabelLevel::Beside : LabelLevel::Below;
+        set_label(node_layout, layout, node_layout.level == LabelLevel::Beside, label_width);
+    }
+}
+
 bool is_inside(const StageLayout& layout, Rect area) {
     for (const NodeLayout& node_layout : layout.nodes) {
         const Rect body = square_around(node_layout.center, layout.outer_radius());
@@ -89,21 +123,24 @@ bool is_clear_of_all(std::size_t node, const StageLayout& layout) {
 }
 
 void set_label(NodeLayout& node_layout, const StageLayout& layout, bool lowest, float width) {
-    const float offset = layout.outer_radius() + kLabelGap * layout.em;
+    const float offset = label_offset(node_layout, layout);
     const float height = label_lines(layout.detail).height * layout.em;
     if (node_layout.side == Side::Below) {
         node_layout.label = {node_layout.center.x - width / 2, node_layout.center.y + offset - 0.3F * layout.em, width,
                              height};
         return;
     }
-    const float y = node_layout.center.y - label_above(layout, lowest);
+    const float clearance = layout.outer_radius() + kStackedLabelGap * layout.em;
+    float y = node_layout.center.y - label_above(layout, lowest);
+    if (node_layout.level == LabelLevel::Above) y = node_layout.center.y - clearance - height;
+    if (node_layout.level == LabelLevel::Below) y = node_layout.center.y + clearance;
     const float left =
         node_layout.side == Side::Right ? node_layout.center.x + offset : node_layout.center.x - offset - width;
     node_layout.label = {left, y, width, height};
 }
 
 float max_label_width(const NodeLayout& node_layout, const StageLayout& layout, Rect bounds) {
-    const float offset = layout.outer_radius() + kLabelGap * layout.em;
+    const float offset = label_offset(node_layout, layout);
     return node_layout.side == Side::Right ? bounds.right() - node_layout.center.x - offset
                                            : node_layout.center.x - offset - bounds.x;
 }
@@ -122,6 +159,10 @@ StageLayout layout_for(const StagePlan& plan, int nodes, Rect area) {
     const float left_padding = plan.centered ? column_width + margin / 2 : 0;
     const Rect bounds{area.x + margin + left_padding, area.y + margin,
                       area.width - column_width - 2.5F * margin - left_padding, area.height - 2 * margin};
+    if (plan.stacks_labels) {
+        place_with_stacked_labels(layout, plan, nodes, bounds);
+        return layout;
+    }
 
     const float outer_radius = layout.outer_radius();
     const float label_height = label_lines(plan.detail).height * plan.em;

@@ -29,6 +29,7 @@ struct StagePlan {
     bool labels_below = false;     // labels are below the nodes, for a portrait screen
     bool wide = false;             // the nodes are as far apart from left to right as labels and height allow
     float max_aspect = kAnyAspect; // maximum height of the ring of nodes, relative to that of a circle
+    bool stacks_labels = false;    // labels are above and below a round ring of three to five nodes
 
     float label_width() const { return detail == LabelDetail::OnlyName ? kNameLabelWidth : min_label_width; }
     float preferred_label_width() const {

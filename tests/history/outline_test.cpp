@@ -93,7 +93,7 @@ TEST(Outline, has_the_state_of_each_node_at_each_time_in_every_branch) {
             const history::BranchTime position{random.chance(50) ? other : 0, random.between(0, kScenarioLength)};
             SCOPED_TRACE(::testing::Message() << "seed " << seed << " at " << position.at << " of " << position.branch);
             const history::Outline& outline = run.history(position.branch).outline();
-            const raft::Configuration members = configuration_of(run.at(position));
+
             for (const Server& server : run.at(position).servers) {
                 const auto& lane = outline.lane(server.node.id);
                 const auto after = std::ranges::upper_bound(lane, position.at, {}, &history::RoleSpan::from);
@@ -102,7 +102,7 @@ TEST(Outline, has_the_state_of_each_node_at_each_time_in_every_branch) {
                 ASSERT_EQ(span.term, server.node.current_term);
                 ASSERT_EQ(span.up, server.up);
                 ASSERT_EQ(span.paused, server.paused);
-                ASSERT_EQ(span.member, members.contains(server.node.id));
+                ASSERT_EQ(span.member, server.node.configuration.contains(server.node.id));
                 ASSERT_TRUE(!server.up || span.role == server.node.role);
             }
         }

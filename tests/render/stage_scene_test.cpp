@@ -151,7 +151,9 @@ TEST(Stage, ring_is_measured_against_the_largest_timeout) {
 
 TEST(Stage, in_manual_mode_shows_no_milliseconds) {
     history::Run run(render_tests::config(3, sim::TimeMode::Manual), {{ms(1), sim::FireTimer{0}}});
-    const Scene scene = draw(run, ms(2));
+    View view = render_tests::view();
+    view.highlighted = {PartTarget{1, NodePart::Timer}};
+    const Scene scene = stage_scene(run.at(ms(2)), view, kArea);
     EXPECT_FALSE(std::ranges::any_of(scene.shapes, [](const Shape& shape) {
         const auto* text = std::get_if<Text>(&shape);
         return text != nullptr && text->text.ends_with(" ms");

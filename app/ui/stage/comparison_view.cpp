@@ -20,7 +20,7 @@ namespace {
 
 // In em.
 constexpr float kTableWidth = 19.5F;
-constexpr float kMinStageWidth = 33; // the stage needs this width for full-size text and names beside the nodes
+constexpr float kMinStageWidth = 24; // the stage needs this width for full-size text and large nodes
 constexpr int kMaxTableNodes = 5;
 constexpr float kMargin = 1;
 constexpr float kClientLineHeight = 1.5F;

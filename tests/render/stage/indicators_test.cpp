@@ -228,7 +228,7 @@ TEST(Tally, shows_old_and_new_members_in_separate_rows) {
     }
 }
 
-TEST(Role, non_voter_is_dotted_and_server_outside_the_cluster_has_no_ring) {
+TEST(Role, server_that_is_not_a_member_is_dotted_and_has_no_ring) {
     sim::Config config = render_tests::config(5);
     config.options.initial_members = raft::NodeSet::first(3);
     history::Run run(config, {{ms(100), sim::FireTimer{0}}, {ms(400), sim::ChangeMembers{raft::NodeSet::first(4)}}});
@@ -237,15 +237,29 @@ TEST(Role, non_voter_is_dotted_and_server_outside_the_cluster_has_no_ring) {
     int dotted = 0;
     int rings = 0;
     for (const Shape& shape : scene.shapes) {
+        rings += std::holds_alternative<Arc>(shape) ? 1 : 0;
         const auto* circle = std::get_if<Circle>(&shape);
         if (circle == nullptr) continue;
         dotted += circle->stroke.color == theme.follower && circle->stroke.dash > 0 ? 1 : 0;
-        rings += circle->stroke.color == theme.ring_track ? 1 : 0;
     }
     EXPECT_TRUE(has_text(scene, "Learner"));
     EXPECT_TRUE(has_text(scene, "Not a member"));
     EXPECT_EQ(dotted, 2);
-    EXPECT_EQ(rings, 4);
+    EXPECT_EQ(rings, 3);
+}
+
+TEST(Timer, is_written_out_only_while_it_is_highlighted) {
+    history::Run run = render_tests::with_leader_c();
+    const auto countdowns = [&](const View& view) {
+        return std::ranges::count_if(stage_scene(run.at(ms(300)), view, kArea).shapes, [](const Shape& shape) {
+            const auto* text = std::get_if<Text>(&shape);
+            return text != nullptr && text->text.ends_with(" ms");
+        });
+    };
+    View view = render_tests::view();
+    EXPECT_EQ(countdowns(view), 0);
+    view.highlighted = {PartTarget{0, NodePart::Timer}};
+    EXPECT_EQ(countdowns(view), 1);
 }
 
 TEST(Role, label_shows_a_leadership_transfer) {

@@ -232,6 +232,24 @@ TEST(NodeLayout, five_nodes_fill_a_stage_for_presenting) {
     }
 }
 
+TEST(NodeLayout, few_nodes_are_large_and_form_a_round_ring_on_a_tall_stage) {
+    for (const int nodes : {3, 4, 5}) {
+        const StageLayout layout = layout_nodes(nodes, {0, 0, 775, 760}, 14);
+        EXPECT_GE(2 * layout.outer_radius(), 110) << nodes;
+        const auto length = [&](std::size_t a, std::size_t b) {
+            const Point offset = layout.nodes[a].center - layout.nodes[b].center;
+            return std::hypot(offset.x, offset.y);
+        };
+        EXPECT_NEAR(length(0, 1) / length(1, 2), 1, 0.25) << nodes;
+    }
+}
+
+TEST(NodeLayout, presenting_enlarges_nodes_above_an_open_timeline) {
+    const StageLayout ordinary = layout_nodes(5, {0, 0, 904, 400}, 14);
+    const StageLayout presenting = layout_nodes(5, {0, 0, 1280, 400}, 17, {}, {1.2F, true});
+    EXPECT_GE(presenting.ring_radius, 1.2F * ordinary.ring_radius);
+}
+
 // The stage of a phone above the card of a lesson, before logs are shown.
 TEST(Phone, large_nodes_form_a_round_ring) {
     for (const float height : {310.0F, 360.0F, 430.0F}) {

@@ -6,15 +6,37 @@
 namespace render {
 namespace {
 
-TEST(RoleLabel, server_is_labeled_non_member_only_after_its_removal_is_committed) {
-    sim::World world = sim::make_world({});
+sim::World with_leader_a(raft::NodeSet members) {
+    sim::Config config;
+    config.options.initial_members = members;
+    sim::World world = sim::make_world(config);
     sim::apply(world, sim::FireTimer{0});
     sim::apply(world, sim::Request{1, std::nullopt, {raft::Op::Set, 5}});
     sim::advance(world, sim::kSecond);
+    return world;
+}
+
+TEST(RoleLabel, removed_server_is_a_follower_by_its_own_log_and_is_marked_once_the_removal_is_committed) {
+    sim::World world = with_leader_a(raft::NodeSet::first(5));
     sim::apply(world, sim::ChangeMembers{raft::NodeSet::first(4)});
-    EXPECT_EQ(role_label_key(world, 4), "role.leaves");
+    EXPECT_EQ(role_label_key(world, 4), "role.follower");
     sim::advance(world, world.now + 100 * sim::kMillisecond);
-    EXPECT_EQ(role_label_key(world, 4), "role.no_member");
+    EXPECT_EQ(role_label_key(world, 4), "role.removed_follower");
+}
+
+TEST(RoleLabel, joining_server_is_a_learner_until_its_own_log_contains_it) {
+    sim::World world = with_leader_a(raft::NodeSet::first(3));
+    EXPECT_EQ(role_label_key(world, 3), "role.no_member");
+    sim::apply(world, sim::ChangeMembers{{0, 3, 4}, false});
+    bool counted_as_learner = false;
+    while (!world.servers[3].node.configuration.contains(3)) {
+        ASSERT_EQ(role_label_key(world, 3), "role.learner");
+        ASSERT_LT(world.now, 2 * sim::kSecond);
+        counted_as_learner = counted_as_learner || world.servers[0].node.configuration.contains(3);
+        sim::advance(world, world.now + sim::kMillisecond);
+    }
+    EXPECT_TRUE(counted_as_learner);
+    EXPECT_EQ(role_label_key(world, 3), "role.follower");
 }
 
 } // namespace

@@ -68,9 +68,15 @@ bool is_member_for_leader(const Seen& s) {
     });
 }
 
-bool is_outside(const Seen& s) {
-    return !is_member_for_leader(s) &&
-           s.any_node([&](const Server& other) { return !members_by_log(other).contains(s.place.node); });
+bool is_member_by_own_log(const Seen& s) {
+    return members_by_log(s.server()).contains(s.place.node);
+}
+
+// Returns whether a committed configuration excludes the node although its own log does not.
+bool missed_its_removal(const Seen& s) {
+    return is_member_by_own_log(s) && !is_member_for_leader(s) && s.any_node([&](const Server& other) {
+        return !members_by_log(other, s.world.committed.index).contains(s.place.node);
+    });
 }
 
 // Returns the nodes whose reply to this candidacy the node has read.
@@ -178,20 +184,19 @@ void add_node_predicates(Registry& registry) {
             {"role.stopped facts.stopped stage.on_disk", [](const Seen& s) { return !s.server().up; }},
             {"role.hands_over",
              [](const Seen& s) { return has_role(s, Role::Leader) && s.node().transfer.transferee != raft::kNobody; }},
-            {"role.no_member", is_outside},
+            {"role.no_member", [](const Seen& s) { return !is_member_by_own_log(s) && !is_member_for_leader(s); }},
             {"role.learner",
              [](const Seen& s) {
-                 return is_outside(s) && any_leader(s, [&](const Server& leader) {
-                            return leader.node.target_members.contains(s.place.node);
-                        });
-             }},
-            {"role.leaves",
-             [](const Seen& s) {
-                 return is_outside(s) && s.any_node([&](const Server& other) {
-                     return !members_by_log(other).contains(s.place.node) &&
-                            members_by_log(other, s.world.committed.index).contains(s.place.node);
+                 return !is_member_by_own_log(s) && s.any_node([&](const Server& other) {
+                     return members_by_log(other).contains(s.place.node) ||
+                            members_by_log(other, s.world.committed.index).contains(s.place.node) ||
+                            other.node.target_members.contains(s.place.node);
                  });
              }},
+            {"role.removed_follower",
+             [](const Seen& s) { return has_role(s, Role::Follower) && missed_its_removal(s); }},
+            {"role.removed_candidate",
+             [](const Seen& s) { return has_role(s, Role::Candidate) && missed_its_removal(s); }},
             {"facts.role", [](const Seen& s) { return s.server().up; }},
             {"facts.paused", [](const Seen& s) { return s.server().up && s.server().paused; }},
             {"stage.paused", [](const Seen& s) { return s.server().paused && s.server().backlog.empty(); }},
@@ -447,6 +452,8 @@ Place place_near(const render::Scene& scene, render::Point at) {
 void check_stage(Moment& moment) {
     render::View view = marker_view();
     view.visible.messages = false;
+    for (const Server& server : moment.world().servers)
+        view.highlighted.emplace_back(sim::PartTarget{server.node.id, sim::NodePart::Timer}); // shows the time left
     const render::Scene scene = render::stage_scene(moment.world(), view, kLargeArea);
     for (const render::Text& text : texts_of(scene)) {
         // The labels of messages have their own source.
