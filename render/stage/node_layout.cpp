@@ -408,13 +408,14 @@ StagePlan with_larger_nodes(StagePlan plan, int nodes, Rect area, float font_siz
     constexpr float kMaxRingScale = 1.35F;
     constexpr float kMinGain = 1.1F;       // for another kind of label
     constexpr float kMinLinkLength = 1.6F; // em
-    const bool has_logs = plan.detail == LabelDetail::Full || plan.detail == LabelDetail::WithoutTimer;
-    if (!has_logs || plan.labels_below || nodes < 3 || ring_radius_of(plan) >= kLargeEnough * kRingInEm * font_size)
+    const bool only_names = plan.detail == LabelDetail::OnlyName;
+    if (plan.detail == LabelDetail::WithoutLog || plan.labels_below || nodes < 3 ||
+        ring_radius_of(plan) >= kLargeEnough * kRingInEm * font_size)
         return plan;
     StagePlan other = plan;
     other.em = font_size;
     other.ring_scale = kMaxRingScale;
-    if (presenting) {
+    if (presenting && !only_names) {
         for (const LabelDetail detail : {plan.detail, LabelDetail::WithoutTimer}) {
             other.detail = detail;
             for (const float evenness : {0.0F, 0.2F, 0.35F, 0.5F}) {
@@ -425,7 +426,7 @@ StagePlan with_larger_nodes(StagePlan plan, int nodes, Rect area, float font_siz
         }
     }
     if (!can_stack_labels(nodes)) return plan;
-    other.detail = LabelDetail::Full;
+    other.detail = only_names ? LabelDetail::OnlyName : LabelDetail::Full;
     other.stacks_labels = true;
     prefer_if_larger(plan, with_largest_circles(other, nodes, area, nodes == 5 ? kPresentingGap : kGapToEnlarge),
                      kMinGain);

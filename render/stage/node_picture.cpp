@@ -279,13 +279,14 @@ void draw_inside(const StageCanvas& canvas, raft::NodeId node, DisplayedRole rol
         draw_star(canvas.scene, center - Point{0, 0.61F * radius}, 0.19F * radius, canvas.theme.leader);
 }
 
-// Returns the role beside the name. The remark that a server was removed is left out of a narrow label.
+// Returns the role beside the name. A narrow label says only that a server was removed; its circle shows the role.
 std::string_view role_text_of(const StageCanvas& canvas, raft::NodeId node) {
     constexpr float kNameWidth = 1.5F; // em, including the gap
-    const std::string_view text = canvas.catalog.get(role_label_key(canvas.world, node));
+    const std::string_view key = role_label_key(canvas.world, node);
+    const std::string_view text = canvas.catalog.get(key);
     const float width = canvas.em(kNameWidth) + text_width(text, crisp_size(canvas.em(kNormalText)), Weight::SemiBold);
-    if (width <= canvas.layout_of(node).label.width || !sim::has_missed_its_removal(canvas.world, node)) return text;
-    return canvas.catalog.get(role_key(displayed_role_of(canvas.world.servers[node])));
+    const bool fits = width <= label_bounds(canvas.layout, canvas.layout_of(node)).width;
+    return !fits && key.starts_with("role.removed") ? canvas.catalog.get("role.removed") : text;
 }
 
 void draw_name(const StageCanvas& canvas, raft::NodeId node, DisplayedRole role) {

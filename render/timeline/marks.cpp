@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <utility>
 
 #include "raft/sim/input_group.h"
 #include "render/draw.h"
@@ -33,7 +34,15 @@ float end_of(const TimelineCanvas& canvas, const Rect& label) {
 // from each other and from each other's lines.
 class LabelPlacer {
   public:
-    explicit LabelPlacer(const TimelineCanvas& canvas) : canvas_(canvas) {}
+    // The x coordinate of a mark and the width of its label.
+    struct Request {
+        float x = 0;
+        float width = 0;
+    };
+
+    // `requests` lists all labels that will be added.
+    LabelPlacer(const TimelineCanvas& canvas, std::vector<Request> requests)
+        : canvas_(canvas), requests_(std::move(requests)) {}
 
     // Places the label of a mark at `x` and returns its index for rect(), or nullopt if there is no space. Call rect()
     // only after the last add(), because labels may still move to make space for others.
@@ -52,6 +61,7 @@ class LabelPlacer {
     bool make_space(std::size_t placed, int depth);
 
     const TimelineCanvas& canvas_;
+    std::vector<Request> requests_;
     std::vector<Label> labels_;
 };
 
@@ -62,9 +72,11 @@ std::vector<LabelPlacer::Label> LabelPlacer::positions(float x, float width) con
         // At the right edge a label moves left, above the line of its mark.
         const float left = on_left ? x - canvas_.em(kLabelGap + 0.02F) - width
                                    : std::min(x + canvas_.em(kLabelGap), canvas_.scene.area.right() - width);
-        // The labels of marks after the current time leave the past as it is.
-        const float now_x = canvas_.x_of(canvas_.now);
-        if (left < canvas_.lanes.x || (on_left && x > now_x && left < now_x)) continue;
+        // A label does not take the space of an earlier mark, so that later events leave the past as it is.
+        const auto is_covered = [&](const Request& other) {
+            return other.x < x && other.x + other.width + canvas_.em(4 * kLabelGap) > left;
+        };
+        if (left < canvas_.lanes.x || (on_left && std::ranges::any_of(requests_, is_covered))) continue;
         for (int row = 0; row < canvas_.label_rows; ++row) {
             const float above = static_cast<float>(canvas_.label_rows - 1 - row) * canvas_.label_row_height();
             found.push_back({x, row, {left, canvas_.lanes.y + above, width, canvas_.label_row_height()}, on_left});
@@ -296,15 +308,23 @@ float label_size(const TimelineCanvas& canvas) {
 
 // Places the labels of all marks, with `extra_width` more pixels for each. Returns false if some labels do not fit.
 bool place_labels(const TimelineCanvas& canvas, std::vector<MarkStyle>& styles, float extra_width) {
-    LabelPlacer placer(canvas);
+    const auto request_of = [&](const MarkStyle& style) {
+        const float width =
+            text_width(style.label + count_suffix(style.merged_count), label_size(canvas), Weight::SemiBold);
+        return LabelPlacer::Request{canvas.x_of(style.at), width + extra_width};
+    };
+    std::vector<LabelPlacer::Request> requests;
+    for (const MarkStyle& style : styles) {
+        if (!style.label.empty()) requests.push_back(request_of(style));
+    }
+    LabelPlacer placer(canvas, std::move(requests));
     std::vector<std::optional<std::size_t>> indexes(styles.size());
     bool all_placed = true;
     for (std::size_t i = 0; i < styles.size(); ++i) {
         const MarkStyle& style = styles[i];
         if (style.label.empty()) continue;
-        const float width =
-            text_width(style.label + count_suffix(style.merged_count), label_size(canvas), Weight::SemiBold);
-        indexes[i] = placer.add(canvas.x_of(style.at), width + extra_width);
+        const auto [x, width] = request_of(style);
+        indexes[i] = placer.add(x, width);
         all_placed = all_placed && indexes[i];
     }
     for (std::size_t i = 0; i < styles.size(); ++i)

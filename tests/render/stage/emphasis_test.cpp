@@ -39,7 +39,8 @@ TEST(VisibleParts, everything_is_visible_by_default) {
     const Scene scene = draw(render_tests::view());
     EXPECT_TRUE(has_text(scene, "Leader"));
     EXPECT_TRUE(has_text(scene, "term") || has_text(scene, "t1"));
-    EXPECT_TRUE(has_text(scene, "ms"));
+    EXPECT_TRUE(
+        std::ranges::any_of(scene.shapes, [](const Shape& shape) { return std::holds_alternative<Arc>(shape); }));
     EXPECT_TRUE(has_hit_area<EntryTarget>(scene));
     EXPECT_TRUE(has_hit_area<LinkTarget>(scene));
     EXPECT_TRUE(has_hit_area<ClientTarget>(scene));

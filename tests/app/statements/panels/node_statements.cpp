@@ -169,6 +169,7 @@ bool logs_differ_at(const Seen& s, raft::Index index) {
 }
 
 void add_node_predicates(Registry& registry) {
+    registry.rare({"role.removed"}); // only in narrow labels
     // Sentences about events name these roles too, and their own predicates check them.
     for (const auto& row : {std::pair("role.follower", Role::Follower), std::pair("role.candidate", Role::Candidate),
                             std::pair("role.leader", Role::Leader)}) {
@@ -193,6 +194,7 @@ void add_node_predicates(Registry& registry) {
                             other.node.target_members.contains(s.place.node);
                  });
              }},
+            {"role.removed", missed_its_removal},
             {"role.removed_follower",
              [](const Seen& s) { return has_role(s, Role::Follower) && missed_its_removal(s); }},
             {"role.removed_candidate",
