@@ -48,6 +48,8 @@ class LabelPlacer {
     // only after the last add(), because labels may still move to make space for others.
     std::optional<std::size_t> add(float x, float width);
     const Rect& rect(std::size_t index) const { return labels_[index].box; }
+    // Lets labels use the space that earlier marks have left free. Call it once every label has been tried.
+    void release_unused_space() { requests_.clear(); }
 
   private:
     struct Label {
@@ -105,7 +107,8 @@ bool LabelPlacer::make_space(std::size_t placed, int depth) {
     std::optional<std::size_t> blocker;
     for (std::size_t i = 0; i < labels_.size(); ++i) {
         if (i == placed || !conflict(labels_[i], labels_[placed])) continue;
-        if (blocker || depth == 0) return false;
+        const bool displaces_earlier = labels_[placed].on_left && labels_[i].stem < labels_[placed].stem;
+        if (blocker || depth == 0 || displaces_earlier) return false;
         blocker = i;
     }
     if (!blocker) return true;
@@ -319,14 +322,19 @@ bool place_labels(const TimelineCanvas& canvas, std::vector<MarkStyle>& styles, 
     }
     LabelPlacer placer(canvas, std::move(requests));
     std::vector<std::optional<std::size_t>> indexes(styles.size());
-    bool all_placed = true;
-    for (std::size_t i = 0; i < styles.size(); ++i) {
-        const MarkStyle& style = styles[i];
-        if (style.label.empty()) continue;
-        const auto [x, width] = request_of(style);
-        indexes[i] = placer.add(x, width);
-        all_placed = all_placed && indexes[i];
-    }
+    const auto add_missing = [&] {
+        bool all_added = true;
+        for (std::size_t i = 0; i < styles.size(); ++i) {
+            if (styles[i].label.empty() || indexes[i]) continue;
+            const auto [x, width] = request_of(styles[i]);
+            indexes[i] = placer.add(x, width);
+            all_added = all_added && indexes[i];
+        }
+        return all_added;
+    };
+    add_missing();
+    placer.release_unused_space();
+    const bool all_placed = add_missing();
     for (std::size_t i = 0; i < styles.size(); ++i)
         styles[i].box = indexes[i] ? std::optional(placer.rect(*indexes[i])) : std::nullopt;
     return all_placed;

@@ -44,13 +44,13 @@ bool has_text(const Scene& scene, std::string_view text) {
     });
 }
 
-// No label is omitted because another one is in its way, and no line touches a label.
+// Labels use both sides of their marks and both rows before one is omitted, and no line touches a label.
 TEST(TimelineScene, marks_close_together_all_get_labels) {
     for (sim::Time spacing = ms(1); spacing < ms(60); spacing += ms(3)) {
         history::Run run =
-            render_tests::with_leader_c({{ms(300), sim::Loss{30, {}, {}}},
-                                         {ms(300) + spacing, sim::Request{1, 2, {raft::Op::Set, 5}}},
-                                         {ms(300) + 2 * spacing, sim::Request{2, 2, {raft::Op::Set, 3}}}});
+            render_tests::with_leader_c({{ms(600), sim::Loss{30, {}, {}}},
+                                         {ms(600) + spacing, sim::Request{1, 2, {raft::Op::Set, 5}}},
+                                         {ms(600) + 2 * spacing, sim::Request{2, 2, {raft::Op::Set, 3}}}});
         const Scene scene = draw(run, 0, ms(2000), ms(2000));
         std::vector<Rect> label_rects;
         for (const char* name : {"loss 30%", "SET 5", "SET 3"}) {
