@@ -86,7 +86,7 @@ void unusual_settings_line(const Style& style, const UnusualSettingsPlan& plan, 
         const ImVec2 min{x, corner.y + std::round(em * 0.2F)};
         const ImVec2 max{x + badge_width(style, label), min.y + height};
         draw_list.AddRectFilled(min, max, to_u32(style.theme.surface), height / 2);
-        outlines::rect(draw_list, min, max, to_u32(style.theme.trouble_text), height / 2);
+        outlines::rect(draw_list, min, max, to_u32(style.theme.link), height / 2);
         draw_list.AddText({min.x + kBadgePadding * em, min.y + em * 0.15F}, to_u32(style.theme.text), label.data(),
                           label.data() + label.size());
         x = max.x + kBadgeGap * em;
