@@ -96,6 +96,7 @@ Point draw_icon_disc(const StageCanvas& canvas, raft::NodeId node, Point directi
     const Point at = canvas.layout_of(node).center + direction * (0.77F * ring_radius);
     canvas.scene.shapes.emplace_back(
         Circle{at, kIconRadius * ring_radius, canvas.theme.text, {canvas.theme.background, 0.05F * ring_radius}});
+    canvas.space.occupy_disc(at, kIconRadius * ring_radius);
     return at;
 }
 
