@@ -53,8 +53,8 @@ std::string html_of(std::string_view text) {
     return html;
 }
 
-std::string picture_of(const history::History& history, const sim::World& world, const LessonFocus& focus, const lesson::Step& step,
-                       const render::Catalog& catalog) {
+std::string picture_of(const history::History& history, const sim::World& world, const LessonFocus& focus,
+                       const lesson::Step& step, const render::Catalog& catalog) {
     render::View view;
     view.theme = &render::light_theme();
     view.catalog = &catalog;
@@ -121,13 +121,15 @@ std::string lesson_page(const lesson::CompiledLesson& lesson, const Language& la
         if (step.question) {
             // The question has a figure of its own, which shows the moment before the step plays.
             const sim::World& before = episode->at(lesson.steps[i].start);
-            previous_picture = picture_of(episode->history(0), before, question_focus_of(lesson, i, before), step, language.catalog);
+            previous_picture =
+                picture_of(episode->history(0), before, question_focus_of(lesson, i, before), step, language.catalog);
             html += previous_picture + "<figcaption>" + question_of(lesson, i, language) +
                     "</figcaption>\n</figure>\n<figure>\n";
         }
         const sim::World& after = episode->at(lesson.steps[i].end);
         // Several steps may share a picture.
-        std::string picture = picture_of(episode->history(0), after, focus_of(lesson, i, after), step, language.catalog);
+        std::string picture =
+            picture_of(episode->history(0), after, focus_of(lesson, i, after), step, language.catalog);
         if (picture != previous_picture) html += picture;
         previous_picture = std::move(picture);
         html += "<figcaption><p>" + html_of(localized_text(step.text, code)) + "</p>";

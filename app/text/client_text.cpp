@@ -40,7 +40,7 @@ std::string timed_client_state_text(const sim::Client& client, const render::Cat
 }
 
 std::string retries_text(const sim::Client& client, const render::Catalog& catalog) {
-    if (client.attempts < 2) return {};
+    if (!client.retries || client.attempts < 2) return {};
     return catalog.fill("client.tries", {{"count", std::to_string(client.attempts - 1)}});
 }
 

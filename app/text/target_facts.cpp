@@ -246,7 +246,8 @@ void add_request_lines(Lines& lines, const sim::Client& client, const Catalog& c
     add(lines, catalog.get("facts.asked"), node_name(client.target, catalog));
     if (client.state == sim::Client::State::Done)
         add(lines, catalog.get("facts.result"), std::to_string(client.result));
-    if (client.attempts > 1) add(lines, catalog.get("facts.after_silence"), std::to_string(client.attempts - 1));
+    if (client.retries && client.attempts > 1)
+        add(lines, catalog.get("facts.after_silence"), std::to_string(client.attempts - 1));
 }
 
 Lines client_lines(raft::ClientId id, const sim::World& world, const Catalog& catalog) {

@@ -260,7 +260,8 @@ void Reasons::no_vote(NodeId voter, NodeId candidate) {
     }
     add_start(*election);
     const Exchange* request = vote_request(*election, voter);
-    if (request != nullptr && !request->request.has_failed() && is_future(request->request.ended)) return add_progress(*request); // the reply is not needed
+    if (request != nullptr && !request->request.has_failed() && is_future(request->request.ended))
+        return add_progress(*request); // the reply is not needed
     if (election->configuration.contains(voter)) return add_voter(*election, voter);
     if (!node.configuration.contains(voter)) add({.kind = Kind::NotMember, .node = candidate, .nodes = {voter}});
 }

@@ -136,7 +136,8 @@ void Reasons::add_messages(const Leadership& leadership, NodeId follower, bool s
     }
     if (last_failure != nullptr && !succeeds) return add_failure(*last_failure);
     if (add_if_down(follower) || add_if_disconnected(leadership.leader, follower)) return;
-    if (played_.has_future() && !played_.reached() && !sends_more && leadership.ended == sim::kNever && is_running(server(leadership.leader)))
+    if (played_.has_future() && !played_.reached() && !sends_more && leadership.ended == sim::kNever &&
+        is_running(server(leadership.leader)))
         add({.kind = Kind::NothingSent, .node = leadership.leader, .nodes = {follower}});
 }
 

@@ -462,7 +462,8 @@ const Registration kReasons([](Registry& registry) {
     for (const auto add_group : {add_facts, add_tallies, add_fates, add_refusals, add_elections, add_entries,
                                  add_changes_and_clients, add_all_futures})
         add_group(registry);
-    registry.rare({"answer.change_waits", "answer.change_waits.refuse_while_handing_over", "answer.known_committed", "answer.not_reported", "answer.refused", "answer.nothing_sent"});
+    registry.rare({"answer.change_waits", "answer.change_waits.refuse_while_handing_over", "answer.known_committed",
+                   "answer.not_reported", "answer.refused", "answer.nothing_sent"});
 });
 
 } // namespace
