@@ -63,7 +63,7 @@ struct Theme {
     Color text;
     Color muted_text;
     Color link;       // a working link
-    Color ring_track; // behind a timeout ring
+    Color ring_track; // behind a progress ring, and the plate of term 0
 
     Color follower;
     Color candidate;
@@ -84,8 +84,8 @@ struct Theme {
     Color client_text;
     Color trouble_text;
 
-    // The colours of terms 1, 2, …, repeating cyclically. Dark fills with light text alternate with light fills with
-    // dark text, and colour-blind users can distinguish each pair.
+    // The colours of terms 1, 2, …, repeating cyclically. Darker fills alternate with lighter ones, and colour-blind
+    // users can distinguish each pair.
     std::array<TermColors, 6> terms;
     TermColors no_term; // grey, for a term that is not known
 };

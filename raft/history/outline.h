@@ -24,7 +24,7 @@ struct RoleSpan {
     raft::Role role = raft::Role::Follower;
     bool up = true;
     bool paused = false;
-    bool member = true; // according to configuration_of()
+    bool member = true; // according to sim::is_member()
 };
 
 // An interval during which a leader holds a lease without interruption.
