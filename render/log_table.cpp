@@ -12,6 +12,7 @@
 
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
+#include "raft/sim/membership.h"
 #include "render/draw.h"
 #include "render/stage/annotations.h"
 #include "render/stage/entry_picture.h"
@@ -42,6 +43,7 @@ struct Sizes {
     float em = 0;
     float pitch = 0;
     float bar_height = 0;
+    float small_text = kSmallText; // in em; see small_text_size()
 
     float cell_height() const { return kCellShare * pitch; }
     float marker_height() const { return pitch - cell_height(); }
@@ -52,7 +54,7 @@ struct Sizes {
         const bool stacked = cell_height() >= kMinStackedHeight * em;
         const float share = shows_command && stacked ? 0.46F : 0.62F;
         return {.term_size = std::max(share * cell_height(), std::min(em, 0.85F * cell_height())),
-                .command_size = shows_command ? std::min(kSmallText * em, 0.75F * cell_height()) : 0,
+                .command_size = shows_command ? std::min(small_text * em, 0.75F * cell_height()) : 0,
                 .stacked = stacked};
     }
 };
@@ -142,12 +144,15 @@ void draw_node(const Table& table, raft::NodeId node, float center_x, bool shows
     }
     const bool focused = canvas.is_selected(NodeTarget{node}) || canvas.is_hovered(NodeTarget{node});
     const float line_width = std::max(1.0F, radius * (role == DisplayedRole::Follower && !focused ? 0.07F : 0.14F));
-    const float dash = role == DisplayedRole::Candidate ? 0.4F * radius : 0;
+    // As on the stage, a server that is not a member according to its own log has a dotted border.
+    const bool dotted =
+        role != DisplayedRole::Stopped && sim::membership_of(canvas.world, node) != sim::Membership::Member;
+    const float dash = dotted ? line_width : role == DisplayedRole::Candidate ? 0.4F * radius : 0;
     canvas.scene.shapes.emplace_back(
         Circle{.center = center,
                .radius = radius - line_width / 2,
                .fill = colors.fill,
-               .stroke = {focused ? canvas.theme.text : colors.line, line_width, dash, 0.6F * dash}});
+               .stroke = {focused ? canvas.theme.text : colors.line, line_width, dash, (dotted ? 1.7F : 0.6F) * dash}});
     table.write_at(center, std::string(1, raft::name_of(node)),
                    {1.15F * radius, Weight::Bold, Align::Center,
                     role == DisplayedRole::Stopped ? canvas.theme.muted_text : canvas.theme.text});
@@ -158,7 +163,7 @@ void draw_node(const Table& table, raft::NodeId node, float center_x, bool shows
     if (shows_role) {
         table.write_at({bounds.x - canvas.em(0.6F), center.y},
                        std::string(canvas.catalog.get(role_label_key(canvas.world, node))),
-                       {canvas.em(kSmallText), Weight::SemiBold, Align::Right, colors.text});
+                       {small_text_size(canvas), Weight::SemiBold, Align::Right, colors.text});
     }
     canvas.scene.hits.push_back({.target = NodeTarget{node}, .a = center, .b = center, .radius = 0, .rect = bounds});
 }
@@ -247,12 +252,13 @@ void draw_committed_bar(const Table& table) {
             Line{{left, y}, {right, y}, {color, canvas.em(committed ? 0.25F : 0.12F), dash, dash}});
         // The labels extend away from the boundary between the two parts, so that they never touch.
         const std::string label(canvas.catalog.get(committed ? "logs.committed" : "logs.uncommitted"));
-        const float width = text_width(label, crisp_size(canvas.em(kSmallText)), Weight::SemiBold);
+        const float width = text_width(label, crisp_size(small_text_size(canvas)), Weight::SemiBold);
         const float centered = (left + right - width) / 2;
         const float x = committed ? std::min(centered, right - width - canvas.em(0.3F))
                                   : std::max(centered, left + canvas.em(0.3F));
         if (x < canvas.scene.area.x || x + width > canvas.scene.area.right()) return;
-        table.write_at({x, y + canvas.em(0.85F)}, label, {canvas.em(kSmallText), Weight::SemiBold, Align::Left, color});
+        table.write_at({x, y + canvas.em(0.85F)}, label,
+                       {small_text_size(canvas), Weight::SemiBold, Align::Left, color});
     };
     draw_part(0, canvas.world.committed.index, true);
     draw_part(canvas.world.committed.index, table.newest, false);
@@ -454,7 +460,8 @@ float min_log_table_height(int nodes, float em) {
 LogTable log_table(const sim::World& world, const View& view, const LogTableOptions& options) {
     const Rect area = options.area;
     LogTable result{.scene = {.area = area, .shapes = {}, .hits = {}, .halos = {}}, .newest = newest_index(world)};
-    const Sizes sizes = sizes_for(world.node_count(), view.font_size, options);
+    Sizes sizes = sizes_for(world.node_count(), view.font_size, options);
+    if (view.presenting) sizes.small_text = kNormalText;
     const StageLayout layout{.em = sizes.em, .lines = {}, .nodes = {}, .client_column = {}};
     FreeSpace space(area);
     const StageThemes themes = stage_themes(view, world);

@@ -127,9 +127,9 @@ void apply(ViewState& view_state, const ViewAction& action) {
                        view_state.selected_in = select.picture;
                        view_state.card_open = select.opens_card;
                        view_state.multi_selection = {};
-                       // Scroll the log table to a selected entry.
+                       // Scroll the log table to a selected entry, unless the user has just clicked it there.
                        const bool entry = select.target && std::holds_alternative<render::EntryTarget>(*select.target);
-                       if (entry) view_state.logs_from = 0;
+                       if (entry && !(select.opens_card && view_state.shows_log_view)) view_state.logs_from = 0;
                    },
                    [&](CloseActionCard) { view_state.card_open = false; },
                    [&](const ToggleSelected& toggle) {
@@ -189,7 +189,10 @@ void apply(ViewState& view_state, const ViewAction& action) {
                    },
                    [&](const ShowHeartbeats& show) { view_state.message_filter.show_heartbeats = show.visible; },
                    [&](ShowAllMessages) { view_state.message_filter = {}; },
-                   [&](const ShowLogView& show) { view_state.log_view = show.visible; },
+                   [&](const ShowLogView& show) {
+                       view_state.log_view = show.visible;
+                       if (show.visible) view_state.compared_branch.reset(); // both need the whole stage
+                   },
                    [&](const ShowLogsFrom& show) { view_state.logs_from = show.index; },
                    [&](ToggleMinorEvents) { view_state.minor_events = !view_state.minor_events; },
                    [&](const ToggleEventExpanded& toggle) {
@@ -211,6 +214,7 @@ void apply(ViewState& view_state, const ViewAction& action) {
                    },
                    [&](const Compare& compare) {
                        view_state.compared_branch = compare.branch;
+                       if (compare.branch && view_state.shows_log_view) view_state.log_view = false;
                        if (compare.branch) view_state.notice.reset(); // the notice may offer to show the same branch
                        // A selected message belonged only to the other branch.
                        if (view_state.selected_in == Picture::ComparisonStage && is_message(view_state.selected))

@@ -136,7 +136,7 @@ void draw_number_badge(Scene& scene, const View& view, Point center, std::size_t
     const float em = view.font_size;
     scene.shapes.emplace_back(
         Circle{center, kBadgeRadius * em, fill, {view.theme->surface, std::max(1.0F, 0.1F * em)}});
-    const float size = kSmallText * em;
+    const float size = (view.presenting ? kNormalText : kSmallText) * em;
     scene.shapes.emplace_back(Text{.at = {center.x, center.y + 0.36F * size},
                                    .text = std::to_string(number),
                                    .size = size,

@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "raft/sim/logs.h"
 #include "render/draw.h"
 #include "render/format.h"
 #include "render/stage/annotations.h"
@@ -91,13 +92,37 @@ StateLabel answer_label(const StageCanvas& canvas, const sim::Client& client) {
             is_wrong ? canvas.theme.trouble_text : canvas.theme.leader_text};
 }
 
+// Returns whether any node has applied the client's request, or has it in its log.
+bool is_in_any_log(const sim::World& world, const sim::Client& client) {
+    const auto last_applied = [](const sim::Server& server) { return server.node.last_applied; };
+    const raft::Node& newest = std::ranges::max_element(world.servers, {}, last_applied)->node;
+    const raft::ClientSession* session = raft::find_session(newest.machine, client.id);
+    if (session != nullptr && session->request >= client.request) return true;
+    return std::ranges::any_of(world.servers, [&](const sim::Server& server) {
+        const raft::Log& log = sim::log_of(server);
+        // The sessions stand for the applied entries, which may be millions.
+        const raft::Index applied = std::min(newest.last_applied, raft::first_difference(log, newest.log) - 1);
+        for (raft::Index index = applied + 1; index <= log.last_index(); ++index) {
+            if (log.at(index).client == client.id && log.at(index).request == client.request) return true;
+        }
+        return false;
+    });
+}
+
+// The client cannot know what became of its write. A write is sent without retries in order to see just that, so the
+// stage shows what the client does not know.
+StateLabel unknown_label(const StageCanvas& canvas, const sim::Client& client) {
+    const bool is_gone = !client.retries && client.command.op != raft::Op::Get && !is_in_any_log(canvas.world, client);
+    return {std::string(canvas.catalog.get(is_gone ? "stage.in_no_log" : "stage.unknown")), canvas.theme.trouble_text};
+}
+
 StateLabel state_label(const StageCanvas& canvas, const sim::Client& client) {
     const Theme& theme = canvas.theme;
     switch (client.state) {
         case sim::Client::State::Waiting: return waiting_label(canvas, client);
         case sim::Client::State::Done: return answer_label(canvas, client);
         case sim::Client::State::Failed: return {std::string(canvas.catalog.get("stage.failed")), theme.trouble_text};
-        case sim::Client::State::Unknown: return {std::string(canvas.catalog.get("stage.unknown")), theme.trouble_text};
+        case sim::Client::State::Unknown: return unknown_label(canvas, client);
     }
     return {};
 }

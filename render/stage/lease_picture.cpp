@@ -49,17 +49,22 @@ Rect beside(const StageCanvas& canvas, Point center, Point side, Point size) {
 
 bool is_on_line(const Rect& rect, const std::vector<Curve>& lines) {
     return std::ranges::any_of(lines, [&](const Curve& line) {
-        return std::ranges::any_of(line, [&](Point point) { return rect.contains(point); });
+        return std::ranges::adjacent_find(line, [&](Point a, Point b) { return line_touches(rect, a, b); }) !=
+               line.end();
     });
 }
 
 // Returns an empty rectangle if no side is free.
 Rect find_space(const StageCanvas& canvas, Point center, Point size, const std::vector<Curve>& partition_lines) {
     for (const bool on_links : {false, true}) {
-        for (const Point side : kSides) {
-            const Rect rect = beside(canvas, center, side, size);
-            if (!canvas.space.is_free(rect) || is_on_line(rect, partition_lines)) continue;
-            if (on_links || !canvas.space.is_crossed(rect)) return rect;
+        for (const float shift : {0.0F, -0.3F, 0.3F}) { // sideways, relative to the width
+            for (const Point side : kSides) {
+                if (shift != 0 && side.x != 0) continue;
+                Rect rect = beside(canvas, center, side, size);
+                rect.x += shift * size.x;
+                if (!canvas.space.is_free(rect) || is_on_line(rect, partition_lines)) continue;
+                if (on_links || !canvas.space.is_crossed(rect)) return rect;
+            }
         }
     }
     return {};
@@ -73,12 +78,14 @@ void draw_bar(const StageCanvas& canvas, Rect bar, float fraction, Color color, 
     canvas.scene.shapes.emplace_back(Box{.rect = bar, .rounding = 0, .fill = faded(color, opacity), .stroke = {}});
 }
 
-// On a crowded stage, the bar lies across the bottom of the node. The text is inside it if the node is wide enough.
-void draw_bar_on_node(const StageCanvas& canvas, Point center, float fraction, Color color, const std::string& text) {
+// On a crowded stage, the bar lies across the bottom of the node. The text is inside it if there is space.
+void draw_bar_on_node(const StageCanvas& canvas, Point center, float fraction, Color color, const std::string& text,
+                      const std::vector<Curve>& partition_lines) {
     const float radius = canvas.layout.outer_radius();
     const float size = crisp_size(small_text_size(canvas));
     const float text_space = text_width(text, size, Weight::SemiBold) + canvas.em(0.5F);
-    const bool has_text = text_space <= 2.2F * radius;
+    const Rect with_text{center.x - text_space / 2, center.y + radius - size, text_space, 1.35F * size};
+    const bool has_text = text_space <= 2.2F * radius && !is_on_line(with_text, partition_lines);
     const float width = std::max(1.4F * radius, has_text ? text_space : 0);
     const float height = has_text ? 1.35F * size : canvas.em(kBarHeight);
     const Rect bar{center.x - width / 2, center.y + radius - 0.75F * height, width, height};
@@ -113,7 +120,7 @@ void draw_lease(const StageCanvas& canvas, const sim::Server& leader, const std:
     const float size = crisp_size(canvas.em(kNormalText));
     const float width = std::max(canvas.em(kBarWidth), text_width(text, size, Weight::SemiBold));
     const Rect rect = find_space(canvas, center, {width, canvas.em(kTextHeight + kBarHeight)}, partition_lines);
-    if (rect.width <= 0) return draw_bar_on_node(canvas, center, fraction, bar_color, text);
+    if (rect.width <= 0) return draw_bar_on_node(canvas, center, fraction, bar_color, text, partition_lines);
     write_over_links(canvas, {rect.center().x, rect.y + 0.95F * size}, text,
                      {size, Weight::SemiBold, Align::Center, text_color});
     draw_bar(canvas, {rect.x, rect.bottom() - canvas.em(kBarHeight), rect.width, canvas.em(kBarHeight)}, fraction,

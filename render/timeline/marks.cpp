@@ -11,6 +11,7 @@
 
 #include "raft/sim/input_group.h"
 #include "render/draw.h"
+#include "render/format.h"
 #include "render/text_layout.h"
 #include "render/theme.h"
 #include "render/timeline/input_labels.h"
@@ -279,13 +280,34 @@ MarkStyle alarm_style(const TimelineCanvas& canvas, const Alarm& alarm) {
             .item = {.at = alarm.at, .ended = alarm.at, .target = TimeTarget{alarm.at}}};
 }
 
+// Names the red band that draw_lease_bands() draws from the election of a later leader to the end of a lease.
+void add_lease_overlaps(const TimelineCanvas& canvas, raft::NodeId node, std::vector<MarkStyle>& styles) {
+    const history::SharedList<history::LeaseSpan>& leases = canvas.timeline.outline->leases(node);
+    auto lease = std::ranges::upper_bound(leases, canvas.from, {}, &history::LeaseSpan::to);
+    for (; lease != leases.end() && lease->from <= canvas.to; ++lease) {
+        const sim::Time at = lease->succeeded_at;
+        if (at >= lease->to || at < canvas.from || !canvas.is_visible(at)) continue;
+        styles.push_back({.at = at,
+                          .rank = 5,
+                          .spans_all_lanes = false,
+                          .nodes = set_of(node),
+                          .line = canvas.theme.trouble,
+                          .text_color = canvas.theme.trouble_text,
+                          .label = canvas.catalog.fill("timeline.lease_overlaps", {{"node", node_name(node)}}),
+                          .box = {},
+                          .item = {.at = at, .ended = at, .target = NodeTarget{node}}});
+    }
+}
+
 // All marks to draw, the most important ones first.
 std::vector<MarkStyle> mark_styles(const TimelineCanvas& canvas) {
     std::vector<MarkStyle> styles;
     const MarkGroups groups(canvas);
-    for (const MarkGroup& group : groups.all()) {
-        MarkStyle& style =
-            styles.emplace_back(group.is_term() ? term_style(canvas, group) : input_style(canvas, group));
+    for (const MarkGroup& group : groups.all())
+        styles.push_back(group.is_term() ? term_style(canvas, group) : input_style(canvas, group));
+    for (std::size_t node = 0; node < canvas.timeline.outline->node_count(); ++node)
+        add_lease_overlaps(canvas, static_cast<raft::NodeId>(node), styles);
+    for (MarkStyle& style : styles) {
         if (style.at <= canvas.now) continue;
         style.line = faded(style.line, 0.35F); // after the current time
         style.text_color = canvas.theme.muted_text;

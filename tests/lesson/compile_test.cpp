@@ -243,7 +243,7 @@ TEST(LessonDefects, include_a_pointer_at_a_hidden_part) {
 TEST(LessonDefects, include_what_the_log_view_cannot_show) {
     EXPECT_EQ(
         defects_of(lesson_with_steps(step("a", R"("log_view": true, "point": [{ "log": "A" }, { "ring": "B" }])"))),
-        "beat 1 'a': point[1]: points at what is hidden here, expected something that is shown\n");
+        "step 1 'a': point[1]: points at something that is hidden here, expected something visible\n");
 }
 
 TEST(LessonDefects, exclude_a_pointer_at_a_node_message_while_clients_are_hidden) {

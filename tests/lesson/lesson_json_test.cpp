@@ -44,7 +44,7 @@ TEST(ReadLesson, rejects_unknown_keys_at_every_level) {
               "chapters[0].colour: unknown key, expected one of id, title, world, hide, beats");
     EXPECT_EQ(error_with("\"speeed\": 5"),
               std::string(kStepPath) +
-                  "speeed: unknown key, expected one of id, world, text, point, dim_rest, camera, speed, "
+                  "speeed: unknown key, expected one of id, world, text, point, dim_rest, log_view, camera, speed, "
                   "inputs, until, waits_for, goes_on, show, hide, expect, ask");
     EXPECT_EQ(error_with(R"("until": { "when": { "leader": "exists" }, "after": 5 })"),
               std::string(kStepPath) + "until.after: unknown key, expected one of when, then, within");

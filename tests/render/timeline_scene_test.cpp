@@ -231,6 +231,8 @@ TEST(TimelineScene, common_past_looks_the_same_in_every_branch) {
         for (const Shape& shape : scene.shapes) {
             const auto* line = std::get_if<Line>(&shape);
             const auto* polygon = std::get_if<Polygon>(&shape);
+            // In a long range the labels of the past reach into the future, and share their rows with its labels.
+            if (line != nullptr && line->from.x == line->to.x && to > ms(5000)) continue;
             if ((line != nullptr && std::max(line->from.x, line->to.x) < end) ||
                 (polygon != nullptr && polygon->points.front().x < end))
                 shapes.push_back(shape);

@@ -100,8 +100,9 @@ void Page::update_page() {
     }
     // The address names a lesson or scenario only until the user changes the run. From then on a reload must open the
     // saved run instead.
-    const std::size_t input_count = session.run().inputs(session.position().branch).size();
-    if (std::exchange(input_count_, input_count) != input_count && same_run && step == 0) script::set_location({});
+    const std::size_t change_count =
+        session.run().inputs(session.position().branch).size() + session.world().node_count();
+    if (std::exchange(change_count_, change_count) != change_count && same_run && step == 0) script::set_location({});
 }
 
 void Page::announce_focus() {

@@ -70,8 +70,8 @@ class Page {
         friend bool operator==(const Focus&, const Focus&) = default;
     };
     Focus focus_;
-    bool awaits_answer_ = false;  // a question was asked in the last frame, and its answer is not computed yet
-    std::size_t input_count_ = 0; // of the current branch
+    bool awaits_answer_ = false;   // a question was asked in the last frame, and its answer is not computed yet
+    std::size_t change_count_ = 0; // inputs of the current branch plus servers: what the user can add to a run
     history::Identity run_identity_;
     std::string language_;
     std::size_t step_ = 0;        // of the current lesson, counted from 1; 0: no lesson

@@ -12,6 +12,7 @@
 #include "app/ui/side_panel/logs_tab.h"
 #include "render/log_columns.h"
 #include "render/log_view.h"
+#include "render/stage/violation_picture.h"
 #include "render/text_layout.h"
 
 namespace app {
@@ -33,8 +34,7 @@ bool covers_something(const render::Scene& stage, const render::Rect& rect) {
 
 // Returns the upper left corner of the buttons. The log view keeps its lower right corner free. Among the nodes they
 // take the first free corner; if there is none, the menu has the same command.
-std::optional<ImVec2> position_of(const render::Scene& stage, ImVec2 size, float margin, bool shows_log_view) {
-    const render::Rect area = render::grown(stage.area, -margin);
+std::optional<ImVec2> position_of(const render::Scene& stage, render::Rect area, ImVec2 size, bool shows_log_view) {
     const float right = area.right() - size.x;
     const float bottom = area.bottom() - size.y;
     for (const ImVec2 at :
@@ -62,11 +62,12 @@ void scroll_buttons(const Style& style, const render::LogTable& table, ImVec2 si
 
 void log_view_buttons(const Style& style, const PanelContext& context, const LessonFocus& focus,
                       const render::Scene& stage, Actions& actions) {
-    const render::View view = view_of(style, context.view_state, context.session.speed(), focus);
+    render::View view = view_of(style, context.view_state, context.session.speed(), focus);
+    view.violation = context.data.violation;
+    const render::Rect area = render::area_above_violation(view, stage.area);
     const bool shows_log_view = view.shows_log_view();
     if (!shows_log_view && (!view.visible.logs || render::newest_index(context.world) == 0)) return;
-    const render::LogTable table =
-        shows_log_view ? render::log_view(context.world, view, stage.area) : render::LogTable{};
+    const render::LogTable table = shows_log_view ? render::log_view(context.world, view, area) : render::LogTable{};
     const bool scrolls = table.first > 1 || table.last < table.newest;
     if (scrolls && ImGui::IsWindowHovered() && !ImGui::GetIO().KeyCtrl) scroll_logs_with_wheel(table, actions);
 
@@ -75,7 +76,7 @@ void log_view_buttons(const Style& style, const PanelContext& context, const Les
     const float gap = std::round(0.3F * style.em);
     const float width = button_width(style, style.text(key));
     const ImVec2 size{width + (scrolls ? 2 * (height + gap) : 0), height};
-    const std::optional<ImVec2> at = position_of(stage, size, gap, shows_log_view);
+    const std::optional<ImVec2> at = position_of(stage, render::grown(area, -gap), size, shows_log_view);
     if (!at) return;
     ImGui::SetCursorPos(*at);
     // A child window, so that the stage below does not get the clicks.

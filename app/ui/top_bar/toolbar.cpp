@@ -242,7 +242,8 @@ ToolbarPlan plan_toolbar(const Style& style, const PanelContext& context, float 
         if (slack() < 0 && style.presenting && !use_combined_menu) continue;
         if (plan.title + slack() < title_width(style, context.title)) plan.product_name = 0;
         const bool fits = plan.title + slack() >= 0;
-        if (slack() < 0) plan.title = std::max(0.0F, plan.title + slack());
+        if (slack() < 0)
+            plan.title = std::max(0.0F, std::floor(plan.title + slack() - 0.5F)); // leaves no rounding error
         if (fits) break;
     }
     // With very large text in a small window, omit the controls that also have a shortcut.

@@ -259,7 +259,7 @@ TEST(Phone, scrolls_to_the_answer_when_a_what_if_branch_is_shown) {
     for (int frame = 0; frame < 500 && ui.program().data().trials_running; ++frame)
         ui.run_frames(1);
     ASSERT_FALSE(ui.program().data().trials->empty());
-    ui.wheel(ui.rect_of("reason_1").value().center(), -5);
+    ui.wheel(ui.rect_of("reason_1").value().center(), -2);
     ui.run_frames(20);
     ASSERT_GT(app_tests::window_of("###why")->Scroll.y, 0);
     ui.click("see_1");

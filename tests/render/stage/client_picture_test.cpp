@@ -80,6 +80,22 @@ TEST(ClientPositions, halo_does_not_touch_the_text_below) {
     EXPECT_EQ(count, 2);
 }
 
+TEST(ClientPicture, says_when_a_write_without_retries_is_in_no_log_any_more) {
+    history::Run run = render_tests::with_leader_c({{ms(200), sim::Isolate{2}},
+                                                    {ms(201), sim::Request{1, 2, {raft::Op::Set, 5}, false}},
+                                                    {ms(1500), sim::Request{2, std::nullopt, {raft::Op::Set, 6}}},
+                                                    {ms(4000), sim::Heal{}}});
+    const View view = render_tests::view();
+    const auto says = [&](sim::Time at, std::string_view key) {
+        return std::ranges::any_of(stage_scene(run.at(at), view, kArea).shapes, [&](const Shape& shape) {
+            const auto* text = std::get_if<Text>(&shape);
+            return text != nullptr && text->text == view.catalog->get(key);
+        });
+    };
+    EXPECT_FALSE(says(ms(3999), "stage.in_no_log"));
+    EXPECT_TRUE(says(ms(5000), "stage.in_no_log"));
+}
+
 TEST(ClientPicture, all_text_is_readable_on_a_phone) {
     sim::World world = world_with_requests({2, 2});
     world.clients.front().state = sim::Client::State::Unknown;

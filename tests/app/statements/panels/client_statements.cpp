@@ -1,5 +1,6 @@
 // Statements about clients and their requests: the stage, tooltips, the Clients tab and the timeline's cards.
 #include "app/text/client_text.h"
+#include "raft/sim/logs.h"
 #include "tests/app/statements/panels/seen.h"
 
 namespace app_tests::statements::panels {
@@ -75,7 +76,7 @@ bool describes_load(const Seen& s, std::uint64_t unsent) {
 }
 
 void add_client_predicates(Registry& registry) {
-    registry.rare({"message.retry", "stage.done_retried", "stage.waiting_once"});
+    registry.rare({"message.retry", "stage.done_retried", "stage.in_no_log", "stage.waiting_once"});
     add_predicates(
         registry,
         {
@@ -85,6 +86,16 @@ void add_client_predicates(Registry& registry) {
             {"client.failed facts.client_failed stage.failed", failed_without_effect},
             {"client.unknown facts.client_unknown stage.unknown",
              [](const Seen& s) { return ended_as(s, ClientKind::Unknown); }},
+            {"stage.in_no_log",
+             [](const Seen& s) {
+                 const sim::ClientEvent last = newest_request(s).last;
+                 return last.kind == ClientKind::Unknown &&
+                        std::ranges::none_of(s.world.servers, [&](const sim::Server& server) {
+                            return std::ranges::any_of(sim::log_of(server).entries(), [&](const raft::Entry& entry) {
+                                return entry.client == last.client && entry.request == last.request;
+                            });
+                        });
+             }},
             {"stage.done",
              [](const Seen& s) {
                  return ended_as(s, ClientKind::Done) && s.says("result", newest_request(s).last.result);

@@ -104,9 +104,12 @@ bool any_event_at(const Seen& s, const std::string& time, auto predicate) {
 
 void add_timeline_predicates(Registry& registry) {
     using raft::NodeId;
+    registry.rare({"timeline.lease_overlaps"});
     add_predicates(
         registry,
         {
+            {"timeline.lease_overlaps",
+             [](const Seen& s) { return s.world.config.options.extensions.contains(raft::Rule::ReadByLease); }},
             {"timeline.kill timeline.kill_several timeline.kill_after_copy",
              [](const Seen& s) { return nodes_became(s, [](const Server& server) { return !server.up; }); }},
             {"timeline.restart timeline.restart_several",

@@ -290,7 +290,7 @@ TEST(LessonWindow, menu_opens_chapters_and_other_lessons) {
     ui.click("topic_log");
     ui.click("lesson_log-repair");
     EXPECT_EQ(lesson_of(ui).step(), 0U);
-    EXPECT_EQ(lesson_of(ui).lesson().lesson.title.in("en"), "Log repair");
+    EXPECT_EQ(lesson_of(ui).lesson().lesson.title.in("en"), "Figure 7: log repair");
 }
 
 TEST(LessonWindow, cluster_can_be_explored_after_the_last_step) {

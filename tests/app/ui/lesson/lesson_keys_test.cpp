@@ -97,6 +97,7 @@ TEST(LessonKeys, url_on_the_card_can_be_clicked) {
     for (const bool by_keyboard : {false, true}) {
         Interface ui(walkthrough());
         go_to(ui, "paper");
+        ui.apply(app::ContinueLesson{}); // to the end of the step, so that no message comes or goes among the controls
         ASSERT_TRUE(ui.exists("address1"));
         if (by_keyboard) {
             ui.key(ImGuiKey_F6);
@@ -107,7 +108,7 @@ TEST(LessonKeys, url_on_the_card_can_be_clicked) {
             ui.click("address1");
         }
         const auto window_actions = ui.program().take_window_actions();
-        ASSERT_EQ(window_actions.size(), 1U);
+        ASSERT_EQ(window_actions.size(), 1U) << (by_keyboard ? "by keyboard" : "by mouse");
         EXPECT_EQ(std::get<app::OpenUrl>(window_actions[0]).url, "https://raft.github.io/raft.pdf");
     }
 }

@@ -125,7 +125,6 @@ TEST(Keys, every_reason_has_a_text) {
                                           "no_node",
                                           "no_node_yet",
                                           "choice",
-                                          "not",
                                           "no_snapshot",
                                           "leads_already",
                                           "hands_over_already",
