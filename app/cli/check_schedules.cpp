@@ -34,9 +34,10 @@ int report_failure(const check::ScheduleSearch::Failure& failure, const std::opt
     std::string report =
         fmt::format("schedule with seed {}: violated: {}\nminimized: {} nodes, {} inputs, violated: {}\n", failure.seed,
                     describe(failure.finding), options.nodes, shrunk.schedule.inputs.size(), describe(shrunk.finding));
-    if (!failure.schedule.config.options.disabled_rules.empty())
+    if (!failure.schedule.config.options.disabled_rules.empty()) {
         report += options.disabled_rules.empty() ? "it also fails with all rules enabled\n"
                                                  : "it passes with all rules enabled\n";
+    }
     if (check::is_liveness_finding(shrunk.finding)) {
         report += fmt::format(
             "the faults end at {} ms, but the cluster does not recover as it should; check FILE does not test "

@@ -57,9 +57,10 @@ std::string missing_glyphs_text(std::string_view text, const std::u32string& mis
         }
         text.remove_prefix(next.bytes);
     }
-    if (std::ranges::all_of(missing, is_emoji))
+    if (std::ranges::all_of(missing, is_emoji)) {
         return fmt::format("note: no available font has {}, so the window, PNG files and films show a placeholder",
                            names);
+    }
     return fmt::format(
         "contains {}, which no available font has, expected European or CJK characters, or common symbols", names);
 }

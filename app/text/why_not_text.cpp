@@ -234,9 +234,10 @@ AnswerText answer_text(const why::Claim& claim, const why::Answer& answer, const
         std::ranges::find_if(reasons, [](const why::Statement& reason) { return !reason.members.empty(); });
     if (tally == reasons.end()) return text;
     text.tally = {tally->nodes, tally->members, std::string(catalog.get("why.majority"))};
-    if (tally->group != raft::Quorum::Group::Members)
+    if (tally->group != raft::Quorum::Group::Members) {
         text.tally->label =
             catalog.fill("why.majority_of", {{"deciders", catalog.get(quorum_group_key(tally->group))}});
+    }
     return text;
 }
 

@@ -250,9 +250,10 @@ class TlcConverter {
 
     ConversionResult run() {
         if (trace_.states.empty()) return Problem{"line 1", "no TLC state follows, expected \"State 1: <…>\""};
-        if (trace_.behaviors > 1)
+        if (trace_.behaviors > 1) {
             result_.notes.push_back("contains " + std::to_string(trace_.behaviors) +
                                     " error traces; the first is used");
+        }
         std::size_t skipped_lines = 0;
         for (TlcState& state : trace_.states) {
             for (const auto& [name, text] : state.variable_texts) {

@@ -45,8 +45,7 @@ bool postpones_change(const raft::Judgement& judgement) {
 
 // --- Playing ---
 
-Played::Played(const history::Run& run, history::BranchTime position, Options options)
-    : goal_(std::move(options.goal)) {
+Played::Played(const history::Run& run, history::BranchTime position, const Options& options) : goal_(options.goal) {
     const sim::Time start = start_of_attempts(run.history(position.branch), history::replay(run, position).world());
     sim::Cursor cursor = history::replay_before(run, {position.branch, start});
     for (const sim::InFlight* in_flight : cursor.world().network.in_flight()) {

@@ -100,7 +100,7 @@ class Played final : public sim::StepObserver {
     };
 
     // Records the past of a known position. There is no future in manual mode and in an imported trace.
-    Played(const history::Run& run, history::BranchTime position, Options options);
+    Played(const history::Run& run, history::BranchTime position, const Options& options);
 
     // Plays about `events` more events of the future. Returns true if the record is complete.
     bool advance(std::uint64_t events);
