@@ -29,8 +29,12 @@ struct IsApplicable {
         return is_node(claim.node) && is_node(claim.candidate) && claim.node != claim.candidate;
     }
     bool operator()(const HasLeadersLog& claim) const {
-        // A leader whose term has ended does not count.
-        return is_node(claim.node) && present_leader(world).has_value();
+        // A leader whose term has ended does not count, and neither of two leaders of one term is "the leader".
+        const auto leader = is_node(claim.node) ? present_leader(world) : std::nullopt;
+        return leader && std::ranges::none_of(world.servers, [&](const sim::Server& other) {
+                   return other.node.id != *leader && other.up && other.node.role == raft::Role::Leader &&
+                          other.node.current_term == world.servers[*leader].node.current_term;
+               });
     }
     // A stopped node has not applied anything.
     bool operator()(const IsUpToDate& claim) const { return is_node(claim.node) && world.servers[claim.node].up; }

@@ -133,9 +133,7 @@ bool Goal::reached(const sim::World& world) {
     if (const auto* claim = std::get_if<VotesFor>(&claim_)) return voted(world, *claim);
     if (const auto* claim = std::get_if<HasVote>(&claim_)) {
         const auto leader = present_leader(world);
-        const raft::Configuration configuration =
-            leader ? world.servers[*leader].node.configuration : deciding_members(world);
-        return configuration.contains(claim->node);
+        return leader && world.servers[*leader].node.configuration.contains(claim->node);
     }
     if (std::holds_alternative<IsSafe>(claim_)) return threats_to(world, {request_.index, request_.term}).empty();
     // By then the node knows the later term.

@@ -123,9 +123,9 @@ void Reasons::add_messages(const Leadership& leadership, NodeId follower, bool s
     bool sends_more = false;
     for (const Exchange& exchange : played_.exchanges()) {
         const bool is_theirs = exchange.from == leadership.leader && exchange.to == follower;
+        sends_more = sends_more || (is_theirs && is_future(exchange.request.sent));
         if (!is_theirs || !exchange.replicates || exchange.term != leadership.term) continue;
         const bool is_open = is_future(exchange.ended());
-        sends_more = sends_more || is_future(exchange.request.created);
         if (next == nullptr && is_open && (exchange.request.has_failed() || is_relevant(exchange))) next = &exchange;
         if (exchange.has_failed() && (is_open || is_relevant(exchange))) last_failure = &exchange;
     }

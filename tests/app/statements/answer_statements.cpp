@@ -22,17 +22,30 @@ struct Holds {
 
     const raft::Node& node(NodeId id) const { return world.servers[id].node; }
     bool leads(NodeId id) const { return world.servers[id].up && node(id).role == Role::Leader; }
-    // In another branch, a client's entry may have another index.
+    // In another branch, a client's entry may have another index. Without AppendRequestOnce, a log may have it twice.
     bool has(NodeId id, raft::Index up_to, const raft::Entry& entry, raft::Index index) const {
         const raft::Log& log = node(id).log;
+        const bool by_index =
+            entry.client == 0 || world.config.options.disabled_rules.contains(raft::Rule::AppendRequestOnce);
         for (raft::Index i = 1; i <= std::min(up_to, log.last_index()); ++i) {
-            if (log.at(i) == entry && (entry.client != 0 || i == index)) return true;
+            if (log.at(i) == entry && (!by_index || i == index)) return true;
         }
         return false;
     }
     const raft::Entry& entry(NodeId id, raft::Index index) const { return sim::log_of(asked.servers[id]).at(index); }
     bool any_node(auto matches) const {
         return std::ranges::any_of(world.servers, [&](const sim::Server& server) { return matches(server.node.id); });
+    }
+
+    bool is_current_leader(NodeId id) const {
+        const bool is_newest =
+            !any_node([&](NodeId other) { return leads(other) && node(other).current_term > node(id).current_term; });
+        raft::NodeSet not_later;
+        for (const sim::Server& server : world.servers) {
+            if (server.node.current_term <= node(id).current_term) not_later.insert(server.node.id);
+        }
+        return leads(id) && is_newest &&
+               (node(id).configuration.quorum(not_later).is_reached() || !world.config.options.disabled_rules.empty());
     }
 
     bool operator()(const why::Committed& claim) const {
@@ -54,15 +67,10 @@ struct Holds {
     }
     bool operator()(const why::HasLeadersLog& claim) const {
         return any_node([&](NodeId id) {
-            const bool is_newest = !any_node(
-                [&](NodeId other) { return leads(other) && node(other).current_term > node(id).current_term; });
-            raft::NodeSet not_later;
-            for (const sim::Server& server : world.servers) {
-                if (server.node.current_term <= node(id).current_term) not_later.insert(server.node.id);
-            }
-            const bool is_current =
-                node(id).configuration.quorum(not_later).is_reached() || !world.config.options.disabled_rules.empty();
-            return leads(id) && is_newest && is_current && node(id).log == sim::log_of(world.servers[claim.node]);
+            const bool has_rival = any_node([&](NodeId other) {
+                return other != id && leads(other) && node(other).current_term == node(id).current_term;
+            });
+            return is_current_leader(id) && !has_rival && node(id).log == sim::log_of(world.servers[claim.node]);
         });
     }
     bool operator()(const why::IsUpToDate& claim) const {
@@ -79,7 +87,8 @@ struct Holds {
         return client != nullptr && (is_done(*client) || std::ranges::any_of(client->recent.past, is_done));
     }
     bool operator()(const why::HasVote& claim) const {
-        return any_node([&](NodeId id) { return leads(id) && node(id).configuration.contains(claim.node); });
+        return any_node(
+            [&](NodeId id) { return is_current_leader(id) && node(id).configuration.contains(claim.node); });
     }
     bool operator()(const why::Arrives& claim) const { return world.network.find(claim.message) == nullptr; }
     // tests/why/safety checks the analysis of all futures. These are its consequences that one world shows.
@@ -114,7 +123,13 @@ bool comes_true(const Phrase& said, const Context& context) {
     const auto& asked = context.detail<Asked>();
     bool held = false;
     const auto listen = [&](const sim::World& world, const sim::TraceEvent& event) {
-        held = held || (event.at == asked.reached && holds(context, world));
+        // With a rule disabled, a node may vote without adopting the candidate's term.
+        const auto* votes = std::get_if<why::VotesFor>(&asked.claim);
+        const auto* acted = std::get_if<sim::NodeActed>(&event.payload);
+        const bool is_vote = votes != nullptr && acted != nullptr && event.node == votes->node &&
+                             acted->event.kind == raft::NodeEventKind::GrantsVote &&
+                             acted->event.peer == votes->candidate;
+        held = held || (event.at == asked.reached && (is_vote || holds(context, world)));
     };
     sim::Cursor cursor(context.moment.run().config);
     cursor.play(sim::InputSequence(asked.inputs), asked.reached, listen);

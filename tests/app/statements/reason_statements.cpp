@@ -238,7 +238,10 @@ void add_refusals(Registry& registry) {
     add(registry, "refused.follow_leader_of_this_term",
         [](R r) { return r.refuses([](const Step& step, M) { return step.after().role == Role::Leader; }); });
     add(registry, "refused.append_only_as_leader", [](R r) {
-        return r.refuses([](const Step& step, M request) {
+        const auto refuses_waiting_read = [&](const Step& step) {
+            return step.node == r.one && step.after().role != Role::Leader && !step.before.reads.waiting.empty();
+        };
+        return r.any_step(refuses_waiting_read) || r.refuses([](const Step& step, M request) {
             return request.from == raft::kClientSide && step.before.role != Role::Leader;
         });
     });
@@ -312,8 +315,17 @@ void add_entries(Registry& registry) {
             return step.after().commit_index >= index && r.has_entry(step.after());
         });
     });
-    add(registry, "other_committed",
-        [](R r) { return r.any_step([&](const Step& step) { return kCommitsOther(r, step); }); });
+    add(registry, "other_committed", [](R r) {
+        // Without the consistency check, a log may have the other entry and, after it, the one in question.
+        const bool may_have_both =
+            r.world().config.options.disabled_rules.contains(raft::Rule::AppendOnlyIfPreviousMatches) &&
+            r.index() < r.asked().entry(r.world()).index;
+        return r.any_step([&](const Step& step) {
+            return step.after().commit_index >= r.index() &&
+                   sim::contains_entry(step.after().log, {r.index(), r.term()}) &&
+                   (may_have_both || !r.has_entry(step.after()));
+        });
+    });
     add(registry, "request_committed", [](R r) {
         const sim::EntryId id = r.asked().entry(r.world());
         const raft::Entry& entry = std::ranges::find_if(r.world().servers, [&](const sim::Server& server) {

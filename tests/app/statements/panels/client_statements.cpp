@@ -109,7 +109,8 @@ void add_client_predicates(Registry& registry) {
              [](const Seen& s) {
                  const NewestRequest request = newest_request(s);
                  const auto count = static_cast<int>(s.said.number("count"));
-                 return request.waits() && count >= 1 && count <= request.resends;
+                 // A retry may still be in flight when the answer to an earlier attempt has arrived.
+                 return (request.waits() || s.said.key == "message.retry") && count >= 1 && count <= request.resends;
              }},
             {"stage.waiting_once", [](const Seen& s) { return newest_request(s).waits() && !s.client().retries; }},
             {"stage.client_request",
