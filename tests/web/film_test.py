@@ -11,7 +11,7 @@ from selenium.webdriver.common.keys import Keys
 from promise import test
 
 LINK = "#scenario=story&at=300&lang=en"
-SCENARIOS_MENU = (944, 24)
+FILE_MENU = (792, 24)
 FRAME_RATE = 30
 
 
@@ -28,10 +28,8 @@ def move_to(page, name, key):
 def open_dialog(page):
     page.until(lambda: page.ask("return films.can_record('.webm')"), "the browser has named its encoders")
     page.ask("services.save = (file, path) => { window.saved = { file, path }; }")
-    page.click(*SCENARIOS_MENU)
-    move_to(page, "Export", Keys.UP)
-    page.press(Keys.RIGHT)
-    move_to(page, "Film", Keys.DOWN)
+    page.click(*FILE_MENU)
+    move_to(page, "Film", Keys.UP)
     page.press(Keys.ENTER)
     page.settles()
 

@@ -105,7 +105,7 @@ def a_phone_writes_its_words_anew_with_each_letter(page):
     page.until(lambda: '"SET 13"' in page.state()[1], f"the client asks for what was written: {page.state()[1]}")
 
 
-@test(size=(360, 740), link="#scenario=story&at=600", touch=True)
+@test(size=(360, 740), link="#scenario=story&at=4100", touch=True)
 def a_finger_moves_what_is_longer_than_the_screen(page):
     page.press("w")
     page.rests()
