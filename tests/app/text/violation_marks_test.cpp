@@ -183,7 +183,7 @@ TEST(EventRows, show_the_entry_that_a_deposed_leader_drops) {
              app::text_of_moment(session.history(), highlight.at, false, english()).sentences)
             titles.push_back(sentence.title);
     }
-    EXPECT_THAT(titles, Contains(StartsWith("A removes entry 2")));
+    EXPECT_THAT(titles, Contains(StartsWith("A removes its conflicting entry 2")));
 }
 
 } // namespace
