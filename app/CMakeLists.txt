@@ -11,7 +11,7 @@ if(EMSCRIPTEN)
 endif()
 
 raftarium_library(app_model SOURCES ${model}
-  LINKS render_scene raft_file raft_lesson raft_check raft_why nlohmann_json::nlohmann_json ${RAFTARIUM_FMT_TARGET})
+  LINKS render_scene raft_explore nlohmann_json::nlohmann_json ${RAFTARIUM_FMT_TARGET})
 raftarium_library(app_ui SOURCES ${ui} LINKS app_model render_paint
   PRECOMPILE <app/ui/shared/style.h> <app/ui/shared/panel_context.h>)
 raftarium_keep_small(app_model app_ui)

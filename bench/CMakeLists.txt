@@ -22,5 +22,5 @@ if(sources)
   # The engine alone, so that nothing of the window need be built.
   list(FILTER sources EXCLUDE REGEX "/(picture_bench|frame_bench|hour_bench|demo_window)\\.cpp$")
   add_executable(engine_bench EXCLUDE_FROM_ALL ${sources})
-  target_link_libraries(engine_bench PRIVATE raft_history raft_file ${peers} benchmark::benchmark)
+  target_link_libraries(engine_bench PRIVATE raft_explore ${peers} benchmark::benchmark)
 endif()

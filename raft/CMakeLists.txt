@@ -1,5 +1,5 @@
 # The engine, from the lowest folder to the highest: each library may link only those listed before it.
-foreach(folder core step_check sim check history why file lesson)
+foreach(folder core step_check sim check history why file lesson explore)
   file(GLOB_RECURSE ${folder} CONFIGURE_DEPENDS ${folder}/*.cpp)
 endforeach()
 
@@ -11,9 +11,10 @@ raftarium_library(raft_history SOURCES ${history} LINKS raft_check)
 raftarium_library(raft_why SOURCES ${why} LINKS raft_history)
 raftarium_library(raft_file SOURCES ${file} LINKS raft_sim nlohmann_json::nlohmann_json)
 raftarium_library(raft_lesson SOURCES ${lesson} LINKS raft_file raft_why)
+raftarium_library(raft_explore SOURCES ${explore} LINKS raft_lesson)
 
 if(RAFTARIUM_LTO)
-  foreach(library raft_core raft_sim raft_history)
+  foreach(library raft_core raft_sim raft_history raft_explore)
     set_target_properties(${library} PROPERTIES INTERPROCEDURAL_OPTIMIZATION_RELEASE ON)
   endforeach()
 endif()

@@ -19,6 +19,7 @@
 #include "raft/check/property.h"
 #include "raft/core/rules.h"
 #include "raft/core/types.h"
+#include "raft/explore/flaws.h"
 #include "raft/history/highlights.h"
 #include "raft/history/run.h"
 #include "raft/lesson/condition.h"
@@ -181,7 +182,7 @@ using SessionAction =
 // --- Actions on the view, handled by ViewState ---
 
 enum class HelpPage { Keys, Mouse, Symbols, Glossary };
-enum class Dialog { None, Open, Save, Export, ExportStage, Film, Help, NewCluster, Timing, RunUntil };
+enum class Dialog { None, Open, Save, Export, ExportStage, Film, Help, NewCluster, Timing, RunUntil, BreakIt };
 
 // The pictures whose items react to the mouse. Side is text in the side panel that refers to items in the other
 // pictures.
@@ -407,9 +408,22 @@ struct ReplayWithRuleToggled {
     raft::Rule rule{};
 };
 
+// Opens a new run with the same cluster and inputs, and with exactly these disabled rules and mistakes.
+struct ReplayWithFlaws {
+    explore::Flaws flaws;
+};
+// Opens a counterexample, after a search if none is stored. The open run is kept until ReturnToKeptRun.
+struct ShowWhatBreaks {
+    explore::Flaws flaws;
+    bool from_here = false; // the counterexample continues the open run
+};
+struct CancelSearch {};
+struct ReturnToKeptRun {};
+
 using FileAction = std::variant<OpenScenario, OpenLesson, OpenDropped, Save, SaveScenario, OpenLink, ShareRun, CopyRun,
                                 PasteRun, ExportPicture, RecordFilm, StopFilm, FileDialogAnswer, ContinueLastRun,
-                                ContinueEarlierRun, DismissLastRun, CreateCluster, ReplayWithRuleToggled>;
+                                ContinueEarlierRun, DismissLastRun, CreateCluster, ReplayWithRuleToggled,
+                                ReplayWithFlaws, ShowWhatBreaks, CancelSearch, ReturnToKeptRun>;
 
 // --- Actions handled by the window ---
 

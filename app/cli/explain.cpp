@@ -140,7 +140,7 @@ int explain_run(const ExplainOptions& options) {
         }
         const bool needs_rules =
             std::holds_alternative<why::IsSafe>(*claim) || std::holds_alternative<why::SurvivesFailure>(*claim);
-        if (needs_rules && !session.world().config.options.disabled_rules.empty()) {
+        if (needs_rules && !session.world().config.options.is_correct_raft()) {
             return report_bad_usage("--why-not",
                                     "asks about a guarantee of Raft, which does not apply while a rule is "
                                     "disabled, expected another question");

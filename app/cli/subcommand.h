@@ -118,9 +118,11 @@ void add_shot(Subcommand& program);
 void add_film(Subcommand& program);
 void add_explain(Subcommand& program);
 void add_check(Subcommand& program);
+void add_explore(Subcommand& program);
 void add_convert(Subcommand& program);
 void add_lesson(Subcommand& program);
 // In the order of --help.
-inline constexpr std::array kSubcommands{add_run, add_shot, add_film, add_explain, add_check, add_convert, add_lesson};
+inline constexpr std::array kSubcommands{add_run,   add_shot,    add_film,    add_explain,
+                                         add_check, add_explore, add_convert, add_lesson};
 
 } // namespace app

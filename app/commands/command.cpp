@@ -293,6 +293,7 @@ constexpr auto kCommands = std::to_array<CommandInfo>({
     {Command::AddServer, {"Shift J"}, "keys.add_server", "menu.add_server", add_server, ChangesCluster},
     {Command::Timing, {"Ctrl T"}, "keys.timing", "menu.timing", open_or_close<Dialog::Timing>, ChangesCluster},
     {Command::NewCluster, {"Ctrl N"}, "keys.new_cluster", "menu.new_cluster", open_or_close<Dialog::NewCluster>},
+    {Command::BreakIt, {"X"}, "keys.break_it", "menu.break_it", open_or_close<Dialog::BreakIt>},
     {Command::Undo, {"Ctrl Z"}, "keys.undo", "menu.undo", undo},
     {Command::Redo, {"Ctrl Y", "Ctrl Shift Z"}, "keys.redo", "menu.redo", redo},
     {Command::NextBranch, {"F"}, "keys.next_future", "", next_branch},

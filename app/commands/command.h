@@ -57,6 +57,7 @@ enum class Command : std::uint8_t {
     AddServer,
     Timing,
     NewCluster,
+    BreakIt,
     Undo,
     Redo,
     NextBranch,

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "app/io/file_system.h"
+#include "app/lesson/counterexample.h"
 #include "app/lesson/lesson_library.h"
 #include "raft/file/export/events_json.h"
 #include "raft/file/import/foreign_log.h"
@@ -155,6 +156,11 @@ OpenedFile open_file(const std::string& path) {
     const auto text = read_for_opening(path);
     if (const auto* problem = std::get_if<file::Problem>(&text)) return *problem;
     return open_contents(std::get<std::string>(text), path);
+}
+
+void tell_as_lesson(OpenedFile& opened, const Languages& languages) {
+    if (const auto* scenario = std::get_if<file::Scenario>(&opened))
+        opened = counterexample_lesson(*scenario, languages);
 }
 
 OpenedFile open_text(std::string_view text) {

@@ -9,6 +9,7 @@
 #include <variant>
 #include <vector>
 
+#include "app/text/languages.h"
 #include "raft/file/import/trace_files.h"
 #include "raft/file/scenario/scenario.h"
 #include "raft/file/text/problem.h"
@@ -41,5 +42,8 @@ OpenedFile open_file(const std::string& path);
 
 // Opens a text. A lesson opened this way has no translations.
 OpenedFile open_text(std::string_view text);
+
+// Replaces a scenario that the explorer wrote by its lesson; see counterexample_lesson.
+void tell_as_lesson(OpenedFile& opened, const Languages& languages);
 
 } // namespace app

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "app/io/base64_zlib.h"
+#include "app/lesson/counterexample.h"
 #include "app/lesson/lesson_library.h"
 #include "raft/file/text/numbers.h"
 
@@ -15,8 +16,8 @@ namespace {
 
 constexpr std::size_t kMaxRunBytes = std::size_t{16} << 20U; // bytes of the unpacked run
 
-constexpr std::array<std::string_view, 10> kParameters{
-    "run=", "lesson=", "scenario=", "beat=", "at=", "lang=", "theme=", "tab=", "why=", "panels="};
+constexpr std::array<std::string_view, 11> kParameters{
+    "run=", "lesson=", "scenario=", "breaks=", "beat=", "at=", "lang=", "theme=", "tab=", "why=", "panels="};
 
 bool is_word_char(char c) {
     return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '-' || c == '_';
@@ -118,7 +119,7 @@ std::optional<file::Problem> read_content(ShareLink& link, std::string_view name
     } else {
         const std::string file = to_lower(value);
         if (!is_plain_name(file)) return problem_with(name, "the name of one that comes with the program");
-        (name == "lesson" ? link.lesson : link.scenario) = file;
+        (name == "lesson" ? link.lesson : name == "scenario" ? link.scenario : link.counterexample) = file;
     }
     return std::nullopt;
 }
@@ -176,7 +177,7 @@ std::variant<ShareLink, file::Problem> read_link(std::string_view text) {
         if (equals == std::string_view::npos) continue;
         const std::string name = to_lower(parameter.substr(0, equals));
         const std::string_view value = parameter.substr(equals + 1);
-        if (name == "run" || name == "lesson" || name == "scenario") {
+        if (name == "run" || name == "lesson" || name == "scenario" || name == "breaks") {
             if (auto problem = read_content(link, name, value)) return *problem;
         } else if (!read_option(link, name, value)) {
             link.ignored.emplace_back(parameter);
@@ -187,6 +188,7 @@ std::variant<ShareLink, file::Problem> read_link(std::string_view text) {
 
 std::string file_of(const ShareLink& link, const std::filesystem::path& assets) {
     if (!link.run.empty()) return {};
+    if (!link.counterexample.empty()) return counterexample_path(assets, link.counterexample).string();
     if (!link.scenario.empty()) return (assets / "scenarios" / (link.scenario + ".json")).string();
     const std::string lesson = link.lesson.empty() ? std::string(kFirstLesson) : link.lesson;
     return (assets / "lessons" / (lesson + ".json")).string();
@@ -200,6 +202,7 @@ std::string link_parameters(const ShareLink& link) {
     };
     add("lesson", link.lesson);
     add("scenario", link.scenario);
+    add("breaks", link.counterexample);
     if (link.step) add("beat", std::to_string(*link.step));
     if (link.at) add("at", file::write_milliseconds(*link.at));
     add("lang", link.language);
@@ -221,6 +224,8 @@ std::optional<file::Problem> problem_of(const OpenedShareLink& result) {
         return file::Problem{(result.path.empty() ? "link: run" : result.path) + ": " + problem->location,
                              problem->message};
     }
+    if (!link.counterexample.empty())
+        return file::Problem{"link: breaks", "there is no \"" + link.counterexample + "\""};
     const bool is_lesson = link.scenario.empty();
     return file::Problem{is_lesson ? "link: lesson" : "link: scenario",
                          "there is no \"" + (is_lesson ? link.lesson : link.scenario) + "\""};
@@ -250,6 +255,7 @@ std::variant<OpenedShareLink, file::Problem> open_link(std::string_view text, co
     result.opened = result.path.empty() ? open_text(result.link.run) : open_file(result.path);
     if (auto problem = problem_of(result)) return std::move(*problem);
     ShareLink& link = result.link;
+    if (link.run.empty() && !link.counterexample.empty()) tell_as_lesson(result.opened, languages);
     resolve_step(link, result.opened);
     if (!link.language.empty() && languages.find(link.language) == nullptr)
         link.ignored.push_back("lang=" + std::exchange(link.language, {}));

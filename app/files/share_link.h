@@ -4,6 +4,7 @@
 //   …#lesson=walkthrough&beat=42&lang=en       a lesson that comes with the program
 //   …#lesson=walkthrough&beat=stop-leader      a step by its id
 //   …#scenario=story&at=600                    a scenario that comes with the program
+//   …#breaks=vote_once_per_term                a counterexample that comes with the program
 //
 // People shorten links, retype them and paste them into sentences and emails, so parsing is lenient: a link opens with
 // the parts that are understood.
@@ -31,6 +32,7 @@ struct ShareLink {
     std::string run;    // the unpacked text of a scenario file
     std::string lesson; // without a run, this or `scenario` names a bundled file; if all are empty, the walkthrough
     std::string scenario;
+    std::string counterexample;        // or this, by the id of its flaw
     std::optional<std::uint64_t> step; // of the lesson, counted from 1
     std::string step_id;               // the step by its id; only in hand-written links
     std::optional<sim::Time> at;       // where the run is paused

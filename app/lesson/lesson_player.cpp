@@ -92,6 +92,9 @@ void LessonPlayer::show_episode(Session& session, std::size_t episode, sim::Time
     const bool changed = before.run.branch_count() > 1 || !before.bookmarks.empty();
     if (episode_ && changed) changed_runs_.insert_or_assign(*episode_, std::move(before));
     episode_ = episode;
+    run_beside_.reset();
+    if (const auto& beside = lesson_.episodes[episode].beside)
+        run_beside_.emplace(beside->config, beside->inputs).at(lesson_.steps.back().end);
 }
 
 void LessonPlayer::set_speed(Session& session) {

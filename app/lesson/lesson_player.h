@@ -49,6 +49,8 @@ class LessonPlayer {
     const lesson::Step& content() const { return lesson_.step(step_); }
     const lesson::CompiledStep& compiled_step() const { return lesson_.steps[step_]; }
     bool is_last_step() const { return step_ + 1 == lesson_.steps.size(); }
+    // The run that the present episode shows beside its own, or nullptr. It is known up to the end of the lesson.
+    const history::Run* run_beside() const { return run_beside_ ? &*run_beside_ : nullptr; }
     Phase phase() const { return phase_; }
     bool taken_over() const { return return_point_.has_value(); }
     bool is_asking() const { return phase_ == Phase::Asking && !taken_over(); }
@@ -142,6 +144,7 @@ class LessonPlayer {
     double visible_seconds_ = 0;                                // how long the current text has been visible
     // Seconds since the lesson last advanced automatically.
     double since_automatic_change_ = std::numeric_limits<double>::infinity();
+    std::optional<history::Run> run_beside_;
     std::optional<ReturnPoint> return_point_;
     std::optional<UserBranch> user_branch_;
     std::map<std::size_t, BookmarkedRun> changed_runs_; // runs of other episodes that the user changed, by episode

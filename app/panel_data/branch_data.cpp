@@ -105,7 +105,8 @@ Comparison comparison_of(const Session& session, history::BranchId other, bool c
                           .divergence = history::find_divergence(run, position.branch, other, position.at),
                           .current_event = {},
                           .other_event = {},
-                          .rows = {}};
+                          .rows = {},
+                          .history = &run.history(other)};
     if (caught_up) comparison.rows = compare_worlds(session.world(), comparison.world, catalog);
     if (const auto& divergence = comparison.divergence) {
         comparison.divergence_text = catalog.fill("compared.part_at", {{"time", seconds_text(divergence->at)}});

@@ -45,6 +45,8 @@ struct Comparison {
     std::string current_event; // the first event on each branch that the other lacks
     std::string other_event;
     std::vector<ComparedRow> rows;
+    const history::History* history = nullptr; // of the other branch
+    bool is_part_of_lesson = false;            // which says itself what differs, and when the comparison ends
 };
 
 struct ComparisonKey {

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <limits>
 
+#include "app/lesson/counterexample.h"
 #include "app/lesson/lesson_focus.h"
 #include "app/panel_data/branch_data.h"
 #include "app/session/playback_speed.h"
@@ -219,6 +220,7 @@ void Program::prepare_frame(const render::PaintFonts& fonts, float content_scale
 void Program::frame(double seconds) {
     input_queue_.after_new_frame();
     if (film_) continue_recording();
+    if (search_) continue_search();
     const double elapsed = std::clamp(seconds, 0.0, kMaxFrameSeconds);
     Session& session = document_.session();
     session.tick(frozen() ? 0 : elapsed * speed() / session.speed());
@@ -233,6 +235,9 @@ void Program::frame(double seconds) {
     if (memory_.timeline.run != session.run().identity(0)) memory_.timeline = {.run = session.run().identity(0)};
     data_ = panel_data(memory_.panel_data, session, view_state_,
                        {memory_.side.events.load_range(), memory_.timeline.hovered}, catalog(), settings().language);
+    if (document_.lesson_in_control() && lesson()->run_beside() != nullptr) {
+        data_.comparison = &compare_in_lesson(memory_.panel_data.comparison, session, *lesson(), settings().language);
+    }
     const sim::World& world = session.world();
     Actions actions = actions_of_keys({session, world, view_state_, lesson(), data_.why});
     const std::string name = title_with_unsaved_mark();
@@ -261,6 +266,8 @@ void Program::frame(double seconds) {
         .has_full_screen = has_full_screen_,
         .film_kinds = view_state_.dialog == Dialog::Film ? film_kinds_() : FilmKinds{},
         .film = film_ ? std::optional(film_->progress()) : std::nullopt,
+        .search = search_ ? &*search_ : nullptr,
+        .has_kept_run = kept_document_.has_value(),
         .seconds = elapsed,
         .speed = speed()};
     draw_frame(style(), context, memory_, actions);
@@ -323,8 +330,9 @@ double Program::seconds_until_change() const {
     const Session& session = document_.session();
     const bool plays = session.playing() && !frozen();
     const bool comparison_pending = data_.comparison != nullptr && !data_.comparison->caught_up;
-    const bool changing = film_ || data_outdated_ || plays || !session.settled() || data_.trials_running ||
-                          comparison_pending || memory_.camera.progress < 1;
+    const bool changing = film_ || (search_ && search_->is_running()) || data_outdated_ || plays ||
+                          !session.settled() || data_.trials_running || comparison_pending ||
+                          memory_.camera.progress < 1;
     if (changing) return 0;
     const double next_change_in = std::min({seconds_until_view_change(view_state_),
                                             memory_.glossary_tooltip.seconds_until_change(), seconds_until_tooltip()});
@@ -345,7 +353,7 @@ bool Program::idle(double seconds) {
 
 std::optional<FileProblem> Program::close() {
     if (view_state_.tab != settings().tab) handle(SettingsAction(RememberTab{view_state_.tab}));
-    // A lesson's run is not autosaved.
+    // A lesson's run is not autosaved, and a kept run was saved when it was put aside.
     return document_.lesson_in_control() ? std::nullopt : autosave_.close(document_.session());
 }
 

@@ -18,6 +18,7 @@
 #include "app/program/document.h"
 #include "app/program/media_export.h"
 #include "app/program/startup.h"
+#include "app/session/live_search.h"
 #include "app/session/view_state.h"
 #include "app/text/languages.h"
 #include "app/ui/input_queue.h"
@@ -108,6 +109,11 @@ class Program {
     void add_recent_file(const std::string& path);
     void begin_run(const CreateCluster& cluster);
     void begin_run(const ReplayWithRuleToggled& change);
+    void begin_run(const ReplayWithFlaws& change);
+    void show_what_breaks(const ShowWhatBreaks& action);
+    void continue_search();
+    void open_counterexample(lesson::CompiledLesson lesson, const std::string& file);
+    void return_to_kept_run();
     void continue_run(const file::Scenario& saved);
     void open(lesson::CompiledLesson lesson, const std::string& file, std::optional<std::size_t> chapter);
     void save();
@@ -153,6 +159,8 @@ class Program {
     RecentFiles recent_files_;
     std::string last_lesson_; // the file of the lesson that the user left last; may be empty
     Document document_;
+    std::optional<Document> kept_document_; // while a counterexample is open
+    std::optional<LiveSearch> search_;      // for a counterexample, while its dialog is open
     ViewState view_state_;
     std::vector<WindowAction> window_actions_;
 

@@ -4,6 +4,7 @@
 
 #include "app/files/share_link.h"
 #include "app/io/file_system.h"
+#include "app/lesson/counterexample.h"
 #include "app/program/media_export.h"
 #include "app/program/program.h"
 #include "app/text/short_text.h"
@@ -11,20 +12,9 @@
 #include "raft/core/reflection.h"
 #include "raft/file/import/foreign_log.h"
 #include "raft/file/scenario/scenario.h"
-#include "raft/why/what_if/rule_effect.h"
-#include "raft/why/what_if/what_if.h"
 #include "render/view.h"
 
 namespace app {
-namespace {
-
-Notice notice_of(const why::RuleEffect& effect) {
-    return {.key = effect.matters ? "rules.matters_at" : "rules.matters_not",
-            .values = {{"time", seconds_text(effect.at)}}};
-}
-
-} // namespace
-
 void Program::handle(const FileAction& action) {
     std::visit(raft::Overloaded{
                    [&](const OpenScenario& file) { open(file.path, {}); },
@@ -62,6 +52,10 @@ void Program::handle(const FileAction& action) {
                    },
                    [&](const CreateCluster& cluster) { begin_run(cluster); },
                    [&](const ReplayWithRuleToggled& change) { begin_run(change); },
+                   [&](const ReplayWithFlaws& change) { begin_run(change); },
+                   [&](const ShowWhatBreaks& request) { show_what_breaks(request); },
+                   [&](CancelSearch) { search_.reset(); },
+                   [&](ReturnToKeptRun) { return_to_kept_run(); },
                },
                action);
 }
@@ -96,7 +90,9 @@ void Program::on_dialog_answer(const FileDialogAnswer& answer) {
 }
 
 bool Program::open(const std::string& path, std::optional<std::size_t> chapter) {
-    if (!open(open_file(path), path, chapter, "error.open")) return false;
+    OpenedFile opened = open_file(path);
+    if (!counterexample_id(assets_, path).empty()) tell_as_lesson(opened, languages_);
+    if (!open(std::move(opened), path, chapter, "error.open")) return false;
     add_recent_file(path);
     return true;
 }
@@ -122,6 +118,7 @@ void Program::open(const file::Scenario& scenario, const std::string& file) {
     open_desktop_dialog(Dialog::None); // an open file dialog was about the previous run
     reset_for_new_document(view_state_);
     save_current_run(); // may show a notice, so call it after reset_for_new_document()
+    kept_document_.reset();
     document_.open(scenario, {file, scenarios_.id_of(file)});
     if (scenario.now) document_.session().show_as_saved(*scenario.now);
     autosave_.refresh_earlier(document_.session());
@@ -154,20 +151,6 @@ void Program::begin_run(const CreateCluster& cluster) {
     document_.play_faster(static_cast<double>(timeout) / static_cast<double>(sim::Timing{}.election.min));
 }
 
-void Program::begin_run(const ReplayWithRuleToggled& change) {
-    const file::Scenario current = document_.session().scenario();
-    file::Scenario replay{.name = current.name, .config = current.config, .inputs = current_inputs(current)};
-    raft::RuleSet& disabled = replay.config.options.disabled_rules;
-    disabled.insert(change.rule);
-    const sim::Time last_input = replay.inputs.empty() ? 0 : replay.inputs.back().at;
-    const sim::Time until = std::max(document_.session().now(), last_input + why::kTrialDuration);
-    const Notice effect =
-        notice_of(why::effect_of_rule(change.rule, replay.config, sim::InputSequence(replay.inputs), until));
-    if (current.config.options.disabled_rules.contains(change.rule)) disabled.erase(change.rule);
-    open(replay, "");
-    if (!view_state_.notice) show_notice(view_state_, effect);
-}
-
 // Continues a saved run at its last moment, paused. All of its inputs can be undone.
 void Program::continue_run(const file::Scenario& saved) {
     open(saved, "");
@@ -179,7 +162,8 @@ void Program::continue_run(const file::Scenario& saved) {
 }
 
 void Program::open(lesson::CompiledLesson lesson, const std::string& file, std::optional<std::size_t> chapter) {
-    const std::string name = lessons_.name_of(file);
+    // A counterexample has no name, so it leaves no progress.
+    const std::string name = counterexample_id(assets_, file).empty() ? lessons_.name_of(file) : "";
     const std::size_t steps = lesson.steps.size();
     const std::size_t saved_step = lessons_.resume_step(name, lesson);
     // A finished lesson restarts from the beginning, unless the user is returning from exploring its last step.
@@ -189,6 +173,7 @@ void Program::open(lesson::CompiledLesson lesson, const std::string& file, std::
     open_desktop_dialog(Dialog::None);
     reset_for_new_document(view_state_);
     save_current_run();
+    kept_document_.reset();
     document_.open(std::move(lesson), {file, name});
     memory_.lesson_card = LessonCard{};
     handle(LessonAction(GoToStep{step}));
@@ -207,7 +192,8 @@ void Program::open(lesson::CompiledLesson lesson, const std::string& file, std::
 
 // Adds the file to the recent files, unless it is bundled: bundled files have their own menus.
 void Program::add_recent_file(const std::string& path) {
-    const bool bundled = !scenarios_.id_of(path).empty() || lessons_.name_of(path) != path;
+    const bool bundled =
+        !scenarios_.id_of(path).empty() || lessons_.name_of(path) != path || !counterexample_id(assets_, path).empty();
     if (path.empty() || path == "-" || bundled) return;
     if (const auto problem = recent_files_.add(path)) show_error(view_state_, "error.settings", problem->message);
 }
@@ -237,7 +223,8 @@ ShareLink Program::link() const {
     ShareLink link{.language = settings().language};
     if (document_.lesson_in_control()) {
         const std::string& name = document_.origin().name;
-        if (lessons_.has(name)) {
+        link.counterexample = counterexample_id(assets_, document_.origin().file);
+        if (lessons_.has(name) || !link.counterexample.empty()) {
             link.lesson = name;
             link.step = lesson()->step() + 1;
             return link;

@@ -53,6 +53,8 @@ std::string key_of(const raft::NodeEvent& event, const Catalog& catalog) {
             return op == raft::Op::Other || op == raft::Op::NoOp ? "event.applies_without_answer" : default_key;
         }
         case NodeEventKind::AppendsEntries: return several ? "event.appends_several_entries" : default_key;
+        case NodeEventKind::RemovesConflict:
+            return event.ignored.contains(raft::Rule::RemoveConflicts) ? "event.truncates_log" : default_key;
         case NodeEventKind::SkipsEntries: return several ? "event.leaves_several_entries_out" : default_key;
         case NodeEventKind::LearnsCommit: return several ? "event.learns_several_commits" : default_key;
         case NodeEventKind::IgnoresRule: {

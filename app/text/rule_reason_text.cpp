@@ -158,7 +158,7 @@ std::string judgement_text(const raft::Judgement& judgement, raft::NodeSet holde
 
 std::string ignored_text(raft::RuleSet ignored, const Catalog& catalog) {
     std::string text;
-    for (const raft::RuleInfo& rule : raft::kSwitchableRules) {
+    for (const raft::RuleInfo& rule : raft::kAllRules) {
         if (!ignored.contains(rule.rule)) continue;
         text += catalog.fill("why.ignored",
                              {{"name", catalog.get(rule_key(rule.rule))}, {"rule", citation_of(rule.rule, catalog)}});

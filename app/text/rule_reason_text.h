@@ -29,7 +29,7 @@ std::string other_majority_text(bool is_old_majority, const render::Catalog& cat
 std::string ignored_judgement_text(const raft::Judgement& judgement, raft::NodeSet holders, int nodes,
                                    const render::Catalog& catalog);
 
-// Returns one clause per rule, saying that the rule is disabled and was violated.
+// Returns one clause per rule, saying that the node ignored it.
 std::string ignored_text(raft::RuleSet ignored, const render::Catalog& catalog);
 
 // The key of the title of a box in Figure 2.

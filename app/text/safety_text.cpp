@@ -150,7 +150,7 @@ std::string key_of(Property property, std::string_view part) {
 std::string why_it_holds(Property property, const sim::World& world, const Win* win, const Catalog& catalog) {
     if (!sim::Capabilities(world).trusts_nodes()) return imported_trace_text(property, world, win, catalog);
     const raft::RuleSet guards = why::guards_of(property, world);
-    const raft::RuleSet disabled(guards.bits() & world.config.options.disabled_rules.bits());
+    const raft::RuleSet disabled(guards.bits() & world.config.options.broken_rules().bits());
     const Observation observation = observe(property, world, win, catalog);
     std::string text = observation.text;
     const auto add = [&](std::string_view part) {
@@ -158,7 +158,9 @@ std::string why_it_holds(Property property, const sim::World& world, const Win* 
         text += part;
     };
     if (disabled.empty()) {
-        if (!observation.is_self_explanatory) add(catalog.get(key_of(property, "because")));
+        // A mistake may undo the reason in a rule that is no guard.
+        if (!observation.is_self_explanatory && world.config.options.mistakes.empty())
+            add(catalog.get(key_of(property, "because")));
     } else if (world.node_count() > 1) { // a single node cannot contradict another
         add(catalog.fill("safety.unguarded", {{"rules", names_of_rules(disabled, catalog)}}));
     }

@@ -117,7 +117,11 @@ std::string input_text(const sim::Input& input, int nodes, const Catalog& catalo
     return std::visit(
         raft::Overloaded{
             [&](const sim::Kill& i) { return node_text("input.kill", i.node); },
-            [&](const sim::Restart& i) { return node_text("input.restart", i.node); },
+            [&](const sim::Restart& i) {
+                const bool is_intact = i.fault == sim::StorageFault::None;
+                return node_text(is_intact ? "input.restart" : "input.restart_" + std::string(sim::name_of(i.fault)),
+                                 i.node);
+            },
             [&](const sim::Pause& i) { return node_text("input.pause", i.node); },
             [&](const sim::Resume& i) { return node_text("input.resume", i.node); },
             [&](const sim::FireTimer& i) { return node_text("input.timeout", i.node); },

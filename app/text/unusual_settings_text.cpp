@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <iterator>
 
+#include "app/text/flaw_text.h"
 #include "app/text/short_text.h"
 #include "raft/core/rules.h"
 #include "raft/sim/capabilities.h"
@@ -124,6 +125,14 @@ void add_rules(const sim::World& world, const Catalog& catalog, std::vector<std:
     }
 }
 
+void add_mistakes(const sim::World& world, const Catalog& catalog, std::vector<std::string>& texts) {
+    const raft::Options& options = world.config.options;
+    for (const raft::MistakeInfo& mistake : raft::kMistakes) {
+        if (options.mistakes.contains(mistake.mistake)) texts.push_back(flaw_title(mistake.mistake, catalog));
+    }
+    if (!options.undermined_rules.empty()) texts.emplace_back(catalog.get("break.disk_lost_data"));
+}
+
 void add_extensions(const sim::World& world, const Catalog& catalog, std::vector<std::string>& texts) {
     for (const raft::RuleInfo& rule : raft::kExtensions) {
         const bool is_listed = world.config.options.extensions.contains(rule.rule);
@@ -175,7 +184,7 @@ std::vector<sim::TimingWarning> timing_warnings(const sim::World& world, const s
         std::ranges::all_of(world.servers, [](const sim::Server& server) { return server.clock_percent == 100; });
     const bool timing_decides = has_default_clocks && !has_link_latencies(world) &&
                                 world.config.time_mode == sim::TimeMode::Timed &&
-                                world.config.options.disabled_rules.empty();
+                                world.config.options.is_correct_raft();
     int members = world.node_count(); // A single member waits for no other node.
     for (const why::MembersInLogs& view : why::members_in_logs(world))
         members = std::min(members, view.configuration.members.size());
@@ -186,6 +195,7 @@ std::vector<std::string> unusual_settings(const sim::World& world, const Catalog
     std::vector<std::string> texts;
     if (!sim::Capabilities(world).accepts_inputs()) return {std::string(catalog.get("conditions.told"))};
     add_rules(world, catalog, texts);
+    add_mistakes(world, catalog, texts);
     add_extensions(world, catalog, texts);
     if (const std::uint32_t every = world.config.options.snapshot_every; every > 0) {
         texts.push_back(catalog.fill(every == 1 ? "conditions.snapshots_one" : "conditions.snapshots",

@@ -97,7 +97,7 @@ std::string_view question_suffix(const why::Claim& claim, const sim::World& worl
     const auto* committed = std::get_if<why::Committed>(&claim);
     if (committed == nullptr) return "why_not";
     const raft::Term term = sim::log_of(world.servers[committed->node]).term_at(committed->index);
-    const bool unnoticed = world.config.options.disabled_rules.empty() && sim::Capabilities(world).trusts_nodes() &&
+    const bool unnoticed = world.config.options.is_correct_raft() && sim::Capabilities(world).trusts_nodes() &&
                            why::is_committed_unnoticed(world, {committed->index, term});
     return unnoticed ? "why_not_known" : "why_not";
 }
@@ -107,7 +107,7 @@ std::string_view statement_suffix(const why::Claim& claim, const sim::World& wor
     // With a rule disabled, a node may consider an entry committed that can still be lost.
     const bool about_commitment =
         std::holds_alternative<why::Committed>(claim) || std::holds_alternative<why::KnowsCommitted>(claim);
-    if (about_commitment && !world.config.options.disabled_rules.empty()) return "so_without_rules";
+    if (about_commitment && !world.config.options.is_correct_raft()) return "so_without_rules";
     if (const auto* leads = std::get_if<why::Leads>(&claim))
         return why::later_term(world, leads->node) != 0 ? "so_over" : "so";
     if (std::holds_alternative<why::HasLeader>(claim))

@@ -18,7 +18,7 @@
 #include "app/ui/side_panel/next_events_list.h"
 #include "app/ui/stage/banners.h"
 #include "app/ui/stage/comparison_view.h"
-#include "app/ui/stage/log_view_buttons.h"
+#include "app/ui/stage/corner_buttons.h"
 #include "app/ui/stage/stage.h"
 #include "app/ui/stage/stage_controls.h"
 #include "app/ui/timeline/overview_strip.h"
@@ -105,6 +105,10 @@ void Window::lay_out_above() {
         above_.push_back(make_strip("###pressed", plan_key_display(style_), theme.surface, Edge::Bottom,
                                     [this](const auto& plan) { key_display(style_, plan, context_.view_state); }));
     }
+    if (context_.has_kept_run) {
+        above_.push_back(make_strip("###kept_run", plan_kept_run_bar(style_), theme.sunken, Edge::Bottom,
+                                    [this](const auto& plan) { kept_run_bar(style_, plan, actions_); }));
+    }
     // At most one of the following bars is shown, and none in a comparison, which needs their space.
     if (comparison_ || above_.size() > 1) return;
     // While presenting, the nodes need the hint's space, and the lecturer says what to look for. On a phone the
@@ -125,7 +129,7 @@ void Window::lay_out_above() {
 // `available_height` is the window's height without the bars and the lesson card.
 std::optional<TimelinePlan> Window::timeline_plan(float available_height) const {
     const int nodes = context_.world.node_count();
-    if (!comparison_ && !focus_.timeline) return std::nullopt;
+    if ((!comparison_ || context_.lesson_in_control()) && !focus_.timeline) return std::nullopt;
     constexpr float kPhoneSize = 42; // em; on a phone, two stages need all the space
     if (comparison_ && (context_.settings.panels_hidden || size_.x < kPhoneSize * style_.em)) return std::nullopt;
     TimelinePlan plan = comparison_ ? plan_comparison_timelines(style_, nodes, available_height)
@@ -214,7 +218,9 @@ void Window::lay_out() {
     if (context_.view_state.zoomed_node) focus_.camera = camera_at_node(*context_.view_state.zoomed_node);
     if (!style_.reduced_motion) focus_.camera = advance_camera(memory_.camera, focus_.camera.to, context_.seconds);
     memory_.camera = focus_.camera;
-    manual_mode_ = manual_mode_of(context_.session, context_.world, context_.view_state);
+    // A lesson makes the moves itself.
+    if (!context_.lesson_in_control())
+        manual_mode_ = manual_mode_of(context_.session, context_.world, context_.view_state);
     if (context_.lesson != nullptr) {
         lay_out_card();
     }
@@ -319,7 +325,7 @@ void Window::draw_stage(const render::Rect& rect) {
     ImGui::SetCursorPos({0, 0});
     memory_.stage = stage(style_, context_, focus_, {rect.width, available_height}, top_margin,
                           {memory_.node_positions, memory_.gesture}, actions_);
-    log_view_buttons(style_, context_, focus_, memory_.stage, actions_);
+    corner_buttons(style_, context_, focus_, memory_.stage, actions_);
     if (controls.height > 0) {
         ImGui::SetCursorPos({0, available_height});
         stage_controls(style_, context_, controls, actions_);
@@ -373,6 +379,8 @@ void Window::draw_dialog() {
     memory_.cluster_dialog.reset();
     if (dialog == Dialog::RunUntil) return memory_.until_dialog.show(style_, context_, actions_);
     memory_.until_dialog.reset();
+    if (dialog == Dialog::BreakIt) return memory_.break_dialog.show(style_, context_, actions_);
+    memory_.break_dialog.reset();
     if (dialog == Dialog::Film) return memory_.film_dialog.show(style_, context_, actions_);
     memory_.film_dialog.reset();
     if (dialog == Dialog::None) return memory_.file_dialog.reset();

@@ -6,6 +6,7 @@
 
 #include "app/actions/action.h"
 #include "app/panel_data/panel_data.h"
+#include "app/ui/dialogs/break_dialog.h"
 #include "app/ui/dialogs/cluster_dialog.h"
 #include "app/ui/dialogs/file_dialog.h"
 #include "app/ui/dialogs/film_dialog.h"
@@ -34,6 +35,7 @@ struct FrameMemory {
     FilmDialog film_dialog;
     ClusterDialog cluster_dialog;
     RunUntilDialog until_dialog;
+    BreakDialog break_dialog;
     LessonCard lesson_card;
     render::Camera camera;
     render::LayoutCache node_positions; // on the stage

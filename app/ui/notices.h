@@ -46,4 +46,11 @@ LastRunBarPlan plan_last_run_bar(const Style& style, const file::Scenario& recor
                                  float width);
 void last_run_bar(const Style& style, const LastRunBarPlan& plan, Actions& actions);
 
+// A bar that leads from a counterexample back to the user's run.
+struct KeptRunBarPlan {
+    float height = 0;
+};
+KeptRunBarPlan plan_kept_run_bar(const Style& style);
+void kept_run_bar(const Style& style, const KeptRunBarPlan& plan, Actions& actions);
+
 } // namespace app

@@ -180,6 +180,18 @@ picture_causes() {
     save
 }
 
+picture_break_it() {
+    open_window '' "$story" --at 1000
+    close_introduction
+    press x
+    save
+}
+
+picture_with_the_rule() {
+    open_window '' '#breaks=vote_once_per_term&beat=6'
+    save
+}
+
 # --- main -------------------------------------------------------------------------------------------------------------
 
 mapfile -t all < <(compgen -A function picture_ | sed 's/^picture_//; s/_/-/g')

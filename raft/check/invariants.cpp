@@ -146,6 +146,9 @@ void Monitor::observe(const sim::World& world, const sim::TraceEvent& event) {
     // The steps of an imported trace have no causes that distinguish them.
     const bool changed = check_node({world, event.at, event.number}, event.node);
     if (changed && !sim::Capabilities(world).knows_all_events()) unattributed_.clear();
+    if (const auto* acted = std::get_if<sim::NodeActed>(&event.payload);
+        acted != nullptr && acted->event.kind == raft::NodeEventKind::Applies)
+        check_replaced_entry({world, event.at, event.number}, world.servers[event.node].node, acted->event);
     for (std::size_t i = before; i < violations_.size(); ++i)
         unattributed_.push_back(i);
     attribute_violations(event);
@@ -297,7 +300,7 @@ void Monitor::check_configuration(const Context& context, const Node& node, Node
     }
     // Without a rule of Figure 2, entries may change after a snapshot has recorded their configuration.
     if (node.configuration == newest.configuration ||
-        !node.options.disabled_rules.without(raft::kMembershipGuards).empty())
+        !node.options.broken_rules().without(raft::kMembershipGuards).empty())
         return;
     report(context, {.property = Property::NodeInOrder,
                      .node = node.id,
@@ -320,7 +323,7 @@ void Monitor::check_vote(const Context& context, const Node& node, NodeState& pr
     const NodeId other = voted ? previous.voted_for : previous.erased_vote;
     previous.erased_vote = raft::kNobody;
     if (other == raft::kNobody || other == node.voted_for) return;
-    const bool erased = !sim::Capabilities(context.world).trusts_nodes() && node.voted_for == raft::kNobody;
+    const bool erased = node.voted_for == raft::kNobody;
     if (erased) previous.erased_vote = other;
     report(context, {.property = Property::OneVotePerTerm,
                      .node = node.id,
@@ -456,12 +459,28 @@ void Monitor::check_applied(const Context& context, const Node& node, const Node
     }
 }
 
+// A node that applies an entry and replaces it in the same step leaves no sign of that in its log.
+void Monitor::check_replaced_entry(const Context& context, const Node& node, const raft::NodeEvent& applies) {
+    const Index index = applies.index;
+    if (node.options.mistakes.empty() || index > committed_.size() || applies.entry == committed_.at(index) ||
+        applies.entry == entry_or_none(node.log, index)) {
+        return;
+    }
+    report(context, {.property = Property::StateMachineSafety,
+                     .node = node.id,
+                     .other = committed_.first_commit(index).node,
+                     .term = node.current_term,
+                     .index = index,
+                     .expected = committed_.at(index),
+                     .found = applies.entry});
+}
+
 // The state in a snapshot, whether taken or received, must equal the result of applying its entries (§7). This is not
 // checked with disabled rules, where covered entries may change, or for imported traces, whose commands cannot be
 // applied.
 void Monitor::check_snapshot(const Context& context, const Node& node, NodeState& previous) {
     const raft::Snapshot before = std::exchange(previous.snapshot, node.snapshot);
-    if (!sim::Capabilities(context.world).knows_snapshot_contents() || !node.options.disabled_rules.empty()) return;
+    if (!sim::Capabilities(context.world).knows_snapshot_contents() || !node.options.is_correct_raft()) return;
     const Index last = node.snapshot.last_index();
     raft::StateMachine machine = before ? before.machine() : raft::StateMachine();
     for (Index index = before.last_index() + 1; index <= last; ++index)
@@ -509,7 +528,8 @@ void Monitor::check_votes(const Context& context, const Node& leader) {
     }
     // A candidate votes for itself without sending a message.
     const raft::Disk& disk = context.world.servers[leader.id].disk;
-    const bool voted = disk.current_term == leader.current_term && disk.voted_for == leader.id;
+    const bool voted = disk.current_term == leader.current_term &&
+                       (disk.voted_for == leader.id || makes(leader, raft::Mistake::VoteNotPersisted));
     if (voted) votes_.cast(leader.current_term, leader.id, leader.id);
     const raft::NodeSet voters = votes_.voters(leader.current_term, leader.id);
     if (!configuration_of(context, leader).quorum(voters).is_reached()) report(context, minority);

@@ -175,6 +175,7 @@ class Monitor {
     void check_disk(const Context& context, const sim::Server& server, NodeState& previous);
     void check_commit(const Context& context, const raft::Node& node);
     void check_applied(const Context& context, const raft::Node& node, const NodeState& previous);
+    void check_replaced_entry(const Context& context, const raft::Node& node, const raft::NodeEvent& applies);
     void check_snapshot(const Context& context, const raft::Node& node, NodeState& previous);
     void check_majority(const Context& context, NodeId id);
     void attribute_violations(const sim::TraceEvent& event);

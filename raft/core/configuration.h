@@ -64,6 +64,7 @@ struct Quorum {
     NodeSet agreeing_nodes; // of all groups, and also those that are not members
 
     constexpr bool is_reached() const { return agreeing >= needed; }
+    constexpr bool is_half() const { return 2 * agreeing == static_cast<std::uint64_t>(members); }
 };
 
 struct Configuration {

@@ -95,6 +95,15 @@ class Effects {
         if (trace_level_ != TraceLevel::Off && !refusal) refusal = last_judgement_;
     }
 
+    // Records that the node acts against the rule, because the rule is disabled or the node makes a mistake.
+    [[gnu::noinline]] void ignore(Rule rule) {
+        if (trace_level_ != TraceLevel::Off) {
+            std::erase_if(ignored_judgements_, [&](const Judgement& other) { return other.rule == rule; });
+            ignored_judgements_.push_back(last_judgement_);
+        }
+        ignored_.insert(rule);
+    }
+
     // Withdraws the record that a disabled rule was ignored. Call it when the node acts as the rule requires anyway.
     void mark_obeyed(Rule rule) {
         if (!ignored_.contains(rule)) return;
@@ -190,14 +199,6 @@ class Effects {
         if (info(kind).is(NodeEventInfo::Refuses)) refuse();
         ignored_judgements_.clear();
         return event;
-    }
-
-    void ignore(Rule rule) {
-        if (trace_level_ != TraceLevel::Off) {
-            std::erase_if(ignored_judgements_, [&](const Judgement& other) { return other.rule == rule; });
-            ignored_judgements_.push_back(last_judgement_);
-        }
-        ignored_.insert(rule);
     }
 
     [[gnu::noinline]] void emit_ignored(Term term) {

@@ -19,6 +19,7 @@ void become_leader(Node& node, Effects& out) {
     const bool log_is_on_disk = !node.options.slow_disk || node.votes_granted.contains(node.id);
     node.votes_granted = {};
     node.votes_refused = {};
+    node.repeated_votes = 0;
     node.pre_votes = {};
     node.recently_active = {};
     node.heartbeats_since_check = 0;
@@ -39,11 +40,12 @@ void become_leader(Node& node, Effects& out) {
 
 void become_leader_if_elected(Node& node, Effects& out) {
     const Quorum votes = node.configuration.quorum(node.votes_granted);
-    if (!out.judge(Rule::LeadWithMajority, votes.is_reached(),
-                   {{Fact::Votes, votes.agreeing}, majority_fact(node, votes)}, votes.agreeing_nodes)) {
-        return;
+    if (out.judge(Rule::LeadWithMajority, votes.is_reached(),
+                  {{Fact::Votes, votes.agreeing}, majority_fact(node, votes)}, votes.agreeing_nodes) ||
+        errs(node, Mistake::CountsVotesNotVoters, votes.agreeing + node.repeated_votes >= votes.needed, out) ||
+        errs(node, Mistake::HalfIsMajority, votes.is_half(), out)) {
+        become_leader(node, out);
     }
-    become_leader(node, out);
 }
 
 // RequestVote step 1: the candidate's term must not be behind.
@@ -56,13 +58,17 @@ bool is_term_up_to_date(const Node& node, const Message& message, Effects& out) 
 // in the same term, the longer one (§5.4.1).
 bool is_log_up_to_date(const Node& node, const RequestVote& request, Effects& out) {
     const Log& log = node.log;
-    return out.judge(
+    const bool is_up_to_date = out.judge(
         Rule::VoteOnlyIfUpToDate,
         std::tuple(request.last_log_term, request.last_log_index) >= std::tuple(log.last_term(), log.last_index()),
         {{Fact::CandidateTerm, request.last_log_term},
          {Fact::CandidateIndex, request.last_log_index},
          {Fact::LastTerm, log.last_term()},
          {Fact::LastIndex, log.last_index()}});
+    return with_mistake(
+        node, Mistake::LengthBeforeTerm, is_up_to_date,
+        std::tuple(request.last_log_index, request.last_log_term) >= std::tuple(log.last_index(), log.last_term()),
+        out);
 }
 
 // Returns the rule that forbids the vote, or nullopt if the vote is granted.
@@ -88,6 +94,7 @@ void start_election(Node& node, Effects& out, bool leadership_transfer) {
     node.voted_for = node.id;
     node.votes_granted = {};
     node.votes_refused = {};
+    node.repeated_votes = 0;
     node.pre_votes = {};
     out.persist = true;
     out.arm(Timer::Election);
@@ -116,6 +123,7 @@ void handle(Node& node, const Message& message, const RequestVote& request, Effe
         out.persist = true;
         if (node.role != Role::Leader) out.arm(Timer::Election);
     } else {
+        if (errs(node, Mistake::RequestVoteResetsTimer, node.role != Role::Leader, out)) out.arm(Timer::Election);
         out.emit(NodeEventKind::RefusesVote, node.current_term, message.from);
     }
     out.send(node.id, message.from, node.current_term, RequestVoteReply{granted, refused_by});
@@ -137,7 +145,10 @@ void handle(Node& node, const Message& message, const RequestVoteReply& reply, E
                         message.from);
     }
     NodeSet& votes = reply.vote_granted ? node.votes_granted : node.votes_refused;
-    if (votes.contains(message.from)) return; // a duplicated message
+    if (votes.contains(message.from)) { // a duplicated message
+        if (!errs(node, Mistake::CountsVotesNotVoters, reply.vote_granted && node.role == Role::Candidate, out)) return;
+        ++node.repeated_votes;
+    }
     votes.insert(message.from);
     out.emit_vote(reply.vote_granted ? NodeEventKind::CountsVote : NodeEventKind::CountsRefusal, node.current_term,
                   message.from, reply.refused_by);
@@ -168,6 +179,7 @@ void become_follower(Node& node, NodeId leader, Effects& out) {
     node.role = Role::Follower;
     node.votes_granted = {};
     node.votes_refused = {};
+    node.repeated_votes = 0;
     node.next_index = {};
     node.match_index = {};
     node.recently_active = {};

@@ -48,7 +48,7 @@ enum class NodeEventKind : std::uint8_t {
     SkipsEntries,         // AppendMissing is disabled
     IgnoresRule,          // a disabled rule was ignored, and no other event of the step reports it
     TakesSnapshot,        // a snapshot covers the log up to an entry (§7)
-    ErasesVote,           // only in imported traces: the node lost a vote that it cast in this term
+    ErasesVote,           // the node lost a vote that it cast in this term; correct Raft never does
     // Extensions.
     RequestsPreVotes,
     GrantsPreVote,
@@ -323,7 +323,7 @@ struct NodeEvent {
     std::int64_t result = 0; // Applies, AnswersRead: the state machine's answer
     std::optional<Rule> refused_by; // CountsRefusal: why the voter refused
     bool repeated = false;          // GrantsVote: it already voted for this candidate in this term
-    RuleSet ignored;                // disabled rules that would have prevented or changed this action
+    RuleSet ignored;                // disabled or mistaken rules that would have prevented or changed this action
     RuleSet passed;                 // other rules whose conditions were true since the step's previous event
     Judgement reason;
 };

@@ -10,6 +10,7 @@
 #include "raft/core/effects.h"
 #include "raft/core/log.h"
 #include "raft/core/message.h"
+#include "raft/core/mistakes.h"
 #include "raft/core/rules.h"
 #include "raft/core/state_machine.h"
 #include "raft/core/types.h"
@@ -36,6 +37,15 @@ struct Options {
     RuleSet extensions;                      // the enabled rules beyond Figure 2
     NodeSet initial_members;                 // the initial configuration (§6); empty: all nodes
     std::uint32_t heartbeats_in_timeout = 0; // per minimum election timeout; set only if leaders need it
+    MistakeSet mistakes;                     // which every node makes, to see what breaks
+    RuleSet undermined_rules;                // rules that no longer protect, because a disk has lost data in this run
+
+    // Returns whether the guarantees of the paper apply to the cluster.
+    bool is_correct_raft() const { return disabled_rules.empty() && mistakes.empty() && undermined_rules.empty(); }
+    // The rules on which the cluster cannot rely, for any of the three reasons.
+    RuleSet broken_rules() const {
+        return RuleSet(disabled_rules.bits() | mistakes.rules().bits() | undermined_rules.bits());
+    }
 
     friend bool operator==(const Options&, const Options&) = default;
 };
@@ -150,6 +160,7 @@ struct Node {
     // Volatile state on candidates.
     NodeSet votes_granted;
     NodeSet votes_refused;
+    std::uint8_t repeated_votes = 0; // counted only by Mistake::CountsVotesNotVoters
 
     // The replies during Pre-Vote, including the node's own pre-vote. Empty at other times.
     struct PreVotes {
@@ -242,6 +253,30 @@ inline bool is_transferring(const Node& node) {
 // Returns whether the node is collecting pre-votes.
 inline bool is_pre_candidate(const Node& node) {
     return node.pre_votes.granted.contains(node.id);
+}
+
+inline bool makes(const Node& node, Mistake mistake) {
+    return node.options.mistakes.contains(mistake);
+}
+
+// Returns `decision`, or `mistaken_decision` if the node makes the mistake. If that changes the decision, the step's
+// next event reports the mistake's rule as ignored.
+inline bool with_mistake(const Node& node, Mistake mistake, bool decision, bool mistaken_decision, Effects& out) {
+    if (!makes(node, mistake) || decision == mistaken_decision) [[likely]] {
+        return decision;
+    }
+    out.ignore(info(mistake).rule);
+    return mistaken_decision;
+}
+
+// Returns whether the node makes the mistake in a case in which that matters, and reports it like with_mistake.
+inline bool errs(const Node& node, Mistake mistake, bool matters, Effects& out) {
+    return with_mistake(node, mistake, false, matters, out);
+}
+
+// The vote as the node writes it to disk.
+inline NodeId persisted_vote(const Node& node) {
+    return makes(node, Mistake::VoteNotPersisted) ? kNobody : node.voted_for;
 }
 
 // Handles one event. This is the only function that changes a node. Afterwards `out` holds what the caller must do:

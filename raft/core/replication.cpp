@@ -69,11 +69,12 @@ Term term_at_prev_index(const Node& node, const AppendEntries& request) {
 bool previous_matches(const Node& node, const AppendEntries& request, Effects& out) {
     const bool present = request.prev_log_index <= node.log.last_index();
     const Term found_term = term_at_prev_index(node, request);
-    return out.judge(Rule::AppendOnlyIfPreviousMatches, present && found_term == request.prev_log_term,
-                     {{Fact::PrevIndex, request.prev_log_index},
-                      {Fact::PrevTerm, request.prev_log_term},
-                      {Fact::FoundTerm, found_term},
-                      {Fact::LastIndex, node.log.last_index()}});
+    const bool matches = out.judge(Rule::AppendOnlyIfPreviousMatches, present && found_term == request.prev_log_term,
+                                   {{Fact::PrevIndex, request.prev_log_index},
+                                    {Fact::PrevTerm, request.prev_log_term},
+                                    {Fact::FoundTerm, found_term},
+                                    {Fact::LastIndex, node.log.last_index()}});
+    return matches || errs(node, Mistake::CheckIgnoresTerm, present, out);
 }
 
 // AppendEntries steps 3 and 4: keeps matching entries, removes the first conflicting entry and all that follow it, and
@@ -98,7 +99,9 @@ void merge_entries(Node& node, const Message& message, const AppendEntries& requ
     if (out.judge(Rule::RemoveConflicts, conflicts,
                   {{Fact::EntryIndex, index},
                    {Fact::FoundTerm, conflicts ? node.log.term_at(index) : 0},
-                   {Fact::EntryTerm, conflicts ? entries[next].term : 0}})) {
+                   {Fact::EntryTerm, conflicts ? entries[next].term : 0}}) ||
+        errs(node, Mistake::TruncatesWithoutConflict,
+             index <= node.log.last_index() && index > node.snapshot.last_index(), out)) {
         out.emit(NodeEventKind::RemovesConflict, node.current_term, message.from, index);
         node.log.remove_from(index);
         if (node.configuration_index >= index) [[unlikely]] {
@@ -148,6 +151,26 @@ void follow_commit(Node& node, const AppendEntries& request, Index last_new, Eff
     node.commit_index = commit;
     out.emit_entries(NodeEventKind::LearnsCommit, node.current_term, node.leader, first, commit);
     apply_committed(node, out);
+}
+
+// Mistake::CommitsOwnLastEntry: step 5 with the node's own last entry, which was not compared with the leader's.
+void commit_own_entries(Node& node, const AppendEntries& request, Effects& out) {
+    const Index commit = std::min(request.leader_commit, node.log.last_index());
+    if (commit <= std::max(node.commit_index, request.prev_log_index)) return;
+    out.ignore(Rule::CommitWhatLeaderCommitted);
+    follow_commit(node, request, commit, out);
+}
+
+void set_match_index(Node& node, NodeId follower, Index stored, Effects& out) {
+    Index& match = node.match_index[follower];
+    const Index first = match + 1;
+    match = std::min(stored, node.log.last_index());
+    node.next_index[follower] = match + 1;
+    out.emit(NodeEventKind::MatchAdvances, node.current_term, follower, match);
+    advance_commit_index(node, first, match, out);
+    if (node.transfer.transferee == follower) [[unlikely]] {
+        try_send_timeout_now(node, out);
+    }
 }
 
 // The highest index that a majority of these nodes stores.
@@ -222,6 +245,12 @@ bool accept_leader(Node& node, const Message& message, Effects& out) {
     }
     node.leader = message.from;
     node.pre_votes = {};
+    if (errs(node, Mistake::AppendEntriesClearsVote, node.voted_for != kNobody, out)) {
+        out.report(Rule::VoteOncePerTerm, false,
+                   {{Fact::VotedFor, node.voted_for}, {Fact::CurrentTerm, node.current_term}});
+        out.emit(NodeEventKind::ErasesVote, node.current_term, std::exchange(node.voted_for, kNobody));
+        out.persist = true;
+    }
     out.arm(Timer::Election);
     return true;
 }
@@ -235,6 +264,9 @@ void handle(Node& node, const Message& message, const AppendEntries& request, Ef
 
     if (!previous_matches(node, request, out))
         return reject(node, message, request, mismatch_reply(node, request), out);
+    if (makes(node, Mistake::CommitsOwnLastEntry)) [[unlikely]] {
+        commit_own_entries(node, request, out);
+    }
     merge_entries(node, message, request, out);
     const Index last_new = std::min(request.prev_log_index + request.entries.size(), node.log.last_index());
     follow_commit(node, request, last_new, out);
@@ -258,16 +290,9 @@ bool accept_reply(Node& node, const Message& message, Effects& out) {
 }
 
 bool record_acknowledgment(Node& node, NodeId from, Index stored, Effects& out) {
-    Index& match = node.match_index[from];
-    if (!out.judge(Rule::MatchWhatIsAcknowledged, stored > match, {{Fact::MatchIndex, stored}})) return false;
-    const Index first = match + 1;
-    match = std::min(stored, node.log.last_index());
-    node.next_index[from] = match + 1;
-    out.emit(NodeEventKind::MatchAdvances, node.current_term, from, match);
-    advance_commit_index(node, first, match, out);
-    if (node.transfer.transferee == from) [[unlikely]] {
-        try_send_timeout_now(node, out);
-    }
+    if (!out.judge(Rule::MatchWhatIsAcknowledged, stored > node.match_index[from], {{Fact::MatchIndex, stored}}))
+        return false;
+    set_match_index(node, from, stored, out);
     return true;
 }
 
@@ -283,6 +308,11 @@ void handle(Node& node, const Message& message, const AppendEntriesReply& reply,
         next = std::max(match + 1, next_to_try(node, reply));
         out.emit(NodeEventKind::BacksUp, node.current_term, message.from, next);
         return send_append_entries(node, message.from, out);
+    }
+    if (const Index last = node.log.last_index();
+        errs(node, Mistake::MatchIndexFromOwnLog, reply.success && std::max(match, reply.match_index) < last, out)) {
+        out.report(Rule::MatchWhatIsAcknowledged, true, {{Fact::MatchIndex, reply.match_index}});
+        return set_match_index(node, message.from, last, out);
     }
     if (!record_acknowledgment(node, message.from, reply.success ? reply.match_index : 0, out)) return;
 
@@ -326,7 +356,12 @@ void advance_commit_index(Node& node, Index first, Index last, Effects& out) {
     if (!out.judge(Rule::CommitOnlyOnMajority, n > node.commit_index,
                    {{Fact::EntryIndex, examined_index}, {Fact::Stored, quorum.agreeing}, majority_fact(node, quorum)},
                    quorum.agreeing_nodes)) {
-        return out.emit(NodeEventKind::KeepsUncommitted, node.current_term, kNobody, examined_index);
+        if (!makes(node, Mistake::HalfIsMajority) || !storage_quorum(node, last).is_half()) [[likely]] {
+            return out.emit(NodeEventKind::KeepsUncommitted, node.current_term, kNobody, examined_index);
+        }
+        out.ignore(Rule::CommitOnlyOnMajority);
+        n = last;
+        quorum = storage_quorum(node, n);
     }
     if (n <= node.commit_index) { // CommitOnlyOnMajority is disabled: commit the entire log
         n = node.log.last_index();
@@ -345,6 +380,8 @@ void advance_commit_index(Node& node, Index first, Index last, Effects& out) {
         return;
     }
     const Index first_committed = node.commit_index + 1;
+    if (errs(node, Mistake::CommitScanStops, node.log.term_at(first_committed) != term, out))
+        return out.emit(NodeEventKind::KeepsUncommitted, node.current_term, kNobody, n);
     node.commit_index = n;
     out.emit_entries(NodeEventKind::Commits, node.current_term, kNobody, first_committed, n);
     apply_committed(node, out);

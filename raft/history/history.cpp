@@ -93,8 +93,8 @@ History History::fork(sim::Time t, const sim::InputSequence& inputs) const {
 bool History::extend(const sim::InputSequence& inputs, sim::Time until, std::uint64_t max_events) {
     if (until < known_until()) return true;
     if (replay_inputs_) discard_pages(inputs); // the branch may have new inputs
-    // If a rule is disabled, a property may be violated at any time, so play one event at a time.
-    const bool single_step = !newest_world().config.options.disabled_rules.empty();
+    // In a flawed cluster a property may be violated at any time, so play one event at a time.
+    const bool single_step = !newest_world().config.options.is_correct_raft();
     const std::uint64_t before = event_count();
     const std::size_t violations_before = violations().size();
     bool reached = false;

@@ -17,6 +17,14 @@ struct CompiledEpisode {
     sim::Config config;
     std::vector<sim::TimedInput> inputs; // sorted by time
 
+    // Another run that is shown beside this one, at the same time.
+    struct Beside {
+        sim::Config config;
+        std::vector<sim::TimedInput> inputs;
+        Texts title;
+    };
+    std::optional<Beside> beside = {};
+
     history::Run run() const { return history::Run(config, inputs); }
 };
 

@@ -234,6 +234,14 @@ int EventCounter::count(const Happened& pattern) const {
     return counter == counters_.end() ? 0 : counter->count;
 }
 
+std::vector<int> EventCounter::capped_counts() const {
+    std::vector<int> counts;
+    counts.reserve(counters_.size());
+    for (const Counter& counter : counters_)
+        counts.push_back(std::min(counter.count, counter.pattern.count.value_or(0) + 1));
+    return counts;
+}
+
 bool is_event_name(std::string_view name) {
     const auto is_in = [&](const auto& names) { return std::ranges::find(names, name) != names.end(); };
     return is_in(raft::kNodeEventNames) || is_in(sim::kMessageEventNames) || is_in(sim::kClientEventNames) ||

@@ -135,6 +135,9 @@ class EventCounter {
     // The number of matching events; 0 if listen_for was not called with this condition.
     int count(const Happened& pattern) const;
 
+    // All counts, each limited to the first number from which its condition no longer changes.
+    std::vector<int> capped_counts() const;
+
   private:
     struct Counter {
         Happened pattern;

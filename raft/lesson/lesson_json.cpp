@@ -171,7 +171,7 @@ void read_languages(const Field& field, std::vector<std::string>& languages) {
 WorldSetup read_world_setup(const Field& field, sim::Timing& current_timing) {
     const Fields fields(field);
     fields.allow_only({"nodes", "seed", "timing", "replicate", "snapshot_every", "snapshot_parts", "rules_off",
-                       "additions", "members", "disks", "inputs", "begin"});
+                       "mistakes", "additions", "members", "disks", "inputs", "begin"});
     WorldSetup setup;
     setup.config = file::read_config(fields);
     current_timing = setup.config.timing;

@@ -173,6 +173,20 @@ struct HasEffect {
     bool operator()(const SetSnapshotEvery& input) const { return world.config.options.snapshot_every != input.count; }
 };
 
+// Returns the rules that relied on the lost data; none if there was nothing to lose.
+raft::RuleSet damage(raft::Disk& disk, StorageFault fault) {
+    const raft::Disk before = disk;
+    if (fault == StorageFault::EmptyDisk) disk = {};
+    if (fault == StorageFault::LostVote) disk.voted_for = raft::kNobody;
+    if (fault == StorageFault::LostEntry && disk.log.last_index() > disk.snapshot.last_index())
+        disk.log.remove_from(disk.log.last_index());
+    raft::RuleSet rules;
+    if (disk.current_term != before.current_term || disk.voted_for != before.voted_for)
+        rules.insert(raft::Rule::VoteOncePerTerm);
+    if (disk.log.last_index() != before.log.last_index()) rules.insert(raft::Rule::CommitOnlyOnMajority);
+    return rules;
+}
+
 // Changes the world according to the input, emits the input's event and runs its consequences.
 struct Apply {
     World& world;
@@ -206,6 +220,10 @@ struct Apply {
         simulator.set_loss_cause(input.node);
     }
     void operator()(const Restart& input, const Input& variant) const {
+        if (input.fault != StorageFault::None) {
+            world.config.options.undermined_rules.insert_all(damage(world.servers[input.node].disk, input.fault));
+            update_node_options();
+        }
         simulator.boot(input.node);
         if (world.config.options.extensions.contains(raft::Rule::ReadByLease)) {
             world.servers[input.node].lease.heard_at = world.now; // it may have heard from a leader before the crash

@@ -107,19 +107,20 @@ class Digest {
     // Options beyond Figure 2 are hashed only if they are in use.
     void add(const raft::Options& options) {
         const auto& [nodes, replicate, back_up, max_entries, snapshot_every, snapshot_parts, slow_disk, disabled_rules,
-                     extensions, initial_members, heartbeats_in_timeout] = options;
+                     extensions, initial_members, heartbeats_in_timeout, mistakes, undermined_rules] = options;
         add_all(nodes, replicate, back_up, max_entries, slow_disk, disabled_rules);
         if (snapshot_every != 0) add(snapshot_every);
         if (snapshot_parts > 1) add(snapshot_parts);
         if (!extensions.empty()) add_all(extensions, heartbeats_in_timeout);
         if (!initial_members.empty()) add(initial_members);
+        if (!mistakes.empty() || !undermined_rules.empty()) add_all(mistakes.bits(), undermined_rules);
     }
     void add(const raft::LeadershipTransfer& transfer) { add_fields<3>(transfer); }
     void add(const raft::Node::PreVotes& votes) { add_fields<2>(votes); }
     // Rounds of catching up and silent nodes are left out. They show in the log as soon as they decide something.
     void add(const raft::Node& node) {
         const auto& [a, b, c, d, e, snapshot, configuration, configuration_index, f, g, h, i, j, k, incoming_snapshot,
-                     l, m, pre_votes, n, o, recently_active, heartbeats_since_check, target_members,
+                     l, m, repeated_votes, pre_votes, n, o, recently_active, heartbeats_since_check, target_members,
                      use_joint_consensus, heartbeats_per_round, catching_up, silence, transfer, reads,
                      outgoing_snapshots] = node;
         add_all(a, b, c, d, e, f, g, h, i, j, k, l, m, n, o);
@@ -127,6 +128,7 @@ class Digest {
         if (!target_members.empty())
             add_all(target_members, use_joint_consensus); // the configuration follows from the log
         if (is_transferring(node)) add(transfer);
+        if (repeated_votes != 0) add(repeated_votes);
         add(snapshot);
         if (reads.round != 0) add(reads);
         if (node.options.snapshot_parts > 1) add_all(incoming_snapshot, outgoing_snapshots);

@@ -70,7 +70,7 @@ class DiskCheck {
     explicit DiskCheck(const Config& config)
         : disks_(config.disks),
           nodes_(config.options.nodes),
-          disabled_rules_(config.options.disabled_rules),
+          broken_rules_(config.options.broken_rules()),
           has_custom_members_(
               !config.options.initial_members.empty() ||
               std::ranges::any_of(disks_, [](const raft::Disk& disk) { return disk.log.may_have_configuration(); })) {}
@@ -92,7 +92,7 @@ class DiskCheck {
     }
 
   private:
-    bool are_enabled(raft::RuleSet needed) const { return !needed.has_any(disabled_rules_); }
+    bool are_enabled(raft::RuleSet needed) const { return !needed.has_any(broken_rules_); }
 
     std::optional<DiskProblem> check_terms(NodeId node) const {
         const raft::Disk& disk = disks_[node];
@@ -177,7 +177,7 @@ class DiskCheck {
 
     std::span<const raft::Disk> disks_;
     const int nodes_;
-    const raft::RuleSet disabled_rules_;
+    const raft::RuleSet broken_rules_;
     const bool has_custom_members_; // if so, a majority may be less than half of all nodes
 };
 

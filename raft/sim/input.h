@@ -8,10 +8,12 @@
 #include <iterator>
 #include <optional>
 #include <span>
+#include <string_view>
 #include <type_traits>
 #include <variant>
 #include <vector>
 
+#include "raft/core/reflection.h"
 #include "raft/core/types.h"
 #include "raft/sim/config.h"
 #include "raft/sim/time.h"
@@ -24,6 +26,29 @@ using MessageId = std::uint64_t; // messages are numbered from 1 in the order of
 // A placeholder for the node that is the leader when the input takes effect. Without a leader, the input does nothing.
 inline constexpr NodeId kTheLeader = 0xFD;
 
+// What a disk loses while its node is stopped. Raft assumes that this never happens (§2, "stable storage").
+enum class StorageFault : std::uint8_t {
+    None,
+    EmptyDisk,
+    LostVote,
+    LostEntry, // the last entry of the log, unless the snapshot covers it
+};
+
+// Stable ids: files and translations use them.
+constexpr std::string_view name_of(StorageFault fault) {
+    switch (fault) {
+        case StorageFault::None: return "none";
+        case StorageFault::EmptyDisk: return "empty_disk";
+        case StorageFault::LostVote: return "lost_vote";
+        case StorageFault::LostEntry: return "lost_entry";
+    }
+    return {};
+}
+
+inline constexpr auto kStorageFaultNames =
+    raft::names_in_order<StorageFault>([](StorageFault fault) { return name_of(fault); });
+inline constexpr std::array kStorageFaults{StorageFault::EmptyDisk, StorageFault::LostVote, StorageFault::LostEntry};
+
 // Processes.
 struct Kill { // a crash: everything that is not on disk is lost
     NodeId node;
@@ -31,6 +56,7 @@ struct Kill { // a crash: everything that is not on disk is lost
 };
 struct Restart {
     NodeId node;
+    StorageFault fault = StorageFault::None;
     friend bool operator==(const Restart&, const Restart&) = default;
 };
 struct Pause { // a slow process: keeps its state, acts late

@@ -63,9 +63,14 @@ struct InputSchema<Kill> : NodeFields {
     static constexpr int kFormat = 1;
 };
 template <>
-struct InputSchema<Restart> : NodeFields {
+struct InputSchema<Restart> {
     static constexpr std::string_view kName = "restart";
     static constexpr int kFormat = 1;
+    static constexpr void each_field(auto& input, auto&& visit) {
+        auto& [node, fault] = input;
+        visit("node", node);
+        visit("fault", fault);
+    }
 };
 template <>
 struct InputSchema<Pause> : NodeFields {

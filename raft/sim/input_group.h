@@ -112,7 +112,9 @@ struct TraitsOf {
     using enum ActsOn;
 
     constexpr Traits operator()(const Kill&) const { return {Fault, Process, Kind::Kill}; }
-    constexpr Traits operator()(const Restart&) const { return {Repair, Process, Kind::RestartAndResume}; }
+    constexpr Traits operator()(const Restart& i) const {
+        return {Repair, Process, i.fault == StorageFault::None ? Kind::RestartAndResume : Kind::Single};
+    }
     constexpr Traits operator()(const Pause&) const { return {Fault, Process, Kind::Pause}; }
     constexpr Traits operator()(const Resume&) const { return {Repair, Process, Kind::RestartAndResume}; }
     constexpr Traits operator()(const FireTimer&) const { return {Trigger, Timer, Kind::FireTimers}; }

@@ -27,12 +27,12 @@ Commitment Commitments::status_of(raft::NodeId node, raft::Index index) const {
         return other.up && index <= std::min(other.node.commit_index, other.node.log.last_index()) &&
                other.node.log.at(index) == log.at(index);
     };
-    if (!world_.config.options.disabled_rules.empty() && std::ranges::any_of(world_.servers, knows_committed))
+    if (!world_.config.options.is_correct_raft() && std::ranges::any_of(world_.servers, knows_committed))
         return Commitment::NotKnownHere;
     const bool in_committed_range = committed_ != nullptr && index <= world_.committed.index;
     const auto agrees = [&](const raft::Log& other) {
         return other.term_at(index) == log.term_at(index) &&
-               (world_.config.options.disabled_rules.empty() || raft::may_be_same(other.at(index), log.at(index)));
+               (world_.config.options.is_correct_raft() || raft::may_be_same(other.at(index), log.at(index)));
     };
     // An imported trace may not report the terms of some logs.
     const auto confirms = [&](const Server& other) {

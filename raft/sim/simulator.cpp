@@ -211,7 +211,7 @@ void Simulator::step(NodeId id, const raft::Event& event, std::uint64_t cause) {
         queue_write(server);
     } else if (effects_.persist) {
         server.disk.current_term = server.node.current_term;
-        server.disk.voted_for = server.node.voted_for;
+        server.disk.voted_for = raft::persisted_vote(server.node);
         server.disk.log = server.node.log;
         server.disk.snapshot = server.node.snapshot;
     }
@@ -227,7 +227,8 @@ void Simulator::step(NodeId id, const raft::Event& event, std::uint64_t cause) {
         if (server.node.role == raft::Role::Leader) server.recent.election = election_won_by(event, id, votes);
         if (is_timeout_now(event)) server.recent.transfer_term = server.node.current_term;
     }
-    const bool waits_for_disk = !world_.writes.empty() && has_writes(world_, id);
+    const bool waits_for_disk =
+        !world_.writes.empty() && has_writes(world_, id) && !makes(server.node, raft::Mistake::ReplyBeforeWrite);
     if (observed_) {
         const bool sends_entries_early = waits_for_disk && sends_while_writing(id);
         for (const raft::NodeEvent& node_event : effects_.events) {

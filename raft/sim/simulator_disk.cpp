@@ -48,7 +48,7 @@ void Simulator::queue_write(const Server& server) {
         write = &world_.writes.emplace_back();
         write->node = node.id;
     }
-    write->contents = {node.current_term, node.voted_for, node.log, node.snapshot};
+    write->contents = {node.current_term, raft::persisted_vote(node), node.log, node.snapshot};
     write->cause = cause_;
     if (idle) begin_write(*write);
 }

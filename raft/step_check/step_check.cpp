@@ -335,6 +335,7 @@ std::string_view check_effects(const raft::Node& before, const raft::Event& even
 std::string_view checked_step(raft::Node& node, const raft::Event& event, raft::Effects& out) {
     const raft::Node before = node;
     raft::step(node, event, out);
+    if (!node.options.mistakes.empty() || !node.options.undermined_rules.empty()) return {};
     const std::string_view error = check_node(before, event, node);
     return error.empty() ? check_effects(before, event, node, out) : error;
 }

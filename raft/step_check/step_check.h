@@ -16,7 +16,8 @@ std::string_view check_node(const raft::Node& before, const raft::Event& event, 
 std::string_view check_effects(const raft::Node& before, const raft::Event& event, const raft::Node& after,
                                const raft::Effects& out);
 
-// Calls step() and applies both checks to it. Returns the first error, or an empty string.
+// Calls step() and applies both checks to it. Returns the first error, or an empty string. Checks nothing in a cluster
+// that makes a mistake on purpose, or in which a disk has lost data.
 std::string_view checked_step(raft::Node& node, const raft::Event& event, raft::Effects& out);
 
 // Calls step(). If assertions are enabled, also checks the step and throws std::logic_error when a check fails.

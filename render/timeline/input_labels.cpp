@@ -17,7 +17,10 @@ class InputLabeler {
     InputLabeler(int nodes, const Catalog& catalog) : nodes_(nodes), catalog_(catalog) {}
 
     std::string operator()(const sim::Kill& input) const { return with_node("timeline.kill", input.node); }
-    std::string operator()(const sim::Restart& input) const { return with_node("timeline.restart", input.node); }
+    std::string operator()(const sim::Restart& input) const {
+        return with_node(input.fault == sim::StorageFault::None ? "timeline.restart" : "timeline.restart_damaged",
+                         input.node);
+    }
     std::string operator()(const sim::Pause& input) const { return with_node("timeline.pause", input.node); }
     std::string operator()(const sim::Resume& input) const { return with_node("timeline.resume", input.node); }
     std::string operator()(const sim::FireTimer& input) const { return with_node("timeline.timeout", input.node); }

@@ -21,6 +21,7 @@ MAY_INCLUDE = {
     "raft/history": ["raft/core", "raft/sim", "raft/check"],
     **{folder: ["raft/core", "raft/sim", "raft/check", "raft/history", *WHY[:position]] for position, folder in enumerate(WHY)},
     "raft/lesson": ["raft/core", "raft/sim", "raft/check", "raft/history", "raft/why", "raft/file"],
+    "raft/explore": ["raft/core", "raft/sim", "raft/check", "raft/history", "raft/why", "raft/file", "raft/lesson"],
     "render": ["raft/core", "raft/sim", "raft/history", "third_party/fonts"],
     "render/paint": ["raft/core", "raft/sim", "raft/history", "render", "third_party/fonts", "third_party/imgui"],
 }

@@ -81,6 +81,16 @@ bool is_finished(const LessonPlayer& lesson) {
     return lesson.is_last_step() && lesson.phase() == LessonPlayer::Phase::Finished;
 }
 
+// The button that leads to a comparison is named after it.
+std::string continue_text(const Style& style, const LessonPlayer& lesson) {
+    const lesson::CompiledLesson& compiled = lesson.lesson();
+    const std::size_t next = lesson.step() + 1;
+    const bool compares_next = next < compiled.steps.size() && lesson.run_beside() == nullptr &&
+                               compiled.episodes[compiled.steps[next].episode].beside.has_value();
+    return compares_next ? localized_text(compiled.chapter_of(next).title, style.language)
+                         : std::string(style.text("lesson.continue"));
+}
+
 // Returns the width left for the dots at the end of a lesson if the Explore button is beside the other buttons.
 float dots_width_beside_explore(const Style& style, const LessonButtonsPlan& plan, float row_width) {
     return row_width - plan.total_width() - plan.gap - row_button_width(style, "lesson.explore") - style.em;
@@ -185,9 +195,10 @@ void lesson_buttons(const Style& style, const PanelContext& context, const Lesso
     ImGui::SetCursorScreenPos({next.x, next.y});
     // While a question is open, the keyboard focus goes to the first answer instead.
     if (focus && !asking && !finished) ImGui::SetKeyboardFocusHere();
+    const std::string next_text = asking ? std::string(style.text("lesson.skip")) : continue_text(style, lesson);
     // The button is highlighted only when the step has ended and the lesson waits for the user.
     if (row_button(style, {.id = "###lesson_continue",
-                           .text = style.text(asking ? "lesson.skip" : "lesson.continue"),
+                           .text = next_text,
                            .size = {plan.next_width, plan.height},
                            .arrow = asking ? Arrow::None : Arrow::After,
                            .primary = step_ended && !finished,

@@ -222,6 +222,7 @@ void faults_menu_items(const Style& style, const PanelContext& context, Actions&
     menu_heading(style, style.text("faults.network"));
     network_items(style, context, actions);
     ImGui::EndDisabled();
+    command_item(style, context, Command::BreakIt, actions);
 }
 
 } // namespace app

@@ -19,6 +19,8 @@
 
 namespace app {
 
+class LiveSearch;
+
 // The progress of a film that is being recorded.
 struct FilmProgress {
     int frames_done = 0;
@@ -48,8 +50,10 @@ struct PanelContext {
     bool has_full_screen = true;
     FilmKinds film_kinds = {}; // the formats that can be recorded, while the film dialog is open
     std::optional<FilmProgress> film = {};
-    double seconds = 0; // since the last frame
-    double speed = 0;   // the current playback speed; the session holds the speed that the user selected
+    const LiveSearch* search = nullptr; // for a counterexample
+    bool has_kept_run = false;          // a counterexample has put the user's run aside
+    double seconds = 0;                 // since the last frame
+    double speed = 0; // the current playback speed; the session holds the speed that the user selected
 
     // Returns whether a lesson controls what is shown. False while the user explores a branch of their own.
     bool lesson_in_control() const { return lesson != nullptr && !lesson->taken_over(); }

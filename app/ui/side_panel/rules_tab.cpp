@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "app/text/flaw_text.h"
 #include "app/text/languages.h"
 #include "app/text/rule_reason_text.h"
 #include "app/text/short_text.h"
@@ -143,6 +144,30 @@ void lesson_button(const Style& style, const PanelContext& context, raft::Rule r
     if (ImGui::Button(label.c_str())) actions.emplace_back(OpenLesson{lesson->path, rule_lesson.chapter});
 }
 
+// Buttons for the counterexamples of the rule, and of the mistakes that get it wrong.
+void break_buttons(const Style& style, const sim::Config& config, raft::Rule rule, Actions& actions) {
+    if (raft::can_be_disabled(rule) && explore::damage_of(rule) != explore::Damage::Cost) {
+        if (ImGui::Button(style.imgui_label("break.show", "show_what_breaks").c_str()))
+            actions.emplace_back(ShowWhatBreaks{{rule}});
+        if (sim::Capabilities(config).can_simulate()) {
+            ImGui::SameLine();
+            if (ImGui::GetContentRegionAvail().x < button_width(style, style.text("break.from_here"))) ImGui::NewLine();
+            if (ImGui::Button(style.imgui_label("break.from_here", "from_here").c_str()))
+                actions.emplace_back(ShowWhatBreaks{{rule}, true});
+            item_tooltip(style, style.text("help.from_here"));
+        }
+    }
+    const TextStyle text_style(style, kSmall);
+    for (const raft::MistakeInfo& mistake : raft::kMistakes) {
+        if (mistake.rule != rule) continue;
+        const float width = ImGui::GetContentRegionAvail().x - 2 * ImGui::GetStyle().FramePadding.x;
+        const std::string label =
+            ellipsize(flaw_title(mistake.mistake, style.catalog), width) + "###" + std::string(mistake.id);
+        if (ImGui::Button(label.c_str())) actions.emplace_back(ShowWhatBreaks{{mistake.mistake}});
+        item_tooltip(style, lesson::strip_markup(card_text(mistake.mistake, style.catalog)));
+    }
+}
+
 // A button that replays the run from the start with the rule disabled, or enabled again.
 void replay_button(const Style& style, const sim::Config& config, raft::Rule rule, Actions& actions) {
     if (!sim::Capabilities(config).can_simulate() || !raft::can_be_disabled(rule)) return;
@@ -200,6 +225,7 @@ void rule_card(const Style& style, const PanelContext& context, raft::Rule rule,
         text_wrapped(std::string(style.text("rules.without")) + std::string(style.text(key + ".without")), theme.text,
                      available_width);
     }
+    break_buttons(style, context.world.config, rule, actions);
     replay_button(style, context.world.config, rule, actions);
     lesson_button(style, context, rule, actions);
     ImGui::PopStyleVar();

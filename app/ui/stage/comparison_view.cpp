@@ -74,6 +74,7 @@ void compared_logs(const Style& style, const ViewState& view_state, const LogTab
 }
 
 constexpr float kMinHeaderHeight = 2.7F; // in em
+constexpr float kTitleOnlyHeight = 2;    // em
 constexpr float kRowHeight = 1.75F;      // em
 constexpr float kCloseButtonGap = 0.5F;  // em
 constexpr float kMinStageHeight = 14;    // em
@@ -82,7 +83,7 @@ constexpr std::size_t kMaxRows = 7;      // a longer table would not be read
 struct BranchHeader {
     const std::string& name;
     const char* button_id;
-    Actions on_choose; // the actions that end the comparison and continue with this branch
+    Actions on_choose; // the actions that end the comparison and continue with this branch; none: no button
 };
 
 // On a touch screen, the buttons in the header are as large as a fingertip.
@@ -94,13 +95,16 @@ float branch_header_height(const Style& style) {
 void branch_header(const Style& style, const BranchHeader& header, ImVec2 corner, ImVec2 size, Actions& actions) {
     const float em = style.em;
     const std::string label = style.imgui_label("compared.go_on", header.button_id);
-    const float button_width = text_width(style.text("compared.go_on")) + 2 * ImGui::GetStyle().FramePadding.x;
+    const bool has_button = !header.on_choose.empty();
+    const float button_width =
+        has_button ? text_width(style.text("compared.go_on")) + 2 * ImGui::GetStyle().FramePadding.x : 0;
     {
         const TextStyle text_style(style, kTitle, render::Weight::Bold);
         const float y = corner.y + std::round((size.y - ImGui::GetTextLineHeight()) / 2);
         ImGui::SetCursorScreenPos({corner.x + em, y});
         text_colored(ellipsize(header.name, size.x - button_width - 3 * em), style.theme.text);
     }
+    if (!has_button) return;
     ImGui::SetCursorScreenPos(
         {corner.x + size.x - em - button_width, corner.y + std::round((size.y - ImGui::GetFrameHeight()) / 2)});
     if (ImGui::Button(label.c_str())) actions.insert(actions.end(), header.on_choose.begin(), header.on_choose.end());
@@ -202,6 +206,11 @@ ComparisonPlan plan_comparison(const Style& style, const Comparison& comparison,
     ComparisonPlan plan{.stacked = size.x < size.y,
                         .header_height = branch_header_height(style),
                         .row_height = std::round(style.em * kRowHeight)};
+    if (comparison.is_part_of_lesson) {
+        plan.header_height = std::round(kTitleOnlyHeight * style.em);
+        plan.row_height = 0;
+        return plan;
+    }
     const float stages = plan.stacked ? 2 : 1;
     const float space = size.y - plan.row_height - stages * (plan.header_height + style.em * kMinStageHeight);
     const auto fitting_rows = static_cast<std::size_t>(std::max(0.0F, space / plan.row_height));
@@ -228,18 +237,19 @@ render::Scene comparison(const Style& style, const PanelContext& context, const 
     ImDrawList& draw_list = *ImGui::GetWindowDrawList();
     for (const ImVec2 at : {corner, other_corner})
         draw_list.AddRectFilled(at, {at.x + branch_width, at.y + plan.header_height}, to_u32(style.theme.surface));
-    const Actions stay{Compare{}};
-    const Actions switch_branch{Compare{}, ShowBranch{compared.branch}};
-    const float close_width = ImGui::GetFrameHeight() + kCloseButtonGap * style.em;
+    const bool can_end = !compared.is_part_of_lesson;
+    const Actions stay = can_end ? Actions{Compare{}} : Actions{};
+    const Actions switch_branch = can_end ? Actions{Compare{}, ShowBranch{compared.branch}} : Actions{};
+    const float close_width = can_end ? ImGui::GetFrameHeight() + kCloseButtonGap * style.em : 0;
     // The close button is at the right end of the first row of headers.
     branch_header(style, {compared.current_name, "go_on_here", stay}, corner,
                   {plan.stacked ? branch_width - close_width : branch_width, plan.header_height}, actions);
     branch_header(style, {compared.other_name, "go_on_there", switch_branch}, other_corner,
                   {plan.stacked ? branch_width : branch_width - close_width, plan.header_height}, actions);
-    close_button(style, corner, {size.x, plan.header_height}, actions);
+    if (can_end) close_button(style, corner, {size.x, plan.header_height}, actions);
 
     // If there is enough space, the logs are in a table beside the stage, else on the stage.
-    const float logs_width = compared_logs_width(style, context.world.node_count(), stage_size);
+    const float logs_width = can_end ? compared_logs_width(style, context.world.node_count(), stage_size) : 0;
     LessonFocus stage_focus = focus;
     if (logs_width > 0) stage_focus.layers.logs = stage_focus.layers.clients = stage_focus.layers.client_column = false;
     // On a projector half the picture is too narrow for the clients. Their requests are in the table below.
@@ -250,8 +260,7 @@ render::Scene comparison(const Style& style, const PanelContext& context, const 
     render::Scene scene = stage(style, context, stage_focus, picture_size, 0, memory, actions);
     render::View view = view_of(style, context.view_state, context.session.speed(), stage_focus);
     view.compared_with = &context.world;
-    view.violation = violation_marks(context.session.run().history(context.data.comparison->branch),
-                                     context.data.comparison->world, style.catalog);
+    view.violation = violation_marks(*compared.history, context.data.comparison->world, style.catalog);
     clear_foreign_message_highlights(Picture::ComparisonStage, context.view_state, view);
     ImGui::SetCursorScreenPos({other_corner.x, other_corner.y + plan.header_height});
     other_stage(style, context, view, picture_size, other_layout_cache, actions);
@@ -269,7 +278,8 @@ render::Scene comparison(const Style& style, const PanelContext& context, const 
         compared_logs(style, context.view_state,
                       {.world = context.world, .view = view, .size = {logs_width, stage_size.y}}, actions);
     }
-    difference_table(style, compared, plan, {corner.x, corner.y + size.y - plan.table_height()}, size.x);
+    if (plan.row_height > 0)
+        difference_table(style, compared, plan, {corner.x, corner.y + size.y - plan.table_height()}, size.x);
 
     const float line_width = std::max(1.0F, std::round(style.em / 15));
     const auto border = to_u32(style.theme.border);

@@ -99,6 +99,15 @@ std::string_view join_or_leave_key(const sim::World& world, raft::NodeId node) {
     return is_member ? "menu.stay" : configuration.contains(node) ? "menu.join_again" : "menu.join";
 }
 
+void storage_fault_menu(const Style& style, const sim::World& world, raft::NodeId node, Actions& actions) {
+    const Submenu menu(style, node_item_label(style, "menu.restart_damaged", node));
+    if (!menu) return;
+    for (const sim::StorageFault fault : sim::kStorageFaults) {
+        const std::string_view id = sim::name_of(fault);
+        input_item(style, style.imgui_label("flaw." + std::string(id), id), world, sim::Restart{node, fault}, actions);
+    }
+}
+
 void node_menu(const Style& style, const PanelContext& context, raft::NodeId node, Actions& actions) {
     const sim::World& world = context.world;
     const sim::Server& server = world.servers[node];
@@ -109,6 +118,7 @@ void node_menu(const Style& style, const PanelContext& context, raft::NodeId nod
     };
     const bool is_leader = server.up && server.node.role == raft::Role::Leader;
     item(Command::KillOrRestart, server.up ? "menu.kill" : "menu.restart");
+    if (!server.up) storage_fault_menu(style, world, node, actions);
     item(Command::PauseOrResume, server.paused ? "menu.resume" : "menu.pause");
     item(Command::FireTimer, is_leader ? "menu.beat" : "menu.timeout");
     item(Command::TakeSnapshot, "menu.snapshot");

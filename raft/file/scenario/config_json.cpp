@@ -271,6 +271,22 @@ raft::RuleSet read_rules(const Field& field, bool (*is_allowed)(raft::Rule), raf
     return rules;
 }
 
+raft::MistakeSet read_mistakes(const Field& field) {
+    raft::MistakeSet mistakes;
+    if (!field.present()) return mistakes;
+    constexpr std::string_view kExpected = R"(a mistake's id such as "vote_not_persisted")";
+    const std::size_t count = field.list("a list of mistakes").size();
+    for (std::size_t i = 0; i < count; ++i) {
+        const Field element = field.element(i);
+        if (const auto mistake = raft::find_mistake(element.name(kExpected))) {
+            mistakes.insert(*mistake);
+        } else {
+            element.reject(kExpected);
+        }
+    }
+    return mistakes;
+}
+
 } // namespace
 
 sim::TimeMode read_time_mode(const Field& field) {
@@ -311,6 +327,7 @@ sim::Config read_config(const Fields& fields) {
     }
     config.options.disabled_rules =
         read_rules(fields["rules_off"], raft::can_be_disabled, raft::Rule::CommitOnlyCurrentTerm);
+    config.options.mistakes = read_mistakes(fields["mistakes"]);
     config.options.extensions = read_rules(fields["additions"], raft::is_extension, raft::Rule::BeginTermWithNoOp);
     if (config.options.extensions.contains(raft::Rule::ReadByLease) &&
         !config.options.extensions.contains(raft::Rule::DisregardCandidates)) {
@@ -336,6 +353,14 @@ raft::NodeSet read_nodes(const Field& field, int nodes, std::string_view expecte
     const auto parsed = parse_nodes(field.name(expected_with_names), nodes);
     if (!parsed) field.reject(expected_with_names);
     return parsed.value_or(raft::NodeSet());
+}
+
+Json mistakes_json(raft::MistakeSet mistakes) {
+    Json list = Json::array();
+    for (const raft::MistakeInfo& mistake : raft::kMistakes) {
+        if (mistakes.contains(mistake.mistake)) list.push_back(mistake.id);
+    }
+    return list;
 }
 
 Json rules_json(raft::RuleSet rules) {

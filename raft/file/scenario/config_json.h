@@ -81,6 +81,7 @@ raft::NodeSet read_nodes(const Field& field, int nodes, std::string_view expecte
 
 // The ids of the rules: `["commit_only_current_term"]`.
 Json rules_json(raft::RuleSet rules);
+Json mistakes_json(raft::MistakeSet mistakes);
 
 // Reads "timed" or "hand". The field is required.
 sim::TimeMode read_time_mode(const Field& field);

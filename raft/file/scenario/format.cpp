@@ -93,6 +93,7 @@ constexpr auto kScenarioKeys = std::to_array<ScenarioKey>({
     {"snapshot_every", [](const Scenario& s) { return if_used(s.config.options.snapshot_every != 0, 5); }},
     {"snapshot_parts", [](const Scenario& s) { return if_used(s.config.options.snapshot_parts != 1, 8); }},
     {"rules_off", [](const Scenario& s) { return format_of_rules(s.config.options.disabled_rules); }},
+    {"mistakes", [](const Scenario& s) { return if_used(!s.config.options.mistakes.empty(), 9); }},
     {"additions", [](const Scenario& s) { return format_of_rules(s.config.options.extensions); }},
     {"members", [](const Scenario& s) { return if_used(has_members_key(s.config), 6); }},
     {"spare_servers", [](const Scenario& s) { return if_used(s.config.spare_servers != 0, 9); }},
@@ -125,6 +126,8 @@ int required_format(const Scenario& scenario) {
 
 int required_format(const sim::Input& input) {
     if (const auto* request = std::get_if<sim::Request>(&input); request != nullptr && !request->retries) return 9;
+    const auto* restart = std::get_if<sim::Restart>(&input);
+    if (restart != nullptr && restart->fault != sim::StorageFault::None) return 9;
     return std::visit([]<class Kind>(const Kind&) { return sim::InputSchema<Kind>::kFormat; }, input);
 }
 

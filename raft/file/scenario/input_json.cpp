@@ -122,6 +122,13 @@ struct ReadField {
         set = read_nodes(fields[name], nodes, "the names of the members, such as \"ABC\", of ");
     }
     void operator()(std::string_view name, sim::TimeMode& time_mode) const { time_mode = read_time_mode(fields[name]); }
+    void operator()(std::string_view name, sim::StorageFault& fault) const {
+        constexpr std::string_view kExpected = R"("empty_disk", "lost_vote" or "lost_entry")";
+        if (!fields[name].present()) return;
+        const auto named = raft::value_named<sim::StorageFault>(sim::kStorageFaultNames, fields[name].name(kExpected));
+        if (!named) return fields[name].reject(kExpected);
+        fault = *named;
+    }
     void operator()(std::string_view name, sim::Range& range) const { range = read_latency(fields[name]); }
     void operator()(std::string_view name, std::array<std::uint8_t, raft::kMaxNodes>& group) const {
         sim::Partition partition;
@@ -262,6 +269,9 @@ struct AddInputField {
     void operator()(std::string_view, const sim::Timing& timing) const { add_complete_timing(object, timing); }
     void operator()(std::string_view name, const sim::Time& time) const { object.emplace(name, time_json(time)); }
     void operator()(std::string_view name, sim::TimeMode time_mode) const { object.emplace(name, name_of(time_mode)); }
+    void operator()(std::string_view name, sim::StorageFault fault) const {
+        if (fault != sim::StorageFault::None) object.emplace(name, sim::name_of(fault));
+    }
     void operator()(std::string_view name, const std::integral auto& number) const { object.emplace(name, number); }
 };
 

@@ -115,6 +115,7 @@ std::string write_scenario(const Scenario& scenario, int format) {
     if (config.options.snapshot_parts != 1) add_key("snapshot_parts", std::to_string(config.options.snapshot_parts));
     if (!config.options.disabled_rules.empty())
         add_key("rules_off", one_line(rules_json(config.options.disabled_rules)));
+    if (!config.options.mistakes.empty()) add_key("mistakes", one_line(mistakes_json(config.options.mistakes)));
     if (!config.options.extensions.empty()) add_key("additions", one_line(rules_json(config.options.extensions)));
     if (!config.options.initial_members.empty() && !config.imported)
         add_key("members", in_quotes(raft::names_of(config.options.initial_members)));

@@ -45,7 +45,7 @@ struct IsApplicable {
     bool operator()(const Arrives& claim) const { return world.network.find(claim.message) != nullptr; }
     // With a rule disabled no entry is ever safe, so the question does not apply.
     bool operator()(const IsSafe& claim) const {
-        return has_entry(claim.node, claim.index) && world.config.options.disabled_rules.empty();
+        return has_entry(claim.node, claim.index) && world.config.options.is_correct_raft();
     }
     bool operator()(const HasSteppedDown& claim) const {
         if (!is_node(claim.node)) return false;
@@ -60,7 +60,7 @@ struct IsApplicable {
         return replicates_to(node, claim.node);
     }
     // With a rule disabled, a majority may be neither necessary nor sufficient.
-    bool operator()(const SurvivesFailure&) const { return world.config.options.disabled_rules.empty(); }
+    bool operator()(const SurvivesFailure&) const { return world.config.options.is_correct_raft(); }
 };
 
 struct IsTrue {
@@ -104,7 +104,7 @@ struct IsTrue {
         const bool same_end =
             node_log.last_index() == leader_log.last_index() && node_log.last_term() == leader_log.last_term();
         // With all rules enabled, logs with the same last entry are equal (§5.3, Log Matching).
-        return world.config.options.disabled_rules.empty() ? same_end : node_log == leader_log;
+        return world.config.options.is_correct_raft() ? same_end : node_log == leader_log;
     }
     bool operator()(const IsUpToDate& claim) const {
         if (!server(claim.node).up) return false;

@@ -112,7 +112,7 @@ void Reasons::add_voter(const Election& election, NodeId voter) {
 // Returns whether nobody wins the election's term, and the votes for others would have made a majority.
 bool Reasons::is_split(const Election& election) const {
     if (election.is_pre_vote || election.ended == sim::kNever) return false;
-    if (!world_.config.options.disabled_rules.empty()) return false; // the other votes may be of other terms
+    if (!world_.config.options.is_correct_raft()) return false; // the other votes may be of other terms
     raft::NodeSet voters = election.counted;
     for_each_node(all_members(election.configuration), [&](NodeId voter) {
         const Exchange* exchange = vote_request(election, voter);

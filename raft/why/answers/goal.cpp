@@ -74,7 +74,7 @@ bool Goal::committed_by_any(const sim::World& world) {
 }
 
 bool Goal::committed(const sim::World& world) {
-    if (!world.config.options.disabled_rules.empty()) return committed_by_any(world);
+    if (!world.config.options.is_correct_raft()) return committed_by_any(world);
     if (world.committed.index <= searched_until_) return false;
     const raft::Log* log = sim::Commitments(world).log();
     if (log == nullptr) return false;

@@ -174,7 +174,7 @@ bool Reasons::add_displacement(NodeId node, raft::Index index) {
     const raft::Index differs = first_known_difference(log, *committed);
     if (differs > std::min(index, last)) return false;
 
-    const bool is_proved = differs <= world_.committed.index && world_.config.options.disabled_rules.empty() &&
+    const bool is_proved = differs <= world_.committed.index && world_.config.options.is_correct_raft() &&
                            sim::Capabilities(world_).trusts_nodes();
     add({.kind = is_proved ? Kind::NeverCommitted : Kind::OtherCommitted,
          .node = node,

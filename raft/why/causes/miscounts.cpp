@@ -7,7 +7,7 @@ raft::RuleSet rules_against_count(const history::History& history, const history
     const history::Record& result = event.record;
     const bool elected = result.is(BecomesLeader);
     raft::RuleSet rules;
-    if (history.newest_world().config.options.disabled_rules.empty() || (!elected && !result.is(Commits))) return rules;
+    if (history.newest_world().config.options.is_correct_raft() || (!elected && !result.is(Commits))) return rules;
     const history::EventRange earlier(history, 1, event.number());
     for (auto next = earlier.end(); next != earlier.begin();) {
         const auto [page, record] = *--next;

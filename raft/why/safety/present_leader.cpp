@@ -5,7 +5,7 @@
 namespace why {
 
 raft::Term later_term(const sim::World& world, raft::NodeId node) {
-    if (!world.config.options.disabled_rules.empty()) return 0;
+    if (!world.config.options.is_correct_raft()) return 0;
     const raft::Term term = world.servers[node].node.current_term;
     const raft::Configuration& configuration = world.servers[node].node.configuration;
     raft::Term highest = 0;

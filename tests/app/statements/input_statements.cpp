@@ -105,6 +105,11 @@ void add_node_inputs(Registry& registry) {
     add_input<sim::Restart>(registry, {"input.restart"}, [](const Phrase&, const auto& input, const sim::World& world) {
         return world.servers[input.node].up;
     });
+    add_input<sim::Restart>(registry, {"input.restart_*"},
+                            [](const Phrase& said, const auto& input, const sim::World& world) {
+                                return world.servers[input.node].up && said.key.ends_with(sim::name_of(input.fault));
+                            });
+    registry.rare({"input.restart_*", "timeline.restart_damaged", "event.truncates_log"}); // random runs have no such flaws
     add_input<sim::Pause>(registry, {"input.pause"}, [](const Phrase&, const auto& input, const sim::World& world) {
         return world.servers[input.node].paused;
     });

@@ -228,7 +228,7 @@ void add_replication_events(Registry& registry) {
                  return claim.received_from_peer<AppendEntries>() && claim.after.log == claim.before.log &&
                         claim.sends<raft::AppendEntriesReply>([](const auto& reply) { return !reply.success; });
              }},
-            {{"event.removes_conflict"},
+            {{"event.removes_conflict", "event.truncates_log"},
              [](const StepClaim& claim) {
                  return claim.number("index") <= claim.before.log.last_index() &&
                         first_difference(claim.before.log, claim.after.log) == claim.number("index");

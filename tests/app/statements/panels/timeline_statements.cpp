@@ -112,7 +112,7 @@ void add_timeline_predicates(Registry& registry) {
              [](const Seen& s) { return s.world.config.options.extensions.contains(raft::Rule::ReadByLease); }},
             {"timeline.kill timeline.kill_several timeline.kill_after_copy",
              [](const Seen& s) { return nodes_became(s, [](const Server& server) { return !server.up; }); }},
-            {"timeline.restart timeline.restart_several",
+            {"timeline.restart timeline.restart_several timeline.restart_damaged",
              [](const Seen& s) { return nodes_became(s, [](const Server& server) { return server.up; }); }},
             {"timeline.pause timeline.pause_several",
              [](const Seen& s) { return nodes_became(s, [](const Server& server) { return server.paused; }); }},

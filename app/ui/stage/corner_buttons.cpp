@@ -1,6 +1,7 @@
-#include "app/ui/stage/log_view_buttons.h"
+#include "app/ui/stage/corner_buttons.h"
 
 #include <imgui.h>
+#include <array>
 
 #include <algorithm>
 #include <cmath>
@@ -33,13 +34,17 @@ bool covers_something(const render::Scene& stage, const render::Rect& rect) {
 }
 
 // Returns the upper left corner of the buttons. The log view keeps its lower right corner free. Among the nodes they
-// take the first free corner; if there is none, the menu has the same command.
-std::optional<ImVec2> position_of(const render::Scene& stage, render::Rect area, ImVec2 size, bool shows_log_view) {
+// take the first free corner; if there is none, the menu has the same command. Buttons that come second, after those in
+// `taken`, try the corners in reverse, so that they need not move when the first ones appear.
+std::optional<ImVec2> position_of(const render::Scene& stage, render::Rect area, ImVec2 size, bool shows_log_view,
+                                  std::optional<render::Rect> taken) {
     const float right = area.right() - size.x;
     const float bottom = area.bottom() - size.y;
-    for (const ImVec2 at :
-         {ImVec2{right, bottom}, ImVec2{right, area.y}, ImVec2{area.x, bottom}, ImVec2{area.x, area.y}}) {
-        if (shows_log_view || !covers_something(stage, {at.x, at.y, size.x, size.y}))
+    std::array corners{ImVec2{right, bottom}, ImVec2{right, area.y}, ImVec2{area.x, area.y}, ImVec2{area.x, bottom}};
+    if (taken) std::ranges::reverse(corners);
+    for (const ImVec2 at : corners) {
+        const render::Rect rect{at.x, at.y, size.x, size.y};
+        if (shows_log_view || !(covers_something(stage, rect) || (taken && render::overlap(rect, *taken))))
             return ImVec2{std::round(at.x), std::round(at.y)};
     }
     return std::nullopt;
@@ -60,13 +65,14 @@ void scroll_buttons(const Style& style, const render::LogTable& table, ImVec2 si
 
 } // namespace
 
-void log_view_buttons(const Style& style, const PanelContext& context, const LessonFocus& focus,
-                      const render::Scene& stage, Actions& actions) {
+void corner_buttons(const Style& style, const PanelContext& context, const LessonFocus& focus,
+                    const render::Scene& stage, Actions& actions) {
     render::View view = view_of(style, context.view_state, context.session.speed(), focus);
     view.violation = context.data.violation;
     const render::Rect area = render::area_above_violation(view, stage.area);
     const bool shows_log_view = view.shows_log_view();
-    if (!shows_log_view && (!view.visible.logs || render::newest_index(context.world) == 0)) return;
+    const bool offers_logs = shows_log_view || (view.visible.logs && render::newest_index(context.world) > 0);
+    const bool offers_breaking = !shows_log_view && context.lesson == nullptr && !style.presenting;
     const render::LogTable table = shows_log_view ? render::log_view(context.world, view, area) : render::LogTable{};
     const bool scrolls = table.first > 1 || table.last < table.newest;
     if (scrolls && ImGui::IsWindowHovered() && !ImGui::GetIO().KeyCtrl) scroll_logs_with_wheel(table, actions);
@@ -74,17 +80,33 @@ void log_view_buttons(const Style& style, const PanelContext& context, const Les
     const char* key = shows_log_view ? "logs.show_nodes" : "logs.show_logs";
     const float height = ImGui::GetFrameHeight();
     const float gap = std::round(0.3F * style.em);
-    const float width = button_width(style, style.text(key));
-    const ImVec2 size{width + (scrolls ? 2 * (height + gap) : 0), height};
-    const std::optional<ImVec2> at = position_of(stage, render::grown(area, -gap), size, shows_log_view);
-    if (!at) return;
-    ImGui::SetCursorPos(*at);
-    // A child window, so that the stage below does not get the clicks.
-    ImGui::BeginChild("###log_view_buttons", size, ImGuiChildFlags_NavFlattened, ImGuiWindowFlags_NoScrollbar);
-    if (scrolls) scroll_buttons(style, table, {height, height}, gap, actions);
-    if (ImGui::Button(style.imgui_label(key, "log_view").c_str(), {width, height}))
-        actions.emplace_back(ShowLogView{!shows_log_view});
-    item_tooltip(style, style.text("logs.switch"));
+    const float logs_width = offers_logs ? button_width(style, style.text(key)) : 0;
+    const float break_width = button_width(style, style.text("break.title"));
+    const render::Rect free_area = render::grown(area, -gap);
+    const auto begin_buttons = [&](const char* id, ImVec2 at, ImVec2 size) {
+        ImGui::SetCursorPos(at);
+        // A child window, so that the stage below does not get the clicks.
+        ImGui::BeginChild(id, size, ImGuiChildFlags_NavFlattened, ImGuiWindowFlags_NoScrollbar);
+    };
+
+    const ImVec2 size{logs_width + (scrolls ? 2 * (height + gap) : 0), height};
+    const auto at = offers_logs ? position_of(stage, free_area, size, shows_log_view, std::nullopt) : std::nullopt;
+    if (at) {
+        begin_buttons("###log_view_buttons", *at, size);
+        if (scrolls) scroll_buttons(style, table, {height, height}, gap, actions);
+        if (ImGui::Button(style.imgui_label(key, "log_view").c_str(), {logs_width, height}))
+            actions.emplace_back(ShowLogView{!shows_log_view});
+        item_tooltip(style, style.text("logs.switch"));
+        ImGui::EndChild();
+    }
+    const render::Rect taken = at ? render::Rect{at->x, at->y, size.x, size.y} : render::Rect{};
+    const auto break_at =
+        offers_breaking ? position_of(stage, free_area, {break_width, height}, false, taken) : std::nullopt;
+    if (!break_at) return;
+    begin_buttons("###break_button", *break_at, {break_width, height});
+    if (ImGui::Button(style.imgui_label("break.title", "break_it").c_str(), {break_width, height}))
+        actions.emplace_back(ShowDialog{Dialog::BreakIt});
+    item_tooltip(style, style.text("help.break_it"));
     ImGui::EndChild();
 }
 

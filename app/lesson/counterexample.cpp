@@ -1,0 +1,165 @@
+#include "app/lesson/counterexample.h"
+
+#include <algorithm>
+
+#include "app/text/flaw_text.h"
+#include "raft/history/replay.h"
+
+namespace app {
+namespace {
+
+using render::Catalog;
+
+// In simulated ms per second.
+constexpr std::int64_t kMoveSpeed = 16;   // a move takes about 0.6 s
+constexpr std::int64_t kRepeatSpeed = 60; // for moves that were already shown
+constexpr std::int64_t kStallSpeed = 300;
+
+class LessonBuilder {
+  public:
+    explicit LessonBuilder(const Languages& languages) : languages_(languages) {
+        for (const Language& language : languages.all())
+            out_.lesson.languages.push_back(language.code);
+    }
+
+    template <class TextIn>
+    lesson::Texts texts(TextIn text_in) const {
+        lesson::Texts result;
+        for (const Language& language : languages_.all())
+            result.add(language.code, std::string(text_in(language.catalog)));
+        return result;
+    }
+
+    lesson::Texts texts_of(std::string_view key) const {
+        return texts([&](const Catalog& catalog) { return catalog.get(key); });
+    }
+
+    void begin_chapter(std::string id, lesson::Texts title, const file::Scenario& scenario, sim::Time at) {
+        out_.lesson.chapters.push_back({.id = std::move(id), .title = std::move(title)});
+        out_.episodes.push_back({.config = scenario.config, .inputs = scenario.inputs});
+        // The nodes keep their places whether or not a client takes part yet.
+        const bool has_clients = std::ranges::any_of(scenario.inputs, [](const sim::TimedInput& timed) {
+            return sim::traits_of(timed.input).acts_on == sim::ActsOn::Client;
+        });
+        hidden_ = {"timeline", "inspector", "events"};
+        if (!has_clients) hidden_.insert("clients");
+        now_ = at;
+    }
+
+    lesson::Step& add_step(lesson::Texts text, sim::Time end, std::int64_t speed) {
+        std::vector<lesson::Step>& steps = out_.lesson.chapters.back().steps;
+        out_.steps.push_back({.chapter = out_.lesson.chapters.size() - 1,
+                              .index_in_chapter = steps.size(),
+                              .episode = out_.episodes.size() - 1,
+                              .start = std::exchange(now_, end),
+                              .end = end,
+                              .condition_met_at = end,
+                              .hidden = hidden_});
+        steps.push_back({.id = "step-" + std::to_string(out_.steps.size()), .text = std::move(text), .speed = speed});
+        return steps.back();
+    }
+
+    lesson::CompiledLesson& lesson() { return out_; }
+
+  private:
+    const Languages& languages_;
+    lesson::CompiledLesson out_;
+    lesson::HiddenParts hidden_;
+    sim::Time now_ = 0;
+};
+
+std::string title_of(const explore::Flaws& flaws, const Catalog& catalog) {
+    if (flaws.size() == 1) return flaw_title(flaws.front(), catalog);
+    return catalog.fill("break.title_of_several", {{"count", std::to_string(flaws.size())}});
+}
+
+std::string introduction(const explore::Flaws& flaws, const Catalog& catalog) {
+    if (flaws.size() == 1) return card_text(flaws.front(), catalog);
+    std::string text;
+    for (const explore::Flaw& flaw : flaws)
+        text += (text.empty() ? "" : " · ") + flaw_title(flaw, catalog);
+    return text;
+}
+
+void add_flawed_chapter(LessonBuilder& builder, const file::Scenario& scenario, const explore::Story& story,
+                        const explore::Flaws& flaws, const explore::Explorer* explorer) {
+    builder.begin_chapter("flawed", builder.lesson().lesson.title, scenario, story.begin);
+    builder.add_step(builder.texts([&](const Catalog& catalog) { return introduction(flaws, catalog); }), story.begin,
+                     kMoveSpeed);
+    if (explorer != nullptr) {
+        const auto verdict = [&](const Catalog& catalog) { return verdict_of(*explorer, catalog).front(); };
+        builder.add_step(builder.texts(verdict), story.begin, kMoveSpeed);
+    }
+    const bool stalls = std::holds_alternative<explore::Stall>(story.breakage);
+    for (std::size_t i = 0; i < story.step_ends.size(); ++i) {
+        const bool time_runs = stalls && i + 1 == story.step_ends.size();
+        builder.add_step(builder.texts([&](const Catalog& catalog) { return step_texts(story, catalog)[i]; }),
+                         story.step_ends[i], time_runs ? kStallSpeed : kMoveSpeed);
+    }
+    builder.add_step(builder.texts([&](const Catalog& catalog) { return breakage_text(story.breakage, catalog); }),
+                     story.run.known_until(0), kMoveSpeed);
+}
+
+void add_correct_chapter(LessonBuilder& builder, const file::Scenario& scenario, const explore::Story& story,
+                         const explore::Flaws& flaws) {
+    const file::Scenario correct = explore::repaired(scenario);
+    history::Run run(correct.config, correct.inputs);
+    run.at(story.run.known_until(0));
+    const bool stalls = std::holds_alternative<explore::Stall>(story.breakage);
+    const auto departure = stalls ? std::nullopt : explore::first_departure(story, run.history(0));
+    const sim::Time end = departure.value_or(story.run.known_until(0));
+
+    const bool blames_disk = explore::storage_faults_of(flaws).size() == flaws.size();
+    builder.begin_chapter("correct", builder.texts_of(blames_disk ? "break.with_disk" : "break.with_rule"), correct,
+                          story.begin);
+    builder.lesson().episodes.back().beside = {scenario.config, scenario.inputs, builder.lesson().lesson.title};
+    builder.add_step(builder.texts_of("story.same_moves"), end, stalls ? kStallSpeed : kRepeatSpeed).auto_advance =
+        true;
+    const auto conclusion = [&](const Catalog& catalog) {
+        std::string text = departure ? departure_text(story, run.history(0), *departure, catalog)
+                                     : std::string(catalog.get(stalls ? "story.makes_progress" : "story.stays_safe"));
+        if (flaws.size() == 1) text += std::string(catalog.get("safety.then")) + card_of(flaws.front(), catalog).says;
+        return text;
+    };
+    builder.add_step(builder.texts(conclusion), end, kMoveSpeed);
+}
+
+} // namespace
+
+std::filesystem::path counterexample_path(const std::filesystem::path& assets, std::string_view id) {
+    return assets / "counterexamples" / (std::string(id) + ".json");
+}
+
+std::string counterexample_id(const std::filesystem::path& assets, const std::string& path) {
+    std::string id = std::filesystem::path(path).stem().string();
+    return path == counterexample_path(assets, id).string() ? id : std::string();
+}
+
+lesson::CompiledLesson counterexample_lesson(const file::Scenario& scenario, const Languages& languages,
+                                             const explore::Explorer* explorer) {
+    const explore::Flaws flaws = explore::flaws_of(scenario.config, scenario.inputs);
+    const explore::Story story = explore::story_of(scenario);
+    LessonBuilder builder(languages);
+    builder.lesson().lesson.title = builder.texts([&](const Catalog& catalog) { return title_of(flaws, catalog); });
+    add_flawed_chapter(builder, scenario, story, flaws, explorer);
+    add_correct_chapter(builder, scenario, story, flaws);
+    return std::move(builder.lesson());
+}
+
+const Comparison& compare_in_lesson(ComparisonCache& cache, const Session& session, const LessonPlayer& lesson,
+                                    std::string_view language) {
+    const history::Run& other = *lesson.run_beside();
+    const ComparisonKey key{session.identity(), other.identity(0), session.now(), true, 0, std::string(language)};
+    return cache.get(key, [&] {
+        const lesson::CompiledLesson& compiled = lesson.lesson();
+        return Comparison{
+            .current_name = localized_text(compiled.chapter_of(lesson.step()).title, language),
+            .other_name = localized_text(compiled.episodes[lesson.compiled_step().episode].beside->title, language),
+            .world = history::replay(other, {0, session.now()}).world(),
+            .caught_up = true,
+            .history = &other.history(0),
+            .is_part_of_lesson = true};
+    });
+}
+
+} // namespace app

@@ -1,0 +1,39 @@
+// A search of the explorer that runs in the window, a slice in each frame.
+#pragma once
+
+#include <algorithm>
+
+#include "raft/explore/explorer.h"
+
+namespace app {
+
+class LiveSearch {
+  public:
+    explicit LiveSearch(explore::Request request) : explorer_(with_memory_limit(std::move(request))) {}
+
+    // Does the work of one frame.
+    void advance() {
+        if (!is_running()) return;
+        explorer_.advance(kWorkPerFrame);
+        ++frames_;
+    }
+
+    bool is_running() const { return explorer_.status() == explore::Explorer::Status::Running && frames_ < kMaxFrames; }
+    // From 0 to 1, where the search gives up.
+    float progress() const { return static_cast<float>(frames_) / kMaxFrames; }
+    const explore::Explorer& explorer() const { return explorer_; }
+
+  private:
+    static constexpr std::uint64_t kWorkPerFrame = 60'000; // a few milliseconds
+    static constexpr int kMaxFrames = 1800;                // half a minute at 60 frames per second
+
+    static explore::Request with_memory_limit(explore::Request request) {
+        request.max_bytes = std::size_t{200} << 20U; // a phone's browser must hold it
+        return request;
+    }
+
+    explore::Explorer explorer_;
+    int frames_ = 0;
+};
+
+} // namespace app

@@ -1,0 +1,343 @@
+#include "app/text/flaw_text.h"
+
+#include <algorithm>
+#include <array>
+
+#include "app/text/event_text.h"
+#include "app/text/input_group_text.h"
+#include "app/text/rule_reason_text.h"
+#include "app/text/safety_text.h"
+#include "app/text/short_text.h"
+
+namespace app {
+namespace {
+
+using history::Record;
+using raft::NodeEventKind;
+using render::Catalog;
+
+std::string key_of(const explore::Flaw& flaw) {
+    return "flaw." + std::string(explore::id_of(flaw));
+}
+
+void append_sentence(std::string& text, std::string_view sentence, const Catalog& catalog) {
+    if (sentence.empty()) return;
+    if (!text.empty()) text += catalog.get("safety.then");
+    text += sentence;
+}
+
+std::string with_reason(std::string_view what, std::string_view why, const Catalog& catalog) {
+    return catalog.fill(why.empty() ? "story.sentence" : "story.sentence_with_reason", {{"what", what}, {"why", why}});
+}
+
+std::string judgement_of(const history::RecordedEvent& event, int nodes, const Catalog& catalog) {
+    return judgement_text(event.page.node_event_of(event.record).reason, event.page.holders_of(event.record), nodes,
+                          catalog);
+}
+
+// The reason of a node's event is the bare judgement, because the story already names the flaw.
+std::string event_sentence(const history::RecordedEvent& event, int nodes, bool gives_reason, const Catalog& catalog) {
+    const Sentence sentence = sentence_of(event.page, event.record, nodes, catalog);
+    if (!gives_reason) return with_reason(sentence.title, "", catalog);
+    const bool is_judged = event.record.kind == Record::Kind::NodeEvent;
+    return with_reason(sentence.title, is_judged ? judgement_of(event, nodes, catalog) : sentence.detail, catalog);
+}
+
+// Tells one step. An election that ends within the step is one sentence.
+class StepNarrator {
+  public:
+    StepNarrator(const history::History& history, sim::Time after, sim::Time end, const Catalog& catalog)
+        : history_(history),
+          events_(history.events(after + 1, end)),
+          after_(after),
+          nodes_(history.newest_world().node_count()),
+          catalog_(catalog) {}
+
+    std::string text() && {
+        for (const history::RecordedEvent& event : events_) {
+            if (event.record.is_input<sim::SetTimeMode>()) return std::move(*this).text_of_running_time();
+            if (event.record.kind == Record::Kind::Input) add_input(event);
+            if (event.record.kind == Record::Kind::NodeEvent) add_node_event(event);
+            const bool is_client_event = event.record.kind == Record::Kind::Client;
+            if (is_client_event && event.page.client_event_of(event.record).kind == sim::ClientEvent::Kind::Done)
+                add(event_sentence(event, nodes_, false, catalog_));
+        }
+        // The goal of a search may be any small event.
+        if (text_.empty() && !events_.empty()) add(event_sentence(last_action(), nodes_, true, catalog_));
+        return std::move(text_);
+    }
+
+  private:
+    // Too much happens to tell it all.
+    std::string text_of_running_time() && {
+        text_ = catalog_.get("story.time_runs");
+        for (const history::RecordedEvent& event : events_) {
+            if (event.record.kind != Record::Kind::NodeEvent || !event.record.is(Record::kIgnored)) continue;
+            add_deviation(sentence_of(event.page, event.record, nodes_, catalog_).title, event);
+            break;
+        }
+        return std::move(text_);
+    }
+
+    // Says why the event is wrong: with the facts if the broken rule decided it, and otherwise by naming the flaw.
+    void add_deviation(const std::string& what, const history::RecordedEvent& event) {
+        const raft::NodeEvent acted = event.page.node_event_of(event.record);
+        std::string why;
+        for (const raft::RuleInfo& rule : raft::kAllRules) {
+            if (acted.ignored.contains(rule.rule))
+                why = catalog_.fill("story.ignores", {{"name", flaw_name(rule.rule, catalog_)}});
+        }
+        for (const raft::MistakeInfo& mistake : raft::kMistakes) {
+            if (history_.newest_world().config.options.mistakes.contains(mistake.mistake) && acted.ignored.contains(mistake.rule))
+                why = catalog_.fill("story.errs", {{"name", flaw_name(mistake.mistake, catalog_)}});
+        }
+        const bool has_telling_facts = !acted.reason.held && acted.kind != NodeEventKind::ErasesVote;
+        if (acted.ignored.contains(acted.reason.rule) && has_telling_facts) why = judgement_of(event, nodes_, catalog_);
+        add(with_reason(what, acted.kind == NodeEventKind::IgnoresRule ? "" : why, catalog_), true);
+    }
+
+    void add(const std::string& sentence, bool is_bold = false) {
+        append_sentence(text_, is_bold ? "**" + sentence + "**" : sentence, catalog_);
+    }
+
+    history::RecordedEvent last_action() const {
+        for (auto event = events_.end(); event != events_.begin();) {
+            if ((*--event).record.kind == Record::Kind::NodeEvent) return *event;
+        }
+        return events_.back();
+    }
+
+    bool has_event(NodeEventKind kind, raft::NodeId node, raft::Term term) const {
+        return std::ranges::any_of(events_, [&](const history::RecordedEvent& event) {
+            return event.record.is(kind) && event.record.node == node && event.record.term == term;
+        });
+    }
+
+    // The nodes whose votes the winner has counted.
+    raft::NodeSet voters_of(const history::RecordedEvent& win) const {
+        raft::NodeSet voters;
+        for (std::uint64_t number = win.page.number_of(win.record); number > 0; --number) {
+            const Record& record = history_.event(number).record;
+            if (record.node != win.record.node) continue;
+            if (record.is(NodeEventKind::StartsElection)) break;
+            if (record.is(NodeEventKind::CountsVote)) voters.insert(record.peer);
+        }
+        return voters;
+    }
+
+    void add_input(const history::RecordedEvent& event) {
+        const sim::Input& input = event.page.input_of(event.record);
+        const auto* restart = std::get_if<sim::Restart>(&input);
+        const bool is_kill = std::holds_alternative<sim::Kill>(input);
+        if (std::holds_alternative<sim::Copy>(input)) {
+            add_about_message("story.duplicated", *event.page.referenced_message(event.record));
+        } else if (restart != nullptr || is_kill || std::holds_alternative<sim::SetClock>(input)) {
+            const bool loses_state = is_kill ? event.page.unsaved_state_of(event.record).any()
+                                             : restart != nullptr && restart->fault != sim::StorageFault::None;
+            add(event_sentence(event, nodes_, true, catalog_), loses_state);
+        }
+    }
+
+    void add_about_message(std::string_view key, const history::MessageRef& message) {
+        add(catalog_.fill(key, {{"type", raft::kBodyNames[message.body]},
+                                {"from", node_name(message.from, catalog_)},
+                                {"to", node_name(message.to, catalog_)}}));
+    }
+
+    // Mentions the message that caused the event if it was sent in an earlier step.
+    void add_late_cause(const history::RecordedEvent& event) {
+        const std::uint64_t cause = event.page.cause_of(event.record);
+        if (cause == 0 || std::exchange(mentioned_cause_, cause) == cause) return;
+        const auto [page, delivery] = history_.event(cause);
+        if (!delivery.is(sim::MessageEvent::Kind::Delivered) || delivery.is(Record::kFromClient)) return;
+        const sim::Time sent = history_.event(page.cause_of(delivery)).record.at;
+        if (sent <= after_)
+            add_about_message("story.arrives_late", {delivery.body, delivery.peer, delivery.node});
+    }
+
+    void add_node_event(const history::RecordedEvent& event) {
+        using enum NodeEventKind;
+        const Record& record = event.record;
+        const bool deviates = record.is(Record::kIgnored);
+        const std::string node = node_name(record.node, catalog_);
+        const std::string term = std::to_string(record.term);
+        if (deviates) add_late_cause(event);
+        const raft::Term newest = history_.roles().highest_win(record.at).term;
+        const bool acts_as_leader = record.is(AppendsRequest) || record.is(AnswersRead) || record.is(Commits);
+        if (acts_as_leader && record.role() == raft::Role::Leader && record.term < newest && !std::exchange(mentioned_old_leader_, true))
+            add(catalog_.fill("story.still_leads", {{"node", node}, {"term", term}, {"newer", std::to_string(newest)}}));
+        if (record.is(BecomesLeader)) {
+            const raft::NodeSet voters = voters_of(event);
+            const char* key = voters.empty()       ? "story.wins_alone"
+                              : voters.size() == 1 ? "story.wins_one"
+                                                   : "story.wins";
+            const std::string wins =
+                catalog_.fill(key, {{"node", node}, {"term", term}, {"voters", listed_names(voters, catalog_)}});
+            deviates ? add_deviation(wins, event) : add(with_reason(wins, "", catalog_));
+        } else if (deviates) {
+            add_deviation(sentence_of(event.page, event.record, nodes_, catalog_).title, event);
+        } else if (record.is(StartsElection)) {
+            if (!has_event(BecomesLeader, record.node, record.term) &&
+                !has_event(StartsElection, record.node, record.term + 1)) {
+                add(catalog_.fill("story.campaigns", {{"node", node}, {"term", term}}));
+            }
+        } else if (record.is(GrantsVote) ? !has_event(BecomesLeader, record.peer, record.term) : is_told(record)) {
+            add(event_sentence(event, nodes_, false, catalog_));
+        }
+    }
+
+    static bool is_told(const Record& record) {
+        using enum NodeEventKind;
+        constexpr std::array kTold{AppendsRequest, AppendsEntries, RemovesConflict, Commits, LearnsCommit, AnswersRead};
+        return std::ranges::any_of(kTold, [&](NodeEventKind kind) { return record.is(kind); });
+    }
+
+    const history::History& history_;
+    history::EventRange events_;
+    sim::Time after_;
+    int nodes_;
+    const Catalog& catalog_;
+    std::uint64_t mentioned_cause_ = 0;
+    bool mentioned_old_leader_ = false;
+    std::string text_;
+};
+
+std::string stall_key(explore::Stall stall) {
+    switch (stall) {
+        case explore::Stall::NoAnswer: return "story.no_answer";
+        case explore::Stall::NodeLagsBehind: return "story.lags_behind";
+        case explore::Stall::EndlessElections: return "story.endless_elections";
+    }
+    return {};
+}
+
+} // namespace
+
+std::string flaw_name(const explore::Flaw& flaw, const Catalog& catalog) {
+    const auto* rule = std::get_if<raft::Rule>(&flaw);
+    return std::string(catalog.get(rule != nullptr ? rule_key(*rule) : key_of(flaw)));
+}
+
+std::string flaw_title(const explore::Flaw& flaw, const Catalog& catalog) {
+    constexpr std::array kKeys{"break.title_of_rule", "break.title_of_mistake", "break.title_of_fault"};
+    return catalog.fill(kKeys[flaw.index()], {{"name", flaw_name(flaw, catalog)}});
+}
+
+FlawCard card_of(const explore::Flaw& flaw, const Catalog& catalog) {
+    const auto get = [&](const std::string& key) { return capitalized(std::string(catalog.get(key))); };
+    if (const auto* rule = std::get_if<raft::Rule>(&flaw))
+        return {"", get(rule_key(*rule) + ".says"), std::string(catalog.get(rule_key(*rule) + ".without"))};
+    return {get(key_of(flaw) + ".does"), get(key_of(flaw) + ".says"), get(key_of(flaw) + ".breaks")};
+}
+
+std::string card_text(const explore::Flaw& flaw, const Catalog& catalog) {
+    const FlawCard card = card_of(flaw, catalog);
+    constexpr std::array kKeys{"break.card_of_rule", "break.card_of_mistake", "break.card_of_fault"};
+    return catalog.fill(kKeys[flaw.index()], {{"does", card.does}, {"says", card.says}, {"breaks", card.breaks}});
+}
+
+std::vector<std::string> step_texts(const explore::Story& story, const Catalog& catalog) {
+    std::vector<std::string> texts;
+    texts.reserve(story.step_ends.size());
+    sim::Time after = story.begin;
+    for (const sim::Time end : story.step_ends)
+        texts.push_back(StepNarrator(story.run.history(0), std::exchange(after, end), end, catalog).text());
+    return texts;
+}
+
+std::string breakage_name(const explore::Breakage& breakage, const Catalog& catalog) {
+    return std::visit(raft::Overloaded{
+                          [](std::monostate) { return std::string(); },
+                          [&](const check::Violation& violation) {
+                              return std::string(catalog.get("safety." + std::string(check::id_of(violation))));
+                          },
+                          [&](const why::WrongAnswer&) { return std::string(catalog.get("story.linearizability")); },
+                          [&](explore::Stall) { return std::string(catalog.get("story.progress")); },
+                      },
+                      breakage);
+}
+
+std::string breakage_text(const explore::Breakage& breakage, const Catalog& catalog) {
+    std::string text;
+    std::visit(raft::Overloaded{
+                   [](std::monostate) {},
+                   [&](explore::Stall stall) { text = catalog.get(stall_key(stall)); },
+                   [&](const auto& contradiction) {
+                       const ContradictionText facts = text_of(contradiction, catalog);
+                       text = catalog.fill("story.violated", {{"property", breakage_name(breakage, catalog)}});
+                       append_sentence(text, facts.first, catalog);
+                       append_sentence(text, facts.second, catalog);
+                   },
+               },
+               breakage);
+    return text;
+}
+
+std::string departure_text(const explore::Story& story, const history::History& correct, sim::Time at,
+                           const Catalog& catalog) {
+    const int nodes = correct.newest_world().node_count();
+    // Returns the first action in `history` of a kind that `other` lacks.
+    const auto first_missing = [&](const history::History& history,
+                                   const history::History& other) -> std::optional<history::RecordedEvent> {
+        for (const history::RecordedEvent& event : history.events(at, at)) {
+            const auto is_alike = [&](const history::RecordedEvent& candidate) {
+                return candidate.record.kind == event.record.kind && candidate.record.subkind == event.record.subkind;
+            };
+            const bool is_action =
+                event.record.kind == Record::Kind::NodeEvent && !event.record.is(NodeEventKind::IgnoresRule);
+            if (is_action && std::ranges::none_of(other.events(at, at), is_alike)) return event;
+        }
+        return std::nullopt;
+    };
+    const history::History& flawed = story.run.history(0);
+    if (const auto instead = first_missing(correct, flawed))
+        return catalog.fill("story.instead", {{"sentence", event_sentence(*instead, nodes, true, catalog)}});
+    if (const auto omitted = first_missing(flawed, correct))
+        return catalog.fill("story.omitted", {{"sentence", event_sentence(*omitted, nodes, false, catalog)}});
+    return std::string(catalog.get("story.sends_nothing"));
+}
+
+std::string bounds_text(const explore::Bounds& bounds, const Catalog& catalog) {
+    std::string text = catalog.fill("verdict.bounds", {{"nodes", std::to_string(bounds.nodes)},
+                                                       {"terms", std::to_string(bounds.terms)},
+                                                       {"log", std::to_string(bounds.log)}});
+    text += catalog.get(bounds.crashes ? "verdict.with_crashes" : "verdict.without_crashes");
+    if (bounds.changes) text += catalog.get("verdict.with_changes");
+    return text;
+}
+
+std::string grouped_number(std::uint64_t number) {
+    std::string text = std::to_string(number);
+    for (std::size_t end = text.size(); end > 3; end -= 3)
+        text.insert(end - 3, ",");
+    return text;
+}
+
+std::vector<std::string> verdict_of(const explore::Explorer& explorer, const Catalog& catalog) {
+    using enum explore::Explorer::Status;
+    if (const std::optional<explore::Finding>& finding = explorer.finding()) {
+        const char* key = finding->move_count == 0 ? "verdict.no_move"
+                          : finding->is_shortest   ? "verdict.shortest"
+                                                   : "verdict.short";
+        return {catalog.fill(
+            key, {{"moves", std::to_string(finding->move_count)}, {"bounds", bounds_text(finding->bounds, catalog)}})};
+    }
+    const bool has_goal = explorer.request().goal.has_value();
+    std::vector<std::string> lines;
+    if (explorer.status() != Proved) {
+        const char* key = explorer.status() == Running       ? "verdict.not_in_time"
+                          : explorer.status() == OutOfMemory ? "verdict.out_of_memory"
+                                                             : "verdict.not_found";
+        lines.push_back(catalog.fill(key, {{"states", grouped_number(explorer.state_count())}}));
+    }
+    for (const explore::Coverage& coverage : explorer.coverage()) {
+        const std::string key =
+            std::string(coverage.depth ? "verdict.up_to" : "verdict.proved") + (has_goal ? "_goal" : "");
+        lines.push_back(catalog.fill(key, {{"bounds", bounds_text(coverage.bounds, catalog)},
+                                           {"states", grouped_number(coverage.states)},
+                                           {"moves", std::to_string(coverage.depth.value_or(0))}}));
+    }
+    return lines;
+}
+
+} // namespace app

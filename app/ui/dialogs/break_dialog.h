@@ -1,0 +1,25 @@
+// The dialog "Break it": the list of rules, mistakes and storage faults, and the search for what they break.
+#pragma once
+
+#include <optional>
+
+#include "app/ui/shared/panel_context.h"
+#include "app/ui/shared/style.h"
+
+namespace app {
+
+class BreakDialog {
+  public:
+    void show(const Style& style, const PanelContext& context, Actions& actions);
+    void reset() { *this = {}; }
+
+  private:
+    void flaw_row(const Style& style, const explore::Flaw& flaw, Actions& actions);
+    void flaw_list(const Style& style, Actions& actions);
+    void buttons(const Style& style, const PanelContext& context, Actions& actions) const;
+
+    std::optional<explore::Flaws> ticked_;  // nullopt until the dialog opens
+    std::optional<explore::Flaw> expanded_; // a flaw that breaks nothing, whose card is shown instead of a run
+};
+
+} // namespace app

@@ -1,0 +1,17 @@
+// The buttons in the corners of the stage: one switches between the nodes and the log view, two scroll long logs, and
+// one opens the dialog "Break it".
+#pragma once
+
+#include "app/actions/action.h"
+#include "app/lesson/lesson_focus.h"
+#include "app/ui/shared/panel_context.h"
+#include "app/ui/shared/style.h"
+#include "render/scene.h"
+
+namespace app {
+
+// Call after the stage has been drawn in the current window. `stage` is its scene.
+void corner_buttons(const Style& style, const PanelContext& context, const LessonFocus& focus,
+                    const render::Scene& stage, Actions& actions);
+
+} // namespace app

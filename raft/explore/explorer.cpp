@@ -1,0 +1,298 @@
+#include "raft/explore/explorer.h"
+
+#include <algorithm>
+
+#include "raft/explore/staging.h"
+#include "raft/explore/story.h"
+#include "raft/sim/cursor.h"
+
+namespace explore {
+namespace {
+
+constexpr std::uint64_t kWorkPerTurn = 10'000;
+constexpr std::uint64_t kWorkForShorterRun = 3'000'000;
+constexpr int kFewestNodes = 3; // a smaller cluster tolerates no failure
+constexpr int kMostNodes = 5;
+
+sim::Config new_cluster(const Flaws& flaws, int nodes) {
+    sim::Config config;
+    config.options.nodes = static_cast<std::uint8_t>(nodes);
+    config.options.replicate = raft::Replicate::AtOnce;
+    config.time_mode = sim::TimeMode::Manual;
+    if (contains(flaws, raft::Mistake::ReplyBeforeWrite)) config.timing.disk = 5 * sim::kMillisecond;
+    return with_flaws(std::move(config), flaws);
+}
+
+// Hands the run over to the search: nothing happens by itself or by chance any more.
+void take_control(MovePlayer& player, bool keeps_network) {
+    std::vector<sim::Input> inputs{sim::SetTimeMode{sim::TimeMode::Manual}, sim::Loss{0, {}, {}}, sim::Duplicate{0}};
+    if (!keeps_network) inputs.emplace_back(sim::Heal{});
+    for (const sim::Server& server : player.world().servers)
+        inputs.emplace_back(sim::Resume{server.node.id});
+    for (const sim::InFlight* in_flight : player.world().network.in_flight()) {
+        if (!in_flight->lost && !is_deliverable(*in_flight)) inputs.emplace_back(sim::Deliver{in_flight->id});
+    }
+    for (const sim::Input& input : inputs) {
+        if (sim::has_effect(player.world(), input)) player.apply(input);
+    }
+}
+
+bool needs_crashes(const Flaws& flaws) {
+    return !storage_faults_of(flaws).empty() || contains(flaws, raft::Mistake::VoteNotPersisted) ||
+           contains(flaws, raft::Mistake::ReplyBeforeWrite);
+}
+
+bool breaks_only_progress(const Flaws& flaws) {
+    const auto has = [&](Damage damage) { return std::ranges::count(flaws, damage, damage_of) > 0; };
+    return has(Damage::Progress) && !has(Damage::Safety);
+}
+
+bool is_within(const Bounds& inner, const Bounds& outer) {
+    return inner.nodes == outer.nodes && inner.terms <= outer.terms && inner.log <= outer.log &&
+           inner.crashes <= outer.crashes;
+}
+
+// Plays the scenario as any other, so that a finding does not depend on the search being right.
+bool is_confirmed(const file::Scenario& scenario, const std::optional<lesson::Condition>& goal) {
+    if (!goal) return !std::holds_alternative<std::monostate>(story_of(scenario).breakage);
+    const sim::InputSequence inputs(scenario.inputs);
+    sim::Cursor cursor(scenario.config);
+    cursor.play(inputs, scenario.now.value_or(0));
+    lesson::EventCounter events;
+    events.listen_for(*goal);
+    cursor.play(inputs, *scenario.until, events);
+    return lesson::holds(*goal, {cursor.world(), events});
+}
+
+} // namespace
+
+Explorer::Explorer(Request request) : request_(std::move(request)) {
+    opening_.config = new_cluster(request_.flaws, request_.nodes.value_or(kFewestNodes));
+    start_ = sim::make_world(opening_.config);
+    if (const std::optional<Moment>& from = request_.from) {
+        opening_.config = with_flaws(from->config, request_.flaws);
+        opening_.inputs = sim::InputSequence(from->inputs).until(from->at).to_vector();
+        opening_.now = from->at;
+        sim::Cursor cursor(opening_.config);
+        cursor.play(sim::InputSequence(opening_.inputs), from->at);
+        MovePlayer player(cursor.world());
+        take_control(player, from->keeps_network);
+        opening_ = continued(std::move(opening_), player);
+        start_ = player.world();
+        request_.nodes = start_.node_count();
+    }
+    narrowest_ = {.nodes = start_.node_count(),
+                  .terms = 1,
+                  .log = 0,
+                  .crashes = request_.crashes.value_or(needs_crashes(request_.flaws)),
+                  .changes = request_.changes || start_.config.options.disabled_rules.has_any(raft::kMembershipGuards)};
+    for (const sim::Server& server : start_.servers) {
+        narrowest_.terms = std::max(narrowest_.terms, server.node.current_term);
+        narrowest_.log = std::max(narrowest_.log, server.node.log.last_index());
+    }
+    narrowest_.terms = std::max(narrowest_.terms, request_.terms.value_or(0));
+    narrowest_.log = std::max(narrowest_.log, request_.log.value_or(0));
+    if (request_.terms && request_.log) request_.crashes = narrowest_.crashes;
+    present_bounds_ = narrowest_;
+
+    const bool is_proof = request_.flaws.empty() && !request_.goal && start_.config.options.is_correct_raft();
+    if (!is_proof) stages_.push_back({narrowest_, NetworkModel::Restricted});
+    stages_.push_back({narrowest_, NetworkModel::Complete});
+    if (!request_.goal && breaks_only_progress(request_.flaws)) {
+        const Bounds bounds{.nodes = narrowest_.nodes,
+                            .terms = request_.terms ? narrowest_.terms : narrowest_.terms + 1,
+                            .log = request_.log ? narrowest_.log : narrowest_.log + 1};
+        stall_search_ = std::make_unique<StallSearch>(opening_, task_for(bounds, NetworkModel::Restricted));
+        present_bounds_ = bounds;
+    }
+}
+
+Explorer::Explorer(Explorer&&) noexcept = default;
+Explorer& Explorer::operator=(Explorer&&) noexcept = default;
+Explorer::~Explorer() = default;
+
+SearchTask Explorer::task_for(const Bounds& bounds, NetworkModel model) const {
+    return {.start = request_.from ? start_ : sim::make_world(new_cluster(request_.flaws, bounds.nodes)),
+            .bounds = bounds,
+            .model = model,
+            .allowed = request_.allowed,
+            .faults = storage_faults_of(request_.flaws),
+            .goal = request_.goal};
+}
+
+// Returns the bounds that are wider (+1) or narrower (-1) in one respect.
+std::vector<Bounds> Explorer::neighbors(const Bounds& bounds, int direction) const {
+    std::vector<Bounds> result;
+    const auto vary = [&]<class Value>(Value Bounds::*field, bool is_given, std::int64_t max) {
+        const auto value = static_cast<std::int64_t>(bounds.*field) + direction;
+        if (is_given || value < static_cast<std::int64_t>(narrowest_.*field) || value > max) return;
+        result.emplace_back(bounds).*field = static_cast<Value>(value);
+    };
+    constexpr std::int64_t kUnlimited = std::numeric_limits<std::int64_t>::max();
+    vary(&Bounds::log, request_.log.has_value() || !(request_.allowed.writes || bounds.changes), kUnlimited);
+    vary(&Bounds::terms, request_.terms.has_value() || !request_.allowed.timeouts, kUnlimited);
+    vary(&Bounds::crashes, request_.crashes.has_value(), 1);
+    vary(&Bounds::nodes, request_.nodes.has_value(), kMostNodes);
+    return result;
+}
+
+Explorer::Stage* Explorer::find_stage(const Bounds& bounds, NetworkModel model) {
+    const auto found = std::ranges::find_if(
+        stages_, [&](const Stage& stage) { return stage.bounds == bounds && stage.model == model; });
+    return found == stages_.end() ? nullptr : &*found;
+}
+
+// Returns the open stage that has had the least work. Work counts more where it is less likely to find something.
+Explorer::Stage* Explorer::next_stage() {
+    const int entries_for_changes = contains(request_.flaws, raft::Rule::ChangeOneAtATime) ? 2 : 0;
+    const auto cost = [&](const Stage& stage) {
+        const Bounds& bounds = stage.bounds;
+        const auto terms = static_cast<int>(bounds.terms - narrowest_.terms);
+        const auto log = static_cast<int>(bounds.log - narrowest_.log);
+        // Entries matter only if leaders change, and further elections only if logs differ.
+        const int imbalance = std::max({0, log - terms - entries_for_changes, terms - 3 * log - 1});
+        // Changes of members need a server to spare.
+        const int extra_nodes = std::max(0, bounds.nodes - narrowest_.nodes - (bounds.changes ? 1 : 0));
+        const int doublings = (stage.model == NetworkModel::Complete ? 3 : 0) +
+                              (bounds.crashes != narrowest_.crashes ? 4 : 0) + 2 * imbalance + 3 * extra_nodes;
+        return stage.work << static_cast<unsigned>(std::min(doublings, 20));
+    };
+    Stage* next = nullptr;
+    for (Stage& stage : stages_) {
+        if (stage.state == Stage::State::Open && (next == nullptr || cost(stage) < cost(*next))) next = &stage;
+    }
+    return next;
+}
+
+// Opens each wider stage whose narrower neighbors are all exhausted.
+void Explorer::widen(Bounds bounds, NetworkModel model) {
+    for (const Bounds& wider : neighbors(bounds, +1)) {
+        std::uint64_t work = 0;
+        const bool is_due = std::ranges::all_of(neighbors(wider, -1), [&](const Bounds& narrower) {
+            const Stage* stage = find_stage(narrower, model);
+            if (stage != nullptr) work = std::max(work, stage->work);
+            return stage != nullptr && stage->state == Stage::State::Exhausted;
+        });
+        if (is_due) stages_.push_back({wider, model, work});
+    }
+}
+
+void Explorer::on_found(Stage& stage) {
+    Finding finding{
+        .scenario = {}, .moves = stage.search->moves(), .bounds = stage.bounds, .is_shortest = stage.proves};
+    finding.move_count = finding.moves.size();
+    const sim::World start = task_for(stage.bounds, stage.model).start;
+    file::Scenario opening = opening_;
+    opening.config.options.nodes = start.config.options.nodes;
+    stage.state = Stage::State::Abandoned;
+    stage.search.reset();
+    for (const Ending ending : {Ending::AtLastMove, Ending::Verbatim}) {
+        finding.scenario = continued(opening, explore::stage(start, finding.moves, ending));
+        if (!is_confirmed(finding.scenario, request_.goal)) continue;
+        finding_ = std::move(finding);
+        if (stage.model == NetworkModel::Complete || finding_->moves.empty()) return finish();
+        // Only the complete model can tell whether there is a shorter run.
+        const Bounds bounds = stage.bounds;
+        for (Stage& other : stages_) {
+            if (other.state == Stage::State::Open) other.state = Stage::State::Abandoned;
+            other.search.reset();
+        }
+        stages_.push_back({bounds, NetworkModel::Complete});
+        work_left_for_shorter_run_ = kWorkForShorterRun;
+        return;
+    }
+}
+
+void Explorer::take_turn(Stage& stage, std::uint64_t work) {
+    if (!stage.search) stage.search = make_search(task_for(stage.bounds, stage.model));
+    const Search::Status status = stage.search->advance(work);
+    stage.work += work;
+    stage.proves = stage.search->proves();
+    stage.coverage = {stage.bounds, stage.search->state_count(), stage.search->depth()};
+    present_bounds_ = stage.bounds;
+    if (finding_) {
+        finding_->is_shortest = stage.proves && stage.search->depth() + 1 >= finding_->move_count;
+        work_left_for_shorter_run_ -= std::min(work, work_left_for_shorter_run_);
+        const bool is_over = work_left_for_shorter_run_ == 0 || status == Search::Status::Exhausted;
+        if (finding_->is_shortest || (is_over && status != Search::Status::Found)) return finish();
+    }
+    if (status == Search::Status::Found) return on_found(stage);
+    if (status == Search::Status::Running) return limit_memory();
+    stage.state = Stage::State::Exhausted;
+    stage.coverage.depth.reset();
+    stage.search.reset();
+    widen(stage.bounds, stage.model);
+}
+
+void Explorer::limit_memory() {
+    const auto bytes = [](const Stage& stage) { return stage.search ? stage.search->bytes() : 0; };
+    std::size_t total = 0;
+    for (const Stage& stage : stages_)
+        total += bytes(stage);
+    if (total <= request_.max_bytes) return;
+    Stage& largest = *std::ranges::max_element(stages_, {}, bytes);
+    largest.state = Stage::State::OutOfMemory;
+    largest.search.reset();
+}
+
+void Explorer::look_for_stall(std::uint64_t work) {
+    const Search::Status status = stall_search_->advance(work);
+    if (status == Search::Status::Found) {
+        finding_ = Finding{stall_search_->scenario(), {}, stall_search_->move_count(), present_bounds_};
+        finish();
+    }
+    if (status != Search::Status::Running) stall_search_.reset();
+}
+
+void Explorer::finish() {
+    const auto any_stage = [&](auto predicate) { return std::ranges::any_of(stages_, predicate); };
+    if (finding_) {
+        status_ = Status::Found;
+    } else if (any_stage([&](const Stage& stage) {
+                   return stage.proves && stage.state == Stage::State::Exhausted && neighbors(stage.bounds, +1).empty();
+               })) {
+        status_ = Status::Proved;
+    } else {
+        const bool lacks_memory =
+            any_stage([](const Stage& stage) { return stage.state == Stage::State::OutOfMemory; });
+        status_ = lacks_memory ? Status::OutOfMemory : Status::NotFound;
+    }
+    for (Stage& stage : stages_)
+        stage.search.reset();
+}
+
+Explorer::Status Explorer::advance(std::uint64_t work) {
+    for (std::uint64_t done = 0; done < work && status_ == Status::Running; done += kWorkPerTurn) {
+        if (stall_search_) {
+            look_for_stall(kWorkPerTurn);
+        } else if (Stage* stage = next_stage()) {
+            take_turn(*stage, kWorkPerTurn);
+        } else {
+            finish();
+        }
+    }
+    return status_;
+}
+
+std::uint64_t Explorer::state_count() const {
+    std::uint64_t count = 0;
+    for (const Stage& stage : stages_)
+        count += stage.coverage.states;
+    return count;
+}
+
+std::vector<Coverage> Explorer::coverage() const {
+    const auto is_proved = [](const Stage& stage) { return stage.proves && stage.state == Stage::State::Exhausted; };
+    std::vector<Coverage> widest;
+    for (const Stage& stage : stages_) {
+        const auto covers = [&](const Stage& other) {
+            return &other != &stage && is_proved(other) && is_within(stage.bounds, other.bounds);
+        };
+        const bool is_only_goal = stage.proves && neighbors(stage.bounds, +1).empty();
+        if ((is_proved(stage) || is_only_goal) && std::ranges::none_of(stages_, covers))
+            widest.push_back(stage.coverage);
+    }
+    return widest;
+}
+
+} // namespace explore

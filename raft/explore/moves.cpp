@@ -1,0 +1,100 @@
+#include "raft/explore/moves.h"
+
+#include <algorithm>
+
+#include "raft/sim/logs.h"
+
+namespace explore {
+
+bool is_deliverable(const sim::InFlight& in_flight) {
+    return !in_flight.lost && in_flight.message.from != raft::kClientSide && in_flight.message.to != raft::kClientSide;
+}
+
+MovePlayer::MovePlayer(sim::World start) : world_(std::move(start)) {
+    for (const sim::InFlight* in_flight : world_.network.in_flight()) {
+        if (is_deliverable(*in_flight)) ids_.push_back(in_flight->id);
+    }
+    constexpr std::int64_t kMaxReadableValue = 1000;
+    for (const sim::Server& server : world_.servers) {
+        for (const raft::Entry& entry : sim::log_of(server).entries()) {
+            if (entry.command.op == raft::Op::Set && entry.command.number < kMaxReadableValue)
+                next_value_ = std::max(next_value_, entry.command.number + 1);
+        }
+    }
+}
+
+const sim::InFlight* MovePlayer::find_message(std::uint32_t number) const {
+    return number < ids_.size() ? world_.network.find(ids_[number]) : nullptr;
+}
+
+sim::Input MovePlayer::first_input_of(const Move& move) const {
+    using enum Move::Kind;
+    const sim::MessageId id = move.message < ids_.size() ? ids_[move.message] : 0;
+    switch (move.kind) {
+        case Deliver: return sim::Deliver{id};
+        case Drop: return sim::Drop{id};
+        case FireTimer: return sim::FireTimer{move.node};
+        case Write:
+            return sim::Request{sim::free_client(world_), move.node,
+                                move.command.value_or(raft::Command{raft::Op::Set, next_value_})};
+        case Read: return sim::Request{sim::free_client(world_), move.node, {raft::Op::Get, 0}};
+        case ChangeMembers: return sim::ChangeMembers{move.members};
+        case EndWrite: return sim::EndWrite{move.node};
+        case Crash:
+        case Kill: return sim::Kill{move.node};
+        case Restart: break;
+    }
+    return sim::Restart{move.node, move.fault};
+}
+
+bool MovePlayer::play(const Move& move, sim::Listener listener, bool keeps_message) {
+    const sim::Input input = first_input_of(move);
+    if (!sim::has_effect(world_, input)) return false;
+    if (move.kind == Move::Kind::ChangeMembers && sim::current_leader(world_) != move.node) return false;
+    if (keeps_message) {
+        const sim::MessageId copy = world_.network.next_id();
+        apply(sim::Copy{std::exchange(ids_[move.message], copy)}, listener);
+    }
+    const sim::MessageId first_new = world_.network.next_id();
+    apply(input, listener);
+    if (move.kind == Move::Kind::Crash) apply(sim::Restart{move.node, move.fault}, listener);
+    if (move.kind == Move::Kind::Write && !move.command) ++next_value_;
+    if (std::holds_alternative<sim::Request>(input)) apply(sim::Deliver{first_new}, listener);
+    finish_move(first_new, listener);
+    return true;
+}
+
+// Numbers the new messages, and delivers those for clients. What a client sends in response is lost: that would be a
+// move of its own.
+void MovePlayer::finish_move(sim::MessageId first_new, sim::Listener listener) {
+    for (sim::MessageId id = first_new; id < world_.network.next_id(); ++id) {
+        const sim::InFlight* in_flight = world_.network.find(id);
+        if (in_flight == nullptr || in_flight->lost) continue;
+        if (is_deliverable(*in_flight)) {
+            ids_.push_back(id);
+        } else if (in_flight->message.to == raft::kClientSide) {
+            apply(sim::Deliver{id}, listener);
+        } else {
+            apply(sim::Drop{id}, listener);
+        }
+    }
+}
+
+void MovePlayer::wait(sim::Time duration, sim::Listener listener) {
+    sim::advance(world_, world_.now + duration, listener);
+}
+
+void MovePlayer::apply(const sim::Input& input, sim::Listener listener) {
+    const bool same_action = !inputs_.empty() && inputs_.back().at == world_.now;
+    inputs_.push_back({world_.now, input, same_action});
+    sim::apply(world_, input, listener, same_action);
+}
+
+bool is_delivered_again(std::span<const Move> moves, std::size_t i) {
+    const auto is_same_delivery = [&](const Move& other) {
+        return other.kind == Move::Kind::Deliver && other.message == moves[i].message;
+    };
+    return is_same_delivery(moves[i]) && std::ranges::any_of(moves.subspan(i + 1), is_same_delivery);
+}
+
+} // namespace explore

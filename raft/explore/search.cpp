@@ -1,0 +1,88 @@
+#include "raft/explore/search.h"
+
+#include <algorithm>
+
+#include "raft/explore/state_search.h"
+#include "raft/explore/world_search.h"
+
+namespace explore {
+namespace {
+
+struct CollectTraits {
+    GoalTraits& traits;
+
+    void add(const raft::Command& command) const {
+        const bool is_write = raft::has_number(command.op);
+        if (is_write && std::ranges::count(traits.commands, command) == 0) traits.commands.push_back(command);
+    }
+    void add(const std::vector<lesson::Condition>& parts) const {
+        for (const lesson::Condition& part : parts)
+            std::visit(*this, part);
+    }
+
+    void operator()(const lesson::NodesAre& condition) const {
+        traits.needs_stopped_nodes |= condition.up.has_value() || condition.group.kind == lesson::Group::Kind::Running;
+        if (condition.value) add({raft::Op::Set, *condition.value});
+        if (condition.has_entry) add(condition.has_entry->entry.command);
+        if (!condition.log) return;
+        for (const raft::Entry& entry : condition.log->entries)
+            add(entry.command);
+    }
+    void operator()(const lesson::ClientIs& condition) const {
+        traits.needs_world = true;
+        if (condition.result) add({raft::Op::Set, *condition.result});
+    }
+    void operator()(const lesson::AllOf& all) const { add(all.parts); }
+    void operator()(const lesson::AnyOf& any) const { add(any.parts); }
+    void operator()(const lesson::Not& negation) const { add(negation.part); }
+    void operator()(const lesson::RoleCount&) const {}
+    void operator()(const lesson::LogsAgree&) const {}
+    void operator()(const lesson::LinksAre&) const {}
+    void operator()(const auto&) const { traits.needs_world = true; }
+};
+
+} // namespace
+
+GoalTraits traits_of(const std::optional<lesson::Condition>& goal) {
+    GoalTraits traits;
+    if (goal) std::visit(CollectTraits{traits}, *goal);
+    return traits;
+}
+
+std::unique_ptr<Search> make_search(SearchTask task) {
+    if (traits_of(task.goal).needs_world) return std::make_unique<WorldSearch>(std::move(task));
+    return std::make_unique<StateSearch>(std::move(task));
+}
+
+void add_local_moves(const SearchTask& task, const GoalTraits& goal, const raft::Node& node, bool is_up,
+                     std::vector<Move>& moves) {
+    using enum Move::Kind;
+    const NodeId id = node.id;
+    const auto add_with_faults = [&](Move::Kind kind) {
+        moves.push_back({.kind = kind, .node = id});
+        for (const sim::StorageFault fault : task.faults)
+            moves.push_back({.kind = kind, .node = id, .fault = fault});
+    };
+    if (!is_up) return task.allowed.restarts ? add_with_faults(Restart) : void();
+
+    const bool leads = node.role == raft::Role::Leader;
+    if (leads || task.allowed.timeouts) moves.push_back({.kind = FireTimer, .node = id});
+    const bool appends = leads || node.options.disabled_rules.contains(raft::Rule::AppendOnlyAsLeader);
+    if (task.allowed.writes && appends && node.log.last_index() < task.bounds.log) {
+        if (goal.commands.empty()) moves.push_back({.kind = Write, .node = id});
+        for (const raft::Command& command : goal.commands)
+            moves.push_back({.kind = Write, .node = id, .command = command});
+    }
+    // Any other read is an entry like a write, or is confirmed by a majority.
+    if (leads && makes(node, raft::Mistake::LeaderReadsLocally)) moves.push_back({.kind = Read, .node = id});
+    for (NodeId server = 0; leads && task.bounds.changes && server < node.options.nodes; ++server) {
+        raft::NodeSet members = node.configuration.members;
+        members.contains(server) ? members.remove(server) : members.insert(server);
+        if (!members.empty()) moves.push_back({.kind = ChangeMembers, .node = id, .members = members});
+    }
+    if (node.options.slow_disk) moves.push_back({.kind = EndWrite, .node = id});
+    if (!task.bounds.crashes) return;
+    goal.needs_stopped_nodes ? moves.push_back({.kind = Kill, .node = id}) : add_with_faults(Crash);
+}
+
+} // namespace explore

@@ -1,0 +1,89 @@
+// One breadth-first search within fixed bounds. explorer.h chooses the bounds, and combines searches.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "raft/explore/moves.h"
+#include "raft/lesson/condition.h"
+
+namespace explore {
+
+// A move that would exceed a bound is not made.
+struct Bounds {
+    int nodes = 3;
+    raft::Term terms = 1; // the highest term
+    raft::Index log = 0;  // the length of the longest log
+    bool crashes = false; // nodes may crash and restart any number of times
+    bool changes = false; // leaders may add or remove single servers
+
+    friend bool operator==(const Bounds&, const Bounds&) = default;
+};
+
+enum class NetworkModel : std::uint8_t {
+    // Any message that was ever sent may arrive at any time, any number of times, or never. Only this model proves.
+    Complete,
+    // A message arrives at most once, and is lost at the next move that is no delivery. This reaches longer runs.
+    Restricted,
+};
+
+// What the environment may do besides delivering and losing messages.
+struct AllowedMoves {
+    bool timeouts = true; // of election timers; heartbeats are always allowed
+    bool writes = true;
+    bool duplicates = true;
+    bool restarts = true; // of nodes that are stopped at the start
+
+    friend bool operator==(const AllowedMoves&, const AllowedMoves&) = default;
+};
+
+struct SearchTask {
+    sim::World start; // in manual mode, without paused nodes, and without chance in the network
+    Bounds bounds;
+    NetworkModel model = NetworkModel::Complete;
+    AllowedMoves allowed = {};
+    std::vector<sim::StorageFault> faults = {}; // with which a node may restart
+    std::optional<lesson::Condition> goal = {}; // nullopt: a violation of Figure 3, or a stale read
+};
+
+class Search {
+  public:
+    enum class Status : std::uint8_t { Running, Found, Exhausted };
+
+    Search() = default;
+    Search(const Search&) = delete;
+    Search& operator=(const Search&) = delete;
+    virtual ~Search() = default;
+
+    // Does about this much more work. A unit is one move from one state, about 0.2 µs.
+    virtual Status advance(std::uint64_t work) = 0;
+
+    // After Found: the moves from the start, of which there are as few as possible.
+    virtual std::vector<Move> moves() = 0;
+
+    virtual std::uint64_t state_count() const = 0;
+    // No run of this many moves or fewer reaches the goal, unless the status is Found.
+    virtual std::size_t depth() const = 0;
+    virtual std::size_t bytes() const = 0;
+    // Returns whether Exhausted means that no run within the bounds reaches the goal.
+    virtual bool proves() const = 0;
+};
+
+// Returns a StateSearch, or a WorldSearch if the goal is about more than the states of the nodes.
+std::unique_ptr<Search> make_search(SearchTask task);
+
+// What a search must know about a goal.
+struct GoalTraits {
+    bool needs_world = false;            // it is about messages, events, clients or claims
+    bool needs_stopped_nodes = false;    // a crash that ends at once may not do
+    std::vector<raft::Command> commands; // that it names, directly or by their results
+};
+
+GoalTraits traits_of(const std::optional<lesson::Condition>& goal);
+
+// Appends the moves other than deliveries that the task allows for one node. Some may be impossible at the moment.
+void add_local_moves(const SearchTask& task, const GoalTraits& goal, const raft::Node& node, bool is_up,
+                     std::vector<Move>& moves);
+
+} // namespace explore

@@ -1,0 +1,121 @@
+#include "raft/explore/staging.h"
+
+#include <algorithm>
+
+namespace explore {
+namespace {
+
+// What a move did when it was played in the order of the search.
+struct PlayedMove {
+    std::uint32_t first_sent = 0; // the numbers of its messages
+    std::uint32_t end_sent = 0;
+    bool wins = false;
+    bool appends = false;
+    bool is_milestone = false; // a step ends with it
+};
+
+std::vector<PlayedMove> play_in_order(const sim::World& start, std::span<const Move> moves) {
+    std::vector<PlayedMove> played(moves.size());
+    MovePlayer player(start);
+    for (std::size_t i = 0; i < moves.size(); ++i) {
+        PlayedMove& move = played[i];
+        const auto observe = [&](const sim::World&, const sim::TraceEvent& event) {
+            const auto* acted = std::get_if<sim::NodeActed>(&event.payload);
+            if (acted == nullptr) return;
+            using enum raft::NodeEventKind;
+            const raft::NodeEventKind kind = acted->event.kind;
+            move.wins |= kind == BecomesLeader;
+            move.appends |= kind == AppendsRequest;
+            move.is_milestone |= kind == Commits || kind == RemovesConflict || kind == ErasesVote;
+        };
+        move.first_sent = player.message_count();
+        player.play(moves[i], sim::Listener(observe, raft::TraceLevel::Events), is_delivered_again(moves, i));
+        move.end_sent = player.message_count();
+        using enum Move::Kind;
+        const Move::Kind kind = moves[i].kind;
+        move.is_milestone |= move.wins || move.appends || kind == Read || kind == ChangeMembers || kind == Crash ||
+                             kind == Kill || kind == Restart;
+    }
+    return played;
+}
+
+bool concerns_message(const Move& move) {
+    return move.kind == Move::Kind::Deliver || move.kind == Move::Kind::Drop;
+}
+
+// Returns the indexes of the moves, by step. A step is a milestone and those of its causes that no earlier step has.
+std::vector<std::vector<std::size_t>> steps_of(std::span<const Move> moves, std::span<const PlayedMove> played,
+                                               bool reorders) {
+    const auto causes = [&](std::size_t earlier, std::size_t later) {
+        const bool sent_it = concerns_message(moves[later]) && moves[later].message >= played[earlier].first_sent &&
+                             moves[later].message < played[earlier].end_sent;
+        return !reorders || later + 1 == moves.size() || sent_it || moves[earlier].node == moves[later].node;
+    };
+    std::vector<std::vector<std::size_t>> steps;
+    std::vector<bool> is_placed(moves.size());
+    for (std::size_t last = 0; last < moves.size(); ++last) {
+        if (!played[last].is_milestone && last + 1 < moves.size()) continue;
+        std::vector<std::size_t> step{last};
+        for (std::size_t i = last; i-- > 0;) {
+            if (!is_placed[i] && std::ranges::any_of(step, [&](std::size_t later) { return causes(i, later); }))
+                step.insert(step.begin(), i);
+        }
+        for (const std::size_t i : step)
+            is_placed[i] = true;
+        // A leader's entries belong to the step of its election, if it has done nothing else since.
+        const auto is_own = [&](std::size_t i) { return moves[i].node == moves[last].node; };
+        auto previous = steps.rbegin();
+        while (reorders && previous != steps.rend() && std::ranges::none_of(*previous, is_own))
+            ++previous;
+        const bool follows_up = step.size() == 1 && played[last].appends && previous != steps.rend() &&
+                                is_own(previous->back()) &&
+                                (played[previous->back()].wins || played[previous->back()].appends);
+        follows_up ? previous->push_back(last) : steps.push_back(std::move(step));
+    }
+    return steps;
+}
+
+} // namespace
+
+MovePlayer stage(const sim::World& start, std::span<const Move> moves, Ending ending) {
+    const std::vector<PlayedMove> played = play_in_order(start, moves);
+    MovePlayer player(start);
+    std::vector<std::uint32_t> new_numbers(played.empty() ? player.message_count() : played.back().end_sent);
+    const auto note_messages = [&](std::uint32_t first, std::uint32_t end, bool loses_unused) {
+        bool has_waited = false;
+        for (std::uint32_t number = first; number < end; ++number) {
+            new_numbers[number] = player.message_count() - (end - number);
+            const auto uses = [&](const Move& move) { return concerns_message(move) && move.message == number; };
+            if (!loses_unused || std::ranges::any_of(moves, uses)) continue;
+            if (!std::exchange(has_waited, true)) player.wait(kTimeBetweenMoves / 2);
+            player.play({.kind = Move::Kind::Drop, .message = new_numbers[number]});
+        }
+    };
+    const auto wait_after = [&](sim::Time last_move, sim::Time pause) {
+        player.wait(last_move + pause - player.world().now);
+    };
+    const bool is_verbatim = ending == Ending::Verbatim;
+    sim::Time last_move = start.now;
+    note_messages(0, player.message_count(), !is_verbatim && (!moves.empty() || ending == Ending::WithoutMessages));
+    const std::vector<std::vector<std::size_t>> steps = steps_of(moves, played, !is_verbatim);
+    for (const std::vector<std::size_t>& step : steps) {
+        for (const std::size_t i : step) {
+            wait_after(last_move, i == step.front() ? kTimeBetweenSteps + kTimeBetweenMoves : kTimeBetweenMoves);
+            last_move = player.world().now;
+            Move move = moves[i];
+            if (concerns_message(move)) move.message = new_numbers[move.message];
+            player.play(move, {}, is_delivered_again(moves, i));
+            const bool is_last = i == steps.back().back() && ending == Ending::AtLastMove;
+            note_messages(played[i].first_sent, played[i].end_sent, !is_verbatim && !is_last);
+        }
+    }
+    return player;
+}
+
+file::Scenario continued(file::Scenario opening, const MovePlayer& player) {
+    opening.inputs.insert(opening.inputs.end(), player.inputs().begin(), player.inputs().end());
+    opening.until = player.world().now;
+    return opening;
+}
+
+} // namespace explore

@@ -1,0 +1,72 @@
+#include "raft/explore/stale_messages.h"
+
+#include <algorithm>
+
+namespace explore {
+
+StaleMessages::StaleMessages(const SearchTask& task, Processes& processes)
+    : processes_(processes), max_term_(task.bounds.terms) {
+    using enum raft::Rule;
+    const raft::Options options = sim::effective_options(task.start.config);
+    const raft::RuleSet broken = options.broken_rules();
+    const auto may_suffer = [&](sim::StorageFault fault) { return std::ranges::count(task.faults, fault) > 0; };
+    relies_on_terms_ = options.extensions.empty() && !options.slow_disk && task.start.writes.empty() &&
+                       !may_suffer(sim::StorageFault::EmptyDisk) &&
+                       !broken.has_any({StepDownOnHigherTerm, VoteOnlyInCurrentTerm, CountOnlyCurrentVotes,
+                                        AppendOnlyFromCurrentTerm, CountOnlyCurrentReplies});
+    relies_on_votes_ = !broken.has_any({VoteOncePerTerm, LeadWithMajority}) && !may_suffer(sim::StorageFault::LostVote);
+    relies_on_progress_ = !broken.contains(MatchWhatIsAcknowledged) && !task.bounds.changes;
+}
+
+void StaleMessages::add_summary() {
+    const raft::Message& message = processes_.message(static_cast<MessageKey>(summaries_.size()));
+    Summary summary{.term = message.term, .from = message.from, .to = message.to};
+    if (std::holds_alternative<raft::RequestVote>(message.body)) summary.kind = Kind::VoteRequest;
+    if (std::holds_alternative<raft::AppendEntries>(message.body)) summary.kind = Kind::Append;
+    if (const auto* vote = std::get_if<raft::RequestVoteReply>(&message.body))
+        summary.kind = vote->vote_granted ? Kind::Vote : Kind::Refusal;
+    if (const auto* reply = std::get_if<raft::AppendEntriesReply>(&message.body)) {
+        summary.kind = reply->success ? Kind::Acknowledgment : reply->refuses_term() ? Kind::Refusal : Kind::Mismatch;
+        summary.index = reply->success ? reply->match_index : reply->prev_log_index;
+    }
+    // A stale request only makes the receiver reveal its term, and a refusal only carries a term, whoever sent it.
+    if (summary.kind == Kind::VoteRequest || summary.kind == Kind::Append)
+        summary.stale =
+            processes_.add({.from = message.from, .to = message.to, .term = 0, .body = raft::RequestVote{}});
+    if (summary.kind == Kind::Refusal) {
+        summary.stale = processes_.add(
+            {.from = message.to, .to = message.to, .term = message.term, .body = raft::RequestVoteReply{}});
+    }
+    summaries_.push_back(summary);
+}
+
+MessageKey StaleMessages::simplest(MessageKey key, std::span<const raft::Node* const> nodes) {
+    if (!relies_on_terms_) return key;
+    const Summary& message = summary_of(key);
+    const raft::Node& receiver = *nodes[message.to];
+    const bool is_current = message.term == receiver.current_term;
+    const auto as_stale_request = [&] { return nodes[message.from]->current_term < max_term_ ? message.stale : kDead; };
+    const auto awaits = [&](raft::Role role) { return is_current && receiver.role == role; };
+    switch (message.kind) {
+        case Kind::VoteRequest:
+            // A vote for the sender was sent already, and may arrive any number of times.
+            if (is_current && relies_on_votes_ && receiver.voted_for != raft::kNobody) return as_stale_request();
+            [[fallthrough]];
+        case Kind::Append: return message.term < receiver.current_term ? as_stale_request() : key;
+        case Kind::Refusal: return message.term > receiver.current_term ? message.stale : kDead;
+        case Kind::Vote:
+            return awaits(raft::Role::Candidate) && !(relies_on_votes_ && receiver.votes_granted.contains(message.from))
+                       ? key
+                       : kDead;
+        case Kind::Acknowledgment:
+        case Kind::Mismatch:
+            return awaits(raft::Role::Leader) &&
+                           !(relies_on_progress_ && message.index <= receiver.match_index[message.from])
+                       ? key
+                       : kDead;
+        case Kind::Other: break;
+    }
+    return key;
+}
+
+} // namespace explore

@@ -1,0 +1,76 @@
+#include "raft/explore/story.h"
+
+#include <algorithm>
+
+#include "raft/explore/flaws.h"
+#include "raft/explore/staging.h"
+
+namespace explore {
+namespace {
+
+bool ends_with_running_time(const file::Scenario& scenario) {
+    return !scenario.inputs.empty() && std::holds_alternative<sim::Request>(scenario.inputs.back().input) &&
+           scenario.until >= scenario.inputs.back().at + kStallDuration;
+}
+
+Breakage breakage_of(const file::Scenario& scenario, const Story& story) {
+    const history::History& history = story.run.history(0);
+    const auto is_in_story = [&](sim::Time at) { return at > story.begin || story.step_ends.empty(); };
+    for (const check::Violation& violation : history.violations()) {
+        const bool is_in_figure_3 = static_cast<std::size_t>(violation.property) < check::kFigure3PropertyCount;
+        if (is_in_figure_3 && is_in_story(violation.at)) return violation;
+    }
+    const std::optional<why::WrongAnswer> wrong = why::first_wrong_answer(history, history.known_until());
+    if (wrong && is_in_story(wrong->answer.at)) return *wrong;
+    const auto stall = ends_with_running_time(scenario) ? stall_of(scenario.config, scenario.inputs) : std::nullopt;
+    return stall ? Breakage(*stall) : Breakage();
+}
+
+// What the nodes do and send at one time. A flaw that has no effect yet is left out.
+std::vector<std::tuple<NodeId, history::Record::Kind, std::uint8_t>> actions_at(const history::History& history,
+                                                                                sim::Time at) {
+    std::vector<std::tuple<NodeId, history::Record::Kind, std::uint8_t>> actions;
+    for (const auto& [page, record] : history.events(at, at)) {
+        const bool acts = record.kind == history::Record::Kind::NodeEvent &&
+                          !record.is(raft::NodeEventKind::IgnoresRule) && !record.is(raft::NodeEventKind::ErasesVote);
+        if (acts || record.is(sim::MessageEvent::Kind::Sent))
+            actions.emplace_back(record.node, record.kind, record.subkind);
+    }
+    return actions;
+}
+
+} // namespace
+
+Story story_of(const file::Scenario& scenario) {
+    Story story{.run = history::Run(scenario.config, scenario.inputs), .begin = scenario.now.value_or(0)};
+    sim::Time previous = story.begin;
+    for (const sim::TimedInput& input : scenario.inputs) {
+        if (input.at <= story.begin) continue;
+        if (input.at >= previous + kTimeBetweenSteps) story.step_ends.push_back(input.at);
+        previous = input.at;
+        (story.step_ends.empty() ? story.begin : story.step_ends.back()) = input.at;
+    }
+    const sim::Time end = std::max(previous, scenario.until.value_or(0));
+    if (!story.step_ends.empty()) story.step_ends.back() = end;
+    story.run.at(end);
+    story.breakage = breakage_of(scenario, story);
+    return story;
+}
+
+file::Scenario repaired(file::Scenario scenario) {
+    scenario.config = with_flaws(std::move(scenario.config), {});
+    scenario.inputs = without_storage_faults(std::move(scenario.inputs));
+    return scenario;
+}
+
+std::optional<sim::Time> first_departure(const Story& story, const history::History& correct) {
+    const history::History& flawed = story.run.history(0);
+    sim::Time checked = story.begin;
+    for (const auto& [page, record] : flawed.events(story.begin + 1, flawed.known_until())) {
+        if (std::exchange(checked, record.at) == record.at) continue;
+        if (actions_at(flawed, record.at) != actions_at(correct, record.at)) return record.at;
+    }
+    return std::nullopt;
+}
+
+} // namespace explore

@@ -1,0 +1,181 @@
+#include "raft/explore/explorer.h"
+
+#include <gtest/gtest.h>
+
+#include <fstream>
+#include <sstream>
+
+#include "raft/explore/story.h"
+#include "raft/lesson/condition_json.h"
+#include "raft/sim/cursor.h"
+#include "tests/source_folder.h"
+
+namespace explore {
+namespace {
+
+using raft::Mistake;
+using raft::Rule;
+using Status = Explorer::Status;
+
+// Stops at the first finding, unless it may be shortened.
+Explorer explored(Request request, bool shortens = true) {
+    Explorer explorer(std::move(request));
+    for (int slice = 0; slice < 1000 && explorer.advance(100'000) == Status::Running; ++slice) {
+        if (!shortens && explorer.finding()) break;
+    }
+    return explorer;
+}
+
+file::Scenario stored_run(const Flaw& flaw) {
+    std::stringstream text;
+    text << std::ifstream(tests::source_folder() / "assets/counterexamples" / (std::string(id_of(flaw)) + ".json"))
+                .rdbuf();
+    return std::get<file::Scenario>(file::read_scenario(text.str()));
+}
+
+bool breaks(const file::Scenario& scenario) {
+    return !std::holds_alternative<std::monostate>(story_of(scenario).breakage);
+}
+
+lesson::Condition condition(std::string_view json) {
+    return std::get<lesson::Condition>(lesson::read_condition(json, 5));
+}
+
+// A leads five nodes, and its first entry is committed.
+Moment ordinary_moment() {
+    return {.config = {},
+            .inputs = {{1, sim::FireTimer{0}}, {100'000, sim::Request{1, 0, {raft::Op::Set, 5}}}},
+            .at = 400'000};
+}
+
+sim::World end_of(const file::Scenario& scenario) {
+    sim::Cursor cursor(scenario.config);
+    cursor.play(sim::InputSequence(scenario.inputs), *scenario.until);
+    return cursor.world();
+}
+
+std::vector<Flaw> flaws_that(bool break_something) {
+    std::vector<Flaw> flaws = all_flaws();
+    std::erase_if(flaws, [&](const Flaw& flaw) { return (damage_of(flaw) != Damage::Cost) != break_something; });
+    return flaws;
+}
+
+std::string name_of_test(const testing::TestParamInfo<Flaw>& info) {
+    return std::string(id_of(info.param));
+}
+
+class StoredRun : public testing::TestWithParam<Flaw> {};
+INSTANTIATE_TEST_SUITE_P(Explorer, StoredRun, testing::ValuesIn(flaws_that(true)), name_of_test);
+
+TEST_P(StoredRun, breaks_what_the_card_says_and_passes_with_the_rule) {
+    const file::Scenario scenario = stored_run(GetParam());
+    EXPECT_EQ(flaws_of(scenario.config, scenario.inputs), Flaws{GetParam()});
+    const Story story = story_of(scenario);
+    ASSERT_FALSE(std::holds_alternative<std::monostate>(story.breakage));
+    const bool stalls = std::holds_alternative<Stall>(story.breakage);
+    EXPECT_EQ(stalls, damage_of(GetParam()) == Damage::Progress);
+    EXPECT_LE(story.step_ends.size(), 9U);
+
+    const Story correct = story_of(repaired(scenario));
+    EXPECT_TRUE(std::holds_alternative<std::monostate>(correct.breakage));
+    EXPECT_TRUE(correct.run.history(0).violations().empty());
+    EXPECT_TRUE(stalls || first_departure(story, correct.run.history(0)));
+}
+
+TEST_P(StoredRun, is_what_the_search_finds) {
+    const file::Scenario stored = stored_run(GetParam());
+    const Story story = story_of(stored);
+    Request request{.flaws = {GetParam()}};
+    // Under sanitizers, widening up to these runs would take minutes.
+    if (GetParam() == Flaw(Rule::CommitBeforeChange)) request = {request.flaws, {}, {}, 4, 3, 1};
+    // This run is too long for a search from a new cluster. The search continues it before its last two steps.
+    const bool is_continued = GetParam() == Flaw(Rule::CountOnlyCurrentReplies);
+    if (is_continued) request.from = {stored.config, stored.inputs, story.step_ends[story.step_ends.size() - 3]};
+    const Explorer explorer = explored(request, !is_continued && stored.inputs.size() < 30);
+    ASSERT_TRUE(explorer.finding());
+    const file::Scenario& found = explorer.finding()->scenario;
+    EXPECT_EQ(story_of(found).breakage.index(), story.breakage.index());
+    if (!is_continued) {
+        EXPECT_EQ(file::write_scenario(found), file::write_scenario(stored));
+    }
+}
+
+class HarmlessFlaw : public testing::TestWithParam<Flaw> {};
+INSTANTIATE_TEST_SUITE_P(Explorer, HarmlessFlaw, testing::ValuesIn(flaws_that(false)), name_of_test);
+
+TEST_P(HarmlessFlaw, breaks_nothing_within_small_bounds) {
+    EXPECT_EQ(explored({.flaws = {GetParam()}, .nodes = 2, .terms = 2, .log = 1, .crashes = true}).status(),
+              Status::Proved);
+}
+
+TEST(Explorer, proves_correct_raft_within_bounds) {
+    const Explorer explorer = explored({.flaws = {}, .nodes = 3, .terms = 2, .log = 1, .crashes = true});
+    EXPECT_EQ(explorer.status(), Status::Proved);
+    ASSERT_EQ(explorer.coverage().size(), 1U);
+    EXPECT_FALSE(explorer.coverage()[0].depth);
+}
+
+TEST(Explorer, two_leaders_take_two_elections_of_three_moves) {
+    const Explorer explorer = explored({.flaws = {Rule::VoteOncePerTerm}});
+    EXPECT_TRUE(explorer.finding()->is_shortest);
+    EXPECT_EQ(explorer.finding()->move_count, 6U);
+    EXPECT_EQ(story_of(explorer.finding()->scenario).step_ends.size(), 2U);
+}
+
+TEST(Explorer, figure_8_takes_as_many_steps_as_the_paper_has_panels) {
+    EXPECT_EQ(story_of(stored_run(Rule::CommitOnlyCurrentTerm)).step_ends.size(), 5U);
+}
+
+TEST(Explorer, adds_a_node_if_three_are_safe) {
+    EXPECT_EQ(explored({.flaws = {Mistake::HalfIsMajority}, .nodes = 3, .terms = 2, .log = 1}).status(),
+              Status::Proved);
+    EXPECT_EQ(explored({.flaws = {Mistake::HalfIsMajority}}).finding()->bounds.nodes, 4);
+}
+
+TEST(Explorer, stops_at_its_memory_limit_and_says_how_far_it_got) {
+    const Explorer explorer = explored({.flaws = {}, .nodes = 3, .terms = 5, .log = 3, .max_bytes = 2'000'000});
+    EXPECT_EQ(explorer.status(), Status::OutOfMemory);
+    ASSERT_EQ(explorer.coverage().size(), 1U);
+    EXPECT_GT(explorer.coverage()[0].depth, 3U);
+}
+
+TEST(Explorer, result_does_not_depend_on_the_slices) {
+    const Request request{.flaws = {Rule::VoteOnlyIfUpToDate, Mistake::CheckIgnoresTerm}};
+    Explorer in_small_slices(request);
+    while (in_small_slices.advance(1) == Status::Running) {
+    }
+    EXPECT_EQ(in_small_slices.finding()->scenario, explored(request).finding()->scenario);
+}
+
+TEST(Explorer, continues_a_timed_run_and_keeps_its_past) {
+    const Moment moment = ordinary_moment();
+    const Explorer explorer = explored({.flaws = {Rule::VoteOncePerTerm}, .from = moment}, false);
+    ASSERT_TRUE(explorer.finding());
+    const file::Scenario& scenario = explorer.finding()->scenario;
+    EXPECT_TRUE(std::ranges::equal(std::span(scenario.inputs).first(2), moment.inputs));
+    EXPECT_EQ(scenario.now, moment.at);
+    EXPECT_TRUE(breaks(scenario));
+    EXPECT_FALSE(breaks(repaired(scenario)));
+}
+
+TEST(Explorer, reaches_goals_about_nodes_values_events_and_clients) {
+    for (const std::string_view json :
+         {R"({"leader": "E"})", R"({"leaders": 2})", R"({"nodes": "B", "value": 7})", R"({"nodes": "AB", "up": false})",
+          R"({"event": "refuses_vote"})", R"({"client": 1, "state": "waiting"})"}) {
+        SCOPED_TRACE(json);
+        const lesson::Condition goal = condition(json);
+        const Explorer explorer = explored({.flaws = {}, .from = ordinary_moment(), .goal = goal}, false);
+        ASSERT_TRUE(explorer.finding());
+        EXPECT_GT(explorer.finding()->move_count, 0U);
+        const bool is_about_events = std::holds_alternative<lesson::Happened>(goal);
+        EXPECT_TRUE(is_about_events || lesson::holds(goal, {end_of(explorer.finding()->scenario), {}}));
+    }
+}
+
+TEST(Explorer, proves_that_a_goal_is_out_of_reach) {
+    const auto goal = condition(R"({"nodes": "AB", "role": "leader", "term": 1})");
+    EXPECT_EQ(explored({.flaws = {}, .goal = goal, .nodes = 3, .terms = 1, .log = 1}).status(), Status::Proved);
+}
+
+} // namespace
+} // namespace explore
