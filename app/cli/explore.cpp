@@ -135,7 +135,8 @@ int explore_cluster(const ExploreOptions& options) {
     if (const int* code = std::get_if<int>(&request)) return *code;
 
     explore::Explorer explorer(std::get<explore::Request>(std::move(request)));
-    const bool ends_by_itself = options.terms && options.log;
+    const bool ends_by_itself =
+        options.terms && options.log && !explore::traits_of(explorer.request().goal).needs_world;
     search(explorer, options.seconds || ends_by_itself ? options.seconds : kDefaultSeconds);
     const bool has_found = explorer.finding().has_value();
     // A goal is something to reach; without one, a finding is bad news.

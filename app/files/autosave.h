@@ -119,6 +119,8 @@ class Autosave {
 
     // Call on exit. Saves the time at which the user left the run. Does nothing if this run was never saved.
     std::optional<FileProblem> close(const Session& session);
+    // Returns whether the file holds this session's run.
+    bool records(const Session& session) const { return run_ == session.run().identity(0); }
 
     // Call when the user continues the run of the last session.
     std::optional<FileProblem> resume(const Session& session);

@@ -15,6 +15,8 @@ constexpr std::int64_t kMoveSpeed = 16;   // a move takes about 0.6 s
 constexpr std::int64_t kRepeatSpeed = 60; // for moves that were already shown
 constexpr std::int64_t kStallSpeed = 300;
 
+constexpr sim::Time kLeadIn = 6 * sim::kMillisecond; // before the first move of a step
+
 class LessonBuilder {
   public:
     explicit LessonBuilder(const Languages& languages) : languages_(languages) {
@@ -48,6 +50,10 @@ class LessonBuilder {
 
     lesson::Step& add_step(lesson::Texts text, sim::Time end, std::int64_t speed) {
         std::vector<lesson::Step>& steps = out_.lesson.chapters.back().steps;
+        // The pause between two steps is skipped.
+        const std::vector<sim::TimedInput>& inputs = out_.episodes.back().inputs;
+        const auto first = std::ranges::upper_bound(inputs, now_, {}, &sim::TimedInput::at);
+        if (first != inputs.end() && first->at <= end) now_ = std::max(now_, first->at - kLeadIn);
         out_.steps.push_back({.chapter = out_.lesson.chapters.size() - 1,
                               .index_in_chapter = steps.size(),
                               .episode = out_.episodes.size() - 1,

@@ -44,20 +44,28 @@ void Program::continue_search() {
 void Program::open_counterexample(lesson::CompiledLesson lesson, const std::string& file) {
     // From one counterexample to the next, the way back still leads to the user's run.
     std::optional<Document> kept = std::exchange(kept_document_, std::nullopt);
+    std::optional<FileProblem> problem;
     if (!kept) {
-        save_current_run();
+        if (!document_.lesson_in_control()) problem = autosave_.close(document_.session());
         kept = std::exchange(document_, Document({}, {}));
     }
     open(std::move(lesson), file, 0);
     kept_document_ = std::move(kept);
+    if (problem) show_error(view_state_, "error.recording", problem->message);
 }
 
 void Program::return_to_kept_run() {
     if (!kept_document_) return;
     reset_for_new_document(view_state_);
+    const bool was_recorded = autosave_.records(document_.session());
     save_current_run();
     document_ = *std::exchange(kept_document_, std::nullopt);
-    if (!document_.lesson_in_control()) document_.session().set_playing(false);
+    if (!document_.lesson_in_control()) {
+        document_.session().set_playing(false);
+        // If the user has interfered in the counterexample, the next start would offer that instead of their run.
+        const auto problem = was_recorded ? autosave_.save(document_.session()) : std::nullopt;
+        if (problem) show_error(view_state_, "error.recording", problem->message);
+    }
     memory_.lesson_card = LessonCard{};
     last_lesson_.clear();
     autosave_.refresh_earlier(document_.session());

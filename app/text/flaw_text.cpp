@@ -88,12 +88,19 @@ class StepNarrator {
                 why = catalog_.fill("story.ignores", {{"name", flaw_name(rule.rule, catalog_)}});
         }
         for (const raft::MistakeInfo& mistake : raft::kMistakes) {
-            if (history_.newest_world().config.options.mistakes.contains(mistake.mistake) && acted.ignored.contains(mistake.rule))
+            if (history_.newest_world().config.options.mistakes.contains(mistake.mistake) &&
+                acted.ignored.contains(mistake.rule))
                 why = catalog_.fill("story.errs", {{"name", flaw_name(mistake.mistake, catalog_)}});
         }
-        const bool has_telling_facts = !acted.reason.held && acted.kind != NodeEventKind::ErasesVote;
+        const bool has_telling_facts =
+            !acted.reason.held && acted.kind != NodeEventKind::ErasesVote && acted.kind != NodeEventKind::AnswersRead;
         if (acted.ignored.contains(acted.reason.rule) && has_telling_facts) why = judgement_of(event, nodes_, catalog_);
         add(with_reason(what, acted.kind == NodeEventKind::IgnoresRule ? "" : why, catalog_), true);
+        // Some flaws do their harm beside the event, where no event shows it.
+        for (const explore::Flaw& flaw : explore::flaws_of(history_.newest_world().config)) {
+            const std::string key = key_of(flaw) + ".effect";
+            if (catalog_.contains(key)) add(std::string(catalog_.get(key)));
+        }
     }
 
     void add(const std::string& sentence, bool is_bold = false) {
@@ -151,8 +158,7 @@ class StepNarrator {
         const auto [page, delivery] = history_.event(cause);
         if (!delivery.is(sim::MessageEvent::Kind::Delivered) || delivery.is(Record::kFromClient)) return;
         const sim::Time sent = history_.event(page.cause_of(delivery)).record.at;
-        if (sent <= after_)
-            add_about_message("story.arrives_late", {delivery.body, delivery.peer, delivery.node});
+        if (sent <= after_) add_about_message("story.arrives_late", {delivery.body, delivery.peer, delivery.node});
     }
 
     void add_node_event(const history::RecordedEvent& event) {
@@ -164,8 +170,10 @@ class StepNarrator {
         if (deviates) add_late_cause(event);
         const raft::Term newest = history_.roles().highest_win(record.at).term;
         const bool acts_as_leader = record.is(AppendsRequest) || record.is(AnswersRead) || record.is(Commits);
-        if (acts_as_leader && record.role() == raft::Role::Leader && record.term < newest && !std::exchange(mentioned_old_leader_, true))
-            add(catalog_.fill("story.still_leads", {{"node", node}, {"term", term}, {"newer", std::to_string(newest)}}));
+        if (acts_as_leader && record.role() == raft::Role::Leader && record.term < newest &&
+            !std::exchange(mentioned_old_leader_, true))
+            add(catalog_.fill("story.still_leads",
+                              {{"node", node}, {"term", term}, {"newer", std::to_string(newest)}}));
         if (record.is(BecomesLeader)) {
             const raft::NodeSet voters = voters_of(event);
             const char* key = voters.empty()       ? "story.wins_alone"
@@ -173,7 +181,11 @@ class StepNarrator {
                                                    : "story.wins";
             const std::string wins =
                 catalog_.fill(key, {{"node", node}, {"term", term}, {"voters", listed_names(voters, catalog_)}});
-            deviates ? add_deviation(wins, event) : add(with_reason(wins, "", catalog_));
+            // A majority of some of the nodes needs its explanation.
+            const bool has_fewer_members =
+                value_of(event.page.node_event_of(record).reason, raft::Fact::Members).has_value();
+            const std::string why = has_fewer_members ? judgement_of(event, nodes_, catalog_) : "";
+            deviates ? add_deviation(wins, event) : add(with_reason(wins, why, catalog_));
         } else if (deviates) {
             add_deviation(sentence_of(event.page, event.record, nodes_, catalog_).title, event);
         } else if (record.is(StartsElection)) {
@@ -281,7 +293,8 @@ std::string departure_text(const explore::Story& story, const history::History& 
                                    const history::History& other) -> std::optional<history::RecordedEvent> {
         for (const history::RecordedEvent& event : history.events(at, at)) {
             const auto is_alike = [&](const history::RecordedEvent& candidate) {
-                return candidate.record.kind == event.record.kind && candidate.record.subkind == event.record.subkind;
+                return candidate.record.kind == event.record.kind && candidate.record.subkind == event.record.subkind &&
+                       candidate.record.term == event.record.term;
             };
             const bool is_action =
                 event.record.kind == Record::Kind::NodeEvent && !event.record.is(NodeEventKind::IgnoresRule);
@@ -298,9 +311,10 @@ std::string departure_text(const explore::Story& story, const history::History& 
 }
 
 std::string bounds_text(const explore::Bounds& bounds, const Catalog& catalog) {
-    std::string text = catalog.fill("verdict.bounds", {{"nodes", std::to_string(bounds.nodes)},
-                                                       {"terms", std::to_string(bounds.terms)},
-                                                       {"log", std::to_string(bounds.log)}});
+    std::string text = catalog.fill(bounds.nodes == 1 ? "verdict.bounds_one" : "verdict.bounds",
+                                    {{"nodes", std::to_string(bounds.nodes)},
+                                     {"terms", std::to_string(bounds.terms)},
+                                     {"log", std::to_string(bounds.log)}});
     text += catalog.get(bounds.crashes ? "verdict.with_crashes" : "verdict.without_crashes");
     if (bounds.changes) text += catalog.get("verdict.with_changes");
     return text;

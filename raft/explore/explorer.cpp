@@ -74,7 +74,7 @@ Explorer::Explorer(Request request) : request_(std::move(request)) {
         opening_.inputs = sim::InputSequence(from->inputs).until(from->at).to_vector();
         opening_.now = from->at;
         sim::Cursor cursor(opening_.config);
-        cursor.play(sim::InputSequence(opening_.inputs), from->at);
+        cursor.play(sim::InputSequence(opening_.inputs), from->at, sim::Listener(past_, raft::TraceLevel::Events));
         MovePlayer player(cursor.world());
         take_control(player, from->keeps_network);
         opening_ = continued(std::move(opening_), player);
@@ -90,10 +90,20 @@ Explorer::Explorer(Request request) : request_(std::move(request)) {
         narrowest_.terms = std::max(narrowest_.terms, server.node.current_term);
         narrowest_.log = std::max(narrowest_.log, server.node.log.last_index());
     }
-    narrowest_.terms = std::max(narrowest_.terms, request_.terms.value_or(0));
-    narrowest_.log = std::max(narrowest_.log, request_.log.value_or(0));
-    if (request_.terms && request_.log) request_.crashes = narrowest_.crashes;
-    present_bounds_ = narrowest_;
+    // A search over worlds never runs out of heartbeats, so it would never be widened. It starts wide instead.
+    if (traits_of(request_.goal).needs_world) {
+        request_.nodes = narrowest_.nodes;
+        request_.terms = request_.terms.value_or(narrowest_.terms + 3);
+        request_.log = request_.log.value_or(narrowest_.log + 3);
+        narrowest_.crashes = request_.crashes.value_or(true);
+    }
+    narrowest_.terms =
+        std::clamp(request_.terms.value_or(0), narrowest_.terms, narrowest_.terms + Processes::kMaxGrowth);
+    narrowest_.log = std::clamp(request_.log.value_or(0), narrowest_.log, narrowest_.log + Processes::kMaxGrowth);
+    if (request_.terms && request_.log) {
+        request_.nodes = narrowest_.nodes;
+        request_.crashes = narrowest_.crashes;
+    }
 
     const bool is_proof = request_.flaws.empty() && !request_.goal && start_.config.options.is_correct_raft();
     if (!is_proof) stages_.push_back({narrowest_, NetworkModel::Restricted});
@@ -103,7 +113,7 @@ Explorer::Explorer(Request request) : request_(std::move(request)) {
                             .terms = request_.terms ? narrowest_.terms : narrowest_.terms + 1,
                             .log = request_.log ? narrowest_.log : narrowest_.log + 1};
         stall_search_ = std::make_unique<StallSearch>(opening_, task_for(bounds, NetworkModel::Restricted));
-        present_bounds_ = bounds;
+        stall_bounds_ = bounds;
     }
 }
 
@@ -117,7 +127,8 @@ SearchTask Explorer::task_for(const Bounds& bounds, NetworkModel model) const {
             .model = model,
             .allowed = request_.allowed,
             .faults = storage_faults_of(request_.flaws),
-            .goal = request_.goal};
+            .goal = request_.goal,
+            .past = past_};
 }
 
 // Returns the bounds that are wider (+1) or narrower (-1) in one respect.
@@ -128,9 +139,9 @@ std::vector<Bounds> Explorer::neighbors(const Bounds& bounds, int direction) con
         if (is_given || value < static_cast<std::int64_t>(narrowest_.*field) || value > max) return;
         result.emplace_back(bounds).*field = static_cast<Value>(value);
     };
-    constexpr std::int64_t kUnlimited = std::numeric_limits<std::int64_t>::max();
-    vary(&Bounds::log, request_.log.has_value() || !(request_.allowed.writes || bounds.changes), kUnlimited);
-    vary(&Bounds::terms, request_.terms.has_value() || !request_.allowed.timeouts, kUnlimited);
+    const auto limit = [](std::uint64_t first) { return static_cast<std::int64_t>(first + Processes::kMaxGrowth); };
+    vary(&Bounds::log, request_.log.has_value() || !(request_.allowed.writes || bounds.changes), limit(narrowest_.log));
+    vary(&Bounds::terms, request_.terms.has_value() || !request_.allowed.timeouts, limit(narrowest_.terms));
     vary(&Bounds::crashes, request_.crashes.has_value(), 1);
     vary(&Bounds::nodes, request_.nodes.has_value(), kMostNodes);
     return result;
@@ -190,7 +201,8 @@ void Explorer::on_found(Stage& stage) {
         finding.scenario = continued(opening, explore::stage(start, finding.moves, ending));
         if (!is_confirmed(finding.scenario, request_.goal)) continue;
         finding_ = std::move(finding);
-        if (stage.model == NetworkModel::Complete || finding_->moves.empty()) return finish();
+        if (stage.model == NetworkModel::Complete || finding_->moves.empty() || traits_of(request_.goal).needs_world)
+            return finish();
         // Only the complete model can tell whether there is a shorter run.
         const Bounds bounds = stage.bounds;
         for (Stage& other : stages_) {
@@ -209,7 +221,6 @@ void Explorer::take_turn(Stage& stage, std::uint64_t work) {
     stage.work += work;
     stage.proves = stage.search->proves();
     stage.coverage = {stage.bounds, stage.search->state_count(), stage.search->depth()};
-    present_bounds_ = stage.bounds;
     if (finding_) {
         finding_->is_shortest = stage.proves && stage.search->depth() + 1 >= finding_->move_count;
         work_left_for_shorter_run_ -= std::min(work, work_left_for_shorter_run_);
@@ -238,7 +249,7 @@ void Explorer::limit_memory() {
 void Explorer::look_for_stall(std::uint64_t work) {
     const Search::Status status = stall_search_->advance(work);
     if (status == Search::Status::Found) {
-        finding_ = Finding{stall_search_->scenario(), {}, stall_search_->move_count(), present_bounds_};
+        finding_ = Finding{stall_search_->scenario(), {}, stall_search_->move_count(), stall_bounds_};
         finish();
     }
     if (status != Search::Status::Running) stall_search_.reset();

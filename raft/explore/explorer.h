@@ -27,7 +27,7 @@ struct Request {
     Flaws flaws;                                // they replace those of `from`
     std::optional<Moment> from = {};            // nullopt: a new cluster with at least three nodes
     std::optional<lesson::Condition> goal = {}; // nullopt: anything that breaks
-    // Bounds that are not given are widened.
+    // Bounds that are not given are widened, unless both `terms` and `log` are given.
     std::optional<int> nodes = {};
     std::optional<raft::Term> terms = {};
     std::optional<raft::Index> log = {};
@@ -77,8 +77,6 @@ class Explorer {
 
     // The number of states of all searches so far.
     std::uint64_t state_count() const;
-    // The bounds of the latest turn.
-    const Bounds& present_bounds() const { return present_bounds_; }
     // The widest bounds within which nothing can be found, and the unfinished search with the bounds that were given.
     std::vector<Coverage> coverage() const;
 
@@ -108,7 +106,8 @@ class Explorer {
     file::Scenario opening_; // leads to `start_`
     sim::World start_;
     Bounds narrowest_;
-    Bounds present_bounds_;
+    Bounds stall_bounds_;
+    Past past_;
     std::vector<Stage> stages_;
     std::unique_ptr<StallSearch> stall_search_;
     std::optional<Finding> finding_;

@@ -166,8 +166,8 @@ MessageKey Processes::add(raft::Message message) {
 }
 
 raft::ClientId Processes::client_for(const raft::Node& node, std::uint32_t variant) {
-    const auto position = static_cast<std::uint32_t>(node.current_term % 256 << 8U | node.log.last_index() % 256);
-    return kReader + 1 + (variant << 16U | position);
+    const auto position = static_cast<std::uint32_t>(node.current_term % 4096 << 12U | node.log.last_index() % 4096);
+    return kReader + 1 + (variant << 24U | position);
 }
 
 void Processes::deliver_now(raft::Message message) {

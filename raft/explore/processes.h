@@ -42,6 +42,9 @@ std::uint64_t hash_of_message(const raft::Message& message);
 
 class Processes {
   public:
+    // By how much terms and logs may grow, so that client_for() tells their entries apart.
+    static constexpr std::uint64_t kMaxGrowth = 2000;
+
     explicit Processes(const SearchTask& task);
 
     ProcessId add(const sim::World& world, NodeId node);

@@ -47,6 +47,10 @@ void add_election(SafetyRecord& record, const raft::Node& leader) {
 }
 
 void add_commit(SafetyRecord& record, const raft::Node& before, const raft::Node& after) {
+    if (after.commit_index > after.log.last_index()) { // it has applied entries and removed them in the same step
+        record.is_violated = true;
+        return;
+    }
     const raft::Index first_new = record.committed.last_index() + 1;
     for (raft::Index index = first_new; index <= after.commit_index; ++index) {
         record.committed.append(after.log.at(index));
@@ -74,10 +78,13 @@ bool operator==(const SafetyRecord& a, const SafetyRecord& b) {
            a.elections == b.elections && is_same_log(a.committed, b.committed);
 }
 
-SafetyRecord::SafetyRecord(const sim::World& world) {
+SafetyRecord::SafetyRecord(const sim::World& world, const Past& past) : answered(past.answered) {
+    for (const raft::Node& leader : past.elected)
+        add_election(*this, leader);
     for (const sim::Server& server : world.servers) {
         if (server.up && server.node.role == raft::Role::Leader) add_election(*this, server.node);
     }
+    is_violated = false;
     const raft::Log* log = sim::Commitments(world).log();
     if (log == nullptr || world.committed.index == 0) return;
     committed = *log;

@@ -24,8 +24,8 @@ struct SafetyRecord {
     bool is_violated = false;
 
     SafetyRecord() = default;
-    // Assumes that the world is safe so far.
-    explicit SafetyRecord(const sim::World& world);
+    // Only later violations count.
+    SafetyRecord(const sim::World& world, const Past& past);
 
     void add(const raft::Node& before, const raft::Node& after, const Transition& transition);
 

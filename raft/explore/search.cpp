@@ -43,6 +43,22 @@ struct CollectTraits {
 
 } // namespace
 
+void Past::operator()(const sim::World& world, const sim::TraceEvent& event) {
+    const auto* acted = std::get_if<sim::NodeActed>(&event.payload);
+    if (acted != nullptr && acted->event.kind == raft::NodeEventKind::BecomesLeader) {
+        // No node can act in a term below all disks.
+        const auto term_of = [](const sim::Server& server) { return server.disk.current_term; };
+        const raft::Term lowest = term_of(*std::ranges::min_element(world.servers, {}, term_of));
+        std::erase_if(elected, [&](const raft::Node& leader) { return leader.current_term + 1 < lowest; });
+        elected.push_back(world.servers[event.node].node);
+    }
+    const auto* sent = std::get_if<sim::MessageEvent>(&event.payload);
+    if (sent == nullptr || sent->kind != sim::MessageEvent::Kind::Sent) return;
+    const auto* reply = std::get_if<raft::ClientReply>(&sent->in_flight.message.body);
+    if (reply != nullptr && reply->outcome == raft::Outcome::Done)
+        answered = std::max(answered, world.servers[event.node].node.last_applied);
+}
+
 GoalTraits traits_of(const std::optional<lesson::Condition>& goal) {
     GoalTraits traits;
     if (goal) std::visit(CollectTraits{traits}, *goal);

@@ -38,6 +38,14 @@ struct AllowedMoves {
     friend bool operator==(const AllowedMoves&, const AllowedMoves&) = default;
 };
 
+// What happened before the start, and cannot be seen in the world any more.
+struct Past {
+    std::vector<raft::Node> elected; // each as it was when it won
+    raft::Index answered = 0;        // the last entry whose client was told that it took effect
+
+    void operator()(const sim::World& world, const sim::TraceEvent& event);
+};
+
 struct SearchTask {
     sim::World start; // in manual mode, without paused nodes, and without chance in the network
     Bounds bounds;
@@ -45,6 +53,7 @@ struct SearchTask {
     AllowedMoves allowed = {};
     std::vector<sim::StorageFault> faults = {}; // with which a node may restart
     std::optional<lesson::Condition> goal = {}; // nullopt: a violation of Figure 3, or a stale read
+    Past past = {};
 };
 
 class Search {

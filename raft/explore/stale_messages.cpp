@@ -15,6 +15,8 @@ StaleMessages::StaleMessages(const SearchTask& task, Processes& processes)
                        !broken.has_any({StepDownOnHigherTerm, VoteOnlyInCurrentTerm, CountOnlyCurrentVotes,
                                         AppendOnlyFromCurrentTerm, CountOnlyCurrentReplies});
     relies_on_votes_ = !broken.has_any({VoteOncePerTerm, LeadWithMajority}) && !may_suffer(sim::StorageFault::LostVote);
+    keeps_every_vote_ = task.allowed.duplicates && task.start.now == 0 && task.start.config.disks.empty() &&
+                        task.start.network.next_id() == 1;
     relies_on_progress_ = !broken.contains(MatchWhatIsAcknowledged) && !task.bounds.changes;
 }
 
@@ -49,8 +51,10 @@ MessageKey StaleMessages::simplest(MessageKey key, std::span<const raft::Node* c
     const auto awaits = [&](raft::Role role) { return is_current && receiver.role == role; };
     switch (message.kind) {
         case Kind::VoteRequest:
-            // A vote for the sender was sent already, and may arrive any number of times.
-            if (is_current && relies_on_votes_ && receiver.voted_for != raft::kNobody) return as_stale_request();
+            if (is_current && relies_on_votes_ && receiver.voted_for != raft::kNobody &&
+                (receiver.voted_for != message.from || keeps_every_vote_)) {
+                return as_stale_request();
+            }
             [[fallthrough]];
         case Kind::Append: return message.term < receiver.current_term ? as_stale_request() : key;
         case Kind::Refusal: return message.term > receiver.current_term ? message.stale : kDead;

@@ -45,6 +45,7 @@ class StaleMessages {
     bool relies_on_terms_;    // terms never decrease, and a message from an earlier term is refused or ignored
     bool relies_on_votes_;    // a vote is final, and counts once
     bool relies_on_progress_; // a leader's match index only grows, and only by acknowledgments
+    bool keeps_every_vote_;   // a vote that was granted can still arrive, so granting it again adds nothing
     std::vector<Summary> summaries_;
 };
 

@@ -54,7 +54,7 @@ StateSearch::StateSearch(SearchTask task)
 }
 
 StateSearch::State StateSearch::initial_state(std::vector<MessageKey>& in_flight) {
-    const SafetyRecord record = task_.goal ? SafetyRecord() : SafetyRecord(task_.start);
+    const SafetyRecord record = task_.goal ? SafetyRecord() : SafetyRecord(task_.start, task_.past);
     State state{records_.add(record, record.hash())};
     for (NodeId node = 0; node < nodes_; ++node) {
         state.push_back(processes_.add(task_.start, node));
@@ -209,7 +209,8 @@ Search::Status StateSearch::advance(std::uint64_t work) {
            moves + kWorkPerSimulation * (processes_.simulated_count() - simulated_before) < work) {
         states_.read(next_, present_);
         // In the restricted model the other moves lose all messages, so their results depend on the nodes alone.
-        const bool only_deliveries = task_.model == NetworkModel::Restricted && !node_in(present_, 0).options.slow_disk &&
+        const bool only_deliveries = task_.model == NetworkModel::Restricted &&
+                                     !node_in(present_, 0).options.slow_disk &&
                                      !expanded_nodes_.insert(std::span(present_).first(1 + nodes_), 0);
         for_each_successor(present_, only_deliveries, [&](const Step& step) {
             moves += nodes_ - std::min<std::size_t>(nodes_, 2); // renaming costs more with more nodes
@@ -350,8 +351,8 @@ std::vector<const raft::Node*> StateSearch::nodes_in(StateSet::Position position
 }
 
 std::size_t StateSearch::bytes() const {
-    return states_.bytes() + expanded_nodes_.bytes() + processes_.bytes() + records_.size() * sizeof(raft::LogChunk) + renamed_.bytes() +
-           record_after_.bytes() + record_without_old_terms_.bytes();
+    return states_.bytes() + expanded_nodes_.bytes() + processes_.bytes() + records_.size() * sizeof(raft::LogChunk) +
+           renamed_.bytes() + record_after_.bytes() + record_without_old_terms_.bytes();
 }
 
 } // namespace explore

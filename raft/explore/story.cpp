@@ -27,14 +27,13 @@ Breakage breakage_of(const file::Scenario& scenario, const Story& story) {
 }
 
 // What the nodes do and send at one time. A flaw that has no effect yet is left out.
-std::vector<std::tuple<NodeId, history::Record::Kind, std::uint8_t>> actions_at(const history::History& history,
-                                                                                sim::Time at) {
-    std::vector<std::tuple<NodeId, history::Record::Kind, std::uint8_t>> actions;
+auto actions_at(const history::History& history, sim::Time at) {
+    std::vector<std::tuple<NodeId, history::Record::Kind, std::uint8_t, raft::Term>> actions;
     for (const auto& [page, record] : history.events(at, at)) {
         const bool acts = record.kind == history::Record::Kind::NodeEvent &&
                           !record.is(raft::NodeEventKind::IgnoresRule) && !record.is(raft::NodeEventKind::ErasesVote);
         if (acts || record.is(sim::MessageEvent::Kind::Sent))
-            actions.emplace_back(record.node, record.kind, record.subkind);
+            actions.emplace_back(record.node, record.kind, record.subkind, record.term);
     }
     return actions;
 }

@@ -17,7 +17,8 @@ constexpr std::uint64_t scramble(std::uint64_t x) {
 }
 
 template <class... Values>
-constexpr std::uint64_t hash_of(std::uint64_t hash, Values... values) {
+constexpr std::uint64_t hash_of(Values... values) {
+    std::uint64_t hash = 0;
     ((hash = scramble(hash + 0x9E3779B97F4A7C15 + static_cast<std::uint64_t>(values))), ...);
     return hash;
 }

@@ -79,7 +79,9 @@ TEST_P(StoredRun, breaks_what_the_card_says_and_passes_with_the_rule) {
     const Story correct = story_of(repaired(scenario));
     EXPECT_TRUE(std::holds_alternative<std::monostate>(correct.breakage));
     EXPECT_TRUE(correct.run.history(0).violations().empty());
-    EXPECT_TRUE(stalls || first_departure(story, correct.run.history(0)));
+    // With an intact disk the same node is elected, but it has the entry.
+    EXPECT_TRUE(stalls || GetParam() == Flaw(sim::StorageFault::LostEntry) ||
+                first_departure(story, correct.run.history(0)));
 }
 
 TEST_P(StoredRun, is_what_the_search_finds) {
@@ -156,6 +158,35 @@ TEST(Explorer, continues_a_timed_run_and_keeps_its_past) {
     EXPECT_EQ(scenario.now, moment.at);
     EXPECT_TRUE(breaks(scenario));
     EXPECT_FALSE(breaks(repaired(scenario)));
+}
+
+// A wins term 1 of three nodes in manual mode, with B's vote.
+Moment after_first_election(const std::vector<sim::Input>& more) {
+    Moment moment{.config = {.options = {.nodes = 3}, .time_mode = sim::TimeMode::Manual}, .at = 10};
+    moment.inputs = {{1, sim::FireTimer{0}}, {2, sim::Deliver{1}}, {3, sim::Deliver{3}}};
+    for (const sim::Input& input : more)
+        moment.inputs.push_back({4, input});
+    return moment;
+}
+
+TEST(Explorer, remembers_a_leader_that_stopped_before_the_search) {
+    const Moment moment = after_first_election({sim::Drop{2}, sim::Drop{4}, sim::Drop{5}, sim::Kill{0}});
+    EXPECT_TRUE(explored({.flaws = {Rule::VoteOncePerTerm}, .from = moment, .terms = 1, .log = 0}).finding());
+}
+
+TEST(Explorer, a_repeated_request_replaces_a_vote_that_was_lost_before_the_search) {
+    Moment moment = after_first_election({});
+    moment.inputs = {
+        {1, sim::FireTimer{0}}, {2, sim::Drop{2}}, {2, sim::Copy{1}}, {3, sim::Deliver{1}}, {4, sim::Drop{4}}};
+    EXPECT_TRUE(explored({.flaws = {}, .from = moment, .goal = condition(R"({"leader": "A"})"), .terms = 1, .log = 0})
+                    .finding());
+}
+
+TEST(Explorer, remembers_a_write_that_was_answered_before_the_search) {
+    const file::Scenario stored = stored_run(Mistake::LeaderReadsLocally);
+    const std::vector<sim::Time> ends = story_of(stored).step_ends;
+    const Moment moment{stored.config, stored.inputs, ends[ends.size() - 2]};
+    EXPECT_EQ(explored({.flaws = {Mistake::LeaderReadsLocally}, .from = moment}).finding()->move_count, 1U);
 }
 
 TEST(Explorer, reaches_goals_about_nodes_values_events_and_clients) {

@@ -16,7 +16,7 @@ namespace app {
 namespace {
 
 // In em.
-constexpr float kListWidth = 74;
+constexpr float kListWidth = 78;
 constexpr float kSearchWidth = 38;
 constexpr float kMinColumnWidth = 20;
 
@@ -66,17 +66,15 @@ void search_status(const Style& style, const LiveSearch& search, Actions& action
 
 void BreakDialog::flaw_row(const Style& style, const explore::Flaw& flaw, Actions& actions) {
     const std::string id(explore::id_of(flaw));
-    bool is_ticked = explore::contains(*ticked_, flaw);
-    if (checkbox(style, ("###tick_" + id).c_str(), &is_ticked)) explore::toggle(*ticked_, flaw);
-    ImGui::SameLine();
-
     const std::string name = flaw_name(flaw, style.catalog);
     const std::string card = lesson::strip_markup(card_text(flaw, style.catalog));
     const bool breaks = explore::damage_of(flaw) != explore::Damage::Cost;
-    const float padding = std::round(style.em * 0.3F);
-    const float width = ImGui::GetContentRegionAvail().x;
-    const float text_height = wrapped_height(name, width - 2 * padding);
-    const float height = std::max(ImGui::GetFrameHeight(), text_height);
+    const float padding = std::round(style.em * 0.45F);
+    const float indent = std::round(style.em * 1.35F);
+    const float width =
+        ImGui::GetContentRegionAvail().x - ImGui::GetFrameHeight() - ImGui::GetStyle().ItemSpacing.x - padding;
+    const float text_height = wrapped_height(name, width - indent);
+    const float height = std::max(ImGui::GetFrameHeight(), text_height + padding);
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     if (ImGui::InvisibleButton(("###break_" + id).c_str(), {width, height}, ImGuiButtonFlags_EnableNav)) {
         if (breaks) actions.emplace_back(ShowWhatBreaks{{flaw}});
@@ -84,13 +82,22 @@ void BreakDialog::flaw_row(const Style& style, const explore::Flaw& flaw, Action
     }
     const bool is_hovered = ImGui::IsItemHovered();
     if (expanded_ != flaw) item_tooltip(style, card);
-    if (is_hovered || ImGui::IsItemFocused()) {
-        ImGui::GetWindowDrawList()->AddRectFilled(corner, {corner.x + width, corner.y + height},
-                                                  to_u32(style.theme.sunken), padding);
-    }
-    draw_wrapped({corner.x + padding, std::round(corner.y + (height - text_height) / 2)}, width - 2 * padding, name,
-                 style.theme.text);
-    if (expanded_ == flaw) text_wrapped(card, style.theme.muted_text);
+
+    // The triangle points right if the row plays a run, and down if it opens a card.
+    ImDrawList& draw = *ImGui::GetWindowDrawList();
+    draw.AddRectFilled(corner, {corner.x + width, corner.y + height},
+                       to_u32(is_hovered ? style.theme.border : style.theme.sunken), style.em * 0.3F);
+    const float radius = style.em * 0.26F;
+    const ImVec2 center{corner.x + padding + radius, corner.y + height / 2};
+    draw.AddTriangleFilled({center.x - radius, center.y - radius},
+                           {center.x + radius, breaks ? center.y : center.y - radius},
+                           {breaks ? center.x - radius : center.x, center.y + radius}, to_u32(style.theme.muted_text));
+    draw_wrapped({corner.x + indent, std::round(center.y - text_height / 2)}, width - indent, name, style.theme.text);
+
+    ImGui::SameLine();
+    bool is_ticked = explore::contains(*ticked_, flaw);
+    if (checkbox(style, ("###tick_" + id).c_str(), &is_ticked)) explore::toggle(*ticked_, flaw);
+    if (expanded_ == flaw) text_wrapped(card, style.theme.text);
 }
 
 void BreakDialog::flaw_list(const Style& style, Actions& actions) {
@@ -98,10 +105,10 @@ void BreakDialog::flaw_list(const Style& style, Actions& actions) {
     text_wrapped(style.text("break.about"), style.theme.muted_text);
     const bool has_columns = dialog_columns(style, kMinColumnWidth, 3) == 3;
     if (!ImGui::BeginTable("###flaws", has_columns ? 3 : 1)) return;
-    if (has_columns) setup_columns({1, 1, 1});
+    has_columns ? setup_columns({1, 1, 1}) : setup_columns({1});
     // With a mouse the rows are compact, so that all of them fit in a small window.
     const ImVec2 padding = ImGui::GetStyle().FramePadding;
-    ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {padding.x, style.touch_size > 0 ? padding.y : style.em * 0.15F});
+    ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {padding.x, style.touch_size > 0 ? padding.y : style.em * 0.3F});
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {style.em * 0.2F, std::round(style.em * 0.2F)});
     ImGui::TableNextRow();
     for (const FlawGroup& group : kFlawGroups) {
@@ -125,7 +132,7 @@ void BreakDialog::buttons(const Style& style, const PanelContext& context, Actio
     const bool can_simulate = sim::Capabilities(config).can_simulate();
     const bool changes_cluster = explore::with_flaws(config, flaws) != config;
     // On a phone the buttons would take the space of the list.
-    if (flaws.empty() && !changes_cluster && style.touch_size > 0) return;
+    if (flaws.empty() && !changes_cluster && style.touch_size > 0) return ImGui::Dummy({0, 0});
     if (primary_button(style, style.imgui_label("break.show", "accept").c_str(), !flaws.empty()))
         actions.emplace_back(ShowWhatBreaks{flaws});
     const auto button = [&](std::string_view key, const char* id, bool enabled) {

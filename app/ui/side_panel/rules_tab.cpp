@@ -152,8 +152,11 @@ void break_buttons(const Style& style, const sim::Config& config, raft::Rule rul
         if (sim::Capabilities(config).can_simulate()) {
             ImGui::SameLine();
             if (ImGui::GetContentRegionAvail().x < button_width(style, style.text("break.from_here"))) ImGui::NewLine();
-            if (ImGui::Button(style.imgui_label("break.from_here", "from_here").c_str()))
-                actions.emplace_back(ShowWhatBreaks{{rule}, true});
+            if (ImGui::Button(style.imgui_label("break.from_here", "from_here").c_str())) {
+                explore::Flaws flaws = explore::flaws_of(config);
+                if (!explore::contains(flaws, rule)) explore::toggle(flaws, rule);
+                actions.emplace_back(ShowWhatBreaks{flaws, true});
+            }
             item_tooltip(style, style.text("help.from_here"));
         }
     }

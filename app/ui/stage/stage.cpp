@@ -249,7 +249,7 @@ render::Scene stage(const Style& style, const PanelContext& context, const Lesso
     const ViewState& view_state = context.view_state;
     const sim::World& world = context.world;
     const ImVec2 corner = ImGui::GetCursorScreenPos();
-    const auto manual = manual_mode_of(context.session, world, view_state);
+    const auto manual = context.lesson_in_control() ? std::nullopt : manual_mode_of(context.session, world, view_state);
     render::View view = view_of(style, view_state, context.session.speed(), focus);
     view.violation = context.data.violation;
     if (context.data.why != nullptr && context.data.why->answer) {

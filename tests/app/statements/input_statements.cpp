@@ -109,7 +109,8 @@ void add_node_inputs(Registry& registry) {
                             [](const Phrase& said, const auto& input, const sim::World& world) {
                                 return world.servers[input.node].up && said.key.ends_with(sim::name_of(input.fault));
                             });
-    registry.rare({"input.restart_*", "timeline.restart_damaged", "event.truncates_log"}); // random runs have no such flaws
+    registry.rare(
+        {"input.restart_*", "timeline.restart_damaged", "event.truncates_log"}); // random runs have no such flaws
     add_input<sim::Pause>(registry, {"input.pause"}, [](const Phrase&, const auto& input, const sim::World& world) {
         return world.servers[input.node].paused;
     });

@@ -51,6 +51,7 @@ TEST(BreakDialog, two_clicks_lead_from_the_stage_to_a_counterexample_and_one_lea
 TEST(BreakDialog, a_finger_finds_it_on_the_stage_of_a_phone) {
     Interface ui({.scenario = quiet_scenario(), .size = {393, 660}, .pointing_device = app::PointingDevice::Touch});
     ui.click("break_it");
+    EXPECT_GT(ui.rect_of("break_vote_once_per_term")->width, 200);
     ui.click("break_vote_once_per_term");
     EXPECT_NE(ui.program().lesson(), nullptr);
 }
