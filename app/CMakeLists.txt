@@ -3,7 +3,7 @@
 #   app_cli       the command line; it links no panel
 #   app_ui        the panels, and the program that owns all parts
 file(GLOB_RECURSE model CONFIGURE_DEPENDS actions/*.cpp io/*.cpp text/*.cpp session/*.cpp panel_data/*.cpp
-  lesson/*.cpp commands/*.cpp files/*.cpp)
+  lesson/*.cpp practice/*.cpp commands/*.cpp files/*.cpp)
 file(GLOB_RECURSE ui CONFIGURE_DEPENDS ui/*.cpp program/*.cpp)
 file(GLOB platform CONFIGURE_DEPENDS platform/*.cpp)
 if(EMSCRIPTEN)
@@ -11,7 +11,7 @@ if(EMSCRIPTEN)
 endif()
 
 raftarium_library(app_model SOURCES ${model}
-  LINKS render_scene raft_explore nlohmann_json::nlohmann_json ${RAFTARIUM_FMT_TARGET})
+  LINKS render_scene raft_practice nlohmann_json::nlohmann_json ${RAFTARIUM_FMT_TARGET})
 raftarium_library(app_ui SOURCES ${ui} LINKS app_model render_paint
   PRECOMPILE <app/ui/shared/style.h> <app/ui/shared/panel_context.h>)
 raftarium_keep_small(app_model app_ui)

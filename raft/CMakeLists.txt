@@ -1,5 +1,5 @@
 # The engine, from the lowest folder to the highest: each library may link only those listed before it.
-foreach(folder core step_check sim check history why file lesson explore)
+foreach(folder core step_check sim check history why file lesson explore practice)
   file(GLOB_RECURSE ${folder} CONFIGURE_DEPENDS ${folder}/*.cpp)
 endforeach()
 
@@ -12,6 +12,7 @@ raftarium_library(raft_why SOURCES ${why} LINKS raft_history)
 raftarium_library(raft_file SOURCES ${file} LINKS raft_sim nlohmann_json::nlohmann_json)
 raftarium_library(raft_lesson SOURCES ${lesson} LINKS raft_file raft_why)
 raftarium_library(raft_explore SOURCES ${explore} LINKS raft_lesson)
+raftarium_library(raft_practice SOURCES ${practice} LINKS raft_explore)
 
 if(RAFTARIUM_LTO)
   foreach(library raft_core raft_sim raft_history raft_explore)

@@ -53,6 +53,7 @@ raftarium_tests(why raft_why raft_file COMMON <raft/history/run.h>)
 raftarium_tests(file raft_file raft_history COMMON <raft/file/scenario/scenario.h> <raft/sim/world.h>)
 raftarium_tests(lesson raft_lesson COMMON <raft/lesson/compile.h>)
 raftarium_tests(explore raft_explore COMMON <raft/explore/explorer.h>)
+raftarium_tests(practice raft_practice)
 raftarium_tests(render picture_checks render_paint COMMON <render/view.h> <tests/picture/scene_checks.h>)
 raftarium_tests(app picture_checks app_platform app_cli COMMON <tests/app/interface.h>)
 add_dependencies(app_tests raftarium) # which one of them starts

@@ -15,6 +15,7 @@
 #include <variant>
 #include <vector>
 
+#include "app/actions/practice_action.h"
 #include "app/actions/request_form.h"
 #include "raft/check/property.h"
 #include "raft/core/rules.h"
@@ -182,7 +183,21 @@ using SessionAction =
 // --- Actions on the view, handled by ViewState ---
 
 enum class HelpPage { Keys, Mouse, Symbols, Glossary };
-enum class Dialog { None, Open, Save, Export, ExportStage, Film, Help, NewCluster, Timing, RunUntil, BreakIt };
+enum class Dialog {
+    None,
+    Open,
+    Save,
+    Export,
+    ExportStage,
+    Film,
+    Help,
+    NewCluster,
+    Timing,
+    RunUntil,
+    BreakIt,
+    SavePractice,
+    ShowOfHands
+};
 
 // The pictures whose items react to the mouse. Side is text in the side panel that refers to items in the other
 // pictures.
@@ -444,8 +459,8 @@ struct CreateSituation {
 // panels and tests can create actions without instantiating the group variants.
 class Action {
   public:
-    using Any = std::variant<SessionAction, ViewAction, LessonAction, SettingsAction, FileAction, WindowAction,
-                             CreateSituation>;
+    using Any = std::variant<SessionAction, ViewAction, LessonAction, SettingsAction, FileAction, PracticeAction,
+                             WindowAction, CreateSituation>;
 
     template <class T, class = std::enable_if_t<!std::is_same_v<std::remove_cvref_t<T>, Action>>>
     Action(T&& action) // NOLINT(google-explicit-constructor): every action converts

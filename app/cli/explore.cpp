@@ -40,14 +40,6 @@ struct ExploreOptions {
     bool table = false;
 };
 
-template <class Number, std::uint64_t Min, std::uint64_t Max>
-Number as_number(const Argument& argument) {
-    std::uint64_t number = 0;
-    if (!parse_number(argument.text, number) || number < Min || number > Max)
-        argument.reject(fmt::format("a whole number from {} to {}", Min, Max));
-    return static_cast<Number>(number);
-}
-
 template <class Kind>
 void add_flaws(explore::Flaws& flaws, std::string_view option, const std::vector<std::string>& ids) {
     for (const std::string& id : ids) {

@@ -11,6 +11,7 @@
 #include "app/io/file_system.h"
 #include "app/lesson/lesson_library.h"
 #include "app/lesson/lesson_page.h"
+#include "app/practice/assignment_files.h"
 #include "app/text/languages.h"
 #include "raft/lesson/compile.h"
 #include "raft/lesson/print.h"
@@ -50,6 +51,16 @@ std::variant<lesson::Lesson, int> load_complete_lesson(const std::string& path) 
     return std::move(found.lesson);
 }
 
+void check_tasks(lesson::CompiledLesson& checked) {
+    if (!practice::has_tasks(checked.lesson)) return;
+    const auto assets = find_assets(environment_variable("RAFTARIUM_ASSETS"), program_file());
+    const LoadedAssignment assignment = assignment_of(checked.lesson, assets.value_or(""));
+    if (const auto* problem = std::get_if<file::Problem>(&assignment))
+        return checked.defects.push_back({0, problem->location, problem->message});
+    std::ranges::move(practice::defects_of(std::get<practice::Assignment>(assignment)),
+                      std::back_inserter(checked.defects));
+}
+
 // Writes a line for each valid lesson to standard output, and one for each problem to standard error. Returns
 // kExitBadInput if a file is not a lesson, kExitCheckFailed if a lesson has errors.
 int check_lessons(const std::vector<std::string>& files) {
@@ -66,6 +77,7 @@ int check_lessons(const std::vector<std::string>& files) {
     for (std::size_t i = 0; i < lessons.size(); ++i) {
         show_progress("checking", i, lessons.size());
         lesson::CompiledLesson checked = lesson::check(std::move(lessons[i]));
+        check_tasks(checked);
         check_glyphs(files[i], checked);
         if (report_lesson_errors(files[i], checked) == kExitCheckFailed) code = kExitCheckFailed;
         if (checked.defects.empty()) text += verdict_line(file::printable(files[i], 200), checked);

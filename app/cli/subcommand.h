@@ -46,6 +46,14 @@ bool parse_number(std::string_view text, Number& number) {
     return error == std::errc{} && end == text.data() + text.size();
 }
 
+template <class Number, std::uint64_t Min, std::uint64_t Max>
+Number as_number(const Argument& argument) {
+    std::uint64_t number = 0;
+    if (!parse_number(argument.text, number) || number < Min || number > Max)
+        argument.reject("a whole number from " + std::to_string(Min) + " to " + std::to_string(Max));
+    return static_cast<Number>(number);
+}
+
 // Returns whether a file name ends in this lower-case extension, in any letter case.
 bool has_extension(std::string_view name, std::string_view extension);
 
@@ -121,8 +129,11 @@ void add_check(Subcommand& program);
 void add_explore(Subcommand& program);
 void add_convert(Subcommand& program);
 void add_lesson(Subcommand& program);
+void add_logs(Subcommand& program);
+void add_mark(Subcommand& program);
+void add_worksheet(Subcommand& program);
 // In the order of --help.
-inline constexpr std::array kSubcommands{add_run,   add_shot,    add_film,    add_explain,
-                                         add_check, add_explore, add_convert, add_lesson};
+inline constexpr std::array kSubcommands{add_run,     add_shot,   add_film, add_explain, add_check,    add_explore,
+                                         add_convert, add_lesson, add_logs, add_mark,    add_worksheet};
 
 } // namespace app

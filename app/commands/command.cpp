@@ -35,6 +35,11 @@ Outcome continue_lesson(State s) {
 Outcome lesson_back(State s) {
     return only_if(!s.lesson_in_control() || s.lesson->step() > 0, LessonBack{}, "keys.why_first_step");
 }
+Outcome show_of_hands(State s) {
+    return only_if(s.lesson != nullptr && s.lesson->is_asking(), ShowDialog{Dialog::ShowOfHands},
+                   "keys.why_no_question");
+}
+
 Outcome slower(State s) {
     return only_if(s.session.speed() > kSlowest, Slower{}, "keys.why_slowest");
 }
@@ -45,6 +50,7 @@ Outcome heal(State s) {
     return only_if(sim::has_effect(s.world, sim::Heal{}), ApplyInputs{sim::Heal{}}, "keys.why_heal");
 }
 Outcome undo(State s) {
+    if (s.view_state.is_practicing) return {{UndoAnswer{}}};
     return only_if(s.session.undo_history().can_undo(), Undo{}, "keys.why_undo");
 }
 Outcome redo(State s) {
@@ -243,6 +249,7 @@ Outcome escape(const CommandState& state) {
     if (state.session.progress() && view_state.seeking_for >= kSeekProgressDelay) return {{CancelSeek{}}};
     if (view_state.dialog != Dialog::None || view_state.desktop_dialog != Dialog::None)
         return {{ShowDialog{Dialog::None}}};
+    if (view_state.is_practicing) return {{PracticeBack{}}};
     if (view_state.keyboard_focus) return {{LeaveKeyboardFocus{}}};
     if (view_state.compared_branch) return {{Compare{}}};
     if (view_state.zoomed_node) return {{ZoomToNode{}}};
@@ -275,6 +282,8 @@ constexpr auto kCommands = std::to_array<CommandInfo>({
     {Command::LessonBack, {"Backspace", "PgUp"}, "keys.lesson_back", "", lesson_back, 0, "Backspace  PgUp"},
     {Command::AskWhy, {"W"}, "keys.ask_why", "", ask_next_question},
     {Command::GoToCause, {"Shift W"}, "keys.go_to_cause", "", go_to_cause},
+    {Command::ShowOfHands, {"Shift H"}, "keys.show_of_hands", "", show_of_hands},
+    {Command::Practice, {"E"}, "keys.practice", "menu.practice", always<ShowPractice>},
     {Command::SelectNode, {"1 … 9"}, "keys.select", "", select_node_or_answer},
     {Command::ToggleSelected, {"Ctrl 1 … 9"}, "keys.select_also", "", toggle_selected},
     {Command::KillOrRestart, {"K"}, "keys.kill", "", node_process_command<kill_or_restart>, ChangesCluster},
@@ -294,15 +303,15 @@ constexpr auto kCommands = std::to_array<CommandInfo>({
     {Command::Timing, {"Ctrl T"}, "keys.timing", "menu.timing", open_or_close<Dialog::Timing>, ChangesCluster},
     {Command::NewCluster, {"Ctrl N"}, "keys.new_cluster", "menu.new_cluster", open_or_close<Dialog::NewCluster>},
     {Command::BreakIt, {"X"}, "keys.break_it", "menu.break_it", open_or_close<Dialog::BreakIt>},
-    {Command::Undo, {"Ctrl Z"}, "keys.undo", "menu.undo", undo},
+    {Command::Undo, {"Ctrl Z"}, "keys.undo", "menu.undo", undo, WorksInPractice},
     {Command::Redo, {"Ctrl Y", "Ctrl Shift Z"}, "keys.redo", "menu.redo", redo},
     {Command::NextBranch, {"F"}, "keys.next_future", "", next_branch},
     {Command::Compare, {"="}, "keys.compare", "", compare},
-    {Command::Open, {"Ctrl O"}, "keys.open", "menu.open", open_or_close<Dialog::Open>},
+    {Command::Open, {"Ctrl O"}, "keys.open", "menu.open", open_or_close<Dialog::Open>, WorksInPractice},
     {Command::Save, {"Ctrl S"}, "keys.save", "menu.save", always<Save>},
     {Command::SaveAs, {"Ctrl Shift S"}, "keys.save_as", "menu.save_as", open_or_close<Dialog::Save>},
     {Command::CopyRun, {"Ctrl C"}, "keys.copy", "menu.copy_run", always<CopyRun>},
-    {Command::PasteRun, {"Ctrl V"}, "keys.paste", "menu.paste_run", always<PasteRun>},
+    {Command::PasteRun, {"Ctrl V"}, "keys.paste", "menu.paste_run", always<PasteRun>, WorksInPractice},
     {Command::Export, {"Ctrl E"}, "keys.export", "menu.export", open_or_close<Dialog::Export>},
     {Command::NextTab, {"Tab"}, "keys.next_tab", "", next_tab},
     {Command::KeyboardFocus, {"F6"}, "keys.keyboard_focus", "", always<FocusNextPart>},

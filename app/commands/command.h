@@ -39,6 +39,8 @@ enum class Command : std::uint8_t {
     LessonBack,
     AskWhy,
     GoToCause,
+    ShowOfHands,
+    Practice,
     SelectNode,
     ToggleSelected,
     KillOrRestart,
@@ -122,6 +124,7 @@ enum CommandTrait : unsigned {
     WorksInHelp = 2,    // while the help is open
     WorksInDialogs = 4, // while another dialog is open
     ChangesCluster = 8,
+    WorksInPractice = 16, // as do all that work in the help
 };
 
 struct CommandInfo {

@@ -9,6 +9,7 @@
 #include "app/io/base64_zlib.h"
 #include "app/lesson/counterexample.h"
 #include "app/lesson/lesson_library.h"
+#include "app/practice/assignment_files.h"
 #include "raft/file/text/numbers.h"
 
 namespace app {
@@ -16,8 +17,9 @@ namespace {
 
 constexpr std::size_t kMaxRunBytes = std::size_t{16} << 20U; // bytes of the unpacked run
 
-constexpr std::array<std::string_view, 11> kParameters{
-    "run=", "lesson=", "scenario=", "breaks=", "beat=", "at=", "lang=", "theme=", "tab=", "why=", "panels="};
+constexpr std::array<std::string_view, 12> kParameters{
+    "run=", "lesson=", "scenario=", "breaks=", "challenge=", "beat=",
+    "at=",  "lang=",   "theme=",    "tab=",    "why=",       "panels="};
 
 bool is_word_char(char c) {
     return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '-' || c == '_';
@@ -119,7 +121,10 @@ std::optional<file::Problem> read_content(ShareLink& link, std::string_view name
     } else {
         const std::string file = to_lower(value);
         if (!is_plain_name(file)) return problem_with(name, "the name of one that comes with the program");
-        (name == "lesson" ? link.lesson : name == "scenario" ? link.scenario : link.counterexample) = file;
+        (name == "lesson"      ? link.lesson
+         : name == "scenario"  ? link.scenario
+         : name == "challenge" ? link.challenge
+                               : link.counterexample) = file;
     }
     return std::nullopt;
 }
@@ -177,7 +182,7 @@ std::variant<ShareLink, file::Problem> read_link(std::string_view text) {
         if (equals == std::string_view::npos) continue;
         const std::string name = to_lower(parameter.substr(0, equals));
         const std::string_view value = parameter.substr(equals + 1);
-        if (name == "run" || name == "lesson" || name == "scenario" || name == "breaks") {
+        if (name == "run" || name == "lesson" || name == "scenario" || name == "breaks" || name == "challenge") {
             if (auto problem = read_content(link, name, value)) return *problem;
         } else if (!read_option(link, name, value)) {
             link.ignored.emplace_back(parameter);
@@ -188,6 +193,7 @@ std::variant<ShareLink, file::Problem> read_link(std::string_view text) {
 
 std::string file_of(const ShareLink& link, const std::filesystem::path& assets) {
     if (!link.run.empty()) return {};
+    if (!link.challenge.empty()) return challenges_path(assets).string();
     if (!link.counterexample.empty()) return counterexample_path(assets, link.counterexample).string();
     if (!link.scenario.empty()) return (assets / "scenarios" / (link.scenario + ".json")).string();
     const std::string lesson = link.lesson.empty() ? std::string(kFirstLesson) : link.lesson;
@@ -203,6 +209,7 @@ std::string link_parameters(const ShareLink& link) {
     add("lesson", link.lesson);
     add("scenario", link.scenario);
     add("breaks", link.counterexample);
+    add("challenge", link.challenge);
     if (link.step) add("beat", std::to_string(*link.step));
     if (link.at) add("at", file::write_milliseconds(*link.at));
     add("lang", link.language);
@@ -234,7 +241,8 @@ std::optional<file::Problem> problem_of(const OpenedShareLink& result) {
 // Resolves a step id to its number, and clamps a step number to the lesson's range.
 void resolve_step(ShareLink& link, const OpenedFile& opened) {
     if (!link.step && link.step_id.empty()) return;
-    const std::string parameter = "beat=" + (link.step ? std::to_string(*link.step) : link.step_id);
+    const std::string parameter =
+        (link.challenge.empty() ? "beat=" : "challenge=") + (link.step ? std::to_string(*link.step) : link.step_id);
     const auto step = std::exchange(link.step, std::nullopt);
     const std::string id = std::exchange(link.step_id, {});
     const auto* lesson = std::get_if<lesson::CompiledLesson>(&opened);
@@ -256,6 +264,7 @@ std::variant<OpenedShareLink, file::Problem> open_link(std::string_view text, co
     if (auto problem = problem_of(result)) return std::move(*problem);
     ShareLink& link = result.link;
     if (link.run.empty() && !link.counterexample.empty()) tell_as_lesson(result.opened, languages);
+    if (!link.challenge.empty() && link.challenge != kAllChallenges) link.step_id = link.challenge;
     resolve_step(link, result.opened);
     if (!link.language.empty() && languages.find(link.language) == nullptr)
         link.ignored.push_back("lang=" + std::exchange(link.language, {}));

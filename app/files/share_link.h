@@ -5,6 +5,7 @@
 //   …#lesson=walkthrough&beat=stop-leader      a step by its id
 //   …#scenario=story&at=600                    a scenario that comes with the program
 //   …#breaks=vote_once_per_term                a counterexample that comes with the program
+//   …#challenge=split-the-vote                 a challenge that comes with the program, or "all" for their list
 //
 // People shorten links, retype them and paste them into sentences and emails, so parsing is lenient: a link opens with
 // the parts that are understood.
@@ -28,11 +29,14 @@
 
 namespace app {
 
+inline constexpr std::string_view kAllChallenges = "all";
+
 struct ShareLink {
-    std::string run;    // the unpacked text of a scenario file
+    std::string run;    // the unpacked text of a scenario or lesson file
     std::string lesson; // without a run, this or `scenario` names a bundled file; if all are empty, the walkthrough
     std::string scenario;
     std::string counterexample;        // or this, by the id of its flaw
+    std::string challenge;             // or this, by its id
     std::optional<std::uint64_t> step; // of the lesson, counted from 1
     std::string step_id;               // the step by its id; only in hand-written links
     std::optional<sim::Time> at;       // where the run is paused

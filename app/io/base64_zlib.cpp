@@ -5,32 +5,12 @@
 #include <algorithm>
 #include <array>
 
+#include "raft/file/text/base64.h"
+
 namespace app {
-namespace {
-
-constexpr std::string_view kAlphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-
-std::optional<std::string> decode_base64(std::string_view encoded) {
-    std::string bytes;
-    bytes.reserve(encoded.size() * 3 / 4);
-    unsigned bits = 0;
-    int count = 0;
-    for (const char c : encoded) {
-        const std::size_t value = kAlphabet.find(c);
-        if (value == std::string_view::npos) return std::nullopt;
-        bits = (bits << 6U | static_cast<unsigned>(value)) & 0xFFFFU;
-        count += 6;
-        if (count < 8) continue;
-        count -= 8;
-        bytes += static_cast<char>(bits >> static_cast<unsigned>(count) & 0xFFU);
-    }
-    return bytes;
-}
-
-} // namespace
 
 std::optional<std::string> unpack(std::string_view encoded, std::size_t max_size) {
-    auto bytes = decode_base64(encoded);
+    auto bytes = file::decode_base64url(encoded);
     if (!bytes) return std::nullopt;
     z_stream stream{};
     if (inflateInit(&stream) != Z_OK) return std::nullopt;

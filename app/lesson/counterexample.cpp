@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/text/flaw_text.h"
+#include "app/text/practice_text.h"
 #include "raft/history/replay.h"
 
 namespace app {
@@ -26,10 +27,7 @@ class LessonBuilder {
 
     template <class TextIn>
     lesson::Texts texts(TextIn text_in) const {
-        lesson::Texts result;
-        for (const Language& language : languages_.all())
-            result.add(language.code, std::string(text_in(language.catalog)));
-        return result;
+        return in_all_languages(languages_, text_in);
     }
 
     lesson::Texts texts_of(std::string_view key) const {
@@ -149,6 +147,29 @@ lesson::CompiledLesson counterexample_lesson(const file::Scenario& scenario, con
     builder.lesson().lesson.title = builder.texts([&](const Catalog& catalog) { return title_of(flaws, catalog); });
     add_flawed_chapter(builder, scenario, story, flaws, explorer);
     add_correct_chapter(builder, scenario, story, flaws);
+    return std::move(builder.lesson());
+}
+
+lesson::CompiledLesson played_run_lesson(const practice::PlayedRun& run, std::string_view title_key,
+                                         const Languages& languages) {
+    constexpr sim::Time kSecondsPerStep = 4;
+    const explore::Story story = explore::story_of(run.scenario);
+    LessonBuilder builder(languages);
+    builder.lesson().lesson.title = builder.texts_of(title_key);
+    builder.begin_chapter("run", builder.lesson().lesson.title, run.scenario, story.begin);
+    builder
+        .add_step(builder.texts_of(run.scenario.config.disks.empty() ? "exam.starts_empty" : "exam.starts_with_logs"),
+                  story.begin, kMoveSpeed)
+        .log_view = true;
+    sim::Time begin = story.begin;
+    for (std::size_t i = 0; i < story.step_ends.size(); ++i) {
+        const sim::Time duration = story.step_ends[i] - std::exchange(begin, story.step_ends[i]);
+        const auto text = [&](const Catalog& catalog) { return played_run_texts(run, catalog)[i]; };
+        builder
+            .add_step(builder.texts(text), story.step_ends[i],
+                      std::max(kMoveSpeed, duration / sim::kMillisecond / kSecondsPerStep))
+            .log_view = true;
+    }
     return std::move(builder.lesson());
 }
 

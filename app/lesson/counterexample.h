@@ -9,6 +9,7 @@
 #include "app/text/languages.h"
 #include "raft/explore/explorer.h"
 #include "raft/lesson/compile.h"
+#include "raft/practice/leaderships.h"
 
 namespace app {
 
@@ -22,6 +23,10 @@ std::string counterexample_id(const std::filesystem::path& assets, const std::st
 // cluster, beside the flawed one. `explorer`, if given, has found the run, and the lesson begins with its verdict.
 lesson::CompiledLesson counterexample_lesson(const file::Scenario& scenario, const Languages& languages,
                                              const explore::Explorer* explorer = nullptr);
+
+// Tells the run with a step for each leader, in the log view.
+lesson::CompiledLesson played_run_lesson(const practice::PlayedRun& run, std::string_view title_key,
+                                         const Languages& languages);
 
 // Compares the session's run with the one that the lesson shows beside it.
 const Comparison& compare_in_lesson(ComparisonCache& cache, const Session& session, const LessonPlayer& lesson,

@@ -45,14 +45,6 @@ std::string replace_first(std::string text, std::string_view placeholder, const 
     return at == std::string::npos ? text : text.replace(at, placeholder.size(), value);
 }
 
-// Converts the text to HTML, keeping its bold markup.
-std::string html_of(std::string_view text) {
-    std::string html;
-    for (const render::TextRun& run : text_runs(text))
-        html += run.strong ? "<strong>" + escape_xml(run.text) + "</strong>" : escape_xml(run.text);
-    return html;
-}
-
 std::string picture_of(const history::History& history, const sim::World& world, const LessonFocus& focus,
                        const lesson::Step& step, const render::Catalog& catalog) {
     render::View view;
@@ -88,6 +80,13 @@ std::string answer_of(const lesson::CompiledLesson& lesson, const lesson::Answer
 }
 
 } // namespace
+
+std::string html_of(std::string_view text) {
+    std::string html;
+    for (const render::TextRun& run : text_runs(text))
+        html += run.strong ? "<strong>" + escape_xml(run.text) + "</strong>" : escape_xml(run.text);
+    return html;
+}
 
 lesson::PrintLabels print_labels(const Language& language) {
     const render::Catalog& catalog = language.catalog;

@@ -73,12 +73,13 @@ Program::Program(Startup startup)
       lessons_(startup.assets, startup.folders.progress_file()),
       autosave_(startup.folders.autosave_file(), startup.offers_last_run),
       recent_files_(startup.folders.recent_file()),
-      document_(startup.scenario, {startup.file, scenarios_.id_of(startup.file)}) {
+      document_(startup.scenario, {startup.file, scenarios_.id_of(startup.file)}),
+      practice_file_(startup.folders.practice_file()) {
     autosave_.refresh_earlier(document_.session());
     view_state_.tab = settings().tab;
     add_recent_file(startup.file);
     if (startup.lesson) open(std::move(*startup.lesson), startup.file, {});
-    if (startup.step) handle(LessonAction(GoToStep{*startup.step}));
+    if (startup.step) go_to_step(*startup.step);
     if (startup.scenario.now && !startup.at) document_.session().show_as_saved(*startup.scenario.now);
     if (startup.at) {
         handle(SessionAction(PlayOrPause{}));
@@ -121,6 +122,7 @@ Style Program::style() const {
 
 std::string Program::title() const {
     const std::string_view language = settings().language;
+    if (practice() != nullptr) return std::string(catalog().get("practice.title"));
     if (lesson() != nullptr) return localized_text(lesson()->lesson().lesson.title, language);
     if (!document_.last_lesson_title().empty()) return localized_text(document_.last_lesson_title(), language);
     const std::string& name = document_.session().name();
@@ -138,10 +140,11 @@ std::string_view Program::scenario_hint() const {
 
 // A dot marks unsaved changes.
 std::string Program::title_with_unsaved_mark() const {
-    return (document_.has_unsaved_changes() ? "• " : "") + title();
+    return (practice() == nullptr && document_.has_unsaved_changes() ? "• " : "") + title();
 }
 
 std::string Program::screen_reader_text() const {
+    if (practice() != nullptr) return spoken_text(*practice(), languages_.get(settings().language));
     if (document_.lesson_in_control()) {
         std::string text = lesson::strip_markup(reading_settings().text(*lesson()));
         if (!lesson()->is_asking()) return text;
@@ -183,7 +186,8 @@ std::string Program::window_title() const {
 std::string Program::suggested_path(Dialog dialog) const {
     if (dialog == Dialog::None) return {}; // current_path() is slow: call it only for a dialog
     std::error_code error;
-    const std::filesystem::path path = document_.suggested_path(dialog, std::filesystem::current_path(error));
+    std::filesystem::path path = document_.suggested_path(dialog, std::filesystem::current_path(error));
+    if (dialog == Dialog::SavePractice) path.replace_filename(practice_export_.file_name);
     return (downloads_files_ ? path.filename() : path).string(); // the browser chooses the folder of a download
 }
 
@@ -210,7 +214,8 @@ void Program::prepare_frame(const render::PaintFonts& fonts, float content_scale
     // With keyboard navigation on, Dear ImGui takes the arrow keys and Space. So turn it on only while the user moves
     // between controls with the keyboard.
     ImGuiConfigFlags& flags = ImGui::GetIO().ConfigFlags;
-    const bool navigating = view_state_.keyboard_focus || view_state_.dialog != Dialog::None || view_state_.menu_open;
+    const bool navigating = view_state_.keyboard_focus || view_state_.is_practicing ||
+                            view_state_.dialog != Dialog::None || view_state_.menu_open;
     flags = navigating ? flags | ImGuiConfigFlags_NavEnableKeyboard : flags & ~ImGuiConfigFlags_NavEnableKeyboard;
     memory_.glossary_tooltip.begin_frame(settings().language, catalog());
     ImGui::GetIO().UserData = &memory_.glossary_tooltip;
@@ -225,6 +230,7 @@ void Program::frame(double seconds) {
     Session& session = document_.session();
     session.tick(frozen() ? 0 : elapsed * speed() / session.speed());
     advance(elapsed);
+    if (practice() != nullptr) practice_->tick(elapsed);
     if (auto notice = session.take_notice()) show_notice(view_state_, std::move(*notice));
     sync_with_session(view_state_, session);
     view_state_.seeking_for = session.progress() ? view_state_.seeking_for + elapsed : 0;
@@ -268,6 +274,7 @@ void Program::frame(double seconds) {
         .film = film_ ? std::optional(film_->progress()) : std::nullopt,
         .search = search_ ? &*search_ : nullptr,
         .has_kept_run = kept_document_.has_value(),
+        .practice = practice(),
         .seconds = elapsed,
         .speed = speed()};
     draw_frame(style(), context, memory_, actions);
@@ -315,9 +322,10 @@ void Program::advance(double seconds) {
     if (lesson()->is_asking() != was_asking) focus_question();
 }
 
-// The run is frozen while a dialog other than the help is open: the user saves or exports this moment.
+// The run is frozen during practice, and while a dialog other than the help is open: the user saves or exports this
+// moment.
 bool Program::frozen() const {
-    return view_state_.desktop_dialog != Dialog::None ||
+    return view_state_.is_practicing || view_state_.desktop_dialog != Dialog::None ||
            (view_state_.dialog != Dialog::None && view_state_.dialog != Dialog::Help);
 }
 
@@ -330,9 +338,9 @@ double Program::seconds_until_change() const {
     const Session& session = document_.session();
     const bool plays = session.playing() && !frozen();
     const bool comparison_pending = data_.comparison != nullptr && !data_.comparison->caught_up;
-    const bool changing = film_ || (search_ && search_->is_running()) || data_outdated_ || plays ||
-                          !session.settled() || data_.trials_running || comparison_pending ||
-                          memory_.camera.progress < 1;
+    const bool changing = film_ || (practice() != nullptr && practice()->is_busy()) ||
+                          (search_ && search_->is_running()) || data_outdated_ || plays || !session.settled() ||
+                          data_.trials_running || comparison_pending || memory_.camera.progress < 1;
     if (changing) return 0;
     const double next_change_in = std::min({seconds_until_view_change(view_state_),
                                             memory_.glossary_tooltip.seconds_until_change(), seconds_until_tooltip()});

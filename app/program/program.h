@@ -15,6 +15,7 @@
 #include "app/lesson/lesson_library.h"
 #include "app/lesson/lesson_player.h"
 #include "app/lesson/lesson_text.h"
+#include "app/practice/practice.h"
 #include "app/program/document.h"
 #include "app/program/media_export.h"
 #include "app/program/startup.h"
@@ -77,6 +78,8 @@ class Program {
     const PanelData& data() const { return data_; }
     const Autosave& autosave() const { return autosave_; }
     const LessonPlayer* lesson() const { return document_.lesson(); }
+    // Returns nullptr unless the practice screen is shown.
+    const Practice* practice() const { return view_state_.is_practicing ? &*practice_ : nullptr; }
     const render::Theme& theme() const;
     const render::Catalog& catalog() const;
     std::string window_title() const;
@@ -93,6 +96,7 @@ class Program {
     void handle(const LessonAction& action);
     void handle(const SettingsAction& action);
     void handle(const FileAction& action);
+    void handle(const PracticeAction& action);
     void handle(const CreateSituation& action);
     void handle(const WindowAction& action) { window_actions_.push_back(action); }
 
@@ -114,6 +118,17 @@ class Program {
     void continue_search();
     void open_counterexample(lesson::CompiledLesson lesson, const std::string& file);
     void return_to_kept_run();
+    // Returns false if the challenges cannot be read.
+    bool show_practice();
+    void open_assignment(const lesson::Lesson& lesson, const std::string& file);
+    void go_to_step(std::size_t step); // of the lesson or assignment that was just opened
+    bool is_marking() const;
+    // Returns false, and does nothing, if the files are not for marking.
+    bool open_hand_ins(std::span<const std::string> paths);
+    void make_challenge();
+    void watch_logs_run(LogsRun which);
+    void export_practice(const ExportPractice& request);
+    void save_practice_file(const std::string& path);
     void continue_run(const file::Scenario& saved);
     void open(lesson::CompiledLesson lesson, const std::string& file, std::optional<std::size_t> chapter);
     void save();
@@ -161,6 +176,9 @@ class Program {
     Document document_;
     std::optional<Document> kept_document_; // while a counterexample is open
     std::optional<LiveSearch> search_;      // for a counterexample, while its dialog is open
+    std::filesystem::path practice_file_;
+    std::optional<Practice> practice_; // from its first use on
+    ExportedText practice_export_;     // waits for its file dialog
     ViewState view_state_;
     std::vector<WindowAction> window_actions_;
 

@@ -56,6 +56,7 @@ void Program::open_counterexample(lesson::CompiledLesson lesson, const std::stri
 
 void Program::return_to_kept_run() {
     if (!kept_document_) return;
+    const bool returns_to_practice = view_state_.returns_to_practice;
     reset_for_new_document(view_state_);
     const bool was_recorded = autosave_.records(document_.session());
     save_current_run();
@@ -68,6 +69,7 @@ void Program::return_to_kept_run() {
     }
     memory_.lesson_card = LessonCard{};
     last_lesson_.clear();
+    view_state_.is_practicing = returns_to_practice;
     autosave_.refresh_earlier(document_.session());
     sync_with_session(view_state_, document_.session());
 }

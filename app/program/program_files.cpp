@@ -17,7 +17,9 @@
 namespace app {
 void Program::handle(const FileAction& action) {
     std::visit(raft::Overloaded{
-                   [&](const OpenScenario& file) { open(file.path, {}); },
+                   [&](const OpenScenario& file) {
+                       if (!open_hand_ins({&file.path, 1})) open(file.path, {});
+                   },
                    [&](const OpenLesson& file) { open(file.path, file.chapter); },
                    [&](const OpenDropped& files) { open_dropped(files.paths); },
                    [&](const Save&) { save(); },
@@ -135,7 +137,8 @@ void Program::save_current_run() {
 }
 
 void Program::open_dropped(const std::vector<std::string>& paths) {
-    if (paths.empty() || !open(paths.front(), {}) || paths.size() == 1 || view_state_.notice) return;
+    if (paths.empty() || open_hand_ins(paths) || !open(paths.front(), {}) || paths.size() == 1 || view_state_.notice)
+        return;
     const std::string name = std::filesystem::path(paths.front()).filename().string();
     show_notice(view_state_,
                 {.key = "app.first_of", .values = {{"name", name}, {"count", std::to_string(paths.size())}}});
@@ -162,6 +165,7 @@ void Program::continue_run(const file::Scenario& saved) {
 }
 
 void Program::open(lesson::CompiledLesson lesson, const std::string& file, std::optional<std::size_t> chapter) {
+    if (practice::has_tasks(lesson.lesson)) return open_assignment(lesson.lesson, file);
     // A counterexample has no name, so it leaves no progress.
     const std::string name = counterexample_id(assets_, file).empty() ? lessons_.name_of(file) : "";
     const std::size_t steps = lesson.steps.size();
@@ -192,8 +196,8 @@ void Program::open(lesson::CompiledLesson lesson, const std::string& file, std::
 
 // Adds the file to the recent files, unless it is bundled: bundled files have their own menus.
 void Program::add_recent_file(const std::string& path) {
-    const bool bundled =
-        !scenarios_.id_of(path).empty() || lessons_.name_of(path) != path || !counterexample_id(assets_, path).empty();
+    const bool bundled = !scenarios_.id_of(path).empty() || lessons_.name_of(path) != path ||
+                         path == challenges_path(assets_).string() || !counterexample_id(assets_, path).empty();
     if (path.empty() || path == "-" || bundled) return;
     if (const auto problem = recent_files_.add(path)) show_error(view_state_, "error.settings", problem->message);
 }
@@ -221,6 +225,12 @@ void Program::save(const std::string& path) {
 // A link that shows the current view to another user.
 ShareLink Program::link() const {
     ShareLink link{.language = settings().language};
+    if (practice() != nullptr) {
+        const bool is_shipped =
+            practice()->page() == PracticePage::Task && practice()->task().source == OpenExercise::Source::Shipped;
+        link.challenge = is_shipped ? practice()->task().exercise.id : kAllChallenges;
+        return link;
+    }
     if (document_.lesson_in_control()) {
         const std::string& name = document_.origin().name;
         link.counterexample = counterexample_id(assets_, document_.origin().file);
@@ -253,6 +263,10 @@ void Program::paste_run() {
     const char* const pasted = ImGui::GetClipboardText();
     const std::string_view text = pasted == nullptr ? "" : pasted;
     if (is_link(text)) return open_link(text);
+    if (practice::contains_hand_in(text) && show_practice())
+        return practice_->add_submissions({{std::string(catalog().get("marks.pasted")), std::string(text)}});
+    if (practice() != nullptr && practice()->page() == PracticePage::Logs)
+        return handle(PracticeAction(EditLogs{std::string(text)}));
     OpenedFile opened = open_text(text);
     // If the clipboard holds unrelated text, a parse error would not help the user.
     const bool failed = std::holds_alternative<file::Problem>(opened);
@@ -271,10 +285,12 @@ void Program::open_link(std::string_view text) {
     apply_link(link, requested);
     settings_.override_with(std::move(requested));
     // If the lesson is already open, go to the step without reopening it, which keeps its answers.
-    const bool is_open = lesson() != nullptr && !path.empty() && document_.origin().file == path;
+    const bool is_open =
+        lesson() != nullptr && practice() == nullptr && !path.empty() && document_.origin().file == path;
     if (!is_open) open(std::move(opened), path, {}, "error.link");
     if (link.tab) view_state_.tab = *link.tab;
-    if (link.step && lesson() != nullptr) handle(LessonAction(GoToStep{static_cast<std::size_t>(*link.step - 1)}));
+    if (link.step && (lesson() != nullptr || practice() != nullptr))
+        go_to_step(static_cast<std::size_t>(*link.step - 1));
     if (link.at && lesson() == nullptr) {
         document_.session().set_playing(false);
         handle(SessionAction(GoTo{*link.at}));

@@ -9,7 +9,12 @@ namespace app {
 
 class LiveSearch {
   public:
-    explicit LiveSearch(explore::Request request) : explorer_(with_memory_limit(std::move(request))) {}
+    // At 60 frames per second, the search gives up after half a minute, or after eight seconds.
+    static constexpr int kFramesForCounterexample = 1800;
+    static constexpr int kFramesForHint = 480;
+
+    explicit LiveSearch(explore::Request request, int max_frames = kFramesForCounterexample)
+        : explorer_(with_memory_limit(std::move(request))), max_frames_(max_frames) {}
 
     // Does the work of one frame.
     void advance() {
@@ -18,14 +23,15 @@ class LiveSearch {
         ++frames_;
     }
 
-    bool is_running() const { return explorer_.status() == explore::Explorer::Status::Running && frames_ < kMaxFrames; }
+    bool is_running() const {
+        return explorer_.status() == explore::Explorer::Status::Running && frames_ < max_frames_;
+    }
     // From 0 to 1, where the search gives up.
-    float progress() const { return static_cast<float>(frames_) / kMaxFrames; }
+    float progress() const { return static_cast<float>(frames_) / static_cast<float>(max_frames_); }
     const explore::Explorer& explorer() const { return explorer_; }
 
   private:
     static constexpr std::uint64_t kWorkPerFrame = 60'000; // a few milliseconds
-    static constexpr int kMaxFrames = 1800;                // half a minute at 60 frames per second
 
     static explore::Request with_memory_limit(explore::Request request) {
         request.max_bytes = std::size_t{200} << 20U; // a phone's browser must hold it
@@ -33,6 +39,7 @@ class LiveSearch {
     }
 
     explore::Explorer explorer_;
+    int max_frames_;
     int frames_ = 0;
 };
 

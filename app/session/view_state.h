@@ -43,7 +43,9 @@ struct RunView {
     LineTool line_tool{};
     RequestForm request_form;
     std::vector<render::HiddenClient> hidden_clients;
-    bool hint_closed = false; // the user has dismissed the scenario's hint
+    bool is_practicing = false;       // the practice screen takes the place of the run
+    bool returns_to_practice = false; // the run was opened from there
+    bool hint_closed = false;         // the user has dismissed the scenario's hint
     std::optional<Notice> notice;
     double notice_age = 0; // seconds
 };

@@ -58,6 +58,15 @@ std::string with_chinese_punctuation(std::string_view text, std::string_view lan
 // The text of a lesson in this language, with the right punctuation.
 std::string localized_text(const lesson::Texts& texts, std::string_view language);
 
+// Returns the text that `text_in(catalog)` gives in each language.
+template <class TextIn>
+lesson::Texts in_all_languages(const Languages& languages, const TextIn& text_in) {
+    lesson::Texts texts;
+    for (const Language& language : languages.all())
+        texts.add(language.code, std::string(text_in(language.catalog)));
+    return texts;
+}
+
 struct Term {
     std::string id;                 // the catalogue has "term.ID" and "term.ID.means"
     std::vector<std::string> forms; // spellings in sentences; the first is the term's name

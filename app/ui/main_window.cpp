@@ -63,6 +63,8 @@ class Window {
     void draw_stage(const render::Rect& rect);
     float draw_unusual_settings(float width);
     void draw_side_panel(const render::Rect& rect);
+    void begin_window() const;
+    void draw_practice();
     void draw_dialog();
     float top_of_notice(const NoticePlan& notice) const;
     void draw_notice(float stage_width);
@@ -106,8 +108,8 @@ void Window::lay_out_above() {
                                     [this](const auto& plan) { key_display(style_, plan, context_.view_state); }));
     }
     if (context_.has_kept_run) {
-        above_.push_back(make_strip("###kept_run", plan_kept_run_bar(style_), theme.sunken, Edge::Bottom,
-                                    [this](const auto& plan) { kept_run_bar(style_, plan, actions_); }));
+        above_.push_back(make_strip("###kept_run", plan_kept_run_bar(style_, context_.view_state), theme.sunken,
+                                    Edge::Bottom, [this](const auto& plan) { kept_run_bar(style_, plan, actions_); }));
     }
     // At most one of the following bars is shown, and none in a comparison, which needs their space.
     if (comparison_ || above_.size() > 1) return;
@@ -381,6 +383,7 @@ void Window::draw_dialog() {
     memory_.until_dialog.reset();
     if (dialog == Dialog::BreakIt) return memory_.break_dialog.show(style_, context_, actions_);
     memory_.break_dialog.reset();
+    if (dialog == Dialog::ShowOfHands) return memory_.hands_dialog.show(style_, context_, actions_);
     if (dialog == Dialog::Film) return memory_.film_dialog.show(style_, context_, actions_);
     memory_.film_dialog.reset();
     if (dialog == Dialog::None) return memory_.file_dialog.reset();
@@ -421,14 +424,31 @@ void Window::draw_notice(float stage_width) {
     notice_card(style_, context_, *notice, {center_x, top}, actions_);
 }
 
-void Window::draw() {
-    close_menus_on_escape(context_.view_state);
-    lay_out();
+void Window::begin_window() const {
     ImGui::SetNextWindowPos({0, 0});
     ImGui::SetNextWindowSize(size_);
     ImGui::Begin("###raftarium", nullptr,
                  ImGuiWindowFlags_NoDecoration | ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoSavedSettings |
                      ImGuiWindowFlags_NoBringToFrontOnFocus | ImGuiWindowFlags_NoScrollWithMouse);
+}
+
+void Window::draw_practice() {
+    begin_window();
+    const bool can_simulate = sim::Capabilities(context_.world).can_simulate();
+    practice_screen({style_, *context_.practice, memory_.practice, actions_, context_.can_share, can_simulate});
+    draw_dialog();
+    ImGui::End();
+    if (const auto notice = plan_notice(style_, context_, size_.x))
+        notice_card(style_, context_, *notice, {size_.x / 2, size_.y - notice->card_height - style_.em}, actions_);
+    memory_.glossary_tooltip.show(style_);
+    if (context_.settings.pointer_halo) pointer_halo(style_);
+}
+
+void Window::draw() {
+    close_menus_on_escape(context_.view_state);
+    if (context_.practice != nullptr) return draw_practice();
+    lay_out();
+    begin_window();
     focus_request_ = next_focused_region();
     float y = 0;
     for (const Strip& strip : above_)

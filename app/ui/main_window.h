@@ -10,8 +10,10 @@
 #include "app/ui/dialogs/cluster_dialog.h"
 #include "app/ui/dialogs/file_dialog.h"
 #include "app/ui/dialogs/film_dialog.h"
+#include "app/ui/dialogs/hands_dialog.h"
 #include "app/ui/dialogs/run_until_dialog.h"
 #include "app/ui/lesson/lesson_card.h"
+#include "app/ui/practice/practice_screen.h"
 #include "app/ui/responsive_layout.h"
 #include "app/ui/shared/panel_context.h"
 #include "app/ui/shared/rich_text.h"
@@ -36,6 +38,8 @@ struct FrameMemory {
     ClusterDialog cluster_dialog;
     RunUntilDialog until_dialog;
     BreakDialog break_dialog;
+    HandsDialog hands_dialog;
+    PracticeMemory practice;
     LessonCard lesson_card;
     render::Camera camera;
     render::LayoutCache node_positions; // on the stage

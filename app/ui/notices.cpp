@@ -234,14 +234,17 @@ void last_run_bar(const Style& style, const LastRunBarPlan& plan, Actions& actio
     }
 }
 
-KeptRunBarPlan plan_kept_run_bar(const Style& style) {
-    return {std::round(ImGui::GetFrameHeight() + style.em * kBarPadding)};
+KeptRunBarPlan plan_kept_run_bar(const Style& style, const ViewState& view_state) {
+    return {std::round(ImGui::GetFrameHeight() + style.em * kBarPadding), view_state.returns_to_practice};
 }
 
 void kept_run_bar(const Style& style, const KeptRunBarPlan& plan, Actions& actions) {
     ImGui::SetCursorPos({style.em * kBarMargin, std::round((plan.height - ImGui::GetFrameHeight()) / 2)});
-    if (raised_button(style, ("← " + style.imgui_label("break.back", "back_to_run")).c_str()))
+    if (raised_button(
+            style,
+            ("← " + style.imgui_label(plan.returns_to_practice ? "exam.back" : "break.back", "back_to_run")).c_str()))
         actions.emplace_back(ReturnToKeptRun{});
+    if (plan.returns_to_practice) return;
     ImGui::SameLine(0, style.em * kBarGap);
     if (flat_button(style, style.imgui_label("break.another", "break_another").c_str()))
         actions.emplace_back(ShowDialog{Dialog::BreakIt});

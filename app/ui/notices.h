@@ -46,11 +46,12 @@ LastRunBarPlan plan_last_run_bar(const Style& style, const file::Scenario& recor
                                  float width);
 void last_run_bar(const Style& style, const LastRunBarPlan& plan, Actions& actions);
 
-// A bar that leads from a counterexample back to the user's run.
+// A bar that leads from a counterexample back to the user's run, or from the run of typed logs back to those.
 struct KeptRunBarPlan {
     float height = 0;
+    bool returns_to_practice = false;
 };
-KeptRunBarPlan plan_kept_run_bar(const Style& style);
+KeptRunBarPlan plan_kept_run_bar(const Style& style, const ViewState& view_state);
 void kept_run_bar(const Style& style, const KeptRunBarPlan& plan, Actions& actions);
 
 } // namespace app

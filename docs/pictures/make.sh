@@ -180,6 +180,22 @@ picture_causes() {
     save
 }
 
+picture_challenge() {
+    open_window '' '#challenge=vote-twice'
+    click 295 222
+    click 558 222
+    click 1000 345
+    xdotool mousemove 2 2
+    settle
+    save
+}
+
+picture_exam_logs() {
+    open_window '' '#challenge=all'
+    dismiss 380 80
+    save
+}
+
 picture_break_it() {
     open_window '' "$story" --at 1000
     close_introduction

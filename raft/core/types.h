@@ -66,6 +66,11 @@ struct Entry {
     friend bool operator==(const Entry&, const Entry&) = default;
 };
 
+// An entry of which only the term is known, as papers print it. Its command sets the value to the term.
+constexpr Entry entry_of_term(Term term) {
+    return {term, {Op::Set, static_cast<std::int64_t>(term)}};
+}
+
 enum class Role : std::uint8_t { Follower, Candidate, Leader };
 
 // How many of `nodes` make a majority.

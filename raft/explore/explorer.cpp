@@ -23,20 +23,6 @@ sim::Config new_cluster(const Flaws& flaws, int nodes) {
     return with_flaws(std::move(config), flaws);
 }
 
-// Hands the run over to the search: nothing happens by itself or by chance any more.
-void take_control(MovePlayer& player, bool keeps_network) {
-    std::vector<sim::Input> inputs{sim::SetTimeMode{sim::TimeMode::Manual}, sim::Loss{0, {}, {}}, sim::Duplicate{0}};
-    if (!keeps_network) inputs.emplace_back(sim::Heal{});
-    for (const sim::Server& server : player.world().servers)
-        inputs.emplace_back(sim::Resume{server.node.id});
-    for (const sim::InFlight* in_flight : player.world().network.in_flight()) {
-        if (!in_flight->lost && !is_deliverable(*in_flight)) inputs.emplace_back(sim::Deliver{in_flight->id});
-    }
-    for (const sim::Input& input : inputs) {
-        if (sim::has_effect(player.world(), input)) player.apply(input);
-    }
-}
-
 bool needs_crashes(const Flaws& flaws) {
     return !storage_faults_of(flaws).empty() || contains(flaws, raft::Mistake::VoteNotPersisted) ||
            contains(flaws, raft::Mistake::ReplyBeforeWrite);
@@ -108,7 +94,7 @@ Explorer::Explorer(Request request) : request_(std::move(request)) {
     const bool is_proof = request_.flaws.empty() && !request_.goal && start_.config.options.is_correct_raft();
     if (!is_proof) stages_.push_back({narrowest_, NetworkModel::Restricted});
     stages_.push_back({narrowest_, NetworkModel::Complete});
-    if (!request_.goal && breaks_only_progress(request_.flaws)) {
+    if (!request_.goal && request_.accepts_stalls && breaks_only_progress(request_.flaws)) {
         const Bounds bounds{.nodes = narrowest_.nodes,
                             .terms = request_.terms ? narrowest_.terms : narrowest_.terms + 1,
                             .log = request_.log ? narrowest_.log : narrowest_.log + 1};

@@ -34,6 +34,7 @@ struct Request {
     std::optional<bool> crashes = {};
     bool changes = false; // also set by a disabled rule of membership changes
     AllowedMoves allowed = {};
+    bool accepts_stalls = true;                    // without a goal, a cluster that stays stuck counts as broken
     std::size_t max_bytes = std::size_t{1} << 30U; // at most 4 GiB
 };
 

@@ -47,10 +47,14 @@ sim::Input MovePlayer::first_input_of(const Move& move) const {
     return sim::Restart{move.node, move.fault};
 }
 
+bool MovePlayer::is_possible(const Move& move) const {
+    return sim::has_effect(world_, first_input_of(move)) &&
+           (move.kind != Move::Kind::ChangeMembers || sim::current_leader(world_) == move.node);
+}
+
 bool MovePlayer::play(const Move& move, sim::Listener listener, bool keeps_message) {
+    if (!is_possible(move)) return false;
     const sim::Input input = first_input_of(move);
-    if (!sim::has_effect(world_, input)) return false;
-    if (move.kind == Move::Kind::ChangeMembers && sim::current_leader(world_) != move.node) return false;
     if (keeps_message) {
         const sim::MessageId copy = world_.network.next_id();
         apply(sim::Copy{std::exchange(ids_[move.message], copy)}, listener);
@@ -88,6 +92,19 @@ void MovePlayer::apply(const sim::Input& input, sim::Listener listener) {
     const bool same_action = !inputs_.empty() && inputs_.back().at == world_.now;
     inputs_.push_back({world_.now, input, same_action});
     sim::apply(world_, input, listener, same_action);
+}
+
+void take_control(MovePlayer& player, bool keeps_network, sim::Listener listener) {
+    std::vector<sim::Input> inputs{sim::SetTimeMode{sim::TimeMode::Manual}, sim::Loss{0, {}, {}}, sim::Duplicate{0}};
+    if (!keeps_network) inputs.emplace_back(sim::Heal{});
+    for (const sim::Server& server : player.world().servers)
+        inputs.emplace_back(sim::Resume{server.node.id});
+    for (const sim::InFlight* in_flight : player.world().network.in_flight()) {
+        if (!in_flight->lost && !is_deliverable(*in_flight)) inputs.emplace_back(sim::Deliver{in_flight->id});
+    }
+    for (const sim::Input& input : inputs) {
+        if (sim::has_effect(player.world(), input)) player.apply(input, listener);
+    }
 }
 
 bool is_delivered_again(std::span<const Move> moves, std::size_t i) {

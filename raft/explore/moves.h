@@ -55,6 +55,8 @@ class MovePlayer {
     // Returns nullptr if the message is no longer in flight.
     const sim::InFlight* find_message(std::uint32_t number) const;
 
+    bool is_possible(const Move& move) const;
+
     // Returns false, and changes nothing, if the move is not possible. With `keeps_message`, a copy of the delivered
     // message stays in flight under the same number.
     bool play(const Move& move, sim::Listener listener = {}, bool keeps_message = false);
@@ -74,6 +76,10 @@ class MovePlayer {
     std::vector<sim::MessageId> ids_; // by number
     std::int64_t next_value_ = 1;
 };
+
+// Switches to manual mode, so that nothing happens by itself or by chance any more, and resumes paused nodes. Unless
+// `keeps_network`, it also heals all links.
+void take_control(MovePlayer& player, bool keeps_network, sim::Listener listener = {});
 
 // Returns whether a later move delivers the message of move `i` again.
 bool is_delivered_again(std::span<const Move> moves, std::size_t i);

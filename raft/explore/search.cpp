@@ -62,6 +62,7 @@ void Past::operator()(const sim::World& world, const sim::TraceEvent& event) {
 GoalTraits traits_of(const std::optional<lesson::Condition>& goal) {
     GoalTraits traits;
     if (goal) std::visit(CollectTraits{traits}, *goal);
+    traits.needs_stopped_nodes |= traits.needs_world;
     return traits;
 }
 

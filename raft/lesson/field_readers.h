@@ -33,6 +33,15 @@ Value read_keyword(const file::Field& field, const std::array<Keyword<Value>, N>
     return found == keywords.end() ? keywords.front().value : found->value;
 }
 
+// Calls `read` for every element of an optional list.
+template <class Read>
+void for_each_element(const file::Field& list, std::string_view expected, const Read& read) {
+    if (!list.present()) return;
+    const std::size_t count = list.list(expected).size();
+    for (std::size_t i = 0; i < count && !list.problem().found(); ++i)
+        read(list.element(i));
+}
+
 // Reads "AB", "leader", "running" or "all"; also "majority" if `allow_majority` is true.
 Group read_group(const file::Field& field, int nodes, bool allow_majority = false);
 

@@ -16,6 +16,8 @@
 
 #include "raft/lesson/condition.h"
 #include "raft/lesson/selector.h"
+#include "raft/lesson/task.h"
+#include "raft/lesson/texts.h"
 #include "raft/sim/config.h"
 #include "raft/sim/input.h"
 
@@ -29,51 +31,6 @@ struct PartNames {
 };
 
 using HiddenParts = std::set<std::string, std::less<>>;
-
-// --- Texts ---
-
-// A text in all languages of a lesson, in the order of Lesson::languages. Bold words are marked with **double
-// asterisks**.
-class Texts {
-  public:
-    void add(std::string language, std::string text) { texts_.emplace_back(std::move(language), std::move(text)); }
-
-    bool empty() const { return texts_.empty(); }
-    bool has(std::string_view language) const { return find(language) != nullptr; }
-
-    // The text in that language, otherwise in the first available language; "" if there is none.
-    std::string_view in(std::string_view language) const {
-        if (const std::string* text = find(language)) return *text;
-        return texts_.empty() ? std::string_view{} : std::string_view(texts_.front().second);
-    }
-
-    const std::vector<std::pair<std::string, std::string>>& all() const { return texts_; }
-
-    friend bool operator==(const Texts&, const Texts&) = default;
-
-  private:
-    const std::string* find(std::string_view language) const {
-        for (const auto& [name, text] : texts_) {
-            if (name == language) return &text;
-        }
-        return nullptr;
-    }
-
-    std::vector<std::pair<std::string, std::string>> texts_;
-};
-
-// A part of a text in one font weight.
-struct Span {
-    std::string_view text;
-    bool bold = false;
-    friend bool operator==(const Span&, const Span&) = default;
-};
-
-// Splits a text at its ** markers.
-std::vector<Span> spans(std::string_view text);
-
-// Removes the ** markers from a text.
-std::string strip_markup(std::string_view text);
 
 // --- Steps and chapters ---
 
@@ -131,6 +88,7 @@ struct Step {
 
     std::vector<Condition> expect; // claims that the text makes; they must hold at the end of the step
     std::optional<Question> question;
+    std::optional<Task> task; // if one step has a task, all must have one
 
     friend bool operator==(const Step&, const Step&) = default;
 };
@@ -172,6 +130,7 @@ struct Lesson {
     std::string topic;                 // one of kTopics; empty: the menu shows the lesson by itself
     std::int64_t order = 0;            // position among the lessons of its topic
     std::vector<Texts> misconceptions; // common mistakes that the lesson corrects, each a sentence
+    bool is_homework = false;          // of a lesson of tasks; see practice::Assignment
     std::vector<Chapter> chapters;
 
     friend bool operator==(const Lesson&, const Lesson&) = default;
@@ -211,7 +170,8 @@ void for_each_text(const Lesson& lesson, const Visitor& visit) {
             const auto visit_step_text = [&](const std::string& field_path, const Texts& texts) {
                 visit(TextLocation{step_index, name_of_step(lesson, c, s) + ": " + field_path}, texts);
             };
-            visit_step_text("text", step.text);
+            if (!step.text.empty()) visit_step_text("text", step.text);
+            if (step.task) for_each_text_of(*step.task, visit_step_text);
             if (!step.waits_for.empty()) visit_step_text("waits_for", step.waits_for);
             if (!step.question) continue;
             visit_step_text("ask.question", step.question->text);

@@ -10,6 +10,7 @@
 #include "raft/file/text/typed_text.h"
 #include "raft/lesson/condition_json.h"
 #include "raft/lesson/field_readers.h"
+#include "raft/lesson/task_json.h"
 
 namespace lesson {
 
@@ -33,15 +34,6 @@ struct StepContext {
     int nodes;
     sim::Timing& current_timing; // the timing before the step; read_step updates it
 };
-
-// Calls `read` for every element of an optional list.
-template <class Read>
-void for_each_element(const Field& list, std::string_view expected, const Read& read) {
-    if (!list.present()) return;
-    const std::size_t count = list.list(expected).size();
-    for (std::size_t i = 0; i < count && !list.problem().found(); ++i)
-        read(list.element(i));
-}
 
 // Returns the form in which ids are compared, stored and used in links: "Leader Election" becomes "leader-election".
 std::string normalize_id(std::string_view typed) {
@@ -134,10 +126,11 @@ std::vector<std::string> read_parts(const Field& field, const PartNames& parts) 
 Step read_step(const Field& field, const StepContext& context) {
     const Fields fields(field);
     fields.allow_only({"id", "world", "text", "point", "dim_rest", "log_view", "camera", "speed", "inputs", "until",
-                       "waits_for", "goes_on", "show", "hide", "expect", "ask"});
+                       "waits_for", "goes_on", "show", "hide", "expect", "ask", "task"});
     Step step;
     step.id = read_id(fields["id"]);
-    step.text = read_texts(fields["text"], context.languages);
+    if (fields["task"].present()) step.task = read_task(fields["task"], context.nodes, context.languages);
+    if (!step.task || fields["text"].present()) step.text = read_texts(fields["text"], context.languages);
     for_each_element(fields["point"], "a list of pointers", [&](const Field& pointer) {
         step.pointers.push_back(read_pointer(pointer, context.nodes, context.parts));
     });
@@ -171,7 +164,7 @@ void read_languages(const Field& field, std::vector<std::string>& languages) {
 WorldSetup read_world_setup(const Field& field, sim::Timing& current_timing) {
     const Fields fields(field);
     fields.allow_only({"nodes", "seed", "timing", "replicate", "snapshot_every", "snapshot_parts", "rules_off",
-                       "mistakes", "additions", "members", "disks", "inputs", "begin"});
+                       "mistakes", "additions", "members", "spare_servers", "pace", "disks", "inputs", "begin"});
     WorldSetup setup;
     setup.config = file::read_config(fields);
     current_timing = setup.config.timing;
@@ -253,7 +246,8 @@ std::variant<Lesson, file::Problem> read_lesson(std::string_view json_text, cons
     FirstProblem problem;
     const Fields fields(Field(&root, "", problem));
     check_format(fields["raftarium"], problem);
-    fields.allow_only({"raftarium", "languages", "title", "about", "misconceptions", "topic", "order", "chapters"});
+    fields.allow_only(
+        {"raftarium", "languages", "title", "about", "misconceptions", "topic", "order", "homework", "chapters"});
     Lesson lesson;
     read_languages(fields["languages"], lesson.languages);
     lesson.title = read_texts(fields["title"], lesson.languages);
@@ -262,6 +256,7 @@ std::variant<Lesson, file::Problem> read_lesson(std::string_view json_text, cons
     if (fields["topic"].present()) lesson.topic = read_name(fields["topic"], kTopics);
     if (fields["order"].present()) lesson.order = fields["order"].integer(0, 1'000'000);
 
+    if (fields["homework"].present()) lesson.is_homework = fields["homework"].boolean();
     const Field chapters = fields["chapters"];
     const std::size_t count = chapters.list("a list of chapters").size();
     if (count == 0) chapters.reject("at least one chapter");
@@ -347,9 +342,11 @@ class TranslationReader {
 
     void read_step(const Field& field, Step& step) const {
         const Fields fields(field);
-        fields.allow_only({"text", "waits_for", "question", "why", "choices"});
+        fields.allow_only({"text", "waits_for", "question", "why", "choices", "task"});
         add(fields["text"], step.text);
         add(fields["waits_for"], step.waits_for);
+        if (const Field task = fields["task"]; task.present())
+            step.task ? read_task(task, *step.task) : task.reject("nothing: this step has no task");
         for (const std::string_view key : {"question", "why", "choices"}) {
             if (!step.question && fields[key].present())
                 return fields[key].reject("nothing: this step has no question");
@@ -358,6 +355,18 @@ class TranslationReader {
         add(fields["question"], step.question->text);
         add(fields["why"], step.question->explanation);
         read_choices(fields["choices"], step.question->choices);
+    }
+
+    void read_task(const Field& field, Task& task) const {
+        const Fields fields(field);
+        fields.allow_only({"title", "hint", "why", "goals"});
+        add(fields["title"], task.title);
+        add(fields["hint"], task.hint);
+        add(fields["why"], task.why);
+        auto* challenge = std::get_if<Challenge>(&task.what);
+        read_list(fields["goals"], "no more texts than the task has goals",
+                  challenge == nullptr ? 0 : challenge->goals.size(),
+                  [&](std::size_t i, const Field& text) { add(text, challenge->goals[i].text); });
     }
 
     // Reads the translations of those choices that are texts, in order.

@@ -12,6 +12,7 @@ import tempfile
 PROGRAM = str(pathlib.Path(sys.argv[1]).resolve())
 STORY = str(pathlib.Path("assets/scenarios/story.json").resolve())
 LOGS = str(pathlib.Path("tests/file/traces/two-logs.log").resolve())
+HOMEWORK = str(pathlib.Path("tests/compatibility/practice/assignment.json").resolve())
 
 FLAGS = {
     "--help": ("--help", "--version"),
@@ -79,6 +80,36 @@ FLAGS = {
     "lesson print --help": ("lesson print --help", "--help"),
     "lesson print --html": ("lesson print timing --html", "lesson print timing"),
     "lesson print --lang": ("lesson print walkthrough --lang zh", "lesson print walkthrough"),
+    "explore --help": ("explore --help", "--help"),
+    "explore --terms": ("explore --log 0 --terms 2", "explore --log 0 --terms 1"),
+    "explore --log": ("explore --terms 1 --log 1", "explore --log 0 --terms 1"),
+    "explore --nodes": ("explore --log 0 --terms 1 --nodes 2", "explore --log 0 --terms 1"),
+    "explore --crashes": ("explore --log 0 --terms 1 --crashes", "explore --log 0 --terms 1"),
+    "explore --changes": ("explore --log 0 --terms 1 --changes", "explore --log 0 --terms 1"),
+    "explore --lang": ("explore --log 0 --terms 1 --lang zh", "explore --log 0 --terms 1"),
+    "explore --seconds": ("explore --log 9 --terms 9 --seconds 1", "explore --log 0 --terms 1"),
+    "explore --memory": ("explore --log 9 --terms 9 --memory 10", "explore --log 0 --terms 1"),
+    "explore --off": ("explore --off vote_once_per_term", "explore --log 0 --terms 1"),
+    "explore --mistake": ("explore --off vote_once_per_term --mistake half_is_majority --nodes 4",
+                          "explore --off vote_once_per_term --nodes 4"),
+    "explore --fault": ("explore --off vote_once_per_term --fault lost_vote", "explore --off vote_once_per_term"),
+    "explore --out": ("explore --off vote_once_per_term --out a.json", "explore --off vote_once_per_term"),
+    "explore --goal": ('explore --goal {"leader":"B"}', 'explore --goal {"leader":"A"}'),
+    "explore --at": ('explore STORY --goal {"leader":"B"} --at 0', 'explore STORY --goal {"leader":"B"} --at 300'),
+    "explore --table": ("explore --table", "explore --log 0 --terms 1"),
+    "logs --help": ("logs --help", "--help"),
+    "logs --json": ("logs 1 1 --json", "logs 1 1"),
+    "logs --out": ("logs 1 1 --out a.json", "logs 1 1"),
+    "logs --lang": ("logs 1 1 --lang zh", "logs 1 1"),
+    "mark --help": ("mark --help", "--help"),
+    "mark --json": ("mark HOMEWORK LOGS --json", "mark HOMEWORK LOGS"),
+    "mark --out": ("mark HOMEWORK LOGS --out a.csv", "mark HOMEWORK LOGS"),
+    "mark --lang": ("mark HOMEWORK LOGS --lang zh", "mark HOMEWORK LOGS"),
+    "worksheet --help": ("worksheet --help", "--help"),
+    "worksheet --variants": ("worksheet HOMEWORK --variants 2", "worksheet HOMEWORK"),
+    "worksheet --out": ("worksheet HOMEWORK --out a.html", "worksheet HOMEWORK"),
+    "worksheet --key": ("worksheet HOMEWORK --key a.html", "worksheet HOMEWORK"),
+    "worksheet --lang": ("worksheet HOMEWORK --lang zh", "worksheet HOMEWORK"),
 }
 BREAKS = "--off vote_once_per_term" # ends with 1, for a property of Raft was broken
 TOO_FEW = "--max-events 10" # ends with 2, for the run has more
@@ -90,7 +121,8 @@ def answer(line, display):
         alone = {name: value for name, value in os.environ.items() if name not in ("WAYLAND_DISPLAY", "DBUS_SESSION_BUS_ADDRESS")}
         here = alone | {"DISPLAY": display, "LIBGL_ALWAYS_SOFTWARE": "1", "HOME": folder, "XDG_CONFIG_HOME": folder + "/.config",
                         "XDG_STATE_HOME": folder + "/.state", "XDG_CACHE_HOME": folder + "/.cache"}
-        done = subprocess.run([PROGRAM, *line.replace("STORY", STORY).replace("LOGS", LOGS).split(" ")], cwd=folder, env=here, capture_output=True, check=False)
+        words = [{"STORY": STORY, "LOGS": LOGS, "HOMEWORK": HOMEWORK}.get(word, word) for word in line.split(" ")]
+        done = subprocess.run([PROGRAM, *words], cwd=folder, env=here, capture_output=True, check=False)
         if done.returncode != (1 if BREAKS in line else 2 if TOO_FEW in line else 0):
             return f"ended with {done.returncode}: {done.stderr.decode()}"
         return done.stdout, [path.read_bytes() for path in sorted(pathlib.Path(folder).glob("*.*")) if path.is_file()]

@@ -22,14 +22,15 @@ MAY_INCLUDE = {
     **{folder: ["raft/core", "raft/sim", "raft/check", "raft/history", *WHY[:position]] for position, folder in enumerate(WHY)},
     "raft/lesson": ["raft/core", "raft/sim", "raft/check", "raft/history", "raft/why", "raft/file"],
     "raft/explore": ["raft/core", "raft/sim", "raft/check", "raft/history", "raft/why", "raft/file", "raft/lesson"],
+    "raft/practice": ["raft/core", "raft/sim", "raft/check", "raft/history", "raft/file", "raft/lesson", "raft/explore"],
     "render": ["raft/core", "raft/sim", "raft/history", "third_party/fonts"],
     "render/paint": ["raft/core", "raft/sim", "raft/history", "render", "third_party/fonts", "third_party/imgui"],
 }
 # The folders of app/ from the lowest to the highest. Each may include those before it, raft/ and render/.
 MODEL = ["app/actions", "app/io", "app/text", "app/session", "app/panel_data", "app/lesson",
-         "app/commands", "app/files"]
+         "app/practice", "app/commands", "app/files"]
 PANELS = ["app/ui/shared", "app/ui/top_bar", "app/ui/side_panel", "app/ui/stage", "app/ui/timeline", "app/ui/dialogs",
-          "app/ui/lesson", "app/ui"]
+          "app/ui/lesson", "app/ui/practice", "app/ui"]
 for order in (MODEL + PANELS + ["app/program", "app/platform"], MODEL + ["app/cli"]):
     for position, folder_of_app in enumerate(order):
         MAY_INCLUDE[folder_of_app] = ["raft", "render", "third_party/fonts", "third_party/imgui", *order[:position]]
@@ -50,7 +51,7 @@ LIBRARIES = {
     "glad": ["render/paint", "app/platform"],
     "EGL": ["render/paint", "app/platform"],
     "png.h": ["render/paint"],
-    "nlohmann": ["raft/file", "app"],
+    "nlohmann": ["raft/file", "raft/practice", "app"],
     "CLI": ["app"],
     "fmt": ["app"],
 }

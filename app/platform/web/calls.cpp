@@ -66,7 +66,7 @@ EMSCRIPTEN_KEEPALIVE void raftarium_close_menus(Page* page) {
 EMSCRIPTEN_KEEPALIVE bool raftarium_closes(Page* page) {
     const app::ViewState& view_state = page->program().view_state();
     return view_state.dialog != app::Dialog::None || view_state.menu_open || view_state.keyboard_focus ||
-           view_state.compared_branch || view_state.zoomed_node || view_state.selected ||
+           view_state.is_practicing || view_state.compared_branch || view_state.zoomed_node || view_state.selected ||
            (view_state.panel_collapsed && view_state.panel_revealed) || ImGui::GetIO().WantTextInput;
 }
 
@@ -105,7 +105,7 @@ EMSCRIPTEN_KEEPALIVE bool raftarium_uses_movement(Page* page, float x, float y, 
 EMSCRIPTEN_KEEPALIVE bool raftarium_uses_tab(Page* page) {
     const app::ViewState& view_state = page->program().view_state();
     return view_state.dialog != app::Dialog::None || view_state.menu_open || view_state.keyboard_focus ||
-           ImGui::GetIO().WantTextInput;
+           view_state.is_practicing || ImGui::GetIO().WantTextInput;
 }
 
 // Called when the system changes between light and dark. The program follows; the user may change it back.
@@ -202,8 +202,12 @@ EMSCRIPTEN_KEEPALIVE void raftarium_answer(Page* page, const char* path) {
     page->wake();
 }
 
-EMSCRIPTEN_KEEPALIVE void raftarium_drop(Page* page, const char* path) {
-    page->program().apply(app::OpenDropped{{std::string(path)}});
+// `lines` has a path on each line.
+EMSCRIPTEN_KEEPALIVE void raftarium_drop(Page* page, const char* lines) {
+    app::OpenDropped dropped{{""}};
+    for (const char c : std::string_view(lines))
+        c == '\n' ? dropped.paths.push_back("") : dropped.paths.back().push_back(c);
+    page->program().apply(dropped);
     page->wake();
 }
 

@@ -2,6 +2,7 @@
 
 #include <imgui.h>
 #include <imgui_impl_opengl3.h>
+#include <limits>
 
 #include <algorithm>
 #include <utility>
@@ -86,6 +87,14 @@ void Page::update_page() {
     screen_reader_text_ = std::move(text);
     announce_focus();
     const Session& session = program_.session();
+    // Homework that a link has opened must still be there after a reload.
+    if (program_.practice() != nullptr) {
+        const bool is_assignment = program_.practice()->assignment() != nullptr;
+        std::string parameters = is_assignment ? link_parameters_ : link_parameters(program_.link());
+        if (parameters != link_parameters_) script::set_location(link_parameters_ = std::move(parameters));
+        step_ = std::numeric_limits<std::size_t>::max();
+        return;
+    }
     const std::size_t step = program_.lesson() == nullptr ? 0 : program_.lesson()->step() + 1;
     const history::Identity& run = session.run().identity(0);
     const bool same_run = std::exchange(run_identity_, run) == run;

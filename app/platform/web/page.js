@@ -66,15 +66,30 @@ function draw() {
 
 // --- files ----------------------------------------------------------------------------------------------------------
 
-// Passes a file of the user to the program. Returns its path there, or "" if the browser cannot read it: it may be a folder.
-async function upload(file) {
+let drop_count = 0;
+
+// Passes a file of the user to the program. Returns its path there, or "" if the browser cannot read it.
+async function upload(file, folder = "/tmp") {
   try {
-    const path = "/tmp/" + file.name.replaceAll("/", "_");
+    const path = folder + "/" + file.name.replaceAll("/", "_");
     raftarium.FS.writeFile(path, new Uint8Array(await file.arrayBuffer()));
     return path;
   } catch {
     send_event("not_read", file.name);
     return "";
+  }
+}
+
+// Passes a dropped folder to the program, with all that is in it. Returns its path there.
+async function upload_folder(folder, path = `/tmp/dropped${++drop_count}/${folder.name}`) {
+  raftarium.FS.mkdirTree(path);
+  for (const reader = folder.createReader(); ;) {
+    const entries = await new Promise((done) => reader.readEntries(done, () => done([])));
+    if (!entries.length) return path;
+    for (const entry of entries) {
+      if (entry.isDirectory) await upload_folder(entry, path + "/" + entry.name);
+      else await new Promise((done) => entry.file((file) => upload(file, path).then(done), done));
+    }
   }
 }
 
@@ -279,8 +294,17 @@ function listen_to_files() {
   addEventListener("dragover", (event) => event.preventDefault());
   addEventListener("drop", async (event) => {
     event.preventDefault();
-    const uploads = [...event.dataTransfer.files].map(upload); // the browser forgets the list after this event
-    for (const path of await Promise.all(uploads)) if (path) send_event("drop", path);
+    // The browser forgets the list after this event. Students' files may all have one name, so each gets its own folder.
+    const items = [...event.dataTransfer.items].filter((item) => item.kind === "file");
+    const uploads = items.map((item) => {
+      const entry = item.webkitGetAsEntry?.();
+      if (entry?.isDirectory) return upload_folder(entry);
+      if (items.length === 1) return upload(item.getAsFile());
+      raftarium.FS.mkdirTree("/tmp/dropped" + ++drop_count);
+      return upload(item.getAsFile(), "/tmp/dropped" + drop_count);
+    });
+    const paths = (await Promise.all(uploads)).filter(Boolean);
+    if (paths.length) send_event("drop", paths.join("\n"));
   });
 }
 

@@ -125,6 +125,25 @@ void open_cluster_button(const Style& style, float right, float height, const re
     text_colored(text, style.theme.muted_text);
 }
 
+void challenge_button(const Style& style, const render::Rect& rect, Actions& actions) {
+    ImGui::SetCursorScreenPos({rect.x, rect.y});
+    if (row_button(style, {.id = "###lesson_challenge",
+                           .text = style.text("lesson.challenge"),
+                           .size = {rect.width, rect.height},
+                           .primary = true}))
+        actions.emplace_back(OpenTask{});
+}
+
+// It appears only where the dots of the longest chapter leave space for it.
+void hands_button(const Style& style, float right, const render::Rect& row, Actions& actions) {
+    constexpr float kDotsWidth = 22; // em
+    const float width = row_button_width(style, "hands.title");
+    if (right - width < row.x + style.em * kDotsWidth) return;
+    ImGui::SetCursorScreenPos({right - width, row.y});
+    if (row_button(style, {.id = "###show_of_hands", .text = style.text("hands.title"), .size = {width, row.height}}))
+        actions.emplace_back(ShowDialog{Dialog::ShowOfHands});
+}
+
 void explore_button(const Style& style, const render::Rect& rect, bool focus, Actions& actions) {
     ImGui::SetCursorScreenPos({rect.x, rect.y});
     if (focus) ImGui::SetKeyboardFocusHere();
@@ -177,8 +196,13 @@ void lesson_buttons(const Style& style, const PanelContext& context, const Lesso
     const render::Rect next{row.right() - last_width, row.y, last_width, plan.height};
     float x = next.x - plan.gap - plan.back_width;
     const ClusterOffer offer = cluster_offer(style, context, plan, row.width);
+    // The first lesson ends by offering the first challenge: in the place of Next, or of Back on a phone.
+    const bool offers_challenge = finished && context.lesson_name == kFirstLesson;
     if (offer == ClusterOffer::InsteadOfBack) {
         open_cluster_button(style, row.right() - plan.next_width - plan.gap, plan.height, row, actions);
+    } else if (offers_challenge && explore_instead_of_next(style, context, plan, row.width)) {
+        const float width = row_button_width(style, "lesson.challenge");
+        challenge_button(style, {next.x - plan.gap - width, row.y, width, plan.height}, actions);
     } else {
         ImGui::SetCursorScreenPos({x, row.y});
         if (row_button(style, {.id = "###lesson_back",
@@ -197,15 +221,20 @@ void lesson_buttons(const Style& style, const PanelContext& context, const Lesso
     if (focus && !asking && !finished) ImGui::SetKeyboardFocusHere();
     const std::string next_text = asking ? std::string(style.text("lesson.skip")) : continue_text(style, lesson);
     // The button is highlighted only when the step has ended and the lesson waits for the user.
-    if (row_button(style, {.id = "###lesson_continue",
-                           .text = next_text,
-                           .size = {plan.next_width, plan.height},
-                           .arrow = asking ? Arrow::None : Arrow::After,
-                           .primary = step_ended && !finished,
-                           .enabled = !finished})) {
+    if (offers_challenge) {
+        challenge_button(style, next, actions);
+    } else if (row_button(style, {.id = "###lesson_continue",
+                                  .text = next_text,
+                                  .size = {plan.next_width, plan.height},
+                                  .arrow = asking ? Arrow::None : Arrow::After,
+                                  .primary = step_ended && !finished,
+                                  .enabled = !finished})) {
         actions.emplace_back(ContinueLesson{});
     }
-    item_tooltip(style, style.text(asking ? "help.lesson_skip" : "help.lesson_continue"));
+    item_tooltip(style, style.text(offers_challenge ? "help.practice"
+                                   : asking         ? "help.lesson_skip"
+                                                    : "help.lesson_continue"));
+    if (asking && offer == ClusterOffer::None) hands_button(style, x - plan.gap, row, actions);
     if (!finished) return;
 
     const float explore_width = row_button_width(style, "lesson.explore");

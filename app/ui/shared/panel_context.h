@@ -20,6 +20,7 @@
 namespace app {
 
 class LiveSearch;
+class Practice;
 
 // The progress of a film that is being recorded.
 struct FilmProgress {
@@ -52,6 +53,7 @@ struct PanelContext {
     std::optional<FilmProgress> film = {};
     const LiveSearch* search = nullptr; // for a counterexample
     bool has_kept_run = false;          // a counterexample has put the user's run aside
+    const Practice* practice = nullptr; // while its screen is shown
     double seconds = 0;                 // since the last frame
     double speed = 0; // the current playback speed; the session holds the speed that the user selected
 

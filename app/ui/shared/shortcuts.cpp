@@ -78,6 +78,7 @@ void handle_key(std::string key, bool repeated, CommandState state, Actions& act
     if (command == nullptr || (repeated && (command->traits & Repeats) == 0)) return;
     const unsigned required_trait = state.view_state.dialog == Dialog::Help ? WorksInHelp : WorksInDialogs;
     if (state.view_state.dialog != Dialog::None && (command->traits & required_trait) == 0) return;
+    if (state.view_state.is_practicing && (command->traits & (WorksInHelp | WorksInPractice)) == 0) return;
     if (!command->help.empty()) {
         actions.emplace_back(
             PressedKey{state.digit > 0 ? pressed_key : std::string(command->keys_in_help()), command->help});

@@ -128,7 +128,7 @@ bool pressed_since_hovered() {
 bool primary_button(const Style& style, const char* label, bool enabled) {
     ImGui::BeginDisabled(!enabled);
     push_button_colors(style.theme.text, style.theme.muted_text, style.theme.surface);
-    const bool pressed = ImGui::Button(label);
+    const bool pressed = ImGui::Button(label, {button_width(style, label), 0});
     pop_button_colors();
     ImGui::EndDisabled();
     return pressed;

@@ -100,14 +100,24 @@ void corner_buttons(const Style& style, const PanelContext& context, const Lesso
         ImGui::EndChild();
     }
     const render::Rect taken = at ? render::Rect{at->x, at->y, size.x, size.y} : render::Rect{};
-    const auto break_at =
-        offers_breaking ? position_of(stage, free_area, {break_width, height}, false, taken) : std::nullopt;
-    if (!break_at) return;
-    begin_buttons("###break_button", *break_at, {break_width, height});
-    if (ImGui::Button(style.imgui_label("break.title", "break_it").c_str(), {break_width, height}))
-        actions.emplace_back(ShowDialog{Dialog::BreakIt});
-    item_tooltip(style, style.text("help.break_it"));
-    ImGui::EndChild();
+    if (!offers_breaking) return;
+    // If both buttons have no free corner, the first may still have one.
+    for (const float width : {break_width + gap + button_width(style, style.text("practice.title")), break_width}) {
+        const auto break_at = position_of(stage, free_area, {width, height}, false, taken);
+        if (!break_at) continue;
+        begin_buttons("###break_button", *break_at, {width, height});
+        if (ImGui::Button(style.imgui_label("break.title", "break_it").c_str(), {break_width, height}))
+            actions.emplace_back(ShowDialog{Dialog::BreakIt});
+        item_tooltip(style, style.text("help.break_it"));
+        if (width > break_width) {
+            ImGui::SameLine(0, gap);
+            if (ImGui::Button(style.imgui_label("practice.title", "practice").c_str(),
+                              {width - break_width - gap, height}))
+                actions.emplace_back(ShowPractice{});
+            item_tooltip(style, style.text("help.practice"));
+        }
+        return ImGui::EndChild();
+    }
 }
 
 } // namespace app

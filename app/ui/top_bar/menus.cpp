@@ -111,6 +111,7 @@ void lesson_menu_items(const Style& style, const PanelContext& context, Actions&
     }
     for (const std::string_view topic : lesson::kTopics)
         topic_submenu(style, context, topic, actions);
+    command_item(style, context, Command::Practice, actions);
     menu_separator();
     lesson_settings_items(style, context.settings, actions);
 }

@@ -150,6 +150,10 @@ void read_log(const Field& field, raft::Log& log) {
     const std::size_t count = field.list("a list of entries").size();
     for (std::size_t i = 0; i < count; ++i) {
         const Field element = field.element(i);
+        if (number_in(*element.value())) {
+            log.append(raft::entry_of_term(element.unsigned_integer(1, sim::kMaxTerm)));
+            continue;
+        }
         const std::optional<raft::Entry> entry = parse_entry(element.text(kEntryForm));
         if (!entry) return element.reject(kEntryForm);
         log.append(*entry);
@@ -171,7 +175,7 @@ bool read_disk(const Field& field, int nodes, raft::Disk& disk) {
 
 // Reads the disks into `config`, whose nodes and rules must already be set, and reports any inconsistency that
 // sim::find_problem() finds. Every node gets a disk. By default a disk is empty, its term is the term of its last
-// entry, and sim::complete_votes() fills in the votes.
+// entry (or the highest term, if elections require that), and sim::complete_votes() fills in the votes.
 void read_disks(const Field& field, sim::Config& config) {
     if (!field.present()) return;
     const int nodes = config.options.nodes;
@@ -181,6 +185,7 @@ void read_disks(const Field& field, sim::Config& config) {
     config.disks.resize(static_cast<std::size_t>(nodes));
     raft::NodeSet seen_nodes;
     raft::NodeSet known_votes;
+    raft::NodeSet known_terms;
     for (const JsonMember& member : *members) {
         const auto node = node_named(member.key, nodes);
         if (!node) {
@@ -194,10 +199,22 @@ void read_disks(const Field& field, sim::Config& config) {
         seen_nodes.insert(*node);
         if (fields[member.key].present() && read_disk(fields[member.key], nodes, config.disks[*node]))
             known_votes.insert(*node);
+        if (fields[member.key].present() && Fields(fields[member.key])["term"].present()) known_terms.insert(*node);
     }
     if (field.problem().found()) return;
+    sim::Config raised = config;
     sim::complete_votes(config, known_votes);
-    if (const auto problem = sim::find_problem(config)) report_disk_problem(fields, config, *problem);
+    const auto problem = sim::find_problem(config);
+    if (!problem) return;
+    // Papers print logs without current terms. Voters were in a leader's term, even if they have none of its entries.
+    const raft::Term highest = std::ranges::max(config.disks, {}, &raft::Disk::current_term).current_term;
+    for (raft::NodeId node = 0; node < nodes; ++node) {
+        if (!known_terms.contains(node) && !known_votes.contains(node)) raised.disks[node].current_term = highest;
+    }
+    sim::complete_votes(raised, known_votes);
+    if (problem->fault != DiskFault::TermWithoutMajority || sim::find_problem(raised))
+        return report_disk_problem(fields, config, *problem);
+    config = std::move(raised);
 }
 
 } // namespace

@@ -211,7 +211,7 @@ TEST(Sentence, mentions_a_disabled_rule_that_was_ignored) {
     sim::Config config;
     config.options.disabled_rules.insert(raft::Rule::VoteOncePerTerm);
     history::Run run(config, {{10 * kMs, sim::FireTimer{0}}, {10 * kMs, sim::FireTimer{1}}});
-    const std::string note = "; the rule “one vote per term” (RequestVote 2 · §5.2) is disabled and was ignored";
+    const std::string note = "; it ignores the rule “one vote per term” (RequestVote 2 · §5.2)";
     int second_votes = 0;
     for (const app::Sentence& sentence : sentences_until(run, {0, 60 * kMs}, true)) {
         if (!sentence.detail.ends_with(note)) continue;

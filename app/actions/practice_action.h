@@ -1,0 +1,95 @@
+// The actions of the practice screen. Practice handles them, except for those that need the run or the platform.
+#pragma once
+
+#include <array>
+#include <optional>
+#include <set>
+#include <string>
+#include <variant>
+
+#include "raft/lesson/task.h"
+
+namespace app {
+
+enum class PracticePage : std::uint8_t { Home, Assignment, Task, Logs, NewAssignment, NewChallenge, Marks };
+
+struct ShowPractice { // Without a page, shows the one that was shown last.
+    std::optional<PracticePage> page = {};
+};
+struct PracticeBack {}; // Goes to the page above, and from the first page to the run.
+
+// --- Tasks ---
+
+struct OpenTask {
+    std::size_t index = 0;
+    bool is_shipped = true; // otherwise of the open assignment
+};
+struct OpenRandomQuestion {
+    lesson::QuestionKind kind{};
+};
+struct GiveAnswer { // A move, a suspect or a choice; see practice::Answer.
+    std::string text;
+};
+struct UndoAnswer {};
+struct RestartTask {};
+struct AskForHint {};
+struct ContinueTask {}; // Goes on to the next question or task.
+struct SetStudent {
+    std::string name;
+};
+
+// --- Logs from a question ---
+
+struct EditLogs {
+    std::string text;
+};
+struct SelectLogEntry {
+    raft::NodeId node = 0;
+    raft::Index index = 0;
+};
+struct SelectRepair {
+    raft::NodeId leader = 0;
+    raft::NodeId follower = 0;
+};
+enum class LogsRun : std::uint8_t { Origin, Loss, Repair };
+struct WatchLogsRun {
+    LogsRun run{};
+};
+struct StartClusterFromLogs {};
+
+// --- For teachers ---
+
+struct AssignmentDraft {
+    std::string title;
+    std::set<std::size_t> challenges;                           // indexes of shipped ones
+    std::array<int, lesson::kQuestionKinds.size()> questions{}; // how many of each kind
+    int worksheets = 4;                                         // the number of variants
+    friend bool operator==(const AssignmentDraft&, const AssignmentDraft&) = default;
+};
+
+struct ChallengeDraft {
+    std::string title;
+    std::size_t goal = 0; // index into offered_goals()
+    lesson::Challenge::Moves moves{.timeouts = true, .writes = true, .restarts = true};
+    friend bool operator==(const ChallengeDraft&, const ChallengeDraft&) = default;
+};
+
+struct TryDraft {}; // Opens the assignment or challenge that is being made, as a student sees it.
+struct ClearHandIns {};
+
+struct ExportPractice {
+    enum class What : std::uint8_t { Draft, HandIn, Marks, Worksheets, Key };
+    enum class To : std::uint8_t { File, Clipboard, Link };
+    What what{};
+    To to = To::File;
+};
+struct SavePracticeFile { // Answers the file dialog of ExportPractice.
+    std::string path;
+};
+
+using PracticeAction = std::variant<ShowPractice, PracticeBack, OpenTask, OpenRandomQuestion, GiveAnswer,
+                                    UndoAnswer, RestartTask, AskForHint, ContinueTask, SetStudent, EditLogs,
+                                    SelectLogEntry, SelectRepair, WatchLogsRun, StartClusterFromLogs, AssignmentDraft,
+                                    ChallengeDraft, TryDraft, ClearHandIns, ExportPractice, SavePracticeFile>;
+
+} // namespace app

@@ -1,0 +1,92 @@
+#include "app/practice/logs_editor.h"
+
+#include <algorithm>
+
+#include "app/practice/task_player.h"
+#include "raft/sim/disk_check.h"
+
+namespace app {
+namespace {
+
+// Each keystroke gets a search of a few milliseconds. The full one waits until the user pauses.
+constexpr std::size_t kEffortPerKeystroke = practice::kFullEffort / 30;
+constexpr double kPauseSeconds = 0.6;
+
+} // namespace
+
+LogsEditor::LogsEditor() {
+    edit("1 1 2 2 4\n1 1 2 2\n1 1 2\n1 1 3\n1");
+}
+
+const practice::PlayedRun* LogsEditor::run(LogsRun which) const {
+    if (which == LogsRun::Repair) return repair_ ? &repair_->run : nullptr;
+    const std::optional<practice::PlayedRun>& run = which == LogsRun::Loss ? loss_ : possibility_.run;
+    return run ? &*run : nullptr;
+}
+
+void LogsEditor::edit(std::string text) {
+    text_ = std::move(text);
+    auto parsed = practice::parse_logs(text_);
+    const auto* problem = std::get_if<practice::LogsProblem>(&parsed);
+    problem_ = problem == nullptr ? std::nullopt : std::optional(*problem);
+    if (problem_ || std::get<practice::Logs>(parsed) == logs_) return;
+    logs_ = std::get<practice::Logs>(std::move(parsed));
+    possibility_ = practice::possibility_of(logs_, kEffortPerKeystroke);
+    seconds_until_search_ = possibility_.is_possible().has_value() ? std::nullopt : std::optional(kPauseSeconds);
+    can_start_ = !practice::plain_obstacle(logs_) && !sim::find_problem(practice::cluster_with(logs_));
+    table_ = table_of(logs_);
+    table_.growable_to = practice::kMaxEntries;
+    add_voters(table_, logs_);
+    if (can_start_) table_.safe = practice::safe_entry_count(logs_);
+    select_most_interesting();
+    answer_about_selection();
+}
+
+// The entry is the unsafe one that most nodes store, and the follower is the one that loses most.
+void LogsEditor::select_most_interesting() {
+    const auto best_node = [&](const auto& score) {
+        return static_cast<raft::NodeId>(std::ranges::max_element(logs_, {}, score) - logs_.begin());
+    };
+    const raft::Index safe = table_.safe.value_or(0);
+    entry_.node = best_node([&](const practice::LogRow& row) {
+        const auto has_next = [&](const practice::LogRow& other) {
+            return practice::common_prefix_length(row.terms, other.terms) > safe;
+        };
+        return std::pair(std::ranges::count_if(logs_, has_next), row.terms.size());
+    });
+    entry_.index = std::min<raft::Index>(safe + 1, logs_[entry_.node].terms.size());
+    repair_nodes_.leader = best_node([&](const practice::LogRow& row) {
+        return std::pair(row.terms.empty() ? 0 : row.terms.back(), row.terms.size());
+    });
+    const practice::LogRow& leader = logs_[repair_nodes_.leader];
+    repair_nodes_.follower = best_node([&](const practice::LogRow& row) {
+        return std::pair(&row != &leader, row.terms.size() - practice::common_prefix_length(leader.terms, row.terms));
+    });
+}
+
+void LogsEditor::select(const SelectLogEntry& entry) {
+    if (entry.node >= logs_.size()) return;
+    entry_ = {entry.node, std::min<raft::Index>(entry.index, logs_[entry.node].terms.size())};
+    answer_about_selection();
+}
+
+void LogsEditor::select(const SelectRepair& nodes) {
+    if (std::max(nodes.leader, nodes.follower) >= logs_.size()) return;
+    repair_nodes_ = {nodes.leader, nodes.leader == nodes.follower ? repair_nodes_.leader : nodes.follower};
+    answer_about_selection();
+}
+
+void LogsEditor::answer_about_selection() {
+    loss_ = can_start_ && entry_.index > 0 ? practice::run_that_loses(logs_, entry_.node, entry_.index) : std::nullopt;
+    repair_ = can_start_ ? practice::repair_of(logs_, repair_nodes_.leader, repair_nodes_.follower) : std::nullopt;
+}
+
+void LogsEditor::tick(double seconds) {
+    if (!seconds_until_search_) return;
+    *seconds_until_search_ -= seconds;
+    if (*seconds_until_search_ > 0) return;
+    seconds_until_search_.reset();
+    possibility_ = practice::possibility_of(logs_);
+}
+
+} // namespace app

@@ -1,0 +1,59 @@
+// Logs that the user types, and the answers to the questions that exams ask about them.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "app/actions/practice_action.h"
+#include "raft/practice/possibility.h"
+#include "render/term_table.h"
+
+namespace app {
+
+class LogsEditor {
+  public:
+    LogsEditor();
+
+    const std::string& text() const { return text_; }
+    // While the text has a problem, everything else is about the last text that had none.
+    const std::optional<practice::LogsProblem>& problem() const { return problem_; }
+    const practice::Logs& logs() const { return logs_; }
+    const render::TermTable& table() const { return table_; } // with the answers
+
+    const practice::Possibility& possibility() const { return possibility_; }
+    // True while a longer search is still to come.
+    bool is_pending() const { return seconds_until_search_.has_value(); }
+    // Returns whether a cluster can start with these logs. The following need that.
+    bool can_start() const { return can_start_; }
+
+    // Its index is 0 if all logs are empty.
+    const SelectLogEntry& entry() const { return entry_; }
+    const std::optional<practice::PlayedRun>& loss() const { return loss_; } // of that entry
+    const SelectRepair& repair_nodes() const { return repair_nodes_; }
+    const std::optional<practice::Repair>& repair() const { return repair_; }
+    // Returns nullptr if there is no such run.
+    const practice::PlayedRun* run(LogsRun which) const;
+
+    void edit(std::string text);
+    void select(const SelectLogEntry& entry);
+    void select(const SelectRepair& nodes);
+    void tick(double seconds);
+
+  private:
+    void select_most_interesting();
+    void answer_about_selection();
+
+    std::string text_;
+    std::optional<practice::LogsProblem> problem_;
+    practice::Logs logs_;
+    render::TermTable table_;
+    practice::Possibility possibility_;
+    std::optional<double> seconds_until_search_;
+    bool can_start_ = false;
+    SelectLogEntry entry_;
+    std::optional<practice::PlayedRun> loss_;
+    SelectRepair repair_nodes_;
+    std::optional<practice::Repair> repair_;
+};
+
+} // namespace app

@@ -1,0 +1,96 @@
+// The state of the practice screen: its page, the open assignment and task, and what a teacher is making or marking.
+#pragma once
+
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "app/practice/challenge_maker.h"
+#include "app/practice/logs_editor.h"
+#include "app/practice/practice_progress.h"
+#include "app/practice/task_player.h"
+
+namespace app {
+
+struct OpenExercise {
+    enum class Source : std::uint8_t { Shipped, Assignment, Random };
+    Source source = Source::Shipped;
+    std::size_t index = 0; // in its assignment
+    practice::Exercise exercise;
+    bool is_homework = false;
+    std::variant<ChallengePlayer, QuizPlayer> player;
+};
+
+struct ExportedText {
+    std::string file_name; // a suggestion
+    std::string text;
+};
+
+class Practice {
+  public:
+    // `shipped` is the result of load_challenges. The languages must outlive the object.
+    Practice(practice::Assignment shipped, std::filesystem::path progress_file, const Languages& languages);
+
+    PracticePage page() const { return page_; }
+    const practice::Assignment& shipped() const { return shipped_; }
+    const practice::Assignment* assignment() const { return assignment_ ? &*assignment_ : nullptr; }
+    const Work& work_on(const practice::Assignment& assignment) const { return progress_.find(key_of(assignment)); }
+    const std::string& student() const { return progress_.student; }
+    // Homework needs a name first, because that chooses the variant.
+    bool needs_student() const;
+
+    // Each of these exists while its page is shown.
+    const OpenExercise& task() const { return *task_; }
+    const LogsEditor& logs() const { return *logs_; }
+    const ChallengeMaker& challenge_maker() const { return *challenge_maker_; }
+
+    const AssignmentDraft& assignment_draft() const { return assignment_draft_; }
+    std::size_t submission_count() const { return submissions_.size(); }
+    // Empty without an assignment.
+    const std::vector<practice::MarkRow>& marks() const { return marks_; }
+
+    // Returns a problem if the progress cannot be saved.
+    std::optional<FileProblem> apply(const PracticeAction& action, const Language& language);
+    void open(practice::Assignment assignment);
+    void make_challenge(file::Scenario start, sim::World world);
+    void add_submissions(std::vector<practice::Submission> submissions);
+    // What is exported is also opened, so that the hand-ins for it can be marked.
+    ExportedText export_text(ExportPractice::What what, const Language& language);
+
+    // Returns whether tick has work to do.
+    bool is_busy() const;
+    void tick(double seconds);
+
+  private:
+    std::string key_of(const practice::Assignment& assignment) const;
+    const practice::Assignment& assignment_of_task() const;
+    void show(PracticePage page);
+    void go_back();
+    void open_task(const practice::Assignment& assignment, std::size_t index, bool restarts = false);
+    void open_random_question(lesson::QuestionKind kind);
+    void continue_task();
+    void record_answer();
+    std::string adopt_draft(const Language& language);
+
+    const Languages* languages_;
+    practice::Assignment shipped_;
+    PracticeProgress progress_;
+    PracticePage page_ = PracticePage::Home;
+    // Where a teacher who tries a draft goes back to.
+    PracticePage above_assignment_ = PracticePage::Home;
+    std::optional<practice::Assignment> assignment_;
+    std::optional<OpenExercise> task_;
+    std::optional<LogsEditor> logs_;
+    AssignmentDraft assignment_draft_;
+    std::optional<ChallengeMaker> challenge_maker_;
+    std::vector<practice::Submission> submissions_;
+    std::vector<practice::MarkRow> marks_;
+    bool are_marks_outdated_ = false;
+};
+
+// For screen readers: the open task, or what the last answer led to.
+std::string spoken_text(const Practice& practice, const Language& language);
+
+} // namespace app

@@ -1,0 +1,61 @@
+#include "app/practice/practice_progress.h"
+
+#include <nlohmann/json.hpp>
+
+namespace app {
+namespace {
+
+using nlohmann::json;
+
+constexpr std::size_t kMaxFileBytes = std::size_t{4} << 20U;
+
+// Returns null if `object` is not an object or lacks the key.
+json member_of(const json& object, const char* key) {
+    return object.is_object() ? object.value(key, json()) : json();
+}
+
+Work read_work(const json& object) {
+    Work work;
+    const json answers = member_of(object, "answers");
+    for (const auto& [id, words] : answers.items()) {
+        for (const json& word : words) {
+            if (word.is_string()) work.answers[id].push_back(word.get<std::string>());
+        }
+    }
+    const json finished = member_of(object, "finished");
+    for (const auto& [id, moves] : finished.items()) {
+        if (moves.is_number_unsigned()) work.finished[id] = moves.get<std::size_t>();
+    }
+    return work;
+}
+
+} // namespace
+
+PracticeProgress::PracticeProgress(std::filesystem::path file) : file_(std::move(file)) {
+    if (file_.empty()) return;
+    const auto bytes = read_whole_file(file_.string(), kMaxFileBytes);
+    if (!std::holds_alternative<std::string>(bytes)) return;
+    const json root = json::parse(std::get<std::string>(bytes), nullptr, false);
+    if (const json name = member_of(root, "student"); name.is_string()) student = name.get<std::string>();
+    if (const json count = member_of(root, "questions"); count.is_number_unsigned())
+        question_count = count.get<std::uint64_t>();
+    const json all = member_of(root, "work");
+    for (const auto& [key, work] : all.items())
+        work_[key] = read_work(work);
+}
+
+const Work& PracticeProgress::find(const std::string& key) const {
+    const auto work = work_.find(key);
+    return work == work_.end() ? no_work_ : work->second;
+}
+
+std::optional<FileProblem> PracticeProgress::save() {
+    if (file_.empty()) return std::nullopt;
+    json root{{"student", student}, {"questions", question_count}, {"work", json::object()}};
+    for (const auto& [key, work] : work_)
+        root["work"][key] = {{"answers", work.answers}, {"finished", work.finished}};
+    auto problem = write_user_file(file_, root.dump(-1, ' ', false, json::error_handler_t::replace) + '\n');
+    return problem && std::exchange(problem_reported_, true) ? std::nullopt : problem;
+}
+
+} // namespace app

@@ -1,0 +1,20 @@
+// The questions of an assignment as a web page for printing.
+#pragma once
+
+#include <string>
+
+#include "app/text/languages.h"
+#include "raft/practice/assignment.h"
+
+namespace app {
+
+inline constexpr int kMaxWorksheets = 500;
+
+// Returns whether the assignment has a task that can be answered on paper. A challenge cannot.
+bool has_paper_questions(const practice::Assignment& assignment);
+
+// Each variant begins on a new page. The key has the same questions, with their answers and reasons.
+std::string worksheets_html(const practice::Assignment& assignment, int variants, bool is_key,
+                            const Language& language);
+
+} // namespace app

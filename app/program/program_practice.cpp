@@ -1,0 +1,132 @@
+// The actions of Program for the practice screen that need the run, files or the platform.
+#include <imgui.h>
+
+#include <algorithm>
+
+#include "app/lesson/counterexample.h"
+#include "app/program/program.h"
+
+namespace app {
+
+// The challenges are read on first use, which keeps startup fast.
+bool Program::show_practice() {
+    if (!practice_) {
+        LoadedAssignment shipped = load_challenges(assets_);
+        if (const auto* problem = std::get_if<file::Problem>(&shipped)) {
+            show_error(view_state_, "error.open", problem->location + ": " + problem->message);
+            return false;
+        }
+        practice_.emplace(std::get<practice::Assignment>(std::move(shipped)), practice_file_, languages_);
+    }
+    if (!view_state_.is_practicing) view_state_.notice.reset();
+    view_state_.is_practicing = true;
+    view_state_.keyboard_focus = false;
+    return true;
+}
+
+void Program::handle(const PracticeAction& action) {
+    const bool is_home = practice_ && practice_->page() == PracticePage::Home;
+    if (is_home && std::holds_alternative<PracticeBack>(action)) {
+        view_state_.is_practicing = false;
+        return;
+    }
+    if (!show_practice()) return;
+    const auto* show = std::get_if<ShowPractice>(&action);
+    if (show != nullptr && show->page.value_or(practice_->page()) == PracticePage::NewChallenge)
+        return make_challenge();
+    std::visit(raft::Overloaded{
+                   [&](const WatchLogsRun& watch) { watch_logs_run(watch.run); },
+                   [&](StartClusterFromLogs) {
+                       open(file::Scenario{.name = std::string(catalog().get("exam.title")),
+                                           .config = practice::cluster_with(practice_->logs().logs())},
+                            "");
+                       document_.session().set_playing(false);
+                   },
+                   [&](const ExportPractice& request) { export_practice(request); },
+                   [&](const SavePracticeFile& file) { save_practice_file(file.path); },
+                   [&](const auto&) {
+                       if (const auto problem = practice_->apply(action, languages_.get(settings().language)))
+                           show_error(view_state_, "error.settings", problem->message);
+                   },
+               },
+               action);
+}
+
+void Program::open_assignment(const lesson::Lesson& lesson, const std::string& file) {
+    const bool was_practicing = view_state_.is_practicing;
+    if (!show_practice()) return;
+    auto assignment = practice::assignment_of(lesson, practice_->shipped().exercises);
+    if (const auto* problem = std::get_if<file::Problem>(&assignment)) {
+        view_state_.is_practicing = was_practicing;
+        return show_error(view_state_, "error.open",
+                          (file.empty() ? "" : file + ": ") + problem->location + ": " + problem->message);
+    }
+    view_state_.dialog = Dialog::None;
+    practice_->open(std::get<practice::Assignment>(std::move(assignment)));
+}
+
+void Program::go_to_step(std::size_t step) {
+    if (!view_state_.is_practicing) return handle(LessonAction(GoToStep{step}));
+    handle(PracticeAction(OpenTask{step, practice_->page() == PracticePage::Home}));
+}
+
+bool Program::is_marking() const {
+    return view_state_.is_practicing && practice_->page() == PracticePage::Marks;
+}
+
+bool Program::open_hand_ins(std::span<const std::string> paths) {
+    std::vector<practice::Submission> submissions;
+    std::vector<std::string> lessons;
+    for (const std::string& path : paths) {
+        if (path == "-") return false;
+        for (practice::Submission& submission : read_submissions(path, &lessons))
+            submissions.push_back(std::move(submission));
+    }
+    const auto has_answers = [](const practice::Submission& submission) {
+        return practice::contains_hand_in(submission.text);
+    };
+    if ((!is_marking() && std::ranges::none_of(submissions, has_answers)) || !show_practice()) return false;
+    view_state_.dialog = Dialog::None;
+    practice_->add_submissions(std::move(submissions));
+    // Only a file that the teacher has chosen by itself may be the assignment: a student could hand in another one.
+    for (const std::string& path : paths) {
+        if (std::ranges::count(lessons, path) > 0) open(open_file(path), path, {}, "error.open");
+    }
+    return true;
+}
+
+void Program::make_challenge() {
+    Session& session = document_.session();
+    file::Scenario start{.config = session.run().config(), .until = session.now()};
+    start.inputs = session.run().inputs(session.position().branch).until(session.now()).to_vector();
+    practice_->make_challenge(std::move(start), session.world());
+}
+
+void Program::watch_logs_run(LogsRun which) {
+    // In the order of LogsRun.
+    constexpr std::array kTitleKeys{"exam.origin_title", "exam.loss_title", "exam.repair_title"};
+    const practice::PlayedRun* run = practice_->logs().run(which);
+    if (run == nullptr) return;
+    open_counterexample(played_run_lesson(*run, kTitleKeys[static_cast<std::size_t>(which)], languages_), "");
+    view_state_.returns_to_practice = true;
+}
+
+void Program::export_practice(const ExportPractice& request) {
+    practice_export_ = practice_->export_text(request.what, languages_.get(settings().language));
+    switch (request.to) {
+        case ExportPractice::To::File: return handle(ViewAction(ShowDialog{Dialog::SavePractice}));
+        case ExportPractice::To::Link: return share_({.run = practice_export_.text});
+        case ExportPractice::To::Clipboard:
+            ImGui::SetClipboardText(practice_export_.text.c_str());
+            return show_notice(view_state_, {.key = "practice.copied", .values = {}});
+    }
+}
+
+void Program::save_practice_file(const std::string& path) {
+    if (const auto problem = write_whole_file(path, practice_export_.text))
+        return show_error(view_state_, "error.save", path + ": " + problem->message);
+    view_state_.dialog = Dialog::None;
+    show_notice(view_state_, {.key = "app.saved", .values = {{"path", path}}});
+}
+
+} // namespace app

@@ -1,0 +1,320 @@
+#include "app/text/practice_text.h"
+
+#include <algorithm>
+#include <array>
+
+#include "app/text/event_text.h"
+#include "app/text/input_group_text.h"
+#include "app/text/languages.h"
+#include "app/text/rule_reason_text.h"
+#include "app/text/short_text.h"
+#include "render/format.h"
+
+namespace app {
+namespace {
+
+using practice::Quiz;
+using render::Catalog;
+using render::node_name;
+using std::to_string;
+
+void append(std::string& text, std::string_view sentence, const Catalog& catalog) {
+    if (!text.empty()) text += catalog.get("safety.then");
+    text += sentence;
+}
+
+std::string message_text(const raft::Message& message, const Catalog& catalog) {
+    const auto fill = [&](std::string_view key, raft::Index first = 0, raft::Index last = 0) {
+        return catalog.fill(key, {{"from", node_name(message.from)},
+                                  {"to", node_name(message.to)},
+                                  {"term", to_string(message.term)},
+                                  {"first", to_string(first)},
+                                  {"last", to_string(last)},
+                                  {"type", raft::kBodyNames[message.body.index()]}});
+    };
+    return std::visit(raft::Overloaded{
+                          [&](const raft::RequestVoteReply& reply) {
+                              return fill(reply.vote_granted ? "move.vote" : "move.refusal");
+                          },
+                          [&](const raft::AppendEntries& request) {
+                              const raft::Index count = request.entries.size();
+                              return fill(count == 0   ? "move.heartbeat"
+                                          : count == 1 ? "move.entry"
+                                                       : "move.entries",
+                                          request.prev_log_index + 1, request.prev_log_index + count);
+                          },
+                          [&](const raft::AppendEntriesReply& reply) {
+                              return fill(!reply.success           ? "move.rejection"
+                                          : reply.match_index == 0 ? "move.reply"
+                                                                   : "move.stored",
+                                          0, reply.match_index);
+                          },
+                          [&](const auto&) { return fill("move.message"); },
+                      },
+                      message.body);
+}
+
+std::string obstacle_text(const practice::Obstacle& obstacle, const Catalog& catalog) {
+    using enum practice::Obstacle::Kind;
+    // In the order of Obstacle::Kind.
+    constexpr std::array kKeys{"exam.terms_decrease", "exam.term_is_behind", "exam.log_matching",
+                               "exam.two_leaders",    "exam.no_election",    "exam.no_ending"};
+    const bool begins_log = obstacle.kind == NoElection && obstacle.index == 0;
+    return catalog.fill(begins_log ? "exam.no_election_when_empty" : kKeys[static_cast<std::size_t>(obstacle.kind)],
+                        {{"node", node_name(obstacle.node)},
+                         {"other", node_name(obstacle.other)},
+                         {"index", to_string(obstacle.index)},
+                         {"term", to_string(obstacle.term)}});
+}
+
+std::string election_text(const practice::Leadership& leadership, const Catalog& catalog) {
+    const char* key = leadership.voters.empty()       ? "story.wins_alone"
+                      : leadership.voters.size() == 1 ? "story.wins_one"
+                                                      : "story.wins";
+    const std::string wins = catalog.fill(key, {{"node", node_name(leadership.leader)},
+                                                {"term", to_string(leadership.term)},
+                                                {"voters", listed_names(leadership.voters, catalog)}});
+    return catalog.fill("story.sentence", {{"what", wins}});
+}
+
+std::string leadership_text(const practice::Leadership& leadership, const Catalog& catalog) {
+    std::string text = election_text(leadership, catalog);
+    const auto appended = std::ranges::count(leadership.log, leadership.term);
+    append(text,
+           catalog.fill(appended == 0   ? "exam.appends_none"
+                        : appended == 1 ? "exam.appends_one"
+                                        : "exam.appends",
+                        {{"count", to_string(appended)}}),
+           catalog);
+    for (raft::Index length = leadership.log.size(); length > 0; --length) {
+        raft::NodeSet followers;
+        for (raft::NodeId node = 0; node < leadership.receives.size(); ++node) {
+            if (leadership.receives[node] == length) followers.insert(node);
+        }
+        if (!followers.empty())
+            append(text,
+                   catalog.fill("exam.reaches",
+                                {{"nodes", listed_names(followers, catalog)}, {"index", to_string(length)}}),
+                   catalog);
+    }
+    return text;
+}
+
+std::string safe_reason(const practice::Logs& logs, const Catalog& catalog) {
+    const raft::Index safe = practice::safe_entry_count(logs);
+    std::string text = catalog.fill(safe == 0 ? "exam.none_safe" : "exam.safe_up_to", {{"index", to_string(safe)}});
+    // The entry that most nodes store is the most tempting one.
+    const auto copies = [&](const practice::LogRow& row) {
+        return std::ranges::count_if(logs, [&](const practice::LogRow& other) {
+            return practice::common_prefix_length(row.terms, other.terms) > safe;
+        });
+    };
+    const auto holder = std::ranges::max_element(logs, {}, copies);
+    const auto node = static_cast<raft::NodeId>(holder - logs.begin());
+    const auto loss = copies(*holder) == 0 ? std::nullopt : practice::run_that_loses(logs, node, safe + 1);
+    if (!loss) return text;
+    append(text, catalog.fill("exam.can_lose", {{"node", node_name(node)}, {"index", to_string(safe + 1)}}), catalog);
+    append(text, loss_text(*loss, catalog), catalog);
+    return text;
+}
+
+std::string decision_reason(const Quiz& quiz, const Catalog& catalog) {
+    const raft::Rule rule = quiz.reason.rule;
+    return catalog.fill("quiz.decided_by",
+                        {{"facts", capitalized(judgement_text(quiz.reason, {}, quiz.node.options.nodes, catalog))},
+                         {"citation", citation_of(rule, catalog)},
+                         {"rule", capitalized(std::string(catalog.get(rule_key(rule) + ".says")))}});
+}
+
+} // namespace
+
+std::string move_text(const practice::PlayerMove& player_move, const practice::Attempt& attempt,
+                      const Catalog& catalog) {
+    using enum explore::Move::Kind;
+    const explore::Move& move = player_move.move;
+    if (move.kind == Deliver || move.kind == Drop) {
+        const std::string what = message_text(attempt.message_of(player_move)->message, catalog);
+        if (move.kind == Drop) return catalog.fill("move.dropped", {{"what", what}});
+        return player_move.keeps_message ? catalog.fill("move.copied", {{"what", what}}) : what;
+    }
+    const bool leads = attempt.world().servers[move.node].node.role == raft::Role::Leader;
+    const std::string written = practice::write_move(player_move);
+    const std::string kind = move.kind == FireTimer && leads ? "heartbeats" : written.substr(0, written.find(' '));
+    if (move.command)
+        return catalog.fill("move.write_command",
+                            {{"node", node_name(move.node)}, {"command", command_text(*move.command)}});
+    return catalog.fill("move." + kind,
+                        {{"node", node_name(move.node)}, {"members", listed_names(move.members, catalog)}});
+}
+
+std::string move_effect_text(const history::History& history, sim::Time after, bool gives_reason,
+                             const Catalog& catalog) {
+    constexpr std::size_t kMaxSentences = 2;
+    std::vector<Sentence> sentences;
+    for (const auto& [page, record] : history.events(after + 1, history.newest_world().now)) {
+        if (record.kind != history::Record::Kind::NodeEvent || record.is(raft::NodeEventKind::IgnoresRule)) continue;
+        sentences.push_back(sentence_of(page, record, history.newest_world().node_count(), catalog));
+    }
+    std::string text;
+    for (const Sentence& sentence : std::span(sentences).last(std::min(sentences.size(), kMaxSentences))) {
+        const bool has_reason = gives_reason && sentences.size() == 1 && !sentence.detail.empty();
+        append(text,
+               catalog.fill(has_reason ? "story.sentence_with_reason" : "story.sentence",
+                            {{"what", sentence.title}, {"why", sentence.detail}}),
+               catalog);
+    }
+    return text;
+}
+
+std::string logs_problem_text(const practice::LogsProblem& problem, const Catalog& catalog) {
+    // In the order of LogsProblem::Kind.
+    constexpr std::array kKeys{"exam.no_log", "exam.too_many_logs", "exam.too_many_entries", "exam.not_a_term"};
+    return catalog.fill(kKeys[static_cast<std::size_t>(problem.kind)],
+                        {{"row", to_string(problem.row)}, {"word", file::printable(problem.word)}});
+}
+
+std::string_view possibility_verdict(const practice::Possibility& possibility, const Catalog& catalog) {
+    return catalog.get(possibility.run ? "quiz.yes" : possibility.obstacle ? "quiz.no" : "exam.undecided");
+}
+
+std::string possibility_reason(const practice::Possibility& possibility, const practice::Logs& logs,
+                               const Catalog& catalog) {
+    if (possibility.obstacle) return obstacle_text(*possibility.obstacle, catalog);
+    if (!possibility.run) return std::string(catalog.get("exam.gave_up"));
+    const std::vector<practice::Leadership>& leaderships = possibility.run->leaderships;
+    if (leaderships.empty()) return std::string(catalog.get("exam.needs_no_leader"));
+    std::string leaders;
+    std::string without_entries;
+    for (const practice::Leadership& leadership : leaderships) {
+        const auto fill = [&](std::string_view key) {
+            return catalog.fill(key, {{"node", node_name(leadership.leader)}, {"term", to_string(leadership.term)}});
+        };
+        leaders += std::string(leaders.empty() ? "" : catalog.get("exam.comma")) + fill("exam.leads");
+        const auto has_term = [&](const practice::LogRow& row) {
+            return std::ranges::count(row.terms, leadership.term) > 0;
+        };
+        if (std::ranges::none_of(logs, has_term)) append(without_entries, fill("exam.left_no_entry"), catalog);
+    }
+    std::string text = catalog.fill("exam.for_example", {{"leaders", leaders}});
+    if (!without_entries.empty()) append(text, without_entries, catalog);
+    return text;
+}
+
+std::vector<std::string> played_run_texts(const practice::PlayedRun& run, const Catalog& catalog) {
+    std::vector<std::string> texts;
+    texts.reserve(run.leaderships.size() + 1);
+    for (const practice::Leadership& leadership : run.leaderships)
+        texts.push_back(leadership_text(leadership, catalog));
+    texts.emplace_back(catalog.get("exam.reach_terms"));
+    return texts;
+}
+
+std::string electable_text(const practice::Logs& logs, const Catalog& catalog) {
+    std::string text;
+    for (raft::NodeId node = 0; node < logs.size(); ++node) {
+        const raft::NodeSet voters = practice::voters_of(logs, node);
+        if (practice::is_majority(logs, voters))
+            append(text,
+                   catalog.fill("exam.can_win", {{"node", node_name(node)}, {"voters", listed_names(voters, catalog)}}),
+                   catalog);
+    }
+    append(text, catalog.get("exam.up_to_date"), catalog);
+    return text;
+}
+
+std::string loss_text(const practice::PlayedRun& loss, const Catalog& catalog) {
+    std::string text = loss.leaderships.size() > 1 ? leadership_text(loss.leaderships.front(), catalog) : "";
+    append(text, election_text(loss.leaderships.back(), catalog), catalog);
+    append(text, catalog.get("exam.overwrites"), catalog);
+    return text;
+}
+
+std::string repair_text(const practice::Repair& repair, raft::NodeId follower, const practice::Logs& logs,
+                        const Catalog& catalog) {
+    const raft::NodeId leader = repair.run.leaderships.front().leader;
+    std::string rejected;
+    for (const raft::Index index : repair.rejected)
+        rejected += std::string(rejected.empty() ? "" : catalog.get("exam.comma")) + to_string(index);
+    const auto fill = [&](std::string_view key) {
+        return catalog.fill(key, {{"leader", node_name(leader)},
+                                  {"follower", node_name(follower)},
+                                  {"rejected", rejected},
+                                  {"kept", to_string(repair.kept)},
+                                  {"next", to_string(repair.kept + 1)}});
+    };
+    std::string text = fill(rejected.empty() ? "exam.matches_at_once" : "exam.backs_up");
+    append(text, fill(repair.kept < logs[follower].terms.size() ? "exam.removes_from" : "exam.removes_nothing"),
+           catalog);
+    return text;
+}
+
+std::string exercise_title(const practice::Exercise& exercise, std::string_view language, const Catalog& catalog) {
+    const auto* kind = std::get_if<lesson::QuestionKind>(&exercise.task.what);
+    if (kind == nullptr) return lesson::strip_markup(localized_text(exercise.task.title, language));
+    return std::string(
+        catalog.get("quiz.kind_" + std::string(lesson::kQuestionKinds[static_cast<std::size_t>(*kind)])));
+}
+
+std::vector<std::string> quiz_facts(const Quiz& quiz, const Catalog& catalog) {
+    if (!quiz.is_about_message()) return {};
+    const raft::Node& node = quiz.node;
+    std::vector<std::string> facts{catalog.fill(node.voted_for == raft::kNobody ? "quiz.state" : "quiz.state_with_vote",
+                                                {{"node", node_name(node.id)},
+                                                 {"term", to_string(node.current_term)},
+                                                 {"vote", app::node_name(node.voted_for, catalog)},
+                                                 {"commit", to_string(node.commit_index)}})};
+    const std::string from = node_name(quiz.message.from);
+    const std::string term = to_string(quiz.message.term);
+    if (const auto* request = std::get_if<raft::RequestVote>(&quiz.message.body)) {
+        facts.push_back(catalog.fill("quiz.request_vote", {{"from", from},
+                                                           {"term", term},
+                                                           {"index", to_string(request->last_log_index)},
+                                                           {"log_term", to_string(request->last_log_term)}}));
+        return facts;
+    }
+    const auto& request = std::get<raft::AppendEntries>(quiz.message.body);
+    practice::Terms terms;
+    for (const raft::Entry& entry : request.entries.entries())
+        terms.push_back(entry.term);
+    facts.push_back(catalog.fill(terms.empty() ? "quiz.heartbeat" : "quiz.append_entries",
+                                 {{"from", from},
+                                  {"term", term},
+                                  {"index", to_string(request.prev_log_index)},
+                                  {"log_term", to_string(request.prev_log_term)},
+                                  {"entries", practice::write_terms(terms)},
+                                  {"commit", to_string(request.leader_commit)}}));
+    return facts;
+}
+
+std::string quiz_question(const Quiz& quiz, const Catalog& catalog) {
+    // In the order of Quiz::Kind.
+    constexpr std::array kKeys{"quiz.possible", "quiz.electable", "quiz.safe",     "quiz.repair",
+                               "quiz.vote",     "quiz.accept",    "quiz.truncate", "quiz.commit"};
+    return catalog.fill(kKeys[static_cast<std::size_t>(quiz.kind)],
+                        {{"leader", node_name(quiz.leader)},
+                         {"follower", node_name(quiz.follower)},
+                         {"node", node_name(quiz.node.id)},
+                         {"term", to_string(practice::highest_term(quiz.logs))}});
+}
+
+std::string choice_text(const Quiz& quiz, const std::string& choice, const Catalog& catalog) {
+    if (choice == "yes" || choice == "no") return std::string(catalog.get("quiz." + choice));
+    const bool counts_entries =
+        quiz.kind == Quiz::Kind::Safe || quiz.kind == Quiz::Kind::Repair || quiz.kind == Quiz::Kind::Truncate;
+    return choice == "0" && counts_entries ? std::string(catalog.get("quiz.none")) : choice;
+}
+
+std::string quiz_reason(const Quiz& quiz, const Catalog& catalog) {
+    switch (quiz.kind) {
+        case Quiz::Kind::Possible: return possibility_reason(quiz.possibility, quiz.logs, catalog);
+        case Quiz::Kind::Electable: return electable_text(quiz.logs, catalog);
+        case Quiz::Kind::Safe: return safe_reason(quiz.logs, catalog);
+        case Quiz::Kind::Repair: {
+            const auto repair = practice::repair_of(quiz.logs, quiz.leader, quiz.follower);
+            return repair ? repair_text(*repair, quiz.follower, quiz.logs, catalog) : "";
+        }
+        default: return decision_reason(quiz, catalog);
+    }
+}
+
+} // namespace app

@@ -1,0 +1,92 @@
+// A task: a step of a lesson in which the student acts, and the engine marks the result. raft/practice plays it.
+#pragma once
+
+#include <array>
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "raft/lesson/condition.h"
+#include "raft/lesson/texts.h"
+
+namespace lesson {
+
+// The student schedules the step's world in manual mode until a goal holds.
+struct Challenge {
+    struct Goal {
+        Condition condition;
+        Texts text;
+        friend bool operator==(const Goal&, const Goal&) = default;
+    };
+    // The last one solves the challenge; the others are milestones on the way. If empty, anything that breaks does.
+    std::vector<Goal> goals;
+
+    // Delivering and losing messages, and a leader's heartbeats, are always allowed.
+    struct Moves {
+        bool timeouts = false;
+        bool writes = false;
+        bool duplicates = false;
+        bool crashes = false;
+        bool restarts = false;
+        bool changes = false;
+        friend bool operator==(const Moves&, const Moves&) = default;
+    };
+    Moves moves;
+    std::size_t par = 1; // the number of moves of a short solution; losing a message is free
+    // If not empty, the world's mistake is hidden, and the student must also name it among these.
+    std::vector<raft::Mistake> suspects;
+
+    friend bool operator==(const Challenge&, const Challenge&) = default;
+};
+
+// The keys of "moves" in a file.
+inline constexpr std::array<std::pair<std::string_view, bool Challenge::Moves::*>, 6> kMoveKeys{
+    {{"timeout", &Challenge::Moves::timeouts},
+     {"write", &Challenge::Moves::writes},
+     {"duplicate", &Challenge::Moves::duplicates},
+     {"crash", &Challenge::Moves::crashes},
+     {"restart", &Challenge::Moves::restarts},
+     {"members", &Challenge::Moves::changes}}};
+
+// The student is one node of the step's world, and decides what to do with each of these requests.
+struct Decisions {
+    raft::NodeId node = 0;
+    std::vector<raft::Message> messages; // RequestVote or AppendEntries
+    friend bool operator==(const Decisions&, const Decisions&) = default;
+};
+
+// A question that is generated from a seed, so that each student gets another.
+enum class QuestionKind : std::uint8_t { Possible, Electable, Safe, Repair, Reply };
+
+// In the order of QuestionKind. Files and translations use them.
+inline constexpr std::array<std::string_view, 5> kQuestionKinds{"possible", "electable", "safe", "repair", "reply"};
+
+// One of the challenges that come with the program.
+struct ShippedTask {
+    std::string id;
+    friend bool operator==(const ShippedTask&, const ShippedTask&) = default;
+};
+
+struct Task {
+    std::variant<Challenge, Decisions, QuestionKind, ShippedTask> what;
+    Texts title = {};
+    Texts hint = {};          // names the idea
+    Texts why = {};           // shown when the task is solved
+    std::string section = {}; // of the paper, such as "§5.2"
+
+    friend bool operator==(const Task&, const Task&) = default;
+};
+
+// Calls `visit(path, texts)` for every text that the task has.
+template <class Visitor>
+void for_each_text_of(const Task& task, const Visitor& visit) {
+    if (!task.title.empty()) visit("task.title", task.title);
+    if (!task.hint.empty()) visit("task.hint", task.hint);
+    if (!task.why.empty()) visit("task.why", task.why);
+    const auto* challenge = std::get_if<Challenge>(&task.what);
+    for (std::size_t i = 0; challenge != nullptr && i < challenge->goals.size(); ++i)
+        visit("task.goals[" + std::to_string(i) + "].text", challenge->goals[i].text);
+}
+
+} // namespace lesson

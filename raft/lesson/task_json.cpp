@@ -1,0 +1,101 @@
+#include "raft/lesson/task_json.h"
+
+#include <algorithm>
+
+#include "raft/lesson/condition_json.h"
+#include "raft/lesson/field_readers.h"
+
+namespace lesson {
+namespace {
+
+using file::Field;
+using file::Fields;
+
+constexpr std::int64_t kMaxPar = 100;
+constexpr std::int64_t kMaxNumberInMessage = 99;
+
+Challenge read_challenge(const Fields& fields, int nodes, const std::vector<std::string>& languages) {
+    fields.allow_only({"title", "hint", "why", "section", "goals", "moves", "par", "suspects"});
+    Challenge challenge;
+    for_each_element(fields["goals"], "a list of goals", [&](const Field& element) {
+        const Fields goal(element);
+        goal.allow_only({"when", "text"});
+        challenge.goals.push_back({read_condition(goal["when"], nodes), read_texts(goal["text"], languages)});
+    });
+    std::array<std::string_view, kMoveKeys.size()> keys;
+    std::ranges::transform(kMoveKeys, keys.begin(), [](const auto& key) { return key.first; });
+    for_each_element(fields["moves"], "a list of moves", [&](const Field& element) {
+        const std::string name = read_name(element, keys);
+        for (const auto& [key, allowed] : kMoveKeys)
+            challenge.moves.*allowed |= key == name;
+    });
+    challenge.par = static_cast<std::size_t>(fields["par"].integer(1, kMaxPar));
+    for_each_element(fields["suspects"], "a list of mistakes", [&](const Field& element) {
+        constexpr std::string_view kExpected = R"(a mistake's id such as "vote_not_persisted")";
+        const auto mistake = raft::find_mistake(element.name(kExpected));
+        mistake ? challenge.suspects.push_back(*mistake) : element.reject(kExpected);
+    });
+    return challenge;
+}
+
+raft::Message read_request(const Field& field, raft::NodeId to, int nodes) {
+    const Fields fields(field);
+    const auto number = [](const Field& value) { return value.unsigned_integer(0, kMaxNumberInMessage); };
+    raft::Message message{.from = fields["from"].node(nodes), .to = to, .term = number(fields["term"])};
+    if (message.from == to) fields["from"].reject("another node than the one that decides");
+    if (!fields["prev_log_index"].present()) {
+        fields.allow_only({"from", "term", "last_log_index", "last_log_term"});
+        message.body = raft::RequestVote{number(fields["last_log_index"]), number(fields["last_log_term"])};
+        return message;
+    }
+    fields.allow_only({"from", "term", "prev_log_index", "prev_log_term", "entries", "leader_commit"});
+    raft::AppendEntries request{
+        number(fields["prev_log_index"]), number(fields["prev_log_term"]), number(fields["leader_commit"]), {}};
+    raft::Log log;
+    while (log.last_index() < request.prev_log_index)
+        log.append(raft::entry_of_term(request.prev_log_term));
+    for_each_element(fields["entries"], "a list of terms", [&](const Field& term) {
+        log.append(raft::entry_of_term(term.unsigned_integer(1, kMaxNumberInMessage)));
+    });
+    request.entries = log.slice_from(request.prev_log_index + 1);
+    message.body = request;
+    return message;
+}
+
+Decisions read_decisions(const Fields& fields, int nodes) {
+    fields.allow_only({"title", "hint", "why", "section", "node", "messages"});
+    Decisions decisions{.node = fields["node"].node(nodes)};
+    for_each_element(fields["messages"], "a list of messages", [&](const Field& message) {
+        decisions.messages.push_back(read_request(message, decisions.node, nodes));
+    });
+    if (decisions.messages.empty()) fields["messages"].reject("at least one message");
+    return decisions;
+}
+
+} // namespace
+
+Task read_task(const Field& field, int nodes, const std::vector<std::string>& languages) {
+    const Fields fields(field);
+    if (fields["challenge"].present()) {
+        fields.allow_only({"challenge"});
+        return {ShippedTask{fields["challenge"].name("the id of a challenge that comes with the program")}};
+    }
+    if (fields["question"].present()) {
+        fields.allow_only({"question"});
+        const auto kind =
+            raft::value_named<QuestionKind>(kQuestionKinds, read_name(fields["question"], kQuestionKinds));
+        return {kind.value_or(QuestionKind::Possible)};
+    }
+    Task task{.title = read_texts(fields["title"], languages)};
+    if (fields["node"].present()) {
+        task.what = read_decisions(fields, nodes);
+    } else {
+        task.what = read_challenge(fields, nodes, languages);
+    }
+    if (fields["hint"].present()) task.hint = read_texts(fields["hint"], languages);
+    if (fields["why"].present()) task.why = read_texts(fields["why"], languages);
+    if (fields["section"].present()) task.section = fields["section"].text(R"(a section such as "§5.2")");
+    return task;
+}
+
+} // namespace lesson

@@ -1,0 +1,80 @@
+// A student's attempt at a challenge: the moves so far, those that are possible, and whether the goal is reached.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "raft/check/invariants.h"
+#include "raft/check/linearizability.h"
+#include "raft/explore/explorer.h"
+#include "raft/lesson/lesson.h"
+
+namespace practice {
+
+struct PlayerMove {
+    explore::Move move;
+    bool keeps_message = false; // the network duplicates the message, and delivers one of the two
+
+    friend bool operator==(const PlayerMove&, const PlayerMove&) = default;
+};
+
+// The stable form in which answers are stored and handed in: "timeout A", "deliver 3".
+std::string write_move(const PlayerMove& move);
+
+class Attempt {
+  public:
+    Attempt(lesson::Challenge challenge, const lesson::WorldSetup& setup);
+
+    const lesson::Challenge& challenge() const { return challenge_; }
+    const sim::World& world() const { return player_.world(); }
+    // For a move that delivers or drops.
+    const sim::InFlight* message_of(const PlayerMove& move) const { return player_.find_message(move.move.message); }
+
+    // Returns the moves that the challenge allows and that change something; none once the goal is reached.
+    std::vector<PlayerMove> possible_moves() const;
+
+    // Makes the possible move that write_move writes like this. Returns false if there is none.
+    bool play(std::string_view move);
+
+    // Losing a message does not count.
+    std::size_t move_count() const { return move_count_; }
+    // For each goal, whether it has held at some time.
+    const std::vector<bool>& reached() const { return reached_; }
+    bool is_solved() const { return is_solved_; }
+
+    // The run so far, from time 0.
+    file::Scenario scenario() const;
+
+    // Asks the explorer for a way from here to the goal.
+    explore::Request search_request() const;
+
+  private:
+    void observe(const sim::World& world, const sim::TraceEvent& event);
+    std::size_t breakage_count() const;
+    void check_goals();
+
+    lesson::Challenge challenge_;
+    file::Scenario opening_;
+    check::Monitor monitor_;
+    check::ClientHistory clients_;
+    lesson::EventCounter events_;
+    explore::MovePlayer player_;
+    std::size_t breakages_at_start_ = 0;
+    std::size_t move_count_ = 0;
+    std::vector<bool> reached_;
+    bool is_solved_ = false;
+};
+
+struct Solution {
+    std::vector<std::string> moves; // see write_move
+    std::size_t move_count = 0;     // without lost messages
+};
+
+// Plays what the explorer has found for the attempt's search_request. Returns nullopt if that does not solve it.
+std::optional<Solution> solution_of(Attempt attempt, const explore::Finding& finding);
+
+// Returns a short solution, or nullopt if the explorer finds none in about ten seconds' worth of work.
+std::optional<Solution> solve(const Attempt& start);
+
+} // namespace practice

@@ -1,0 +1,62 @@
+// What a student hands in, and the marks of a class.
+#pragma once
+
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "raft/practice/assignment.h"
+
+namespace practice {
+
+inline constexpr std::size_t kMaxNameBytes = 100;
+
+struct HandIn {
+    std::string student;
+    std::string fingerprint; // of the assignment
+    Answers answers;
+    friend bool operator==(const HandIn&, const HandIn&) = default;
+};
+
+// Returns one line of ASCII without spaces. It has a checksum against accidents, not against forgery.
+std::string write_hand_in(const HandIn& hand_in);
+
+bool contains_hand_in(std::string_view text);
+
+// Finds all such lines in any text, even if mail has wrapped them or a web page has put tags into them. A damaged one
+// is nullopt.
+std::vector<std::optional<HandIn>> read_hand_ins(std::string_view text);
+
+struct Submission {
+    std::string file;
+    std::string text; // empty if the file cannot be read
+};
+
+struct MarkRow {
+    enum class Status : std::uint8_t {
+        Marked,
+        IllegalMove, // marked, but an answer has a move that is not allowed
+        Resubmitted, // marked, but the student has also handed in other answers
+        // These have no marks.
+        Duplicate, // of an earlier row
+        Foreign,   // for another assignment
+        Damaged,
+        Archive, // a zip file
+        NoAnswers,
+    };
+
+    std::string student; // may be empty
+    std::string file;
+    Status status = Status::Marked;
+    std::vector<int> percents = {}; // by exercise
+};
+
+// In the order of MarkRow::Status. They are stable.
+inline constexpr std::array<std::string_view, 8> kMarkStatusNames{
+    "marked", "illegal_move", "resubmitted", "duplicate", "foreign", "damaged", "archive", "no_answers"};
+
+// Returns a row for each hand-in and for each file without one, sorted by student; rows without a student come last.
+std::vector<MarkRow> mark_all(const Assignment& assignment, std::span<const Submission> submissions);
+
+} // namespace practice

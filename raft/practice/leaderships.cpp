@@ -1,0 +1,213 @@
+#include "raft/practice/leaderships.h"
+
+#include <algorithm>
+
+#include "raft/explore/staging.h"
+#include "raft/history/run.h"
+
+namespace practice {
+namespace {
+
+using Kind = explore::Move::Kind;
+
+constexpr sim::Time kTimeBetweenMoves = 2 * sim::kMillisecond;
+
+class Director {
+  public:
+    explicit Director(const sim::Config& config) : player_(sim::make_world(config)) {}
+
+    const explore::MovePlayer& player() const { return player_; }
+
+    bool play(const Leadership& leadership) {
+        const NodeId leader = leadership.leader;
+        player_.wait(explore::kTimeBetweenSteps);
+        if (!reach_term(leader, leadership.term)) return false;
+        for (NodeId voter = 0; voter < player_.world().node_count(); ++voter) {
+            if (leadership.voters.contains(voter) && deliver(leader, voter)) deliver(voter, leader);
+        }
+        if (node(leader).role != raft::Role::Leader) return false;
+        while (node(leader).log.last_index() < leadership.log.size()) {
+            drop_all();
+            move({.kind = Kind::Write, .node = leader});
+        }
+        for (NodeId follower = 0; follower < player_.world().node_count(); ++follower) {
+            const auto prefix =
+                std::span(leadership.log).first(static_cast<std::size_t>(leadership.receives[follower]));
+            if (!prefix.empty() && !replicate(leader, follower, prefix)) return false;
+        }
+        drop_all();
+        return terms_of(node(leader).log) == leadership.log;
+    }
+
+    void reach_terms(const Logs& logs) {
+        bool has_waited = false;
+        for (NodeId id = 0; id < logs.size(); ++id) {
+            if (logs[id].current_term <= node(id).current_term) continue;
+            if (!std::exchange(has_waited, true)) player_.wait(explore::kTimeBetweenSteps);
+            reach_term(id, *logs[id].current_term);
+            drop_all();
+        }
+    }
+
+  private:
+    const raft::Node& node(NodeId id) const { return player_.world().servers[id].node; }
+
+    void move(const explore::Move& move) {
+        player_.wait(kTimeBetweenMoves);
+        player_.play(move);
+    }
+
+    void drop_all() {
+        for (; first_in_flight_ < player_.message_count(); ++first_in_flight_)
+            player_.play({.kind = Kind::Drop, .message = first_in_flight_});
+    }
+
+    // Delivers the newest message on this link, and returns whether there is one.
+    bool deliver(NodeId from, NodeId to) {
+        for (std::uint32_t number = player_.message_count(); number-- > first_in_flight_;) {
+            const sim::InFlight* in_flight = player_.find_message(number);
+            if (in_flight == nullptr || in_flight->message.from != from || in_flight->message.to != to) continue;
+            move({.kind = Kind::Deliver, .node = to, .message = number});
+            return true;
+        }
+        return false;
+    }
+
+    // The node times out until it is a candidate in the term.
+    bool reach_term(NodeId id, Term term) {
+        if (node(id).current_term >= term) return false;
+        while (node(id).current_term < term) {
+            drop_all();
+            if (node(id).role == raft::Role::Leader) move({.kind = Kind::Crash, .node = id});
+            move({.kind = Kind::FireTimer, .node = id});
+        }
+        return true;
+    }
+
+    bool replicate(NodeId leader, NodeId follower, std::span<const Term> prefix) {
+        // The leader backs up over each entry at most once, and sends each at most once.
+        for (std::size_t round = 0; round < 2 * kMaxEntries + 4; ++round) {
+            if (!deliver(leader, follower)) {
+                drop_all();
+                move({.kind = Kind::FireTimer, .node = leader});
+                deliver(leader, follower);
+            }
+            if (std::ranges::equal(terms_of(node(follower).log), prefix)) return true;
+            deliver(follower, leader);
+        }
+        return false;
+    }
+
+    explore::MovePlayer player_;
+    std::uint32_t first_in_flight_ = 0;
+};
+
+// A node that can win after `first`, if there is one, has overwritten entries.
+struct Successor {
+    std::optional<Leadership> first;
+    NodeId node = 0;
+    raft::NodeSet voters;
+};
+
+Leadership election_of(const Logs& logs, NodeId leader, raft::NodeSet voters, Term term) {
+    voters.remove(leader);
+    return {term, leader, voters, logs[leader].terms, std::vector<Index>(logs.size())};
+}
+
+std::vector<Successor> successors(const Logs& logs) {
+    std::vector<Successor> all;
+    const auto add_electable = [&](const Logs& present, const std::optional<Leadership>& first) {
+        for (NodeId node = 0; node < logs.size(); ++node) {
+            const raft::NodeSet voters = voters_of(present, node);
+            if (present[node] == logs[node] && is_majority(logs, voters)) all.push_back({first, node, voters});
+        }
+    };
+    add_electable(logs, std::nullopt);
+    for (const Successor& next : std::vector(all)) {
+        // A log that is overwritten only up to the first conflict may become less up to date.
+        Leadership first = election_of(logs, next.node, next.voters, highest_term(logs) + 1);
+        Logs after = logs;
+        for (NodeId node = 0; node < logs.size(); ++node) {
+            Terms prefix = first.log;
+            const auto length = static_cast<std::size_t>(common_prefix_length(prefix, logs[node].terms) + 1);
+            if (length > std::min(prefix.size(), logs[node].terms.size())) continue;
+            prefix.resize(length);
+            if (gets_vote(prefix, logs[node].terms)) continue;
+            after[node].terms = prefix;
+            first.receives[node] = length;
+        }
+        if (after != logs) add_electable(after, first);
+    }
+    return all;
+}
+
+Leadership appending_one_entry(Leadership leadership) {
+    leadership.log.push_back(leadership.term);
+    return leadership;
+}
+
+} // namespace
+
+std::optional<PlayedRun> play_leaderships(sim::Config config, std::vector<Leadership> leaderships,
+                                          const Logs& final_terms) {
+    config.time_mode = sim::TimeMode::Manual;
+    config.options.replicate = raft::Replicate::AtOnce;
+    // To get only a part of the leader's log, a follower must get it entry by entry.
+    for (const Leadership& leadership : leaderships) {
+        const auto is_part = [&](Index length) { return length != 0 && length < leadership.log.size(); };
+        if (std::ranges::any_of(leadership.receives, is_part)) config.timing.max_entries = 1;
+    }
+    Director director(config);
+    for (const Leadership& leadership : leaderships) {
+        if (!director.play(leadership)) return std::nullopt;
+    }
+    director.reach_terms(final_terms);
+    PlayedRun run{std::move(leaderships), explore::continued({.config = config}, director.player()), {}};
+    for (const sim::Server& server : director.player().world().servers)
+        run.logs.push_back({terms_of(server.node.log), server.node.current_term});
+    return run;
+}
+
+Index safe_entry_count(const Logs& logs) {
+    const std::vector<Successor> all = successors(logs);
+    const Terms& any = logs[all.front().node].terms;
+    Index count = any.size();
+    for (const Successor& successor : all)
+        count = std::min(count, common_prefix_length(any, logs[successor.node].terms));
+    return count;
+}
+
+std::optional<PlayedRun> run_that_loses(const Logs& logs, NodeId node, Index index) {
+    for (const Successor& successor : successors(logs)) {
+        if (common_prefix_length(logs[node].terms, logs[successor.node].terms) >= index) continue;
+        std::vector<Leadership> leaderships;
+        if (successor.first) leaderships.push_back(*successor.first);
+        const Term term = highest_term(logs) + leaderships.size() + 1;
+        Leadership& last =
+            leaderships.emplace_back(appending_one_entry(election_of(logs, successor.node, successor.voters, term)));
+        for (NodeId other = 0; other < logs.size(); ++other) {
+            if (other != last.leader && common_prefix_length(logs[node].terms, logs[other].terms) >= index)
+                last.receives[other] = last.log.size();
+        }
+        return play_leaderships(cluster_with(logs), std::move(leaderships));
+    }
+    return std::nullopt;
+}
+
+std::optional<Repair> repair_of(const Logs& logs, NodeId leader, NodeId follower) {
+    Leadership leadership =
+        appending_one_entry(election_of(logs, leader, voters_of(logs, leader), highest_term(logs) + 1));
+    leadership.receives[follower] = leadership.log.size();
+    std::optional<PlayedRun> run =
+        leader == follower ? std::nullopt : play_leaderships(cluster_with(logs), {leadership});
+    if (!run) return std::nullopt;
+    Repair repair{.kept = common_prefix_length(logs[leader].terms, logs[follower].terms), .run = std::move(*run)};
+    history::Run played(repair.run.scenario.config, repair.run.scenario.inputs);
+    const sim::Time end = played.at(*repair.run.scenario.until).now;
+    for (const auto& [page, record] : played.history(0).events(0, end)) {
+        if (record.is(raft::NodeEventKind::RejectsEntries)) repair.rejected.push_back(record.last);
+    }
+    return repair;
+}
+
+} // namespace practice

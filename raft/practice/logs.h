@@ -1,0 +1,66 @@
+// Logs as papers and exams print them: only the terms of the entries, and perhaps each node's current term.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "raft/sim/config.h"
+
+namespace practice {
+
+using raft::Index;
+using raft::NodeId;
+using raft::Term;
+
+inline constexpr std::size_t kMaxEntries = 20; // in a log
+inline constexpr Term kMaxTerm = 99;
+
+using Terms = std::vector<Term>;
+
+struct LogRow {
+    Terms terms;
+    std::optional<Term> current_term = {};
+    friend bool operator==(const LogRow&, const LogRow&) = default;
+};
+
+using Logs = std::vector<LogRow>; // by node; 1 to raft::kMaxNodes
+
+struct LogsProblem {
+    enum class Kind : std::uint8_t { NoLog, TooManyLogs, TooManyEntries, NotATerm };
+    Kind kind = Kind::NoLog;
+    std::size_t row = 0; // from 1
+    std::string word = {};
+};
+
+// Logs are separated by lines, "/", "|" or ";". In a log, such as "(a) 1 1 4 @5", a leading label is skipped, "@5" or
+// "term 5" is the current term, "-" is an empty log, and "11144" is five entries.
+std::variant<Logs, LogsProblem> parse_logs(std::string_view text);
+
+// One line for each log; parse_logs reads it back.
+std::string write_logs(const Logs& logs);
+
+// "1 1 4"; "-" if there are none.
+std::string write_terms(const Terms& terms);
+
+Terms terms_of(const raft::Log& log);
+raft::Log log_of(const Terms& terms);
+Index common_prefix_length(const Terms& a, const Terms& b);
+
+// The highest term in the logs and the current terms.
+Term highest_term(const Logs& logs);
+
+// A cluster that starts with these logs on its disks. A node without a current term is in the highest one.
+sim::Config cluster_with(const Logs& logs);
+
+// Returns whether a node with the second log may vote for one with the first (§5.4.1). Asks the engine.
+bool gets_vote(const Terms& candidate, const Terms& voter);
+
+// Returns the nodes that would vote for this one in a new term, itself included.
+raft::NodeSet voters_of(const Logs& logs, NodeId candidate);
+bool is_majority(const Logs& logs, raft::NodeSet nodes);
+raft::NodeSet electable_nodes(const Logs& logs);
+
+} // namespace practice

@@ -1,0 +1,400 @@
+#include "raft/practice/possibility.h"
+
+#include <algorithm>
+#include <array>
+#include <set>
+
+#include "raft/explore/tables.h"
+
+namespace practice {
+namespace {
+
+// --- The tree of logs ---
+
+using LogId = std::size_t; // 0 is the empty log
+
+class LogSet {
+  public:
+    LogSet() = default;
+    explicit LogSet(LogId log) { insert(log); }
+
+    void insert(LogId log) { words_[log / 64] |= std::uint64_t{1} << log % 64; }
+    bool contains(LogId log) const { return (words_[log / 64] >> log % 64 & 1U) != 0; }
+    bool empty() const {
+        return std::apply([](auto... words) { return (words | ...) == 0; }, words_);
+    }
+    LogSet intersection_with(const LogSet& other) const { return combined(other, 0); }
+    LogSet without(const LogSet& other) const { return combined(other, ~std::uint64_t{0}); }
+    std::uint64_t hash() const {
+        return std::apply([](auto... words) { return explore::hash_of(words...); }, words_);
+    }
+    // Requires a set that is not empty.
+    LogId first() const {
+        LogId log = 0;
+        while (!contains(log))
+            ++log;
+        return log;
+    }
+
+    friend bool operator==(const LogSet& a, const LogSet& b) { return a.without(b).empty() && b.without(a).empty(); }
+
+  private:
+    LogSet combined(const LogSet& other, std::uint64_t flip) const {
+        LogSet result;
+        for (std::size_t i = 0; i < words_.size(); ++i)
+            result.words_[i] = words_[i] & (other.words_[i] ^ flip);
+        return result;
+    }
+
+    std::array<std::uint64_t, (2 * (raft::kMaxNodes * kMaxEntries + 1) + 63) / 64> words_{};
+};
+
+// Every prefix of the given logs. Each also has a hidden extension, which stands for all logs that continue it with
+// entries that no log has any more.
+class LogTree {
+  public:
+    struct Log {
+        Terms terms;
+        LogId parent = 0;
+        LogSet extensions = {}; // itself included
+        LogSet voters = {};     // the logs that are not more up to date
+    };
+    struct Known {
+        Term term = 0;
+        LogId elected_with = 0;
+        LogId log = 0; // with all entries of the term
+    };
+
+    explicit LogTree(const Logs& logs) : logs_(1) {
+        for (const LogRow& row : logs)
+            finals_.push_back(add(row.terms));
+        std::ranges::sort(known_terms_, {}, &Known::term);
+        visible_count_ = logs_.size();
+        for (LogId log = 0; log < visible_count_; ++log) {
+            // As a voter it is as little up to date as it can be, and as a candidate as much.
+            Terms terms = logs_[log].terms;
+            terms.push_back(terms.empty() ? 1 : terms.back() + 1);
+            while (std::ranges::count(known_terms_, terms.back(), &Known::term) > 0)
+                ++terms.back();
+            logs_.push_back({std::move(terms), log});
+        }
+        const auto rank = [&](LogId log) {
+            const Terms& terms = logs_[log].terms;
+            return std::pair(terms.empty() ? 0 : terms.back(), terms.size());
+        };
+        for (LogId log = 0; log < logs_.size(); ++log) {
+            logs_[0].extensions.insert(log);
+            for (LogId prefix = log; prefix != 0; prefix = logs_[prefix].parent)
+                logs_[prefix].extensions.insert(log);
+            for (LogId other = 0; other < logs_.size(); ++other) {
+                if (log >= visible_count_ || rank(other) <= rank(log)) logs_[log].voters.insert(other);
+            }
+        }
+    }
+
+    const Log& operator[](LogId log) const { return logs_[log]; }
+    std::size_t visible_count() const { return visible_count_; }
+    LogId final_log(NodeId node) const { return finals_[node]; }
+    const std::vector<Known>& known_terms() const { return known_terms_; }
+
+    // A follower keeps its log, or takes any prefix of the leader's that its own does not begin with.
+    LogSet after_replication(const LogSet& before, LogId leader_log) const {
+        LogSet after = before;
+        for (LogId prefix = leader_log; prefix != 0; prefix = logs_[prefix].parent) {
+            if (!before.without(logs_[prefix].extensions).empty()) after.insert(prefix);
+        }
+        return after;
+    }
+
+  private:
+    LogId add(const Terms& terms) {
+        LogId log = 0;
+        Terms prefix;
+        for (const Term term : terms) {
+            prefix.push_back(term);
+            const auto child = static_cast<LogId>(std::ranges::find(logs_, prefix, &Log::terms) - logs_.begin());
+            if (child == logs_.size()) {
+                logs_.push_back({prefix, log});
+                const auto known = std::ranges::find(known_terms_, term, &Known::term);
+                known == known_terms_.end() ? known_terms_.push_back({term, log, child}) : void(known->log = child);
+            }
+            log = child;
+        }
+        return log;
+    }
+
+    std::vector<Log> logs_;
+    std::size_t visible_count_ = 0;
+    std::vector<LogId> finals_;
+    std::vector<Known> known_terms_;
+};
+
+// --- The search ---
+
+class LeaderSearch {
+  public:
+    enum class Result : std::uint8_t { Found, Impossible, GaveUp };
+    // With this many leaders without entries, they may also append hidden entries. The search then covers more than
+    // Raft can do, so only Impossible means anything.
+    static constexpr int kUnlimited = 1000;
+
+    LeaderSearch(const Logs& logs, const LogTree& tree, int extra_leaders, std::size_t effort)
+        : logs_(logs), tree_(tree), extra_leaders_(extra_leaders), effort_left_(effort) {}
+
+    Result run() {
+        State start{.extra_leaders = extra_leaders_};
+        start.logs.fill(LogSet(0));
+        return visit(start) ? Result::Found : effort_left_ == 0 ? Result::GaveUp : Result::Impossible;
+    }
+
+    // The number of terms with entries for which some sequence has a leader.
+    std::size_t elected_count() const { return elected_count_; }
+
+    // After Found. Goes back from the given logs, and lets each node receive entries as early as it must.
+    std::vector<Leadership> leaderships() const {
+        std::vector<LogId> present;
+        for (NodeId node = 0; node < logs_.size(); ++node)
+            present.push_back(tree_.final_log(node));
+        std::vector<Leadership> result;
+        for (auto step = path_.rbegin(); step != path_.rend(); ++step) {
+            Leadership leadership{step->term, step->leader, step->voters, tree_[step->log].terms,
+                                  std::vector<Index>(logs_.size())};
+            for (NodeId node = 0; node < logs_.size(); ++node) {
+                const LogSet& before = step->before[node];
+                if (node == step->leader) {
+                    present[node] = before.first();
+                } else if (!before.contains(present[node])) {
+                    leadership.receives[node] = tree_[present[node]].terms.size();
+                    present[node] = before.without(tree_[present[node]].extensions).first();
+                }
+            }
+            result.insert(result.begin(), std::move(leadership));
+        }
+        return result;
+    }
+
+  private:
+    using LogSets = std::array<LogSet, raft::kMaxNodes>; // by node
+
+    struct State {
+        LogSets logs = {};
+        std::size_t next_known = 0; // index into LogTree::known_terms
+        Term next_term = 1;
+        int extra_leaders = 0;
+    };
+    struct Step {
+        Term term = 0;
+        NodeId leader = 0;
+        LogId elected_with = 0;
+        LogId log = 0;
+        raft::NodeSet voters = {};
+        LogSets before = {}; // as far as the election allows
+    };
+
+    bool reaches(NodeId node, Term term) const { return logs_[node].current_term.value_or(term) >= term; }
+
+    // Returns false if some node can no longer get its final log.
+    bool is_promising(const State& state) const {
+        const auto later = std::span(tree_.known_terms()).subspan(state.next_known);
+        for (NodeId node = 0; node < logs_.size(); ++node) {
+            const LogId goal = tree_.final_log(node);
+            const LogSet& sources = tree_[goal].extensions;
+            const auto has_it = [&](const LogSet& set) { return !set.intersection_with(sources).empty(); };
+            const bool may_get_it =
+                state.logs[node].contains(goal) ||
+                std::ranges::any_of(later, [&](const LogTree::Known& known) { return sources.contains(known.log); }) ||
+                (goal != 0 && state.extra_leaders > 0 && std::ranges::any_of(state.logs, has_it));
+            if (!may_get_it || (goal == 0 && !state.logs[node].contains(0))) return false;
+        }
+        return true;
+    }
+
+    bool is_goal(const State& state) const {
+        for (NodeId node = 0; node < logs_.size(); ++node) {
+            if (!state.logs[node].contains(tree_.final_log(node))) return false;
+        }
+        return true;
+    }
+
+    bool visit(const State& state) {
+        if (path_.size() >= kMaxDepth) effort_left_ = 0;
+        if (effort_left_ == 0) return false;
+        --effort_left_;
+        if (!is_promising(state)) return false;
+        std::uint64_t hash = explore::hash_of(state.next_known, state.next_term, state.extra_leaders);
+        for (NodeId node = 0; node < logs_.size(); ++node)
+            hash = explore::hash_of(hash, state.logs[node].hash());
+        if (!seen_.insert(hash).second) return false;
+        elected_count_ = std::max(elected_count_, state.next_known);
+
+        const std::vector<LogTree::Known>& known = tree_.known_terms();
+        if (state.next_known == known.size()) return is_goal(state) || try_extra_leader(state);
+        const LogTree::Known& next = known[state.next_known];
+        State after = state;
+        ++after.next_known;
+        after.next_term = next.term + 1;
+        // A node that still has the entries is the most plausible leader.
+        for (const bool has_entries : {true, false}) {
+            for (NodeId node = 0; node < logs_.size(); ++node) {
+                if (tree_[next.log].extensions.contains(tree_.final_log(node)) == has_entries &&
+                    try_leader(after, {next.term, node, next.elected_with, next.log})) {
+                    return true;
+                }
+            }
+        }
+        return state.next_term < next.term && try_extra_leader(state);
+    }
+
+    bool try_extra_leader(const State& state) {
+        if (state.extra_leaders == 0) return false;
+        const bool is_relaxed = extra_leaders_ == kUnlimited;
+        State after = state;
+        // The relaxed search stops counting terms after a few, so that it ends.
+        constexpr Term kCountedTerms = 3;
+        const Term last_known = state.next_known == 0 ? 0 : tree_.known_terms()[state.next_known - 1].term;
+        if (!is_relaxed || state.next_term <= last_known + kCountedTerms) ++after.next_term;
+        if (!is_relaxed) --after.extra_leaders;
+        const std::size_t visible = tree_.visible_count();
+        for (NodeId node = 0; node < logs_.size(); ++node) {
+            if (!reaches(node, state.next_term)) continue;
+            for (LogId log = 0; log < (is_relaxed ? 2 * visible : visible) && effort_left_ > 0; ++log) {
+                if (!state.logs[node].contains(log)) continue;
+                const auto gains = [&](const LogSet& set) { return tree_.after_replication(set, log) != set; };
+                const bool adds_choices = std::ranges::any_of(std::span(state.logs).first(logs_.size()), gains);
+                if (adds_choices && try_leader(after, {state.next_term, node, log, log})) return true;
+                if (is_relaxed && log < visible && try_leader(after, {state.next_term, node, log, visible + log}))
+                    return true;
+            }
+        }
+        return false;
+    }
+
+    // `state` has the logs before the election, and the counters after it.
+    bool try_leader(const State& state, Step step) {
+        if (!state.logs[step.leader].contains(step.elected_with) || !reaches(step.leader, step.term)) return false;
+        State after = state;
+        step.before = state.logs;
+        step.before[step.leader] = LogSet(step.elected_with);
+        after.logs[step.leader] = LogSet(step.log);
+        int missing = raft::majority_of(static_cast<int>(logs_.size())) - 1;
+        std::vector<NodeId> costly; // voters that lose choices by voting
+        for (NodeId node = 0; node < logs_.size(); ++node) {
+            if (node == step.leader || !reaches(node, step.term)) continue;
+            after.logs[node] = tree_.after_replication(state.logs[node], step.log);
+            const LogSet as_voter = state.logs[node].intersection_with(tree_[step.elected_with].voters);
+            if (as_voter.empty() || missing == 0) continue;
+            if (tree_.after_replication(as_voter, step.log) != after.logs[node]) {
+                costly.push_back(node);
+                continue;
+            }
+            add_voter(after, step, node);
+            --missing;
+        }
+        return try_voters(after, step, costly, missing);
+    }
+
+    void add_voter(State& after, Step& step, NodeId node) const {
+        step.voters.insert(node);
+        step.before[node] = step.before[node].intersection_with(tree_[step.elected_with].voters);
+        after.logs[node] = tree_.after_replication(step.before[node], step.log);
+    }
+
+    bool try_voters(const State& after, const Step& step, std::span<const NodeId> candidates, int missing) {
+        if (missing == 0) {
+            path_.push_back(step);
+            if (visit(after)) return true;
+            path_.pop_back();
+            return false;
+        }
+        for (; std::ssize(candidates) >= missing && effort_left_ > 0; candidates = candidates.subspan(1)) {
+            State with_voter = after;
+            Step longer = step;
+            add_voter(with_voter, longer, candidates.front());
+            if (try_voters(with_voter, longer, candidates.subspan(1), missing - 1)) return true;
+        }
+        return false;
+    }
+
+    static constexpr std::size_t kMaxDepth = 60; // of the recursion, which must fit a browser's stack
+
+    const Logs& logs_;
+    const LogTree& tree_;
+    int extra_leaders_;
+    std::size_t effort_left_;
+    std::set<std::uint64_t> seen_;
+    std::vector<Step> path_;
+    std::size_t elected_count_ = 0;
+};
+
+std::optional<Obstacle> obstacle_between(const Logs& logs, NodeId a, NodeId b) {
+    const Terms& first = logs[a].terms;
+    const Terms& second = logs[b].terms;
+    const auto common = static_cast<std::size_t>(common_prefix_length(first, second));
+    for (std::size_t i = common; i < std::min(first.size(), second.size()); ++i) {
+        if (first[i] == second[i]) return Obstacle{Obstacle::Kind::LogMatching, a, b, i + 1, first[i]};
+    }
+    // After the fork, at most one of the logs can go on with any term.
+    for (const Term term : std::span(first).subspan(common)) {
+        if (std::ranges::count(std::span(second).subspan(common), term) > 0)
+            return Obstacle{Obstacle::Kind::TwoLeaders, a, b, 0, term};
+    }
+    return std::nullopt;
+}
+
+Obstacle obstacle_of_elections(const Logs& logs, const LogTree& tree, std::size_t elected_count) {
+    if (elected_count == tree.known_terms().size()) return {};
+    const LogTree::Known& known = tree.known_terms()[elected_count];
+    const auto has_term = [&](const LogRow& row) { return std::ranges::count(row.terms, known.term) > 0; };
+    return {.kind = Obstacle::Kind::NoElection,
+            .node = static_cast<NodeId>(std::ranges::find_if(logs, has_term) - logs.begin()),
+            .index = tree[known.elected_with].terms.size(),
+            .term = known.term};
+}
+
+bool ends_with(const PlayedRun& run, const Logs& logs) {
+    return std::ranges::equal(run.logs, logs, [](const LogRow& played, const LogRow& given) {
+        return played.terms == given.terms && (!given.current_term || played.current_term == given.current_term);
+    });
+}
+
+} // namespace
+
+std::optional<Obstacle> plain_obstacle(const Logs& logs) {
+    for (NodeId node = 0; node < logs.size(); ++node) {
+        const Terms& terms = logs[node].terms;
+        if (const auto drop = std::ranges::is_sorted_until(terms); drop != terms.end())
+            return Obstacle{Obstacle::Kind::TermsDecrease, node, node, static_cast<Index>(drop - terms.begin()) + 1,
+                            *drop};
+        if (!terms.empty() && logs[node].current_term.value_or(kMaxTerm) < terms.back())
+            return Obstacle{Obstacle::Kind::TermIsBehind, node, node, terms.size(), terms.back()};
+    }
+    for (NodeId b = 0; b < logs.size(); ++b) {
+        for (NodeId a = 0; a < b; ++a) {
+            if (const auto obstacle = obstacle_between(logs, a, b)) return obstacle;
+        }
+    }
+    return std::nullopt;
+}
+
+Possibility possibility_of(const Logs& logs, std::size_t effort) {
+    if (const auto obstacle = plain_obstacle(logs)) return {std::nullopt, obstacle};
+    const LogTree tree(logs);
+    // Simple runs come first. A proof comes before the expensive ones.
+    constexpr std::array kExtraLeaders{0, 1, LeaderSearch::kUnlimited, 2, 3, 5};
+    for (const int extra_leaders : kExtraLeaders) {
+        LeaderSearch search(logs, tree, extra_leaders, effort / kExtraLeaders.size());
+        const LeaderSearch::Result result = search.run();
+        if (extra_leaders == LeaderSearch::kUnlimited) {
+            if (result == LeaderSearch::Result::Impossible)
+                return {std::nullopt, obstacle_of_elections(logs, tree, search.elected_count())};
+        } else if (result == LeaderSearch::Result::Found) {
+            sim::Config config;
+            config.options.nodes = static_cast<std::uint8_t>(logs.size());
+            std::optional<PlayedRun> run = play_leaderships(config, search.leaderships(), logs);
+            if (run && ends_with(*run, logs)) return {std::move(run), std::nullopt};
+        }
+    }
+    return {};
+}
+
+} // namespace practice

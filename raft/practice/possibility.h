@@ -1,0 +1,48 @@
+// Decides whether correct Raft can produce given logs.
+//
+// Every run can be reordered term by term, so it is a sequence of leaderships. A term with entries had one leader,
+// whose log is known: what precedes its first entry, and its entries. Any other term may have had a leader that left no
+// entry, but overwrote others. Given the sequence, each follower is independent of the others, so the search keeps the
+// set of logs that each node may have, and branches only over leaders and voters.
+#pragma once
+
+#include <optional>
+
+#include "raft/practice/leaderships.h"
+
+namespace practice {
+
+// Why the logs cannot occur.
+struct Obstacle {
+    enum class Kind : std::uint8_t {
+        TermsDecrease, // in the log of `node`, at `index`
+        TermIsBehind,  // `node` has an entry of `term`, which is above its current term
+        LogMatching,   // `node` and `other` have `term` at `index`, but differ before it
+        TwoLeaders,    // the entries of `term` begin after different entries in the logs of `node` and `other`
+        NoElection,    // no sequence of leaders elects one for `term`, with the first `index` entries of `node`
+        NoEnding,      // each term can have had its leader, but no sequence of them ends with these logs
+    };
+    Kind kind = Kind::NoEnding;
+    NodeId node = 0;
+    NodeId other = 0;
+    Index index = 0;
+    Term term = 0;
+};
+
+// Neither is set if the search gave up.
+struct Possibility {
+    std::optional<PlayedRun> run; // from empty logs to these
+    std::optional<Obstacle> obstacle;
+
+    std::optional<bool> is_possible() const { return run || obstacle ? std::optional(run.has_value()) : std::nullopt; }
+};
+
+// The search visits at most about this many states; the default takes well under a second.
+inline constexpr std::size_t kFullEffort = 150'000;
+
+Possibility possibility_of(const Logs& logs, std::size_t effort = kFullEffort);
+
+// Returns an obstacle that needs no reasoning about elections.
+std::optional<Obstacle> plain_obstacle(const Logs& logs);
+
+} // namespace practice

@@ -1,0 +1,292 @@
+// The practice screen, as students and teachers use it.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <array>
+
+#include "app/practice/worksheet.h"
+#include "app/text/practice_text.h"
+#include "raft/lesson/compile.h"
+#include "tests/app/interface.h"
+
+namespace app_tests {
+namespace {
+
+using app::PracticePage;
+using testing::HasSubstr;
+using testing::Not;
+
+const app::Practice& practice_of(Interface& ui) {
+    return *ui.program().practice();
+}
+
+const app::ChallengePlayer& challenge_of(Interface& ui) {
+    return std::get<app::ChallengePlayer>(practice_of(ui).task().player);
+}
+
+const app::QuizPlayer& quiz_of(Interface& ui) {
+    return std::get<app::QuizPlayer>(practice_of(ui).task().player);
+}
+
+void wait_until_idle(Interface& ui) {
+    while (practice_of(ui).is_busy())
+        ui.run_frames(1);
+    ui.run_frames();
+}
+
+Setup phone(const std::filesystem::path& folder = {}) {
+    return {.scenario = quiet_scenario(),
+            .size = {393, 660},
+            .folder = folder,
+            .pointing_device = app::PointingDevice::Touch};
+}
+
+void save_as(Interface& ui, std::string_view button, const std::filesystem::path& path) {
+    ui.click(button);
+    ASSERT_EQ(ui.view_state().dialog, app::Dialog::SavePractice);
+    ui.apply(app::SavePracticeFile{path.string()});
+    ui.apply(app::DismissNotice{});
+}
+
+const practice::Assignment& shipped() {
+    static const auto challenges = std::get<practice::Assignment>(app::load_challenges(assets()));
+    return challenges;
+}
+
+TEST(ShippedChallenges, are_each_solved_at_par_and_not_by_doing_nothing) {
+    for (const practice::Exercise& exercise : shipped().exercises) {
+        SCOPED_TRACE(exercise.id);
+        EXPECT_EQ(practice::mark(shipped(), exercise, "", {}).score, 0);
+        practice::Answer answer;
+        for (const practice::Quiz& quiz : practice::quizzes_of(shipped(), exercise, ""))
+            answer.push_back(quiz.correct);
+        if (const auto* challenge = std::get_if<lesson::Challenge>(&exercise.task.what)) {
+            const practice::Attempt start(*challenge, exercise.setup);
+            EXPECT_FALSE(start.is_solved());
+            const std::optional<practice::Solution> solution = practice::solve(start);
+            ASSERT_TRUE(solution);
+            EXPECT_EQ(solution->move_count, challenge->par);
+            answer = solution->moves;
+            for (const raft::Mistake suspect : challenge->suspects) {
+                if (exercise.setup.config.options.mistakes.contains(suspect))
+                    answer.push_back(practice::write_suspect(suspect));
+            }
+        }
+        EXPECT_EQ(practice::mark(shipped(), exercise, "", answer).score, 1);
+    }
+}
+
+TEST(Practice, the_walkthrough_ends_by_offering_the_first_challenge) {
+    for (auto setup : {app_tests::Setup{}, phone()}) {
+        setup.lesson = "walkthrough";
+        Interface ui(setup);
+        ui.apply(app::GoToStep{ui.program().lesson()->lesson().steps.size() - 1});
+        ui.apply(app::ContinueLesson{});
+        ui.click("lesson_challenge");
+        EXPECT_EQ(practice_of(ui).task().exercise.id, "elect-a-leader");
+    }
+}
+
+TEST(Practice, a_finger_solves_the_first_challenge_and_the_progress_is_kept) {
+    const TempFolder folder;
+    {
+        Interface ui(phone(folder.path()));
+        ui.apply(app::ShowPractice{});
+        ui.click("practice.first");
+        for (const char* control : {"timeout A", "timeout B", "menu.undo", "deliver 1"}) {
+            EXPECT_THAT(ui.controls_smaller_than(44), testing::IsEmpty());
+            ui.click(control);
+        }
+        ui.click("deliver 2");
+        EXPECT_TRUE(challenge_of(ui).is_finished());
+        EXPECT_THAT(ui.program().screen_reader_text(), HasSubstr("majority"));
+    }
+    Interface ui(phone(folder.path()));
+    ui.apply(app::ShowPractice{});
+    ui.click("practice.next_open");
+    EXPECT_EQ(practice_of(ui).task().exercise.id, "split-the-vote");
+}
+
+TEST(Practice, hints_name_the_idea_and_then_lead_to_the_goal) {
+    using Hint = app::ChallengePlayer::Hint;
+    Interface ui;
+    ui.apply(app::OpenLink{"#challenge=split-the-vote"});
+    ui.click("practice.hint");
+    EXPECT_EQ(challenge_of(ui).hint(), Hint::Idea);
+    ui.click("timeout B");
+    for (int move = 1; move < 6; ++move) {
+        ui.apply(app::AskForHint{});
+        wait_until_idle(ui);
+        ASSERT_EQ(challenge_of(ui).hint(), Hint::Move);
+        ui.click(std::string(challenge_of(ui).hinted_move()));
+    }
+    EXPECT_TRUE(challenge_of(ui).is_finished());
+}
+
+TEST(Practice, a_hidden_mistake_must_be_provoked_and_then_named) {
+    Interface ui;
+    ui.apply(app::OpenLink{"#challenge=mistake-1"});
+    const practice::Solution solution = *practice::solve(challenge_of(ui).attempt());
+    for (const std::string& move : solution.moves) {
+        ui.click(move);
+        EXPECT_THAT(ui.program().screen_reader_text(), Not(testing::AnyOf(HasSubstr("persist"), HasSubstr("rule"))));
+    }
+    ui.click("name half_is_majority");
+    EXPECT_FALSE(challenge_of(ui).is_finished());
+    ui.click("name vote_not_persisted");
+    EXPECT_TRUE(challenge_of(ui).is_finished());
+}
+
+TEST(Practice, a_wrong_decision_names_the_line_of_figure_2) {
+    Interface ui;
+    ui.apply(app::OpenLink{"#challenge=whose-log-is-newer"});
+    ui.click("choice_yes");
+    EXPECT_THAT(ui.program().screen_reader_text(),
+                testing::AllOf(HasSubstr("Not quite"), HasSubstr("Figure 2, RequestVote 2")));
+}
+
+TEST(Practice, keeps_the_run_and_its_keys_out_of_the_way) {
+    Interface ui;
+    ui.pause_at(500 * sim::kMillisecond);
+    ui.apply(app::Select{render::NodeTarget{0}});
+    ui.apply(app::PlayOrPause{});
+    ui.click("practice");
+    const sim::World before = ui.world();
+    ui.press("K");
+    ui.run_frames(10);
+    EXPECT_TRUE(ui.world() == before);
+    ui.press("Esc");
+    EXPECT_EQ(ui.program().practice(), nullptr);
+}
+
+TEST(Practice, every_random_question_has_a_reason_in_every_language) {
+    for (std::size_t kind = 0; kind < lesson::kQuestionKinds.size(); ++kind) {
+        for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+            for (const practice::Quiz& quiz :
+                 practice::generate_quizzes(static_cast<lesson::QuestionKind>(kind), seed)) {
+                for (const app::Language& language : languages().all()) {
+                    const std::string reason = app::quiz_reason(quiz, language.catalog);
+                    EXPECT_TRUE(!reason.empty() && reason.find_first_of("{_") == std::string::npos)
+                        << kind << ' ' << seed << reason;
+                }
+            }
+        }
+    }
+}
+
+TEST(TypedLogs, are_answered_as_they_are_typed_and_their_runs_can_be_watched) {
+    Interface ui;
+    ui.press("E");
+    ui.click("exam.title");
+    ui.click("exam.clear");
+    ui.click("logs_text");
+    ui.type("1 2 / 1 2 / 1 3");
+    const practice::Logs logs = practice_of(ui).logs().logs();
+    EXPECT_EQ(practice::write_logs(logs), "1 2\n1 2\n1 3");
+    ui.click("exam.play_origin");
+    ui.apply(app::GoToStep{ui.program().lesson()->lesson().steps.size() - 1});
+    ui.apply(app::ContinueLesson{});
+    for (raft::NodeId node = 0; node < logs.size(); ++node)
+        EXPECT_EQ(practice::terms_of(ui.world().servers[node].node.log), logs[node].terms);
+    ui.click("back_to_run");
+    ui.click("exam.start");
+    EXPECT_EQ(ui.program().practice(), nullptr);
+    EXPECT_EQ(practice::terms_of(ui.world().servers[2].node.log), logs[2].terms);
+}
+
+TEST(Homework, goes_from_the_teacher_to_three_students_and_back) {
+    const TempFolder folder;
+    const std::filesystem::path assignment = folder.path() / "week.json";
+    {
+        Interface teacher;
+        teacher.press("E");
+        for (const char* control : {"teacher.assignment", "choose_elect-a-leader", "more_quiz.kind_safe"})
+            teacher.click(control);
+        save_as(teacher, "teacher.save", assignment);
+    }
+    std::vector<std::string> dropped{assignment.string()};
+    const std::array names{"=1+1", "007", "学生"};
+    for (std::size_t effort = 0; effort < names.size(); ++effort) {
+        Interface student;
+        student.apply(app::OpenScenario{assignment.string()});
+        EXPECT_FALSE(student.exists("task_safe-1"));
+        student.click("student");
+        student.type(names[effort]);
+        student.click("task_elect-a-leader");
+        for (const char* move : {"timeout A", "deliver 0", effort > 0 ? "deliver 2" : "drop 2"})
+            student.click(move);
+        student.click("practice_back");
+        student.click("task_safe-1");
+        const std::string right = quiz_of(student).quiz().correct;
+        student.click("choice_" + std::string(right == "0" ? "1" : "0"));
+        EXPECT_TRUE(quiz_of(student).reason().empty());
+        if (effort > 1) student.click("choice_" + right);
+        student.click("practice.next");
+        dropped.push_back((folder.path() / (std::to_string(effort) + ".txt")).string());
+        save_as(student, "practice.save_answers", dropped.back());
+    }
+    Interface teacher;
+    teacher.apply(app::OpenDropped{dropped});
+    save_as(teacher, "marks.save", folder.path() / "marks.csv");
+    EXPECT_EQ(read_text_file(folder.path() / "marks.csv"),
+              "\xEF\xBB\xBF"
+              R"("student","elect-a-leader","safe-1","total","note","file")"
+              "\r\n"
+              R"("'007",1,0,1,"","1.txt")"
+              "\r\n"
+              R"("'=1+1",0,0,0,"","0.txt")"
+              "\r\n"
+              R"("学生",1,1,2,"","2.txt")"
+              "\r\n");
+}
+
+TEST(Homework, worksheets_keep_the_title_as_text_and_only_the_key_has_answers) {
+    practice::Assignment assignment{.exercises = {{.id = "who", .task = {lesson::QuestionKind::Electable}}}};
+    assignment.title.add("en", "<script>");
+    const std::string sheets = app::worksheets_html(assignment, 3, false, languages().get("en"));
+    EXPECT_THAT(sheets, testing::AllOf(HasSubstr("&lt;script&gt; · sheet 3"), Not(HasSubstr("<script>")),
+                                       Not(HasSubstr("can get the votes"))));
+    EXPECT_THAT(app::worksheets_html(assignment, 3, true, languages().get("en")), HasSubstr("can get the votes"));
+}
+
+TEST(NewChallenge, begins_at_the_present_moment_and_has_a_par) {
+    Interface ui;
+    ui.pause_at(500 * sim::kMillisecond);
+    ui.apply(app::ApplyInputs{std::vector<sim::Input>{sim::Kill{2}, sim::Request{1, 0, {raft::Op::Set, 5}}}});
+    ui.pause_at(700 * sim::kMillisecond);
+    const sim::World moment = ui.world();
+    ui.press("E");
+    ui.click("teacher.challenge");
+    wait_until_idle(ui);
+    ASSERT_EQ(practice_of(ui).challenge_maker().status(), app::ChallengeMaker::Status::Ready)
+        << practice_of(ui).challenge_maker().lesson_text();
+    save_as(ui, "teacher.save", ui.folder() / "mine.json");
+    ui.apply(app::OpenScenario{(ui.folder() / "mine.json").string()});
+    const practice::Attempt& attempt = challenge_of(ui).attempt();
+    for (raft::NodeId node = 0; node < moment.node_count(); ++node) {
+        EXPECT_EQ(attempt.world().servers[node].up, moment.servers[node].up);
+        EXPECT_EQ(attempt.world().servers[node].node.log, moment.servers[node].node.log);
+    }
+    EXPECT_EQ(attempt.challenge().par, 5U); // a timeout, two requests and two votes
+}
+
+TEST(ShowOfHands, is_entered_twice_and_the_class_then_answers) {
+    Interface ui({.lesson = "walkthrough"});
+    const lesson::CompiledLesson& lesson = ui.program().lesson()->lesson();
+    const auto asking =
+        std::ranges::find_if(lesson.steps, [](const lesson::CompiledStep& step) { return step.question.has_value(); });
+    ui.apply(app::GoToStep{static_cast<std::size_t>(asking - lesson.steps.begin())});
+    ui.click("show_of_hands");
+    ui.click("hands_1_1");
+    ui.type("12");
+    ui.click("other_round");
+    ui.click("hands_2_2");
+    ui.type("9");
+    ui.click("accept");
+    ASSERT_TRUE(ui.program().lesson()->pending_choice());
+    EXPECT_EQ(ui.program().lesson()->pending_choice()->chosen, 1U);
+}
+
+} // namespace
+} // namespace app_tests

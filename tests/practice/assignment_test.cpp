@@ -1,0 +1,157 @@
+// Tasks, hand-ins and marks.
+#include "raft/practice/assignment.h"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <set>
+
+#include "raft/lesson/lesson_json.h"
+#include "raft/practice/attempt.h"
+#include "raft/practice/hand_in.h"
+
+namespace practice {
+namespace {
+
+using Status = MarkRow::Status;
+
+std::variant<Assignment, file::Problem> read_assignment(const std::string& steps, const std::string& title = "Week 1") {
+    const auto lesson = lesson::read_lesson(
+        R"({"raftarium": 1, "languages": ["en"], "homework": true, "title": {"en": ")" + title +
+            R"("}, "chapters": [{"id": "c", "title": {"en": "C"}, "world": {"nodes": 3}, "beats": [)" + steps + "]}]}",
+        {});
+    if (const auto* problem = std::get_if<file::Problem>(&lesson)) return *problem;
+    return assignment_of(std::get<lesson::Lesson>(lesson), {});
+}
+
+std::string challenge(const std::string& goal, int par, const std::string& moves = R"("timeout")") {
+    return R"({"id": "elect", "task": {"title": {"en": "T"}, "moves": [)" + moves + R"(], "par": )" +
+           std::to_string(par) + R"(, "goals": [{"when": )" + goal + R"(, "text": {"en": "G"}}]}})";
+}
+
+Assignment homework(const std::string& title = "Week 1") {
+    return std::get<Assignment>(read_assignment(
+        challenge(R"({"leader": "B"})", 3) + R"(, {"id": "who", "task": {"question": "electable"}})", title));
+}
+
+HandIn perfect_work(const Assignment& assignment, const std::string& student) {
+    return {student,
+            assignment.fingerprint,
+            {{"elect", {"timeout B", "deliver 0", "deliver 2"}},
+             {"who", {quizzes_of(assignment, assignment.exercises[1], student).front().correct}}}};
+}
+
+std::string defect_of(const std::string& step) {
+    const std::vector<lesson::Defect> defects = defects_of(std::get<Assignment>(read_assignment(step)));
+    return defects.empty() ? "" : defects.front().message;
+}
+
+TEST(Challenge, is_checked_for_a_solution_at_its_par) {
+    EXPECT_EQ(defect_of(challenge(R"({"leader": "B"})", 3)), "");
+    EXPECT_TRUE(defect_of(challenge(R"({"leader": "B"})", 2)).starts_with("has the par 2, expected at least 3"));
+    EXPECT_TRUE(defect_of(challenge(R"({"leader": "none"})", 1)).starts_with("is solved before the first move"));
+    EXPECT_TRUE(defect_of(challenge(R"({"leader": "B"})", 3, R"("write")")).starts_with("has no solution"));
+}
+
+TEST(Challenge, is_solved_from_where_the_student_stands) {
+    const Exercise exercise = homework().exercises[0];
+    Attempt attempt(std::get<lesson::Challenge>(exercise.task.what), exercise.setup);
+    for (const char* move : {"timeout A", "drop 0", "timeout B", "drop 2"})
+        ASSERT_TRUE(attempt.play(move)) << move;
+    EXPECT_EQ(attempt.move_count(), 2U);
+    const std::optional<Solution> rest = solve(attempt);
+    ASSERT_TRUE(rest);
+    EXPECT_EQ(rest->moves, (Answer{"deliver 3", "deliver 4"}));
+}
+
+TEST(Assignment, refuses_a_step_without_a_task_and_an_unknown_challenge) {
+    EXPECT_EQ(std::get<file::Problem>(
+                  read_assignment(challenge(R"({"leader": "B"})", 3) + R"(, {"id": "talk", "text": {"en": "T"}})"))
+                  .location,
+              "step 2 'talk': task");
+    EXPECT_EQ(std::get<file::Problem>(read_assignment(R"({"id": "x", "task": {"challenge": "unknown"}})")).location,
+              "step 1 'x': task.challenge");
+}
+
+TEST(Variant, depends_on_the_student_but_not_on_letter_case_or_spacing) {
+    const Assignment assignment = homework();
+    const auto logs_for = [&](std::string_view student) {
+        return write_logs(quizzes_of(assignment, assignment.exercises[1], student).front().logs);
+    };
+    EXPECT_EQ(logs_for("Student One"), logs_for("  student  ONE"));
+    std::set<std::string> variants;
+    for (int student = 0; student < 30; ++student)
+        variants.insert(logs_for(std::to_string(student)));
+    EXPECT_GT(variants.size(), 25U);
+}
+
+TEST(GeneratedQuestion, needs_thought) {
+    std::multiset<std::string> answers;
+    for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+        const Quiz electable = generate_quizzes(lesson::QuestionKind::Electable, seed).front();
+        const std::size_t longest =
+            std::ranges::max(electable.logs, {}, [](const LogRow& row) { return row.terms.size(); }).terms.size();
+        bool has_longest_loser = false;
+        for (NodeId node = 0; node < electable.logs.size(); ++node)
+            has_longest_loser |= electable.logs[node].terms.size() == longest &&
+                                 electable.correct.find(raft::name_of(node)) == std::string::npos;
+        EXPECT_TRUE(has_longest_loser) << seed;
+
+        const Quiz possible = generate_quizzes(lesson::QuestionKind::Possible, seed).front();
+        EXPECT_FALSE(plain_obstacle(possible.logs)) << seed;
+        EXPECT_EQ(possibility_of(possible.logs).is_possible(), possible.correct == "yes") << seed;
+        answers.insert(possible.correct);
+    }
+    EXPECT_GE(std::min(answers.count("yes"), answers.count("no")), 5U);
+}
+
+TEST(HandIn, survives_mail_and_web_pages_but_not_a_changed_character) {
+    const HandIn original = perfect_work(homework(), "学生 \"1\"");
+    const std::string line = write_hand_in(original);
+    EXPECT_EQ(read_hand_ins("<p>Here it is: " + line.substr(0, 50) + "<wbr>\r\n> " + line.substr(50) + " Thanks.</p>"),
+              std::vector{std::optional(original)});
+    // The last character has bits to spare.
+    for (std::size_t at = line.find(':') + 1; at + 2 < line.size(); ++at) {
+        std::string changed = line;
+        changed[at] = changed[at] == 'A' ? 'B' : 'A';
+        EXPECT_EQ(read_hand_ins(changed), std::vector<std::optional<HandIn>>(1)) << at;
+    }
+}
+
+TEST(Marks, come_from_playing_the_answers_again) {
+    const Assignment assignment = homework();
+    const auto row_of = [&](const HandIn& hand_in) {
+        return mark_all(assignment, {{Submission{"f", write_hand_in(hand_in)}}}).front();
+    };
+    HandIn work = perfect_work(assignment, "1");
+    EXPECT_EQ(row_of(work).percents, (std::vector{100, 100}));
+    work.answers["elect"].pop_back();
+    work.answers["who"] = {"ABCDE"};
+    EXPECT_EQ(row_of(work).percents, (std::vector{0, 0}));
+    EXPECT_EQ(row_of(work).status, Status::Marked);
+    work.answers["elect"] = {"crash A", "timeout B", "deliver 0", "deliver 2"};
+    EXPECT_EQ(row_of(work).status, Status::IllegalMove);
+    EXPECT_EQ(row_of(work).percents.front(), 0);
+}
+
+TEST(Marks, have_a_row_for_every_bad_file) {
+    const Assignment assignment = homework();
+    const std::string first = write_hand_in(perfect_work(assignment, "1"));
+    const std::vector<Submission> files{{"notes", "hello"},
+                                        {"cut", first.substr(0, 60)},
+                                        {"a", first},
+                                        {"copy", first},
+                                        {"b", write_hand_in(perfect_work(assignment, "2"))},
+                                        {"b again", write_hand_in({"2", assignment.fingerprint, {}})},
+                                        {"other", write_hand_in(perfect_work(homework("Week 2"), "3"))},
+                                        {"zip", "PK\3\4"}};
+    std::vector<Status> statuses;
+    for (const MarkRow& row : mark_all(assignment, files))
+        statuses.push_back(row.status);
+    using enum MarkRow::Status;
+    EXPECT_EQ(statuses,
+              (std::vector{Marked, Duplicate, Resubmitted, Resubmitted, Foreign, NoAnswers, Damaged, Archive}));
+}
+
+} // namespace
+} // namespace practice

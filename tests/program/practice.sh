@@ -1,0 +1,41 @@
+# raftarium logs, mark and worksheet.
+source "$(dirname "$0")/expectations.bash"
+
+expect 0 logs "1 1 2" "1 1 3" "1" --json
+has .out '{ "possible": true, "electable": { "A": ["A", "C"], "B": ["A", "B", "C"] }, "safe": 2 }'
+expect 0 logs "1 2 @3 / 1 2 @3 / 1 3 @3" --json
+has .out '"possible": false'
+expect 0 logs "1 2" "1 2" "1 3" --out origin.json
+has .out "No entry of term 4 remains"
+expect 0 check origin.json
+refused "LOG: Log 2 has “x”" logs "1" "1 x"
+
+# The stored hand-ins have full marks, so variants and moves mean what they meant when they were made.
+stored=$source/tests/compatibility/practice
+assignment=$stored/assignment.json
+expect 0 lesson check "$assignment"
+expect 0 mark "$assignment" "$stored/hand-ins" --json
+[ "$(grep -c '"status": "marked".*"total": 8.0' .out)" = 12 ] || fail "not all stored hand-ins have full marks: $(cat .out)"
+
+# Moodle makes a folder for each student, and Canvas puts a prefix before each name.
+mkdir -p "moodle/Student 1_101_assignsubmission_onlinetext" "moodle/Student 2_102_assignsubmission_file" canvas
+{ echo "<p>"; sed -n 1p "$stored/hand-ins/class.txt"; echo "</p>"; } >"moodle/Student 1_101_assignsubmission_onlinetext/onlinetext.html"
+sed -n 2p "$stored/hand-ins/class.txt" | iconv -t UTF-16 >"moodle/Student 2_102_assignsubmission_file/answers.txt"
+sed -n 3p "$stored/hand-ins/class.txt" | head -c 100 >canvas/student3_103_7_answers.txt
+touch canvas/.DS_Store
+cp "$assignment" canvas
+for _ in first second; do
+    expect 0 mark "$assignment" moodle canvas --out canvas/marks.csv
+    [ "$(wc -l <canvas/marks.csv)" = 4 ] || fail "the table has not three rows: $(cat canvas/marks.csv)"
+done
+has canvas/marks.csv '"Student 2",1,1,1,1,1,1,1,1,8,'
+has canvas/marks.csv '"The answers are damaged or cut off.","canvas/student3_103_7_answers.txt"'
+refused "nowhere: reading" mark "$assignment" nowhere
+refused "canvas/student3_103_7_answers.txt: writing" mark "$assignment" canvas --out canvas/student3_103_7_answers.txt
+refused "canvas/assignment.json: writing" mark canvas/assignment.json moodle --out canvas/assignment.json
+refused "walkthrough: step 1" mark walkthrough moodle
+
+expect 0 worksheet "$assignment" --variants 3 --out sheets.html --key key.html
+has sheets.html "sheet 3"
+has key.html "answers for sheet 3"
+finish
