@@ -87,9 +87,9 @@ struct SavePracticeFile { // Answers the file dialog of ExportPractice.
     std::string path;
 };
 
-using PracticeAction = std::variant<ShowPractice, PracticeBack, OpenTask, OpenRandomQuestion, GiveAnswer,
-                                    UndoAnswer, RestartTask, AskForHint, ContinueTask, SetStudent, EditLogs,
-                                    SelectLogEntry, SelectRepair, WatchLogsRun, StartClusterFromLogs, AssignmentDraft,
-                                    ChallengeDraft, TryDraft, ClearHandIns, ExportPractice, SavePracticeFile>;
+using PracticeAction = std::variant<ShowPractice, PracticeBack, OpenTask, OpenRandomQuestion, GiveAnswer, UndoAnswer,
+                                    RestartTask, AskForHint, ContinueTask, SetStudent, EditLogs, SelectLogEntry,
+                                    SelectRepair, WatchLogsRun, StartClusterFromLogs, AssignmentDraft, ChallengeDraft,
+                                    TryDraft, ClearHandIns, ExportPractice, SavePracticeFile>;
 
 } // namespace app

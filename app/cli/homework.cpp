@@ -49,21 +49,19 @@ int with_assignment(const HomeworkOptions& options, HomeworkHandler handler) {
 
 int mark(const HomeworkOptions& options, const practice::Assignment& assignment, const Language& language) {
     std::vector<practice::Submission> submissions;
+    // The marks of an earlier call may be in the same folder.
+    const std::vector<std::string> own_files{options.assignment, options.out};
     for (const std::string& path : options.files) {
         std::error_code error;
         if (path != "-" && !std::filesystem::exists(path, error))
             return report_bad_input(path, "reading", "does not exist, expected a file or a folder");
         show_reading(path);
-        std::ranges::move(read_submissions(path), std::back_inserter(submissions));
+        std::ranges::move(read_submissions(path, own_files), std::back_inserter(submissions));
     }
     const auto earlier_output =
         options.out == "-" ? std::vector<practice::Submission>() : read_submissions(options.out);
     if (!earlier_output.empty() && practice::contains_hand_in(earlier_output.front().text))
         return report_bad_input(options.out, "writing", "holds a student's answers, expected another file");
-    // The marks of an earlier call may be in the same folder.
-    std::erase_if(submissions, [&](const practice::Submission& submission) {
-        return !earlier_output.empty() && !submission.text.empty() && submission.text == earlier_output.front().text;
-    });
     show_progress("marking");
     const std::vector<practice::MarkRow> rows = practice::mark_all(assignment, submissions);
     return write_output(options.out,

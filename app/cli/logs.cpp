@@ -29,9 +29,10 @@ std::string json_of(const practice::Logs& logs, const practice::Possibility& pos
             electable[render::node_name(node)].push_back(std::string(1, name));
     }
     const std::optional<bool> is_possible = possibility.is_possible();
-    return file::one_line({{"possible", is_possible ? file::Json(*is_possible) : file::Json()},
-                           {"electable", electable},
-                           {"safe", practice::safe_entry_count(logs)}}) +
+    return file::one_line(
+               {{"possible", is_possible ? file::Json(*is_possible) : file::Json()},
+                {"electable", electable},
+                {"safe", possibility.obstacle ? file::Json() : file::Json(practice::safe_entry_count(logs))}}) +
            '\n';
 }
 
@@ -59,7 +60,7 @@ int answer(const LogsOptions& options) {
         text += (log.find_first_not_of(' ') == std::string::npos ? "-" : log) + '\n';
     const auto parsed = practice::parse_logs(text);
     if (const auto* problem = std::get_if<practice::LogsProblem>(&parsed))
-        throw OptionError{"LOG", logs_problem_text(*problem, catalog)};
+        return report_bad_input("LOG", "reading", logs_problem_text(*problem, catalog));
 
     const auto& logs = std::get<practice::Logs>(parsed);
     const practice::Possibility possibility = practice::possibility_of(logs);

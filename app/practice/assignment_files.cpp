@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <numeric>
 
+#include "app/io/atomic_file.h"
 #include "app/io/file_system.h"
 #include "app/lesson/lesson_library.h"
 #include "raft/file/scenario/config_json.h"
@@ -13,7 +14,6 @@
 #include "raft/file/text/json_writer.h"
 #include "raft/file/text/text_encoding.h"
 #include "raft/file/text/typed_text.h"
-#include "raft/lesson/lesson_json.h"
 #include "raft/sim/logs.h"
 #include "render/format.h"
 
@@ -43,7 +43,8 @@ std::string write_lesson(const lesson::Texts& title, bool is_homework, const Jso
 }
 
 void add_submissions(const std::filesystem::path& path, const std::filesystem::path& name, int depth,
-                     std::vector<practice::Submission>& submissions) {
+                     std::span<const std::string> left_out, std::vector<practice::Submission>& submissions) {
+    if (std::ranges::any_of(left_out, [&](const std::string& own) { return same_file(own, path.string()); })) return;
     std::error_code error;
     if (std::filesystem::is_directory(path, error) && depth < kMaxFolderDepth) {
         std::vector<std::filesystem::path> children;
@@ -57,7 +58,7 @@ void add_submissions(const std::filesystem::path& path, const std::filesystem::p
         });
         std::ranges::sort(children);
         for (const std::filesystem::path& child : children)
-            add_submissions(child, name / child.filename(), depth + 1, submissions);
+            add_submissions(child, name / child.filename(), depth + 1, left_out, submissions);
         return;
     }
     auto bytes = read_whole_file(path.string(), kMaxSubmissionBytes);
@@ -120,9 +121,7 @@ std::string write_assignment(const AssignmentDraft& draft, const practice::Assig
             steps.push_back({{"id", fmt::format("{}-{}", name, number)}, {"task", {{"question", name}}}});
     }
     lesson::Texts title;
-    title.add(language.code, file::normalize_text(draft.title).empty()
-                                 ? std::string(language.catalog.get("teacher.untitled"))
-                                 : draft.title);
+    title.add(language.code, draft.title);
     return write_lesson(title, true, Json::object(), steps);
 }
 
@@ -183,14 +182,11 @@ std::string write_challenge(const ChallengeDraft& draft, const OfferedGoal& goal
 
 // --- Marking ---
 
-std::vector<practice::Submission> read_submissions(const std::string& path, std::vector<std::string>* lessons) {
+std::vector<practice::Submission> read_submissions(const std::string& path, std::span<const std::string> left_out) {
     std::vector<practice::Submission> submissions;
     const std::filesystem::path given(path);
-    add_submissions(given, given.has_filename() ? given.filename() : given.parent_path().filename(), 0, submissions);
-    const std::size_t count = std::erase_if(
-        submissions, [](const practice::Submission& submission) { return lesson::is_lesson(submission.text); });
-    std::error_code error;
-    if (lessons != nullptr && count > 0 && !std::filesystem::is_directory(given, error)) lessons->push_back(path);
+    add_submissions(given, given.has_filename() ? given.filename() : given.parent_path().filename(), 0, left_out,
+                    submissions);
     return submissions;
 }
 

@@ -47,9 +47,8 @@ std::string write_challenge(const ChallengeDraft& draft, const OfferedGoal& goal
 // --- Marking ---
 
 // Reads the file, or all files in the folder and its subfolders except for hidden ones. Their names begin with the last
-// part of `path`. A lesson is no submission; if `path` is one, it is appended to `lessons`.
-std::vector<practice::Submission> read_submissions(const std::string& path,
-                                                   std::vector<std::string>* lessons = nullptr);
+// part of `path`. `left_out` names files of the teacher.
+std::vector<practice::Submission> read_submissions(const std::string& path, std::span<const std::string> left_out = {});
 
 // Points from 0 to 1 for each task, and their sum. It is UTF-8 with a byte-order mark, which Excel needs.
 std::string marks_csv(const practice::Assignment& assignment, std::span<const practice::MarkRow> rows,

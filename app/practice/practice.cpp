@@ -115,7 +115,6 @@ void Practice::go_back() {
 }
 
 void Practice::open(practice::Assignment assignment) {
-    if (assignment.fingerprint == shipped_.fingerprint && !assignment.is_homework) return show(PracticePage::Home);
     assignment_ = std::move(assignment);
     above_assignment_ = PracticePage::Home;
     are_marks_outdated_ = true;

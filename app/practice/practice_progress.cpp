@@ -14,6 +14,13 @@ json member_of(const json& object, const char* key) {
     return object.is_object() ? object.value(key, json()) : json();
 }
 
+json read_json(const std::filesystem::path& file) {
+    if (file.empty()) return {};
+    const auto bytes = read_whole_file(file.string(), kMaxFileBytes);
+    return std::holds_alternative<std::string>(bytes) ? json::parse(std::get<std::string>(bytes), nullptr, false)
+                                                      : json();
+}
+
 Work read_work(const json& object) {
     Work work;
     const json answers = member_of(object, "answers");
@@ -32,16 +39,18 @@ Work read_work(const json& object) {
 } // namespace
 
 PracticeProgress::PracticeProgress(std::filesystem::path file) : file_(std::move(file)) {
-    if (file_.empty()) return;
-    const auto bytes = read_whole_file(file_.string(), kMaxFileBytes);
-    if (!std::holds_alternative<std::string>(bytes)) return;
-    const json root = json::parse(std::get<std::string>(bytes), nullptr, false);
+    const json root = read_json(file_);
     if (const json name = member_of(root, "student"); name.is_string()) student = name.get<std::string>();
     if (const json count = member_of(root, "questions"); count.is_number_unsigned())
         question_count = count.get<std::uint64_t>();
     const json all = member_of(root, "work");
     for (const auto& [key, work] : all.items())
         work_[key] = read_work(work);
+}
+
+Work& PracticeProgress::edit(const std::string& key) {
+    edited_key_ = key;
+    return work_[key];
 }
 
 const Work& PracticeProgress::find(const std::string& key) const {
@@ -51,9 +60,14 @@ const Work& PracticeProgress::find(const std::string& key) const {
 
 std::optional<FileProblem> PracticeProgress::save() {
     if (file_.empty()) return std::nullopt;
-    json root{{"student", student}, {"questions", question_count}, {"work", json::object()}};
-    for (const auto& [key, work] : work_)
-        root["work"][key] = {{"answers", work.answers}, {"finished", work.finished}};
+    json all = member_of(read_json(file_), "work");
+    if (!all.is_object()) all = json::object();
+    for (const auto& [key, work] : work_) {
+        if (key == edited_key_ || !all.contains(key))
+            all[key] = {{"answers", work.answers}, {"finished", work.finished}};
+    }
+    edited_key_.clear();
+    const json root{{"student", student}, {"questions", question_count}, {"work", all}};
     auto problem = write_user_file(file_, root.dump(-1, ' ', false, json::error_handler_t::replace) + '\n');
     return problem && std::exchange(problem_reported_, true) ? std::nullopt : problem;
 }

@@ -25,9 +25,10 @@ class PracticeProgress {
 
     // Returns an empty Work if there is none.
     const Work& find(const std::string& key) const;
-    Work& edit(const std::string& key) { return work_[key]; }
+    Work& edit(const std::string& key);
 
-    // Reports only the first problem.
+    // Writes the work that was edited last, and keeps what another window has written about other assignments. Reports
+    // only the first problem.
     std::optional<FileProblem> save();
 
     std::string student;              // the name that was typed last
@@ -36,6 +37,7 @@ class PracticeProgress {
   private:
     std::filesystem::path file_;
     std::map<std::string, Work> work_;
+    std::string edited_key_;
     Work no_work_;
     bool problem_reported_ = false;
 };

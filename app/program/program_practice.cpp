@@ -3,8 +3,10 @@
 
 #include <algorithm>
 
+#include "app/io/atomic_file.h"
 #include "app/lesson/counterexample.h"
 #include "app/program/program.h"
+#include "raft/lesson/lesson_json.h"
 
 namespace app {
 
@@ -55,6 +57,8 @@ void Program::handle(const PracticeAction& action) {
 void Program::open_assignment(const lesson::Lesson& lesson, const std::string& file) {
     const bool was_practicing = view_state_.is_practicing;
     if (!show_practice()) return;
+    if (same_file(file, challenges_path(assets_).string()))
+        return handle(PracticeAction(ShowPractice{PracticePage::Home}));
     auto assignment = practice::assignment_of(lesson, practice_->shipped().exercises);
     if (const auto* problem = std::get_if<file::Problem>(&assignment)) {
         view_state_.is_practicing = was_practicing;
@@ -76,11 +80,20 @@ bool Program::is_marking() const {
 
 bool Program::open_hand_ins(std::span<const std::string> paths) {
     std::vector<practice::Submission> submissions;
-    std::vector<std::string> lessons;
+    std::optional<std::string> assignment;
+    // A student may hand in a lesson too, which must not replace the teacher's.
+    const bool may_have_assignment = paths.size() == 1 || !practice_ || practice_->assignment() == nullptr;
     for (const std::string& path : paths) {
-        if (path == "-") return false;
-        for (practice::Submission& submission : read_submissions(path, &lessons))
-            submissions.push_back(std::move(submission));
+        std::error_code error;
+        const bool is_file = std::filesystem::is_regular_file(path, error);
+        // Anything else, such as a pipe, can be read only once.
+        if (!is_file && !std::filesystem::is_directory(path, error)) return false;
+        std::vector<practice::Submission> files = read_submissions(path);
+        if (may_have_assignment && !assignment && is_file && lesson::is_lesson(files.front().text)) {
+            assignment = path;
+        } else {
+            std::ranges::move(files, std::back_inserter(submissions));
+        }
     }
     const auto has_answers = [](const practice::Submission& submission) {
         return practice::contains_hand_in(submission.text);
@@ -88,10 +101,7 @@ bool Program::open_hand_ins(std::span<const std::string> paths) {
     if ((!is_marking() && std::ranges::none_of(submissions, has_answers)) || !show_practice()) return false;
     view_state_.dialog = Dialog::None;
     practice_->add_submissions(std::move(submissions));
-    // Only a file that the teacher has chosen by itself may be the assignment: a student could hand in another one.
-    for (const std::string& path : paths) {
-        if (std::ranges::count(lessons, path) > 0) open(open_file(path), path, {}, "error.open");
-    }
+    if (assignment) open(*assignment, {});
     return true;
 }
 

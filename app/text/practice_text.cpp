@@ -4,7 +4,6 @@
 #include <array>
 
 #include "app/text/event_text.h"
-#include "app/text/input_group_text.h"
 #include "app/text/languages.h"
 #include "app/text/rule_reason_text.h"
 #include "app/text/short_text.h"
@@ -120,10 +119,16 @@ std::string safe_reason(const practice::Logs& logs, const Catalog& catalog) {
 
 std::string decision_reason(const Quiz& quiz, const Catalog& catalog) {
     const raft::Rule rule = quiz.reason.rule;
-    return catalog.fill("quiz.decided_by",
-                        {{"facts", capitalized(judgement_text(quiz.reason, {}, quiz.node.options.nodes, catalog))},
-                         {"citation", citation_of(rule, catalog)},
-                         {"rule", capitalized(std::string(catalog.get(rule_key(rule) + ".says")))}});
+    std::string text =
+        catalog.fill("quiz.decided_by", {{"facts", judgement_text(quiz.reason, {}, quiz.node.options.nodes, catalog)},
+                                         {"citation", citation_of(rule, catalog)},
+                                         {"rule", std::string(catalog.get(rule_key(rule) + ".says"))}});
+    if (rule != raft::Rule::CommitWhatLeaderCommitted) return text;
+    const auto& request = std::get<raft::AppendEntries>(quiz.message.body);
+    append(text,
+           catalog.fill("quiz.last_new_entry", {{"index", to_string(request.prev_log_index + request.entries.size())}}),
+           catalog);
+    return text;
 }
 
 } // namespace
@@ -223,7 +228,9 @@ std::string electable_text(const practice::Logs& logs, const Catalog& catalog) {
 }
 
 std::string loss_text(const practice::PlayedRun& loss, const Catalog& catalog) {
-    std::string text = loss.leaderships.size() > 1 ? leadership_text(loss.leaderships.front(), catalog) : "";
+    std::string text;
+    for (const practice::Leadership& earlier : std::span(loss.leaderships).first(loss.leaderships.size() - 1))
+        append(text, leadership_text(earlier, catalog), catalog);
     append(text, election_text(loss.leaderships.back(), catalog), catalog);
     append(text, catalog.get("exam.overwrites"), catalog);
     return text;

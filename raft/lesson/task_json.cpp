@@ -40,12 +40,19 @@ Challenge read_challenge(const Fields& fields, int nodes, const std::vector<std:
 
 raft::Message read_request(const Field& field, raft::NodeId to, int nodes) {
     const Fields fields(field);
-    const auto number = [](const Field& value) { return value.unsigned_integer(0, kMaxNumberInMessage); };
-    raft::Message message{.from = fields["from"].node(nodes), .to = to, .term = number(fields["term"])};
+    const auto number = [](const Field& value, std::uint64_t min = 0) {
+        return value.unsigned_integer(min, kMaxNumberInMessage);
+    };
+    // Only the empty log, at index 0, has the term 0.
+    const auto term_of_entry = [](const Field& value, raft::Index index, raft::Term max) {
+        return index == 0 ? value.unsigned_integer(0, 0) : value.unsigned_integer(1, std::max<raft::Term>(max, 1));
+    };
+    raft::Message message{.from = fields["from"].node(nodes), .to = to, .term = number(fields["term"], 1)};
     if (message.from == to) fields["from"].reject("another node than the one that decides");
     if (!fields["prev_log_index"].present()) {
         fields.allow_only({"from", "term", "last_log_index", "last_log_term"});
-        message.body = raft::RequestVote{number(fields["last_log_index"]), number(fields["last_log_term"])};
+        const raft::Index last = number(fields["last_log_index"]);
+        message.body = raft::RequestVote{last, term_of_entry(fields["last_log_term"], last, message.term - 1)};
         return message;
     }
     fields.allow_only({"from", "term", "prev_log_index", "prev_log_term", "entries", "leader_commit"});
@@ -55,7 +62,7 @@ raft::Message read_request(const Field& field, raft::NodeId to, int nodes) {
     while (log.last_index() < request.prev_log_index)
         log.append(raft::entry_of_term(request.prev_log_term));
     for_each_element(fields["entries"], "a list of terms", [&](const Field& term) {
-        log.append(raft::entry_of_term(term.unsigned_integer(1, kMaxNumberInMessage)));
+        log.append(raft::entry_of_term(term.unsigned_integer(std::max<raft::Term>(1, log.last_term()), message.term)));
     });
     request.entries = log.slice_from(request.prev_log_index + 1);
     message.body = request;

@@ -108,7 +108,7 @@ std::string normalized_student(std::string_view name) {
 
 std::vector<Quiz> quizzes_of(const Assignment& assignment, const Exercise& exercise, std::string_view student) {
     if (const auto* decisions = std::get_if<lesson::Decisions>(&exercise.task.what))
-        return quizzes_of(*decisions, exercise.setup.config);
+        return quizzes_of(*decisions, Attempt({}, exercise.setup).world().servers[decisions->node].node);
     const auto* kind = std::get_if<lesson::QuestionKind>(&exercise.task.what);
     if (kind == nullptr) return {};
     const std::uint64_t seed = hash_of_text(hash_of_text(0, assignment.fingerprint), exercise.id);

@@ -1,6 +1,7 @@
 #include "raft/practice/leaderships.h"
 
 #include <algorithm>
+#include <set>
 
 #include "raft/explore/staging.h"
 #include "raft/history/run.h"
@@ -102,43 +103,90 @@ class Director {
     std::uint32_t first_in_flight_ = 0;
 };
 
-// A node that can win after `first`, if there is one, has overwritten entries.
-struct Successor {
-    std::optional<Leadership> first;
-    NodeId node = 0;
-    raft::NodeSet voters;
-};
-
 Leadership election_of(const Logs& logs, NodeId leader, raft::NodeSet voters, Term term) {
     voters.remove(leader);
     return {term, leader, voters, logs[leader].terms, std::vector<Index>(logs.size())};
 }
 
-std::vector<Successor> successors(const Logs& logs) {
-    std::vector<Successor> all;
-    const auto add_electable = [&](const Logs& present, const std::optional<Leadership>& first) {
-        for (NodeId node = 0; node < logs.size(); ++node) {
-            const raft::NodeSet voters = voters_of(present, node);
-            if (present[node] == logs[node] && is_majority(logs, voters)) all.push_back({first, node, voters});
+// The order in which voters compare logs (§5.4.1). The searches need it too often to ask the engine, which then plays
+// what they find.
+std::pair<Term, std::size_t> rank_of(const Terms& terms) {
+    return {terms.empty() ? 0 : terms.back(), terms.size()};
+}
+
+// Returns what a follower has after the leader's first conflicting entry, if there is one. That may be less up to date
+// than before.
+std::optional<Terms> after_first_conflict(const Terms& follower, const Terms& leader) {
+    const auto length = static_cast<std::size_t>(common_prefix_length(follower, leader) + 1);
+    if (length > std::min(follower.size(), leader.size())) return std::nullopt;
+    return Terms(leader.begin(), leader.begin() + static_cast<std::ptrdiff_t>(length));
+}
+
+// Returns every log that a future leader may be elected with, or a longer one. It may return more, because it lets a
+// node vote with any log that the node can have at some time.
+std::set<Terms> logs_of_future_leaders(const Logs& logs) {
+    std::vector<std::set<Terms>> reachable;
+    for (const LogRow& row : logs)
+        reachable.push_back({row.terms});
+    std::set<Terms> leaders;
+    for (bool has_grown = true; std::exchange(has_grown, false);) {
+        for (const LogRow& row : logs) {
+            const auto can_vote = [&](const std::set<Terms>& own) {
+                return rank_of(*std::ranges::min_element(own, {}, rank_of)) <= rank_of(row.terms);
+            };
+            if (std::ranges::count_if(reachable, can_vote) < raft::majority_of(static_cast<int>(logs.size()))) continue;
+            has_grown |= leaders.insert(row.terms).second;
+            Terms with_own_entry = row.terms;
+            with_own_entry.push_back(kMaxTerm + 1);
+            for (std::set<Terms>& own : reachable) {
+                for (const Terms& log : std::set(own)) {
+                    if (auto after = after_first_conflict(log, with_own_entry))
+                        has_grown |= own.insert(std::move(*after)).second;
+                }
+            }
         }
-    };
-    add_electable(logs, std::nullopt);
-    for (const Successor& next : std::vector(all)) {
-        // A log that is overwritten only up to the first conflict may become less up to date.
-        Leadership first = election_of(logs, next.node, next.voters, highest_term(logs) + 1);
-        Logs after = logs;
-        for (NodeId node = 0; node < logs.size(); ++node) {
-            Terms prefix = first.log;
-            const auto length = static_cast<std::size_t>(common_prefix_length(prefix, logs[node].terms) + 1);
-            if (length > std::min(prefix.size(), logs[node].terms.size())) continue;
-            prefix.resize(length);
-            if (gets_vote(prefix, logs[node].terms)) continue;
-            after[node].terms = prefix;
-            first.receives[node] = length;
-        }
-        if (after != logs) add_electable(after, first);
     }
-    return all;
+    return leaders;
+}
+
+// Searches breadth first for leaders that overwrite logs until a node without the entry can win, which is the last.
+std::optional<std::vector<Leadership>> leaderships_that_lose(const Logs& start, const Terms& log, Index index) {
+    constexpr std::size_t kMaxStates = 3000;
+    struct State {
+        Logs logs;
+        std::vector<Leadership> leaderships;
+    };
+    std::vector<State> states{{start, {}}};
+    std::set<std::string> seen;
+    const auto add = [&](State state) {
+        if (seen.insert(write_logs(state.logs) + raft::name_of(state.leaderships.back().leader)).second)
+            states.push_back(std::move(state));
+    };
+    for (std::size_t next = 0; next < std::min(states.size(), kMaxStates); ++next) {
+        const State state = states[next];
+        for (NodeId node = 0; node < start.size(); ++node) {
+            const Terms& own = state.logs[node].terms;
+            raft::NodeSet voters;
+            for (NodeId voter = 0; voter < start.size(); ++voter) {
+                if (rank_of(state.logs[voter].terms) <= rank_of(own)) voters.insert(voter);
+            }
+            if (is_majority(start, voters)) {
+                State elected = state;
+                elected.leaderships.push_back(
+                    election_of(state.logs, node, voters, highest_term(start) + state.leaderships.size() + 1));
+                if (common_prefix_length(own, log) < index) return elected.leaderships;
+                add(std::move(elected));
+            }
+            if (auto after = state.leaderships.empty() ? std::nullopt
+                                                       : after_first_conflict(own, state.leaderships.back().log)) {
+                State overwritten = state;
+                overwritten.leaderships.back().receives[node] = after->size();
+                overwritten.logs[node].terms = std::move(*after);
+                add(std::move(overwritten));
+            }
+        }
+    }
+    return std::nullopt;
 }
 
 Leadership appending_one_entry(Leadership leadership) {
@@ -169,29 +217,29 @@ std::optional<PlayedRun> play_leaderships(sim::Config config, std::vector<Leader
 }
 
 Index safe_entry_count(const Logs& logs) {
-    const std::vector<Successor> all = successors(logs);
-    const Terms& any = logs[all.front().node].terms;
-    Index count = any.size();
-    for (const Successor& successor : all)
-        count = std::min(count, common_prefix_length(any, logs[successor.node].terms));
-    return count;
+    const std::set<Terms> leaders = logs_of_future_leaders(logs);
+    return common_prefix_length(*leaders.begin(), *leaders.rbegin());
 }
 
 std::optional<PlayedRun> run_that_loses(const Logs& logs, NodeId node, Index index) {
-    for (const Successor& successor : successors(logs)) {
-        if (common_prefix_length(logs[node].terms, logs[successor.node].terms) >= index) continue;
-        std::vector<Leadership> leaderships;
-        if (successor.first) leaderships.push_back(*successor.first);
-        const Term term = highest_term(logs) + leaderships.size() + 1;
-        Leadership& last =
-            leaderships.emplace_back(appending_one_entry(election_of(logs, successor.node, successor.voters, term)));
+    const std::set<Terms> leaders = logs_of_future_leaders(logs);
+    const auto has_entry = [&](const Terms& terms) { return common_prefix_length(logs[node].terms, terms) >= index; };
+    auto leaderships =
+        std::ranges::all_of(leaders, has_entry) ? std::nullopt : leaderships_that_lose(logs, logs[node].terms, index);
+    if (!leaderships) return std::nullopt;
+    Logs before_last = logs;
+    for (const Leadership& leadership : *leaderships) {
         for (NodeId other = 0; other < logs.size(); ++other) {
-            if (other != last.leader && common_prefix_length(logs[node].terms, logs[other].terms) >= index)
-                last.receives[other] = last.log.size();
+            const auto length = static_cast<std::ptrdiff_t>(leadership.receives[other]);
+            if (length > 0) before_last[other].terms.assign(leadership.log.begin(), leadership.log.begin() + length);
         }
-        return play_leaderships(cluster_with(logs), std::move(leaderships));
     }
-    return std::nullopt;
+    Leadership& last = leaderships->back();
+    last = appending_one_entry(last);
+    for (NodeId other = 0; other < logs.size(); ++other) {
+        if (has_entry(before_last[other].terms)) last.receives[other] = last.log.size();
+    }
+    return play_leaderships(cluster_with(logs), std::move(*leaderships));
 }
 
 std::optional<Repair> repair_of(const Logs& logs, NodeId leader, NodeId follower) {
@@ -207,6 +255,8 @@ std::optional<Repair> repair_of(const Logs& logs, NodeId leader, NodeId follower
     for (const auto& [page, record] : played.history(0).events(0, end)) {
         if (record.is(raft::NodeEventKind::RejectsEntries)) repair.rejected.push_back(record.last);
     }
+    // The leader sends its first heartbeat and its first entry after the same entry.
+    repair.rejected.erase(std::unique(repair.rejected.begin(), repair.rejected.end()), repair.rejected.end());
     return repair;
 }
 

@@ -33,11 +33,12 @@ std::optional<PlayedRun> play_leaderships(sim::Config config, std::vector<Leader
 
 // --- Questions about the future of given logs ---
 
-// Returns the number of leading entries that every future leader has, and that therefore stay forever. It considers the
-// nodes that can be elected now, and those that can after one more leader has overwritten entries of their voters.
+// Returns the number of leading entries that every future leader has, and that therefore stay forever. A future leader
+// need not be electable now: other leaders may first overwrite entries of its voters.
 Index safe_entry_count(const Logs& logs);
 
-// Returns a run at whose end no log has this entry, if the entry is not safe.
+// Returns a run at whose end no log has this entry, if the entry is not safe. In rare cases the search finds none,
+// and it stays undecided whether the entry can be lost.
 std::optional<PlayedRun> run_that_loses(const Logs& logs, NodeId node, Index index);
 
 // How a new leader repairs the log of a follower, once it has appended an entry of its own.

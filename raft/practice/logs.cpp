@@ -34,6 +34,9 @@ std::variant<LogRow, LogsProblem> parse_row(std::string line) {
     line = file::normalize_name(line);
     if (const std::size_t at = line.find('@'); at != std::string::npos) line.replace(at, 1, " term ");
     if (const std::size_t colon = line.find(':'); colon < line.find("term")) line.erase(0, colon + 1);
+    // A number is a label only as "1.", "1)" or "(1)", and only before other words.
+    const std::size_t label_end = line.find_first_not_of("0123456789", line.starts_with('(') ? 1 : 0);
+    if (label_end < line.size() - 1 && (line[label_end] == '.' || line[label_end] == ')')) line.erase(0, label_end + 1);
     const std::vector<std::string_view> words = split(line, " \t,()[]{}:=");
     LogRow row;
     for (std::size_t i = 0; i < words.size(); ++i) {

@@ -153,6 +153,10 @@ Candidate safe_question(Generator& generator, bool wants_figure_8) {
         candidate.is_hard |= wants_figure_8 ? std::ranges::count_if(logs, has_next) > kNodes / 2
                                             : safe > 1 && has_conflict(row.terms, logs[0].terms);
     }
+    // The answer is certain only if a run loses the next entry of every log.
+    for (NodeId node = 0; candidate.is_hard && node < kNodes; ++node) {
+        if (logs[node].terms.size() > safe && !run_that_loses(logs, node, safe + 1)) return {};
+    }
     return candidate;
 }
 
@@ -195,9 +199,7 @@ Candidate reply_question(Generator& generator, bool asks_for_vote) {
 
 } // namespace
 
-std::vector<Quiz> quizzes_of(const lesson::Decisions& decisions, const sim::Config& config) {
-    const raft::Disk disk = config.disks.empty() ? raft::Disk() : config.disks[decisions.node];
-    raft::Node node = raft::start_from(disk, decisions.node, config.options);
+std::vector<Quiz> quizzes_of(const lesson::Decisions& decisions, raft::Node node) {
     std::vector<Quiz> quizzes;
     for (const raft::Message& message : decisions.messages)
         add_quizzes(node, message, quizzes);

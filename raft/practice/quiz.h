@@ -41,7 +41,7 @@ struct Quiz {
 };
 
 // Returns the questions about each message in turn. The node takes each real step, whatever the student answers.
-std::vector<Quiz> quizzes_of(const lesson::Decisions& decisions, const sim::Config& config);
+std::vector<Quiz> quizzes_of(const lesson::Decisions& decisions, raft::Node node);
 
 // Returns one question that needs thought or, for Reply, those about one message. Marking derives them again from the
 // seed, so the same seed must give the same questions in every version.

@@ -35,8 +35,8 @@ std::vector<Terms> logs_after(const PlayedRun& played) {
 
 TEST(TypedLogs, mean_the_same_however_they_are_written) {
     const Logs plain{{{1, 1, 4}, 5}, {{}}, {{1, 12}}};
-    for (const char* text :
-         {"1 1 4 @5/-/1 12", "S1: 114 term 5\r\nS2: empty\r\n\r\nS3: [1, 12]", "a １ １ ４ @５ | b | c 1,12"})
+    for (const char* text : {"1 1 4 @5/-/1 12", "S1: 114 term 5\r\nS2: empty\r\n\r\nS3: [1, 12]",
+                             "a １ １ ４ @５ | b | c 1,12", "1. 1 1 4 @5 / (2) - / 3) 1 12"})
         EXPECT_EQ(logs_of(text), plain) << text;
     EXPECT_EQ(logs_of(write_logs(plain)), plain);
 }
@@ -149,6 +149,18 @@ void expect_agreement_with_explorer(const explore::Bounds& bounds) {
 TEST(Possibility, agrees_with_the_explorer_on_all_small_cases) {
     expect_agreement_with_explorer({.nodes = 3, .terms = 3, .log = 1, .crashes = true});
     expect_agreement_with_explorer({.nodes = 3, .terms = 3, .log = 2});
+}
+
+TEST(SafeEntries, are_not_those_that_leaders_can_endanger_by_overwriting_others) {
+    for (const char* text : {"1 2 4 / 3 / 1 5 / 1 5 / 1", "1 2 5 / 3 / 1 4 6 / 1 7 / 1 7 / 1 7 / 1"}) {
+        const Logs logs = logs_of(text);
+        EXPECT_FALSE(electable_nodes(logs).contains(1));
+        EXPECT_EQ(safe_entry_count(logs), 0U) << text;
+        const std::optional<PlayedRun> run = run_that_loses(logs, 0, 1);
+        ASSERT_TRUE(run) << text;
+        for (const Terms& after : logs_after(*run))
+            EXPECT_EQ(after.front(), 3U);
+    }
 }
 
 TEST(SafeEntries, survive_and_the_next_one_has_a_run_that_loses_it) {

@@ -8,7 +8,7 @@ has .out '"possible": false'
 expect 0 logs "1 2" "1 2" "1 3" --out origin.json
 has .out "No entry of term 4 remains"
 expect 0 check origin.json
-refused "LOG: Log 2 has “x”" logs "1" "1 x"
+refused "LOG: reading: Log 2 has “x”" logs "1" "1 x"
 
 # The stored hand-ins have full marks, so variants and moves mean what they meant when they were made.
 stored=$source/tests/compatibility/practice
@@ -24,9 +24,10 @@ sed -n 2p "$stored/hand-ins/class.txt" | iconv -t UTF-16 >"moodle/Student 2_102_
 sed -n 3p "$stored/hand-ins/class.txt" | head -c 100 >canvas/student3_103_7_answers.txt
 touch canvas/.DS_Store
 cp "$assignment" canvas
+cp "$assignment" canvas/student4_104_8_assignment.json
 for _ in first second; do
-    expect 0 mark "$assignment" moodle canvas --out canvas/marks.csv
-    [ "$(wc -l <canvas/marks.csv)" = 4 ] || fail "the table has not three rows: $(cat canvas/marks.csv)"
+    expect 0 mark canvas/assignment.json moodle canvas --out canvas/marks.csv
+    [ "$(wc -l <canvas/marks.csv)" = 5 ] || fail "the table has not four rows: $(cat canvas/marks.csv)"
 done
 has canvas/marks.csv '"Student 2",1,1,1,1,1,1,1,1,8,'
 has canvas/marks.csv '"The answers are damaged or cut off.","canvas/student3_103_7_answers.txt"'

@@ -28,6 +28,7 @@ find_reason_to_skip() {
         *.png*) reason="needs OpenGL; shot.sh looks after it" ;;
         raftarium\ convert\ *) reason="needs a log of the reader's own; convert.sh has one" ;;
         raftarium\ run\ * | raftarium\ shot\ * | raftarium\ explain\ * | raftarium\ check\ * | raftarium\ lesson\ * | raftarium\ --*) ;;
+        raftarium\ logs\ * | raftarium\ mark\ * | raftarium\ worksheet\ *) ;;
         raftarium\ *) reason="opens a window" ;;
         *) reason="unknown" && fail "$page: neither run nor known as a line to skip: $1" ;;
     esac
@@ -65,6 +66,7 @@ open_file() {
 mkdir bin
 ln -s "$program" bin/raftarium
 ln -s "$source/assets" assets
+ln -s "$source/tests" tests
 total=0
 for path in "$source"/README.md "$source"/docs/*.md "$source"/assets/lessons/README.md "$source"/third_party/README.md; do
     page=${path#"$source/"}

@@ -135,11 +135,13 @@ void draw_loss(const PracticeContext& context) {
         style, style.catalog.fill("exam.loss_question", {{"node", node_name(node)}, {"index", std::to_string(index)}}));
     if (index <= editor.table().safe)
         return draw_verdict(context, style.text("quiz.no"), style.theme.leader_text, style.text("exam.stays"));
+    if (!editor.loss())
+        return draw_verdict(context, style.text("exam.undecided"), style.theme.text, style.text("exam.gave_up"));
     const bool is_on_majority = copies >= raft::majority_of(static_cast<int>(logs.size()));
     draw_verdict(context,
                  style.catalog.fill(is_on_majority ? "exam.yes_although" : "quiz.yes",
                                     {{"copies", std::to_string(copies)}, {"count", std::to_string(logs.size())}}),
-                 style.theme.trouble_text, editor.loss() ? loss_text(*editor.loss(), style.catalog) : "");
+                 style.theme.trouble_text, loss_text(*editor.loss(), style.catalog));
     watch_button(context, LogsRun::Loss, "exam.play_loss");
 }
 

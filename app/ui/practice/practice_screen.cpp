@@ -134,7 +134,8 @@ void assignment_page(const PracticeContext& context) {
     title_text(style, lesson::strip_markup(context.text(assignment.title)));
     if (assignment.is_homework) {
         prose(style, style.text("practice.name_first"), style.theme.text);
-        if (context.practice.needs_student() && ImGui::IsWindowAppearing() && style.touch_size <= 0) ImGui::SetKeyboardFocusHere();
+        if (context.practice.needs_student() && ImGui::IsWindowAppearing() && style.touch_size <= 0)
+            ImGui::SetKeyboardFocusHere();
         auto name = text_field("###student", style.text("practice.name"), context.practice.student());
         if (name && name->size() <= practice::kMaxNameBytes) context.actions.emplace_back(SetStudent{std::move(*name)});
         if (context.practice.needs_student()) return;

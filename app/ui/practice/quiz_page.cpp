@@ -71,7 +71,12 @@ void draw_feedback(const PracticeContext& context, const QuizPlayer& player) {
     const Style& style = context.style;
     const Quiz& quiz = player.quiz();
     const OpenExercise& task = context.practice.task();
-    if (task.is_homework) return prose(style, style.text("quiz.recorded"), style.theme.muted_text, kSmall);
+    if (task.is_homework)
+        return prose(
+            style,
+            style.text(std::holds_alternative<lesson::Decisions>(task.exercise.task.what) ? "quiz.recorded_for_now"
+                                                                                          : "quiz.recorded"),
+            style.theme.muted_text, kSmall);
     const bool is_right = *player.given() == quiz.correct;
     tinted_box(style, is_right ? style.theme.leader : style.theme.trouble, [&] {
         prose(style,

@@ -10,6 +10,7 @@
 #include "app/ui/practice/practice_screen.h"
 #include "app/ui/shared/rich_text.h"
 #include "app/ui/shared/widgets.h"
+#include "raft/file/text/typed_text.h"
 
 namespace app {
 namespace {
@@ -139,8 +140,12 @@ void new_assignment_page(const PracticeContext& context) {
     AssignmentDraft draft = context.practice.assignment_draft();
     const int questions = std::accumulate(draft.questions.begin(), draft.questions.end(), 0);
     prose(style, style.text("teacher.assignment_about"), style.theme.muted_text, kSmall);
-    if (auto title = text_field("###title", style.text("teacher.name"), draft.title)) draft.title = std::move(*title);
-    draft_buttons(context, questions > 0 || !draft.challenges.empty());
+    if (draft.title.empty() && ImGui::IsWindowAppearing() && style.touch_size <= 0) ImGui::SetKeyboardFocusHere();
+    if (auto title = text_field("###title", style.text("teacher.needs_title"), draft.title))
+        draft.title = std::move(*title);
+    // The title tells this week's hand-ins from last week's.
+    const bool has_title = !file::normalize_text(draft.title).empty();
+    draft_buttons(context, has_title && (questions > 0 || !draft.challenges.empty()));
 
     section_heading(style, style.text("teacher.questions"));
     const auto columns = static_cast<int>(std::clamp(ImGui::GetContentRegionAvail().x / (style.em * 24), 1.0F, 3.0F));
@@ -164,8 +169,8 @@ void new_assignment_page(const PracticeContext& context) {
     });
     section_heading(style, style.text("teacher.paper"));
     stepper(style, "teacher.variants", draft.worksheets, 1, kMaxWorksheets);
-    action_button(context, {"teacher.worksheets", has_paper_task}, ExportPractice{What::Worksheets});
-    action_button(context, {"teacher.key", has_paper_task}, ExportPractice{What::Key});
+    action_button(context, {"teacher.worksheets", has_title && has_paper_task}, ExportPractice{What::Worksheets});
+    action_button(context, {"teacher.key", has_title && has_paper_task}, ExportPractice{What::Key});
     if (draft != context.practice.assignment_draft()) context.actions.emplace_back(draft);
 }
 

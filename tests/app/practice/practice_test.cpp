@@ -201,7 +201,9 @@ TEST(Homework, goes_from_the_teacher_to_three_students_and_back) {
     {
         Interface teacher;
         teacher.press("E");
-        for (const char* control : {"teacher.assignment", "choose_elect-a-leader", "more_quiz.kind_safe"})
+        teacher.click("teacher.assignment");
+        teacher.type("Week 1");
+        for (const char* control : {"choose_elect-a-leader", "more_quiz.kind_safe"})
             teacher.click(control);
         save_as(teacher, "teacher.save", assignment);
     }
