@@ -28,9 +28,10 @@ class TablePainter {
         for (const TermTable::Row& row : table.rows) {
             longest_ = std::max<raft::Index>(longest_, row.terms.size());
             terms_width = std::max(terms_width, column_width(current_term_text(row)));
-            if (row.voters)
+            if (row.voters) {
                 votes_width =
                     std::max({votes_width, column_width(voters_text(row)), column_width(text("exam.elected_by"))});
+            }
         }
         columns_ = std::max<raft::Index>(1, longest_ + (longest_ < table.growable_to ? 1 : 0));
         const auto columns = static_cast<float>(columns_);
@@ -55,8 +56,8 @@ class TablePainter {
         for (std::size_t row = 0; row < table_.rows.size(); ++row)
             draw_row(row);
         if (table_.safe) {
-            draw_span(1, *table_.safe, text("exam.safe"), theme_.leader_text);
-            draw_span(*table_.safe + 1, longest_, text("exam.can_be_lost"), theme_.trouble_text);
+            draw_span(1, table_.safe->size(), text("exam.safe"), theme_.leader_text);
+            draw_span(table_.safe->size() + 1, longest_, text("exam.can_be_lost"), theme_.trouble_text);
         }
         return std::move(scene_);
     }
@@ -99,11 +100,17 @@ class TablePainter {
         const TermTable::Row& row = table_.rows[number];
         const Rect name = cell(number, 0);
         const float line = std::max(1.0F, em_ * 0.09F);
-        if (pitch_ > em_ * 1.8F)
+        if (pitch_ > em_ * 1.8F) {
             scene_.shapes.emplace_back(
                 Circle{name.center(), pitch_ * 0.36F, theme_.follower_fill, {theme_.follower, line}});
+        }
         write_in(name, node_name(row.node), 0.3F, theme_.text);
         const raft::Index last = row.terms.size() + (row.terms.size() < table_.growable_to ? 1 : 0);
+        raft::Index first_doomed = last + 1;
+        if (table_.safe) {
+            const auto [own, safe] = std::ranges::mismatch(row.terms, *table_.safe);
+            if (safe != table_.safe->end()) first_doomed = static_cast<raft::Index>(own - row.terms.begin()) + 1;
+        }
         for (raft::Index index = 1; index <= last; ++index) {
             const Rect box = cell(number, index);
             const float rounding = pitch_ * 0.1F;
@@ -115,11 +122,14 @@ class TablePainter {
                 continue;
             }
             const raft::Term term = row.terms[static_cast<std::size_t>(index - 1)];
-            scene_.shapes.emplace_back(Box{box, rounding, term_colors(theme_, term).fill, {}});
-            write_in(box, std::to_string(term), 0.42F, term_colors(theme_, term).on_fill);
-            if (view_.selected == target)
+            const TermColors& colors = term_colors(theme_, term);
+            const bool is_doomed = index >= first_doomed;
+            scene_.shapes.emplace_back(Box{box, rounding, is_doomed ? pale_fill(theme_, colors) : colors.fill, {}});
+            write_in(box, std::to_string(term), 0.42F, is_doomed ? theme_.text : colors.on_fill);
+            if (view_.selected == target) {
                 scene_.shapes.emplace_back(
                     Box{grown(box, pitch_ * 0.04F), rounding * 1.3F, kNone, {theme_.text, 2 * line}});
+            }
         }
         const float baseline = name.center().y + em_ * kSmallText * kCapHeight / 2;
         if (row.current_term) write_small({terms_x_, baseline}, current_term_text(row), Align::Left, theme_.text);
@@ -135,7 +145,7 @@ class TablePainter {
         const Rect from = cell(table_.rows.size(), first);
         const Rect bar{from.x, from.y + em_ * 0.2F, cell(0, last).right() - from.x, em_ * 0.4F};
         scene_.shapes.emplace_back(Box{bar, bar.height / 2, color, {}});
-        const bool is_safe = last <= *table_.safe;
+        const bool is_safe = last <= table_.safe->size();
         const bool fits = text_width(label, em_ * kSmallText, Weight::SemiBold) <= bar.width;
         const float x = fits ? bar.center().x : is_safe ? bar.right() : bar.x;
         write_small({x, bar.bottom() + em_ * 1.2F}, label,

@@ -17,8 +17,8 @@ struct TermTable {
     };
 
     std::vector<Row> rows;
-    std::optional<raft::Index> safe = {}; // the number of entries that cannot be lost
-    raft::Index growable_to = 0;          // a shorter log ends with a cell for a new entry
+    std::optional<std::vector<raft::Term>> safe = {}; // the entries that cannot be lost; those that conflict are pale
+    raft::Index growable_to = 0;                      // a shorter log ends with a cell for a new entry
 };
 
 // The scene begins at the origin and is at most as large as `space`, unless the cells would become too small to read.

@@ -170,6 +170,7 @@ lesson::CompiledLesson played_run_lesson(const practice::PlayedRun& run, std::st
                       std::max(kMoveSpeed, duration / sim::kMillisecond / kSecondsPerStep))
             .log_view = true;
     }
+    builder.add_step(builder.texts_of("exam.run_ends"), begin, kMoveSpeed).log_view = true;
     return std::move(builder.lesson());
 }
 

@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <numeric>
 
-#include "app/io/atomic_file.h"
 #include "app/io/file_system.h"
 #include "app/lesson/lesson_library.h"
+#include "app/io/atomic_file.h"
 #include "raft/file/scenario/config_json.h"
 #include "raft/file/scenario/format.h"
 #include "raft/file/text/json_writer.h"
@@ -44,7 +44,8 @@ std::string write_lesson(const lesson::Texts& title, bool is_homework, const Jso
 
 void add_submissions(const std::filesystem::path& path, const std::filesystem::path& name, int depth,
                      std::span<const std::string> left_out, std::vector<practice::Submission>& submissions) {
-    if (std::ranges::any_of(left_out, [&](const std::string& own) { return same_file(own, path.string()); })) return;
+    if (std::ranges::any_of(left_out, [&](const std::string& own) { return same_file(own, path.string()); }))
+        return;
     std::error_code error;
     if (std::filesystem::is_directory(path, error) && depth < kMaxFolderDepth) {
         std::vector<std::filesystem::path> children;
@@ -70,15 +71,22 @@ void add_submissions(const std::filesystem::path& path, const std::filesystem::p
     submissions.push_back({name.generic_string(), std::move(text)});
 }
 
-// An apostrophe keeps a spreadsheet from reading the text as a formula, a number or a date.
+// A spreadsheet must show the text as it is. An apostrophe keeps it from being run as a formula. What would be read as
+// a date, or lose digits as a number, is written as a constant string: ="007".
 std::string csv_text(std::string_view text) {
-    const std::string plain = file::printable(text, 400);
+    constexpr std::size_t kMaxShownDigits = 11;
+    std::string plain = file::printable(text, 400);
     const std::string normalized = file::normalize_name(plain);
-    const bool is_formula = normalized.find_first_of("=+-@") == 0;
-    const bool is_value =
-        normalized == "true" || normalized == "false" ||
-        (!normalized.empty() && normalized.find_first_not_of("0123456789.,:/-e %") == std::string::npos);
-    std::string cell = is_formula || is_value ? "\"'" : "\"";
+    const bool is_plain_number = plain.find_first_not_of("0123456789") == std::string::npos &&
+                                 !plain.starts_with('0') && plain.size() <= kMaxShownDigits;
+    const bool is_value = normalized == "true" || normalized == "false" ||
+                          normalized.find_first_not_of("0123456789.,:/-e %") == std::string::npos;
+    if (normalized.find_first_of("=+-@") == 0) {
+        plain.insert(0, "'");
+    } else if (is_value && !is_plain_number) {
+        plain = "=\"" + plain + '"';
+    }
+    std::string cell = "\"";
     for (const char c : plain)
         cell.append(c == '"' ? 2 : 1, c);
     return cell + '"';

@@ -37,7 +37,7 @@ void LogsEditor::edit(std::string text) {
     table_ = table_of(logs_);
     table_.growable_to = practice::kMaxEntries;
     add_voters(table_, logs_);
-    if (can_start_) table_.safe = practice::safe_entry_count(logs_);
+    if (can_start_) table_.safe = practice::safe_entries(logs_);
     select_most_interesting();
     answer_about_selection();
 }
@@ -47,7 +47,7 @@ void LogsEditor::select_most_interesting() {
     const auto best_node = [&](const auto& score) {
         return static_cast<raft::NodeId>(std::ranges::max_element(logs_, {}, score) - logs_.begin());
     };
-    const raft::Index safe = table_.safe.value_or(0);
+    const raft::Index safe = table_.safe ? table_.safe->size() : 0;
     entry_.node = best_node([&](const practice::LogRow& row) {
         const auto has_next = [&](const practice::LogRow& other) {
             return practice::common_prefix_length(row.terms, other.terms) > safe;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <random>
 
 #include "app/lesson/lesson_library.h"
 #include "app/practice/worksheet.h"
@@ -145,7 +146,7 @@ void Practice::open_task(const practice::Assignment& assignment, std::size_t ind
 void Practice::open_random_question(lesson::QuestionKind kind) {
     const practice::Exercise exercise{.task = {kind}};
     task_ = {Source::Random, 0, exercise, false,
-             QuizPlayer(practice::generate_quizzes(kind, ++progress_.question_count), {}, false, *languages_)};
+             QuizPlayer(practice::generate_quizzes(kind, std::random_device()()), {}, false, *languages_)};
     page_ = PracticePage::Task;
 }
 
@@ -248,6 +249,16 @@ std::string spoken_text(const Practice& practice, const Language& language) {
     const render::Catalog& catalog = language.catalog;
     if (practice.page() == PracticePage::Logs)
         return lesson::strip_markup(possibility_reason(practice.logs().possibility(), practice.logs().logs(), catalog));
+    if (practice.page() == PracticePage::Marks) {
+        std::string rows;
+        for (const practice::MarkRow& row : practice.marks()) {
+            rows += row.student.empty() ? row.file : row.student;
+            rows.append(": ")
+                .append(row.percents.empty() ? "" : points_text(total_percent(row)) + ". ")
+                .append(status_text(row, catalog));
+        }
+        return rows;
+    }
     if (practice.page() != PracticePage::Task) return std::string(catalog.get("practice.title"));
     const practice::Exercise& exercise = practice.task().exercise;
     std::string text;

@@ -90,7 +90,7 @@ class Practice {
     bool are_marks_outdated_ = false;
 };
 
-// For screen readers: the open task, or what the last answer led to.
+// For screen readers: the open task, what the last answer led to, or the marks.
 std::string spoken_text(const Practice& practice, const Language& language);
 
 } // namespace app

@@ -41,8 +41,6 @@ Work read_work(const json& object) {
 PracticeProgress::PracticeProgress(std::filesystem::path file) : file_(std::move(file)) {
     const json root = read_json(file_);
     if (const json name = member_of(root, "student"); name.is_string()) student = name.get<std::string>();
-    if (const json count = member_of(root, "questions"); count.is_number_unsigned())
-        question_count = count.get<std::uint64_t>();
     const json all = member_of(root, "work");
     for (const auto& [key, work] : all.items())
         work_[key] = read_work(work);
@@ -67,7 +65,7 @@ std::optional<FileProblem> PracticeProgress::save() {
             all[key] = {{"answers", work.answers}, {"finished", work.finished}};
     }
     edited_key_.clear();
-    const json root{{"student", student}, {"questions", question_count}, {"work", all}};
+    const json root{{"student", student}, {"work", all}};
     auto problem = write_user_file(file_, root.dump(-1, ' ', false, json::error_handler_t::replace) + '\n');
     return problem && std::exchange(problem_reported_, true) ? std::nullopt : problem;
 }

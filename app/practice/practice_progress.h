@@ -31,8 +31,8 @@ class PracticeProgress {
     // only the first problem.
     std::optional<FileProblem> save();
 
-    std::string student;              // the name that was typed last
-    std::uint64_t question_count = 0; // of random questions so far; it seeds the next
+    std::string student; // the name that was typed last
+
 
   private:
     std::filesystem::path file_;

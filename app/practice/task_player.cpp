@@ -171,7 +171,7 @@ void QuizPlayer::update() {
         in_all_languages(*languages_, [&](const render::Catalog& catalog) { return quiz_reason(quiz(), catalog); });
     if (quiz().kind == practice::Quiz::Kind::Electable || quiz().kind == practice::Quiz::Kind::Safe)
         add_voters(table_, quiz().logs);
-    if (quiz().kind == practice::Quiz::Kind::Safe) table_.safe = practice::safe_entry_count(quiz().logs);
+    if (quiz().kind == practice::Quiz::Kind::Safe) table_.safe = practice::safe_entries(quiz().logs);
 }
 
 render::TermTable table_of(const practice::Quiz& quiz) {

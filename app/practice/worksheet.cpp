@@ -95,8 +95,10 @@ std::string worksheets_html(const practice::Assignment& assignment, int variants
             const std::vector<practice::Quiz> quizzes =
                 practice::quizzes_of(assignment, exercise, "worksheet " + number);
             if (quizzes.empty()) continue;
-            html += "<li><p><strong>" + escape_xml(exercise_title(exercise, language.code, catalog)) +
-                    "</strong></p>\n" + exercise_html(quizzes, is_key, catalog) + "</li>\n";
+            html +=
+                "<li><p><strong>" + escape_xml(exercise_title(exercise, language.code, catalog)) + "</strong></p>\n" +
+                (quizzes.front().message == quizzes.back().message ? "" : paragraph(catalog.get("sheet.in_order"))) +
+                exercise_html(quizzes, is_key, catalog) + "</li>\n";
         }
         html += "</ol>\n</section>\n";
     }

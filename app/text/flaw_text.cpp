@@ -171,9 +171,10 @@ class StepNarrator {
         const raft::Term newest = history_.roles().highest_win(record.at).term;
         const bool acts_as_leader = record.is(AppendsRequest) || record.is(AnswersRead) || record.is(Commits);
         if (acts_as_leader && record.role() == raft::Role::Leader && record.term < newest &&
-            !std::exchange(mentioned_old_leader_, true))
+            !std::exchange(mentioned_old_leader_, true)) {
             add(catalog_.fill("story.still_leads",
                               {{"node", node}, {"term", term}, {"newer", std::to_string(newest)}}));
+        }
         if (record.is(BecomesLeader)) {
             const raft::NodeSet voters = voters_of(event);
             const char* key = voters.empty()       ? "story.wins_alone"

@@ -14,7 +14,6 @@ namespace {
 
 using practice::Quiz;
 using render::Catalog;
-using render::node_name;
 using std::to_string;
 
 void append(std::string& text, std::string_view sentence, const Catalog& catalog) {
@@ -24,8 +23,8 @@ void append(std::string& text, std::string_view sentence, const Catalog& catalog
 
 std::string message_text(const raft::Message& message, const Catalog& catalog) {
     const auto fill = [&](std::string_view key, raft::Index first = 0, raft::Index last = 0) {
-        return catalog.fill(key, {{"from", node_name(message.from)},
-                                  {"to", node_name(message.to)},
+        return catalog.fill(key, {{"from", render::node_name(message.from)},
+                                  {"to", render::node_name(message.to)},
                                   {"term", to_string(message.term)},
                                   {"first", to_string(first)},
                                   {"last", to_string(last)},
@@ -58,19 +57,26 @@ std::string obstacle_text(const practice::Obstacle& obstacle, const Catalog& cat
     // In the order of Obstacle::Kind.
     constexpr std::array kKeys{"exam.terms_decrease", "exam.term_is_behind", "exam.log_matching",
                                "exam.two_leaders",    "exam.no_election",    "exam.no_ending"};
+    const auto fill = [&](std::string_view key) {
+        return catalog.fill(key, {{"node", render::node_name(obstacle.node)},
+                                  {"other", render::node_name(obstacle.other)},
+                                  {"index", to_string(obstacle.index)},
+                                  {"term", to_string(obstacle.term)},
+                                  {"nodes", listed_names(obstacle.refusers, catalog)}});
+    };
     const bool begins_log = obstacle.kind == NoElection && obstacle.index == 0;
-    return catalog.fill(begins_log ? "exam.no_election_when_empty" : kKeys[static_cast<std::size_t>(obstacle.kind)],
-                        {{"node", node_name(obstacle.node)},
-                         {"other", node_name(obstacle.other)},
-                         {"index", to_string(obstacle.index)},
-                         {"term", to_string(obstacle.term)}});
+    std::string text =
+        fill(begins_log ? "exam.no_election_when_empty" : kKeys[static_cast<std::size_t>(obstacle.kind)]);
+    if (obstacle.kind == NoElection)
+        append(text, fill(obstacle.refusers.empty() ? "exam.no_voters" : "exam.refusers"), catalog);
+    return text;
 }
 
 std::string election_text(const practice::Leadership& leadership, const Catalog& catalog) {
     const char* key = leadership.voters.empty()       ? "story.wins_alone"
                       : leadership.voters.size() == 1 ? "story.wins_one"
                                                       : "story.wins";
-    const std::string wins = catalog.fill(key, {{"node", node_name(leadership.leader)},
+    const std::string wins = catalog.fill(key, {{"node", render::node_name(leadership.leader)},
                                                 {"term", to_string(leadership.term)},
                                                 {"voters", listed_names(leadership.voters, catalog)}});
     return catalog.fill("story.sentence", {{"what", wins}});
@@ -90,11 +96,12 @@ std::string leadership_text(const practice::Leadership& leadership, const Catalo
         for (raft::NodeId node = 0; node < leadership.receives.size(); ++node) {
             if (leadership.receives[node] == length) followers.insert(node);
         }
-        if (!followers.empty())
+        if (!followers.empty()) {
             append(text,
                    catalog.fill("exam.reaches",
                                 {{"nodes", listed_names(followers, catalog)}, {"index", to_string(length)}}),
                    catalog);
+        }
     }
     return text;
 }
@@ -112,7 +119,8 @@ std::string safe_reason(const practice::Logs& logs, const Catalog& catalog) {
     const auto node = static_cast<raft::NodeId>(holder - logs.begin());
     const auto loss = copies(*holder) == 0 ? std::nullopt : practice::run_that_loses(logs, node, safe + 1);
     if (!loss) return text;
-    append(text, catalog.fill("exam.can_lose", {{"node", node_name(node)}, {"index", to_string(safe + 1)}}), catalog);
+    append(text, catalog.fill("exam.can_lose", {{"node", render::node_name(node)}, {"index", to_string(safe + 1)}}),
+           catalog);
     append(text, loss_text(*loss, catalog), catalog);
     return text;
 }
@@ -145,11 +153,12 @@ std::string move_text(const practice::PlayerMove& player_move, const practice::A
     const bool leads = attempt.world().servers[move.node].node.role == raft::Role::Leader;
     const std::string written = practice::write_move(player_move);
     const std::string kind = move.kind == FireTimer && leads ? "heartbeats" : written.substr(0, written.find(' '));
-    if (move.command)
+    if (move.command) {
         return catalog.fill("move.write_command",
-                            {{"node", node_name(move.node)}, {"command", command_text(*move.command)}});
+                            {{"node", render::node_name(move.node)}, {"command", command_text(*move.command)}});
+    }
     return catalog.fill("move." + kind,
-                        {{"node", node_name(move.node)}, {"members", listed_names(move.members, catalog)}});
+                        {{"node", render::node_name(move.node)}, {"members", listed_names(move.members, catalog)}});
 }
 
 std::string move_effect_text(const history::History& history, sim::Time after, bool gives_reason,
@@ -192,7 +201,8 @@ std::string possibility_reason(const practice::Possibility& possibility, const p
     std::string without_entries;
     for (const practice::Leadership& leadership : leaderships) {
         const auto fill = [&](std::string_view key) {
-            return catalog.fill(key, {{"node", node_name(leadership.leader)}, {"term", to_string(leadership.term)}});
+            return catalog.fill(key,
+                                {{"node", render::node_name(leadership.leader)}, {"term", to_string(leadership.term)}});
         };
         leaders += std::string(leaders.empty() ? "" : catalog.get("exam.comma")) + fill("exam.leads");
         const auto has_term = [&](const practice::LogRow& row) {
@@ -218,10 +228,12 @@ std::string electable_text(const practice::Logs& logs, const Catalog& catalog) {
     std::string text;
     for (raft::NodeId node = 0; node < logs.size(); ++node) {
         const raft::NodeSet voters = practice::voters_of(logs, node);
-        if (practice::is_majority(logs, voters))
+        if (practice::is_majority(logs, voters)) {
             append(text,
-                   catalog.fill("exam.can_win", {{"node", node_name(node)}, {"voters", listed_names(voters, catalog)}}),
+                   catalog.fill("exam.can_win",
+                                {{"node", render::node_name(node)}, {"voters", listed_names(voters, catalog)}}),
                    catalog);
+        }
     }
     append(text, catalog.get("exam.up_to_date"), catalog);
     return text;
@@ -243,8 +255,8 @@ std::string repair_text(const practice::Repair& repair, raft::NodeId follower, c
     for (const raft::Index index : repair.rejected)
         rejected += std::string(rejected.empty() ? "" : catalog.get("exam.comma")) + to_string(index);
     const auto fill = [&](std::string_view key) {
-        return catalog.fill(key, {{"leader", node_name(leader)},
-                                  {"follower", node_name(follower)},
+        return catalog.fill(key, {{"leader", render::node_name(leader)},
+                                  {"follower", render::node_name(follower)},
                                   {"rejected", rejected},
                                   {"kept", to_string(repair.kept)},
                                   {"next", to_string(repair.kept + 1)}});
@@ -266,11 +278,11 @@ std::vector<std::string> quiz_facts(const Quiz& quiz, const Catalog& catalog) {
     if (!quiz.is_about_message()) return {};
     const raft::Node& node = quiz.node;
     std::vector<std::string> facts{catalog.fill(node.voted_for == raft::kNobody ? "quiz.state" : "quiz.state_with_vote",
-                                                {{"node", node_name(node.id)},
+                                                {{"node", render::node_name(node.id)},
                                                  {"term", to_string(node.current_term)},
-                                                 {"vote", app::node_name(node.voted_for, catalog)},
+                                                 {"vote", node_name(node.voted_for, catalog)},
                                                  {"commit", to_string(node.commit_index)}})};
-    const std::string from = node_name(quiz.message.from);
+    const std::string from = render::node_name(quiz.message.from);
     const std::string term = to_string(quiz.message.term);
     if (const auto* request = std::get_if<raft::RequestVote>(&quiz.message.body)) {
         facts.push_back(catalog.fill("quiz.request_vote", {{"from", from},
@@ -298,14 +310,20 @@ std::string quiz_question(const Quiz& quiz, const Catalog& catalog) {
     constexpr std::array kKeys{"quiz.possible", "quiz.electable", "quiz.safe",     "quiz.repair",
                                "quiz.vote",     "quiz.accept",    "quiz.truncate", "quiz.commit"};
     return catalog.fill(kKeys[static_cast<std::size_t>(quiz.kind)],
-                        {{"leader", node_name(quiz.leader)},
-                         {"follower", node_name(quiz.follower)},
-                         {"node", node_name(quiz.node.id)},
+                        {{"leader", render::node_name(quiz.leader)},
+                         {"follower", render::node_name(quiz.follower)},
+                         {"node", render::node_name(quiz.node.id)},
                          {"term", to_string(practice::highest_term(quiz.logs))}});
 }
 
 std::string choice_text(const Quiz& quiz, const std::string& choice, const Catalog& catalog) {
     if (choice == "yes" || choice == "no") return std::string(catalog.get("quiz." + choice));
+    if (quiz.kind == Quiz::Kind::Electable) {
+        raft::NodeSet nodes;
+        for (const char name : choice)
+            nodes.insert(static_cast<raft::NodeId>(name - raft::name_of(0)));
+        return listed_names(nodes, catalog);
+    }
     const bool counts_entries =
         quiz.kind == Quiz::Kind::Safe || quiz.kind == Quiz::Kind::Repair || quiz.kind == Quiz::Kind::Truncate;
     return choice == "0" && counts_entries ? std::string(catalog.get("quiz.none")) : choice;

@@ -183,10 +183,7 @@ picture_causes() {
 picture_challenge() {
     open_window '' '#challenge=vote-twice'
     click 295 222
-    click 558 222
-    click 1000 345
-    xdotool mousemove 2 2
-    settle
+    dismiss 558 222
     save
 }
 

@@ -32,9 +32,10 @@ void StaleMessages::add_summary() {
         summary.index = reply->success ? reply->match_index : reply->prev_log_index;
     }
     // A stale request only makes the receiver reveal its term, and a refusal only carries a term, whoever sent it.
-    if (summary.kind == Kind::VoteRequest || summary.kind == Kind::Append)
+    if (summary.kind == Kind::VoteRequest || summary.kind == Kind::Append) {
         summary.stale =
             processes_.add({.from = message.from, .to = message.to, .term = 0, .body = raft::RequestVote{}});
+    }
     if (summary.kind == Kind::Refusal) {
         summary.stale = processes_.add(
             {.from = message.to, .to = message.to, .term = message.term, .body = raft::RequestVoteReply{}});

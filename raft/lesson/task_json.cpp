@@ -56,8 +56,9 @@ raft::Message read_request(const Field& field, raft::NodeId to, int nodes) {
         return message;
     }
     fields.allow_only({"from", "term", "prev_log_index", "prev_log_term", "entries", "leader_commit"});
+    const raft::Index previous = number(fields["prev_log_index"]);
     raft::AppendEntries request{
-        number(fields["prev_log_index"]), number(fields["prev_log_term"]), number(fields["leader_commit"]), {}};
+        previous, term_of_entry(fields["prev_log_term"], previous, message.term), number(fields["leader_commit"]), {}};
     raft::Log log;
     while (log.last_index() < request.prev_log_index)
         log.append(raft::entry_of_term(request.prev_log_term));

@@ -89,9 +89,10 @@ std::vector<lesson::Defect> defects_of(const Assignment& assignment) {
     for (std::size_t i = 0; i < assignment.exercises.size(); ++i) {
         const Exercise& exercise = assignment.exercises[i];
         const auto* challenge = std::get_if<lesson::Challenge>(&exercise.task.what);
-        if (auto message = challenge == nullptr ? std::nullopt : defect_of(exercise, *challenge))
+        if (auto message = challenge == nullptr ? std::nullopt : defect_of(exercise, *challenge)) {
             defects.push_back(
                 {i, "step " + std::to_string(i + 1) + " '" + exercise.id + "': task", std::move(*message)});
+        }
     }
     return defects;
 }

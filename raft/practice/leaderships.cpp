@@ -216,9 +216,11 @@ std::optional<PlayedRun> play_leaderships(sim::Config config, std::vector<Leader
     return run;
 }
 
-Index safe_entry_count(const Logs& logs) {
+Terms safe_entries(const Logs& logs) {
     const std::set<Terms> leaders = logs_of_future_leaders(logs);
-    return common_prefix_length(*leaders.begin(), *leaders.rbegin());
+    Terms safe = *leaders.begin();
+    safe.resize(static_cast<std::size_t>(common_prefix_length(safe, *leaders.rbegin())));
+    return safe;
 }
 
 std::optional<PlayedRun> run_that_loses(const Logs& logs, NodeId node, Index index) {

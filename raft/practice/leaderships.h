@@ -33,9 +33,12 @@ std::optional<PlayedRun> play_leaderships(sim::Config config, std::vector<Leader
 
 // --- Questions about the future of given logs ---
 
-// Returns the number of leading entries that every future leader has, and that therefore stay forever. A future leader
+// Returns the leading entries that every future leader has, and that therefore stay forever. A future leader
 // need not be electable now: other leaders may first overwrite entries of its voters.
-Index safe_entry_count(const Logs& logs);
+Terms safe_entries(const Logs& logs);
+inline Index safe_entry_count(const Logs& logs) {
+    return safe_entries(logs).size();
+}
 
 // Returns a run at whose end no log has this entry, if the entry is not safe. In rare cases the search finds none,
 // and it stays undecided whether the entry can be lost.

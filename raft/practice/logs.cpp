@@ -120,9 +120,10 @@ Term highest_term(const Logs& logs) {
 sim::Config cluster_with(const Logs& logs) {
     sim::Config config;
     config.options.nodes = static_cast<std::uint8_t>(logs.size());
-    for (const LogRow& row : logs)
+    for (const LogRow& row : logs) {
         config.disks.push_back(
             {.current_term = row.current_term.value_or(highest_term(logs)), .log = log_of(row.terms)});
+    }
     sim::complete_votes(config, {});
     return config;
 }

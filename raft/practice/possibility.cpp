@@ -341,14 +341,30 @@ std::optional<Obstacle> obstacle_between(const Logs& logs, NodeId a, NodeId b) {
     return std::nullopt;
 }
 
-Obstacle obstacle_of_elections(const Logs& logs, const LogTree& tree, std::size_t elected_count) {
-    if (elected_count == tree.known_terms().size()) return {};
-    const LogTree::Known& known = tree.known_terms()[elected_count];
+Obstacle obstacle_of_election(const Logs& logs, const LogTree& tree, const LogTree::Known& known) {
     const auto has_term = [&](const LogRow& row) { return std::ranges::count(row.terms, known.term) > 0; };
+    const Terms& elected_with = tree[known.elected_with].terms;
+    raft::NodeSet voters;
+    raft::NodeSet refusers;
+    for (NodeId node = 0; node < logs.size(); ++node) {
+        const Terms earlier(logs[node].terms.begin(), std::ranges::lower_bound(logs[node].terms, known.term));
+        (gets_vote(elected_with, earlier) ? voters : refusers).insert(node);
+    }
     return {.kind = Obstacle::Kind::NoElection,
             .node = static_cast<NodeId>(std::ranges::find_if(logs, has_term) - logs.begin()),
-            .index = tree[known.elected_with].terms.size(),
-            .term = known.term};
+            .index = elected_with.size(),
+            .term = known.term,
+            .refusers = is_majority(logs, voters) ? raft::NodeSet() : refusers};
+}
+
+// Prefers the last election that the given logs visibly contradict.
+Obstacle obstacle_of_elections(const Logs& logs, const LogTree& tree, std::size_t elected_count) {
+    const std::vector<LogTree::Known>& known = tree.known_terms();
+    for (auto term = known.rbegin(); term != known.rend(); ++term) {
+        const Obstacle obstacle = obstacle_of_election(logs, tree, *term);
+        if (!obstacle.refusers.empty()) return obstacle;
+    }
+    return elected_count == known.size() ? Obstacle() : obstacle_of_election(logs, tree, known[elected_count]);
 }
 
 bool ends_with(const PlayedRun& run, const Logs& logs) {
@@ -362,9 +378,10 @@ bool ends_with(const PlayedRun& run, const Logs& logs) {
 std::optional<Obstacle> plain_obstacle(const Logs& logs) {
     for (NodeId node = 0; node < logs.size(); ++node) {
         const Terms& terms = logs[node].terms;
-        if (const auto drop = std::ranges::is_sorted_until(terms); drop != terms.end())
+        if (const auto drop = std::ranges::is_sorted_until(terms); drop != terms.end()) {
             return Obstacle{Obstacle::Kind::TermsDecrease, node, node, static_cast<Index>(drop - terms.begin()) + 1,
                             *drop};
+        }
         if (!terms.empty() && logs[node].current_term.value_or(kMaxTerm) < terms.back())
             return Obstacle{Obstacle::Kind::TermIsBehind, node, node, terms.size(), terms.back()};
     }

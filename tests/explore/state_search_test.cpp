@@ -60,7 +60,7 @@ class PlainEnumeration {
     struct State {
         std::array<std::size_t, 3> nodes{};
         Messages messages{};
-        auto operator<=>(const State&) const = default;
+        auto operator<=>(const State&) const = default; // NOLINT(modernize-use-nullptr): it compares with 0
     };
     struct Result {
         std::size_t node = 0;

@@ -1,4 +1,5 @@
 # raftarium explore: proofs within bounds, counterexamples, and goals.
+# shellcheck source=tests/program/expectations.bash
 source "$(dirname "$0")/expectations.bash"
 
 expect 0 explore --nodes 3 --terms 2 --log 1 --crashes

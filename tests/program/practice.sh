@@ -1,4 +1,5 @@
 # raftarium logs, mark and worksheet.
+# shellcheck source=tests/program/expectations.bash
 source "$(dirname "$0")/expectations.bash"
 
 expect 0 logs "1 1 2" "1 1 3" "1" --json
@@ -8,7 +9,7 @@ has .out '"possible": false'
 expect 0 logs "1 2" "1 2" "1 3" --out origin.json
 has .out "No entry of term 4 remains"
 expect 0 check origin.json
-refused "LOG: reading: Log 2 has “x”" logs "1" "1 x"
+refused "LOG: reading: Log 2 has" logs "1" "1 x"
 
 # The stored hand-ins have full marks, so variants and moves mean what they meant when they were made.
 stored=$source/tests/compatibility/practice

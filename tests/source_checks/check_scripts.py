@@ -14,7 +14,7 @@ LANGUAGE_OF_SUFFIX = {".py": "python", ".sh": "shell", ".bash": "shell", ".js": 
 LANGUAGE_OF_INTERPRETER = {"python3": "python", "bash": "shell", "sh": "shell", "node": "javascript"}
 LINTERS = {
     "python": ["flake8", "--max-line-length=120"],
-    "shell": ["shellcheck", "--shell=bash", "--format=gcc"],
+    "shell": ["shellcheck", "--external-sources", "--shell=bash", "--format=gcc"],
     "javascript": ["eslint", "--format=unix", "--no-eslintrc", "--config=tests/source_checks/eslint.json"],
 }
 TYPE_CHECKER = ["mypy", "--strict", "--cache-dir=/dev/null", "--no-error-summary"]

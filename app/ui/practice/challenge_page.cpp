@@ -133,7 +133,11 @@ class ChallengePage {
         }
         draw_goals(is_brief);
         draw_hint();
+        // Space for two lines keeps the moves from jumping up and down.
+        const float below_effect =
+            ImGui::GetCursorPosY() + (player_.can_undo() || !is_stacked(style_) ? std::round(3.1F * style_.em) : 0);
         prose(style_, context_.text(player_.effect()), style_.theme.muted_text, kSmall);
+        ImGui::SetCursorPosY(std::max(ImGui::GetCursorPosY(), below_effect));
         section_heading(style_, style_.text(is_stacked(style_) ? "practice.next_move_short" : "practice.next_move"),
                         count_text());
         draw_deliveries();
@@ -238,9 +242,10 @@ class ChallengePage {
         prose(style_, context_.text(player_.effect()), style_.theme.muted_text, kSmall);
         if (!suspects.empty() && (!is_finished || task_.is_homework)) return draw_suspects();
         prose(style_, context_.text(task.why), style_.theme.text);
-        if (!task.section.empty())
+        if (!task.section.empty()) {
             prose(style_, style_.catalog.fill("practice.section", {{"section", task.section}}), style_.theme.muted_text,
                   kSmall);
+        }
     }
 
     void draw_suspects() const {
@@ -252,10 +257,11 @@ class ChallengePage {
                                   .text = capitalized(flaw_name(suspect, style_.catalog)),
                                   .is_highlighted = is_named}))
                 context_.actions.emplace_back(GiveAnswer{answer});
-            if (is_named && !task_.is_homework)
+            if (is_named && !task_.is_homework) {
                 prose(style_,
                       style_.catalog.fill("practice.wrong_suspect", {{"does", card_of(suspect, style_.catalog).does}}),
                       style_.theme.trouble_text, kSmall);
+            }
         }
     }
 

@@ -14,7 +14,6 @@ namespace app {
 namespace {
 
 using practice::Logs;
-using render::node_name;
 
 // --- Editing ---
 
@@ -131,9 +130,9 @@ void draw_loss(const PracticeContext& context) {
     const auto copies = std::ranges::count_if(logs, [&](const practice::LogRow& row) {
         return practice::common_prefix_length(logs[node].terms, row.terms) >= index;
     });
-    section_heading(
-        style, style.catalog.fill("exam.loss_question", {{"node", node_name(node)}, {"index", std::to_string(index)}}));
-    if (index <= editor.table().safe)
+    section_heading(style, style.catalog.fill("exam.loss_question",
+                                              {{"node", render::node_name(node)}, {"index", std::to_string(index)}}));
+    if (index <= practice::common_prefix_length(logs[node].terms, *editor.table().safe))
         return draw_verdict(context, style.text("quiz.no"), style.theme.leader_text, style.text("exam.stays"));
     if (!editor.loss())
         return draw_verdict(context, style.text("exam.undecided"), style.theme.text, style.text("exam.gave_up"));
@@ -152,7 +151,7 @@ void node_buttons(const PracticeContext& context, std::string_view key, raft::No
     text_colored(style.text(key), style.theme.muted_text);
     for (const render::TermTable::Row& row : editor.table().rows) {
         if (role == &SelectRepair::leader ? row.voters->empty() : row.node == editor.repair_nodes().leader) continue;
-        const std::string label = node_name(row.node) + "###" + std::string(key) + node_name(row.node);
+        const std::string label = render::node_name(row.node) + "###" + std::string(key) + render::node_name(row.node);
         continue_row(style, label);
         SelectRepair nodes = editor.repair_nodes();
         if (segment_button(style, label, std::exchange(nodes.*role, row.node) == row.node))
@@ -167,9 +166,10 @@ void draw_repair(const PracticeContext& context) {
     section_heading(style, style.text("quiz.kind_repair"));
     node_buttons(context, "exam.leader", &SelectRepair::leader);
     node_buttons(context, "exam.follower", &SelectRepair::follower);
-    if (editor.repair())
+    if (editor.repair()) {
         prose(style, repair_text(*editor.repair(), editor.repair_nodes().follower, editor.logs(), style.catalog),
               style.theme.text, kSmall);
+    }
     watch_button(context, LogsRun::Repair, "exam.play_repair");
 }
 

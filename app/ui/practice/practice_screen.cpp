@@ -73,12 +73,12 @@ void task_row(const PracticeContext& context, const practice::Assignment& assign
     const auto finished = work.finished.find(exercise.id);
     const auto* challenge = std::get_if<lesson::Challenge>(&exercise.task.what);
     const bool is_finished = finished != work.finished.end();
-    const ListRow row{.id = "task_" + exercise.id,
-                      .text = exercise_title(exercise, style.language, style.catalog),
-                      .remark = is_finished && challenge != nullptr && finished->second <= challenge->par
-                                    ? std::string(style.text("practice.at_par"))
-                                    : "",
-                      .mark = is_finished ? CheckMark::Done : CheckMark::Open};
+    ListRow row{.id = "task_" + exercise.id,
+                .text = exercise_title(exercise, style.language, style.catalog),
+                .mark = is_finished ? CheckMark::Done : CheckMark::Open};
+    if (is_finished && challenge != nullptr && finished->second <= challenge->par)
+        row.remark = style.text("practice.at_par");
+    if (is_finished && challenge == nullptr && assignment.is_homework) row.remark = style.text("practice.answered");
     if (list_row(style, row)) context.actions.emplace_back(OpenTask{index, &assignment == &context.practice.shipped()});
 }
 

@@ -186,8 +186,9 @@ void action_button(const PracticeContext& context, const ActionButton& button, c
     const std::string label = context.style.imgui_label(button.key, button.key);
     if (!button.begins_row) continue_row(context.style, label);
     ImGui::BeginDisabled(!button.is_enabled);
-    const bool is_pressed = button.is_primary ? primary_button(context.style, label.c_str())
-                                              : ImGui::Button(label.c_str(), {button_width(context.style, label), 0});
+    const bool is_pressed = button.is_primary && button.is_enabled
+                                ? primary_button(context.style, label.c_str())
+                                : ImGui::Button(label.c_str(), {button_width(context.style, label), 0});
     ImGui::EndDisabled();
     if (is_pressed) context.actions.push_back(action);
 }

@@ -23,9 +23,10 @@ void draw_picture(const PracticeContext& context, const QuizPlayer& player) {
     const float table_height = facts.empty() ? space.y - (stacks ? 0 : 4 * style.em) : style.em * (stacks ? 4 : 6);
     const render::Scene scene = render::term_table_scene(player.table(), plain_view(style), {space.x, table_height});
     const float facts_height = facts.empty() ? 2 * style.em : 10 * style.em;
-    if (!stacks)
+    if (!stacks) {
         ImGui::SetCursorPosY(
             std::max(ImGui::GetCursorPosY(), std::round((space.y - scene.area.height - facts_height) * 0.4F)));
+    }
     scene_item(style, scene);
     if (stacks && facts.empty()) return;
     const float width = std::min(space.x, kFactsWidth * style.em);
@@ -48,12 +49,15 @@ void draw_choices(const PracticeContext& context, const QuizPlayer& player) {
     const bool is_homework = context.practice.task().is_homework;
     std::string& draft = context.memory.chosen_nodes;
     const std::string chosen = player.given() != nullptr ? *player.given() : is_set ? draft : "";
-    ImGui::BeginDisabled(player.given() != nullptr && !is_homework);
+    const bool is_final = player.given() != nullptr && !is_homework;
     for (const std::string& choice : quiz.choices) {
         const std::string label = "  " + choice_text(quiz, choice, context.style.catalog) + "  ###choice_" + choice;
         if (&choice != &quiz.choices.front()) continue_row(context.style, label);
         const bool is_chosen = is_set ? chosen.find(choice) != std::string::npos : chosen == choice;
-        if (!segment_button(context.style, label, is_chosen)) continue;
+        ImGui::BeginDisabled(is_final && !is_chosen);
+        const bool is_pressed = segment_button(context.style, label, is_chosen);
+        ImGui::EndDisabled();
+        if (!is_pressed || is_final) continue;
         std::string answer = is_set ? chosen + choice : choice;
         if (is_set && is_chosen) std::erase(answer, choice.front());
         if (is_set) std::ranges::sort(answer);
@@ -63,7 +67,6 @@ void draw_choices(const PracticeContext& context, const QuizPlayer& player) {
             context.actions.emplace_back(GiveAnswer{answer});
         }
     }
-    ImGui::EndDisabled();
     if (player.given() != nullptr) draft.clear();
 }
 
@@ -71,12 +74,13 @@ void draw_feedback(const PracticeContext& context, const QuizPlayer& player) {
     const Style& style = context.style;
     const Quiz& quiz = player.quiz();
     const OpenExercise& task = context.practice.task();
-    if (task.is_homework)
+    if (task.is_homework) {
         return prose(
             style,
             style.text(std::holds_alternative<lesson::Decisions>(task.exercise.task.what) ? "quiz.recorded_for_now"
                                                                                           : "quiz.recorded"),
             style.theme.muted_text, kSmall);
+    }
     const bool is_right = *player.given() == quiz.correct;
     tinted_box(style, is_right ? style.theme.leader : style.theme.trouble, [&] {
         prose(style,
@@ -99,12 +103,14 @@ void draw_panel(const PracticeContext& context, const QuizPlayer& player) {
     const practice::Exercise& exercise = context.practice.task().exercise;
     if (!is_stacked(style)) title_text(style, exercise_title(exercise, style.language, style.catalog));
     if (!is_stacked(style) || player.answer().empty()) prose(style, context.text(exercise.text), style.theme.text);
-    if (player.count() > 1)
+    if (player.count() > 1) {
         section_heading(style, style.catalog.fill("quiz.number", {{"number", std::to_string(player.number())},
                                                                   {"count", std::to_string(player.count())}}));
+    }
     prose(style, quiz_question(player.quiz(), style.catalog), style.theme.text);
     draw_choices(context, player);
-    if (player.given() != nullptr) draw_feedback(context, player);
+    if (player.given() != nullptr) return draw_feedback(context, player);
+    if (is_stacked(style)) prose(style, style.text("quiz.legend"), style.theme.muted_text, kSmall);
 }
 
 void draw_buttons(const PracticeContext& context, const QuizPlayer& player) {
@@ -117,13 +123,13 @@ void draw_buttons(const PracticeContext& context, const QuizPlayer& player) {
             GiveAnswer{nodes});
     }
     const bool can_restart = !task.is_homework && task.source != OpenExercise::Source::Random;
-    if (can_restart)
+    if (can_restart) {
         action_button(context, {.key = "practice.restart", .is_enabled = !player.answer().empty(), .begins_row = true},
                       RestartTask{});
-    action_button(
-        context,
-        {.key = "practice.next", .is_enabled = is_answered, .is_primary = is_answered, .begins_row = !can_restart},
-        ContinueTask{});
+    }
+    action_button(context,
+                  {.key = "practice.next", .is_enabled = is_answered, .is_primary = true, .begins_row = !can_restart},
+                  ContinueTask{});
 }
 
 } // namespace

@@ -114,7 +114,7 @@ void marks_table(const PracticeContext& context) {
         text_colored(text, color);
     };
     cell(style.text("marks.student"), style.theme.muted_text);
-    cell(style.text("marks.total"), style.theme.muted_text);
+    cell(style.catalog.fill("marks.total_of", {{"count", std::to_string(exercises.size())}}), style.theme.muted_text);
     for (std::size_t i = 0; i < tasks; ++i) {
         cell(std::to_string(i + 1) + ".    ", style.theme.muted_text);
         item_tooltip(style, exercise_title(exercises[i], style.language, style.catalog));

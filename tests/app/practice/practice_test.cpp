@@ -50,8 +50,8 @@ void save_as(Interface& ui, std::string_view button, const std::filesystem::path
 }
 
 const practice::Assignment& shipped() {
-    static const auto challenges = std::get<practice::Assignment>(app::load_challenges(assets()));
-    return challenges;
+    static const auto kChallenges = std::get<practice::Assignment>(app::load_challenges(assets()));
+    return kChallenges;
 }
 
 TEST(ShippedChallenges, are_each_solved_at_par_and_not_by_doing_nothing) {
@@ -195,6 +195,14 @@ TEST(TypedLogs, are_answered_as_they_are_typed_and_their_runs_can_be_watched) {
     EXPECT_EQ(practice::terms_of(ui.world().servers[2].node.log), logs[2].terms);
 }
 
+TEST(TypedLogs, an_entry_that_conflicts_with_a_safe_one_can_be_lost) {
+    app::LogsEditor editor;
+    editor.edit("1 3 / 1 3 / 1 2");
+    editor.select(app::SelectLogEntry{2, 2});
+    EXPECT_EQ(editor.table().safe, (practice::Terms{1, 3}));
+    EXPECT_TRUE(editor.loss());
+}
+
 TEST(Homework, goes_from_the_teacher_to_three_students_and_back) {
     const TempFolder folder;
     const std::filesystem::path assignment = folder.path() / "week.json";
@@ -235,7 +243,7 @@ TEST(Homework, goes_from_the_teacher_to_three_students_and_back) {
               "\xEF\xBB\xBF"
               R"("student","elect-a-leader","safe-1","total","note","file")"
               "\r\n"
-              R"("'007",1,0,1,"","1.txt")"
+              R"("=""007""",1,0,1,"","1.txt")"
               "\r\n"
               R"("'=1+1",0,0,0,"","0.txt")"
               "\r\n"

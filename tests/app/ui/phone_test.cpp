@@ -221,7 +221,8 @@ TEST(Phone, last_step_hides_the_timeline_and_fits_the_explore_button) {
             EXPECT_EQ(app_tests::window_of("###timeline"), nullptr) << describe(size);
             const render::Rect card = ui.program().memory().card_rect;
             const auto explore = ui.rect_of("lesson_explore");
-            const auto back = ui.rect_of("lesson_back");
+            // The offer of the first challenge takes the place of Back where there is no other.
+            const auto back = ui.rect_of(ui.exists("lesson_back") ? "lesson_back" : "lesson_challenge");
             ASSERT_TRUE(explore && back) << describe(size);
             EXPECT_LE(explore->right(), card.right()) << describe(size);
             EXPECT_LE(back->right(), explore->x) << describe(size);

@@ -126,7 +126,7 @@ INSTANTIATE_TEST_SUITE_P(
                      "leader per term, "
                      "which only appends"},
         InvalidDisks{
-            R"("A": { "log": ["2: SET 1"] }, "B": { "log": ["2: SET 1"] }, "C": { "log": ["3: SET 9"] })",
+            R"("A": { "term": 2, "log": [2] }, "B": { "term": 2, "log": [2] }, "C": { "log": ["3: SET 9"] })",
             "disks.C.log[0]: is from term 3, which 1 of 3 nodes reached, expected a majority of 2 that elected its "
             "leader"}));
 
