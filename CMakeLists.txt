@@ -2,6 +2,12 @@ cmake_minimum_required(VERSION 3.25)
 project(Raftarium VERSION 0.1.0 LANGUAGES C CXX
         DESCRIPTION "Teaches the Raft consensus algorithm")
 
+option(RAFTARIUM_LIBRARY_ONLY "Build only raftarium::raft, which needs no window, fonts or Python" OFF)
+if(RAFTARIUM_LIBRARY_ONLY OR NOT PROJECT_IS_TOP_LEVEL)
+  include(cmake/library.cmake)
+  return()
+endif()
+
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
@@ -27,7 +33,7 @@ endif()
 
 # Link-time optimisation lets the engine run a message with a fifth fewer instructions (raft/CMakeLists.txt).
 include(CheckIPOSupported)
-if(NOT EMSCRIPTEN)
+if(NOT CMAKE_CROSSCOMPILING)
   check_ipo_supported(RESULT RAFTARIUM_LTO LANGUAGES CXX OUTPUT reason)
 endif()
 
@@ -58,7 +64,8 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
   endif()
   # g++ 12 gives false warnings where std::variant, std::optional and std::string are inlined.
   target_compile_options(raftarium_options INTERFACE
-    -Wno-maybe-uninitialized -Wno-restrict -Wno-stringop-overflow -Wno-array-bounds -Wno-dangling-pointer)
+    -Wno-maybe-uninitialized -Wno-restrict -Wno-stringop-overflow -Wno-array-bounds -Wno-dangling-pointer
+    -Wno-subobject-linkage) # it takes the sources in a group for headers
 elseif(CCACHE)
   target_compile_options(raftarium_options INTERFACE "SHELL:-Xclang -fno-pch-timestamp") # the same reason
 endif()
@@ -103,9 +110,12 @@ add_subdirectory(third_party)
 add_subdirectory(raft)
 add_subdirectory(render)
 add_subdirectory(app)
-if(NOT EMSCRIPTEN)
+if(WIN32)
+  add_subdirectory(packaging/windows)
+elseif(NOT EMSCRIPTEN)
   if(BUILD_TESTING)
     add_subdirectory(tests)
+    add_subdirectory(docs/examples/library)
   endif()
   add_subdirectory(bench)
   add_subdirectory(packaging)

@@ -1,17 +1,39 @@
 # Three libraries that know no window, so that tests can press the program's buttons, and app/platform/, which owns it:
-#   app_model     what the program knows and does: folders from actions/ to files/; no Dear ImGui
+#   app_model     what the program knows and does: folders from os/ to files/; no Dear ImGui
 #   app_cli       the command line; it links no panel
 #   app_ui        the panels, and the program that owns all parts
 file(GLOB_RECURSE model CONFIGURE_DEPENDS actions/*.cpp io/*.cpp text/*.cpp session/*.cpp panel_data/*.cpp
   lesson/*.cpp practice/*.cpp commands/*.cpp files/*.cpp)
 file(GLOB_RECURSE ui CONFIGURE_DEPENDS ui/*.cpp program/*.cpp)
 file(GLOB platform CONFIGURE_DEPENDS platform/*.cpp)
+# The sources in os/ begin with the name of their system.
+if(WIN32)
+  file(GLOB os CONFIGURE_DEPENDS os/windows*.cpp)
+  set(desktop_os windows_desktop)
+else()
+  file(GLOB os CONFIGURE_DEPENDS os/posix*.cpp)
+  if(APPLE)
+    set(desktop_os posix_process macos_graphics no_file_dialog)
+  elseif(SD_BUS_INCLUDE)
+    set(desktop_os posix_process linux_graphics linux_file_dialog)
+  else()
+    set(desktop_os posix_process linux_graphics no_file_dialog)
+  endif()
+endif()
+list(TRANSFORM desktop_os REPLACE ".+" "os/desktop/\\0.cpp")
 if(EMSCRIPTEN)
   list(FILTER model EXCLUDE REGEX "/io/base64_zlib\\.cpp$") # the browser's own: platform/web/packed.cpp
 endif()
 
+# These are not compiled in groups, because the macros of a system's headers would reach the other sources.
+add_library(app_os STATIC os/atomic_file.cpp ${os})
+target_link_libraries(app_os PUBLIC raftarium_options ${RAFTARIUM_FMT_TARGET})
+if(WIN32)
+  target_link_libraries(app_os PRIVATE raft_core)
+  target_link_options(app_os INTERFACE -Wl,--wrap=mbrtowc,--undefined=__wrap_mbrtowc) # os/windows_paths.cpp
+endif()
 raftarium_library(app_model SOURCES ${model}
-  LINKS render_scene raft_practice nlohmann_json::nlohmann_json ${RAFTARIUM_FMT_TARGET})
+  LINKS app_os render_scene raft_practice nlohmann_json::nlohmann_json ${RAFTARIUM_FMT_TARGET})
 raftarium_library(app_ui SOURCES ${ui} LINKS app_model render_paint
   PRECOMPILE <app/ui/shared/style.h> <app/ui/shared/panel_context.h>)
 raftarium_keep_small(app_model app_ui)
@@ -24,19 +46,25 @@ endif()
 
 target_link_libraries(app_model PUBLIC ZLIB::ZLIB)
 # Where the data lie: beside the source when run from a build folder, in share/ once installed.
-set_source_files_properties(io/assets.cpp PROPERTIES
-  COMPILE_DEFINITIONS RAFTARIUM_ASSETS_DIR="${PROJECT_SOURCE_DIR}/assets")
+if(NOT WIN32)
+  set_source_files_properties(io/assets.cpp PROPERTIES
+    COMPILE_DEFINITIONS RAFTARIUM_ASSETS_DIR="${PROJECT_SOURCE_DIR}/assets")
+endif()
 
 find_package(Threads REQUIRED) # for the progress line
 file(GLOB cli CONFIGURE_DEPENDS cli/*.cpp)
 raftarium_library(app_cli SOURCES ${cli} LINKS app_model render_paint CLI11::CLI11 Threads::Threads)
+set(version ${CMAKE_CURRENT_BINARY_DIR}/version.cpp)
+add_custom_target(version BYPRODUCTS ${version} COMMAND ${CMAKE_COMMAND} -DSOURCE=${PROJECT_SOURCE_DIR} -DOUT=${version}
+  -DVERSION=${PROJECT_VERSION} -P ${PROJECT_SOURCE_DIR}/cmake/write_version.cmake VERBATIM)
+add_library(app_version STATIC ${version})
+target_link_libraries(app_version PRIVATE raftarium_options)
+target_link_libraries(app_cli PRIVATE app_version)
 
 file(GLOB desktop CONFIGURE_DEPENDS platform/desktop/*.cpp)
-raftarium_library(app_platform SOURCES ${platform} ${desktop} LINKS app_ui imgui_glfw imgui_opengl3 glfw)
-if(TARGET sd_bus)
-  target_link_libraries(app_platform PUBLIC sd_bus)
-  set_source_files_properties(platform/desktop/file_portal.cpp PROPERTIES COMPILE_DEFINITIONS RAFTARIUM_SD_BUS)
-endif()
+add_library(app_desktop_os STATIC ${desktop_os})
+target_link_libraries(app_desktop_os PUBLIC app_os glad ${CMAKE_DL_LIBS})
+raftarium_library(app_platform SOURCES ${platform} ${desktop} LINKS app_ui app_desktop_os imgui_glfw imgui_opengl3 glfw)
 
 add_executable(raftarium main.cpp)
 target_link_libraries(raftarium PRIVATE app_platform app_cli)

@@ -4,12 +4,19 @@
 #include <variant>
 
 #include "app/cli/command_line.h"
+#include "app/os/system.h"
 #include "app/platform/desktop/film.h"
 #include "app/platform/desktop/offscreen.h"
 #include "app/platform/desktop/run_window.h"
 
 int main(int argc, char** argv) {
-    const auto request = app::run_command_line(argc, argv, app::paint_png, app::film_offscreen);
+    const std::vector<std::string> arguments = app::os::start_program(argc, argv);
+    std::vector<const char*> words;
+    words.reserve(arguments.size());
+    for (const std::string& argument : arguments)
+        words.push_back(argument.c_str());
+    const auto request =
+        app::run_command_line(static_cast<int>(words.size()), words.data(), app::paint_png, app::film_offscreen);
     if (const int* exit_code = std::get_if<int>(&request)) return *exit_code;
     return app::run_window(std::get<app::StartupRequest>(request));
 }

@@ -19,6 +19,8 @@ add_custom_command(
 add_custom_target(installable ALL DEPENDS ${icon} ${manual})
 add_dependencies(installable raftarium)
 
+# The Linux archive has GLFW and libpng in this folder (release.sh). An installation has no such folder, and uses the system's.
+set_target_properties(raftarium PROPERTIES INSTALL_RPATH $ORIGIN/../lib/raftarium)
 install(TARGETS raftarium)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/assets/ DESTINATION ${CMAKE_INSTALL_DATADIR}/raftarium)
 install(FILES ${icon} DESTINATION ${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps)
@@ -40,8 +42,8 @@ stop time, step, rewind, and read why each thing happened. With lessons, in
 English and Chinese.")
 set(CPACK_DEBIAN_PACKAGE_SECTION education)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
-# What it links says dpkg-shlibdeps; OpenGL's drivers are found only when it runs.
+# What it links says dpkg-shlibdeps; OpenGL, EGL and sd-bus are loaded only when it runs.
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
-set(CPACK_DEBIAN_PACKAGE_DEPENDS "libgl1, libgl1-mesa-dri")
-set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "ffmpeg, xdg-utils")
+set(CPACK_DEBIAN_PACKAGE_DEPENDS "libegl1, libgl1, libgl1-mesa-dri")
+set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "ffmpeg, libsystemd0, xdg-utils")
 include(CPack)

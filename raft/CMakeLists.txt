@@ -14,6 +14,9 @@ raftarium_library(raft_lesson SOURCES ${lesson} LINKS raft_file raft_why)
 raftarium_library(raft_explore SOURCES ${explore} LINKS raft_lesson)
 raftarium_library(raft_practice SOURCES ${practice} LINKS raft_explore)
 
+# For the examples. Other projects get one library of this name from cmake/library.cmake.
+add_library(raftarium::raft ALIAS raft_practice)
+
 if(RAFTARIUM_LTO)
   foreach(library raft_core raft_sim raft_history raft_explore)
     set_target_properties(${library} PROPERTIES INTERPROCEDURAL_OPTIMIZATION_RELEASE ON)

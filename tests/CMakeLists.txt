@@ -12,6 +12,9 @@ target_compile_definitions(source_folder PRIVATE RAFTARIUM_SOURCE_DIR="${PROJECT
 function(raftarium_tests folder)
   cmake_parse_arguments(PARSE_ARGV 1 TESTS "" "" "COMMON")
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${folder}/*.cpp)
+  if(NOT SD_BUS_INCLUDE)
+    list(FILTER sources EXCLUDE REGEX "/linux_file_dialog_test")
+  endif()
   if(NOT sources)
     return()
   endif()
@@ -40,10 +43,6 @@ add_library(picture_checks STATIC)
 raftarium_sources(picture_checks ${picture})
 target_link_libraries(picture_checks PUBLIC render_scene GTest::gtest)
 
-if(TARGET sd_bus)
-  set_source_files_properties(app/platform/desktop/file_portal_test.cpp PROPERTIES COMPILE_DEFINITIONS RAFTARIUM_SD_BUS)
-endif()
-
 raftarium_tests(fonts fonts imgui)
 raftarium_tests(core raft_step_check)
 raftarium_tests(sim raft_history COMMON <raft/history/run.h>)
@@ -56,6 +55,9 @@ raftarium_tests(explore raft_explore COMMON <raft/explore/explorer.h>)
 raftarium_tests(practice raft_practice)
 raftarium_tests(render picture_checks render_paint COMMON <render/view.h> <tests/picture/scene_checks.h>)
 raftarium_tests(app picture_checks app_platform app_cli COMMON <tests/app/interface.h>)
+if(SD_BUS_INCLUDE)
+  target_link_libraries(app_tests PRIVATE systemd) # for its stand-in for the desktop
+endif()
 add_dependencies(app_tests raftarium) # which one of them starts
 raftarium_tests(compatibility app_model COMMON <raft/lesson/compile.h>)
 
@@ -71,6 +73,11 @@ foreach(script ${programs})
     WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
   set_tests_properties(program.${name} PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 77)
 endforeach()
+
+add_test(NAME example.run_cluster COMMAND run_cluster)
+add_test(NAME example.judge_trace
+  COMMAND sh -c "$<TARGET_FILE:judge_trace> <${CMAKE_CURRENT_SOURCE_DIR}/compatibility/1/told-two-leaders.jsonl")
+set_tests_properties(example.judge_trace PROPERTIES PASS_REGULAR_EXPRESSION "election_safety is violated")
 
 foreach(check groups includes length)
   add_test(NAME source.${check} COMMAND ${RAFTARIUM_PYTHON} source_checks/check_${check}.py ${PROJECT_SOURCE_DIR}

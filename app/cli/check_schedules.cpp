@@ -5,7 +5,7 @@
 #include "app/cli/progress_line.h"
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
-#include "app/io/atomic_file.h"
+#include "app/os/atomic_file.h"
 #include "raft/check/shrink.h"
 #include "raft/file/scenario/scenario.h"
 #include "raft/file/text/numbers.h"
@@ -48,7 +48,7 @@ int report_failure(const check::ScheduleSearch::Failure& failure, const std::opt
     if (!out) return print(report + text, kExitCheckFailed);
 
     const int code = write_output(*out, text, kExitCheckFailed);
-    return code == kExitCheckFailed && !is_standard_output(*out) ? print(report, kExitCheckFailed) : code;
+    return code == kExitCheckFailed && !os::is_standard_output(*out) ? print(report, kExitCheckFailed) : code;
 }
 
 } // namespace

@@ -1,16 +1,13 @@
 #include "app/cli/command_line.h"
 
-#include <fcntl.h>
-#include <unistd.h>
-
 #include <array>
-#include <csignal>
 #include <new>
 
 #include "app/cli/man_page.h"
 #include "app/cli/progress_line.h"
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
+#include "app/cli/version.h"
 #include "render/icon.h"
 #include "render/svg.h"
 #include "render/theme.h"
@@ -41,28 +38,14 @@ std::string icon_svg() {
     return render::to_svg(scenes, scenes[0].area, render::kNone);
 }
 
-// If a standard descriptor is closed, the next file that the program opens would get its number and receive the output.
-// Opening /dev/null on it prevents that.
-void reserve_standard_descriptors() {
-    for (const int fd : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO}) {
-        // Opened in the wrong direction, so that using it is still an error.
-        if (::fcntl(fd, F_GETFD) < 0) ::open("/dev/null", fd == STDIN_FILENO ? O_WRONLY : O_RDONLY);
-    }
-}
-
 } // namespace
 
 std::variant<int, StartupRequest> run_command_line(int argc, const char* const* argv, const PngPainter& paint_png,
                                                    const FilmWriterFactory& start_film) {
-    reserve_standard_descriptors();
-    // With these signals ignored, a closed pipe and a file size limit become ordinary write errors, which the program
-    // reports.
-    std::signal(SIGPIPE, SIG_IGN);
-    std::signal(SIGXFSZ, SIG_IGN);
-
     CLI::App app("Watch and break a live Raft cluster.", "raftarium");
     app.set_help_flag("-h,--help", "Print this help and exit");
-    app.set_version_flag("--version", "raftarium " RAFTARIUM_VERSION, "Print the version and exit");
+    app.set_version_flag("--version", version_line(), "Print the version and exit");
+    app.allow_windows_style_options(false); // a path may begin with a slash
     app.require_subcommand(0, 1);
     app.footer(
         "Exit code 0: success. 1: a safety property of Raft was violated, a check\n"

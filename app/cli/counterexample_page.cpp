@@ -42,7 +42,7 @@ std::string run_cells(std::string_view id, const file::Scenario& scenario, const
 } // namespace
 
 int print_counterexample_page(const render::Catalog& catalog) {
-    const auto assets = find_assets(environment_variable("RAFTARIUM_ASSETS"), program_file());
+    const auto assets = find_assets();
     std::string page(kIntroduction);
     std::optional<std::size_t> section;
     for (const explore::Flaw& flaw : explore::all_flaws()) {

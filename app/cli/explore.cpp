@@ -89,6 +89,7 @@ std::variant<explore::Request, int> request_of(const ExploreOptions& options) {
     return request;
 }
 
+// NOLINTNEXTLINE(cppcoreguidelines-avoid-non-const-global-variables): a signal handler can reach nothing else
 volatile std::sig_atomic_t was_interrupted = 0;
 
 // Ctrl C ends the search early, and it still reports how far it got.

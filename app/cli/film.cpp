@@ -12,7 +12,7 @@
 #include "app/cli/progress_line.h"
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
-#include "app/io/atomic_file.h"
+#include "app/os/atomic_file.h"
 #include "app/session/film.h"
 #include "app/text/text_analysis.h"
 #include "raft/history/replay.h"
@@ -160,7 +160,7 @@ int record_film(const FilmOptions& options, const FilmWriterFactory& start_film)
     const auto languages = load_languages_requiring(options.style.language);
     if (const int* code = std::get_if<int>(&languages)) return *code;
     const render::Catalog& catalog = std::get<Languages>(languages).find(options.style.language)->catalog;
-    if (options.file != "-" && same_file(options.out, options.file)) {
+    if (options.file != "-" && os::same_file(options.out, options.file)) {
         return report_bad_usage("--out", "is the input file, expected another file");
     }
     show_reading(options.file);

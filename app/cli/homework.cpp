@@ -7,10 +7,10 @@
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
 #include "app/io/assets.h"
-#include "app/io/atomic_file.h"
 #include "app/io/exit_code.h"
 #include "app/io/file_system.h"
 #include "app/lesson/lesson_library.h"
+#include "app/os/atomic_file.h"
 #include "app/practice/assignment_files.h"
 #include "app/practice/worksheet.h"
 
@@ -33,13 +33,13 @@ int with_assignment(const HomeworkOptions& options, HomeworkHandler handler) {
     const auto languages = load_languages_requiring(options.language);
     if (const int* code = std::get_if<int>(&languages)) return *code;
     for (const std::string& output : {options.out, options.key}) {
-        if (same_file(output, options.assignment))
+        if (os::same_file(output, options.assignment))
             return report_bad_input(output, "writing", "is the assignment, expected another file");
     }
     const auto loaded = load_lesson(options.assignment);
     if (const auto* problem = std::get_if<file::Problem>(&loaded))
         return report_bad_input(options.assignment, *problem);
-    const auto assets = find_assets(environment_variable("RAFTARIUM_ASSETS"), program_file());
+    const auto assets = find_assets();
     const LoadedAssignment assignment = assignment_of(std::get<LoadedLesson>(loaded).lesson, assets.value_or(""));
     if (const auto* problem = std::get_if<file::Problem>(&assignment))
         return report_bad_input(options.assignment, *problem);
@@ -70,10 +70,11 @@ int mark(const HomeworkOptions& options, const practice::Assignment& assignment,
 }
 
 int print_worksheets(const HomeworkOptions& options, const practice::Assignment& assignment, const Language& language) {
-    if (!has_paper_questions(assignment))
+    if (!has_paper_questions(assignment)) {
         return report_bad_input(options.assignment, "chapters",
                                 "have only challenges, expected a question that can be answered on paper");
-    if (!options.key.empty() && same_file(options.out, options.key))
+    }
+    if (!options.key.empty() && os::same_file(options.out, options.key))
         throw OptionError{"--key", "is the same as --out, expected another file"};
     const int code =
         write_output(options.out, worksheets_html(assignment, options.variants, false, language), kExitSuccess);

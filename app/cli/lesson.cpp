@@ -7,10 +7,10 @@
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
 #include "app/io/assets.h"
-#include "app/io/atomic_file.h"
 #include "app/io/file_system.h"
 #include "app/lesson/lesson_library.h"
 #include "app/lesson/lesson_page.h"
+#include "app/os/atomic_file.h"
 #include "app/practice/assignment_files.h"
 #include "app/text/languages.h"
 #include "raft/lesson/compile.h"
@@ -35,7 +35,7 @@ std::string verdict_line(const std::string& name, const lesson::CompiledLesson& 
 
 // The program's texts in this language, or in English if there is no translation.
 std::optional<Language> load_ui_language(std::string_view code) {
-    const auto assets = find_assets(environment_variable("RAFTARIUM_ASSETS"), program_file());
+    const auto assets = find_assets();
     if (!assets) return std::nullopt;
     const auto languages = Languages::load(*assets);
     const auto* loaded = std::get_if<Languages>(&languages);
@@ -53,7 +53,7 @@ std::variant<lesson::Lesson, int> load_complete_lesson(const std::string& path) 
 
 void check_tasks(lesson::CompiledLesson& checked) {
     if (!practice::has_tasks(checked.lesson)) return;
-    const auto assets = find_assets(environment_variable("RAFTARIUM_ASSETS"), program_file());
+    const auto assets = find_assets();
     const LoadedAssignment assignment = assignment_of(checked.lesson, assets.value_or(""));
     if (const auto* problem = std::get_if<file::Problem>(&assignment))
         return checked.defects.push_back({0, problem->location, problem->message});
@@ -87,7 +87,7 @@ int check_lessons(const std::vector<std::string>& files) {
 
 // Writes a small lesson as a starting point. The file must not exist yet.
 int new_lesson(const std::string& path) {
-    const auto assets = find_assets(environment_variable("RAFTARIUM_ASSETS"), program_file());
+    const auto assets = find_assets();
     if (!assets) {
         return report_bad_input("assets", "reading",
                                 "not found next to the program, expected their folder in $RAFTARIUM_ASSETS");
@@ -97,7 +97,7 @@ int new_lesson(const std::string& path) {
     if (const auto* problem = std::get_if<FileProblem>(&text))
         return report_bad_input(template_path, "reading", problem->message);
     std::error_code error;
-    if (!is_standard_output(path) && std::filesystem::exists(path, error)) {
+    if (!os::is_standard_output(path) && std::filesystem::exists(path, error)) {
         return report_bad_input(path, "writing", "already exists, expected the name of a new file");
     }
     return write_output(path, std::get<std::string>(text), kExitSuccess);

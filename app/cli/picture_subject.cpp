@@ -30,7 +30,7 @@ float font_size(const PictureStyle& style, bool presenting) {
 }
 
 std::string menu_title(const render::Catalog& catalog, const std::string& name) {
-    const auto assets = find_assets(environment_variable("RAFTARIUM_ASSETS"), program_file());
+    const auto assets = find_assets();
     if (!assets) return name;
     const ScenarioLibrary library(*assets);
     const std::string_view id = find_scenario_id(library.scenarios(), name);

@@ -1,20 +1,18 @@
 #include "app/cli/progress_line.h"
 
 #include <fmt/format.h>
-#include <sys/ioctl.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <array>
 #include <chrono>
 #include <condition_variable>
-#include <csignal>
 #include <cstddef>
-#include <cstdio>
 #include <mutex>
 #include <string>
 #include <system_error>
 #include <thread>
+
+#include "app/os/system.h"
 
 namespace app {
 namespace {
@@ -22,16 +20,12 @@ namespace {
 constexpr std::chrono::seconds kProgressDelay{2};
 constexpr std::chrono::milliseconds kRedrawInterval{200};
 
-// A job in the background must not write into the prompt.
-bool is_in_background() {
-    const pid_t foreground = ::tcgetpgrp(STDERR_FILENO);
-    return foreground > 0 && foreground != ::getpgrp();
-}
+constexpr std::size_t kMaxWidth = 79;
 
 // A line that wraps could not be erased.
 std::size_t max_line_width() {
-    winsize size{};
-    return ::ioctl(STDERR_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0 ? size.ws_col - 1U : 79U;
+    const std::size_t columns = os::terminal_width();
+    return columns > 0 ? std::min(columns - 1, kMaxWidth) : kMaxWidth;
 }
 
 class ProgressLine {
@@ -65,17 +59,13 @@ class ProgressLine {
 
     void start() {
         ending_ = false;
-        // The new thread inherits the mask, which leaves all signals to the main thread.
-        sigset_t all;
-        sigset_t before;
-        sigfillset(&all);
-        pthread_sigmask(SIG_SETMASK, &all, &before);
-        try {
-            thread_ = std::thread([this] { draw_until_end(); });
-        } catch (const std::system_error&) {
-            enabled_ = false; // the command works without the line
-        }
-        pthread_sigmask(SIG_SETMASK, &before, nullptr);
+        os::with_signals_blocked([this] {
+            try {
+                thread_ = std::thread([this] { draw_until_end(); });
+            } catch (const std::system_error&) {
+                enabled_ = false; // the command works without the line
+            }
+        });
     }
 
     void draw_until_end() {
@@ -83,7 +73,7 @@ class ProgressLine {
         const auto is_ending = [this] { return ending_; };
         std::unique_lock lock(mutex_);
         for (Clock::duration wait = kProgressDelay; !wake_.wait_for(lock, wait, is_ending); wait = kRedrawInterval) {
-            if (is_in_background()) continue;
+            if (os::is_background_job()) continue; // it must not write into the prompt
             draw(std::chrono::duration_cast<std::chrono::seconds>(Clock::now() - began));
         }
         if (width_ > 0) replace_line("");
@@ -92,8 +82,8 @@ class ProgressLine {
 
     // Allocates nothing, because the command may just be running out of memory.
     void draw(std::chrono::seconds elapsed) {
-        std::array<char, 80> text{};
-        const std::size_t space = std::min(text.size(), max_line_width());
+        std::array<char, kMaxWidth> text{};
+        const std::size_t space = max_line_width();
         const double share = total_ == 0 ? 0 : static_cast<double>(done_) / static_cast<double>(total_);
         const auto written = total_ == 0 ? fmt::format_to_n(text.data(), space, "{}: {} s", activity_, elapsed.count())
                                          : fmt::format_to_n(text.data(), space, "{}: {}%, {} s", activity_,
@@ -104,10 +94,12 @@ class ProgressLine {
     // Overwrites with blanks instead of an escape sequence, which not every terminal knows.
     void replace_line(std::string_view text) {
         width_ = std::max(width_, text.size());
-        std::fprintf(stderr, "\r%-*.*s\r", static_cast<int>(width_), static_cast<int>(text.size()), text.data());
+        std::array<char, kMaxWidth + 2> line{};
+        os::write_standard_error(
+            {line.data(), fmt::format_to_n(line.data(), line.size(), "\r{:<{}}\r", text, width_).size});
     }
 
-    bool enabled_ = ::isatty(STDERR_FILENO) != 0;
+    bool enabled_ = os::is_terminal(os::Stream::Error);
     std::thread thread_;
     std::size_t width_ = 0; // of the longest text so far; only the thread uses it
     std::mutex mutex_;      // guards the members below

@@ -4,13 +4,13 @@
 
 #include <algorithm>
 #include <array>
-#include <cstdio>
 #include <set>
 #include <utility>
 
 #include "app/cli/progress_line.h"
 #include "app/io/assets.h"
 #include "app/io/file_system.h"
+#include "app/os/system.h"
 #include "render/text_layout.h"
 #include "third_party/fonts/font_metrics.h"
 
@@ -21,9 +21,7 @@ constexpr std::size_t kMaxTextLength = 1000;
 
 void write_error_line(const std::string& line) {
     end_progress();
-    // A failure is ignored: without standard error there is no way to report it.
-    std::fputs(line.c_str(), stderr);
-    std::fflush(stderr);
+    os::write_standard_error(line);
 }
 
 std::string shortened(std::string_view text) {
@@ -117,7 +115,7 @@ void report_missing_glyphs(const std::string& file, std::span<const render::Scen
 }
 
 std::variant<Languages, int> load_languages_requiring(const std::string& code) {
-    const auto assets = find_assets(environment_variable("RAFTARIUM_ASSETS"), program_file());
+    const auto assets = find_assets();
     if (!assets) {
         return report_bad_input(
             "assets", "reading",

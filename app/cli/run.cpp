@@ -1,6 +1,5 @@
 // `raftarium run`: plays a scenario without a window and writes the results.
 #include <fmt/format.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <array>
@@ -11,7 +10,7 @@
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
 #include "app/files/open_document.h"
-#include "app/io/atomic_file.h"
+#include "app/os/atomic_file.h"
 #include "raft/file/export/events_json.h"
 #include "raft/file/export/shiviz.h"
 #include "raft/file/export/state_json.h"
@@ -33,7 +32,7 @@ struct RunOptions {
 
 struct Output {
     std::string path;
-    AtomicFile file;
+    os::AtomicFile file;
 };
 
 // An option that names an output file.
@@ -52,14 +51,14 @@ std::optional<int> reject_same_files(const RunOptions& options) {
         const OutputOption& option = all.at(i);
         for (std::size_t earlier = 0; option.path && earlier < i; ++earlier) {
             const OutputOption& other = all.at(earlier);
-            if (!other.path || !same_file(*option.path, *other.path)) continue;
+            if (!other.path || !os::same_file(*option.path, *other.path)) continue;
             return report_bad_usage(option.name,
                                     fmt::format("is the same file as {}, expected another one", other.name));
         }
     }
     for (const OutputOption& option : all) {
         const bool is_file = option.path && *option.path != "-" && options.file != "-";
-        if (!is_file || !same_file(*option.path, options.file)) continue;
+        if (!is_file || !os::same_file(*option.path, options.file)) continue;
         return report_bad_usage(option.name, "is the scenario itself, expected another file");
     }
     return std::nullopt;
@@ -68,9 +67,9 @@ std::optional<int> reject_same_files(const RunOptions& options) {
 // Opens an output before the run, which may be long, so that an error is reported at once.
 std::variant<std::optional<Output>, int> open_output(const std::optional<std::string>& path) {
     if (!path) return std::nullopt;
-    auto opened = AtomicFile::open(*path);
+    auto opened = os::AtomicFile::open(*path);
     if (const auto* error = std::get_if<std::string>(&opened)) return report_bad_input(*path, "writing", *error);
-    return Output{*path, std::move(std::get<AtomicFile>(opened))};
+    return Output{*path, std::move(std::get<os::AtomicFile>(opened))};
 }
 
 std::string state_json_of(const CheckedRun& checked_run) {
@@ -144,7 +143,7 @@ int play(const RunOptions& options, const file::Scenario& scenario, sim::Time un
 
     // A progress line would be mixed into events that are written to the terminal.
     const auto on_terminal = [](const std::optional<Output>& output) {
-        return output && is_standard_output(output->path) && ::isatty(STDOUT_FILENO) != 0;
+        return output && os::is_standard_output(output->path) && os::is_terminal(os::Stream::Output);
     };
     const bool shows_progress = !on_terminal(events) && !on_terminal(shiviz);
     if (!shows_progress) end_progress();
@@ -174,7 +173,7 @@ int play(const RunOptions& options, const file::Scenario& scenario, sim::Time un
 
     const int code = checked_run.violations.empty() && !checked_run.differs_at ? kExitSuccess : kExitCheckFailed;
     const bool writes_to_stdout =
-        std::ranges::any_of(outputs, [](const Output* output) { return is_standard_output(output->path); });
+        std::ranges::any_of(outputs, [](const Output* output) { return os::is_standard_output(output->path); });
     return writes_to_stdout ? code : print(summary_of(checked_run, scenario), code);
 }
 

@@ -4,7 +4,7 @@
 #include "app/cli/progress_line.h"
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
-#include "app/io/atomic_file.h"
+#include "app/os/atomic_file.h"
 #include "render/svg.h"
 #include "render/theme.h"
 #include "render/view.h"
@@ -56,11 +56,11 @@ int write_shot(const ShotOptions& options, const PngPainter& paint_png) {
         loaded = step_subject(lesson, *options.step - 1, options.style.language);
     }
     if (const auto* problem = std::get_if<file::Problem>(&loaded)) return report_bad_input(options.file, *problem);
-    if (options.out != "-" && options.file != "-" && same_file(options.out, options.file)) {
+    if (options.out != "-" && options.file != "-" && os::same_file(options.out, options.file)) {
         return report_bad_usage("--out", options.step ? "is the lesson itself, expected another file"
                                                       : "is the scenario itself, expected another file");
     }
-    auto opened = AtomicFile::open(options.out);
+    auto opened = os::AtomicFile::open(options.out);
     if (const auto* error = std::get_if<std::string>(&opened)) return report_bad_input(options.out, "writing", *error);
 
     auto& subject = std::get<PictureSubject>(loaded);
@@ -76,7 +76,7 @@ int write_shot(const ShotOptions& options, const PngPainter& paint_png) {
     if (const auto* error = std::get_if<std::string>(&painted))
         return report_bad_input(options.out, "painting", *error);
     end_progress();
-    auto& output = std::get<AtomicFile>(opened);
+    auto& output = std::get<os::AtomicFile>(opened);
     output.write(std::get<PictureBytes>(painted).bytes);
     if (const auto error = output.commit()) return report_bad_input(options.out, "writing", *error);
     // The picture is written even if the lesson has errors, because it helps to find them.

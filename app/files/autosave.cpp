@@ -2,15 +2,12 @@
 
 #include <algorithm>
 #include <array>
-#include <cerrno>
 #include <ctime>
 
-#include <sys/stat.h>
-#include <unistd.h>
 #include <nlohmann/json.hpp>
 
-#include "app/io/atomic_file.h"
 #include "app/io/file_system.h"
+#include "app/os/atomic_file.h"
 #include "raft/file/scenario/format.h"
 #include "raft/file/scenario/input_json.h"
 #include "raft/file/text/json_value.h"
@@ -85,10 +82,10 @@ std::filesystem::path path_of(const std::filesystem::path& autosave, int age) {
 }
 
 std::string local_time(std::time_t when) {
-    std::tm parts{};
+    const std::tm* const parts = std::localtime(&when);
     std::array<char, 32> text{};
-    if (::localtime_r(&when, &parts) == nullptr) return {};
-    return {text.data(), std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M", &parts)};
+    if (parts == nullptr) return {};
+    return {text.data(), std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M", parts)};
 }
 
 } // namespace
@@ -183,19 +180,19 @@ std::optional<file::Scenario> AutosaveFile::load_last() const {
 
 std::optional<FileProblem> AutosaveFile::save(const file::Scenario& scenario) {
     if (file_.empty()) return std::nullopt;
-    descriptor_ = FileDescriptor();
+    open_file_.close();
     if (const std::error_code error = create_user_folder(file_.parent_path())) return FileProblem{error.message()};
-    auto opened = AtomicFile::open(file_.string());
+    auto opened = os::AtomicFile::open(file_.string());
     if (const auto* message = std::get_if<std::string>(&opened)) return FileProblem{*message};
-    auto& output = std::get<AtomicFile>(opened);
+    auto& output = std::get<os::AtomicFile>(opened);
     const AutosaveText text = autosave_text(scenario);
     output.write(text.text);
     bytes_written_ += text.text.size();
-    FileDescriptor descriptor;
-    if (const auto message = output.commit(&descriptor)) return FileProblem{*message};
+    os::File still_open;
+    if (const auto message = output.commit(&still_open)) return FileProblem{*message};
     input_count_ = file::current_inputs(scenario).size();
     if (!text.appendable) return std::nullopt;
-    descriptor_ = std::move(descriptor);
+    open_file_ = std::move(still_open);
     size_ = text.text.size();
     until_offset_ = text.until_offset;
     nodes_ = scenario.config.options.nodes;
@@ -204,13 +201,12 @@ std::optional<FileProblem> AutosaveFile::save(const file::Scenario& scenario) {
 }
 
 bool AutosaveFile::append(const sim::TimedInput& input, sim::Time until) {
-    if (!descriptor_.is_open() || !is_same_file()) return false;
+    if (!open_file_.is_open() || !is_same_file()) return false;
     const std::size_t offset = size_ - closing_.size();
     const std::string text = appended_text(input, nodes_, closing_);
     // Write the end time first: if the program is killed between the two writes, the run only seems to last a little
     // longer than its last input.
-    const bool ok =
-        write_at(until_offset_, until_text(until)) && write_at(offset, text) && ::fdatasync(descriptor_.get()) == 0;
+    const bool ok = write_at(until_offset_, until_text(until)) && write_at(offset, text) && open_file_.sync();
     if (ok) {
         size_ = offset + text.size();
         ++input_count_;
@@ -219,38 +215,29 @@ bool AutosaveFile::append(const sim::TimedInput& input, sim::Time until) {
     // If the disk is full, part of the input may have been written. Restore the closing brackets, which need no new
     // space.
     write_at(offset, closing_);
-    static_cast<void>(::ftruncate(descriptor_.get(), static_cast<off_t>(size_)));
-    descriptor_ = FileDescriptor();
+    open_file_.truncate(size_);
+    open_file_.close();
     return false;
 }
 
 // Returns false if another window, which saves under the same name, has replaced the file since save().
 bool AutosaveFile::is_same_file() const {
-    struct stat ours {};
-    struct stat current {};
-    return ::fstat(descriptor_.get(), &ours) == 0 && ::stat(file_.c_str(), &current) == 0 &&
-           ours.st_dev == current.st_dev && ours.st_ino == current.st_ino &&
-           static_cast<std::size_t>(ours.st_size) == size_;
+    const std::optional<os::FileStatus> ours = open_file_.status();
+    const std::optional<os::FileStatus> current = os::status_of(file_.string());
+    return ours && current && ours->is_same_file(*current) && ours->size == size_;
 }
 
 bool AutosaveFile::write_at(std::size_t offset, std::string_view bytes) {
-    while (!bytes.empty()) {
-        const ssize_t count = ::pwrite(descriptor_.get(), bytes.data(), bytes.size(), static_cast<off_t>(offset));
-        if (count < 0 && errno == EINTR) continue;
-        if (count <= 0) return false;
-        bytes_written_ += static_cast<std::uint64_t>(count);
-        offset += static_cast<std::size_t>(count);
-        bytes.remove_prefix(static_cast<std::size_t>(count));
-    }
-    return true;
+    bytes_written_ += bytes.size();
+    return open_file_.seek(offset) && open_file_.write(bytes);
 }
 
 std::vector<EarlierRun> earlier_runs(const std::filesystem::path& autosave, bool include_autosave) {
     std::vector<EarlierRun> runs;
     for (int age = include_autosave ? 0 : 1; age <= kMaxEarlierRuns && !autosave.empty(); ++age) {
         const std::string path = path_of(autosave, age).string();
-        struct stat status {};
-        if (::stat(path.c_str(), &status) == 0) runs.push_back({path, local_time(status.st_mtime)});
+        if (const auto status = os::status_of(path))
+            runs.push_back({path, local_time(static_cast<std::time_t>(status->seconds))});
     }
     return runs;
 }

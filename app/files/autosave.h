@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include "app/io/atomic_file.h"
 #include "app/io/file_system.h"
+#include "app/os/atomic_file.h"
 #include "app/session/session.h"
 #include "raft/file/scenario/scenario.h"
 
@@ -81,7 +81,7 @@ class AutosaveFile {
     bool write_at(std::size_t offset, std::string_view bytes);
 
     std::filesystem::path file_;
-    FileDescriptor descriptor_; // open while inputs can be appended
+    os::File open_file_; // open while inputs can be appended
     std::size_t size_ = 0;
     std::size_t until_offset_ = 0;
     std::size_t input_count_ = 0;

@@ -3,22 +3,10 @@
 #include <algorithm>
 #include <utility>
 
-#include <sys/stat.h>
 #include <nlohmann/json.hpp>
 
 namespace app {
 namespace {
-
-// Returns nullopt if the file does not exist.
-std::optional<FileStamp> stamp_of(const std::string& path) {
-    struct stat status {};
-    if (::stat(path.c_str(), &status) != 0) return std::nullopt;
-    return FileStamp{.device = status.st_dev,
-                     .inode = status.st_ino,
-                     .size = static_cast<std::uint64_t>(status.st_size),
-                     .seconds = status.st_mtim.tv_sec,
-                     .nanoseconds = status.st_mtim.tv_nsec};
-}
 
 constexpr const char* kFiles = "files";
 constexpr std::size_t kMaxListBytes = std::size_t{1} << 20U;
@@ -29,11 +17,11 @@ SavedFile::SavedFile(const std::string& path, std::uint64_t version) {
     if (path.empty() || path == "-") return;
     path_ = path;
     version_ = version;
-    stamp_ = stamp_of(path);
+    stamp_ = os::status_of(path);
 }
 
 bool SavedFile::is_changed_externally() const {
-    const auto current_stamp = stamp_of(path_);
+    const auto current_stamp = os::status_of(path_);
     return current_stamp && current_stamp != stamp_;
 }
 
@@ -74,7 +62,9 @@ void RecentFiles::refresh() {
 std::optional<FileProblem> RecentFiles::add(const std::string& path) {
     read(); // another window may have added some
     std::error_code error;
-    const std::string absolute = std::filesystem::absolute(path, error).lexically_normal().string();
+    // The C++ library does not know that a network path of Windows is absolute.
+    const std::string absolute =
+        path.starts_with(R"(\\)") ? path : std::filesystem::absolute(path, error).lexically_normal().string();
     if (error) return std::nullopt;
     std::erase(paths_, absolute);
     paths_.insert(paths_.begin(), absolute);

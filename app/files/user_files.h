@@ -11,19 +11,9 @@
 
 #include "app/actions/action.h"
 #include "app/io/file_system.h"
+#include "app/os/system.h"
 
 namespace app {
-
-// Identifies a version of a file, to detect that another program has changed or replaced it.
-struct FileStamp {
-    std::uint64_t device = 0;
-    std::uint64_t inode = 0;
-    std::uint64_t size = 0;
-    std::int64_t seconds = 0;
-    std::int64_t nanoseconds = 0;
-
-    friend bool operator==(const FileStamp&, const FileStamp&) = default;
-};
 
 // The user's file for the current run: the one that it was opened from or saved to.
 class SavedFile {
@@ -44,7 +34,7 @@ class SavedFile {
   private:
     std::string path_;
     std::uint64_t version_ = 0;
-    std::optional<FileStamp> stamp_;
+    std::optional<os::FileStatus> stamp_;
 };
 
 inline constexpr std::size_t kMaxRecentFiles = 10;

@@ -1,6 +1,7 @@
 #include "app/io/assets.h"
 
 #include "app/io/file_system.h"
+#include "app/os/system.h"
 
 namespace app {
 
@@ -17,15 +18,15 @@ std::optional<std::filesystem::path> find_assets(const std::string& override_pat
 #endif
     for (const auto& candidate : candidates) {
         std::error_code error;
-        if (std::filesystem::is_regular_file(candidate / "i18n" / "en.json", error))
-            return candidate.lexically_normal();
+        if (!std::filesystem::is_regular_file(candidate / "i18n" / "en.json", error)) continue;
+        // Normalizing would drop one of the backslashes with which a network path of Windows begins.
+        return candidate.string().starts_with(R"(\\)") ? candidate : candidate.lexically_normal();
     }
     return std::nullopt;
 }
 
-std::filesystem::path program_file() {
-    std::error_code error;
-    return std::filesystem::read_symlink("/proc/self/exe", error);
+std::optional<std::filesystem::path> find_assets() {
+    return find_assets(os::environment_variable("RAFTARIUM_ASSETS"), os::program_file());
 }
 
 std::vector<std::filesystem::path> scenario_files(const std::filesystem::path& assets) {

@@ -14,8 +14,8 @@ namespace app {
 std::optional<std::filesystem::path> find_assets(const std::string& override_path,
                                                  const std::filesystem::path& program);
 
-// The path of the running program.
-std::filesystem::path program_file();
+// The same for the running program.
+std::optional<std::filesystem::path> find_assets();
 
 // The scenarios that come with the program, sorted by file name.
 std::vector<std::filesystem::path> scenario_files(const std::filesystem::path& assets);

@@ -3,15 +3,11 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
-#include <cstdlib>
 #include <system_error>
 
-#include <fcntl.h>
 #include <fmt/format.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
-#include "app/io/atomic_file.h"
+#include "app/os/atomic_file.h"
 #include "raft/file/text/text_encoding.h"
 
 namespace app {
@@ -35,30 +31,23 @@ FileProblem too_large(std::size_t max_size) {
     return {fmt::format("is too large, expected at most {} MiB", max_size >> 20U)};
 }
 
-FileDescriptor open_for_reading(const std::string& path) {
-    return FileDescriptor(path == "-" ? STDIN_FILENO : ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NOCTTY));
-}
-
 // Appends the next chunk of the file to `bytes`. Returns false at the end of the file.
-std::variant<bool, FileProblem> read_more(const FileDescriptor& file, std::string& bytes) {
+std::variant<bool, FileProblem> read_more(const os::File& file, std::string& bytes) {
     std::array<char, 1U << 16U> chunk{};
-    ssize_t count = 0;
-    do {
-        count = ::read(file.get(), chunk.data(), chunk.size());
-    } while (count < 0 && errno == EINTR);
-    if (count < 0) return read_error(errno);
-    bytes.append(chunk.data(), static_cast<std::size_t>(count));
-    return count > 0;
+    const std::optional<std::size_t> count = file.read(chunk);
+    if (!count) return read_error(errno);
+    bytes.append(chunk.data(), *count);
+    return *count > 0;
 }
 
-std::variant<std::string, FileProblem> read_rest(const FileDescriptor& file, std::string bytes, std::size_t max_size) {
-    struct stat status {};
-    if (file.get() < 0 || ::fstat(file.get(), &status) != 0) return read_error(errno);
-    if (S_ISDIR(status.st_mode)) return read_error(EISDIR);
+std::variant<std::string, FileProblem> read_rest(const os::File& file, std::string bytes, std::size_t max_size) {
+    const std::optional<os::FileStatus> status = file.is_open() ? file.status() : std::nullopt;
+    if (!status) return read_error(errno);
+    if (status->kind == os::FileStatus::Kind::Directory) return read_error(EISDIR);
     // Reject a large file before reading it. Pipes have no size: the loop below checks what was read.
-    const bool has_size = S_ISREG(status.st_mode);
-    if (has_size && static_cast<std::size_t>(status.st_size) > max_size) return too_large(max_size);
-    if (has_size) bytes.reserve(static_cast<std::size_t>(status.st_size));
+    const bool has_size = status->kind == os::FileStatus::Kind::Regular;
+    if (has_size && status->size > max_size) return too_large(max_size);
+    if (has_size) bytes.reserve(static_cast<std::size_t>(status->size));
     while (true) {
         const auto more = read_more(file, bytes);
         if (const auto* problem = std::get_if<FileProblem>(&more)) return *problem;
@@ -75,10 +64,12 @@ std::variant<std::string, file::Problem> text_of(std::variant<std::string, FileP
 // Reads the first line, and the rest of the file only if `suffices` returns false for that line.
 std::variant<std::string, FileProblem> read_whole_file_or_line(const std::string& path,
                                                                const std::function<bool(std::string_view)>& suffices) {
-    const FileDescriptor file = open_for_reading(path);
+    const os::File file = os::File::open_for_reading(path);
+    const std::optional<os::FileStatus> status = file.is_open() ? file.status() : std::nullopt;
+    const bool is_readable = status && status->kind != os::FileStatus::Kind::Directory;
     std::string bytes;
     std::size_t end = std::string::npos;
-    while (file.is_open() && end == std::string::npos && bytes.size() <= kMaxFileSize) {
+    while (is_readable && end == std::string::npos && bytes.size() <= kMaxFileSize) {
         const std::size_t searched = bytes.size();
         const auto more = read_more(file, bytes);
         if (const auto* problem = std::get_if<FileProblem>(&more)) return *problem;
@@ -92,6 +83,7 @@ std::variant<std::string, FileProblem> read_whole_file_or_line(const std::string
 } // namespace
 
 UserFolders user_folders(const std::function<std::string(const char*)>& get_variable) {
+    if (const std::optional<os::DataFolders> folders = os::data_folders()) return {folders->config, folders->state};
     const std::string home = get_variable("HOME");
     return {.config = folder_of(get_variable("XDG_CONFIG_HOME"), home, ".config"),
             .state = folder_of(get_variable("XDG_STATE_HOME"), home, ".local/state")};
@@ -109,15 +101,10 @@ std::error_code create_user_folder(const std::filesystem::path& folder) {
         target = folder.parent_path() / target;
         if (const std::error_code parent_error = create_user_folder(target.parent_path())) return parent_error;
     }
-    if (::mkdir((target.empty() ? folder : target).c_str(), S_IRWXU) == 0) return {};
+    if (os::create_private_folder(target.empty() ? folder : target)) return {};
     const std::error_code problem(errno, std::generic_category());
     // Another window may have created it meanwhile.
     return std::filesystem::is_directory(folder, error) ? std::error_code() : problem;
-}
-
-std::string environment_variable(const char* name) {
-    const char* value = std::getenv(name);
-    return value == nullptr ? "" : value;
 }
 
 std::vector<std::filesystem::path> json_files(const std::filesystem::path& folder) {
@@ -132,13 +119,13 @@ std::vector<std::filesystem::path> json_files(const std::filesystem::path& folde
 }
 
 std::variant<std::string, FileProblem> read_whole_file(const std::string& path, std::size_t max_size) {
-    return read_rest(open_for_reading(path), {}, max_size);
+    return read_rest(os::File::open_for_reading(path), {}, max_size);
 }
 
 std::optional<FileProblem> write_whole_file(const std::string& path, std::string_view bytes) {
-    auto opened = AtomicFile::open(path);
+    auto opened = os::AtomicFile::open(path);
     if (const auto* message = std::get_if<std::string>(&opened)) return FileProblem{*message};
-    auto& file = std::get<AtomicFile>(opened);
+    auto& file = std::get<os::AtomicFile>(opened);
     file.write(bytes);
     if (const auto message = file.commit()) return FileProblem{*message};
     return std::nullopt;

@@ -15,7 +15,8 @@
 
 namespace app {
 
-// The folders for the user's settings and autosaved runs, following the XDG Base Directory Specification.
+// The folders for the user's settings and autosaved runs, following the XDG Base Directory Specification. On Windows
+// they are os::data_folders.
 struct UserFolders {
     std::filesystem::path config; // …/raftarium under $XDG_CONFIG_HOME or ~/.config
     std::filesystem::path state;  // …/raftarium under $XDG_STATE_HOME or ~/.local/state
@@ -39,9 +40,6 @@ UserFolders user_folders(const std::function<std::string(const char*)>& get_vari
 
 // Creates the folder and any missing parents, accessible only to the user, as the specification requires.
 std::error_code create_user_folder(const std::filesystem::path& folder);
-
-// The value of an environment variable of this process, "" if it is not set.
-std::string environment_variable(const char* name);
 
 // Calls `callback` with each entry, in unspecified order, until it returns false. Never throws: if the folder
 // cannot be read, or only in part, the list ends there.

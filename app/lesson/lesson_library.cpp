@@ -100,7 +100,7 @@ std::string lesson_path(const std::string& path_or_name) {
     std::error_code error;
     const bool is_name = path_or_name.find_first_of("/.") == std::string::npos && path_or_name != "-";
     if (!is_name || std::filesystem::is_regular_file(path_or_name, error)) return path_or_name;
-    const auto assets = find_assets(environment_variable("RAFTARIUM_ASSETS"), program_file());
+    const auto assets = find_assets();
     if (!assets) return path_or_name;
     const std::filesystem::path bundled = *assets / "lessons" / (path_or_name + ".json");
     return std::filesystem::is_regular_file(bundled, error) ? bundled.string() : path_or_name;

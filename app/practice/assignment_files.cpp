@@ -8,7 +8,7 @@
 
 #include "app/io/file_system.h"
 #include "app/lesson/lesson_library.h"
-#include "app/io/atomic_file.h"
+#include "app/os/atomic_file.h"
 #include "raft/file/scenario/config_json.h"
 #include "raft/file/scenario/format.h"
 #include "raft/file/text/json_writer.h"
@@ -44,7 +44,7 @@ std::string write_lesson(const lesson::Texts& title, bool is_homework, const Jso
 
 void add_submissions(const std::filesystem::path& path, const std::filesystem::path& name, int depth,
                      std::span<const std::string> left_out, std::vector<practice::Submission>& submissions) {
-    if (std::ranges::any_of(left_out, [&](const std::string& own) { return same_file(own, path.string()); }))
+    if (std::ranges::any_of(left_out, [&](const std::string& own) { return os::same_file(own, path.string()); }))
         return;
     std::error_code error;
     if (std::filesystem::is_directory(path, error) && depth < kMaxFolderDepth) {

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "app/io/atomic_file.h"
 #include "app/lesson/counterexample.h"
+#include "app/os/atomic_file.h"
 #include "app/program/program.h"
 #include "raft/lesson/lesson_json.h"
 
@@ -57,7 +57,7 @@ void Program::handle(const PracticeAction& action) {
 void Program::open_assignment(const lesson::Lesson& lesson, const std::string& file) {
     const bool was_practicing = view_state_.is_practicing;
     if (!show_practice()) return;
-    if (same_file(file, challenges_path(assets_).string()))
+    if (os::same_file(file, challenges_path(assets_).string()))
         return handle(PracticeAction(ShowPractice{PracticePage::Home}));
     auto assignment = practice::assignment_of(lesson, practice_->shipped().exercises);
     if (const auto* problem = std::get_if<file::Problem>(&assignment)) {

@@ -7,14 +7,16 @@
 #include "app/io/assets.h"
 #include "app/io/file_system.h"
 #include "app/lesson/lesson_library.h"
+#include "app/os/system.h"
 
 namespace app {
 namespace {
 
 Settings stored_settings(const UserFolders& folders, const Languages& languages, const StartupRequest& request) {
     Settings settings{.dark = request.prefers_dark, .reduced_motion = request.prefers_reduced_motion};
+    settings.language = languages.of_locale(os::system_locale()).code;
     for (const char* name : {"LC_ALL", "LC_MESSAGES", "LANG"}) {
-        const std::string locale = environment_variable(name);
+        const std::string locale = os::environment_variable(name);
         if (locale.empty()) continue;
         settings.language = languages.of_locale(locale).code;
         break;
@@ -35,12 +37,14 @@ std::string error_line(const std::string& name, const file::Problem& problem) {
 } // namespace
 
 std::variant<Startup, std::string> prepare_startup(StartupRequest request) {
-    const auto assets = find_assets(environment_variable("RAFTARIUM_ASSETS"), program_file());
-    if (!assets) return "assets: not found next to the program, expected their folder in $RAFTARIUM_ASSETS";
+    const auto assets = find_assets();
+    if (!assets)
+        return "assets: not found next to the program, expected their folder there (unpack the whole archive first) or "
+               "in $RAFTARIUM_ASSETS";
     auto languages = Languages::load(*assets);
     if (auto* error = std::get_if<std::string>(&languages)) return std::move(*error);
     auto& known_languages = std::get<Languages>(languages);
-    const UserFolders folders = user_folders(environment_variable);
+    const UserFolders folders = user_folders(os::environment_variable);
     const Settings saved_settings = stored_settings(folders, known_languages, request);
     Settings settings = saved_settings;
     std::string path;

@@ -9,12 +9,12 @@ for page in "${!expected[@]}"; do
 done
 
 # Which code blocks are run, by their language: the lines of `sh`, one by one, and files of `json`. All others are not:
-# pieces of files (jsonc), what is printed (text), and programs that need a reader's own (go, rust, cpp, html, js).
+# pieces of files (jsonc), what is printed (text), and programs that need a reader's own (go, rust, cpp, cmake, html, js).
 run_block() {
     case $1 in
         sh) run_lines "$2" ;;
         json) open_file "$2" ;;
-        jsonc | text | go | rust | cpp | html | js) ;;
+        jsonc | text | go | rust | cpp | cmake | html | js) ;;
         *) fail "$page: a code block of language \"$1\", which $0 does not know" ;;
     esac
 }

@@ -27,11 +27,11 @@ MAY_INCLUDE = {
     "render/paint": ["raft/core", "raft/sim", "raft/history", "render", "third_party/fonts", "third_party/imgui"],
 }
 # The folders of app/ from the lowest to the highest. Each may include those before it, raft/ and render/.
-MODEL = ["app/actions", "app/io", "app/text", "app/session", "app/panel_data", "app/lesson",
+MODEL = ["app/os", "app/actions", "app/io", "app/text", "app/session", "app/panel_data", "app/lesson",
          "app/practice", "app/commands", "app/files"]
 PANELS = ["app/ui/shared", "app/ui/top_bar", "app/ui/side_panel", "app/ui/stage", "app/ui/timeline", "app/ui/dialogs",
           "app/ui/lesson", "app/ui/practice", "app/ui"]
-for order in (MODEL + PANELS + ["app/program", "app/platform"], MODEL + ["app/cli"]):
+for order in (MODEL + PANELS + ["app/program", "app/os/desktop", "app/platform"], MODEL + ["app/cli"]):
     for position, folder_of_app in enumerate(order):
         MAY_INCLUDE[folder_of_app] = ["raft", "render", "third_party/fonts", "third_party/imgui", *order[:position]]
 # A scenario may embed a trace, and a trace is opened as a scenario.
@@ -48,9 +48,13 @@ LIBRARIES = {
     "imgui_impl_opengl3.h": ["render/paint", "app/platform"],
     "imgui_impl_glfw.h": ["app/platform"],
     "GLFW": ["app/platform"],
-    "glad": ["render/paint", "app/platform"],
-    "EGL": ["render/paint", "app/platform"],
+    "glad": ["app/platform", "app/os"],
     "png.h": ["render/paint"],
+    "stb": ["render/paint"],
+    "zlib.h": ["app/io"],
+    "emscripten.h": ["app/platform/web"],
+    "emscripten": ["app/platform/web"],
+    "GLES3": ["app/platform"],
     "nlohmann": ["raft/file", "raft/practice", "app"],
     "CLI": ["app"],
     "fmt": ["app"],
@@ -88,6 +92,10 @@ def problem_of_include(path, bracket, header):
     users = LIBRARIES.get(header) or LIBRARIES.get(header.split("/")[0])
     if users and not is_in(path, users):
         return f"only {', '.join(users)} may include this library"
+    # The headers of the C++ library have no extension, so any other one that no library above owns is a system's.
+    is_of_system = (bracket == "<" and not users and "." in header) or header == "app/os/windows.h"
+    if is_of_system and not is_in(path, ["app/os"]):
+        return "only app/os may include a header of the operating system"
     if header == "raft/history/replay.h" and is_in(path, ["render", "app/ui"]):
         return "drawing a frame may not replay the run"
     if bracket == "<" or users or (path, header) in UPWARD_INCLUDES:

@@ -9,23 +9,19 @@
 #include <variant>
 #include <vector>
 
-#include <sys/types.h>
+#include "app/os/desktop/desktop.h"
 
 namespace app {
 
-// A process of ffmpeg. Functions that can fail return a message fragment that says what is wrong.
+// A process of ffmpeg, which is killed with the object unless it has exited. Functions that can fail return a message
+// fragment that says what is wrong.
 class Ffmpeg {
   public:
     using Arguments = std::vector<std::string>;
 
-    // `output` is the descriptor of the file to write, which need not have a name. Without it, the last argument names
-    // the output.
+    // Without `output`, the last argument names the output.
     static std::variant<std::unique_ptr<Ffmpeg>, std::string> start(const Arguments& arguments,
-                                                                    std::optional<int> output);
-    Ffmpeg(const Ffmpeg&) = delete;
-    Ffmpeg& operator=(const Ffmpeg&) = delete;
-    ~Ffmpeg(); // kills the process unless it has exited
-
+                                                                    const os::AtomicFile* output);
     // Writes to its standard input.
     std::optional<std::string> write(std::span<const std::uint8_t> bytes);
     void end_input();
@@ -35,11 +31,9 @@ class Ffmpeg {
     std::optional<std::string> wait();
 
   private:
-    Ffmpeg() = default;
+    explicit Ffmpeg(std::unique_ptr<os::Process> process) : process_(std::move(process)) {}
 
-    pid_t process_ = -1; // -1 once it has been waited for
-    int input_pipe_ = -1;
-    int error_pipe_ = -1;
+    std::unique_ptr<os::Process> process_; // null once it has been waited for
     std::optional<std::string> error_;
 };
 

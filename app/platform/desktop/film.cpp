@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "app/io/atomic_file.h"
+#include "app/os/atomic_file.h"
 #include "app/platform/desktop/ffmpeg.h"
 #include "app/platform/desktop/offscreen.h"
 #include "app/platform/pixels.h"
@@ -22,9 +22,9 @@ Arguments operator+(Arguments first, const Arguments& second) {
 }
 
 // The pictures have four bytes per pixel, red first; the fourth is ignored. Rows are from bottom to top, as in OpenGL.
-Arguments input_options(const FilmFormat& format, const char* source) {
+Arguments input_options(const FilmFormat& format) {
     const std::string size = std::to_string(format.width) + "x" + std::to_string(format.height);
-    return {"-f", "rawvideo", "-pix_fmt", "rgb0", "-s", size, "-r", std::to_string(kFilmFrameRate), "-i", source};
+    return {"-f", "rawvideo", "-pix_fmt", "rgb0", "-s", size, "-r", std::to_string(kFilmFrameRate), "-i", "pipe:0"};
 }
 
 // Returns ffmpeg's output options. PowerPoint, Keynote and LibreOffice can play H.264 with this pixel format and colour
@@ -43,9 +43,11 @@ std::variant<Arguments, std::string> h264_options(const FilmFormat& format) {
     for (const Arguments& encoder : {x264, openh264}) {
         const Arguments options = video_options() + encoder;
         const Arguments one_picture{"-frames:v", "1", "-f", "null", "-"};
-        auto trial = Ffmpeg::start(input_options(format, "/dev/zero") + options + one_picture, std::nullopt);
+        auto trial = Ffmpeg::start(input_options(format) + options + one_picture, nullptr);
         if (auto* error = std::get_if<std::string>(&trial)) return std::move(*error);
-        if (!std::get<std::unique_ptr<Ffmpeg>>(trial)->wait()) return options;
+        Ffmpeg& ffmpeg = *std::get<std::unique_ptr<Ffmpeg>>(trial);
+        const std::vector<std::uint8_t> black(std::size_t{4} * static_cast<std::size_t>(format.width * format.height));
+        if (!ffmpeg.write(black) && !ffmpeg.wait()) return options;
     }
     return std::string("ffmpeg cannot encode H.264, expected libx264 or libopenh264, or a name that ends in .webm");
 }
@@ -71,7 +73,7 @@ std::variant<Arguments, std::string> output_options(const FilmFormat& format) {
 
 class EncodedFilm : public FilmWriter {
   public:
-    EncodedFilm(std::unique_ptr<OffscreenContext> context, std::unique_ptr<PixelPainter> painter, AtomicFile file,
+    EncodedFilm(std::unique_ptr<OffscreenContext> context, std::unique_ptr<PixelPainter> painter, os::AtomicFile file,
                 std::unique_ptr<Ffmpeg> ffmpeg)
         : context_(std::move(context)),
           painter_(std::move(painter)),
@@ -96,7 +98,7 @@ class EncodedFilm : public FilmWriter {
   private:
     std::unique_ptr<OffscreenContext> context_; // null if the window's context is used
     std::unique_ptr<PixelPainter> painter_;
-    AtomicFile file_;
+    os::AtomicFile file_;
     std::unique_ptr<Ffmpeg> ffmpeg_;
     std::vector<std::uint8_t> pixels_;
     bool ended_ = false;
@@ -106,16 +108,15 @@ std::variant<std::unique_ptr<FilmWriter>, std::string> start_film_writer(std::un
                                                                          const FilmFormat& format) {
     auto painter = PixelPainter::create(format.width, format.height, format.background);
     if (auto* error = std::get_if<std::string>(&painter)) return std::move(*error);
-    auto file = AtomicFile::open(format.path);
+    auto file = os::AtomicFile::open(format.path);
     if (auto* error = std::get_if<std::string>(&file)) return std::move(*error);
     auto options = output_options(format);
     if (auto* error = std::get_if<std::string>(&options)) return std::move(*error);
-    auto ffmpeg = Ffmpeg::start(input_options(format, "pipe:0") + std::get<Arguments>(options),
-                                std::get<AtomicFile>(file).descriptor());
+    auto ffmpeg = Ffmpeg::start(input_options(format) + std::get<Arguments>(options), &std::get<os::AtomicFile>(file));
     if (auto* error = std::get_if<std::string>(&ffmpeg)) return std::move(*error);
     return std::make_unique<EncodedFilm>(
         std::move(context), std::get<std::unique_ptr<PixelPainter>>(std::move(painter)),
-        std::get<AtomicFile>(std::move(file)), std::get<std::unique_ptr<Ffmpeg>>(std::move(ffmpeg)));
+        std::get<os::AtomicFile>(std::move(file)), std::get<std::unique_ptr<Ffmpeg>>(std::move(ffmpeg)));
 }
 
 } // namespace

@@ -6,9 +6,8 @@
 
 namespace app {
 
-OffscreenContext::OffscreenContext() : egl_(std::make_unique<EglContext>()) {
-    if (egl_->is_current()) return;
-    egl_.reset();
+OffscreenContext::OffscreenContext() : headless_(os::HeadlessContext::create()) {
+    if (headless_) return;
     auto window = Window::open({.width = 64, .height = 64, .title = "Raftarium", .visible = false});
     if (auto* opened = std::get_if<std::unique_ptr<Window>>(&window)) window_ = std::move(*opened);
 }

@@ -7,21 +7,21 @@
 #include <variant>
 
 #include "app/io/media_writer.h"
-#include "app/platform/desktop/egl_context.h"
+#include "app/os/desktop/desktop.h"
 #include "app/platform/desktop/window.h"
 #include "render/scene.h"
 
 namespace app {
 
-// An OpenGL context without a visible window. Uses EGL, or a hidden window if EGL fails but there is a display. The
+// An OpenGL context without a visible window. Uses a hidden window if the system has no headless context. The
 // context is current for the object's lifetime.
 class OffscreenContext {
   public:
     OffscreenContext();
-    bool is_current() const { return egl_ != nullptr || window_ != nullptr; }
+    bool is_current() const { return headless_ != nullptr || window_ != nullptr; }
 
   private:
-    std::unique_ptr<EglContext> egl_;
+    std::unique_ptr<os::HeadlessContext> headless_;
     std::unique_ptr<Window> window_;
 };
 

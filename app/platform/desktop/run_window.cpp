@@ -3,16 +3,15 @@
 #include <imgui.h>
 
 #include <algorithm>
-#include <cstdio>
 #include <optional>
 #include <string>
 
 #include "app/io/exit_code.h"
 #include "app/io/file_system.h"
-#include "app/platform/desktop/file_portal.h"
+#include "app/os/desktop/desktop.h"
+#include "app/os/desktop/file_dialog.h"
 #include "app/platform/desktop/film.h"
 #include "app/platform/desktop/offscreen.h"
-#include "app/platform/desktop/open_address.h"
 #include "app/platform/desktop/window.h"
 #include "app/platform/pixels.h"
 #include "app/program/program.h"
@@ -29,10 +28,10 @@ constexpr double kMaxUnpaintedTime = 0.1;
 // The longest sleep, in seconds. Even if nothing moves, the program wakes up occasionally in case it missed an event.
 constexpr double kMaxSleep = 60;
 constexpr double kTextCursorBlink = 0.2;
-constexpr double kPortalPollInterval = 0.05; // seconds between two checks for the answer of the desktop's file dialog
+constexpr double kDialogPollInterval = 0.05; // seconds between two checks for the answer of the desktop's file dialog
 
 int report_error(const std::string& message) {
-    std::fprintf(stderr, "raftarium: %s\n", message.c_str());
+    os::report_fatal_error("raftarium: " + message);
     return kExitBadInput;
 }
 
@@ -41,7 +40,7 @@ void do_window_actions(Program& program, Window& window) {
         std::visit(raft::Overloaded{
                        [&](ToggleFullScreen) { window.toggle_full_screen(); }, [&](Quit) { window.request_close(); },
                        [&](const OpenUrl& open) {
-                           if (open_address(open.url)) return;
+                           if (os::open_address(open.url)) return;
                            program.apply(ShowNotice{
                                {.is_error = true, .key = "error.no_opener", .values = {{"what", open.url}}}});
                        }},
@@ -65,7 +64,7 @@ void draw(Program& program, Window& window, double seconds, const std::function<
     window.present(program.theme().background, before_swap);
 }
 
-void run(Program& program, Window& window, FilePortal& portal) {
+void run(Program& program, Window& window, os::FileDialog& file_dialog) {
     double last_frame_time = Window::seconds();
     int frames_left = kFramesToSettle;
     std::string title;
@@ -77,7 +76,7 @@ void run(Program& program, Window& window, FilePortal& portal) {
         const bool sleeps = seconds_until_change > 0 && frames_left <= 0 && !program.has_pending_input();
         if (sleeps) {
             window.wait(std::min({seconds_until_change, typing ? kTextCursorBlink : seconds_until_change,
-                                  portal.waits() ? kPortalPollInterval : seconds_until_change}));
+                                  file_dialog.waits() ? kDialogPollInterval : seconds_until_change}));
             // The run was paused, so this time does not advance it.
             const double now = Window::seconds();
             if (typing) frames_left = 1;
@@ -87,7 +86,7 @@ void run(Program& program, Window& window, FilePortal& portal) {
             window.wait_for_next_frame(last_frame_time);
         }
         if (window.take_had_event()) frames_left = kFramesToSettle;
-        if (auto answer = portal.take_answer()) {
+        if (auto answer = file_dialog.take_answer()) {
             program.apply(std::move(*answer));
             frames_left = kFramesToSettle;
         }
@@ -135,16 +134,16 @@ int run_window(const StartupRequest& request) {
     if (const auto* error = std::get_if<std::string>(&opened)) return report_error(*error);
     Window& window = *std::get<std::unique_ptr<Window>>(opened);
 
-    FilePortal portal;
+    os::FileDialog file_dialog;
     std::get<Startup>(startup).paint_png = paint_picture;
     std::get<Startup>(startup).film_writer_factory = film_in_window;
     std::get<Startup>(startup).open_desktop_dialog = [&](const FileDialogRequest& dialog_request) {
-        return portal.ask(dialog_request, window.window_id());
+        return file_dialog.ask(dialog_request, window.window_id());
     };
     Program program(std::get<Startup>(std::move(startup)));
     window.start_imgui();
     if (request.picture) return save_picture(program, window, request);
-    run(program, window, portal);
+    run(program, window, file_dialog);
     program.apply(window.placement());
     if (const auto problem = program.close()) return report_error("the run was not saved: " + problem->message);
     return kExitSuccess;

@@ -6,17 +6,13 @@
 #include <utility>
 
 #include <GLFW/glfw3.h>
-#include <fmt/format.h>
 #include <glad/gl.h>
 #include <imgui.h>
 #include <imgui_impl_glfw.h>
 #include <imgui_impl_opengl3.h>
 
+#include "app/os/desktop/desktop.h"
 #include "app/ui/shared/style.h"
-
-// GLFW declares this function only together with all X11 headers. It is missing if GLFW was built for Wayland alone.
-// NOLINTNEXTLINE(readability-identifier-naming): GLFW's own name
-extern "C" [[gnu::weak]] unsigned long glfwGetX11Window(GLFWwindow* window);
 
 namespace app {
 namespace {
@@ -131,6 +127,11 @@ std::variant<std::unique_ptr<Window>, std::string> Window::open(const WindowOpti
         if (placement->full_screen) window->toggle_full_screen();
     } else {
         window->normal_placement_ = window->placement(); // to restore when leaving full screen
+        // On a scaled screen, GLFW has enlarged the size that was made to fit.
+        const WindowGeometry& size = window->normal_placement_;
+        const bool overflows =
+            size_on_screen({.width = size.width, .height = size.height}) != std::pair(size.width, size.height);
+        if (options.visible && overflows) glfwMaximizeWindow(handle);
     }
     glfwMakeContextCurrent(handle);
     if (gladLoadGL(glfwGetProcAddress) == 0) return "no OpenGL 3.3, expected a graphics driver that has it";
@@ -280,6 +281,7 @@ void Window::toggle_full_screen() {
     const GLFWvidmode* mode = monitor == all.end() ? nullptr : glfwGetVideoMode(*monitor);
     if (mode == nullptr) return;
     glfwSetWindowMonitor(window_, *monitor, 0, 0, mode->width, mode->height, mode->refreshRate);
+    os::allow_windows_above(window_);
 }
 
 void Window::set_title(const std::string& title) {
@@ -287,9 +289,7 @@ void Window::set_title(const std::string& title) {
 }
 
 std::string Window::window_id() const {
-    if (glfwGetX11Window == nullptr) return {};
-    const unsigned long id = glfwGetX11Window(window_);
-    return id == 0 ? std::string() : fmt::format("x11:{:x}", id);
+    return os::window_id(window_);
 }
 
 double Window::seconds() {

@@ -87,7 +87,7 @@ class Window {
     WindowGeometry placement() const; // with the size that it has when neither maximised nor full screen
     void set_title(const std::string& title);
 
-    // The id of the window for other programs: "x11:1a00007". Empty on Wayland.
+    // See os::window_id.
     std::string window_id() const;
 
     static double seconds();

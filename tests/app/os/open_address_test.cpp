@@ -1,5 +1,5 @@
 // An address is passed unchanged to the desktop's opener, and to no other program.
-#include "app/platform/desktop/open_address.h"
+#include "app/os/desktop/desktop.h"
 
 #include <gtest/gtest.h>
 #include <sys/stat.h>
@@ -48,7 +48,7 @@ class FakeDesktop {
 TEST(OpenAddress, passes_the_address_as_one_argument_without_a_shell) {
     const FakeDesktop desktop;
     const std::string address = "https://raft.github.io/?a=1&b=$(touch%20x);`id`";
-    EXPECT_TRUE(app::open_address(address));
+    EXPECT_TRUE(app::os::open_address(address));
     EXPECT_EQ(desktop.wait_for_output(), "1:" + address);
 }
 
@@ -59,7 +59,7 @@ TEST(OpenAddress, restores_default_signal_handlers_for_the_browser) {
     std::array<void (*)(int), 2> old_handlers{};
     for (std::size_t i = 0; i < signals.size(); ++i)
         old_handlers.at(i) = std::signal(signals.at(i), SIG_IGN);
-    EXPECT_TRUE(app::open_address("https://raft.github.io"));
+    EXPECT_TRUE(app::os::open_address("https://raft.github.io"));
     const std::uint64_t ignored = std::stoull("0" + desktop.wait_for_output(), nullptr, 16);
     for (std::size_t i = 0; i < signals.size(); ++i) {
         EXPECT_EQ(ignored >> (signals.at(i) - 1U) & 1U, 0U) << signals.at(i);
@@ -69,15 +69,15 @@ TEST(OpenAddress, restores_default_signal_handlers_for_the_browser) {
 
 TEST(OpenAddress, rejects_everything_but_https) {
     const FakeDesktop desktop;
-    EXPECT_FALSE(app::open_address("file:///etc/passwd"));
-    EXPECT_FALSE(app::open_address("--help"));
-    EXPECT_FALSE(app::open_address(""));
+    EXPECT_FALSE(app::os::open_address("file:///etc/passwd"));
+    EXPECT_FALSE(app::os::open_address("--help"));
+    EXPECT_FALSE(app::os::open_address(""));
 }
 
 TEST(OpenAddress, fails_if_there_is_no_opener) {
     const FakeDesktop desktop;
     std::filesystem::remove(desktop.folder() / "xdg-open");
-    EXPECT_FALSE(app::open_address("https://raft.github.io"));
+    EXPECT_FALSE(app::os::open_address("https://raft.github.io"));
 }
 
 } // namespace

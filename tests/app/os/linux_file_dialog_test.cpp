@@ -1,5 +1,5 @@
 // Tests the desktop's file dialog against a fake desktop at the other end of a socket pair.
-#include "app/platform/desktop/file_portal.h"
+#include "app/os/desktop/file_dialog.h"
 
 #include <gtest/gtest.h>
 
@@ -10,24 +10,20 @@
 
 #include "tests/app/interface.h"
 
-#ifdef RAFTARIUM_SD_BUS
 #include <sys/socket.h>
 #include <systemd/sd-bus.h>
-#endif
 
 namespace {
 
 using Answer = app::FileDialogAnswer::Answer;
 
 TEST(PathOfUri, accepts_only_valid_file_uris) {
-    EXPECT_EQ(app::path_of_uri("file:///home/ada/run.json"), "/home/ada/run.json");
-    EXPECT_EQ(app::path_of_uri("file://desk/a%20b/%E8%BF%90%E8%A1%8C.json"), "/a b/运行.json");
+    EXPECT_EQ(app::os::path_of_uri("file:///home/ada/run.json"), "/home/ada/run.json");
+    EXPECT_EQ(app::os::path_of_uri("file://desk/a%20b/%E8%BF%90%E8%A1%8C.json"), "/a b/运行.json");
     for (const char* invalid :
          {"https://raft.github.io/x.json", "file://", "file:///a%2", "file:///a%zz", "file:///%00"})
-        EXPECT_FALSE(app::path_of_uri(invalid)) << invalid;
+        EXPECT_FALSE(app::os::path_of_uri(invalid)) << invalid;
 }
-
-#ifdef RAFTARIUM_SD_BUS
 
 // Records the requests that it receives, and responds when the test calls respond().
 class FakeDesktop {
@@ -42,13 +38,13 @@ class FakeDesktop {
         EXPECT_GE(sd_bus_set_server(bus_, 1, id), 0);
         EXPECT_GE(sd_bus_start(bus_), 0);
         EXPECT_GE(sd_bus_add_filter(bus_, nullptr, on_message, this), 0);
-        portal_ = std::make_unique<app::FilePortal>(ends[1], timeout);
+        portal_ = std::make_unique<app::os::FileDialog>(ends[1], timeout);
     }
     FakeDesktop(const FakeDesktop&) = delete;
     FakeDesktop& operator=(const FakeDesktop&) = delete;
     ~FakeDesktop() { disconnect(); }
 
-    app::FilePortal& portal() { return *portal_; }
+    app::os::FileDialog& portal() { return *portal_; }
     void disconnect() { bus_ = sd_bus_close_unref(bus_); }
 
     // Processes messages at both ends until there are none left.
@@ -110,7 +106,7 @@ class FakeDesktop {
     }
 
     sd_bus* bus_ = nullptr;
-    std::unique_ptr<app::FilePortal> portal_;
+    std::unique_ptr<app::os::FileDialog> portal_;
 };
 
 app::FileDialogRequest make_request(app::Dialog dialog) {
@@ -205,8 +201,6 @@ TEST(FilePortal, closes_a_dialog_that_opens_after_the_program_has_shown_its_own)
     EXPECT_EQ(desktop.calls, (std::vector<std::string>{"SaveFile Which?", "Close " + desktop.handle}));
     EXPECT_FALSE(desktop.portal().waits());
 }
-
-#endif
 
 // The remaining tests cover how the program handles the answers.
 struct DialogRecorder {

@@ -1,16 +1,38 @@
-#include "app/platform/desktop/egl_context.h"
+// OpenGL without a display through EGL, and the ids of windows, on Linux.
 
 // Keeps the X11 headers out: this context needs no display.
 #define EGL_NO_X11
 #include <EGL/egl.h>
 #include <EGL/eglext.h>
+#include <fmt/format.h>
 #include <glad/gl.h>
 
 #include <array>
 #include <string_view>
 
-namespace app {
+#include "app/os/desktop/desktop.h"
+#include "app/os/desktop/linux_library.h"
+
+// GLFW declares this function only together with all X11 headers. It is missing if GLFW was built for Wayland alone.
+// NOLINTNEXTLINE(readability-identifier-naming): GLFW's own name
+extern "C" [[gnu::weak]] unsigned long glfwGetX11Window(GLFWwindow* window);
+
+namespace app::os {
 namespace {
+
+constexpr const char* kEgl = "libEGL.so.1";
+// NOLINTBEGIN(readability-identifier-naming): EGL's own names
+RAFTARIUM_LOAD(kEgl, eglBindAPI);
+RAFTARIUM_LOAD(kEgl, eglChooseConfig);
+RAFTARIUM_LOAD(kEgl, eglCreateContext);
+RAFTARIUM_LOAD(kEgl, eglDestroyContext);
+RAFTARIUM_LOAD(kEgl, eglGetDisplay);
+RAFTARIUM_LOAD(kEgl, eglGetProcAddress);
+RAFTARIUM_LOAD(kEgl, eglInitialize);
+RAFTARIUM_LOAD(kEgl, eglMakeCurrent);
+RAFTARIUM_LOAD(kEgl, eglQueryString);
+RAFTARIUM_LOAD(kEgl, eglTerminate);
+// NOLINTEND(readability-identifier-naming)
 
 bool has_extension(EGLDisplay display, std::string_view name) {
     const char* all = eglQueryString(display, EGL_EXTENSIONS);
@@ -53,26 +75,42 @@ EGLContext make_context(EGLDisplay display) {
     return eglCreateContext(display, config, EGL_NO_CONTEXT, kContextAttributes.data());
 }
 
+class EglContext final : public HeadlessContext {
+  public:
+    explicit EglContext(EGLDisplay display) : display_(display), context_(make_context(display)) {}
+    EglContext(const EglContext&) = delete;
+    EglContext& operator=(const EglContext&) = delete;
+    ~EglContext() override {
+        eglMakeCurrent(display_, EGL_NO_SURFACE, EGL_NO_SURFACE, EGL_NO_CONTEXT);
+        if (context_ != EGL_NO_CONTEXT) eglDestroyContext(display_, context_);
+        eglTerminate(display_);
+    }
+
+    bool make_current() const {
+        return context_ != EGL_NO_CONTEXT &&
+               eglMakeCurrent(display_, EGL_NO_SURFACE, EGL_NO_SURFACE, context_) == EGL_TRUE &&
+               gladLoadGL(reinterpret_cast<GLADloadfunc>(eglGetProcAddress)) != 0;
+    }
+
+  private:
+    EGLDisplay display_;
+    EGLContext context_;
+};
+
 } // namespace
 
-EglContext::EglContext() {
-    display_ = open_display();
-    if (display_ == EGL_NO_DISPLAY) return;
-    EGLContext context = make_context(display_);
-    if (context == EGL_NO_CONTEXT) return;
-    if (eglMakeCurrent(display_, EGL_NO_SURFACE, EGL_NO_SURFACE, context) != EGL_TRUE ||
-        gladLoadGL(reinterpret_cast<GLADloadfunc>(eglGetProcAddress)) == 0) {
-        eglDestroyContext(display_, context);
-        return;
-    }
-    context_ = context;
+std::unique_ptr<HeadlessContext> HeadlessContext::create() {
+    EGLDisplay display = eglGetDisplay == nullptr ? EGL_NO_DISPLAY : open_display();
+    if (display == EGL_NO_DISPLAY) return nullptr;
+    auto context = std::make_unique<EglContext>(display);
+    return context->make_current() ? std::move(context) : nullptr;
 }
 
-EglContext::~EglContext() {
-    if (display_ == nullptr) return;
-    eglMakeCurrent(display_, EGL_NO_SURFACE, EGL_NO_SURFACE, EGL_NO_CONTEXT);
-    if (context_ != nullptr) eglDestroyContext(display_, context_);
-    eglTerminate(display_);
+void allow_windows_above(GLFWwindow* /*window*/) {}
+
+std::string window_id(GLFWwindow* window) {
+    const unsigned long id = glfwGetX11Window == nullptr ? 0 : glfwGetX11Window(window);
+    return id == 0 ? std::string() : fmt::format("x11:{:x}", id);
 }
 
-} // namespace app
+} // namespace app::os

@@ -1,51 +1,25 @@
-// Owned file descriptors and atomic file replacement.
+// Writes a file that appears complete or not at all.
 #pragma once
 
-#include <cstddef>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <variant>
 
-#include <unistd.h>
+#include "app/os/system.h"
 
-namespace app {
+namespace app::os {
 
-// Owns a file descriptor of the operating system and closes it.
-class FileDescriptor {
-  public:
-    FileDescriptor() = default;
-    explicit FileDescriptor(int fd) : fd_(fd) {}
-    FileDescriptor(FileDescriptor&& other) noexcept : fd_(std::exchange(other.fd_, -1)) {}
-    FileDescriptor& operator=(FileDescriptor&& other) noexcept {
-        std::swap(fd_, other.fd_);
-        return *this;
-    }
-    FileDescriptor(const FileDescriptor&) = delete;
-    FileDescriptor& operator=(const FileDescriptor&) = delete;
-    ~FileDescriptor() {
-        // Standard input, output and error belong to the process.
-        if (fd_ > STDERR_FILENO) ::close(fd_);
-    }
-
-    bool is_open() const { return fd_ >= 0; }
-    int get() const { return fd_; }
-
-  private:
-    int fd_ = -1;
-};
-
-// Writes a file that appears complete or not at all. The bytes go to an unnamed file (O_TMPFILE) in the same folder,
-// which gets the name only when everything is on disk. Until then an older file of that name stays as it was, and if
-// the program is killed, nothing is left behind.
+// The bytes go to a temporary file in the same folder, which gets the name only when everything is on disk. Until then
+// an older file of that name stays as it was.
 //
-// Two exceptions leave `.raftarium-PID-N.tmp` beside the file, because no system call lets an unnamed file replace a
-// named one: the program is killed between naming the new file and renaming it, or the file system has no unnamed
-// files.
+// On Linux the temporary file has no name (O_TMPFILE), so a killed program leaves nothing behind. It leaves
+// `.raftarium-PID-N.tmp` if it is killed between naming the new file and renaming it, if the file system has no unnamed
+// files, and on other systems.
 //
-// If the old file cannot be replaced (its folder is read-only, or it is a mount point), it is overwritten in place, but
-// only after all bytes are safely on disk elsewhere.
+// If Linux cannot replace the old file (its folder is read-only, or it is a mount point), the file is overwritten in
+// place, but only after all bytes are safely on disk elsewhere.
 class AtomicFile {
   public:
     // Opens a file for writing to `path`. On failure, returns a message fragment that says what is wrong and what was
@@ -65,26 +39,32 @@ class AtomicFile {
     // True after a failed write: the caller can stop producing more.
     bool failed() const { return error_.has_value(); }
 
-    // Lets another process write the contents instead.
-    int descriptor() const { return fd_; }
+    // These let another process write the contents instead. The path is empty if there is no temporary name.
+    const File& file() const { return file_; }
+    const std::string& temporary_path() const { return temporary_; }
 
     // Flushes everything to disk without giving the file its name yet. Returns the first error so far.
     std::optional<std::string> sync();
 
     // Flushes everything to disk and gives the file its name. Returns the first error so far, in which case nothing is
-    // left behind. For a regular file, `out_descriptor` receives its descriptor, still open for writing.
-    std::optional<std::string> commit(FileDescriptor* out_descriptor = nullptr);
+    // left behind. `still_open` receives a regular file, open for writing. Not so on Windows, where an open file could
+    // not be replaced by another window.
+    std::optional<std::string> commit(File* still_open = nullptr);
 
   private:
     AtomicFile() = default;
 
     void flush();
-    void close();
-    bool open_in_target_folder();
-    bool overwrite();
-    bool replace();
+    void discard();
+    // Tries temporary names in the target's folder until `try_create` succeeds, or fails with anything but EEXIST.
+    bool name_temporary(long process, const std::function<bool(const std::string&)>& try_create);
 
-    int fd_ = -1;
+    // Each system has its own. They leave the reason for a failure in errno.
+    static File open_directly(const std::string& path);
+    bool create_temporary(bool target_exists);
+    bool replace_target();
+
+    File file_;
     bool direct_ = false;          // written without a temporary file: standard output, a pipe, a device
     bool in_other_folder_ = false; // the unnamed file is not in the target's folder
     std::string target_;           // the path with symbolic links followed
@@ -100,4 +80,4 @@ bool is_standard_output(const std::string& path);
 // output.
 bool same_file(const std::string& a, const std::string& b);
 
-} // namespace app
+} // namespace app::os

@@ -1,5 +1,5 @@
-// Encodes PNG files in the browser build, where libpng is not available. stb's writer is a single header, but its files
-// are a little larger.
+// Encodes PNG files for the browser and for Windows, where libpng is not available. stb's writer is a single header,
+// but its files are a little larger.
 #include <cassert>
 #include <cstddef>
 

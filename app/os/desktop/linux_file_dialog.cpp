@@ -1,8 +1,7 @@
-#include "app/platform/desktop/file_portal.h"
+#include "app/os/desktop/file_dialog.h"
+#include "app/os/desktop/linux_library.h"
 
-#ifdef RAFTARIUM_SD_BUS
 #include <systemd/sd-bus.h>
-#endif
 
 #include <charconv>
 #include <chrono>
@@ -10,7 +9,7 @@
 #include <filesystem>
 #include <utility>
 
-namespace app {
+namespace app::os {
 
 std::optional<std::string> path_of_uri(std::string_view uri) {
     constexpr std::string_view kScheme = "file://";
@@ -34,9 +33,32 @@ std::optional<std::string> path_of_uri(std::string_view uri) {
     return path;
 }
 
-#ifdef RAFTARIUM_SD_BUS
-
 namespace {
+
+constexpr const char* kSystemd = "libsystemd.so.0";
+// NOLINTBEGIN(readability-identifier-naming): these stand for functions
+RAFTARIUM_LOAD(kSystemd, sd_bus_call_async);
+RAFTARIUM_LOAD(kSystemd, sd_bus_call_method_async);
+RAFTARIUM_LOAD(kSystemd, sd_bus_close_unref);
+RAFTARIUM_LOAD(kSystemd, sd_bus_match_signal_async);
+RAFTARIUM_LOAD(kSystemd, sd_bus_message_append);
+RAFTARIUM_LOAD(kSystemd, sd_bus_message_append_array);
+RAFTARIUM_LOAD(kSystemd, sd_bus_message_close_container);
+RAFTARIUM_LOAD(kSystemd, sd_bus_message_enter_container);
+RAFTARIUM_LOAD(kSystemd, sd_bus_message_exit_container);
+RAFTARIUM_LOAD(kSystemd, sd_bus_message_get_path);
+RAFTARIUM_LOAD(kSystemd, sd_bus_message_is_method_error);
+RAFTARIUM_LOAD(kSystemd, sd_bus_message_new_method_call);
+RAFTARIUM_LOAD(kSystemd, sd_bus_message_open_container);
+RAFTARIUM_LOAD(kSystemd, sd_bus_message_read);
+RAFTARIUM_LOAD(kSystemd, sd_bus_message_skip);
+RAFTARIUM_LOAD(kSystemd, sd_bus_message_unref);
+RAFTARIUM_LOAD(kSystemd, sd_bus_new);
+RAFTARIUM_LOAD(kSystemd, sd_bus_open_user);
+RAFTARIUM_LOAD(kSystemd, sd_bus_process);
+RAFTARIUM_LOAD(kSystemd, sd_bus_set_fd);
+RAFTARIUM_LOAD(kSystemd, sd_bus_start);
+// NOLINTEND(readability-identifier-naming)
 
 constexpr const char* kPortal = "org.freedesktop.portal.Desktop";
 constexpr const char* kObject = "/org/freedesktop/portal/desktop";
@@ -116,7 +138,7 @@ std::optional<std::string> chosen_path(sd_bus_message* response) {
 
 } // namespace
 
-struct FilePortal::Connection {
+struct FileDialog::Connection {
     // Response codes; 1 means cancelled.
     static constexpr std::uint32_t kChosen = 0;
     static constexpr std::uint32_t kEndedOtherwise = 2;
@@ -153,7 +175,7 @@ struct FilePortal::Connection {
     bool connect() {
         if (bus) return true;
         sd_bus* raw = nullptr;
-        return sd_bus_open_user(&raw) >= 0 && start(raw);
+        return sd_bus_open_user != nullptr && sd_bus_open_user(&raw) >= 0 && start(raw);
     }
 
     bool connect(int socket) {
@@ -228,25 +250,25 @@ struct FilePortal::Connection {
     }
 };
 
-FilePortal::FilePortal() : connection_(std::make_unique<Connection>()) {}
-FilePortal::~FilePortal() = default;
+FileDialog::FileDialog() : connection_(std::make_unique<Connection>()) {}
+FileDialog::~FileDialog() = default;
 
-FilePortal::FilePortal(int socket, std::chrono::milliseconds timeout) : FilePortal() {
+FileDialog::FileDialog(int socket, std::chrono::milliseconds timeout) : FileDialog() {
     connection_->timeout = timeout;
     if (!connection_->connect(socket)) connection_->bus.reset();
 }
 
-bool FilePortal::ask(const FileDialogRequest& request, const std::string& parent) {
+bool FileDialog::ask(const FileDialogRequest& request, const std::string& parent) {
     connection_->close_dialog();
     if (request.dialog == Dialog::None) return true;
     return connection_->connect() && connection_->ask(request, parent);
 }
 
-bool FilePortal::waits() const {
+bool FileDialog::waits() const {
     return connection_->waiting || connection_->pending_replies > 0;
 }
 
-std::optional<FileDialogAnswer> FilePortal::take_answer() {
+std::optional<FileDialogAnswer> FileDialog::take_answer() {
     if (!connection_->bus) return std::nullopt;
     int more = 0;
     do {
@@ -261,26 +283,4 @@ std::optional<FileDialogAnswer> FilePortal::take_answer() {
     return std::exchange(connection_->answer, std::nullopt);
 }
 
-#else
-
-struct FilePortal::Connection {};
-
-FilePortal::FilePortal() = default;
-FilePortal::FilePortal(int, std::chrono::milliseconds) {}
-FilePortal::~FilePortal() = default;
-
-bool FilePortal::ask(const FileDialogRequest&, const std::string&) {
-    return false;
-}
-
-bool FilePortal::waits() const {
-    return false;
-}
-
-std::optional<FileDialogAnswer> FilePortal::take_answer() {
-    return std::nullopt;
-}
-
-#endif
-
-} // namespace app
+} // namespace app::os

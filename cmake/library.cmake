@@ -1,0 +1,32 @@
+# raftarium::raft, all of raft/ as one static library for other projects (docs/library.md).
+if(NOT TARGET nlohmann_json::nlohmann_json)
+  find_package(nlohmann_json 3.11 REQUIRED)
+endif()
+if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
+  set(CMAKE_BUILD_TYPE Release CACHE STRING "" FORCE)
+endif()
+include(GNUInstallDirs)
+include(CMakePackageConfigHelpers)
+
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/raft/*.cpp)
+add_library(raftarium_raft STATIC ${sources})
+add_library(raftarium::raft ALIAS raftarium_raft)
+set_target_properties(raftarium_raft PROPERTIES EXPORT_NAME raft POSITION_INDEPENDENT_CODE ON)
+target_compile_features(raftarium_raft PUBLIC cxx_std_20)
+# Without fused multiply-add, floating-point results are the same on every machine.
+target_compile_options(raftarium_raft PRIVATE $<$<CXX_COMPILER_ID:GNU,Clang,AppleClang>:-ffp-contract=off>)
+target_include_directories(raftarium_raft SYSTEM PUBLIC
+  $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}> $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}/raftarium>)
+target_link_libraries(raftarium_raft PUBLIC nlohmann_json::nlohmann_json)
+target_precompile_headers(raftarium_raft PRIVATE <algorithm> <optional> <string> <variant> <vector> <raft/history/run.h>)
+
+if(NOT PROJECT_IS_TOP_LEVEL)
+  return()
+endif()
+set(package ${CMAKE_INSTALL_LIBDIR}/cmake/raftarium)
+install(TARGETS raftarium_raft EXPORT raftarium-targets)
+install(EXPORT raftarium-targets NAMESPACE raftarium:: DESTINATION ${package})
+install(DIRECTORY raft DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/raftarium FILES_MATCHING PATTERN *.h)
+write_basic_package_version_file(raftarium-config-version.cmake COMPATIBILITY SameMinorVersion)
+install(FILES cmake/raftarium-config.cmake ${PROJECT_BINARY_DIR}/raftarium-config-version.cmake DESTINATION ${package})
+install(FILES LICENSE DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/raftarium)
