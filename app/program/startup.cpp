@@ -38,9 +38,10 @@ std::string error_line(const std::string& name, const file::Problem& problem) {
 
 std::variant<Startup, std::string> prepare_startup(StartupRequest request) {
     const auto assets = find_assets();
-    if (!assets)
+    if (!assets) {
         return "assets: not found next to the program, expected their folder there (unpack the whole archive first) or "
                "in $RAFTARIUM_ASSETS";
+    }
     auto languages = Languages::load(*assets);
     if (auto* error = std::get_if<std::string>(&languages)) return std::move(*error);
     auto& known_languages = std::get<Languages>(languages);
