@@ -15,7 +15,7 @@ if(sources)
     set(peers)
   endif()
 
-  add_executable(raftarium_bench ${sources})
+  add_executable(raftarium_bench EXCLUDE_FROM_ALL ${sources})
   target_link_libraries(raftarium_bench PRIVATE app_ui ${peers} benchmark::benchmark)
   target_compile_definitions(raftarium_bench PRIVATE RAFTARIUM_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 

@@ -73,7 +73,9 @@ def every_stored_run_ends_in_the_same_state(windows):
     assert len(expected) > 50
 
     def state_of(path):
-        return hashlib.sha256(windows.run("run", path.name, "--state", "-", folder=path.parent).stdout).hexdigest()[:16]
+        done = windows.run("run", path.name, "--state", "-", folder=path.parent)
+        assert done.stdout, (path, done)
+        return hashlib.sha256(done.stdout).hexdigest()[:16]
 
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
         states = dict(zip(expected, pool.map(state_of, expected)))
