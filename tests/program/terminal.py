@@ -33,7 +33,11 @@ def visible_line(text):
 
 
 def main():
-    terminal, program_end = pty.openpty()
+    try:
+        terminal, program_end = pty.openpty()
+    except OSError:
+        print("this system has no pseudo-terminals")
+        return 77
     with subprocess.Popen(COMMAND, stdout=subprocess.PIPE, stderr=subprocess.PIPE) as piped, \
             subprocess.Popen(COMMAND, stdout=subprocess.PIPE, stderr=program_end) as watched:
         os.close(program_end)
