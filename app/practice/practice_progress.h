@@ -33,7 +33,6 @@ class PracticeProgress {
 
     std::string student; // the name that was typed last
 
-
   private:
     std::filesystem::path file_;
     std::map<std::string, Work> work_;

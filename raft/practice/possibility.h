@@ -27,8 +27,8 @@ struct Obstacle {
     NodeId other = 0;
     Index index = 0;
     Term term = 0;
-    raft::NodeSet refusers =
-        {}; // NoElection: their entries of earlier terms are more up to date, and they are too many
+    // For NoElection: nodes whose entries of earlier terms are more up to date. The others are no majority.
+    raft::NodeSet refusers = {};
 };
 
 // Neither is set if the search gave up.

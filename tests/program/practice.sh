@@ -9,7 +9,8 @@ has .out '"possible": false'
 expect 0 logs "1 2" "1 2" "1 3" --out origin.json
 has .out "No entry of term 4 remains"
 expect 0 check origin.json
-refused "LOG: reading: Log 2 has" logs "1" "1 x"
+# shellcheck disable=SC1111 # the message has these quotation marks
+refused "LOG: reading: Log 2 has “x”" logs "1" "1 x"
 
 # The stored hand-ins have full marks, so variants and moves mean what they meant when they were made.
 stored=$source/tests/compatibility/practice

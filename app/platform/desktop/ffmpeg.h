@@ -22,6 +22,7 @@ class Ffmpeg {
     // Without `output`, the last argument names the output.
     static std::variant<std::unique_ptr<Ffmpeg>, std::string> start(const Arguments& arguments,
                                                                     const os::AtomicFile* output);
+
     // Writes to its standard input.
     std::optional<std::string> write(std::span<const std::uint8_t> bytes);
     void end_input();
