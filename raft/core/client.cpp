@@ -291,9 +291,9 @@ NodeSet nodes_that_confirmed(const Node& leader, Round round) {
 
 bool try_handle_read(Node& node, const Received& event, const ClientRequest& request, Effects& out) {
     if (node.role != Role::Leader || request.command.op != Op::Get || is_transferring(node)) return false;
-    if (makes(node, Mistake::LeaderReadsLocally)) {
+    if (errs(node, Mistake::LeaderReadsLocally, true, out)) {
         const WaitingRead read{.client = request.client, .request = request.request, .round = node.reads.round + 1};
-        if (!is_confirmed(node, read, out)) out.ignore(Rule::ReadIndex);
+        if (is_confirmed(node, read, out)) out.mark_obeyed(Rule::ReadIndex); // the leader alone is a majority
         answer_read(node, read, out);
         return true;
     }

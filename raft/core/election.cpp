@@ -12,23 +12,35 @@ namespace {
 
 // --- Terms and votes ---
 
-void become_leader(Node& node, Effects& out) {
-    node.role = Role::Leader;
-    node.leader = node.id;
-    // The log is on disk if the node's vote for itself is, because the vote was written later.
-    const bool log_is_on_disk = !node.options.slow_disk || node.votes_granted.contains(node.id);
+// Enters a role, and clears the volatile state of candidates and leaders.
+void reset(Node& node, Role role, NodeId leader) {
+    node.role = role;
+    node.leader = leader;
     node.votes_granted = {};
     node.votes_refused = {};
     node.repeated_votes = 0;
     node.pre_votes = {};
+    node.next_index = {};
+    node.match_index = {};
     node.recently_active = {};
     node.heartbeats_since_check = 0;
+    node.target_members = {};
+    node.use_joint_consensus = false;
+    node.heartbeats_per_round = 0;
+    node.catching_up.clear();
+    node.silence = {};
+    node.transfer = {};
     node.reads = {};
+    node.outgoing_snapshots.clear();
+}
+
+void become_leader(Node& node, Effects& out) {
+    // The log is on disk if the node's vote for itself is, because the vote was written later.
+    const bool log_is_on_disk = !node.options.slow_disk || node.votes_granted.contains(node.id);
+    reset(node, Role::Leader, node.id);
     const Index last = node.log.last_index();
-    for (NodeId peer = 0; peer < node.options.nodes; ++peer) {
+    for (NodeId peer = 0; peer < node.options.nodes; ++peer)
         node.next_index[peer] = last + 1;
-        node.match_index[peer] = 0;
-    }
     node.match_index[node.id] = log_is_on_disk ? last : 0;
     out.emit(NodeEventKind::BecomesLeader, node.current_term);
     if (node.options.extensions.contains(Rule::BeginTermWithNoOp)) append_no_op(node, out);
@@ -54,21 +66,18 @@ bool is_term_up_to_date(const Node& node, const Message& message, Effects& out) 
                      {{Fact::MessageTerm, message.term}, {Fact::CurrentTerm, node.current_term}});
 }
 
-// RequestVote step 2: the candidate's log must not be behind. The log that ends in the later term is more up to date;
-// in the same term, the longer one (§5.4.1).
+// RequestVote step 2: the candidate's log must not be behind (§5.4.1).
 bool is_log_up_to_date(const Node& node, const RequestVote& request, Effects& out) {
-    const Log& log = node.log;
-    const bool is_up_to_date = out.judge(
-        Rule::VoteOnlyIfUpToDate,
-        std::tuple(request.last_log_term, request.last_log_index) >= std::tuple(log.last_term(), log.last_index()),
-        {{Fact::CandidateTerm, request.last_log_term},
-         {Fact::CandidateIndex, request.last_log_index},
-         {Fact::LastTerm, log.last_term()},
-         {Fact::LastIndex, log.last_index()}});
-    return with_mistake(
-        node, Mistake::LengthBeforeTerm, is_up_to_date,
-        std::tuple(request.last_log_index, request.last_log_term) >= std::tuple(log.last_index(), log.last_term()),
-        out);
+    const LogPosition candidate{request.last_log_term, request.last_log_index};
+    const LogPosition own = node.log.last_position();
+    const bool is_up_to_date = out.judge(Rule::VoteOnlyIfUpToDate, candidate >= own,
+                                         {{Fact::CandidateTerm, candidate.term},
+                                          {Fact::CandidateIndex, candidate.index},
+                                          {Fact::LastTerm, own.term},
+                                          {Fact::LastIndex, own.index}});
+    const bool wins_by_length = std::tie(candidate.index, candidate.term) >= std::tie(own.index, own.term);
+    if (errs(node, Mistake::LengthBeforeTerm, wins_by_length != is_up_to_date, out)) return wins_by_length;
+    return is_up_to_date;
 }
 
 // Returns the rule that forbids the vote, or nullopt if the vote is granted.
@@ -88,14 +97,9 @@ std::optional<Rule> reason_to_refuse(const Node& node, const Message& message, c
 } // namespace
 
 void start_election(Node& node, Effects& out, bool leadership_transfer) {
-    node.role = Role::Candidate;
-    node.leader = kNobody;
+    reset(node, Role::Candidate, kNobody);
     ++node.current_term;
     node.voted_for = node.id;
-    node.votes_granted = {};
-    node.votes_refused = {};
-    node.repeated_votes = 0;
-    node.pre_votes = {};
     out.persist = true;
     out.arm(Timer::Election);
     out.emit(NodeEventKind::StartsElection, node.current_term);
@@ -176,22 +180,8 @@ void become_follower(Node& node, NodeId leader, Effects& out) {
     out.emit(NodeEventKind::StepsDown, node.current_term, leader);
     // A candidate's election timer keeps running; a leader did not have one.
     if (node.role == Role::Leader) out.arm(Timer::Election);
-    node.role = Role::Follower;
-    node.votes_granted = {};
-    node.votes_refused = {};
-    node.repeated_votes = 0;
-    node.next_index = {};
-    node.match_index = {};
-    node.recently_active = {};
-    node.heartbeats_since_check = 0;
-    node.target_members = {};
-    node.use_joint_consensus = false;
-    node.heartbeats_per_round = 0;
-    node.catching_up.clear();
-    node.silence = {};
-    node.transfer = {};
-    node.outgoing_snapshots.clear();
     refuse_reads(node, out);
+    reset(node, Role::Follower, leader);
 }
 
 // --- Extensions ---
@@ -199,8 +189,8 @@ void become_follower(Node& node, NodeId leader, Effects& out) {
 namespace {
 
 // Returns whether the node started an election.
-bool campaign_if_pre_vote_won(Node& node, Effects& out) {
-    const Quorum votes = node.configuration.quorum(node.pre_votes.granted);
+bool campaign_if_pre_vote_won(Node& node, NodeSet granted, Effects& out) {
+    const Quorum votes = node.configuration.quorum(granted);
     const bool won = out.judge(
         Rule::PreVote, votes.is_reached(),
         {{Fact::PreVotes, votes.agreeing}, majority_fact(node, votes), {Fact::CurrentTerm, node.current_term}},
@@ -223,11 +213,9 @@ std::optional<Rule> reason_to_refuse_pre_vote(const Node& node, const Received& 
 } // namespace
 
 void start_pre_vote(Node& node, Effects& out) {
-    node.leader = kNobody;
-    node.pre_votes = {};
-    node.pre_votes.granted.insert(node.id);
-    if (campaign_if_pre_vote_won(node, out)) return;
+    if (campaign_if_pre_vote_won(node, {node.id}, out)) return;
     become_follower(node, kNobody, out); // a candidate gives up its failed election
+    node.pre_votes = {.granted = {node.id}};
     out.emit(NodeEventKind::RequestsPreVotes, node.current_term);
     for (NodeId peer = 0; peer < node.options.nodes; ++peer) {
         if (peer == node.id || !node.configuration.contains(peer)) continue;
@@ -256,7 +244,7 @@ void handle(Node& node, const Message& message, const RequestPreVoteReply& reply
     votes.insert(message.from);
     out.emit_vote(reply.vote_granted ? NodeEventKind::CountsPreVote : NodeEventKind::CountsPreVoteRefusal,
                   node.current_term, message.from, reply.refused_by);
-    if (reply.vote_granted) campaign_if_pre_vote_won(node, out);
+    if (reply.vote_granted) campaign_if_pre_vote_won(node, votes, out);
 }
 
 bool disregards_candidate(const Node& node, const Received& event, Effects& out) {

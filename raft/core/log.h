@@ -3,6 +3,7 @@
 
 #include <array>
 #include <cassert>
+#include <compare>
 #include <cstddef>
 #include <cstdint>
 #include <iterator>
@@ -215,6 +216,18 @@ class LogSlice {
     std::size_t size_ = 0;
 };
 
+// The term and the index of a log's last entry. Of two logs, the one with the greater position is more up to date: the
+// later term decides, and in the same term the length (§5.4.1).
+struct LogPosition {
+    Term term = 0;
+    Index index = 0;
+
+    friend bool operator==(const LogPosition&, const LogPosition&) = default;
+    friend std::strong_ordering operator<=>(const LogPosition& a, const LogPosition& b) {
+        return a.term != b.term ? a.term <=> b.term : a.index <=> b.index;
+    }
+};
+
 // The replicated log. It has value semantics and is cheap to copy: copies share their entries in chunks (see LogChunk),
 // and logs that diverge share their common prefix. Saving a node's state, writing it to disk or sending its newest
 // entries therefore costs O(1) for a log of any length, and a conflict costs the copy of one chunk.
@@ -231,6 +244,7 @@ class Log {
 
     Index last_index() const { return size_; }
     Term last_term() const { return term_at(last_index()); }
+    LogPosition last_position() const { return {last_term(), last_index()}; }
 
     // The term of the entry at `index`, 0 for index 0. `index` is at most last_index().
     Term term_at(Index index) const { return index == 0 ? 0 : at(index).term; }

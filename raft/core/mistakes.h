@@ -1,4 +1,4 @@
-// Classic mistakes of Raft implementations, which a cluster can be told to make. Unlike a disabled rule, a mistake
+// Classic mistakes of Raft implementations, which the user can switch on. Unlike a disabled rule, a mistake
 // replaces a rule by one that looks plausible.
 #pragma once
 

@@ -52,8 +52,8 @@ bool try_handle_by_extension(Node& node, const Received& event, Effects& out) {
 
 void on_event(Node& node, const Received& event, Effects& out) {
     const Message& message = event.message;
-    const bool has_extensions = !node.options.extensions.empty() || makes(node, Mistake::LeaderReadsLocally);
-    if (has_extensions && try_handle_by_extension(node, event, out)) [[unlikely]] {
+    const bool is_figure_2 = node.options.extensions.empty() && node.options.mistakes.empty();
+    if (!is_figure_2 && try_handle_by_extension(node, event, out)) [[unlikely]] {
         return;
     }
     if (adopt_higher_term(node, message, out) && is_obsolete_after_term_change(message)) return out.refuse();

@@ -255,23 +255,29 @@ inline bool is_pre_candidate(const Node& node) {
     return node.pre_votes.granted.contains(node.id);
 }
 
+// For code outside a step, such as the disk. A step calls errs().
 inline bool makes(const Node& node, Mistake mistake) {
     return node.options.mistakes.contains(mistake);
 }
 
-// Returns `decision`, or `mistaken_decision` if the node makes the mistake. If that changes the decision, the step's
-// next event reports the mistake's rule as ignored.
-inline bool with_mistake(const Node& node, Mistake mistake, bool decision, bool mistaken_decision, Effects& out) {
-    if (!makes(node, mistake) || decision == mistaken_decision) [[likely]] {
-        return decision;
+// A step writes every mistake as `if (errs(…))`, followed by what the node does wrong. Returns whether the node makes
+// the mistake and the mistake `matters` in this case. If so, the step's next event reports `rule` as ignored.
+inline bool errs(const Node& node, Mistake mistake, Rule rule, bool matters, Effects& out) {
+    if (!makes(node, mistake) || !matters) [[likely]] {
+        return false;
     }
-    out.ignore(info(mistake).rule);
-    return mistaken_decision;
+    out.ignore(rule);
+    return true;
 }
 
-// Returns whether the node makes the mistake in a case in which that matters, and reports it like with_mistake.
+// The same with the rule that kMistakes lists for the mistake.
 inline bool errs(const Node& node, Mistake mistake, bool matters, Effects& out) {
-    return with_mistake(node, mistake, false, matters, out);
+    return errs(node, mistake, info(mistake).rule, matters, out);
+}
+
+[[deprecated("use errs")]] inline bool with_mistake(const Node& node, Mistake mistake, bool decision,
+                                                    bool mistaken_decision, Effects& out) {
+    return errs(node, mistake, decision != mistaken_decision, out) ? mistaken_decision : decision;
 }
 
 // The vote as the node writes it to disk.

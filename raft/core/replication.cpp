@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cassert>
+#include <optional>
 #include <utility>
 
 #include "raft/core/client.h"
@@ -74,7 +75,8 @@ bool previous_matches(const Node& node, const AppendEntries& request, Effects& o
                                     {Fact::PrevTerm, request.prev_log_term},
                                     {Fact::FoundTerm, found_term},
                                     {Fact::LastIndex, node.log.last_index()}});
-    return matches || errs(node, Mistake::CheckIgnoresTerm, present, out);
+    if (errs(node, Mistake::CheckIgnoresTerm, present && !matches, out)) return true;
+    return matches;
 }
 
 // AppendEntries steps 3 and 4: keeps matching entries, removes the first conflicting entry and all that follow it, and
@@ -153,14 +155,6 @@ void follow_commit(Node& node, const AppendEntries& request, Index last_new, Eff
     apply_committed(node, out);
 }
 
-// Mistake::CommitsOwnLastEntry: step 5 with the node's own last entry, which was not compared with the leader's.
-void commit_own_entries(Node& node, const AppendEntries& request, Effects& out) {
-    const Index commit = std::min(request.leader_commit, node.log.last_index());
-    if (commit <= std::max(node.commit_index, request.prev_log_index)) return;
-    out.ignore(Rule::CommitWhatLeaderCommitted);
-    follow_commit(node, request, commit, out);
-}
-
 void set_match_index(Node& node, NodeId follower, Index stored, Effects& out) {
     Index& match = node.match_index[follower];
     const Index first = match + 1;
@@ -197,6 +191,45 @@ Index quorum_match_index(const Node& node) {
 
 Quorum storage_quorum(const Node& node, Index index) {
     return node.configuration.quorum(nodes_storing(node, index));
+}
+
+// Returns the highest index that a majority stores, or nullopt if that is not above the commit index. The entries from
+// `first` to `last` have just gained a replica.
+std::optional<Index> index_with_majority(const Node& node, Index first, Index last, Effects& out) {
+    const Index next = node.commit_index + 1;
+    const bool has_majority = storage_quorum(node, next).is_reached();
+    const Index index = has_majority ? quorum_match_index(node) : std::max(first, next);
+    const Quorum quorum = storage_quorum(node, index);
+    if (out.judge(Rule::CommitOnlyOnMajority, has_majority,
+                  {{Fact::EntryIndex, index}, {Fact::Stored, quorum.agreeing}, majority_fact(node, quorum)},
+                  quorum.agreeing_nodes)) {
+        return has_majority ? index : node.log.last_index(); // with the rule disabled, the entire log counts
+    }
+    if (errs(node, Mistake::HalfIsMajority, Rule::CommitOnlyOnMajority, storage_quorum(node, last).is_half(), out))
+        return last;
+    out.emit(NodeEventKind::KeepsUncommitted, node.current_term, kNobody, index);
+    return std::nullopt;
+}
+
+// A leader commits only an entry of its own term by counting replicas (§5.4.2). It reports an entry of an earlier term
+// only if that has just gained a replica.
+bool is_of_current_term(const Node& node, Index index, bool gained_replica, Effects& out) {
+    const Term term = node.log.term_at(index);
+    const Quorum quorum = storage_quorum(node, index);
+    if (!out.judge(Rule::CommitOnlyCurrentTerm, term == node.current_term,
+                   {{Fact::EntryIndex, index},
+                    {Fact::Stored, quorum.agreeing},
+                    majority_fact(node, quorum),
+                    {Fact::EntryTerm, term}},
+                   quorum.agreeing_nodes)) {
+        if (gained_replica) out.emit(NodeEventKind::KeepsUncommitted, node.current_term, kNobody, index);
+        return false;
+    }
+    if (errs(node, Mistake::CommitScanStops, node.log.term_at(node.commit_index + 1) != term, out)) {
+        out.emit(NodeEventKind::KeepsUncommitted, node.current_term, kNobody, index);
+        return false;
+    }
+    return true;
 }
 
 } // namespace
@@ -264,8 +297,9 @@ void handle(Node& node, const Message& message, const AppendEntries& request, Ef
 
     if (!previous_matches(node, request, out))
         return reject(node, message, request, mismatch_reply(node, request), out);
-    if (makes(node, Mistake::CommitsOwnLastEntry)) [[unlikely]] {
-        commit_own_entries(node, request, out);
+    if (const Index own = std::min(request.leader_commit, node.log.last_index());
+        errs(node, Mistake::CommitsOwnLastEntry, own > std::max(node.commit_index, request.prev_log_index), out)) {
+        follow_commit(node, request, own, out);
     }
     merge_entries(node, message, request, out);
     const Index last_new = std::min(request.prev_log_index + request.entries.size(), node.log.last_index());
@@ -341,49 +375,13 @@ void count_own_log(Node& node, Index stored, Effects& out) {
     advance_commit_index(node, first, stored, out);
 }
 
+// Figure 2: if there is an N > commitIndex that a majority stores, and log[N].term == currentTerm, commit up to N.
 void advance_commit_index(Node& node, Index first, Index last, Effects& out) {
-    if (last <= node.commit_index) return; // these entries are already committed
-
-    Index n = node.commit_index;
-    Quorum quorum = storage_quorum(node, n + 1);
-    if (quorum.is_reached()) { // otherwise nothing can be committed, so skip the search
-        n = quorum_match_index(node);
-        quorum = storage_quorum(node, n);
-    }
-    // If no further entry has a majority, report the first uncommitted entry that gained a replica.
-    const Index examined_index = n > node.commit_index ? n : std::max(first, node.commit_index + 1);
-    if (n <= node.commit_index) quorum = storage_quorum(node, examined_index);
-    if (!out.judge(Rule::CommitOnlyOnMajority, n > node.commit_index,
-                   {{Fact::EntryIndex, examined_index}, {Fact::Stored, quorum.agreeing}, majority_fact(node, quorum)},
-                   quorum.agreeing_nodes)) {
-        if (!makes(node, Mistake::HalfIsMajority) || !storage_quorum(node, last).is_half()) [[likely]] {
-            return out.emit(NodeEventKind::KeepsUncommitted, node.current_term, kNobody, examined_index);
-        }
-        out.ignore(Rule::CommitOnlyOnMajority);
-        n = last;
-        quorum = storage_quorum(node, n);
-    }
-    if (n <= node.commit_index) { // CommitOnlyOnMajority is disabled: commit the entire log
-        n = node.log.last_index();
-        quorum = storage_quorum(node, n);
-    }
-
-    const Term term = node.log.term_at(n);
-    if (!out.judge(Rule::CommitOnlyCurrentTerm, term == node.current_term,
-                   {{Fact::EntryIndex, n},
-                    {Fact::Stored, quorum.agreeing},
-                    majority_fact(node, quorum),
-                    {Fact::EntryTerm, term}},
-                   quorum.agreeing_nodes)) {
-        // Report the entry only if it has just gained a replica.
-        if (first <= n && n <= last) out.emit(NodeEventKind::KeepsUncommitted, node.current_term, kNobody, n);
-        return;
-    }
-    const Index first_committed = node.commit_index + 1;
-    if (errs(node, Mistake::CommitScanStops, node.log.term_at(first_committed) != term, out))
-        return out.emit(NodeEventKind::KeepsUncommitted, node.current_term, kNobody, n);
-    node.commit_index = n;
-    out.emit_entries(NodeEventKind::Commits, node.current_term, kNobody, first_committed, n);
+    if (last <= node.commit_index) return;
+    const std::optional<Index> n = index_with_majority(node, first, last, out);
+    if (!n || !is_of_current_term(node, *n, first <= *n && *n <= last, out)) return;
+    out.emit_entries(NodeEventKind::Commits, node.current_term, kNobody, node.commit_index + 1, *n);
+    node.commit_index = *n;
     apply_committed(node, out);
 }
 

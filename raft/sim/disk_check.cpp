@@ -243,7 +243,7 @@ class VoteCompleter {
     }
 
     // Returns the term and index of the node's last entry before `term`, which say how up to date its log was (§5.4.1).
-    std::pair<Term, raft::Index> last_entry_before(Term term, NodeId node) const {
+    raft::LogPosition last_entry_before(Term term, NodeId node) const {
         const raft::Log& log = disks_[node].log;
         const std::span<const TermEntries> term_entries = entries_of(term);
         const auto node_entries =

@@ -128,10 +128,7 @@ bool ends_without_leader(World world, raft::Term term) {
 // vote is refused because of a log (§5.4.1), and the other votes are divided among them.
 MaybeInputs try_split_vote(DryRun dry_run, std::size_t candidate_count) {
     std::vector<NodeId> voters = running_members(dry_run.world());
-    const auto rank = [&](NodeId id) {
-        const raft::Node& node = dry_run.node(id);
-        return std::pair(node.log.last_term(), node.log.last_index());
-    };
+    const auto rank = [&](NodeId id) { return dry_run.node(id).log.last_position(); };
     std::ranges::stable_sort(voters, std::greater{}, rank);
     const auto is_leader = [&](NodeId id) { return dry_run.node(id).role == raft::Role::Leader; };
     std::stable_partition(voters.begin(), voters.end(), [&](NodeId id) { return !is_leader(id); });

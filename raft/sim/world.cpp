@@ -87,9 +87,8 @@ raft::Configuration configuration_of(const World& world) {
         const bool is_replaced = world.committed.term > node.current_term; // it may have missed a change
         if (!is_replaced || !Capabilities(world).knows_configurations()) return node.configuration;
     }
-    const auto newest = std::ranges::max_element(world.servers, {}, [](const Server& server) {
-        return std::tuple(server.up, server.node.log.last_term(), server.node.log.last_index());
-    });
+    const auto newest = std::ranges::max_element(
+        world.servers, {}, [](const Server& server) { return std::tuple(server.up, server.node.log.last_position()); });
     if (!Capabilities(world).knows_configurations()) return newest->node.configuration;
     // A committed change counts even if all nodes that have it are stopped.
     const raft::Log* committed = Commitments(world).log();

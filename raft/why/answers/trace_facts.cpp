@@ -1,7 +1,6 @@
 #include "raft/why/answers/trace_facts.h"
 
 #include <algorithm>
-#include <utility>
 
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
@@ -71,7 +70,8 @@ std::optional<sim::VoteRequest> vote_request_of(const sim::World& world, NodeId 
 bool has_newer_log(const sim::World& world, NodeId voter, const sim::VoteRequest& request) {
     const auto own = last_entry_of(world, voter);
     if (!own || !request.last_entry) return false;
-    return std::pair(own->term, own->index) > std::pair(request.last_entry->term, request.last_entry->index);
+    return raft::LogPosition{own->term, own->index} >
+           raft::LogPosition{request.last_entry->term, request.last_entry->index};
 }
 
 raft::NodeSet votes_for(const sim::World& world, const raft::Node& candidate) {

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <tuple>
-#include <utility>
 
 #include "raft/core/membership.h"
 #include "raft/sim/capabilities.h"
@@ -18,8 +17,8 @@ raft::Index newest_committed_change(const sim::World& world) {
     return committed == nullptr ? 0 : committed->last_configuration_index(0, world.committed.index);
 }
 
-std::pair<raft::Term, raft::Index> log_end_of(const sim::Server& server) {
-    return {sim::log_of(server).last_term(), sim::log_of(server).last_index()};
+raft::LogPosition log_end_of(const sim::Server& server) {
+    return sim::log_of(server).last_position();
 }
 
 } // namespace
