@@ -1,7 +1,6 @@
 // `raftarium check`: plays the given scenarios, or random fault schedules, and checks the properties of Raft.
 #include <fmt/format.h>
 
-#include <map>
 #include <optional>
 #include <string>
 #include <utility>
@@ -14,10 +13,7 @@
 #include "app/cli/subcommand.h"
 #include "app/files/open_document.h"
 #include "raft/check/trial.h"
-#include "raft/file/text/command_text.h"
 #include "raft/file/text/numbers.h"
-#include "raft/sim/capabilities.h"
-#include "raft/why/safety/clients_verdict.h"
 
 namespace app {
 namespace {
@@ -36,44 +32,13 @@ sim::Time end_of(const file::Scenario& scenario) {
     return (scenario.inputs.empty() ? 0 : scenario.inputs.back().at) + kTimeAfterLastInput;
 }
 
-// Records the clients' requests and results, and the event number of each result.
-class ClientRecorder {
-  public:
-    void operator()(const sim::World& world, const sim::TraceEvent& event) {
-        operations_.add(world, event);
-        const auto* client = std::get_if<sim::ClientEvent>(&event.payload);
-        if (client != nullptr && client->kind == sim::ClientEvent::Kind::Done)
-            answer_event_numbers_[{event.at, client->client}] = event.number;
-    }
-
-    // Describes the first result that is inconsistent with the earlier ones, such as a stale read. Example:
-    // "not_linearizable at 700 ms (event 226, client 1): 5 for GET".
-    std::optional<std::string> linearizability_violation(const sim::World& final_world) const {
-        const auto found = why::judge_clients(operations_, final_world.config, final_world.now).first_inconsistent;
-        if (!found) return std::nullopt;
-        return fmt::format("{} at {} ms (event {}, client {}): {} for {}", check::kNotLinearizable,
-                           file::write_milliseconds(found->at), answer_event_numbers_.at({found->at, found->client}),
-                           found->client, found->result, file::write_command(found->command));
-    }
-
-  private:
-    history::Operations operations_;
-    std::map<std::pair<sim::Time, raft::ClientId>, std::uint64_t>
-        answer_event_numbers_; // (time, client) → event number
-};
-
-std::string verdict_line(const std::string& name, const CheckedRun& checked_run,
-                         const std::optional<std::string>& violation) {
-    if (violation) return fmt::format("{}: violated: {}\n", name, *violation);
-    if (checked_run.differs_at) {
-        return fmt::format("{}: was recorded with another version, and plays differently from {} ms on\n", name,
-                           file::write_milliseconds(*checked_run.differs_at));
-    }
-    const bool knows_clients = sim::Capabilities(checked_run.world).knows_clients();
-    return fmt::format(
-        "{}: {}, {}, {} events\n", name, describe_held_properties(checked_run.world.config),
-        knows_clients ? "the answers to clients are linearizable" : "answers to clients were not checked",
-        checked_run.world.events);
+// Returns why the run fails the check, or nullopt if it passes.
+std::optional<std::string> failure_of(const CheckedRun& run, const sim::StepChecks& steps) {
+    if (!run.verdict.violations.empty() || run.verdict.wrong_answer) return describe(run.verdict);
+    if (steps.failure) return "violated: " + describe(check::finding_of(*steps.failure));
+    if (!run.differs_at) return std::nullopt;
+    return fmt::format("was recorded with another version, and plays differently from {} ms on",
+                       file::write_milliseconds(*run.differs_at));
 }
 
 int check_files(const CheckOptions& options) {
@@ -91,17 +56,13 @@ int check_files(const CheckOptions& options) {
     std::string text;
     int code = kExitSuccess;
     for (std::size_t i = 0; i < scenarios.size(); ++i) {
-        ClientRecorder clients;
         sim::StepChecks steps;
-        const sim::Listener listener = sim::Listener(clients, raft::TraceLevel::Events).with(&steps);
-        const CheckedRun checked_run = run_checked(scenarios[i], end_of(scenarios[i]), listener,
-                                                   {options.files[i] + ": until", options.max_events});
-        std::optional<std::string> violation = checked_run.violations.empty()
-                                                   ? clients.linearizability_violation(checked_run.world)
-                                                   : describe(checked_run.violations.front());
-        if (!violation && steps.failure) violation = describe(check::finding_of(*steps.failure));
-        text += verdict_line(file::printable(options.files[i], 200), checked_run, violation);
-        if (violation || checked_run.differs_at) code = kExitCheckFailed;
+        const CheckedRun run = run_checked(scenarios[i], end_of(scenarios[i]), sim::Listener().with(&steps),
+                                           {options.files[i] + ": until", options.max_events});
+        const std::optional<std::string> failure = failure_of(run, steps);
+        text += fmt::format("{}: {}\n", file::printable(options.files[i], 200),
+                            failure.value_or(fmt::format("{}, {} events", describe(run.verdict), run.world.events)));
+        if (failure) code = kExitCheckFailed;
     }
     return print(text, code);
 }

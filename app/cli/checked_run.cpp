@@ -3,8 +3,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "raft/check/trace_evidence.h"
+#include "raft/check/trial.h"
 #include "raft/file/scenario/fingerprint.h"
+#include "raft/file/text/command_text.h"
 #include "raft/file/text/numbers.h"
 #include "raft/sim/cursor.h"
 
@@ -23,15 +24,50 @@ std::string_view describe_disorder(check::Disorder disorder) {
     return {};
 }
 
+std::string describe_violation(const check::Violation& violation) {
+    std::string text =
+        fmt::format("{} at {} ms (event {}, node {})", check::id_of(violation), file::write_milliseconds(violation.at),
+                    violation.event, raft::name_of(violation.node));
+    if (violation.erased) {
+        text += fmt::format(": its vote for {} in term {} is gone", raft::name_of(violation.other), violation.term);
+    } else if (violation.votes > 0) {
+        text += fmt::format(": it leads term {} with {} of the reported votes", violation.term, violation.votes);
+    } else if (violation.property == check::Property::StoredByMajority) {
+        text += fmt::format(": entry {} is committed, but not in the logs of a majority", violation.index);
+    } else if (violation.property == check::Property::NodeInOrder) {
+        text += fmt::format(": {}", describe_disorder(violation.disorder));
+    }
+    return text;
+}
+
+// Example: "not_linearizable at 700 ms (event 226, client 1): 5 for GET".
+std::string describe_wrong_answer(const check::WrongAnswer& wrong) {
+    return fmt::format("{} at {} ms (event {}, client {}): {} for {}{}", check::kNotLinearizable,
+                       file::write_milliseconds(wrong.at), wrong.event, wrong.answer.client, wrong.answer.result,
+                       file::write_command(wrong.answer.command),
+                       wrong.is_proved ? "" : " (by the order of the log; there are too many other orders to search)");
+}
+
+std::string describe_held_properties(const check::Verdict& verdict) {
+    const std::size_t total = check::kPropertyIds.size();
+    if (verdict.unjudged.empty()) return fmt::format("all {} properties held", total);
+    std::vector<std::string_view> ids;
+    ids.reserve(verdict.unjudged.size());
+    for (const check::Property property : verdict.unjudged)
+        ids.push_back(check::id_of(property));
+    return fmt::format("{} of {} properties held as far as the trace reports (it has too little data for {})",
+                       total - ids.size(), total, fmt::join(ids, ", "));
+}
+
 } // namespace
 
 CheckedRun run_checked(const file::Scenario& scenario, sim::Time until, sim::Listener listener, EventLimit limit,
                        const std::function<bool(sim::Time)>& should_continue) {
     sim::Cursor cursor(scenario.config);
-    check::Monitor monitor(cursor.world());
+    check::Judge judge(cursor.world());
     const bool has_listener = listener.trace_level() != raft::TraceLevel::Off;
     const auto on_event = [&](const sim::World& world, const sim::TraceEvent& event) {
-        monitor.observe(world, event);
+        judge(world, event);
         if (has_listener) listener(world, event);
     };
     const raft::TraceLevel trace_level = has_listener ? listener.trace_level() : raft::TraceLevel::Events;
@@ -52,34 +88,17 @@ CheckedRun run_checked(const file::Scenario& scenario, sim::Time until, sim::Lis
         if (!differs_at && file::fingerprint(cursor.world()) != checkpoint->hash) differs_at = checkpoint->at;
         ++checkpoint;
     }
-    return {cursor.world(), monitor.violations(), differs_at};
+    return {cursor.world(), judge.verdict(), differs_at};
 }
 
-std::string describe_held_properties(const sim::Config& config) {
-    const std::size_t total = check::kPropertyIds.size();
-    std::vector<std::string_view> unchecked;
-    for (std::size_t i = 0; i < total; ++i) {
-        if (!check::can_judge(static_cast<check::Property>(i), config)) unchecked.push_back(check::kPropertyIds[i]);
-    }
-    if (unchecked.empty()) return fmt::format("all {} properties held", total);
-    return fmt::format("{} of {} properties held as far as the trace reports (it has too little data for {})",
-                       total - unchecked.size(), total, fmt::join(unchecked, ", "));
-}
-
-std::string describe(const check::Violation& violation) {
-    std::string text =
-        fmt::format("{} at {} ms (event {}, node {})", check::id_of(violation), file::write_milliseconds(violation.at),
-                    violation.event, raft::name_of(violation.node));
-    if (violation.erased) {
-        text += fmt::format(": its vote for {} in term {} is gone", raft::name_of(violation.other), violation.term);
-    } else if (violation.votes > 0) {
-        text += fmt::format(": it leads term {} with {} of the reported votes", violation.term, violation.votes);
-    } else if (violation.property == check::Property::StoredByMajority) {
-        text += fmt::format(": entry {} is committed, but not in the logs of a majority", violation.index);
-    } else if (violation.property == check::Property::NodeInOrder) {
-        text += fmt::format(": {}", describe_disorder(violation.disorder));
-    }
-    return text;
+std::string describe(const check::Verdict& verdict) {
+    std::vector<std::string> violated;
+    if (!verdict.violations.empty()) violated.push_back(describe_violation(verdict.violations.front()));
+    if (verdict.wrong_answer) violated.push_back(describe_wrong_answer(*verdict.wrong_answer));
+    if (!violated.empty()) return fmt::format("violated: {}", fmt::join(violated, "; "));
+    const bool is_linearizable = verdict.linearizability == check::Status::Holds;
+    return describe_held_properties(verdict) +
+           (is_linearizable ? ", the answers to clients are linearizable" : ", answers to clients were not checked");
 }
 
 } // namespace app

@@ -3,10 +3,10 @@
 
 #include <functional>
 #include <optional>
-#include <vector>
+#include <string>
 
 #include "app/cli/event_limit.h"
-#include "raft/check/invariants.h"
+#include "raft/check/verdict.h"
 #include "raft/file/scenario/scenario.h"
 #include "raft/sim/config.h"
 #include "raft/sim/input.h"
@@ -16,7 +16,7 @@ namespace app {
 
 struct CheckedRun {
     sim::World world; // at the end of the run
-    std::vector<check::Violation> violations;
+    check::Verdict verdict;
     // The first checkpoint of a saved run at which the world differs; nullopt if all match.
     std::optional<sim::Time> differs_at;
 };
@@ -27,11 +27,8 @@ CheckedRun run_checked(const file::Scenario& scenario, sim::Time until, sim::Lis
                        EventLimit limit = {"until", kMaxCheckedEvents},
                        const std::function<bool(sim::Time)>& should_continue = {});
 
-// Says what a run without a violation has shown: "all 11 properties held" or, for an imported trace, how many held and
-// which could not be checked.
-std::string describe_held_properties(const sim::Config& config);
-
-// Example: "election_safety at 812.5 ms (event 412, node B)".
-std::string describe(const check::Violation& violation);
+// Names the first violation and the wrong answer: "violated: election_safety at 812.5 ms (event 412, node B)". If there
+// is neither, says what held and what could not be judged: "all 11 properties held, the answers …".
+std::string describe(const check::Verdict& verdict);
 
 } // namespace app

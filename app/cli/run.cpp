@@ -74,7 +74,7 @@ std::variant<std::optional<Output>, int> open_output(const std::optional<std::st
 
 std::string state_json_of(const CheckedRun& checked_run) {
     std::vector<file::ReportedViolation> violations;
-    for (const check::Violation& violation : checked_run.violations) {
+    for (const check::Violation& violation : checked_run.verdict.violations) {
         violations.push_back({.property = std::string(check::id_of(violation)),
                               .at = violation.at,
                               .event = violation.event,
@@ -113,8 +113,7 @@ std::string summary_of(const CheckedRun& checked_run, const file::Scenario& scen
         text += fmt::format("was recorded with another version, and plays differently from {} ms on\n",
                             file::write_milliseconds(*checked_run.differs_at));
     }
-    if (checked_run.violations.empty()) return text + describe_held_properties(scenario.config) + '\n';
-    return text + "violated: " + describe(checked_run.violations.front()) + '\n';
+    return text + describe(checked_run.verdict) + '\n';
 }
 
 // Flushes all files to disk before any of them is moved to its final name.
@@ -171,7 +170,9 @@ int play(const RunOptions& options, const file::Scenario& scenario, sim::Time un
     if (state) state->file.write(final_state);
     if (const auto code = commit_outputs(outputs)) return *code;
 
-    const int code = checked_run.violations.empty() && !checked_run.differs_at ? kExitSuccess : kExitCheckFailed;
+    // Scripts rely on this exit code being about the properties alone; `check` also fails for a wrong answer.
+    const int code =
+        checked_run.verdict.violations.empty() && !checked_run.differs_at ? kExitSuccess : kExitCheckFailed;
     const bool writes_to_stdout =
         std::ranges::any_of(outputs, [](const Output* output) { return os::is_standard_output(output->path); });
     return writes_to_stdout ? code : print(summary_of(checked_run, scenario), code);

@@ -71,7 +71,7 @@ WhyReport why_report(const Session& session, const std::optional<why::Claim>& cl
     report.trials = cache.trials.results();
     for (const check::Violation* violation : session.history().first_violations()) {
         if (violation->at > session.now()) continue;
-        const bool in_figure3 = static_cast<std::size_t>(violation->property) < check::kFigure3PropertyCount;
+        const bool in_figure3 = check::is_in_figure_3(violation->property);
         std::string description = in_figure3 ? std::string() : imported_violation_text(*violation, language.catalog);
         if (in_figure3) {
             const ContradictionText contradiction = text_of(*violation, language.catalog);
@@ -81,6 +81,12 @@ WhyReport why_report(const Session& session, const std::optional<why::Claim>& cl
             {.at = violation->at,
              .name = std::string(language.catalog.get("safety." + std::string(check::id_of(*violation)))),
              .description = std::move(description)});
+    }
+    if (const why::WrongAnswer* wrong = session.wrong_answer(); wrong != nullptr && wrong->answer.at <= session.now()) {
+        const ContradictionText facts = text_of(*wrong, language.catalog);
+        report.violations.push_back({.at = wrong->answer.at,
+                                     .name = name_of(*wrong, language.catalog),
+                                     .description = (facts.first.empty() ? "" : facts.first + " · ") + facts.second});
     }
     return report;
 }

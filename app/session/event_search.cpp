@@ -8,8 +8,6 @@
 #include "raft/core/reflection.h"
 #include "raft/history/replay.h"
 #include "raft/lesson/condition_json.h"
-#include "raft/sim/capabilities.h"
-#include "raft/why/safety/clients_verdict.h"
 
 namespace app {
 namespace {
@@ -69,21 +67,10 @@ std::optional<sim::Time> EventSearch::RuleWatch::match_time(const sim::World& wo
     return applied ? std::optional(world.now) : std::nullopt;
 }
 
-void EventSearch::SafetyWatch::operator()(const sim::World& world, const sim::TraceEvent& event) {
-    monitor.observe(world, event);
-    operations.add(world, event);
-}
-
-std::optional<sim::Time> EventSearch::SafetyWatch::match_time(const sim::World& world, sim::Time from) {
-    for (const check::Violation& violation : monitor.violations()) {
-        const bool in_figure3 = static_cast<std::size_t>(violation.property) < check::kFigure3PropertyCount;
-        if ((in_figure3 || !sim::Capabilities(world).trusts_nodes()) && violation.at > from) return violation.at;
-    }
-    const std::size_t answers = operations.log_order().answer_count();
-    if (has_wrong_answer || std::exchange(checked_answers, answers) == answers) return std::nullopt;
-    const auto wrong = why::judge_clients(operations, world.config, world.now).first_inconsistent;
-    has_wrong_answer = wrong.has_value();
-    return wrong && wrong->at > from ? std::optional(wrong->at) : std::nullopt;
+std::optional<sim::Time> EventSearch::SafetyWatch::match_time(const sim::World&, sim::Time from) const {
+    const check::Verdict verdict = judge.verdict(from + 1);
+    if (!verdict.is_broken()) return std::nullopt;
+    return verdict.breaches.empty() ? verdict.wrong_answer->at : verdict.breaches.front().at;
 }
 
 std::optional<sim::Time> EventSearch::ConditionWatch::match_time(const sim::World& world, sim::Time) const {
@@ -99,7 +86,7 @@ EventSearch::Watch EventSearch::watch_for(const SearchTarget& target, const sim:
                           },
                           [](const MessageTo& message) -> Watch { return MessageWatch{message.node}; },
                           [](const RuleApplied& applied) -> Watch { return RuleWatch{applied}; },
-                          [&](const PropertyViolated&) -> Watch { return SafetyWatch{check::Monitor(initial)}; },
+                          [&](const PropertyViolated&) -> Watch { return SafetyWatch{check::Judge(initial)}; },
                           [](const lesson::Condition& condition) -> Watch {
                               ConditionWatch watch{condition};
                               watch.counter.listen_for(condition);

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "app/actions/action.h"
-#include "raft/check/invariants.h"
+#include "raft/check/verdict.h"
 #include "raft/history/event_rows.h"
 #include "raft/history/rule_usage.h"
 #include "raft/history/run.h"
@@ -81,13 +81,10 @@ class EventSearch {
         std::optional<sim::Time> match_time(const sim::World& world, sim::Time from);
     };
     struct SafetyWatch {
-        check::Monitor monitor;
-        history::Operations operations = {};
-        std::size_t checked_answers = 0;
-        bool has_wrong_answer = false;
+        check::Judge judge;
 
-        void operator()(const sim::World& world, const sim::TraceEvent& event);
-        std::optional<sim::Time> match_time(const sim::World& world, sim::Time from);
+        void operator()(const sim::World& world, const sim::TraceEvent& event) { judge(world, event); }
+        std::optional<sim::Time> match_time(const sim::World& world, sim::Time from) const;
     };
     struct ConditionWatch {
         lesson::Condition condition;

@@ -407,10 +407,8 @@ bool Session::pause_at_violation(sim::Time after) {
 
 const why::WrongAnswer* Session::wrong_answer() const {
     CheckedAnswers& checked = checked_answers_;
-    if (checked.identity != identity()) checked = {.identity = identity(), .count = 0, .wrong = std::nullopt};
-    const std::size_t count = history().operations().log_order().answer_count();
-    if (!checked.wrong && std::exchange(checked.count, count) != count)
-        checked.wrong = why::first_wrong_answer(history(), history().known_until());
+    if (checked.identity != identity() || !checked.wrong)
+        checked = {identity(), why::first_wrong_answer(history(), history().known_until())};
     return checked.wrong ? &*checked.wrong : nullptr;
 }
 

@@ -177,10 +177,9 @@ class Session {
     std::optional<sim::Time> recorded_until_;
     history::BranchId recorded_branch_ = 0;
     std::vector<file::Checkpoint> checkpoints_;
-    // The result of the latest search for a wrong answer, and the history that was searched.
+    // The explanation of the first wrong answer, and the history that has it.
     struct CheckedAnswers {
         history::Identity identity;
-        std::size_t count = 0;
         std::optional<why::WrongAnswer> wrong;
     };
     mutable CheckedAnswers checked_answers_;

@@ -67,6 +67,12 @@ std::optional<Sentence> abandoned_change_sentence(const history::Highlights& hig
         .citation = {}};
 }
 
+void mark_as_wrong(Sentence& answer, const Catalog& catalog) {
+    answer.tone = history::Tone::Trouble;
+    answer.title = catalog.fill("event.wrong_answer", {{"answer", answer.title}});
+    answer.detail = catalog.get("event.wrong_answer.means");
+}
+
 } // namespace
 
 MomentText text_of_moment(const history::History& history, sim::Time at, bool include_minor, const Catalog& catalog) {
@@ -78,7 +84,8 @@ MomentText text_of_moment(const history::History& history, sim::Time at, bool in
     MomentText text;
     int max_weight = 0;
     for (const auto& [page, record] : history.events(at, at)) {
-        const bool listed = include_minor || !history::is_minor(page, record);
+        const bool is_wrong = history::is_wrong_answer(record, history.operations());
+        const bool listed = include_minor || is_wrong || !history::is_minor(page, record);
         if (record.kind == history::Record::Kind::Input) {
             inputs.push_back({.input = page.input_of(record),
                               .groups = page.groups_of(record),
@@ -93,6 +100,7 @@ MomentText text_of_moment(const history::History& history, sim::Time at, bool in
         max_weight = std::max(max_weight, weight);
         const std::size_t index = all.size();
         all.push_back(sentence_of(page, record, nodes, catalog));
+        if (is_wrong) mark_as_wrong(all.back(), catalog);
         is_primary.push_back(record.node >= raft::kMaxNodes || has_own_line(page, record));
         if (record.node >= raft::kMaxNodes) continue;
         MostImportant& important = by_node[record.node];

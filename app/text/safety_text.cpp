@@ -200,9 +200,11 @@ ContradictionText text_of(const why::WrongAnswer& wrong, const Catalog& catalog)
                                   {"op", command_text(answer.command)},
                                   {"result", std::to_string(answer.result)}});
     };
-    return {
-        wrong.earlier ? fill("safety.linearizable.first", *wrong.earlier) : std::string(),
-        fill(wrong.is_stale_read ? "safety.linearizable.second.stale" : "safety.linearizable.second", wrong.answer)};
+    return {wrong.earlier ? fill("safety.linearizable.first", *wrong.earlier) : std::string(),
+            fill(wrong.is_stale_read ? "safety.linearizable.second.stale"
+                 : wrong.is_proved   ? "safety.linearizable.second"
+                                     : "safety.linearizable.second.by_log",
+                 wrong.answer)};
 }
 
 std::string name_of(const why::WrongAnswer& wrong, const Catalog& catalog) {

@@ -49,7 +49,7 @@ ViolationMarks marks_of(const check::Violation& violation, const sim::World& wor
     marks.at = violation.at;
     const raft::Index index = is_about_leader(violation.property) ? 0 : violation.index;
     const Targets second = targets_of(world, violation.node, index, violation.found);
-    if (static_cast<std::size_t>(violation.property) >= check::kFigure3PropertyCount) {
+    if (!check::is_in_figure_3(violation.property)) {
         marks.facts = {{imported_violation_text(violation, catalog), second}};
         return marks;
     }
@@ -89,7 +89,6 @@ ViolationMarks marks_of(const why::WrongAnswer& wrong, const sim::World& world, 
     return marks;
 }
 
-// After the first wrong answer no order fits all answers, so later reads are judged by the order of the log.
 std::vector<ViolationMarks::Answer> wrong_answers(const history::History& history, const history::Answer& first,
                                                   sim::Time now) {
     std::vector<ViolationMarks::Answer> answers{{first.client, first.at}};
@@ -98,7 +97,7 @@ std::vector<ViolationMarks::Answer> wrong_answers(const history::History& histor
     const auto end = static_cast<std::size_t>(after - mismatches.begin());
     for (std::size_t i = end - std::min(end, kMaxWrongAnswers); i < end; ++i) {
         const history::Answer& answer = mismatches[i];
-        if (answer.at >= first.at && answer != first && answer.command.op == raft::Op::Get)
+        if (answer != first && history.operations().log_order().is_wrong(answer.client, answer.at))
             answers.push_back({answer.client, answer.at});
     }
     return answers;

@@ -91,6 +91,10 @@ Monitor::Monitor(const sim::World& world)
     const Context context{world, world.now, world.events};
     for (NodeState& state : states_)
         state.configuration = {0, committed_configuration_};
+    for (std::size_t i = 0; i < kPropertyIds.size(); ++i) {
+        if (const auto property = static_cast<Property>(i); !can_judge(property, world.config))
+            unjudged_.push_back(property);
+    }
     assume_correct(context);
     for (const sim::Server& server : world.servers)
         check_node(context, server.node.id);

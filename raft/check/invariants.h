@@ -131,6 +131,8 @@ class Monitor {
     // The violations in the order in which they were found. Limited to kMaxViolationsPerProperty for each property,
     // because a run may violate one repeatedly.
     const std::vector<Violation>& violations() const { return violations_; }
+    // The properties for which an imported trace reports too little.
+    const std::vector<Property>& unjudged() const { return unjudged_; }
 
     static constexpr int kMaxViolationsPerProperty = 20;
 
@@ -195,6 +197,7 @@ class Monitor {
     raft::Configuration committed_configuration_; // the newest committed configuration
     raft::Configuration counting_configuration_;  // used for the latest commit by counting; may be uncommitted
     std::vector<Violation> violations_;
+    std::vector<Property> unjudged_;
 
     // For the current step of a node: indexes of the violations whose exact event is not known yet, and how to
     // recognise the next event of the step.

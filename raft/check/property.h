@@ -34,6 +34,10 @@ enum class Property : std::uint8_t {
 // The number of properties from Figure 3. They come first.
 inline constexpr std::size_t kFigure3PropertyCount = 5;
 
+constexpr bool is_in_figure_3(Property property) {
+    return static_cast<std::size_t>(property) < kFigure3PropertyCount;
+}
+
 // Stable ids: files and translations use them.
 constexpr std::string_view id_of(Property property) {
     switch (property) {

@@ -17,10 +17,10 @@ constexpr std::uint64_t kMessagesPerRequest = 36;
 
 class Collector {
   public:
-    Collector(const Schedule& schedule, Trial& trial) : schedule_(schedule), trial_(trial), monitor_(trial.end) {}
+    Collector(const Schedule& schedule, Trial& trial) : schedule_(schedule), trial_(trial), judge_(trial.end) {}
 
     void observe(const sim::World& world, const sim::TraceEvent& event) {
-        monitor_.observe(world, event);
+        judge_(world, event);
         history_.observe(event);
         if (event.at < schedule_.calm_from) return;
         const bool is_stable = event.at >= schedule_.stable_from;
@@ -34,14 +34,15 @@ class Collector {
     }
 
     void finish() {
-        trial_.violations = monitor_.violations();
+        trial_.verdict = judge_.verdict();
+        trial_.violations = trial_.verdict.violations;
         trial_.operations = history_.operations();
     }
 
   private:
     const Schedule& schedule_;
     Trial& trial_;
-    Monitor monitor_;
+    Judge judge_;
     ClientHistory history_;
 };
 
@@ -129,7 +130,7 @@ std::optional<Finding> find_failure(const Schedule& schedule, const Trial& trial
     const auto at_end = [&](std::string_view failure_id) {
         return Finding{failure_id, trial.end.now, trial.end.events, raft::kNobody};
     };
-    if (schedule.config.disks.empty() && !is_linearizable(trial.operations)) return at_end(kNotLinearizable);
+    if (trial.verdict.wrong_answer) return at_end(kNotLinearizable);
     if (trial.step_failure) return finding_of(*trial.step_failure);
     if (!has_final_request(schedule)) return std::nullopt; // a partial schedule, without liveness requirements
 

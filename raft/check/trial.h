@@ -7,9 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "raft/check/invariants.h"
-#include "raft/check/linearizability.h"
 #include "raft/check/schedules.h"
+#include "raft/check/verdict.h"
 #include "raft/sim/world.h"
 
 namespace check {
@@ -50,6 +49,7 @@ struct Trial {
     int elections_when_stable = 0;
     std::uint64_t messages_when_stable = 0;
     std::vector<raft::ClientId> waiting_clients; // clients still waiting at Schedule::stable_from
+    Verdict verdict;
 };
 
 // Plays a schedule to its end and checks every step. `listener` also receives every event.

@@ -15,13 +15,9 @@ bool ends_with_running_time(const file::Scenario& scenario) {
 
 Breakage breakage_of(const file::Scenario& scenario, const Story& story) {
     const history::History& history = story.run.history(0);
-    const auto is_in_story = [&](sim::Time at) { return at > story.begin || story.step_ends.empty(); };
-    for (const check::Violation& violation : history.violations()) {
-        const bool is_in_figure_3 = static_cast<std::size_t>(violation.property) < check::kFigure3PropertyCount;
-        if (is_in_figure_3 && is_in_story(violation.at)) return violation;
-    }
-    const std::optional<why::WrongAnswer> wrong = why::first_wrong_answer(history, history.known_until());
-    if (wrong && is_in_story(wrong->answer.at)) return *wrong;
+    const check::Verdict verdict = history.verdict(sim::kNever, story.step_ends.empty() ? 0 : story.begin + 1);
+    if (!verdict.breaches.empty()) return verdict.breaches.front();
+    if (verdict.wrong_answer) return *why::first_wrong_answer(history, history.known_until());
     const auto stall = ends_with_running_time(scenario) ? stall_of(scenario.config, scenario.inputs) : std::nullopt;
     return stall ? Breakage(*stall) : Breakage();
 }

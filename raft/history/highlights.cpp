@@ -245,7 +245,7 @@ void Highlights::begin_moment(sim::Time at) {
     moment_.summary = {.at = at, .leadership = cluster_.leadership(), .committed = committed_};
 }
 
-void Highlights::add(const sim::World& world, const Page& page, const Record& record) {
+void Highlights::add(const sim::World& world, const Page& page, const Record& record, bool is_wrong_answer) {
     if (record.at != moment_.at) {
         finish_moment();
         begin_moment(record.at);
@@ -260,7 +260,7 @@ void Highlights::add(const sim::World& world, const Page& page, const Record& re
             loads_.erase(record.client);
         }
     }
-    if (is_minor(page, record) || is_routine(record)) return;
+    if (!is_wrong_answer && (is_minor(page, record) || is_routine(record))) return;
 
     moment_.only_load = moment_.only_load && replicates_load(page, record);
     if (is_node_event) {

@@ -99,7 +99,8 @@ class Highlights {
     explicit Highlights(const sim::World& start);
 
     // Adds the next record, with the world after it.
-    void add(const sim::World& world, const Page& page, const Record& record);
+    // A wrong answer gets a row even if it belongs to a steady load.
+    void add(const sim::World& world, const Page& page, const Record& record, bool is_wrong_answer = false);
     // Finishes the current moment, as if nothing more happened in it.
     void finish_moment();
 

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <cassert>
 
-#include "raft/sim/capabilities.h"
-
 namespace history {
 namespace {
 
@@ -17,6 +15,12 @@ constexpr std::uint64_t kSparseKeyframes = 512;
 
 } // namespace
 
+bool is_wrong_answer(const Record& record, const Operations& operations) {
+    return record.kind == Record::Kind::Client &&
+           static_cast<sim::ClientEvent::Kind>(record.subkind) == sim::ClientEvent::Kind::Done &&
+           operations.log_order().is_wrong(record.client, record.at);
+}
+
 DerivedData::DerivedData(const sim::World& start)
     : outline(start), highlights(start), rules(start.node_count()), safety(start) {}
 
@@ -24,7 +28,7 @@ void DerivedData::add(const sim::World& world, const sim::TraceEvent& event, con
     const Record& record = page.records().back();
     outline.add(world, event);
     operations.add(world, event);
-    highlights.add(world, page, record);
+    highlights.add(world, page, record, is_wrong_answer(record, operations));
     roles.add(page, record);
     if (record.kind == Record::Kind::NodeEvent) rules.add(record.node, record.at, judged_rules(page, record));
     safety.observe(world, event);
@@ -192,10 +196,9 @@ const check::Violation* History::first_violation(check::Property property, sim::
 
 std::vector<const check::Violation*> History::first_violations() const {
     std::vector<const check::Violation*> first;
-    const bool trusts_nodes = sim::Capabilities(newest_world()).trusts_nodes();
     for (const check::Violation& violation : violations()) {
-        const bool in_figure3 = static_cast<std::size_t>(violation.property) < check::kFigure3PropertyCount;
-        if ((in_figure3 || !trusts_nodes) && first_violation(violation.property, sim::kNever) == &violation)
+        if (check::is_breach(violation, newest_world().config) &&
+            first_violation(violation.property, sim::kNever) == &violation)
             first.push_back(&violation);
     }
     return first;

@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "raft/check/invariants.h"
+#include "raft/check/verdict.h"
 #include "raft/history/highlights.h"
 #include "raft/history/operations.h"
 #include "raft/history/outline.h"
@@ -47,6 +47,9 @@ struct RecordedEvent {
     std::uint64_t number() const { return page.number_of(record); }
     std::uint64_t cause() const { return page.cause_of(record); } // the number of the event that caused it; 0: none
 };
+
+// Returns whether the event is a wrong answer to a client; see LogOrder::is_wrong.
+bool is_wrong_answer(const Record& record, const Operations& operations);
 
 // The data derived from the events, updated with each event. Copies share memory.
 struct DerivedData {
@@ -149,12 +152,16 @@ class History {
     // How often each rule decided something: in total, and up to and including a time.
     const RuleUses& rules() const { return derived_.rules; }
     RuleUses rules_at(sim::Time t) const;
+    // Judges the events from `from` up to and including `until`.
+    check::Verdict verdict(sim::Time until = sim::kNever, sim::Time from = 0) const {
+        return check::verdict_of(derived_.safety, operations().log_order().monitor(), newest_world().config,
+                                 {from, until});
+    }
     // All violations of safety properties, in the order in which they happened.
     const std::vector<check::Violation>& violations() const { return derived_.safety.violations(); }
     // The first violation of a property up to and including a time; nullptr: there is none.
     const check::Violation* first_violation(check::Property property, sim::Time until) const;
-    // The first violation of each of Figure 3's five properties, sorted by time. For an imported trace every property
-    // is included, because each violation is a bug in the recorded program.
+    // The first breach (check::is_breach) of each property, sorted by time.
     std::vector<const check::Violation*> first_violations() const;
 
     // Complete worlds from which later times can be replayed, a few thousand events apart; the first is at time 0. A

@@ -2,53 +2,21 @@
 
 #include <algorithm>
 
-#include "raft/sim/logs.h"
-
 namespace history {
 
-LogOrder::Client& LogOrder::client(raft::ClientId id) {
-    const auto it = std::ranges::lower_bound(clients_, id, {}, &Client::id);
-    return it != clients_.end() && it->id == id ? *it : *clients_.insert(it, {.id = id});
-}
-
-void LogOrder::apply_committed(const sim::World& world) {
-    if (world.committed.index <= values_.size()) return;
-    const raft::Log* log = sim::Commitments(world).log();
-    for (raft::Index index = values_.size() + 1; log != nullptr && index <= world.committed.index; ++index) {
-        const raft::Entry& entry = log->at(index);
-        const bool has_failed = entry.client != 0 && entry.request == client(entry.client).failed;
-        if (!has_failed && raft::apply(machine_, entry).took_effect && entry.client != 0) {
-            client(entry.client).applied_at = index;
-        }
-        values_.push_back(machine_.value);
-    }
-}
-
-std::optional<raft::Index> LogOrder::position_of(const sim::ClientEvent& answer) {
-    const Client& asking = client(answer.client);
-    if (answer.command.op != raft::Op::Get) {
-        const raft::ClientSession* session = raft::find_session(machine_, answer.client);
-        const bool fits = session != nullptr && session->request == answer.request && session->result == answer.result;
-        return fits && asking.applied_at > asking.earliest ? std::optional(asking.applied_at) : std::nullopt;
-    }
-    for (raft::Index index = asking.earliest; index <= values_.size(); ++index) {
-        if ((index == 0 ? 0 : values_[index - 1]) == answer.result) return index;
-    }
-    return std::nullopt;
-}
-
 void LogOrder::add(const sim::World& world, const sim::ClientEvent& event) {
-    using Kind = sim::ClientEvent::Kind;
-    if (event.kind == Kind::Asks) client(event.client).earliest = answered_up_to_;
-    if (event.kind == Kind::Failed) client(event.client).failed = event.request;
-    if (event.kind != Kind::Done) return;
-    ++answer_count_;
-    apply_committed(world);
-    if (const auto position = position_of(event)) {
-        answered_up_to_ = std::max(answered_up_to_, *position);
-    } else {
-        mismatches_.push_back({event.client, event.command, event.result, world.now});
-    }
+    if (!monitor_.observe(world, event)) mismatches_.push_back({event.client, event.command, event.result, world.now});
+}
+
+bool LogOrder::is_wrong(raft::ClientId client, sim::Time at) const {
+    const std::optional<check::WrongAnswer>& first = monitor_.wrong_answer();
+    if (!first || at < first->at) return false;
+    const auto is_its_read = [&](const Answer& answer) {
+        return answer.client == client && answer.command.op == raft::Op::Get;
+    };
+    return (at == first->at && client == first->answer.client) ||
+           std::any_of(std::ranges::lower_bound(mismatches_, at, {}, &Answer::at),
+                       std::ranges::upper_bound(mismatches_, at, {}, &Answer::at), is_its_read);
 }
 
 const ClientOperations* Operations::find(raft::ClientId client) const {

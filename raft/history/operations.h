@@ -1,12 +1,11 @@
-// The requests of the clients as intervals, from the request to its answer. Two operations that overlap may take effect
-// in either order, two that do not must keep their order (Herlihy and Wing, 1990).
+// The requests of the clients as intervals of time, from the request to its answer, for pictures and explanations.
 #pragma once
 
 #include <cstdint>
 #include <optional>
 #include <vector>
 
-#include "raft/core/state_machine.h"
+#include "raft/check/client_monitor.h"
 #include "raft/history/shared_list.h"
 #include "raft/sim/client.h"
 #include "raft/sim/trace.h"
@@ -39,35 +38,22 @@ struct Answer {
     friend bool operator==(const Answer&, const Answer&) = default;
 };
 
-// Checks each answer against the order of the committed log, in constant time on average. A write takes effect at its
-// entry. A read takes effect at the first position that has its result and does not precede any answer given before its
-// request. If all answers fit, that order proves the run linearizable.
+// Keeps what a check::ClientMonitor says about each answer.
 class LogOrder {
   public:
     // Adds the next client event.
     void add(const sim::World& world, const sim::ClientEvent& event);
 
-    std::size_t answer_count() const { return answer_count_; }
-    // The answers that do not fit, sorted by time.
+    const check::ClientMonitor& monitor() const { return monitor_; }
+    std::size_t answer_count() const { return monitor_.answer_count(); }
+    // The answers that do not fit the order of the committed log, sorted by time.
     const SharedList<Answer>& mismatches() const { return mismatches_; }
+    // Returns whether the client got a wrong answer at this time. After the first, no order fits all answers, so later
+    // reads are judged by the order of the log.
+    bool is_wrong(raft::ClientId client, sim::Time at) const;
 
   private:
-    struct Client {
-        raft::ClientId id = 0;
-        raft::Index earliest = 0;       // the first position at which its open request can take effect
-        raft::Index applied_at = 0;     // the entry of its newest request that took effect
-        raft::RequestNumber failed = 0; // its newest request that must never take effect
-    };
-
-    Client& client(raft::ClientId id);
-    void apply_committed(const sim::World& world);
-    std::optional<raft::Index> position_of(const sim::ClientEvent& answer);
-
-    raft::StateMachine machine_;
-    SharedList<std::int64_t> values_; // of the register after each committed entry
-    raft::Index answered_up_to_ = 0;  // the highest position of an answer
-    std::vector<Client> clients_;     // sorted by id
-    std::size_t answer_count_ = 0;
+    check::ClientMonitor monitor_;
     SharedList<Answer> mismatches_;
 };
 
@@ -84,8 +70,7 @@ class Operations {
     // The time of answer number kSearchedAnswers; kNever: there are fewer.
     sim::Time searchable_until() const { return searchable_until_; }
 
-    // A search for an order other than the log's slows down with each answer; this many take a few milliseconds.
-    static constexpr std::size_t kSearchedAnswers = 1000;
+    static constexpr std::size_t kSearchedAnswers = check::ClientMonitor::kSearchedAnswers;
 
   private:
     ClientOperations& find_or_add(raft::ClientId client);

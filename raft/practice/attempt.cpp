@@ -54,7 +54,7 @@ std::string write_move(const PlayerMove& player_move) {
 Attempt::Attempt(lesson::Challenge challenge, const lesson::WorldSetup& setup)
     : challenge_(std::move(challenge)),
       opening_(opening_of(setup)),
-      monitor_(sim::make_world(opening_.config)),
+      judge_(sim::make_world(opening_.config)),
       player_(sim::World()),
       reached_(challenge_.goals.size()) {
     const auto listener = [this](const sim::World& world, const sim::TraceEvent& event) { observe(world, event); };
@@ -66,30 +66,18 @@ Attempt::Attempt(lesson::Challenge challenge, const lesson::WorldSetup& setup)
     player_ = explore::MovePlayer(preparer.world());
     for (const lesson::Challenge::Goal& goal : challenge_.goals)
         events_.listen_for(goal.condition);
-    breakages_at_start_ = breakage_count();
     check_goals();
 }
 
 void Attempt::observe(const sim::World& world, const sim::TraceEvent& event) {
-    monitor_.observe(world, event);
-    clients_.observe(event);
+    judge_(world, event);
     events_(world, event);
-}
-
-std::size_t Attempt::breakage_count() const {
-    const auto count = std::ranges::count_if(monitor_.violations(), [](const check::Violation& violation) {
-        return static_cast<std::size_t>(violation.property) < check::kFigure3PropertyCount;
-    });
-    const bool may_read = opening_.config.options.mistakes.contains(raft::Mistake::LeaderReadsLocally);
-    const bool has_stale_read =
-        may_read && opening_.config.disks.empty() && !check::is_linearizable(clients_.operations());
-    return static_cast<std::size_t>(count) + (has_stale_read ? 1 : 0);
 }
 
 void Attempt::check_goals() {
     for (std::size_t i = 0; i < reached_.size(); ++i)
         reached_[i] = reached_[i] || lesson::holds(challenge_.goals[i].condition, {world(), events_});
-    is_solved_ = reached_.empty() ? breakage_count() > breakages_at_start_ : reached_.back();
+    is_solved_ = reached_.empty() ? judge_.verdict(*opening_.until + 1).is_broken() : reached_.back();
     if (is_solved_) reached_.assign(reached_.size(), true);
 }
 

@@ -5,8 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "raft/check/invariants.h"
-#include "raft/check/linearizability.h"
+#include "raft/check/verdict.h"
 #include "raft/explore/explorer.h"
 #include "raft/lesson/lesson.h"
 
@@ -51,16 +50,13 @@ class Attempt {
 
   private:
     void observe(const sim::World& world, const sim::TraceEvent& event);
-    std::size_t breakage_count() const;
     void check_goals();
 
     lesson::Challenge challenge_;
     file::Scenario opening_;
-    check::Monitor monitor_;
-    check::ClientHistory clients_;
+    check::Judge judge_;
     lesson::EventCounter events_;
     explore::MovePlayer player_;
-    std::size_t breakages_at_start_ = 0;
     std::size_t move_count_ = 0;
     std::vector<bool> reached_;
     bool is_solved_ = false;

@@ -8,7 +8,6 @@
 #include "app/text/short_text.h"
 #include "app/ui/shared/rich_text.h"
 #include "app/ui/shared/widgets.h"
-#include "raft/why/safety/evidence.h"
 
 namespace app {
 namespace {
@@ -19,8 +18,8 @@ constexpr float kLineGap = 0.35F;
 
 constexpr float kMaxLines = 3;
 
-std::string label_with_icon(const Style& style, check::Property property, Verdict verdict) {
-    return std::string(icon_of(verdict)) + " " +
+std::string label_with_icon(const Style& style, check::Property property, check::Status status) {
+    return std::string(icon_of(status)) + " " +
            std::string(style.text("safety." + std::string(check::id_of(property))));
 }
 
@@ -37,33 +36,25 @@ void handle_press(const SafetyView& safety, std::optional<check::Property> viola
 void single_line_summary(const Style& style, const SafetyView& safety, const SafetySummaryPlan& plan,
                          Actions& actions) {
     std::optional<check::Property> violated;
-    Verdict summary = Verdict::Holds;
+    check::Status summary = check::Status::Holds;
     for (std::size_t i = check::kFigure3PropertyCount; i-- > 0;) {
         const auto property = static_cast<check::Property>(i);
-        const Verdict verdict = verdict_of(safety, property);
-        if (verdict == Verdict::Violated) violated = property;
-        if (verdict != Verdict::Holds) summary = verdict;
+        const check::Status status = safety.verdict.status_of(property);
+        if (status == check::Status::Violated) violated = property;
+        if (status != check::Status::Holds) summary = status;
     }
     const std::string name =
-        violated ? label_with_icon(style, *violated, Verdict::Violated)
+        violated ? label_with_icon(style, *violated, check::Status::Violated)
                  : std::string(icon_of(summary)) + " " +
-                       std::string(style.text(summary == Verdict::Holds ? "safety.all_hold" : "panel.safety"));
+                       std::string(style.text(summary == check::Status::Holds ? "safety.all_hold" : "panel.safety"));
     const ImVec2 position = ImGui::GetCursorScreenPos();
     if (ImGui::InvisibleButton("###all_properties", {plan.width, plan.line_height}, ImGuiButtonFlags_EnableNav)) {
         handle_press(safety, violated, actions);
     }
     const float padding_y = row_padding_y(style, 0);
     ImGui::GetWindowDrawList()->AddText({position.x, position.y + padding_y},
-                                        to_u32(color_of(style, violated ? Verdict::Violated : summary)), name.c_str());
-}
-
-// A client can get a wrong answer while all five properties hold. Five check marks would then look like success.
-bool has_only_wrong_answer(const SafetyView& safety) {
-    if (safety.wrong_answer == nullptr || safety.wrong_answer->answer.at > safety.now) return false;
-    for (std::size_t i = 0; i < check::kFigure3PropertyCount; ++i) {
-        if (verdict_of(safety, static_cast<check::Property>(i)) == Verdict::Violated) return false;
-    }
-    return true;
+                                        to_u32(color_of(style, violated ? check::Status::Violated : summary)),
+                                        name.c_str());
 }
 
 void wrong_answer_summary(const Style& style, const SafetyView& safety, const SafetySummaryPlan& plan,
@@ -77,34 +68,30 @@ void wrong_answer_summary(const Style& style, const SafetyView& safety, const Sa
             actions.emplace_back(GoTo{wrong.answer.at});
         }
     }
-    item_tooltip(style, style.text("safety.linearizable.means"));
-    const std::string name = std::string(icon_of(Verdict::Violated)) + " " + name_of(wrong, style.catalog);
+    const ContradictionText facts = text_of(wrong, style.catalog);
+    item_tooltip(style,
+                 (facts.first.empty() ? "" : facts.first + std::string(style.text("safety.then"))) + facts.second);
+    const std::string name = std::string(icon_of(check::Status::Violated)) + " " + name_of(wrong, style.catalog);
     ImGui::GetWindowDrawList()->AddText({corner.x, corner.y + (plan.height - ImGui::GetTextLineHeight()) / 2},
-                                        to_u32(color_of(style, Verdict::Violated)), name.c_str());
+                                        to_u32(color_of(style, check::Status::Violated)), name.c_str());
 }
 
 } // namespace
 
-Verdict verdict_of(const SafetyView& safety, check::Property property) {
-    if (safety.history.first_violation(property, safety.now) != nullptr) return Verdict::Violated;
-    if (!why::can_be_judged(property, safety.world)) return Verdict::Unknown;
-    return Verdict::Holds;
-}
-
-std::string_view icon_of(Verdict verdict) {
-    switch (verdict) {
-        case Verdict::Holds: return "✓";
-        case Verdict::Violated: return "✗";
-        case Verdict::Unknown: break;
+std::string_view icon_of(check::Status status) {
+    switch (status) {
+        case check::Status::Holds: return "✓";
+        case check::Status::Violated: return "✗";
+        case check::Status::Unknown: break;
     }
     return "–";
 }
 
-render::Color color_of(const Style& style, Verdict verdict) {
-    switch (verdict) {
-        case Verdict::Holds: return style.theme.leader_text;
-        case Verdict::Violated: return style.theme.trouble_text;
-        case Verdict::Unknown: break;
+render::Color color_of(const Style& style, check::Status status) {
+    switch (status) {
+        case check::Status::Holds: return style.theme.leader_text;
+        case check::Status::Violated: return style.theme.trouble_text;
+        case check::Status::Unknown: break;
     }
     return style.theme.muted_text;
 }
@@ -119,8 +106,8 @@ SafetySummaryPlan plan_safety_summary(const Style& style, float width) {
         const auto property = static_cast<check::Property>(i);
         // Reserve the width of the widest icon, so that nothing moves when an icon changes.
         float item_width = 0;
-        for (const Verdict verdict : {Verdict::Holds, Verdict::Violated, Verdict::Unknown})
-            item_width = std::max(item_width, text_width(label_with_icon(style, property, verdict)));
+        for (const check::Status status : {check::Status::Holds, check::Status::Violated, check::Status::Unknown})
+            item_width = std::max(item_width, text_width(label_with_icon(style, property, status)));
         if (x > 0 && x + item_width > width) {
             x = 0;
             y += plan.line_height;
@@ -144,19 +131,21 @@ void safety_summary(const Style& style, const SafetyView& safety, const SafetySu
         const TextStyle regular(style, kSmall);
         return text_wrapped(style.text("safety.nothing_yet"), style.theme.muted_text, plan.width);
     }
-    if (has_only_wrong_answer(safety)) return wrong_answer_summary(style, safety, plan, actions);
+    // A client can get a wrong answer while all five properties hold. Five check marks would then look like success.
+    if (safety.verdict.wrong_answer && safety.verdict.breaches.empty())
+        return wrong_answer_summary(style, safety, plan, actions);
     if (plan.items.empty()) return single_line_summary(style, safety, plan, actions);
     for (const SafetySummaryPlan::Item& item : plan.items) {
-        const Verdict verdict = verdict_of(safety, item.property);
-        const std::string name = label_with_icon(style, item.property, verdict);
+        const check::Status status = safety.verdict.status_of(item.property);
+        const std::string name = label_with_icon(style, item.property, status);
         const std::string id = "###" + std::string(check::id_of(item.property));
         ImGui::SetCursorPos({corner.x + item.x, corner.y + item.y});
         const ImVec2 position = ImGui::GetCursorScreenPos();
         const bool pressed =
             ImGui::InvisibleButton(id.c_str(), {item.width, plan.line_height}, ImGuiButtonFlags_EnableNav);
-        const bool is_violated = verdict == Verdict::Violated;
+        const bool is_violated = status == check::Status::Violated;
         if (pressed) handle_press(safety, is_violated ? std::optional(item.property) : std::nullopt, actions);
-        ImGui::GetWindowDrawList()->AddText(position, to_u32(color_of(style, verdict)), name.c_str());
+        ImGui::GetWindowDrawList()->AddText(position, to_u32(color_of(style, status)), name.c_str());
         item_tooltip(style, style.text("safety." + std::string(check::id_of(item.property)) + ".means"));
     }
 }

@@ -15,17 +15,15 @@ namespace app {
 // The state to evaluate.
 struct SafetyView {
     const history::History& history;
-    const sim::World& world;
     sim::Time now = 0;
     bool nothing_to_check = false;                  // no event so far could have violated a property
     bool has_tab = false;                           // the Safety tab is available
     const why::WrongAnswer* wrong_answer = nullptr; // the first one in the history, which may be after `now`
+    check::Verdict verdict = history.verdict(now);
 };
 
-enum class Verdict { Holds, Violated, Unknown };
-Verdict verdict_of(const SafetyView& safety, check::Property property);
-std::string_view icon_of(Verdict verdict);
-render::Color color_of(const Style& style, Verdict verdict);
+std::string_view icon_of(check::Status status);
+render::Color color_of(const Style& style, check::Status status);
 
 struct SafetySummaryPlan {
     struct Item {

@@ -24,8 +24,16 @@ std::string answer_text(State state, std::int64_t result) {
     return state == State::Done ? " → " + std::to_string(result) : std::string();
 }
 
-void current_request(const Style& style, const sim::Client& client) {
-    const ClientStateLabel state = client_state_label(style, client.state);
+// `request` is a sim::Client or one of its past requests.
+ClientStateLabel label_of(const Style& style, const PanelContext& context, raft::ClientId client, const auto& request) {
+    const history::LogOrder& answers = context.session.history().operations().log_order();
+    if (request.state == State::Done && answers.is_wrong(client, request.ended))
+        return {std::string(style.text("client.wrong")), style.theme.trouble_text};
+    return client_state_label(style, request.state);
+}
+
+void current_request(const Style& style, const PanelContext& context, const sim::Client& client) {
+    const ClientStateLabel state = label_of(style, context, client.id, client);
     text_colored(request_text(client, style.catalog), style.theme.client_text);
     ImGui::SameLine(0, style.em);
     text_colored(state.text + answer_text(client.state, client.result), state.color);
@@ -35,7 +43,7 @@ void current_request(const Style& style, const sim::Client& client) {
     text_colored(retries, style.theme.muted_text);
 }
 
-void past_requests(const Style& style, const sim::Client& client) {
+void past_requests(const Style& style, const PanelContext& context, const sim::Client& client) {
     if (client.recent.past.front().request == 0) return;
     const TextStyle text_style(style, kSmall);
     text_colored(style.text("client.before"), style.theme.muted_text);
@@ -44,7 +52,7 @@ void past_requests(const Style& style, const sim::Client& client) {
     setup_columns({1.3F, 1.5F, 0.9F});
     for (const sim::Client::PastRequest& past : client.recent.past) {
         if (past.request == 0) break;
-        const ClientStateLabel state = client_state_label(style, past.state);
+        const ClientStateLabel state = label_of(style, context, client.id, past);
         ImGui::TableNextRow();
         ImGui::TableNextColumn();
         text_colored(ellipsize(command_text(past.command), ImGui::GetContentRegionAvail().x), style.theme.text);
@@ -81,12 +89,12 @@ void client_card(const Style& style, const PanelContext& context, const sim::Cli
         const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
         text_colored(client_name(client.id, style.catalog), style.theme.text);
     }
-    if (client.request > 0) current_request(style, client);
+    if (client.request > 0) current_request(style, context, client);
     for (const std::string& text :
          {steady_load_text(client, context.world.now, style.catalog), queued_requests_text(client, style.catalog)}) {
         if (!text.empty()) text_wrapped(text, style.theme.text);
     }
-    past_requests(style, client);
+    past_requests(style, context, client);
     ImGui::Dummy({0, style.em * 0.1F});
     command_buttons(style, context, client, actions);
 }
@@ -120,7 +128,8 @@ void clients_header(const Style& style, bool wide) {
     cell("client.since");
 }
 
-void client_row(const Style& style, const sim::Client& client, bool wide, bool is_selected, Actions& actions) {
+void client_row(const Style& style, const PanelContext& context, const sim::Client& client, bool wide, bool is_selected,
+                Actions& actions) {
     const float padding_y = row_padding_y(style, 0);
     ImGui::TableNextRow();
     ImGui::TableNextColumn();
@@ -143,7 +152,7 @@ void client_row(const Style& style, const sim::Client& client, bool wide, bool i
         text_colored(ellipsize(text, ImGui::GetContentRegionAvail().x), color);
     };
     if (client.request == 0) return; // the client has a steady load and has not sent a request yet
-    const ClientStateLabel state = client_state_label(style, client.state);
+    const ClientStateLabel state = label_of(style, context, client.id, client);
     cell(request_text(client, style.catalog), style.theme.client_text);
     cell(state.text, state.color);
     const std::size_t queued = client.queued.size();
@@ -170,7 +179,7 @@ void clients_table(const Style& style, const PanelContext& context, const Client
     while (clipper.Step()) {
         for (int i = clipper.DisplayStart; i < clipper.DisplayEnd; ++i) {
             const sim::Client* client = clients[static_cast<std::size_t>(i)];
-            client_row(style, *client, wide, client == selected_client, actions);
+            client_row(style, context, *client, wide, client == selected_client, actions);
         }
     }
     ImGui::EndTable();

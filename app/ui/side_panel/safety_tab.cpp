@@ -29,13 +29,8 @@ std::string id_of(Property property, std::string_view prefix) {
     return "###" + std::string(prefix) + "_" + std::string(check::id_of(property));
 }
 
-Verdict verdict_of(const why::ClientsVerdict& clients, bool knows_clients) {
-    if (!knows_clients) return Verdict::Unknown;
-    return clients.first_inconsistent ? Verdict::Violated : Verdict::Holds;
-}
-
 // Draws the icon and the name of the property. A click expands or collapses its details.
-void property_header(const Style& style, Property property, Verdict verdict, Actions& actions) {
+void property_header(const Style& style, Property property, check::Status status, Actions& actions) {
     const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     const float line_height = ImGui::GetTextLineHeight();
@@ -48,9 +43,9 @@ void property_header(const Style& style, Property property, Verdict verdict, Act
     if (ImGui::IsItemHovered()) {
         draw.AddRectFilled(corner, {corner.x + size.x, corner.y + size.y}, to_u32(style.theme.sunken), style.em * 0.3F);
     }
-    const std::string_view icon = icon_of(verdict);
+    const std::string_view icon = icon_of(status);
     const std::string_view name = style.text("safety." + std::string(check::id_of(property)));
-    const ImU32 color = to_u32(color_of(style, verdict));
+    const ImU32 color = to_u32(color_of(style, status));
     const float y = corner.y + std::floor((size.y - line_height) / 2);
     draw.AddText({corner.x, y}, color, icon.data(), icon.data() + icon.size());
     draw.AddText({corner.x + style.em * kIndent, y}, color, name.data(), name.data() + name.size());
@@ -107,27 +102,29 @@ void contradiction_view(const Style& style, const why::WrongAnswer& wrong, Actio
 
 // Shows whether the clients' history is linearizable. The five properties are about the nodes; together they provide
 // this guarantee.
-void linearizability_section(const Style& style, const PanelContext& context, bool knows_clients, Actions& actions) {
+void linearizability_section(const Style& style, const PanelContext& context, check::Status status, Actions& actions) {
     const why::ClientsVerdict& clients = context.data.safety->clients;
-    const Verdict verdict = verdict_of(clients, knows_clients);
+    const bool knows_clients = sim::Capabilities(context.world).knows_clients();
     {
         const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
         const ImVec2 corner = ImGui::GetCursorScreenPos();
-        const std::string_view icon = icon_of(verdict);
-        ImGui::GetWindowDrawList()->AddText(corner, to_u32(color_of(style, verdict)), icon.data(),
+        const std::string_view icon = icon_of(status);
+        ImGui::GetWindowDrawList()->AddText(corner, to_u32(color_of(style, status)), icon.data(),
                                             icon.data() + icon.size());
         ImGui::Indent(style.em * kIndent);
-        text_colored(style.text("safety.linearizable"), color_of(style, verdict));
+        text_colored(style.text("safety.linearizable"), color_of(style, status));
     }
     const TextStyle text_style(style, kSmall);
     text_wrapped(style.text("safety.linearizable.means"), style.theme.muted_text);
     const why::WrongAnswer* wrong = context.session.wrong_answer();
-    if (verdict == Verdict::Violated && wrong != nullptr) {
+    if (status == check::Status::Violated && wrong != nullptr) {
         contradiction_view(style, *wrong, actions);
     } else {
-        text_wrapped(
-            knows_clients ? text_of(clients, style.catalog) : std::string(style.text("safety.linearizable.not_told")),
-            style.theme.text);
+        text_wrapped(status == check::Status::Holds
+                         ? text_of(clients, style.catalog)
+                         : std::string(style.text(knows_clients ? "safety.linearizable.undecided"
+                                                                : "safety.linearizable.not_told")),
+                     style.theme.text);
     }
     ImGui::Unindent(style.em * kIndent);
     ImGui::Dummy({0, style.em * 0.45F});
@@ -177,8 +174,7 @@ void rule_buttons(const Style& style, const PanelContext& context, Property prop
 // An imported trace is checked against more invariants than those of Figure 3. Only the violated ones are shown.
 void other_violations(const Style& style, const PanelContext& context, Actions& actions) {
     for (const check::Violation* violation : context.session.history().first_violations()) {
-        const bool in_figure_3 = static_cast<std::size_t>(violation->property) < check::kFigure3PropertyCount;
-        if (in_figure_3 || violation->at > context.session.now()) continue;
+        if (check::is_in_figure_3(violation->property) || violation->at > context.session.now()) continue;
         {
             const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
             const std::string name(style.text("safety." + std::string(check::id_of(*violation))));
@@ -197,8 +193,8 @@ void other_violations(const Style& style, const PanelContext& context, Actions& 
 void property_section(const Style& style, const PanelContext& context, const SafetyView& safety, Property property,
                       Actions& actions) {
     const SafetyData& data = *context.data.safety;
-    const Verdict verdict = verdict_of(safety, property);
-    property_header(style, property, verdict, actions);
+    const check::Status status = safety.verdict.status_of(property);
+    property_header(style, property, status, actions);
     ImGui::Indent(style.em * kIndent);
     {
         const TextStyle text_style(style, kSmall);
@@ -206,12 +202,15 @@ void property_section(const Style& style, const PanelContext& context, const Saf
     }
     if (const auto& contradiction = data.contradictions[static_cast<std::size_t>(property)]) {
         contradiction_view(style, *safety.history.first_violation(property, safety.now), *contradiction, actions);
-    } else if (verdict == Verdict::Unknown) {
+    } else if (status == check::Status::Unknown) {
         const TextStyle text_style(style, kSmall);
         const bool is_about_logs =
             property == check::Property::LeaderAppendOnly || property == check::Property::LogMatching;
-        text_wrapped(style.text(is_about_logs ? "safety.not_told_logs" : "safety.not_told"), style.theme.text);
-    } else if (verdict == Verdict::Holds) {
+        text_wrapped(style.text(property == Property::ElectionSafety ? "safety.not_told_leaders"
+                                : is_about_logs                      ? "safety.not_told_logs"
+                                                                     : "safety.not_told"),
+                     style.theme.text);
+    } else if (status == check::Status::Holds) {
         const TextStyle text_style(style, kSmall);
         text_wrapped(why_it_holds(property, context.world, data.win ? &*data.win : nullptr, style.catalog),
                      style.theme.text);
@@ -228,22 +227,21 @@ void property_section(const Style& style, const PanelContext& context, const Saf
 } // namespace
 
 void safety_tab(const Style& style, const PanelContext& context, Actions& actions) {
-    const SafetyData& data = *context.data.safety;
-    const SafetyView safety{context.session.history(), context.world, context.session.now()};
-    const bool knows_clients = sim::Capabilities(context.world).knows_clients();
+    const SafetyView safety{context.session.history(), context.session.now()};
+    const check::Status clients = safety.verdict.linearizability;
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {style.em * 0.4F, style.em * 0.2F});
     // Violations come first, because the tab may be taller than the window.
-    const bool clients_first = verdict_of(data.clients, knows_clients) == Verdict::Violated;
-    if (clients_first) linearizability_section(style, context, knows_clients, actions);
+    const bool clients_first = clients == check::Status::Violated;
+    if (clients_first) linearizability_section(style, context, clients, actions);
     for (const bool violated : {true, false}) {
         for (std::size_t i = 0; i < check::kFigure3PropertyCount; ++i) {
             const auto property = static_cast<Property>(i);
-            if ((verdict_of(safety, property) == Verdict::Violated) == violated)
+            if ((safety.verdict.status_of(property) == check::Status::Violated) == violated)
                 property_section(style, context, safety, property, actions);
         }
         if (violated) other_violations(style, context, actions);
     }
-    if (!clients_first) linearizability_section(style, context, knows_clients, actions);
+    if (!clients_first) linearizability_section(style, context, clients, actions);
     ImGui::PopStyleVar();
 }
 

@@ -67,12 +67,7 @@ SidePanelPlan plan_side_panel(const Style& style, TabSet tabs, const PanelContex
     plan.safety = plan_safety_summary(style, plan.width - plan.margin * 2);
     // The Safety tab shows everything that the summary does. A user who has never opened that tab sees the summary only
     // when a property is violated.
-    const why::WrongAnswer* wrong = context.session.wrong_answer();
-    const bool has_wrong_answer = wrong != nullptr && wrong->answer.at <= context.session.now();
-    const bool violated = has_wrong_answer ||
-                          std::ranges::any_of(context.session.history().first_violations(), [&](const auto* violation) {
-                              return violation->at <= context.session.now();
-                          });
+    const bool violated = context.session.history().verdict(context.session.now()).is_broken();
     // So does a user on a phone, where the summary would take the space of an event.
     const bool is_phone = width >= ImGui::GetIO().DisplaySize.x;
     const bool show_summary =
@@ -130,10 +125,10 @@ void side_panel(const Style& style, const PanelContext& context, const SidePanel
     ImGui::BeginGroup();
     const bool nothing_to_check = context.data.events->past_count == 0;
     const bool has_tab = context.view_state.tabs.contains(Tab::Safety);
-    safety_summary(style,
-                   {context.session.history(), context.world, context.session.now(), nothing_to_check, has_tab,
-                    context.session.wrong_answer()},
-                   plan.safety, actions);
+    safety_summary(
+        style,
+        {context.session.history(), context.session.now(), nothing_to_check, has_tab, context.session.wrong_answer()},
+        plan.safety, actions);
     ImGui::EndGroup();
 }
 

@@ -2,7 +2,7 @@
 #include <iostream>
 #include <sstream>
 
-#include "raft/check/invariants.h"
+#include "raft/check/verdict.h"
 #include "raft/file/import/trace_json.h"
 #include "raft/sim/cursor.h"
 
@@ -16,9 +16,12 @@ int main() {
     }
     const auto& scenario = std::get<file::Scenario>(trace);
     sim::Cursor cursor(scenario.config);
-    check::Monitor monitor(cursor.world());
-    cursor.play(sim::InputSequence(scenario.inputs), scenario.until.value_or(0), monitor);
-    for (const check::Violation& violation : monitor.violations())
+    check::Judge judge(cursor.world());
+    cursor.play(sim::InputSequence(scenario.inputs), scenario.until.value_or(0), judge);
+    const check::Verdict verdict = judge.verdict();
+    for (const check::Violation& violation : verdict.violations)
         std::cout << check::id_of(violation) << " is violated by " << raft::name_of(violation.node) << '\n';
-    return monitor.violations().empty() ? 0 : 1;
+    for (const check::Property property : verdict.unjudged)
+        std::cout << check::id_of(property) << " cannot be judged\n";
+    return verdict.is_broken() ? 1 : 0;
 }

@@ -1,5 +1,4 @@
-// Checks whether the clients observed a single register, that is, whether all their answers fit one order of the
-// requests (linearizability; Herlihy and Wing, 1990).
+// What check::ClientMonitor has found up to a moment, with the number of answers on which that rests.
 #pragma once
 
 #include <cstddef>
@@ -16,11 +15,7 @@ struct ClientsVerdict {
     friend bool operator==(const ClientsVerdict&, const ClientsVerdict&) = default;
 };
 
-// Checks all answers up to and including `now`, however many there are. `config` is the configuration of the run.
-//
-// An answer that does not fit the order of the committed log may still fit another order, which the clients could not
-// tell from it. That is searched for among the first Operations::kSearchedAnswers answers; later the log's order
-// decides.
+// Considers the answers up to and including `now`.
 ClientsVerdict judge_clients(const history::Operations& requests, const sim::Config& config, sim::Time now);
 inline ClientsVerdict judge_clients(const history::History& history, sim::Time now) {
     return judge_clients(history.operations(), history.newest_world().config, now);

@@ -58,7 +58,7 @@ std::optional<AppliedEntry> applied_entry(const sim::World& world);
 // True if the winner still leads in that term. A paused leader counts.
 bool leads(const sim::World& world, const Win& win);
 
-// Returns whether all facts that the property needs are known. An imported trace may lack some.
+// Returns whether all facts that show why the property holds are known by now. An imported trace may lack some.
 bool can_be_judged(check::Property property, const sim::World& world);
 
 // The rules that protect the property in this world.

@@ -42,10 +42,11 @@ bool is_write(const Answer& answer) {
 } // namespace
 
 std::optional<WrongAnswer> first_wrong_answer(const history::History& history, sim::Time now) {
-    const std::optional<Answer> answer = judge_clients(history, now).first_inconsistent;
-    if (!answer) return std::nullopt;
     const history::Operations& operations = history.operations();
-    WrongAnswer wrong{.answer = *answer, .earlier = std::nullopt};
+    const std::optional<check::WrongAnswer>& found = operations.log_order().monitor().wrong_answer();
+    if (!found || found->at > now) return std::nullopt;
+    const std::optional<Answer> answer = judge_clients(history, now).first_inconsistent;
+    WrongAnswer wrong{.answer = *answer, .is_proved = found->is_proved};
     find_earlier(operations, requested_at(operations, *answer), is_write, wrong);
     wrong.is_stale_read = !is_write(*answer) && wrong.earlier && wrong.earlier->result != answer->result;
     const auto any_answer = [](const Answer&) { return true; };

@@ -14,9 +14,10 @@ struct WrongAnswer {
     raft::RequestNumber earlier_request = 0;
     // The answer is to a read that was sent after `earlier`, a write, had been answered with another value.
     bool is_stale_read = false;
+    bool is_proved = true; // see check::WrongAnswer
 };
 
-// Considers the answers up to and including `now`. If one does not fit the log's order, this takes a search.
+// Considers the answers up to and including `now`.
 std::optional<WrongAnswer> first_wrong_answer(const history::History& history, sim::Time now);
 
 } // namespace why

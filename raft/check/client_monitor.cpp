@@ -1,0 +1,106 @@
+#include "raft/check/client_monitor.h"
+
+#include <algorithm>
+#include <set>
+
+#include "raft/sim/logs.h"
+
+namespace check {
+namespace {
+
+// This limits the memory of a run in which few requests are answered.
+constexpr std::size_t kSearchedRequests = 5 * ClientMonitor::kSearchedAnswers;
+
+// Returns the values that the register may hold before the first request, since a run may begin with entries on its
+// disks. Those that are ever committed form a prefix of one log and precede all new entries.
+std::set<std::int64_t> initial_values(const sim::Config& config) {
+    std::set<std::int64_t> values{0};
+    for (const raft::Disk& disk : config.disks) {
+        raft::StateMachine machine;
+        for (raft::Index index = 1; index <= disk.log.last_index(); ++index) {
+            raft::apply(machine, disk.log.at(index));
+            values.insert(machine.value);
+        }
+    }
+    return values;
+}
+
+SearchResult search_any_order(std::span<const Operation> operations, const sim::Config& config) {
+    SearchResult best = SearchResult::Impossible;
+    for (const std::int64_t value : initial_values(config)) {
+        if (const SearchResult result = search_order(operations, value); result != SearchResult::Impossible)
+            best = result;
+        if (best == SearchResult::Found) break;
+    }
+    return best;
+}
+
+} // namespace
+
+ClientMonitor::Client& ClientMonitor::client(raft::ClientId id) {
+    const auto it = std::ranges::lower_bound(clients_, id, {}, &Client::id);
+    return it != clients_.end() && it->id == id ? *it : *clients_.insert(it, {.id = id});
+}
+
+void ClientMonitor::apply_committed(const sim::World& world) {
+    if (world.committed.index <= values_.last_index()) return;
+    const raft::Log* log = sim::Commitments(world).log();
+    for (raft::Index index = values_.last_index() + 1; log != nullptr && index <= world.committed.index; ++index) {
+        const raft::Entry& entry = log->at(index);
+        const bool has_failed = entry.client != 0 && entry.request == client(entry.client).failed;
+        if (!has_failed && raft::apply(machine_, entry).took_effect && entry.client != 0) {
+            client(entry.client).applied_at = index;
+        }
+        values_.append({.command = {raft::Op::Set, machine_.value}});
+    }
+}
+
+std::optional<raft::Index> ClientMonitor::position_of(const sim::ClientEvent& answer) {
+    const Client& asking = client(answer.client);
+    if (answer.command.op != raft::Op::Get) {
+        const raft::ClientSession* session = raft::find_session(machine_, answer.client);
+        const bool fits = session != nullptr && session->request == answer.request && session->result == answer.result;
+        return fits && asking.applied_at > asking.earliest ? std::optional(asking.applied_at) : std::nullopt;
+    }
+    for (raft::Index index = asking.earliest; index <= values_.last_index(); ++index) {
+        if ((index == 0 ? 0 : values_.at(index).command.number) == answer.result) return index;
+    }
+    return std::nullopt;
+}
+
+void ClientMonitor::record(const sim::World& world, const sim::ClientEvent& event) {
+    if (wrong_answer_ || answer_count_ >= kSearchedAnswers || request_count_ >= kSearchedRequests) history_.reset();
+    if (!history_) return;
+    if (history_.use_count() > 1) history_ = std::make_shared<ClientHistory>(*history_);
+    history_->observe({.at = world.now, .number = world.events, .payload = event});
+}
+
+bool ClientMonitor::observe(const sim::World& world, const sim::ClientEvent& event) {
+    using Kind = sim::ClientEvent::Kind;
+    record(world, event);
+    if (event.kind == Kind::Asks) {
+        ++request_count_;
+        client(event.client).earliest = answered_up_to_;
+    } else if (event.kind == Kind::Failed) {
+        client(event.client).failed = event.request;
+        const raft::ClientSession* session = raft::find_session(machine_, event.client);
+        if (session != nullptr && session->request == event.request) fits_log_order_ = false; // it has taken effect
+    }
+    if (event.kind != Kind::Done) return true;
+    ++answer_count_;
+    apply_committed(world);
+    const std::optional<raft::Index> position = position_of(event);
+    answered_up_to_ = std::max(answered_up_to_, position.value_or(0));
+    fits_log_order_ = fits_log_order_ && position;
+    if (!fits_log_order_ && !wrong_answer_) {
+        const SearchResult result =
+            history_ ? search_any_order(history_->operations(), world.config) : SearchResult::GaveUp;
+        if (result != SearchResult::Found) linearizable_until_ = std::min(linearizable_until_, world.now - 1);
+        if (result == SearchResult::GaveUp) history_.reset(); // a longer history would be no easier
+        if (result == SearchResult::Impossible || (result == SearchResult::GaveUp && !position))
+            wrong_answer_ = {event, world.now, world.events, result == SearchResult::Impossible};
+    }
+    return position.has_value();
+}
+
+} // namespace check
