@@ -55,10 +55,7 @@ class TablePainter {
             write_small({votes_x_, baseline}, text("exam.elected_by"), Align::Left, theme_.muted_text);
         for (std::size_t row = 0; row < table_.rows.size(); ++row)
             draw_row(row);
-        if (table_.safe) {
-            draw_span(1, table_.safe->size(), text("exam.safe"), theme_.leader_text);
-            draw_span(table_.safe->size() + 1, longest_, text("exam.can_be_lost"), theme_.trouble_text);
-        }
+        if (table_.safe) draw_legend();
         return std::move(scene_);
     }
 
@@ -81,7 +78,8 @@ class TablePainter {
     // Index 0 is the node's name.
     Rect cell(std::size_t row, raft::Index index) const {
         const Rect slot{pitch_ * static_cast<float>(index),
-                        std::round(em_ * kHeaderHeight) + row_pitch_ * static_cast<float>(row), pitch_, row_pitch_};
+                        std::round(em_ * kHeaderHeight) + row_pitch_ * static_cast<float>(row), pitch_,
+                        row_pitch_ - (table_.safe ? bar_height() + 1 : 0)};
         return grown(slot, -std::max(1.0F, std::round(pitch_ * 0.055F)));
     }
 
@@ -106,11 +104,8 @@ class TablePainter {
         }
         write_in(name, node_name(row.node), 0.3F, theme_.text);
         const raft::Index last = row.terms.size() + (row.terms.size() < table_.growable_to ? 1 : 0);
-        raft::Index first_doomed = last + 1;
-        if (table_.safe) {
-            const auto [own, safe] = std::ranges::mismatch(row.terms, *table_.safe);
-            if (safe != table_.safe->end()) first_doomed = static_cast<raft::Index>(own - row.terms.begin()) + 1;
-        }
+        const auto [safe_count, is_rest_doomed] = safety_of(row);
+        if (safe_count > 0) draw_safe_bar(cell(number, 1), cell(number, safe_count).right());
         for (raft::Index index = 1; index <= last; ++index) {
             const Rect box = cell(number, index);
             const float rounding = pitch_ * 0.1F;
@@ -123,8 +118,9 @@ class TablePainter {
             }
             const raft::Term term = row.terms[static_cast<std::size_t>(index - 1)];
             const TermColors& colors = term_colors(theme_, term);
-            const bool is_doomed = index >= first_doomed;
+            const bool is_doomed = is_rest_doomed && index > safe_count;
             scene_.shapes.emplace_back(Box{box, rounding, is_doomed ? pale_fill(theme_, colors) : colors.fill, {}});
+            if (is_doomed) draw_doomed_border(box);
             write_in(box, std::to_string(term), 0.42F, is_doomed ? theme_.text : colors.on_fill);
             if (view_.selected == target) {
                 scene_.shapes.emplace_back(
@@ -139,20 +135,41 @@ class TablePainter {
                     wins ? Weight::SemiBold : Weight::Regular);
     }
 
-    // The first span's label is aligned to its right end, so that the two labels never overlap.
-    void draw_span(raft::Index first, raft::Index last, const std::string& label, Color color) {
-        if (first > last) return;
-        const Rect from = cell(table_.rows.size(), first);
-        const Rect bar{from.x, from.y + em_ * 0.2F, cell(0, last).right() - from.x, em_ * 0.4F};
-        scene_.shapes.emplace_back(Box{bar, bar.height / 2, color, {}});
-        const bool is_safe = last <= table_.safe->size();
-        const bool fits = text_width(label, em_ * kSmallText, Weight::SemiBold) <= bar.width;
-        const float x = fits ? bar.center().x : is_safe ? bar.right() : bar.x;
-        write_small({x, bar.bottom() + em_ * 1.2F}, label,
-                    fits      ? Align::Center
-                    : is_safe ? Align::Right
-                              : Align::Left,
-                    color, Weight::SemiBold);
+    // Returns the number of the row's safe entries, and whether its other entries conflict with safe ones.
+    std::pair<raft::Index, bool> safety_of(const TermTable::Row& row) const {
+        if (!table_.safe) return {0, false};
+        const auto [own, safe] = std::ranges::mismatch(row.terms, *table_.safe);
+        return {static_cast<raft::Index>(own - row.terms.begin()),
+                own != row.terms.end() && safe != table_.safe->end()};
+    }
+
+    float bar_height() const { return std::max(2.0F, std::round(pitch_ * 0.08F)); }
+
+    // Each row has its own bar, because logs may hold different entries at the same index.
+    void draw_safe_bar(const Rect& first, float right) {
+        const Rect bar{first.x, first.bottom() + std::ceil(bar_height() / 3), right - first.x, bar_height()};
+        scene_.shapes.emplace_back(Box{bar, bar.height / 2, theme_.leader_text, {}});
+    }
+
+    void draw_doomed_border(const Rect& box) {
+        const float line = std::max(1.0F, em_ * 0.11F);
+        scene_.shapes.emplace_back(Box{box, box.width * 0.1F, kNone, {theme_.trouble_text, line, 3 * line, 2 * line}});
+    }
+
+    void draw_legend() {
+        Rect sample{cell(0, 1).x, cell(table_.rows.size(), 1).y + em_ * 0.6F, em_, em_};
+        const auto label = [&](std::string_view key, Color color) {
+            write_small({sample.right() + em_ * 0.4F, sample.center().y + em_ * kSmallText * kCapHeight / 2}, text(key),
+                        Align::Left, color, Weight::SemiBold);
+            sample.x += em_ * 1.8F + column_width(text(key));
+            scene_.area.width = std::max(scene_.area.width, sample.x - em_);
+        };
+        if (table_.safe->empty()) return;
+        draw_safe_bar({sample.x, sample.y, em_, em_ / 2 - bar_height()}, sample.right());
+        label("exam.safe", theme_.leader_text);
+        if (std::ranges::none_of(table_.rows, [&](const TermTable::Row& row) { return safety_of(row).second; })) return;
+        draw_doomed_border(sample);
+        label("exam.will_be_lost", theme_.trouble_text);
     }
 
     const TermTable& table_;

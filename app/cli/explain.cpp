@@ -142,8 +142,8 @@ int explain_run(const ExplainOptions& options) {
             std::holds_alternative<why::IsSafe>(*claim) || std::holds_alternative<why::SurvivesFailure>(*claim);
         if (needs_rules && !session.world().config.options.is_correct_raft()) {
             return report_bad_usage("--why-not",
-                                    "asks about a guarantee of Raft, which does not apply while a rule is "
-                                    "disabled, expected another question");
+                                    "asks about a guarantee of Raft, which does not apply with a disabled rule, "
+                                    "a mistake or a disk that has lost data, expected another question");
         }
         if (std::holds_alternative<why::HasVote>(*claim)) {
             return report_bad_usage("--why-not",

@@ -38,16 +38,16 @@ std::string json_of(const practice::Logs& logs, const practice::Possibility& pos
 
 std::string report_of(const practice::Logs& logs, const practice::Possibility& possibility,
                       const render::Catalog& catalog) {
-    std::string report;
+    const practice::Caveats caveats = practice::caveats_of(logs, possibility);
+    std::string report = assumptions_text(logs, catalog) + '\n';
     const auto add = [&](std::string_view question_key, const std::string& answer) {
-        report += (report.empty() ? "" : "\n") + std::string(catalog.get(question_key)) + '\n' + answer + '\n';
+        report += '\n' + std::string(catalog.get(question_key)) + '\n' + answer + '\n';
     };
     add("quiz.kind_possible", catalog.fill("story.sentence", {{"what", possibility_verdict(possibility, catalog)}}) +
                                   std::string(catalog.get("safety.then")) +
-                                  possibility_reason(possibility, logs, catalog));
+                                  possibility_reason(possibility, caveats, logs, catalog));
     add("quiz.kind_electable", electable_text(logs, catalog));
-    if (!possibility.obstacle)
-        add("quiz.kind_safe", quiz_reason({.kind = practice::Quiz::Kind::Safe, .logs = logs}, catalog));
+    if (!possibility.obstacle) add("quiz.kind_safe", safe_text(logs, caveats, catalog));
     return lesson::strip_markup(report);
 }
 

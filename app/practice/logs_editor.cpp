@@ -31,7 +31,7 @@ void LogsEditor::edit(std::string text) {
     problem_ = problem == nullptr ? std::nullopt : std::optional(*problem);
     if (problem_ || std::get<practice::Logs>(parsed) == logs_) return;
     logs_ = std::get<practice::Logs>(std::move(parsed));
-    possibility_ = practice::possibility_of(logs_, kEffortPerKeystroke);
+    search(kEffortPerKeystroke);
     seconds_until_search_ = possibility_.is_possible().has_value() ? std::nullopt : std::optional(kPauseSeconds);
     can_start_ = !practice::plain_obstacle(logs_) && !sim::find_problem(practice::cluster_with(logs_));
     table_ = table_of(logs_);
@@ -42,7 +42,12 @@ void LogsEditor::edit(std::string text) {
     answer_about_selection();
 }
 
-// The entry is the unsafe one that most nodes store, and the follower is the one that loses most.
+void LogsEditor::search(std::size_t effort) {
+    possibility_ = practice::possibility_of(logs_, effort);
+    caveats_ = practice::caveats_of(logs_, possibility_);
+}
+
+// Selects the unsafe entry with the most copies, and the follower that would lose the most entries.
 void LogsEditor::select_most_interesting() {
     const auto best_node = [&](const auto& score) {
         return static_cast<raft::NodeId>(std::ranges::max_element(logs_, {}, score) - logs_.begin());
@@ -55,9 +60,7 @@ void LogsEditor::select_most_interesting() {
         return std::pair(std::ranges::count_if(logs_, has_next), row.terms.size());
     });
     entry_.index = std::min<raft::Index>(safe + 1, logs_[entry_.node].terms.size());
-    repair_nodes_.leader = best_node([&](const practice::LogRow& row) {
-        return std::pair(row.terms.empty() ? 0 : row.terms.back(), row.terms.size());
-    });
+    repair_nodes_.leader = best_node([&](const practice::LogRow& row) { return practice::last_position(row.terms); });
     const practice::LogRow& leader = logs_[repair_nodes_.leader];
     repair_nodes_.follower = best_node([&](const practice::LogRow& row) {
         return std::pair(&row != &leader, row.terms.size() - practice::common_prefix_length(leader.terms, row.terms));
@@ -86,7 +89,7 @@ void LogsEditor::tick(double seconds) {
     *seconds_until_search_ -= seconds;
     if (*seconds_until_search_ > 0) return;
     seconds_until_search_.reset();
-    possibility_ = practice::possibility_of(logs_);
+    search(practice::kFullEffort);
 }
 
 } // namespace app

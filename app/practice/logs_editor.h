@@ -21,6 +21,7 @@ class LogsEditor {
     const render::TermTable& table() const { return table_; } // with the answers
 
     const practice::Possibility& possibility() const { return possibility_; }
+    const practice::Caveats& caveats() const { return caveats_; }
     // True while a longer search is still to come.
     bool is_pending() const { return seconds_until_search_.has_value(); }
     // Returns whether a cluster can start with these logs. The following need that.
@@ -40,6 +41,7 @@ class LogsEditor {
     void tick(double seconds);
 
   private:
+    void search(std::size_t effort);
     void select_most_interesting();
     void answer_about_selection();
 
@@ -48,6 +50,7 @@ class LogsEditor {
     practice::Logs logs_;
     render::TermTable table_;
     practice::Possibility possibility_;
+    practice::Caveats caveats_;
     std::optional<double> seconds_until_search_;
     bool can_start_ = false;
     SelectLogEntry entry_;

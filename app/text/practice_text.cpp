@@ -106,25 +106,6 @@ std::string leadership_text(const practice::Leadership& leadership, const Catalo
     return text;
 }
 
-std::string safe_reason(const practice::Logs& logs, const Catalog& catalog) {
-    const raft::Index safe = practice::safe_entry_count(logs);
-    std::string text = catalog.fill(safe == 0 ? "exam.none_safe" : "exam.safe_up_to", {{"index", to_string(safe)}});
-    // The entry that most nodes store is the most tempting one.
-    const auto copies = [&](const practice::LogRow& row) {
-        return std::ranges::count_if(logs, [&](const practice::LogRow& other) {
-            return practice::common_prefix_length(row.terms, other.terms) > safe;
-        });
-    };
-    const auto holder = std::ranges::max_element(logs, {}, copies);
-    const auto node = static_cast<raft::NodeId>(holder - logs.begin());
-    const auto loss = copies(*holder) == 0 ? std::nullopt : practice::run_that_loses(logs, node, safe + 1);
-    if (!loss) return text;
-    append(text, catalog.fill("exam.can_lose", {{"node", render::node_name(node)}, {"index", to_string(safe + 1)}}),
-           catalog);
-    append(text, loss_text(*loss, catalog), catalog);
-    return text;
-}
-
 std::string decision_reason(const Quiz& quiz, const Catalog& catalog) {
     const raft::Rule rule = quiz.reason.rule;
     std::string text =
@@ -191,9 +172,14 @@ std::string_view possibility_verdict(const practice::Possibility& possibility, c
     return catalog.get(possibility.run ? "quiz.yes" : possibility.obstacle ? "quiz.no" : "exam.undecided");
 }
 
-std::string possibility_reason(const practice::Possibility& possibility, const practice::Logs& logs,
-                               const Catalog& catalog) {
-    if (possibility.obstacle) return obstacle_text(*possibility.obstacle, catalog);
+std::string possibility_reason(const practice::Possibility& possibility, const practice::Caveats& caveats,
+                               const practice::Logs& logs, const Catalog& catalog) {
+    if (possibility.obstacle) {
+        std::string text = obstacle_text(*possibility.obstacle, catalog);
+        if (caveats.enough_nodes)
+            append(text, catalog.fill("exam.more_nodes", {{"count", to_string(*caveats.enough_nodes)}}), catalog);
+        return text;
+    }
     if (!possibility.run) return std::string(catalog.get("exam.gave_up"));
     const std::vector<practice::Leadership>& leaderships = possibility.run->leaderships;
     if (leaderships.empty()) return std::string(catalog.get("exam.needs_no_leader"));
@@ -212,6 +198,7 @@ std::string possibility_reason(const practice::Possibility& possibility, const p
     }
     std::string text = catalog.fill("exam.for_example", {{"leaders", leaders}});
     if (!without_entries.empty()) append(text, without_entries, catalog);
+    if (caveats.needs_hidden_term) append(text, catalog.get("exam.needs_hidden_term"), catalog);
     return text;
 }
 
@@ -239,6 +226,50 @@ std::string electable_text(const practice::Logs& logs, const Catalog& catalog) {
     return text;
 }
 
+std::string assumptions_text(const practice::Logs& logs, const Catalog& catalog) {
+    return catalog.fill("exam.assumes", {{"count", to_string(logs.size())}});
+}
+
+std::string old_leader_text(const practice::Logs& logs, const practice::Caveats& caveats, const Catalog& catalog) {
+    if (!caveats.old_leader) return {};
+    return catalog.fill("exam.old_leader", {{"node", render::node_name(*caveats.old_leader)},
+                                            {"term", to_string(*logs[*caveats.old_leader].current_term)}});
+}
+
+std::string safe_text(const practice::Logs& logs, const practice::Caveats& caveats, const Catalog& catalog) {
+    const practice::Terms safe = practice::safe_entries(logs);
+    const auto fill = [&](std::string_view key, raft::NodeId node, raft::Index index) {
+        return catalog.fill(key, {{"node", render::node_name(node)},
+                                  {"index", to_string(index)},
+                                  {"term", to_string(logs[node].terms[static_cast<std::size_t>(index - 1)])}});
+    };
+    std::string text = safe.empty()
+                           ? std::string(catalog.get("exam.none_safe"))
+                           : catalog.fill(safe.size() == 1 ? "exam.first_safe" : "exam.safe_up_to",
+                                          {{"index", to_string(safe.size())}, {"term", to_string(safe.back())}});
+    if (caveats.old_leader) append(text, old_leader_text(logs, caveats, catalog), catalog);
+    for (raft::NodeId node = 0; node < logs.size(); ++node) {
+        const raft::Index common = practice::common_prefix_length(logs[node].terms, safe);
+        if (common < std::min(safe.size(), logs[node].terms.size()))
+            append(text, fill("exam.doomed", node, common + 1), catalog);
+    }
+    // Of the entries that follow the safe ones, the one with the most copies looks safest.
+    const auto copies = [&](const practice::LogRow& row) {
+        return std::ranges::count_if(logs, [&](const practice::LogRow& other) {
+            return practice::common_prefix_length(row.terms, safe) == safe.size() &&
+                   practice::common_prefix_length(row.terms, other.terms) > safe.size();
+        });
+    };
+    const auto holder = std::ranges::max_element(logs, {}, copies);
+    if (copies(*holder) == 0) return text;
+    const auto node = static_cast<raft::NodeId>(holder - logs.begin());
+    const auto loss = practice::run_that_loses(logs, node, safe.size() + 1);
+    if (!loss && safe.empty()) text.clear();
+    append(text, fill(loss ? "exam.can_lose" : "exam.loss_undecided", node, safe.size() + 1), catalog);
+    if (loss) append(text, loss_text(*loss, catalog), catalog);
+    return text;
+}
+
 std::string loss_text(const practice::PlayedRun& loss, const Catalog& catalog) {
     std::string text;
     for (const practice::Leadership& earlier : std::span(loss.leaderships).first(loss.leaderships.size() - 1))
@@ -262,6 +293,7 @@ std::string repair_text(const practice::Repair& repair, raft::NodeId follower, c
                                   {"next", to_string(repair.kept + 1)}});
     };
     std::string text = fill(rejected.empty() ? "exam.matches_at_once" : "exam.backs_up");
+    if (logs[follower].terms.size() + 1 < logs[leader].terms.size()) append(text, fill("exam.skips"), catalog);
     append(text, fill(repair.kept < logs[follower].terms.size() ? "exam.removes_from" : "exam.removes_nothing"),
            catalog);
     return text;
@@ -309,11 +341,15 @@ std::string quiz_question(const Quiz& quiz, const Catalog& catalog) {
     // In the order of Quiz::Kind.
     constexpr std::array kKeys{"quiz.possible", "quiz.electable", "quiz.safe",     "quiz.repair",
                                "quiz.vote",     "quiz.accept",    "quiz.truncate", "quiz.commit"};
-    return catalog.fill(kKeys[static_cast<std::size_t>(quiz.kind)],
+    std::string text = quiz.is_about_message() ? "" : assumptions_text(quiz.logs, catalog);
+    append(text,
+           catalog.fill(kKeys[static_cast<std::size_t>(quiz.kind)],
                         {{"leader", render::node_name(quiz.leader)},
                          {"follower", render::node_name(quiz.follower)},
                          {"node", render::node_name(quiz.node.id)},
-                         {"term", to_string(practice::highest_term(quiz.logs))}});
+                         {"term", to_string(practice::highest_term(quiz.logs))}}),
+           catalog);
+    return text;
 }
 
 std::string choice_text(const Quiz& quiz, const std::string& choice, const Catalog& catalog) {
@@ -331,9 +367,11 @@ std::string choice_text(const Quiz& quiz, const std::string& choice, const Catal
 
 std::string quiz_reason(const Quiz& quiz, const Catalog& catalog) {
     switch (quiz.kind) {
-        case Quiz::Kind::Possible: return possibility_reason(quiz.possibility, quiz.logs, catalog);
+        case Quiz::Kind::Possible:
+            return possibility_reason(quiz.possibility, practice::caveats_of(quiz.logs, quiz.possibility), quiz.logs,
+                                      catalog);
         case Quiz::Kind::Electable: return electable_text(quiz.logs, catalog);
-        case Quiz::Kind::Safe: return safe_reason(quiz.logs, catalog);
+        case Quiz::Kind::Safe: return safe_text(quiz.logs, {}, catalog);
         case Quiz::Kind::Repair: {
             const auto repair = practice::repair_of(quiz.logs, quiz.leader, quiz.follower);
             return repair ? repair_text(*repair, quiz.follower, quiz.logs, catalog) : "";

@@ -24,15 +24,23 @@ std::string move_effect_text(const history::History& history, sim::Time after, b
 
 std::string logs_problem_text(const practice::LogsProblem& problem, const render::Catalog& catalog);
 
+// What every answer about the logs assumes.
+std::string assumptions_text(const practice::Logs& logs, const render::Catalog& catalog);
+
 // "Yes", "No" or "Undecided".
 std::string_view possibility_verdict(const practice::Possibility& possibility, const render::Catalog& catalog);
-std::string possibility_reason(const practice::Possibility& possibility, const practice::Logs& logs,
-                               const render::Catalog& catalog);
+std::string possibility_reason(const practice::Possibility& possibility, const practice::Caveats& caveats,
+                               const practice::Logs& logs, const render::Catalog& catalog);
 
 // One text for each step of the run.
 std::vector<std::string> played_run_texts(const practice::PlayedRun& run, const render::Catalog& catalog);
 
 std::string electable_text(const practice::Logs& logs, const render::Catalog& catalog);
+// Which entries are safe, which will be lost, and how the next one can be. It runs the engine.
+std::string safe_text(const practice::Logs& logs, const practice::Caveats& caveats, const render::Catalog& catalog);
+// Returns an empty text if the caveats name no old leader.
+std::string old_leader_text(const practice::Logs& logs, const practice::Caveats& caveats,
+                            const render::Catalog& catalog);
 // `loss` is the result of practice::run_that_loses.
 std::string loss_text(const practice::PlayedRun& loss, const render::Catalog& catalog);
 std::string repair_text(const practice::Repair& repair, raft::NodeId follower, const practice::Logs& logs,

@@ -1,8 +1,8 @@
 #include "raft/practice/leaderships.h"
 
 #include <algorithm>
-#include <set>
 
+#include "raft/check/durability.h"
 #include "raft/explore/staging.h"
 #include "raft/history/run.h"
 
@@ -13,11 +13,12 @@ using Kind = explore::Move::Kind;
 
 constexpr sim::Time kTimeBetweenMoves = 2 * sim::kMillisecond;
 
-class Director {
+// Makes the moves with which the engine does what a Leadership describes.
+class LeadershipPlayer {
   public:
-    explicit Director(const sim::Config& config) : player_(sim::make_world(config)) {}
+    explicit LeadershipPlayer(const sim::Config& config) : player_(sim::make_world(config)) {}
 
-    const explore::MovePlayer& player() const { return player_; }
+    const explore::MovePlayer& moves() const { return player_; }
 
     bool play(const Leadership& leadership) {
         const NodeId leader = leadership.leader;
@@ -108,87 +109,6 @@ Leadership election_of(const Logs& logs, NodeId leader, raft::NodeSet voters, Te
     return {term, leader, voters, logs[leader].terms, std::vector<Index>(logs.size())};
 }
 
-// The order in which voters compare logs (§5.4.1). The searches need it too often to ask the engine, which then plays
-// what they find.
-std::pair<Term, std::size_t> rank_of(const Terms& terms) {
-    return {terms.empty() ? 0 : terms.back(), terms.size()};
-}
-
-// Returns what a follower has after the leader's first conflicting entry, if there is one. That may be less up to date
-// than before.
-std::optional<Terms> after_first_conflict(const Terms& follower, const Terms& leader) {
-    const auto length = static_cast<std::size_t>(common_prefix_length(follower, leader) + 1);
-    if (length > std::min(follower.size(), leader.size())) return std::nullopt;
-    return Terms(leader.begin(), leader.begin() + static_cast<std::ptrdiff_t>(length));
-}
-
-// Returns every log that a future leader may be elected with, or a longer one. It may return more, because it lets a
-// node vote with any log that the node can have at some time.
-std::set<Terms> logs_of_future_leaders(const Logs& logs) {
-    std::vector<std::set<Terms>> reachable;
-    for (const LogRow& row : logs)
-        reachable.push_back({row.terms});
-    std::set<Terms> leaders;
-    for (bool has_grown = true; std::exchange(has_grown, false);) {
-        for (const LogRow& row : logs) {
-            const auto can_vote = [&](const std::set<Terms>& own) {
-                return rank_of(*std::ranges::min_element(own, {}, rank_of)) <= rank_of(row.terms);
-            };
-            if (std::ranges::count_if(reachable, can_vote) < raft::majority_of(static_cast<int>(logs.size()))) continue;
-            has_grown |= leaders.insert(row.terms).second;
-            Terms with_own_entry = row.terms;
-            with_own_entry.push_back(kMaxTerm + 1);
-            for (std::set<Terms>& own : reachable) {
-                for (const Terms& log : std::set(own)) {
-                    if (auto after = after_first_conflict(log, with_own_entry))
-                        has_grown |= own.insert(std::move(*after)).second;
-                }
-            }
-        }
-    }
-    return leaders;
-}
-
-// Searches breadth first for leaders that overwrite logs until a node without the entry can win, which is the last.
-std::optional<std::vector<Leadership>> leaderships_that_lose(const Logs& start, const Terms& log, Index index) {
-    constexpr std::size_t kMaxStates = 3000;
-    struct State {
-        Logs logs;
-        std::vector<Leadership> leaderships;
-    };
-    std::vector<State> states{{start, {}}};
-    std::set<std::string> seen;
-    const auto add = [&](State state) {
-        if (seen.insert(write_logs(state.logs) + raft::name_of(state.leaderships.back().leader)).second)
-            states.push_back(std::move(state));
-    };
-    for (std::size_t next = 0; next < std::min(states.size(), kMaxStates); ++next) {
-        const State state = states[next];
-        for (NodeId node = 0; node < start.size(); ++node) {
-            const Terms& own = state.logs[node].terms;
-            raft::NodeSet voters;
-            for (NodeId voter = 0; voter < start.size(); ++voter) {
-                if (rank_of(state.logs[voter].terms) <= rank_of(own)) voters.insert(voter);
-            }
-            if (is_majority(start, voters)) {
-                State elected = state;
-                elected.leaderships.push_back(
-                    election_of(state.logs, node, voters, highest_term(start) + state.leaderships.size() + 1));
-                if (common_prefix_length(own, log) < index) return elected.leaderships;
-                add(std::move(elected));
-            }
-            if (auto after = state.leaderships.empty() ? std::nullopt
-                                                       : after_first_conflict(own, state.leaderships.back().log)) {
-                State overwritten = state;
-                overwritten.leaderships.back().receives[node] = after->size();
-                overwritten.logs[node].terms = std::move(*after);
-                add(std::move(overwritten));
-            }
-        }
-    }
-    return std::nullopt;
-}
-
 Leadership appending_one_entry(Leadership leadership) {
     leadership.log.push_back(leadership.term);
     return leadership;
@@ -205,43 +125,51 @@ std::optional<PlayedRun> play_leaderships(sim::Config config, std::vector<Leader
         const auto is_part = [&](Index length) { return length != 0 && length < leadership.log.size(); };
         if (std::ranges::any_of(leadership.receives, is_part)) config.timing.max_entries = 1;
     }
-    Director director(config);
+    LeadershipPlayer player(config);
     for (const Leadership& leadership : leaderships) {
-        if (!director.play(leadership)) return std::nullopt;
+        if (!player.play(leadership)) return std::nullopt;
     }
-    director.reach_terms(final_terms);
-    PlayedRun run{std::move(leaderships), explore::continued({.config = config}, director.player()), {}};
-    for (const sim::Server& server : director.player().world().servers)
+    player.reach_terms(final_terms);
+    PlayedRun run{std::move(leaderships), explore::continued({.config = config}, player.moves()), {}};
+    for (const sim::Server& server : player.moves().world().servers)
         run.logs.push_back({terms_of(server.node.log), server.node.current_term});
     return run;
 }
 
 Terms safe_entries(const Logs& logs) {
-    const std::set<Terms> leaders = logs_of_future_leaders(logs);
-    Terms safe = *leaders.begin();
-    safe.resize(static_cast<std::size_t>(common_prefix_length(safe, *leaders.rbegin())));
+    const sim::World world = sim::make_world(cluster_with(logs));
+    // The most up-to-date log can be elected, so it has every safe entry.
+    Terms safe = std::ranges::max_element(logs, {}, [](const LogRow& row) { return last_position(row.terms); })->terms;
+    while (!safe.empty() && !check::threats_to(world, {safe.size(), safe.back()}).empty())
+        safe.pop_back();
     return safe;
 }
 
 std::optional<PlayedRun> run_that_loses(const Logs& logs, NodeId node, Index index) {
-    const std::set<Terms> leaders = logs_of_future_leaders(logs);
-    const auto has_entry = [&](const Terms& terms) { return common_prefix_length(logs[node].terms, terms) >= index; };
-    auto leaderships =
-        std::ranges::all_of(leaders, has_entry) ? std::nullopt : leaderships_that_lose(logs, logs[node].terms, index);
-    if (!leaderships) return std::nullopt;
-    Logs before_last = logs;
-    for (const Leadership& leadership : *leaderships) {
+    const sim::World world = sim::make_world(cluster_with(logs));
+    const raft::Log& log = world.servers[node].node.log;
+    const sim::EntryId entry{index, index <= log.last_index() ? log.term_at(index) : 0};
+    if (check::threats_to(world, entry).empty()) return std::nullopt;
+    std::vector<Leadership> leaderships;
+    Logs present = logs;
+    for (const check::Takeover& takeover : check::find_loss(world, entry)) {
+        leaderships.push_back(
+            election_of(present, takeover.leader, takeover.voters, highest_term(logs) + leaderships.size() + 1));
+        leaderships.back().receives = takeover.receives;
         for (NodeId other = 0; other < logs.size(); ++other) {
-            const auto length = static_cast<std::ptrdiff_t>(leadership.receives[other]);
-            if (length > 0) before_last[other].terms.assign(leadership.log.begin(), leadership.log.begin() + length);
+            const auto first = leaderships.back().log.begin();
+            if (const auto length = static_cast<std::ptrdiff_t>(takeover.receives[other]))
+                present[other].terms.assign(first, first + length);
         }
     }
-    Leadership& last = leaderships->back();
+    if (leaderships.empty()) return std::nullopt;
+    Leadership& last = leaderships.back();
     last = appending_one_entry(last);
     for (NodeId other = 0; other < logs.size(); ++other) {
-        if (has_entry(before_last[other].terms)) last.receives[other] = last.log.size();
+        if (common_prefix_length(logs[node].terms, present[other].terms) >= index)
+            last.receives[other] = last.log.size();
     }
-    return play_leaderships(cluster_with(logs), std::move(*leaderships));
+    return play_leaderships(world.config, std::move(leaderships));
 }
 
 std::optional<Repair> repair_of(const Logs& logs, NodeId leader, NodeId follower) {

@@ -32,6 +32,8 @@ std::optional<PlayedRun> play_leaderships(sim::Config config, std::vector<Leader
                                           const Logs& final_terms = {});
 
 // --- Questions about the future of given logs ---
+//
+// They assume that these are all nodes, that all have just restarted, and that no message is in flight.
 
 // Returns the leading entries that every future leader has, and that therefore stay forever. A future leader
 // need not be electable now: other leaders may first overwrite entries of its voters.

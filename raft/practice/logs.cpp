@@ -129,12 +129,7 @@ sim::Config cluster_with(const Logs& logs) {
 }
 
 bool gets_vote(const Terms& candidate, const Terms& voter) {
-    raft::Node node = raft::start_from({.log = log_of(voter)}, 0, {});
-    const raft::Message request{1, 0, 0, 1,
-                                raft::RequestVote{candidate.size(), candidate.empty() ? 0 : candidate.back()}};
-    raft::Effects effects;
-    raft::step(node, raft::Received{request}, effects);
-    return node.voted_for == request.from;
+    return last_position(candidate) >= last_position(voter);
 }
 
 raft::NodeSet voters_of(const Logs& logs, NodeId candidate) {

@@ -47,6 +47,9 @@ std::string write_terms(const Terms& terms);
 
 Terms terms_of(const raft::Log& log);
 raft::Log log_of(const Terms& terms);
+inline raft::LogPosition last_position(const Terms& terms) {
+    return {terms.empty() ? 0 : terms.back(), terms.size()};
+}
 Index common_prefix_length(const Terms& a, const Terms& b);
 
 // The highest term in the logs and the current terms.
@@ -55,7 +58,7 @@ Term highest_term(const Logs& logs);
 // A cluster that starts with these logs on its disks. A node without a current term is in the highest one.
 sim::Config cluster_with(const Logs& logs);
 
-// Returns whether a node with the second log may vote for one with the first (§5.4.1). Asks the engine.
+// Returns whether a node with the second log may vote for one with the first (§5.4.1).
 bool gets_vote(const Terms& candidate, const Terms& voter);
 
 // Returns the nodes that would vote for this one in a new term, itself included.

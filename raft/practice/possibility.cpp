@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <set>
 
 #include "raft/explore/tables.h"
@@ -71,29 +72,33 @@ class LogTree {
         std::ranges::sort(known_terms_, {}, &Known::term);
         visible_count_ = logs_.size();
         for (LogId log = 0; log < visible_count_; ++log) {
-            // As a voter it is as little up to date as it can be, and as a candidate as much.
+            // A hidden log votes as if it ended in the lowest possible term. As a candidate it gets every vote.
             Terms terms = logs_[log].terms;
             terms.push_back(terms.empty() ? 1 : terms.back() + 1);
             while (std::ranges::count(known_terms_, terms.back(), &Known::term) > 0)
                 ++terms.back();
             logs_.push_back({std::move(terms), log});
         }
-        const auto rank = [&](LogId log) {
-            const Terms& terms = logs_[log].terms;
-            return std::pair(terms.empty() ? 0 : terms.back(), terms.size());
-        };
         for (LogId log = 0; log < logs_.size(); ++log) {
             logs_[0].extensions.insert(log);
             for (LogId prefix = log; prefix != 0; prefix = logs_[prefix].parent)
                 logs_[prefix].extensions.insert(log);
             for (LogId other = 0; other < logs_.size(); ++other) {
-                if (log >= visible_count_ || rank(other) <= rank(log)) logs_[log].voters.insert(other);
+                if (log >= visible_count_ || gets_vote(logs_[log].terms, logs_[other].terms))
+                    logs_[log].voters.insert(other);
             }
         }
     }
 
     const Log& operator[](LogId log) const { return logs_[log]; }
     std::size_t visible_count() const { return visible_count_; }
+    LogSet ending_before(Term term) const {
+        LogSet logs(0);
+        for (LogId log = 1; log < logs_.size(); ++log) {
+            if (logs_[log].terms.back() < term) logs.insert(log);
+        }
+        return logs;
+    }
     LogId final_log(NodeId node) const { return finals_[node]; }
     const std::vector<Known>& known_terms() const { return known_terms_; }
 
@@ -138,8 +143,14 @@ class LeaderSearch {
     // Raft can do, so only Impossible means anything.
     static constexpr int kUnlimited = 1000;
 
-    LeaderSearch(const Logs& logs, const LogTree& tree, int extra_leaders, std::size_t effort)
-        : logs_(logs), tree_(tree), extra_leaders_(extra_leaders), effort_left_(effort) {}
+    // With `dates_hidden_logs`, a hidden log gets no vote from a log of a later term. That proves more, in more states.
+    LeaderSearch(const Logs& logs, const LogTree& tree, int extra_leaders, std::size_t effort,
+                 bool dates_hidden_logs = false)
+        : logs_(logs),
+          tree_(tree),
+          extra_leaders_(extra_leaders),
+          effort_left_(effort),
+          dates_hidden_logs_(dates_hidden_logs) {}
 
     Result run() {
         State start{.extra_leaders = extra_leaders_};
@@ -181,6 +192,7 @@ class LeaderSearch {
         std::size_t next_known = 0; // index into LogTree::known_terms
         Term next_term = 1;
         int extra_leaders = 0;
+        std::map<LogId, Term> ends_before = {}; // for hidden logs: a term above those of all their entries
     };
     struct Step {
         Term term = 0;
@@ -188,7 +200,8 @@ class LeaderSearch {
         LogId elected_with = 0;
         LogId log = 0;
         raft::NodeSet voters = {};
-        LogSets before = {}; // as far as the election allows
+        LogSets before = {};     // the logs that the nodes can have had in this election
+        LogSet voting_logs = {}; // the logs that grant the leader a vote
     };
 
     bool reaches(NodeId node, Term term) const { return logs_[node].current_term.value_or(term) >= term; }
@@ -224,6 +237,8 @@ class LeaderSearch {
         std::uint64_t hash = explore::hash_of(state.next_known, state.next_term, state.extra_leaders);
         for (NodeId node = 0; node < logs_.size(); ++node)
             hash = explore::hash_of(hash, state.logs[node].hash());
+        for (const auto& [log, term] : state.ends_before)
+            hash = explore::hash_of(hash, log, term);
         if (!seen_.insert(hash).second) return false;
         elected_count_ = std::max(elected_count_, state.next_known);
 
@@ -261,7 +276,8 @@ class LeaderSearch {
                 if (!state.logs[node].contains(log)) continue;
                 const auto gains = [&](const LogSet& set) { return tree_.after_replication(set, log) != set; };
                 const bool adds_choices = std::ranges::any_of(std::span(state.logs).first(logs_.size()), gains);
-                if (adds_choices && try_leader(after, {state.next_term, node, log, log})) return true;
+                const bool renews_log = log >= visible && state.ends_before.contains(log);
+                if ((adds_choices || renews_log) && try_leader(after, {state.next_term, node, log, log})) return true;
                 if (is_relaxed && log < visible && try_leader(after, {state.next_term, node, log, visible + log}))
                     return true;
             }
@@ -273,6 +289,14 @@ class LeaderSearch {
     bool try_leader(const State& state, Step step) {
         if (!state.logs[step.leader].contains(step.elected_with) || !reaches(step.leader, step.term)) return false;
         State after = state;
+        const auto dated = state.ends_before.find(step.elected_with);
+        step.voting_logs =
+            dated == state.ends_before.end() ? tree_[step.elected_with].voters : tree_.ending_before(dated->second);
+        if (dates_hidden_logs_ && step.log >= tree_.visible_count()) {
+            after.ends_before.erase(step.log);
+            if (state.next_known < tree_.known_terms().size())
+                after.ends_before[step.log] = tree_.known_terms()[state.next_known].term;
+        }
         step.before = state.logs;
         step.before[step.leader] = LogSet(step.elected_with);
         after.logs[step.leader] = LogSet(step.log);
@@ -281,7 +305,7 @@ class LeaderSearch {
         for (NodeId node = 0; node < logs_.size(); ++node) {
             if (node == step.leader || !reaches(node, step.term)) continue;
             after.logs[node] = tree_.after_replication(state.logs[node], step.log);
-            const LogSet as_voter = state.logs[node].intersection_with(tree_[step.elected_with].voters);
+            const LogSet as_voter = state.logs[node].intersection_with(step.voting_logs);
             if (as_voter.empty() || missing == 0) continue;
             if (tree_.after_replication(as_voter, step.log) != after.logs[node]) {
                 costly.push_back(node);
@@ -295,7 +319,7 @@ class LeaderSearch {
 
     void add_voter(State& after, Step& step, NodeId node) const {
         step.voters.insert(node);
-        step.before[node] = step.before[node].intersection_with(tree_[step.elected_with].voters);
+        step.before[node] = step.before[node].intersection_with(step.voting_logs);
         after.logs[node] = tree_.after_replication(step.before[node], step.log);
     }
 
@@ -321,6 +345,7 @@ class LeaderSearch {
     const LogTree& tree_;
     int extra_leaders_;
     std::size_t effort_left_;
+    bool dates_hidden_logs_;
     std::set<std::uint64_t> seen_;
     std::vector<Step> path_;
     std::size_t elected_count_ = 0;
@@ -393,7 +418,7 @@ std::optional<Obstacle> plain_obstacle(const Logs& logs) {
     return std::nullopt;
 }
 
-Possibility possibility_of(const Logs& logs, std::size_t effort) {
+Possibility detail::possibility_for_quiz(const Logs& logs, std::size_t effort) {
     if (const auto obstacle = plain_obstacle(logs)) return {std::nullopt, obstacle};
     const LogTree tree(logs);
     // Simple runs come first. A proof comes before the expensive ones.
@@ -412,6 +437,37 @@ Possibility possibility_of(const Logs& logs, std::size_t effort) {
         }
     }
     return {};
+}
+
+Possibility possibility_of(const Logs& logs, std::size_t effort) {
+    Possibility possibility = detail::possibility_for_quiz(logs, effort);
+    if (possibility.is_possible().has_value()) return possibility;
+    const LogTree tree(logs);
+    LeaderSearch search(logs, tree, LeaderSearch::kUnlimited, effort / 3, true);
+    if (search.run() == LeaderSearch::Result::Impossible)
+        possibility.obstacle = obstacle_of_elections(logs, tree, search.elected_count());
+    return possibility;
+}
+
+Caveats caveats_of(const Logs& logs, const Possibility& possibility) {
+    if (plain_obstacle(logs)) return {};
+    const auto search = [](const Logs& other, int extra_leaders) {
+        return LeaderSearch(other, LogTree(other), extra_leaders, kFullEffort / 30).run();
+    };
+    Caveats caveats{.needs_hidden_term = possibility.run && search(logs, 0) == LeaderSearch::Result::Impossible};
+    for (Logs more = logs; possibility.obstacle && !caveats.enough_nodes && more.size() < raft::kMaxNodes;) {
+        more.emplace_back();
+        if (search(more, 0) == LeaderSearch::Result::Found) caveats.enough_nodes = more.size();
+    }
+    for (NodeId node = 0; possibility.run && !caveats.old_leader && node < logs.size(); ++node) {
+        if (logs[node].current_term.value_or(0) == 0 || logs[node].terms.size() == kMaxEntries) continue;
+        Logs appended = logs;
+        appended[node].terms.push_back(*logs[node].current_term);
+        if (!plain_obstacle(appended) && safe_entry_count(appended) < safe_entry_count(logs) &&
+            search(appended, 2) == LeaderSearch::Result::Found)
+            caveats.old_leader = node;
+    }
+    return caveats;
 }
 
 } // namespace practice

@@ -44,7 +44,24 @@ inline constexpr std::size_t kFullEffort = 150'000;
 
 Possibility possibility_of(const Logs& logs, std::size_t effort = kFullEffort);
 
+// The assumptions without which an answer is known to change. A short search finds them, and may miss some.
+struct Caveats {
+    bool needs_hidden_term = false;               // the logs occur only with a leader in a term that none of them shows
+    std::optional<std::size_t> enough_nodes = {}; // they can occur among this many nodes, if the others have empty logs
+    std::optional<NodeId> old_leader = {};        // fewer entries are safe if this node still leads its current term
+};
+
+Caveats caveats_of(const Logs& logs, const Possibility& possibility);
+
 // Returns an obstacle that needs no reasoning about elections.
 std::optional<Obstacle> plain_obstacle(const Logs& logs);
 
 } // namespace practice
+
+namespace practice::detail {
+
+// The first searches of possibility_of. Generated questions skip logs that it leaves undecided, so it must never decide
+// more or less than it does.
+Possibility possibility_for_quiz(const Logs& logs, std::size_t effort);
+
+} // namespace practice::detail

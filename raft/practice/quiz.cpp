@@ -120,7 +120,8 @@ Candidate possible_question(Generator& generator, bool wants_yes) {
         row.current_term = term;
     const auto forks = [&](const LogRow& row) { return has_conflict(row.terms, terms); };
     // At first sight, two other logs could have kept the node from winning.
-    Possibility possibility = std::ranges::count_if(logs, forks) < 2 ? Possibility{} : possibility_of(logs, kEffort);
+    Possibility possibility =
+        std::ranges::count_if(logs, forks) < 2 ? Possibility{} : detail::possibility_for_quiz(logs, kEffort);
     const std::optional<bool> answer = possibility.is_possible();
     if (!answer) return {};
     return {{{.kind = Kind::Possible,

@@ -105,6 +105,22 @@ std::optional<NodeId> leader_even_if_paused(const World& world) {
     return newest_leader(world, [](const Server& server) { return server.up; });
 }
 
+std::vector<const raft::Message*> pending_messages(const World& world) {
+    std::vector<const raft::Message*> messages;
+    for (const Server& server : world.servers) {
+        for (const Server::BacklogEntry& unread : server.backlog)
+            messages.push_back(&unread.in_flight.message);
+    }
+    for (const InFlight* in_flight : world.network.in_flight()) {
+        if (!in_flight->lost) messages.push_back(&in_flight->message);
+    }
+    for (const DiskWrite& write : world.writes) {
+        for (const DiskWrite::HeldMessage& held : write.held)
+            messages.push_back(&held.message);
+    }
+    return messages;
+}
+
 const Client* find_client(const World& world, raft::ClientId id) {
     const auto it = std::ranges::lower_bound(world.clients, id, {}, &Client::id);
     return it != world.clients.end() && it->id == id ? &*it : nullptr;

@@ -155,6 +155,11 @@ std::optional<NodeId> current_leader(const World& world);
 // "resume the leader".
 std::optional<NodeId> leader_even_if_paused(const World& world);
 
+// Returns the messages that a node or client may still handle, whatever has become of their senders: those that a
+// paused node has not read, those in flight, and those that wait for a disk. The pointers are valid until the world
+// changes.
+std::vector<const raft::Message*> pending_messages(const World& world);
+
 const Client* find_client(const World& world, raft::ClientId id);
 
 // Returns clients that would send a request immediately: first idle ones without a load, then new ones. Returns fewer

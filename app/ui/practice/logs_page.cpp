@@ -116,7 +116,7 @@ void draw_possibility(const PracticeContext& context) {
                  possibility.run        ? style.theme.leader_text
                  : possibility.obstacle ? style.theme.trouble_text
                                         : style.theme.text,
-                 possibility_reason(possibility, editor.logs(), style.catalog));
+                 possibility_reason(possibility, editor.caveats(), editor.logs(), style.catalog));
     watch_button(context, LogsRun::Origin, "exam.play_origin");
 }
 
@@ -130,10 +130,17 @@ void draw_loss(const PracticeContext& context) {
     const auto copies = std::ranges::count_if(logs, [&](const practice::LogRow& row) {
         return practice::common_prefix_length(logs[node].terms, row.terms) >= index;
     });
-    section_heading(style, style.catalog.fill("exam.loss_question",
-                                              {{"node", render::node_name(node)}, {"index", std::to_string(index)}}));
-    if (index <= practice::common_prefix_length(logs[node].terms, *editor.table().safe))
-        return draw_verdict(context, style.text("quiz.no"), style.theme.leader_text, style.text("exam.stays"));
+    section_heading(
+        style, style.catalog.fill("exam.loss_question",
+                                  {{"node", render::node_name(node)},
+                                   {"index", std::to_string(index)},
+                                   {"term", std::to_string(logs[node].terms[static_cast<std::size_t>(index - 1)])}}));
+    if (index <= practice::common_prefix_length(logs[node].terms, *editor.table().safe)) {
+        draw_verdict(context, style.text("quiz.no"), style.theme.leader_text, style.text("exam.stays"));
+        if (editor.caveats().old_leader)
+            prose(style, old_leader_text(logs, editor.caveats(), style.catalog), style.theme.text, kSmall);
+        return;
+    }
     if (!editor.loss())
         return draw_verdict(context, style.text("exam.undecided"), style.theme.text, style.text("exam.gave_up"));
     const bool is_on_majority = copies >= raft::majority_of(static_cast<int>(logs.size()));
@@ -176,6 +183,8 @@ void draw_repair(const PracticeContext& context) {
 void draw_answers(const PracticeContext& context) {
     if (context.memory.hides_answers)
         return prose(context.style, context.style.text("exam.hidden"), context.style.theme.muted_text);
+    prose(context.style, assumptions_text(context.practice.logs().logs(), context.style.catalog),
+          context.style.theme.muted_text, kSmall);
     draw_possibility(context);
     if (!context.practice.logs().can_start()) return;
     draw_loss(context);

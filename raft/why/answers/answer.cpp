@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
+#include "raft/check/durability.h"
 #include "raft/history/replay.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
 #include "raft/why/answers/reasons.h"
 #include "raft/why/safety/failures.h"
 #include "raft/why/safety/present_leader.h"
-#include "raft/why/safety/threats.h"
 #include "raft/why/safety/voters.h"
 
 namespace why {
@@ -19,9 +19,15 @@ using Kind = Statement::Kind;
 // Enough for one election under a heavy load.
 constexpr std::uint64_t kElectionEvents = 5'000;
 
-Kind kind_of(const Threat& threat) {
-    if (threat.after_delivery || threat.overwritten || threat.configuration_index != 0) return Kind::CanLeadAfterUpdate;
-    return threat.after_crash || threat.voters_crash ? Kind::CanLeadAfterCrash : Kind::CanLead;
+Kind kind_of(const check::Threat& threat) {
+    switch (threat.prerequisite) {
+        case check::Threat::Prerequisite::None: return Kind::CanLead;
+        case check::Threat::Prerequisite::Append: return Kind::CanLeadAfterAppend;
+        case check::Threat::Prerequisite::Crash: return Kind::CanLeadAfterCrash;
+        case check::Threat::Prerequisite::Delivery: return Kind::CanLeadAfterUpdate;
+        case check::Threat::Prerequisite::Overwrite: break;
+    }
+    return Kind::LossUndecided;
 }
 
 struct AddReasons {
@@ -64,21 +70,27 @@ struct AddReasons {
 
     // The plainest threat is quoted.
     void operator()(const IsSafe& claim) {
-        const std::vector<Threat> threats = threats_to(world, entry_of(claim.node, claim.index));
-        const auto leads = [&](const Threat& threat) {
+        const sim::EntryId entry = entry_of(claim.node, claim.index);
+        const std::vector<check::Threat> threats = check::threats_to(world, entry);
+        const auto leads = [&](const check::Threat& threat) {
             const raft::Node& node = world.servers[threat.node].node;
-            return node.role == raft::Role::Leader && kind_of(threat) == Kind::CanLead &&
-                   later_term(world, node.id) == 0 && node.current_term > entry_of(claim.node, claim.index).term;
+            return node.role == raft::Role::Leader && threat.prerequisite <= check::Threat::Prerequisite::Append &&
+                   later_term(world, node.id) == 0 && node.current_term > entry.term;
         };
-        const Threat& first = *std::ranges::min_element(
-            threats, {}, [&](const Threat& threat) { return leads(threat) ? Kind::LeadsWithout : kind_of(threat); });
+        const check::Threat& first = *std::ranges::min_element(
+            threats, {}, [&](const check::Threat& threat) { return std::pair(!leads(threat), threat.prerequisite); });
         statements.push_back({.kind = leads(first) ? Kind::LeadsWithout : kind_of(first),
                               .node = first.node,
                               .nodes = first.voters,
                               .term = world.servers[first.node].node.current_term});
-        for (const Threat& threat : threats) {
-            if (threat.node != first.node) statements.push_back({.kind = Kind::OthersCanLead, .nodes = {threat.node}});
+        for (const check::Threat& threat : threats) {
+            if (threat.node != first.node && kind_of(threat) != Kind::LossUndecided)
+                statements.push_back({.kind = Kind::OthersCanLead, .nodes = {threat.node}});
         }
+        if (kind_of(first) != Kind::LossUndecided) return;
+        if (const std::vector<check::Takeover> loss = check::find_loss(world, entry); !loss.empty())
+            statements.back() = {Kind::CanLeadAfterOverwrite, loss.back().leader, loss.back().voters,
+                                 loss.front().leader};
     }
 
     void operator()(const SurvivesFailure&) {

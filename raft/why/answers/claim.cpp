@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
+#include "raft/check/durability.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
 #include "raft/why/answers/trace_facts.h"
 #include "raft/why/safety/failures.h"
 #include "raft/why/safety/pending_messages.h"
 #include "raft/why/safety/present_leader.h"
-#include "raft/why/safety/threats.h"
 
 namespace why {
 namespace {
@@ -128,7 +128,7 @@ struct IsTrue {
     // An applicable claim refers to a message that is still in flight.
     bool operator()(const Arrives&) const { return false; }
     bool operator()(const IsSafe& claim) const {
-        return threats_to(world, {claim.index, sim::log_of(server(claim.node)).term_at(claim.index)}).empty();
+        return check::threats_to(world, {claim.index, sim::log_of(server(claim.node)).term_at(claim.index)}).empty();
     }
     bool operator()(const HasSteppedDown& claim) const {
         return !server(claim.node).up || server(claim.node).node.role != raft::Role::Leader;

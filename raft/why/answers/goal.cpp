@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "raft/check/durability.h"
 #include "raft/sim/logs.h"
 #include "raft/why/safety/present_leader.h"
-#include "raft/why/safety/threats.h"
 #include "raft/why/safety/voters.h"
 
 namespace why {
@@ -135,7 +135,8 @@ bool Goal::reached(const sim::World& world) {
         const auto leader = present_leader(world);
         return leader && world.servers[*leader].node.configuration.contains(claim->node);
     }
-    if (std::holds_alternative<IsSafe>(claim_)) return threats_to(world, {request_.index, request_.term}).empty();
+    if (std::holds_alternative<IsSafe>(claim_))
+        return check::threats_to(world, {request_.index, request_.term}).empty();
     // By then the node knows the later term.
     if (std::holds_alternative<HasSteppedDown>(claim_)) return is_true(claim_, world);
     return has_led_ || (is_applicable(claim_, world) && is_true(claim_, world));

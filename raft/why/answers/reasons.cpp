@@ -134,7 +134,16 @@ void Reasons::add_messages(const Leadership& leadership, NodeId follower, bool s
         const bool is_ahead = succeeds && !next->request.has_failed() && is_future(next->request.ended);
         return is_ahead ? add_progress(*next) : add_fate(*next);
     }
-    if (last_failure != nullptr && !succeeds) return add_failure(*last_failure);
+    if (last_failure != nullptr && !succeeds) {
+        add_failure(*last_failure);
+        const raft::Node& leader = server(leadership.leader).node;
+        const raft::Index match = leader.match_index[follower];
+        const auto& refusal = last_failure->request.refusal;
+        if (refusal && value_of(*refusal, raft::Fact::PrevIndex) == match &&
+            match > server(follower).node.log.last_index())
+            add({.kind = Kind::StaleMatchIndex, .node = leader.id, .peer = follower, .index = match});
+        return;
+    }
     if (add_if_down(follower) || add_if_disconnected(leadership.leader, follower)) return;
     if (played_.has_future() && !played_.reached() && !sends_more && leadership.ended == sim::kNever &&
         is_running(server(leadership.leader)))

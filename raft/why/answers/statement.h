@@ -105,15 +105,21 @@ struct Statement {
         NoLease,          // `node` had none when the read arrived
         ReadNeedsOwnTerm, // `node` has committed no entry of its term
 
-        // What can happen in any future. The threats are in the order in which they are preferred.
-        LeadsWithout,       // `node` leads `term` and lacks the entry
-        CanLead,            // `node` could be elected without it by `nodes`
-        CanLeadAfterCrash,  // the same, after crashes that lose what is not on disk
-        CanLeadAfterUpdate, // the same, after it has received further entries
-        OthersCanLead,      // `nodes` too
-        NoSpareNode,        // one more failure may prevent all elections
-        NoMajority,         // they are prevented already
-        LogsLimitVotes,     // nodes and links alone would allow more failures
+        // What can happen in any future.
+        LeadsWithout,          // `node` leads `term` and lacks the entry
+        CanLead,               // `node` could be elected without it by `nodes`
+        CanLeadAfterCrash,     // the same, after crashes that lose what is not on disk
+        CanLeadAfterUpdate,    // the same, after it has received further entries
+        OthersCanLead,         // `nodes` too
+        NoSpareNode,           // one more failure may prevent all elections
+        NoMajority,            // they are prevented already
+        LogsLimitVotes,        // nodes and links alone would allow more failures
+        CanLeadAfterAppend,    // like CanLead, after it has appended an entry as the leader of `term`
+        CanLeadAfterOverwrite, // like CanLead, after leaders have overwritten entries of voters; `peer` is the first
+        LossUndecided, // `node` could be elected after such overwriting, but no order of leaders was found for it
+
+        // A follower that has lost entries.
+        StaleMatchIndex, // the leader `node` has the matchIndex `index` for `peer`, which lacks that entry
     };
 
     Kind kind = Kind::NotReached;
@@ -153,10 +159,10 @@ inline constexpr auto kStatementNames = std::to_array<std::string_view>({
     "leader_lacks", "old_term_alone", "old_term_with", "lacks_entries", "conflicting_entries", "extra_entries",
     "change_waits", "gave_up", "appends", "entry_removed", "no_lease", "read_needs_own_term", "leads_without",
     "can_lead", "can_lead_after_crash", "can_lead_after_update", "others_can_lead", "no_spare_node", "no_majority",
-    "logs_limit_votes",
+    "logs_limit_votes", "can_lead_after_append", "can_lead_after_overwrite", "loss_undecided", "stale_match_index",
     // clang-format on
 });
-static_assert(kStatementNames.size() == static_cast<std::size_t>(Statement::Kind::LogsLimitVotes) + 1);
+static_assert(kStatementNames.size() == static_cast<std::size_t>(Statement::Kind::StaleMatchIndex) + 1);
 
 constexpr std::string_view name_of(Statement::Kind kind) {
     return kStatementNames[static_cast<std::size_t>(kind)];

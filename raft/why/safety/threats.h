@@ -1,5 +1,4 @@
-// Decides whether an entry can still be lost, by finding the nodes that could become leader without it and would then
-// remove it.
+// What follows from raft/check/durability.h, which decides whether an entry can still be lost.
 #pragma once
 
 #include <vector>
@@ -22,9 +21,8 @@ struct Threat {
     friend bool operator==(const Threat&, const Threat&) = default;
 };
 
-// Assumes that any node may stop and restart, and that any message may be lost or late. An entry without a threat stays
-// forever (§5.4). Requires that no rule is disabled.
-std::vector<Threat> threats_to(const sim::World& world, const sim::EntryId& entry);
+[[deprecated("use check::threats_to")]] std::vector<Threat> threats_to(const sim::World& world,
+                                                                       const sim::EntryId& entry);
 
 // Returns whether the entry is committed, even if no node knows it yet: a majority's disks hold it, and it stays
 // forever. Requires that no rule is disabled.

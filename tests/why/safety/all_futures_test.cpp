@@ -1,6 +1,7 @@
 // What can happen in any future: which entries can be lost, and how many failures a cluster tolerates.
 #include <gtest/gtest.h>
 
+#include "raft/check/durability.h"
 #include "raft/sim/logs.h"
 #include "raft/why/answers/claim.h"
 #include "raft/why/safety/failures.h"
@@ -36,9 +37,9 @@ TEST(Safety, ignore_votes_of_non_members_in_threats_to_an_entry) {
     history::Run run(
         eager_config(raft::NodeSet{kA, kB, kC}),
         with_leader_a({{390 * kMs, sim::Isolate{kA}}, {400 * kMs, sim::Request{1, kA, {raft::Op::Set, 6}}}}));
-    const auto threats = why::threats_to(run.at(450 * kMs), {2, 1});
+    const auto threats = check::threats_to(run.at(450 * kMs), {2, 1});
     ASSERT_EQ(threats.size(), 2U);
-    for (const why::Threat& threat : threats)
+    for (const check::Threat& threat : threats)
         EXPECT_EQ(threat.voters, (raft::NodeSet{kB, kC})) << "for node " << int{threat.node};
 }
 
@@ -84,7 +85,7 @@ TEST(Safety, find_threats_under_an_upcoming_configuration) {
     const sim::World& world = run.at(307 * kMs);
     ASSERT_EQ(world.servers[kA].node.log.last_index(), 3U);
     EXPECT_FALSE(why::is_true(why::IsSafe{kA, 3}, world));
-    EXPECT_EQ(why::threats_to(world, {3, 1}).at(0).voters, raft::NodeSet{kB});
+    EXPECT_EQ(check::threats_to(world, {3, 1}).at(0).voters, raft::NodeSet{kB});
     // The threat is real: B gets the entry that makes it the only member, and A stops.
     history::Run stopped = two_members({{309 * kMs, sim::Kill{kA}}});
     const raft::Node& alone = stopped.at(1000 * kMs).servers[kB].node;
@@ -101,7 +102,7 @@ TEST(Safety, half_of_the_nodes_can_keep_an_entry_but_not_commit_it) {
         config,
         {{100 * kMs, sim::FireTimer{0}}, {195 * kMs, partition}, {200 * kMs, sim::Request{1, 0, {raft::Op::Set, 5}}}});
     const sim::World& world = run.at(300 * kMs);
-    EXPECT_TRUE(why::threats_to(world, {1, 1}).empty());
+    EXPECT_TRUE(check::threats_to(world, {1, 1}).empty());
     EXPECT_FALSE(why::is_committed_unnoticed(world, {1, 1}));
 }
 

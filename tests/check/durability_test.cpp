@@ -1,8 +1,8 @@
 // Whether an entry can still be lost.
 #include <gtest/gtest.h>
 
+#include "raft/check/durability.h"
 #include "raft/sim/logs.h"
-#include "raft/why/safety/threats.h"
 #include "tests/sim/varied_run.h"
 
 namespace {
@@ -41,7 +41,7 @@ TEST(Threats, an_entry_without_threats_is_in_the_log_of_every_later_leader) {
                 if (log.last_index() == 0) continue;
                 const sim::EntryId last{log.last_index(), log.last_term()};
                 const auto same = [&](const SafeEntry& known) { return known.entry == last; };
-                if (std::ranges::any_of(safe, same) || !why::threats_to(world, last).empty()) continue;
+                if (std::ranges::any_of(safe, same) || !check::threats_to(world, last).empty()) continue;
                 safe.push_back({last, world.now});
                 if (last.index > world.committed.index) ++early;
             }
@@ -103,7 +103,7 @@ TEST(Threats, never_appear_for_an_entry_that_had_none) {
             cursor.play(inputs, cursor.next_time(inputs));
             const sim::World& world = cursor.world();
             for (const SafeEntry& known : safe) {
-                EXPECT_TRUE(why::threats_to(world, known.entry).empty())
+                EXPECT_TRUE(check::threats_to(world, known.entry).empty())
                     << "entry " << known.entry.index << " of term " << known.entry.term << ", safe since "
                     << known.since << ", at " << world.now << " with seed " << seed;
             }
@@ -112,7 +112,7 @@ TEST(Threats, never_appear_for_an_entry_that_had_none) {
                 for (raft::Index index = 1; index <= log.last_index(); ++index) {
                     const sim::EntryId entry{index, log.term_at(index)};
                     if (std::ranges::count(safe, entry, &SafeEntry::entry) > 0 ||
-                        !why::threats_to(world, entry).empty())
+                        !check::threats_to(world, entry).empty())
                         continue;
                     safe.push_back({entry, world.now});
                     if (index > world.committed.index) ++early;
@@ -139,7 +139,7 @@ TEST(Threats, do_not_exist_for_a_committed_entry) {
             if (++moment % 11 != 0 || committed == nullptr || world.committed.index == 0) continue;
             ++entries;
             for (const raft::Index index : {raft::Index{1}, (world.committed.index + 1) / 2, world.committed.index}) {
-                EXPECT_TRUE(why::threats_to(world, {index, committed->term_at(index)}).empty())
+                EXPECT_TRUE(check::threats_to(world, {index, committed->term_at(index)}).empty())
                     << "entry " << index << " at " << world.now << " with seed " << seed;
             }
         }

@@ -1,0 +1,312 @@
+#include "raft/check/durability.h"
+
+#include <algorithm>
+#include <limits>
+#include <optional>
+#include <set>
+#include <utility>
+
+#include "raft/core/membership.h"
+#include "raft/sim/logs.h"
+
+namespace check {
+namespace {
+
+using raft::Index;
+using raft::Log;
+using raft::NodeId;
+using raft::NodeSet;
+using Prerequisite = Threat::Prerequisite;
+
+constexpr raft::Term kNewTerm = std::numeric_limits<raft::Term>::max();
+
+Log prefix_of(Log log, Index length) {
+    if (length < log.last_index()) log.remove_from(length + 1);
+    return log;
+}
+
+// Returns the index of the first entries that differ, or 0 if one log is a prefix of the other.
+Index conflict_index(const Log& a, const Log& b) {
+    const Index index = first_difference(a, b);
+    return index <= std::min(a.last_index(), b.last_index()) ? index : 0;
+}
+
+// Returns the members among `voters` if they elect the node with this log, and otherwise nobody.
+NodeSet winning_votes(const sim::World& world, NodeId id, const Log& log, NodeSet voters) {
+    raft::Configuration configuration{initial_members(world.config.options), {}};
+    if (log.may_have_configuration() || !configuration.contains(id)) {
+        const raft::Node node = raft::start_from({.log = log}, id, world.config.options);
+        if (!can_campaign(node)) return {};
+        configuration = node.configuration;
+    }
+    voters = voters.union_with({id}).intersection_with(configuration.members.union_with(configuration.old_members));
+    return configuration.quorum(voters).is_reached() ? voters : NodeSet();
+}
+
+// Computes, as a least fixed point, the logs that each node can have until a node without the entry is elected. A node
+// may vote with any of its logs, although not all combinations can occur together. So no threat is missed.
+class PossibleLogs {
+  public:
+    PossibleLogs(const sim::World& world, const sim::EntryId& entry)
+        : world_(world), entry_(entry), messages_(sim::pending_messages(world)) {
+        for (const sim::Server& server : world.servers) {
+            add(server.node.id, sim::log_of(server), Prerequisite::None);
+            add(server.node.id, server.disk.log, Prerequisite::Crash);
+        }
+        for (const sim::DiskWrite& write : world.writes) {
+            if (!write.written) add(write.node, write.contents.log, Prerequisite::Crash);
+        }
+    }
+
+    std::vector<Threat> threats() && {
+        while (std::exchange(has_grown_, false)) {
+            for (const sim::Server& server : world_.servers)
+                lead_current_term(server.node);
+            for (NodeId node = 0; node < world_.node_count(); ++node)
+                campaign(node);
+            if (!threats_.empty()) break;
+            for (auto message = messages_.rbegin(); message != messages_.rend(); ++message)
+                deliver(**message);
+            for (const Leader& leader : std::exchange(leaders_, {}))
+                replicate(leader);
+        }
+        return std::move(threats_);
+    }
+
+  private:
+    struct Version {
+        NodeId node;
+        Log log;
+        raft::LogPosition position;
+        Prerequisite needs;
+    };
+    struct Leader {
+        Log log;
+        raft::Term term;
+        Prerequisite needs;
+    };
+
+    void add(NodeId node, const Log& log, Prerequisite needs) {
+        const raft::LogPosition position = log.last_position();
+        for (Version& known : versions_) {
+            if (known.node != node || known.position != position || known.log != log) continue;
+            known.needs = std::min(known.needs, needs);
+            return;
+        }
+        versions_.push_back({node, log, position, needs});
+        has_grown_ = true;
+    }
+
+    // Returns the nodes that can have a log which is not more up to date, if `allowed` may happen first.
+    NodeSet voters_for(raft::LogPosition candidate, Prerequisite allowed) const {
+        NodeSet voters;
+        for (const Version& version : versions_) {
+            if (version.needs <= allowed && version.position <= candidate) voters.insert(version.node);
+        }
+        return voters;
+    }
+
+    // Returns the plainest prerequisite under which the voters make `wins` true.
+    static std::optional<Prerequisite> plainest(const auto& wins) {
+        for (const Prerequisite allowed : {Prerequisite::None, Prerequisite::Crash, Prerequisite::Overwrite}) {
+            if (wins(allowed)) return allowed;
+        }
+        return std::nullopt;
+    }
+
+    // A candidate asks each node only once in its term.
+    bool can_win_current_term(const raft::Node& candidate, Prerequisite allowed) const {
+        const NodeSet by_log = voters_for(candidate.log.last_position(), allowed);
+        NodeSet votes = candidate.votes_granted.union_with({candidate.id});
+        for (const raft::Message* message : messages_) {
+            if (message->term != candidate.current_term) continue;
+            const auto* reply = std::get_if<raft::RequestVoteReply>(&message->body);
+            if (reply != nullptr && reply->vote_granted && message->to == candidate.id) votes.insert(message->from);
+            if (message->from != candidate.id || !std::holds_alternative<raft::RequestVote>(message->body)) continue;
+            const auto can_vote = [&](const auto& state) {
+                const bool is_free = state.voted_for == raft::kNobody || state.voted_for == candidate.id;
+                return state.current_term < message->term || (state.current_term == message->term && is_free);
+            };
+            const sim::Server& voter = world_.servers[message->to];
+            if (by_log.contains(message->to) &&
+                (allowed == Prerequisite::None ? can_vote(voter.node) : can_vote(voter.disk)))
+                votes.insert(message->to);
+        }
+        return candidate.configuration.quorum(votes).is_reached();
+    }
+
+    // A leader goes on with a membership change once its configuration and an entry of its term are committed.
+    bool can_continue_change(const raft::Node& leader) const {
+        Index index = std::max(leader.configuration_index, leader.commit_index);
+        while (index <= leader.log.last_index() && leader.log.term_at(index) < leader.current_term)
+            ++index;
+        NodeSet replicas;
+        for (const sim::Server& server : world_.servers) {
+            if (server.disk.current_term <= leader.current_term || leader.match_index[server.node.id] >= index)
+                replicas.insert(server.node.id);
+        }
+        for (const raft::Message* reply : messages_) {
+            if (reply->to == leader.id && reply->term == leader.current_term &&
+                raft::acknowledged_by(reply->body) >= index)
+                replicas.insert(reply->from);
+        }
+        return index <= leader.commit_index || leader.configuration.quorum(replicas).is_reached();
+    }
+
+    // A leader appends entries even if the others have moved on to later terms, and so gets a more up-to-date log.
+    void lead_current_term(const raft::Node& node) {
+        if (node.role == raft::Role::Follower) return;
+        const std::optional<Prerequisite> needs = plainest([&](Prerequisite allowed) {
+            return node.role == raft::Role::Leader || can_win_current_term(node, allowed);
+        });
+        if (!needs) return;
+        const auto append = [&](const raft::Command& command) {
+            Log log = node.log;
+            log.append({node.current_term, command});
+            add(node.id, log, std::max(*needs, Prerequisite::Append));
+            leaders_.push_back({std::move(log), node.current_term, *needs});
+        };
+        node.log.last_term() == node.current_term ? leaders_.push_back({node.log, node.current_term, *needs})
+                                                  : append({raft::Op::NoOp, 0});
+        const NodeSet members = node.configuration.members;
+        if ((!node.configuration.is_joint() && node.target_members.empty()) || !can_continue_change(node)) return;
+        if (node.configuration.is_joint()) return append(raft::command_of({members, {}}));
+        // A joint configuration needs no fewer votes than the present one.
+        for (NodeId server = 0; server < world_.node_count() && !node.use_joint_consensus; ++server) {
+            if (members.contains(server) == node.target_members.contains(server)) continue;
+            append(raft::command_of(
+                {members.contains(server) ? members.without({server}) : members.union_with({server}), {}}));
+        }
+    }
+
+    void campaign(NodeId node) {
+        std::optional<Threat> threat;
+        for (const Version& own : versions_) {
+            if (own.node != node) continue;
+            NodeSet votes;
+            const std::optional<Prerequisite> for_votes = plainest([&](Prerequisite allowed) {
+                votes = winning_votes(world_, node, own.log, voters_for(own.position, allowed));
+                return !votes.empty();
+            });
+            if (!for_votes) continue;
+            const Prerequisite needs = std::max(own.needs, *for_votes);
+            const auto is_same = [&](const Leader& other) {
+                return other.term == kNewTerm && other.needs <= needs && other.log == own.log;
+            };
+            if (sim::contains_entry(own.log, entry_)) {
+                if (std::ranges::none_of(leaders_, is_same)) leaders_.push_back({own.log, kNewTerm, needs});
+            } else if (!threat || needs < threat->prerequisite) {
+                threat = {node, votes, needs, own.log.last_configuration_index(0, own.position.index)};
+            }
+        }
+        if (threat) threats_.push_back(*threat);
+    }
+
+    void deliver(const raft::Message& message) {
+        const std::optional<raft::SentEntries> sent = raft::entries_sent_by(message.body);
+        if (!sent || sent->entries.empty() || message.term < world_.servers[message.to].disk.current_term) return;
+        const raft::Node& sender = world_.servers[message.from].node;
+        if (sender.role == raft::Role::Leader && sender.current_term == message.term) return; // replicate() covers it
+        const sim::EntryId last{sent->last_index(), sent->entries[sent->entries.size() - 1].term};
+        const auto accepts = [&](const Version& own) {
+            return own.node == message.to && sim::contains_entry(own.log, {sent->prev_index, sent->prev_term}) &&
+                   !sim::contains_entry(own.log, last);
+        };
+        const auto before = std::ranges::find_if(versions_, accepts);
+        if (before == versions_.end()) return;
+        // Of many messages that only extend a log beyond the entry, the longest is enough.
+        const auto is_longer = [&](const Version& own) {
+            return own.node == message.to && sim::contains_entry(own.log, last) &&
+                   sim::contains_entry(own.log, entry_) && conflict_index(own.log, before->log) == 0 &&
+                   own.log.last_configuration_index(last.index, own.position.index) == 0;
+        };
+        if (last.index >= entry_.index && std::ranges::any_of(versions_, is_longer)) return;
+        Log log = prefix_of(before->log, sent->prev_index);
+        for (const raft::Entry& entry : sent->entries)
+            log.append(entry);
+        add(message.to, log, std::max(before->needs, Prerequisite::Delivery));
+    }
+
+    // A follower can get any prefix of the leader's log. It is the best voter if the prefix ends at their first
+    // conflict, and the best candidate if it ends just before the entry or before a change of the members.
+    void replicate(const Leader& leader) {
+        for (std::size_t i = 0, count = versions_.size(); i < count; ++i) {
+            const Version own = versions_[i];
+            if (leader.term < world_.servers[own.node].disk.current_term) continue;
+            const Index common = first_difference(own.log, leader.log) - 1;
+            const auto receive = [&](Index length) {
+                if (length > common)
+                    add(own.node, prefix_of(leader.log, length),
+                        std::max({own.needs, leader.needs, Prerequisite::Delivery}));
+            };
+            receive(conflict_index(own.log, leader.log));
+            receive(leader.log.last_index());
+            // The leader's next entry removes all entries beyond its log.
+            if (common == leader.log.last_index()) add(own.node, leader.log, Prerequisite::Overwrite);
+            Index end = sim::contains_entry(leader.log, entry_) ? entry_.index : leader.log.last_index() + 1;
+            for (; end > common; end = leader.log.last_configuration_index(common, end - 1))
+                receive(end - 1);
+        }
+    }
+
+    const sim::World& world_;
+    sim::EntryId entry_;
+    std::vector<const raft::Message*> messages_;
+    std::vector<Version> versions_;
+    std::vector<Leader> leaders_; // of the present round
+    std::vector<Threat> threats_;
+    bool has_grown_ = false;
+};
+
+} // namespace
+
+std::vector<Threat> threats_to(const sim::World& world, const sim::EntryId& entry) {
+    return PossibleLogs(world, entry).threats();
+}
+
+// A breadth-first search. In each step a node is elected, or the newest leader replaces a follower's first conflicting
+// entry, after which the follower's log may be less up to date than before.
+std::vector<Takeover> find_loss(const sim::World& world, const sim::EntryId& entry) {
+    constexpr std::size_t kMaxLossStates = 3000;
+    struct Cluster {
+        std::vector<Log> logs;
+        std::vector<Takeover> takeovers;
+    };
+    std::vector<Cluster> states(1);
+    for (const sim::Server& server : world.servers)
+        states[0].logs.push_back(sim::log_of(server));
+    std::set<std::vector<Index>> seen;
+    const auto enqueue = [&](Cluster state) {
+        std::vector<Index> key{state.takeovers.back().leader};
+        for (const Log& log : state.logs)
+            key.insert(key.end(), {log.last_term(), log.last_index()});
+        if (seen.insert(std::move(key)).second) states.push_back(std::move(state));
+    };
+    for (std::size_t next = 0; next < std::min(states.size(), kMaxLossStates); ++next) {
+        const Cluster state = states[next];
+        for (NodeId node = 0; node < world.node_count(); ++node) {
+            const Log& own = state.logs[node];
+            NodeSet voters;
+            for (NodeId voter = 0; voter < world.node_count(); ++voter) {
+                if (state.logs[voter].last_position() <= own.last_position()) voters.insert(voter);
+            }
+            if (voters = winning_votes(world, node, own, voters); !voters.empty()) {
+                Cluster elected = state;
+                elected.takeovers.push_back({node, voters, own, std::vector<Index>(state.logs.size())});
+                if (!sim::contains_entry(own, entry)) return elected.takeovers;
+                if (world.config.options.extensions.contains(raft::Rule::BeginTermWithNoOp))
+                    elected.logs[node].append({kNewTerm - kMaxLossStates + next, {raft::Op::NoOp, 0}});
+                enqueue(std::move(elected));
+            }
+            if (const Index conflict = next == 0 ? 0 : conflict_index(own, state.takeovers.back().log)) {
+                Cluster overwritten = state;
+                overwritten.takeovers.back().receives[node] = conflict;
+                overwritten.logs[node] = prefix_of(state.takeovers.back().log, conflict);
+                enqueue(std::move(overwritten));
+            }
+        }
+    }
+    return {};
+}
+
+} // namespace check
