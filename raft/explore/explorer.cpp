@@ -11,8 +11,8 @@ namespace {
 
 constexpr std::uint64_t kWorkPerTurn = 10'000;
 constexpr std::uint64_t kWorkForShorterRun = 3'000'000;
-constexpr int kFewestNodes = 3; // a smaller cluster tolerates no failure
-constexpr int kMostNodes = 5;
+constexpr int kMinClusterSize = 3; // a smaller cluster tolerates no failure
+constexpr int kMaxClusterSize = 5;
 
 sim::Config new_cluster(const Flaws& flaws, int nodes) {
     sim::Config config;
@@ -28,7 +28,8 @@ bool needs_crashes(const Flaws& flaws) {
            contains(flaws, raft::Mistake::ReplyBeforeWrite);
 }
 
-bool breaks_only_progress(const Flaws& flaws) {
+bool breaks_only_progress(Flaws flaws) {
+    std::erase(flaws, Flaw(raft::Rule::FollowLeaderOfThisTerm)); // it breaks nothing while the members stay the same
     const auto has = [&](Damage damage) { return std::ranges::count(flaws, damage, damage_of) > 0; };
     return has(Damage::Progress) && !has(Damage::Safety);
 }
@@ -53,20 +54,60 @@ bool is_confirmed(const file::Scenario& scenario, const std::optional<lesson::Co
 } // namespace
 
 Explorer::Explorer(Request request) : request_(std::move(request)) {
-    opening_.config = new_cluster(request_.flaws, request_.nodes.value_or(kFewestNodes));
+    opening_.config = new_cluster(request_.flaws, request_.nodes.value_or(kMinClusterSize));
     start_ = sim::make_world(opening_.config);
-    if (const std::optional<Moment>& from = request_.from) {
-        opening_.config = with_flaws(from->config, request_.flaws);
-        opening_.inputs = sim::InputSequence(from->inputs).until(from->at).to_vector();
-        opening_.now = from->at;
-        sim::Cursor cursor(opening_.config);
-        cursor.play(sim::InputSequence(opening_.inputs), from->at, sim::Listener(past_, raft::TraceLevel::Events));
-        MovePlayer player(cursor.world());
-        take_control(player, from->keeps_network);
-        opening_ = continued(std::move(opening_), player);
-        start_ = player.world();
-        request_.nodes = start_.node_count();
+    if (request_.from) play_opening(*request_.from);
+    choose_narrowest_bounds();
+    proof_gap_ = proof_gap_of(task_for(narrowest_, NetworkModel::Complete));
+    if (past_.is_broken && !request_.goal && !request_.from->ignores_past_breakage) {
+        finding_ = Finding{.scenario = opening_, .bounds = narrowest_, .is_shortest = true};
+        status_ = Status::Found;
+        return;
     }
+
+    const bool is_proof = request_.flaws.empty() && !request_.goal && start_.config.options.is_correct_raft();
+    if (!is_proof) stages_.push_back({narrowest_, NetworkModel::Restricted});
+    stages_.push_back({narrowest_, NetworkModel::Complete});
+    if (!request_.goal && request_.accepts_stalls && breaks_only_progress(request_.flaws)) {
+        const Bounds bounds{.nodes = narrowest_.nodes,
+                            .terms = request_.terms ? narrowest_.terms : narrowest_.terms + 1,
+                            .log = request_.log ? narrowest_.log : narrowest_.log + 1};
+        file::Scenario opening = opening_;
+        SearchTask task = task_for(bounds, NetworkModel::Restricted);
+        if (!request_.nodes && contains(request_.flaws, raft::Rule::CatchUpBeforeVoting)) { // a server must join
+            opening.config = sim::with_spare_server(opening.config);
+            task.start = sim::make_world(opening.config);
+            task.bounds.nodes = task.start.node_count();
+        }
+        stall_search_ = std::make_unique<StallSearch>(std::move(opening), task);
+        stall_bounds_ = task.bounds;
+    }
+}
+
+void Explorer::play_opening(const Moment& from) {
+    opening_.config = with_flaws(from.config, request_.flaws);
+    opening_.inputs = sim::InputSequence(from.inputs).until(from.at).to_vector();
+    opening_.now = from.at;
+    sim::Cursor cursor(opening_.config);
+    check::Judge judge(cursor.world());
+    bool takes_control = false;
+    const auto observe = [&](const sim::World& world, const sim::TraceEvent& event) {
+        judge(world, event);
+        past_(world, event);
+        past_.has_forced_steps |= takes_control && std::holds_alternative<sim::NodeActed>(event.payload);
+    };
+    const sim::Listener listener(observe, raft::TraceLevel::Events);
+    cursor.play(sim::InputSequence(opening_.inputs), from.at, listener);
+    MovePlayer player(cursor.world());
+    takes_control = true;
+    take_control(player, from.keeps_network, listener);
+    past_.is_broken = judge.verdict().is_broken();
+    opening_ = continued(std::move(opening_), player);
+    start_ = player.world();
+    request_.nodes = start_.node_count();
+}
+
+void Explorer::choose_narrowest_bounds() {
     narrowest_ = {.nodes = start_.node_count(),
                   .terms = 1,
                   .log = 0,
@@ -75,6 +116,12 @@ Explorer::Explorer(Request request) : request_(std::move(request)) {
     for (const sim::Server& server : start_.servers) {
         narrowest_.terms = std::max(narrowest_.terms, server.node.current_term);
         narrowest_.log = std::max(narrowest_.log, server.node.log.last_index());
+    }
+    // This flaw does harm only after two changes of the members, each of which is an entry after the leader's no-op.
+    if (request_.flaws == Flaws{raft::Rule::FollowLeaderOfThisTerm} && !request_.from && !request_.goal &&
+        !request_.log) {
+        narrowest_.changes = true;
+        narrowest_.log = 3;
     }
     // A search over worlds never runs out of heartbeats, so it would never be widened. It starts wide instead.
     if (traits_of(request_.goal).needs_world) {
@@ -89,17 +136,6 @@ Explorer::Explorer(Request request) : request_(std::move(request)) {
     if (request_.terms && request_.log) {
         request_.nodes = narrowest_.nodes;
         request_.crashes = narrowest_.crashes;
-    }
-
-    const bool is_proof = request_.flaws.empty() && !request_.goal && start_.config.options.is_correct_raft();
-    if (!is_proof) stages_.push_back({narrowest_, NetworkModel::Restricted});
-    stages_.push_back({narrowest_, NetworkModel::Complete});
-    if (!request_.goal && request_.accepts_stalls && breaks_only_progress(request_.flaws)) {
-        const Bounds bounds{.nodes = narrowest_.nodes,
-                            .terms = request_.terms ? narrowest_.terms : narrowest_.terms + 1,
-                            .log = request_.log ? narrowest_.log : narrowest_.log + 1};
-        stall_search_ = std::make_unique<StallSearch>(opening_, task_for(bounds, NetworkModel::Restricted));
-        stall_bounds_ = bounds;
     }
 }
 
@@ -129,7 +165,7 @@ std::vector<Bounds> Explorer::neighbors(const Bounds& bounds, int direction) con
     vary(&Bounds::log, request_.log.has_value() || !(request_.allowed.writes || bounds.changes), limit(narrowest_.log));
     vary(&Bounds::terms, request_.terms.has_value() || !request_.allowed.timeouts, limit(narrowest_.terms));
     vary(&Bounds::crashes, request_.crashes.has_value(), 1);
-    vary(&Bounds::nodes, request_.nodes.has_value(), kMostNodes);
+    vary(&Bounds::nodes, request_.nodes.has_value(), kMaxClusterSize);
     return result;
 }
 
@@ -199,6 +235,7 @@ void Explorer::on_found(Stage& stage) {
         work_left_for_shorter_run_ = kWorkForShorterRun;
         return;
     }
+    if (stage.proves) proof_gap_ = ProofGap::Replay;
 }
 
 void Explorer::take_turn(Stage& stage, std::uint64_t work) {
@@ -208,10 +245,11 @@ void Explorer::take_turn(Stage& stage, std::uint64_t work) {
     stage.proves = stage.search->proves();
     stage.coverage = {stage.bounds, stage.search->state_count(), stage.search->depth()};
     if (finding_) {
-        finding_->is_shortest = stage.proves && stage.search->depth() + 1 >= finding_->move_count;
+        const bool is_deep_enough = stage.search->depth() + 1 >= finding_->move_count;
+        finding_->is_shortest = stage.proves && is_deep_enough;
         work_left_for_shorter_run_ -= std::min(work, work_left_for_shorter_run_);
         const bool is_over = work_left_for_shorter_run_ == 0 || status == Search::Status::Exhausted;
-        if (finding_->is_shortest || (is_over && status != Search::Status::Found)) return finish();
+        if (is_deep_enough || (is_over && status != Search::Status::Found)) return finish();
     }
     if (status == Search::Status::Found) return on_found(stage);
     if (status == Search::Status::Running) return limit_memory();
@@ -236,6 +274,10 @@ void Explorer::look_for_stall(std::uint64_t work) {
     const Search::Status status = stall_search_->advance(work);
     if (status == Search::Status::Found) {
         finding_ = Finding{stall_search_->scenario(), {}, stall_search_->move_count(), stall_bounds_};
+        for (const sim::TimedInput& timed : std::span(finding_->scenario.inputs).subspan(opening_.inputs.size())) {
+            finding_->bounds.crashes |= std::holds_alternative<sim::Kill>(timed.input);
+            finding_->bounds.changes |= std::holds_alternative<sim::ChangeMembers>(timed.input);
+        }
         finish();
     }
     if (status != Search::Status::Running) stall_search_.reset();

@@ -6,6 +6,7 @@
 #include <optional>
 #include <vector>
 
+#include "raft/explore/completeness.h"
 #include "raft/explore/flaws.h"
 #include "raft/explore/search.h"
 #include "raft/file/scenario/scenario.h"
@@ -21,6 +22,8 @@ struct Moment {
     sim::Time at = 0;
     // If false, the search first heals all links and resumes paused nodes, because it decides itself what arrives.
     bool keeps_network = false;
+    // If false, a run that is broken by this moment is itself the finding of a search without a goal.
+    bool ignores_past_breakage = false;
 };
 
 struct Request {
@@ -80,6 +83,10 @@ class Explorer {
     std::uint64_t state_count() const;
     // The widest bounds within which nothing can be found, and the unfinished search with the bounds that were given.
     std::vector<Coverage> coverage() const;
+    // Why the search cannot prove that there is no run, however long it takes; nullopt if it can.
+    std::optional<ProofGap> proof_gap() const { return proof_gap_; }
+    // Returns whether the finding is the given run, which was broken before the search began.
+    bool was_broken() const { return past_.is_broken && stages_.empty(); }
 
   private:
     struct Stage {
@@ -92,6 +99,8 @@ class Explorer {
         bool proves = false;
     };
 
+    void play_opening(const Moment& from);
+    void choose_narrowest_bounds();
     SearchTask task_for(const Bounds& bounds, NetworkModel model) const;
     std::vector<Bounds> neighbors(const Bounds& bounds, int direction) const;
     Stage* find_stage(const Bounds& bounds, NetworkModel model);
@@ -109,6 +118,7 @@ class Explorer {
     Bounds narrowest_;
     Bounds stall_bounds_;
     Past past_;
+    std::optional<ProofGap> proof_gap_;
     std::vector<Stage> stages_;
     std::unique_ptr<StallSearch> stall_search_;
     std::optional<Finding> finding_;

@@ -32,10 +32,9 @@ Damage damage_of(const Flaw& flaw) {
     if (flaw == Flaw(raft::Mistake::CommitScanStops) || flaw == Flaw(raft::Mistake::RequestVoteResetsTimer))
         return Damage::Progress;
     const auto* rule = std::get_if<raft::Rule>(&flaw);
-    if (rule == nullptr || *rule == RemoveConflicts) return Damage::Safety;
-    constexpr raft::RuleSet kOnlyCost{VoteOnlyInCurrentTerm, FollowLeaderOfThisTerm, AppendRequestOnce,
-                                      CatchUpBeforeVoting};
-    if (kOnlyCost.contains(*rule)) return Damage::Cost;
+    if (rule == nullptr || *rule == RemoveConflicts || *rule == FollowLeaderOfThisTerm) return Damage::Safety;
+    if (*rule == CatchUpBeforeVoting) return Damage::Progress;
+    if (*rule == VoteOnlyInCurrentTerm || *rule == AppendRequestOnce) return Damage::Cost;
     return raft::info(*rule).kind == raft::RuleKind::Guard ? Damage::Safety : Damage::Progress;
 }
 

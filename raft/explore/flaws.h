@@ -11,7 +11,7 @@
 
 namespace explore {
 
-// A rule stands for its absence, and must be one that can be disabled.
+// A Rule here is a disabled rule, and must satisfy raft::can_be_disabled.
 using Flaw = std::variant<raft::Rule, raft::Mistake, sim::StorageFault>;
 
 // Returns the rules, then the mistakes, then the storage faults.
@@ -24,7 +24,7 @@ std::optional<Flaw> find_flaw(std::string_view id);
 // The worst that a flaw does by itself.
 enum class Damage : std::uint8_t {
     Safety,   // a property of Figure 3, or linearizability, can be violated
-    Progress, // the cluster can stay stuck although a majority is up and connected
+    Progress, // the cluster can stay stuck where a correct one makes progress
     Cost,     // neither is known to happen: the flaw wastes time or space
 };
 

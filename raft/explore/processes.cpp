@@ -1,11 +1,12 @@
 #include "raft/explore/processes.h"
+#include "raft/core/client.h"
 
 #include <algorithm>
 
 namespace explore {
 namespace {
 
-// Above the ids of real clients.
+// The client that sends all reads. Its id is above those of real clients.
 constexpr raft::ClientId kReader = sim::kMaxClientId + 1;
 
 // The states of a search differ only near the ends of their logs.
@@ -161,6 +162,7 @@ ProcessId Processes::add(Process process) {
 }
 
 MessageKey Processes::add(raft::Message message) {
+    if (!raft::reads_without_entries(world_.config.options)) message.round = 0;
     const std::uint64_t hash = hash_of_message(message);
     return messages_.add(std::move(message), hash);
 }

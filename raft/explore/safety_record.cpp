@@ -9,7 +9,7 @@ namespace {
 
 // Ignores the members that a configuration names, so that a record needs no new logs when the nodes are renamed.
 bool is_same_entry(const raft::Entry& a, const raft::Entry& b) {
-    return a.term == b.term && a.client == b.client && a.command.op == b.command.op;
+    return a.term == b.term && a.client == b.client && a.request == b.request && a.command.op == b.command.op;
 }
 
 bool is_same_log(const raft::Log& a, const raft::Log& b) {
@@ -78,7 +78,8 @@ bool operator==(const SafetyRecord& a, const SafetyRecord& b) {
            a.elections == b.elections && is_same_log(a.committed, b.committed);
 }
 
-SafetyRecord::SafetyRecord(const sim::World& world, const Past& past) : answered(past.answered) {
+SafetyRecord::SafetyRecord(const sim::World& world, const Past& past)
+    : committed(past.committed), commit_terms(past.commit_terms), answered(past.answered) {
     for (const raft::Node& leader : past.elected)
         add_election(*this, leader);
     for (const sim::Server& server : world.servers) {
@@ -86,10 +87,12 @@ SafetyRecord::SafetyRecord(const sim::World& world, const Past& past) : answered
     }
     is_violated = false;
     const raft::Log* log = sim::Commitments(world).log();
-    if (log == nullptr || world.committed.index == 0) return;
+    if (log == nullptr) return;
+    committed.share_with(*log);
+    if (committed.last_index() >= world.committed.index) return;
     committed = *log;
     if (log->last_index() > world.committed.index) committed.remove_from(world.committed.index + 1);
-    // An entry is committed in the term of the last entry that is committed with it, or earlier.
+    // Without the past, only an upper bound is known for the terms of the commits.
     commit_terms.assign(committed.last_index(), world.committed.term);
 }
 
@@ -98,6 +101,7 @@ void SafetyRecord::add(const raft::Node& before, const raft::Node& after, const 
     if (after.commit_index > before.commit_index) add_commit(*this, before, after);
     answered = std::max(answered, transition.answers_writes_up_to);
     is_violated |= transition.answers_read && after.last_applied < answered;
+    if (transition.answers_read) answered = std::max(answered, after.last_applied);
 }
 
 void SafetyRecord::forget_below(raft::Term term) {

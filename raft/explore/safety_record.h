@@ -12,7 +12,7 @@ struct SafetyRecord {
     struct Election {
         raft::Term term = 0;
         NodeId leader = 0;
-        raft::Log log; // at that time
+        raft::Log log; // the leader's log at its election
         friend bool operator==(const Election&, const Election&);
     };
 
@@ -20,7 +20,7 @@ struct SafetyRecord {
     raft::Log committed;
     // The terms in which the last entries of `committed` were first committed. Earlier entries bind every leader.
     std::vector<raft::Term> commit_terms;
-    raft::Index answered = 0; // the last entry whose client knows that it took effect
+    raft::Index answered = 0; // the last entry whose effect a client has seen
     bool is_violated = false;
 
     SafetyRecord() = default;

@@ -10,9 +10,12 @@ namespace {
 
 struct CollectTraits {
     GoalTraits& traits;
+    bool& negates_command;
+    bool is_negated = false;
 
     void add(const raft::Command& command) const {
         const bool is_write = raft::has_number(command.op);
+        negates_command |= is_write && is_negated;
         if (is_write && std::ranges::count(traits.commands, command) == 0) traits.commands.push_back(command);
     }
     void add(const std::vector<lesson::Condition>& parts) const {
@@ -34,7 +37,9 @@ struct CollectTraits {
     }
     void operator()(const lesson::AllOf& all) const { add(all.parts); }
     void operator()(const lesson::AnyOf& any) const { add(any.parts); }
-    void operator()(const lesson::Not& negation) const { add(negation.part); }
+    void operator()(const lesson::Not& negation) const {
+        CollectTraits{traits, negates_command, !is_negated}.add(negation.part);
+    }
     void operator()(const lesson::RoleCount&) const {}
     void operator()(const lesson::LogsAgree&) const {}
     void operator()(const lesson::LinksAre&) const {}
@@ -52,6 +57,14 @@ void Past::operator()(const sim::World& world, const sim::TraceEvent& event) {
         std::erase_if(elected, [&](const raft::Node& leader) { return leader.current_term + 1 < lowest; });
         elected.push_back(world.servers[event.node].node);
     }
+    if (acted != nullptr) {
+        const raft::Node& node = world.servers[event.node].node;
+        had_configuration |= node.log.may_have_configuration();
+        while (committed.last_index() < std::min(node.commit_index, node.log.last_index())) {
+            committed.append(node.log.at(committed.last_index() + 1));
+            commit_terms.push_back(node.current_term);
+        }
+    }
     const auto* sent = std::get_if<sim::MessageEvent>(&event.payload);
     if (sent == nullptr || sent->kind != sim::MessageEvent::Kind::Sent) return;
     const auto* reply = std::get_if<raft::ClientReply>(&sent->in_flight.message.body);
@@ -59,9 +72,22 @@ void Past::operator()(const sim::World& world, const sim::TraceEvent& event) {
         answered = std::max(answered, world.servers[event.node].node.last_applied);
 }
 
+bool SearchTask::may_change_members() const {
+    // A configuration may also survive only in a message or on a disk, but then it was in a log before.
+    const auto has_change = [](const sim::Server& server) {
+        return server.node.log.may_have_configuration() || !server.node.target_members.empty();
+    };
+    return bounds.changes || past.had_configuration || std::ranges::any_of(start.servers, has_change);
+}
+
 GoalTraits traits_of(const std::optional<lesson::Condition>& goal) {
     GoalTraits traits;
-    if (goal) std::visit(CollectTraits{traits}, *goal);
+    bool negates_command = false;
+    if (goal) std::visit(CollectTraits{traits, negates_command}, *goal);
+    raft::Command other{raft::Op::Set, 1};
+    while (std::ranges::count(traits.commands, other) > 0)
+        ++other.number;
+    if (negates_command) traits.commands.push_back(other);
     traits.needs_stopped_nodes |= traits.needs_world;
     return traits;
 }

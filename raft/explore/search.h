@@ -40,8 +40,13 @@ struct AllowedMoves {
 
 // What happened before the start, and cannot be seen in the world any more.
 struct Past {
-    std::vector<raft::Node> elected; // each as it was when it won
-    raft::Index answered = 0;        // the last entry whose client was told that it took effect
+    std::vector<raft::Node> elected; // the state of each leader at its election
+    raft::Index answered = 0;        // the last entry whose effect a client has seen
+    raft::Log committed = {};
+    std::vector<raft::Term> commit_terms = {}; // the term in which each of those entries was first committed
+    bool had_configuration = false;            // some log had a configuration entry
+    bool is_broken = false;
+    bool has_forced_steps = false; // take_control made a node act, which rules out the futures in which it acts later
 
     void operator()(const sim::World& world, const sim::TraceEvent& event);
 };
@@ -54,6 +59,9 @@ struct SearchTask {
     std::vector<sim::StorageFault> faults = {}; // with which a node may restart
     std::optional<lesson::Condition> goal = {}; // nullopt: a violation of Figure 3, or a stale read
     Past past = {};
+
+    // Returns whether any node can have another configuration than the initial one.
+    bool may_change_members() const;
 };
 
 class Search {
@@ -85,8 +93,8 @@ std::unique_ptr<Search> make_search(SearchTask task);
 // What a search must know about a goal.
 struct GoalTraits {
     bool needs_world = false;            // it is about messages, events, clients or claims
-    bool needs_stopped_nodes = false;    // a crash that ends at once may not do
-    std::vector<raft::Command> commands; // that it names, directly or by their results
+    bool needs_stopped_nodes = false;    // it tells stopped nodes from running ones
+    std::vector<raft::Command> commands; // those that it names or implies, and another if it negates one
 };
 
 GoalTraits traits_of(const std::optional<lesson::Condition>& goal);

@@ -10,8 +10,10 @@ StaleMessages::StaleMessages(const SearchTask& task, Processes& processes)
     const raft::Options options = sim::effective_options(task.start.config);
     const raft::RuleSet broken = options.broken_rules();
     const auto may_suffer = [&](sim::StorageFault fault) { return std::ranges::count(task.faults, fault) > 0; };
-    relies_on_terms_ = options.extensions.empty() && !options.slow_disk && task.start.writes.empty() &&
-                       !may_suffer(sim::StorageFault::EmptyDisk) &&
+    // A candidate that takes a leader's entries may need fewer votes, and notices that with any reply, even a refusal.
+    const bool may_win_by_refusal = broken.contains(FollowLeaderOfThisTerm) && task.may_change_members();
+    relies_on_terms_ = !may_win_by_refusal && options.extensions.empty() && !options.slow_disk &&
+                       task.start.writes.empty() && !may_suffer(sim::StorageFault::EmptyDisk) &&
                        !broken.has_any({StepDownOnHigherTerm, VoteOnlyInCurrentTerm, CountOnlyCurrentVotes,
                                         AppendOnlyFromCurrentTerm, CountOnlyCurrentReplies});
     relies_on_votes_ = !broken.has_any({VoteOncePerTerm, LeadWithMajority}) && !may_suffer(sim::StorageFault::LostVote);

@@ -1,4 +1,4 @@
-// Runs in which a flawed cluster makes no progress, although a majority is up and the network is perfect.
+// Runs in which a flawed cluster makes no progress, although the network is perfect and a correct cluster would.
 #pragma once
 
 #include <memory>
@@ -24,7 +24,8 @@ std::optional<Stall> stall_of(const sim::Config& config, std::span<const sim::Ti
 
 // Tries the states of a small search one after the other: it lets time run, and sends a request. The first state from
 // which the flawed cluster stalls, while a correct one does not, is the result. If there is none, it tries them all
-// again with one node stopped, and then also with one slow clock.
+// again with one node stopped, and then also with one slow clock. If the last server is not a member, the first
+// round also adds it while it and one member are stopped.
 class StallSearch {
   public:
     // `opening` leads to the start of the task.

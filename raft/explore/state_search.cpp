@@ -1,4 +1,5 @@
 #include "raft/explore/state_search.h"
+#include "raft/explore/completeness.h"
 
 #include <algorithm>
 #include <numeric>
@@ -16,6 +17,17 @@ bool is_symmetric(const SearchTask& task) {
     return !task.goal && task.start.servers.size() <= kMaxSymmetricNodes && task.start.events == fresh.events &&
            config.disks.empty() && config.options.extensions.empty() && config.options.initial_members.empty() &&
            config.options.snapshot_every == 0;
+}
+
+// The search sends no reads that these extensions would answer. They would only number each heartbeat, without end.
+SearchTask without_read_rounds(SearchTask task) {
+    raft::RuleSet& extensions = task.start.config.options.extensions;
+    extensions = extensions.without({raft::Rule::ReadIndex, raft::Rule::ReadByLease});
+    for (sim::Server& server : task.start.servers) {
+        server.node.options.extensions = extensions;
+        server.node.reads = {};
+    }
+    return task;
 }
 
 std::vector<Permutation> all_permutations(std::size_t nodes) {
@@ -39,7 +51,8 @@ void insert_sorted(StateSet::Words& words, std::size_t first, std::uint32_t word
 } // namespace
 
 StateSearch::StateSearch(SearchTask task)
-    : task_(std::move(task)),
+    : proves_(task.model == NetworkModel::Complete && !proof_gap_of(task)),
+      task_(without_read_rounds(std::move(task))),
       traits_(traits_of(task_.goal)),
       nodes_(task_.start.servers.size()),
       processes_(task_),
@@ -166,13 +179,17 @@ void StateSearch::for_each_successor(const State& state, bool only_deliveries, V
                 {{.kind = Move::Kind::Deliver, .node = to, .message = key}, processes_.deliver(state[1 + to], key)}))
             return;
     }
+    // The input that changes the members goes to the newest leader. In a new cluster that loses no run, because an
+    // older leader has not heard of the newer term, and could have made its move before that term began.
+    const bool skips_old_leaders =
+        !proves_ || (task_.start.network.next_id() == 1 &&
+                     !task_.start.config.options.disabled_rules.contains(raft::Rule::StepDownOnHigherTerm));
     for (const Move& move : local_moves_) {
-        // The input that changes the members goes to the newest leader.
-        if (move.kind == Move::Kind::ChangeMembers && present_nodes_[move.node]->current_term < newest_leader_term)
-            continue;
+        const bool is_old_leader = present_nodes_[move.node]->current_term < newest_leader_term;
+        if (move.kind == Move::Kind::ChangeMembers && is_old_leader && skips_old_leaders) continue;
         const std::uint32_t variant = move.kind == Move::Kind::Write ? free_variant(state, move.node) : 0;
         const Transition& transition = processes_.make(state[1 + move.node], move, variant);
-        // A change that has to wait can mostly as well be requested later.
+        // A change that has to wait can usually be requested later instead.
         const bool only_waits = move.kind == Move::Kind::ChangeMembers && !transition.changes_log;
         if (!(only_waits && task_.model == NetworkModel::Restricted) && try_step({move, transition})) return;
     }

@@ -18,7 +18,7 @@ class StateSearch final : public Search {
     std::uint64_t state_count() const override { return states_.size(); }
     std::size_t depth() const override { return depth_; }
     std::size_t bytes() const override;
-    bool proves() const override { return task_.model == NetworkModel::Complete; }
+    bool proves() const override { return proves_; }
 
     // Returns one state for each combination of node states, those with fewer moves first.
     std::vector<StateSet::Position> states_with_distinct_nodes() const;
@@ -54,6 +54,7 @@ class StateSearch final : public Search {
         return processes_.process(state[1 + node]).node;
     }
 
+    bool proves_;
     SearchTask task_;
     GoalTraits traits_;
     std::size_t nodes_;

@@ -1,0 +1,121 @@
+#include "raft/explore/completeness.h"
+
+#include <algorithm>
+
+namespace explore {
+namespace {
+
+using raft::Mistake;
+using raft::Rule;
+
+// With these flaws, a node writes each index at most once in a term, and the entries that it applies stay in its log
+// until the end of the step. The search relies on that to tell entries apart.
+constexpr raft::RuleSet kCoveredRules{// clang-format off
+    Rule::StepDownOnHigherTerm, Rule::ApplyWhatIsCommitted, Rule::StartElectionOnTimeout, Rule::VoteOnlyInCurrentTerm,
+    Rule::VoteOncePerTerm, Rule::VoteOnlyIfUpToDate, Rule::LeadWithMajority, Rule::FollowLeaderOfThisTerm,
+    Rule::HeartbeatWhenDue, Rule::AppendRequestOnce, Rule::AppendOnlyFromCurrentTerm, Rule::AppendOnlyIfPreviousMatches,
+    Rule::RemoveConflicts, Rule::AppendMissing, Rule::CommitWhatLeaderCommitted, Rule::CountOnlyCurrentReplies,
+    Rule::MatchWhatIsAcknowledged, Rule::BackUpOnMismatch, Rule::CommitOnlyOnMajority, Rule::CommitOnlyCurrentTerm,
+    Rule::ChangeOneAtATime, Rule::CommitBeforeChange, Rule::CatchUpBeforeVoting};
+constexpr raft::MistakeSet kCoveredMistakes{
+    Mistake::AppendEntriesClearsVote, Mistake::VoteNotPersisted, Mistake::CountsVotesNotVoters, Mistake::HalfIsMajority,
+    Mistake::LengthBeforeTerm, Mistake::CheckIgnoresTerm, Mistake::TruncatesWithoutConflict,
+    Mistake::MatchIndexFromOwnLog, Mistake::CommitScanStops, Mistake::RequestVoteResetsTimer,
+    Mistake::LeaderReadsLocally};
+// clang-format on
+
+bool is_correct(const SearchTask& task) {
+    return task.start.config.options.is_correct_raft() && task.faults.empty();
+}
+
+bool covers_options(const SearchTask& task) {
+    const raft::Options options = sim::effective_options(task.start.config);
+    // A new option makes this line an error. Name it below if the search does not handle all of its values.
+    [[maybe_unused]] const auto& [nodes, replicate, back_up, max_entries, snapshot_every, snapshot_parts, slow_disk,
+                                  disabled_rules, extensions, members, heartbeats_in_timeout, mistakes,
+                                  undermined_rules] = options;
+    raft::RuleSet covered{Rule::BeginTermWithNoOp, Rule::SendWhileWriting, Rule::CheckQuorum};
+    // The search sends no such reads. In a correct cluster, a write or a heartbeat has the same effect on the nodes.
+    if (is_correct(task) && !extensions.contains(Rule::CheckQuorum)) covered.insert(Rule::ReadIndex);
+    const auto is_covered = [](sim::StorageFault fault) {
+        return fault == sim::StorageFault::LostVote || fault == sim::StorageFault::LostEntry;
+    };
+    // The search does not count the ten rounds after which a slow server may join.
+    const bool may_join_late = task.bounds.changes && task.bounds.log >= task.start.committed.index + 10;
+    // Without duplicates, two equal messages could arrive only once.
+    return task.allowed.duplicates && !may_join_late && extensions.without(covered).empty() &&
+           disabled_rules.without(kCoveredRules).empty() && (mistakes.bits() & ~kCoveredMistakes.bits()) == 0 &&
+           undermined_rules.empty() && std::ranges::all_of(task.faults, is_covered);
+}
+
+bool covers_start(const SearchTask& task) {
+    const auto is_settled = [](const sim::Server& server) {
+        return !server.paused && server.node.target_members.empty();
+    };
+    const bool knows_past = !task.past.is_broken && task.past.committed.last_index() >= task.start.committed.index;
+    return !task.past.has_forced_steps && (task.goal || knows_past) &&
+           std::ranges::all_of(task.start.servers, is_settled);
+}
+
+// Writes carry the commands that the goal names, and one that stands for all others.
+struct CoversGoal {
+    const SearchTask& task;
+    // Unless the goal asks for stopped nodes, a node restarts in the move in which it crashes.
+    bool skips_stopped_nodes = task.bounds.crashes && !traits_of(task.goal).needs_stopped_nodes;
+    bool is_negated = false;
+    bool has_values = false;
+    bool has_entries = false;
+
+    // Pauses decide who "the leader" is, and whose configuration defines a majority.
+    bool covers(const lesson::Group& group) const {
+        using enum lesson::Group::Kind;
+        return group.kind == Named || group.kind == All || (group.kind == Running && !skips_stopped_nodes) ||
+               (group.kind == Majority && !task.may_change_members());
+    }
+    bool covers(const std::vector<lesson::Condition>& parts) {
+        return std::ranges::all_of(parts, [this](const lesson::Condition& part) { return std::visit(*this, part); });
+    }
+
+    bool operator()(const lesson::NodesAre& nodes) {
+        // A new field makes this line an error.
+        [[maybe_unused]] const auto& [group, up, paused, role, term, voted_for, value, commit, min_commit,
+                                      min_last_index, uncommitted, votes, log, has_entry] = nodes;
+        has_values |= value.has_value();
+        has_entries |= log || has_entry;
+        const auto is_write = [](const raft::Entry& entry) { return raft::has_number(entry.command.op); };
+        const bool fails_while_stopped = value || role == raft::Role::Follower;
+        return covers(group) && !paused.has_value() && !(is_negated && fails_while_stopped && skips_stopped_nodes) &&
+               (!has_entry || is_write(has_entry->entry)) && (!log || std::ranges::all_of(log->entries, is_write));
+    }
+    bool operator()(const lesson::RoleCount& count) const {
+        return count.role != raft::Role::Follower || !skips_stopped_nodes;
+    }
+    bool operator()(const lesson::LogsAgree& logs) const { return covers(logs.group) && is_correct(task); }
+    bool operator()(const lesson::AllOf& all) { return covers(all.parts); }
+    bool operator()(const lesson::AnyOf& any) { return covers(any.parts); }
+    bool operator()(const lesson::Not& negation) {
+        is_negated = !is_negated;
+        const bool is_covered = covers(negation.part);
+        is_negated = !is_negated;
+        return is_covered;
+    }
+    bool operator()(const auto&) const { return false; }
+};
+
+// An ADD can reach a value without the entry that sets it, and different values in logs that differ.
+bool covers_goal(const SearchTask& task) {
+    CoversGoal goal{task};
+    return std::visit(goal, *task.goal) && (!goal.has_values || (!goal.has_entries && is_correct(task)));
+}
+
+} // namespace
+
+std::optional<ProofGap> proof_gap_of(const SearchTask& task) {
+    if (task.goal && !covers_goal(task)) return ProofGap::Goal;
+    if (task.start.config.options.extensions.has_any({Rule::DisregardCandidates, Rule::PreVote, Rule::ReadByLease}))
+        return ProofGap::Timing;
+    if (!covers_options(task)) return ProofGap::Options;
+    return covers_start(task) ? std::nullopt : std::optional(ProofGap::Start);
+}
+
+} // namespace explore
