@@ -43,7 +43,7 @@ std::string event_sentence(const history::RecordedEvent& event, int nodes, bool 
     return with_reason(sentence.title, is_judged ? judgement_of(event, nodes, catalog) : sentence.detail, catalog);
 }
 
-// Tells one step. An election that ends within the step is one sentence.
+// Describes one step. An election that ends within the step is one sentence.
 class StepNarrator {
   public:
     StepNarrator(const history::History& history, sim::Time after, sim::Time end, const Catalog& catalog)
@@ -68,14 +68,19 @@ class StepNarrator {
     }
 
   private:
-    // Too much happens to tell it all.
+    // Too much happens to describe it all, so this names the flaw's first effect and the leaders and entries before it.
     std::string text_of_running_time() && {
         text_ = catalog_.get("story.time_runs");
-        for (const history::RecordedEvent& event : events_) {
-            if (event.record.kind != Record::Kind::NodeEvent || !event.record.is(Record::kIgnored)) continue;
-            add_deviation(sentence_of(event.page, event.record, nodes_, catalog_).title, event);
-            break;
-        }
+        const auto deviation = std::find_if(events_.begin(), events_.end(), [](const history::RecordedEvent& event) {
+            return event.record.kind == Record::Kind::NodeEvent && event.record.is(Record::kIgnored);
+        });
+        if (deviation == events_.end()) return std::move(text_);
+        std::for_each(events_.begin(), deviation, [&](const history::RecordedEvent& event) {
+            if (event.record.is(NodeEventKind::BecomesLeader) || event.record.is(NodeEventKind::AppendsRequest))
+                add_node_event(event);
+        });
+        const history::RecordedEvent event = *deviation;
+        add_deviation(sentence_of(event.page, event.record, nodes_, catalog_).title, event);
         return std::move(text_);
     }
 
@@ -92,9 +97,9 @@ class StepNarrator {
                 acted.ignored.contains(mistake.rule))
                 why = catalog_.fill("story.errs", {{"name", flaw_name(mistake.mistake, catalog_)}});
         }
-        const bool has_telling_facts =
+        const bool facts_show_flaw =
             !acted.reason.held && acted.kind != NodeEventKind::ErasesVote && acted.kind != NodeEventKind::AnswersRead;
-        if (acted.ignored.contains(acted.reason.rule) && has_telling_facts) why = judgement_of(event, nodes_, catalog_);
+        if (acted.ignored.contains(acted.reason.rule) && facts_show_flaw) why = judgement_of(event, nodes_, catalog_);
         add(with_reason(what, acted.kind == NodeEventKind::IgnoresRule ? "" : why, catalog_), true);
         // Some flaws do their harm beside the event, where no event shows it.
         for (const explore::Flaw& flaw : explore::flaws_of(history_.newest_world().config)) {
@@ -117,6 +122,14 @@ class StepNarrator {
     bool has_event(NodeEventKind kind, raft::NodeId node, raft::Term term) const {
         return std::ranges::any_of(events_, [&](const history::RecordedEvent& event) {
             return event.record.is(kind) && event.record.node == node && event.record.term == term;
+        });
+    }
+
+    bool deviates_as_candidate(raft::NodeId node) const {
+        return std::ranges::any_of(events_, [&](const history::RecordedEvent& event) {
+            const Record& record = event.record;
+            return record.kind == Record::Kind::NodeEvent && record.node == node && record.is(Record::kIgnored) &&
+                   (record.is(NodeEventKind::CountsVote) || record.role() == raft::Role::Candidate);
         });
     }
 
@@ -151,14 +164,21 @@ class StepNarrator {
                                 {"to", node_name(message.to, catalog_)}}));
     }
 
-    // Mentions the message that caused the event if it was sent in an earlier step.
+    // Mentions the message that caused the event if it was delayed: it is from an earlier step or term, and its
+    // sender or receiver has acted since.
     void add_late_cause(const history::RecordedEvent& event) {
         const std::uint64_t cause = event.page.cause_of(event.record);
         if (cause == 0 || std::exchange(mentioned_cause_, cause) == cause) return;
         const auto [page, delivery] = history_.event(cause);
         if (!delivery.is(sim::MessageEvent::Kind::Delivered) || delivery.is(Record::kFromClient)) return;
         const sim::Time sent = history_.event(page.cause_of(delivery)).record.at;
-        if (sent <= after_) add_about_message("story.arrives_late", {delivery.body, delivery.peer, delivery.node});
+        const raft::NodeSet ends{delivery.peer, delivery.node};
+        const bool is_overtaken =
+            std::ranges::any_of(history_.events(sent + 1, delivery.at - 1), [&](const history::RecordedEvent& other) {
+                return other.record.kind == Record::Kind::NodeEvent && ends.contains(other.record.node);
+            });
+        if (is_overtaken && (sent <= after_ || delivery.term < event.record.term))
+            add_about_message("story.arrives_late", {delivery.body, delivery.peer, delivery.node});
     }
 
     void add_node_event(const history::RecordedEvent& event) {
@@ -190,19 +210,21 @@ class StepNarrator {
         } else if (deviates) {
             add_deviation(sentence_of(event.page, event.record, nodes_, catalog_).title, event);
         } else if (record.is(StartsElection)) {
-            if (!has_event(BecomesLeader, record.node, record.term) &&
-                !has_event(StartsElection, record.node, record.term + 1)) {
+            const bool is_implied = has_event(BecomesLeader, record.node, record.term) ||
+                                    has_event(StartsElection, record.node, record.term + 1);
+            if (!is_implied || deviates_as_candidate(record.node)) {
                 add(catalog_.fill("story.campaigns", {{"node", node}, {"term", term}}));
             }
-        } else if (record.is(GrantsVote) ? !has_event(BecomesLeader, record.peer, record.term) : is_told(record)) {
+        } else if (record.is(GrantsVote) ? !has_event(BecomesLeader, record.peer, record.term) : is_narrated(record)) {
             add(event_sentence(event, nodes_, false, catalog_));
         }
     }
 
-    static bool is_told(const Record& record) {
+    static bool is_narrated(const Record& record) {
         using enum NodeEventKind;
-        constexpr std::array kTold{AppendsRequest, AppendsEntries, RemovesConflict, Commits, LearnsCommit, AnswersRead};
-        return std::ranges::any_of(kTold, [&](NodeEventKind kind) { return record.is(kind); });
+        constexpr std::array kNarrated{AppendsRequest, AppendsEntries, RemovesConflict,
+                                       Commits,        LearnsCommit,   AnswersRead};
+        return std::ranges::any_of(kNarrated, [&](NodeEventKind kind) { return record.is(kind); });
     }
 
     const history::History& history_;
@@ -331,9 +353,10 @@ std::string grouped_number(std::uint64_t number) {
 std::vector<std::string> verdict_of(const explore::Explorer& explorer, const Catalog& catalog) {
     using enum explore::Explorer::Status;
     if (const std::optional<explore::Finding>& finding = explorer.finding()) {
-        const char* key = finding->move_count == 0 ? "verdict.no_move"
-                          : finding->is_shortest   ? "verdict.shortest"
-                                                   : "verdict.short";
+        const char* key = explorer.was_broken()      ? "verdict.was_broken"
+                          : finding->move_count == 0 ? "verdict.no_move"
+                          : finding->is_shortest     ? "verdict.shortest"
+                                                     : "verdict.short";
         return {catalog.fill(
             key, {{"moves", std::to_string(finding->move_count)}, {"bounds", bounds_text(finding->bounds, catalog)}})};
     }
@@ -345,12 +368,22 @@ std::vector<std::string> verdict_of(const explore::Explorer& explorer, const Cat
                                                              : "verdict.not_found";
         lines.push_back(catalog.fill(key, {{"states", grouped_number(explorer.state_count())}}));
     }
+    if (const std::optional<explore::ProofGap> gap = explorer.proof_gap()) {
+        // In the order of explore::ProofGap.
+        constexpr std::array kKeys{"verdict.gap_goal", "verdict.gap_timing", "verdict.gap_options", "verdict.gap_start",
+                                   "verdict.gap_replay"};
+        lines.emplace_back(catalog.get(kKeys[static_cast<std::size_t>(*gap)]));
+    }
     for (const explore::Coverage& coverage : explorer.coverage()) {
         const std::string key =
             std::string(coverage.depth ? "verdict.up_to" : "verdict.proved") + (has_goal ? "_goal" : "");
         lines.push_back(catalog.fill(key, {{"bounds", bounds_text(coverage.bounds, catalog)},
                                            {"states", grouped_number(coverage.states)},
                                            {"moves", std::to_string(coverage.depth.value_or(0))}}));
+    }
+    if (!explorer.coverage().empty()) {
+        lines.emplace_back(catalog.get("verdict.assumes"));
+        if (!has_goal) append_sentence(lines.back(), catalog.get("verdict.checks"), catalog);
     }
     return lines;
 }

@@ -172,8 +172,8 @@ TEST(ImportedTraceWindow, does_not_judge_a_property_without_enough_data) {
         ui.run_frames(3);
         std::string symbols;
         for (std::size_t i = 0; i < check::kFigure3PropertyCount; ++i) {
-            symbols += app::icon_of(app::verdict_of({ui.session().history(), ui.world(), ui.session().now()},
-                                                    static_cast<check::Property>(i)));
+            symbols += app::icon_of(
+                ui.session().history().verdict(ui.session().now()).status_of(static_cast<check::Property>(i)));
         }
         return symbols;
     };
