@@ -51,7 +51,7 @@ void add_submissions(const std::filesystem::path& path, const std::filesystem::p
         std::vector<std::filesystem::path> children;
         for_each_entry(path, [&](const std::filesystem::directory_entry& entry) {
             const std::string child = entry.path().filename().string();
-            // macOS adds the second to the archives that it packs.
+            // macOS adds the folder __MACOSX to the archives that it packs.
             const bool is_listed = !child.starts_with('.') && child != "__MACOSX";
             if (is_listed && (entry.is_regular_file(error) || entry.is_directory(error)))
                 children.push_back(entry.path());

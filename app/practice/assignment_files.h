@@ -23,7 +23,7 @@ using LoadedAssignment = std::variant<practice::Assignment, file::Problem>;
 // The challenges that come with the program.
 LoadedAssignment load_challenges(const std::filesystem::path& assets);
 
-// Resolves the lesson's references to those.
+// Resolves the lesson's references to the shipped challenges.
 LoadedAssignment assignment_of(const lesson::Lesson& lesson, const std::filesystem::path& assets);
 
 // --- Writing ---
@@ -47,7 +47,7 @@ std::string write_challenge(const ChallengeDraft& draft, const OfferedGoal& goal
 // --- Marking ---
 
 // Reads the file, or all files in the folder and its subfolders except for hidden ones. Their names begin with the last
-// part of `path`. `left_out` names files of the teacher.
+// part of `path`. It skips the files in `left_out`, which are the teacher's own.
 std::vector<practice::Submission> read_submissions(const std::string& path, std::span<const std::string> left_out = {});
 
 // Points from 0 to 1 for each task, and their sum. It is UTF-8 with a byte-order mark, which Excel needs.

@@ -13,7 +13,7 @@ namespace app {
 
 class ChallengeMaker {
   public:
-    // `start` ends at the moment at which its world is `world`.
+    // `world` is the state at the end of the scenario `start`.
     ChallengeMaker(file::Scenario start, sim::World world, const Languages& languages);
 
     const sim::World& world() const { return world_; }
@@ -23,7 +23,7 @@ class ChallengeMaker {
     enum class Status : std::uint8_t { Unsuitable, AlreadyReached, Searching, NoWay, Ready };
     Status status() const { return status_; }
     float progress() const { return search_ ? search_->progress() : 1; }
-    // These need the status Ready.
+    // The following functions require the status Ready.
     std::size_t par() const { return par_; }
     std::string lesson_text() const { return write_challenge(draft_, goals_[draft_.goal], start_, par_); }
 

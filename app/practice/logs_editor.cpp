@@ -38,7 +38,7 @@ void LogsEditor::edit(std::string text) {
     table_.growable_to = practice::kMaxEntries;
     add_voters(table_, logs_);
     if (can_start_) table_.safe = practice::safe_entries(logs_);
-    select_most_interesting();
+    select_defaults();
     answer_about_selection();
 }
 
@@ -48,7 +48,7 @@ void LogsEditor::search(std::size_t effort) {
 }
 
 // Selects the unsafe entry with the most copies, and the follower that would lose the most entries.
-void LogsEditor::select_most_interesting() {
+void LogsEditor::select_defaults() {
     const auto best_node = [&](const auto& score) {
         return static_cast<raft::NodeId>(std::ranges::max_element(logs_, {}, score) - logs_.begin());
     };

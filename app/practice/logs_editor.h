@@ -15,7 +15,7 @@ class LogsEditor {
     LogsEditor();
 
     const std::string& text() const { return text_; }
-    // While the text has a problem, everything else is about the last text that had none.
+    // While the text is invalid, the other functions describe the last valid text.
     const std::optional<practice::LogsProblem>& problem() const { return problem_; }
     const practice::Logs& logs() const { return logs_; }
     const render::TermTable& table() const { return table_; } // with the answers
@@ -24,10 +24,10 @@ class LogsEditor {
     const practice::Caveats& caveats() const { return caveats_; }
     // True while a longer search is still to come.
     bool is_pending() const { return seconds_until_search_.has_value(); }
-    // Returns whether a cluster can start with these logs. The following need that.
+    // Returns whether a cluster can start with these logs. If not, there is neither a loss nor a repair.
     bool can_start() const { return can_start_; }
 
-    // Its index is 0 if all logs are empty.
+    // The selected entry. Its index is 0 if all logs are empty.
     const SelectLogEntry& entry() const { return entry_; }
     const std::optional<practice::PlayedRun>& loss() const { return loss_; } // of that entry
     const SelectRepair& repair_nodes() const { return repair_nodes_; }
@@ -42,7 +42,7 @@ class LogsEditor {
 
   private:
     void search(std::size_t effort);
-    void select_most_interesting();
+    void select_defaults();
     void answer_about_selection();
 
     std::string text_;

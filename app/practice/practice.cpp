@@ -164,13 +164,13 @@ void Practice::record_answer() {
     Work& work = progress_.edit(key_of(assignment_of_task()));
     const std::string& id = task_->exercise.id;
     work.answers[id] = std::visit([](const auto& player) { return practice::Answer(player.answer()); }, task_->player);
-    // Homework counts as it is handed in.
+    // For homework only the current answer counts, because that is what the student hands in.
     if (task_->is_homework) work.finished.erase(id);
     if (const auto* challenge = std::get_if<ChallengePlayer>(&task_->player)) {
         if (!challenge->is_finished()) return;
         const std::size_t moves = challenge->attempt().move_count();
-        std::size_t& fewest = work.finished.emplace(id, moves).first->second;
-        fewest = std::min(fewest, moves);
+        std::size_t& min_moves = work.finished.emplace(id, moves).first->second;
+        min_moves = std::min(min_moves, moves);
         return;
     }
     const auto& quiz = std::get<QuizPlayer>(task_->player);

@@ -41,7 +41,7 @@ class Practice {
     // Homework needs a name first, because that chooses the variant.
     bool needs_student() const;
 
-    // Each of these exists while its page is shown.
+    // Each of the following functions requires that its page is the current one.
     const OpenExercise& task() const { return *task_; }
     const LogsEditor& logs() const { return *logs_; }
     const ChallengeMaker& challenge_maker() const { return *challenge_maker_; }
@@ -56,7 +56,7 @@ class Practice {
     void open(practice::Assignment assignment);
     void make_challenge(file::Scenario start, sim::World world);
     void add_submissions(std::vector<practice::Submission> submissions);
-    // What is exported is also opened, so that the hand-ins for it can be marked.
+    // Exporting an assignment also opens it, so that its hand-ins can be marked.
     ExportedText export_text(ExportPractice::What what, const Language& language);
 
     // Returns whether tick has work to do.
@@ -78,7 +78,7 @@ class Practice {
     practice::Assignment shipped_;
     PracticeProgress progress_;
     PracticePage page_ = PracticePage::Home;
-    // Where a teacher who tries a draft goes back to.
+    // The page to which a teacher returns after trying a draft.
     PracticePage above_assignment_ = PracticePage::Home;
     std::optional<practice::Assignment> assignment_;
     std::optional<OpenExercise> task_;

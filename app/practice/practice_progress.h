@@ -14,7 +14,7 @@ namespace app {
 // The work of one student on one assignment.
 struct Work {
     practice::Answers answers;
-    // The tasks that were finished at some time, with the fewest moves of a challenge.
+    // Maps the id of each task that was ever finished to its lowest number of moves.
     std::map<std::string, std::size_t, std::less<>> finished;
 };
 

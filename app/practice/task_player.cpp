@@ -102,7 +102,7 @@ void ChallengePlayer::ask_for_hint() {
         hint_ = Hint::Idea;
         return;
     }
-    // A new search might find another way of the same length, and lead the student back and forth.
+    // A new search might find another solution of the same length, and lead the student back and forth.
     const practice::Answer moves = answer();
     const auto [own, next] = std::ranges::mismatch(moves, solution_);
     if (own == moves.end() && next != solution_.end()) {
@@ -133,10 +133,10 @@ QuizPlayer::QuizPlayer(std::vector<practice::Quiz> quizzes, practice::Answer ans
                        const Languages& languages)
     : languages_(&languages), is_homework_(is_homework), quizzes_(std::move(quizzes)), answer_(std::move(answer)) {
     answer_.resize(std::min(answer_.size(), quizzes_.size()));
-    shown_ = std::min(answer_.size(), quizzes_.size() - 1);
+    current_ = std::min(answer_.size(), quizzes_.size() - 1);
     // The node's state before a message gives away the answers about the earlier messages, so those are final.
-    while (is_homework_ && shown_ > 0 && quizzes_[shown_ - 1].message == quiz().message)
-        --shown_;
+    while (is_homework_ && current_ > 0 && quizzes_[current_ - 1].message == quiz().message)
+        --current_;
     update();
 }
 
@@ -151,14 +151,14 @@ void QuizPlayer::give(const std::string& choice) {
     if (given() == nullptr) {
         answer_.push_back(choice);
     } else if (is_homework_) {
-        answer_[shown_] = choice;
+        answer_[current_] = choice;
     }
     update();
 }
 
 bool QuizPlayer::show_next() {
     if (given() == nullptr || number() == count()) return false;
-    ++shown_;
+    ++current_;
     update();
     return true;
 }

@@ -15,7 +15,7 @@ namespace app {
 
 class ChallengePlayer {
   public:
-    // Keeps as much of `answer` as can be played. Homework has no hints from the explorer.
+    // Replays `answer` up to its first illegal move. Homework has no hints from the explorer.
     ChallengePlayer(const practice::Exercise& exercise, const practice::Answer& answer, bool is_homework,
                     const Languages& languages);
 
@@ -68,21 +68,21 @@ class ChallengePlayer {
     Hint hint_ = Hint::None;
     std::optional<LiveSearch> search_;
     std::string hinted_move_;
-    practice::Answer solution_; // the last that was found, from the first move on
+    practice::Answer solution_; // the explorer's latest solution, including the moves before the hint
 };
 
 class QuizPlayer {
   public:
-    // Homework gets no reasons, and its answers can be changed.
+    // In homework the student sees no explanations, and may change answers.
     QuizPlayer(std::vector<practice::Quiz> quizzes, practice::Answer answer, bool is_homework,
                const Languages& languages);
 
-    const practice::Quiz& quiz() const { return quizzes_[shown_]; }
-    std::size_t number() const { return shown_ + 1; }
+    const practice::Quiz& quiz() const { return quizzes_[current_]; }
+    std::size_t number() const { return current_ + 1; }
     std::size_t count() const { return quizzes_.size(); }
     const practice::Answer& answer() const { return answer_; }
-    // The answer to the question that is shown, or nullptr.
-    const std::string* given() const { return shown_ < answer_.size() ? &answer_[shown_] : nullptr; }
+    // Returns the answer to the current question, or nullptr.
+    const std::string* given() const { return current_ < answer_.size() ? &answer_[current_] : nullptr; }
     std::size_t right_count() const;
     // Empty until the question is answered.
     const lesson::Texts& reason() const { return reason_; }
@@ -99,7 +99,7 @@ class QuizPlayer {
     bool is_homework_;
     std::vector<practice::Quiz> quizzes_;
     practice::Answer answer_;
-    std::size_t shown_ = 0;
+    std::size_t current_ = 0;
     lesson::Texts reason_;
     render::TermTable table_;
 };

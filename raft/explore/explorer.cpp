@@ -175,7 +175,8 @@ Explorer::Stage* Explorer::find_stage(const Bounds& bounds, NetworkModel model) 
     return found == stages_.end() ? nullptr : &*found;
 }
 
-// Returns the open stage that has had the least work. Work counts more where it is less likely to find something.
+// Returns the open stage that has had the least work. The work of a stage is weighted, so that unpromising bounds get
+// fewer turns.
 Explorer::Stage* Explorer::next_stage() {
     const int entries_for_changes = contains(request_.flaws, raft::Rule::ChangeOneAtATime) ? 2 : 0;
     const auto cost = [&](const Stage& stage) {
@@ -270,7 +271,7 @@ void Explorer::limit_memory() {
     largest.search.reset();
 }
 
-void Explorer::look_for_stall(std::uint64_t work) {
+void Explorer::advance_stall_search(std::uint64_t work) {
     const Search::Status status = stall_search_->advance(work);
     if (status == Search::Status::Found) {
         finding_ = Finding{stall_search_->scenario(), {}, stall_search_->move_count(), stall_bounds_};
@@ -303,7 +304,7 @@ void Explorer::finish() {
 Explorer::Status Explorer::advance(std::uint64_t work) {
     for (std::uint64_t done = 0; done < work && status_ == Status::Running; done += kWorkPerTurn) {
         if (stall_search_) {
-            look_for_stall(kWorkPerTurn);
+            advance_stall_search(kWorkPerTurn);
         } else if (Stage* stage = next_stage()) {
             take_turn(*stage, kWorkPerTurn);
         } else {
@@ -327,8 +328,8 @@ std::vector<Coverage> Explorer::coverage() const {
         const auto covers = [&](const Stage& other) {
             return &other != &stage && is_proved(other) && is_within(stage.bounds, other.bounds);
         };
-        const bool is_only_goal = stage.proves && neighbors(stage.bounds, +1).empty();
-        if ((is_proved(stage) || is_only_goal) && std::ranges::none_of(stages_, covers))
+        const bool has_given_bounds = stage.proves && neighbors(stage.bounds, +1).empty();
+        if ((is_proved(stage) || has_given_bounds) && std::ranges::none_of(stages_, covers))
             widest.push_back(stage.coverage);
     }
     return widest;

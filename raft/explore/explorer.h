@@ -109,7 +109,7 @@ class Explorer {
     void widen(Bounds bounds, NetworkModel model);
     void on_found(Stage& stage);
     void limit_memory();
-    void look_for_stall(std::uint64_t work);
+    void advance_stall_search(std::uint64_t work);
     void finish();
 
     Request request_;

@@ -1,5 +1,5 @@
-// The moves of the environment in manual mode, and how they become inputs. Clients are not a subject of the search: a
-// request and its reply travel within one move.
+// The moves of the environment in manual mode, and how they become inputs. The search does not delay the messages of
+// clients: a request and its reply travel within one move.
 #pragma once
 
 #include <optional>
@@ -61,7 +61,7 @@ class MovePlayer {
     // message stays in flight under the same number.
     bool play(const Move& move, sim::Listener listener = {}, bool keeps_message = false);
 
-    // Lets time pass, so that the next move can be told from the last.
+    // Lets time pass, so that the next move has a later time than the last.
     void wait(sim::Time duration, sim::Listener listener = {});
 
     // Applies any other input.

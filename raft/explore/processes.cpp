@@ -28,7 +28,7 @@ std::uint64_t signature_of(const raft::Node& node) {
                    node.configuration.contains(node.id));
 }
 
-// Forgets what no later decision of the node depends on.
+// Clears the fields that affect no later decision of the node, so that more states are equal.
 void simplify(raft::Node& node, bool tracks_clients) {
     if (!tracks_clients) node.pending_requests.clear();
     if (!node.options.disabled_rules.contains(raft::Rule::CountOnlyCurrentVotes)) node.votes_refused = {};

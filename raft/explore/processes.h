@@ -14,7 +14,7 @@ using ProcessId = std::uint32_t;
 using MessageKey = std::uint32_t;
 using Permutation = std::array<NodeId, raft::kMaxNodes>; // the new name of each node
 
-// What a sim::Server needs in manual mode.
+// The parts of a sim::Server that matter in manual mode.
 struct Process {
     raft::Node node;
     raft::Disk disk;
@@ -53,7 +53,7 @@ class Processes {
     const raft::Message& message(MessageKey key) const { return messages_[key]; }
     std::uint32_t message_count() const { return messages_.size(); }
 
-    // The same for processes that differ only in the names of the nodes.
+    // Returns a hash that is equal for processes which differ only in the names of the nodes.
     std::uint32_t signature(ProcessId id) const { return signatures_[id]; }
 
     // The references stay valid. `variant` distinguishes writes that end up at the same index in the same term.
@@ -64,7 +64,7 @@ class Processes {
     // order of the writes, so that fewer states differ.
     static raft::ClientId client_for(const raft::Node& node, std::uint32_t variant);
 
-    // Require a cluster without extensions, snapshots and leadership transfers.
+    // These two require a cluster without extensions, snapshots and leadership transfers.
     ProcessId renamed_process(ProcessId id, const Permutation& names);
     MessageKey renamed_message(MessageKey key, const Permutation& names);
 

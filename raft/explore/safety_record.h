@@ -18,7 +18,8 @@ struct SafetyRecord {
 
     std::vector<Election> elections; // sorted by term
     raft::Log committed;
-    // The terms in which the last entries of `committed` were first committed. Earlier entries bind every leader.
+    // The terms in which the last entries of `committed` were first committed. Every future leader must have the
+    // earlier entries.
     std::vector<raft::Term> commit_terms;
     raft::Index answered = 0; // the last entry whose effect a client has seen
     bool is_violated = false;

@@ -76,7 +76,7 @@ class Search {
     // Does about this much more work. A unit is one move from one state, about 0.2 µs.
     virtual Status advance(std::uint64_t work) = 0;
 
-    // After Found: the moves from the start, of which there are as few as possible.
+    // Requires the status Found. Returns a shortest sequence of moves from the start.
     virtual std::vector<Move> moves() = 0;
 
     virtual std::uint64_t state_count() const = 0;

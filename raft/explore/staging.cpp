@@ -52,16 +52,16 @@ std::vector<std::vector<std::size_t>> steps_of(std::span<const Move> moves, std:
         return !reorders || later + 1 == moves.size() || sent_it || moves[earlier].node == moves[later].node;
     };
     std::vector<std::vector<std::size_t>> steps;
-    std::vector<bool> is_placed(moves.size());
+    std::vector<bool> has_step(moves.size());
     for (std::size_t last = 0; last < moves.size(); ++last) {
         if (!played[last].is_milestone && last + 1 < moves.size()) continue;
         std::vector<std::size_t> step{last};
         for (std::size_t i = last; i-- > 0;) {
-            if (!is_placed[i] && std::ranges::any_of(step, [&](std::size_t later) { return causes(i, later); }))
+            if (!has_step[i] && std::ranges::any_of(step, [&](std::size_t later) { return causes(i, later); }))
                 step.insert(step.begin(), i);
         }
         for (const std::size_t i : step)
-            is_placed[i] = true;
+            has_step[i] = true;
         // A leader's entries belong to the step of its election, if it has done nothing else since.
         const auto is_own = [&](std::size_t i) { return moves[i].node == moves[last].node; };
         auto previous = steps.rbegin();

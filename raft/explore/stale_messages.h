@@ -1,4 +1,4 @@
-// Most messages soon lose their meaning, and states that differ only in such messages behave alike. Replacing them
+// Most messages soon become stale, and states that differ only in such messages behave alike. Replacing them
 // makes a search hundreds of times smaller, and changes neither what is reachable nor in how many moves.
 #pragma once
 
@@ -27,7 +27,7 @@ class StaleMessages {
     struct Summary {
         raft::Term term = 0;
         raft::Index index = 0;    // Acknowledgment: the match index; Mismatch: the previous index
-        MessageKey stale = kDead; // what is left of a request or a refusal once only its term matters
+        MessageKey stale = kDead; // the message that replaces a request or refusal once only its term matters
         NodeId from = 0;
         NodeId to = 0;
         Kind kind = Kind::Other;

@@ -21,7 +21,8 @@ raft::Term highest_term(const sim::World& world) {
     return term;
 }
 
-// Correct Raft may lag too, until the next request, and bad luck with timeouts passes. A stall outlasts both.
+// A correct cluster may lag until the next request, or have a few split votes. So a stall counts only if it survives a
+// second request and a long wait.
 bool stays_stuck(file::Scenario scenario, const sim::World& world) {
     const sim::Request next{sim::free_client(world), std::nullopt, {raft::Op::Get, 0}};
     scenario.inputs.push_back({world.now + kStallDuration, next});

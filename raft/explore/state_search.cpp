@@ -10,7 +10,7 @@ namespace {
 constexpr std::uint64_t kWorkPerSimulation = 20;
 constexpr std::size_t kMaxSymmetricNodes = 5;
 
-// A new cluster looks the same from every node, and so does a violation.
+// Nodes may be renamed only if neither the start nor the goal distinguishes them.
 bool is_symmetric(const SearchTask& task) {
     const sim::Config& config = task.start.config;
     const sim::World fresh = sim::make_world(config);

@@ -70,7 +70,7 @@ class StateSearch final : public Search {
     Memo renamed_;
 
     StateSet states_;
-    StateSet expanded_nodes_; // the same without their messages
+    StateSet expanded_nodes_; // the states that were expanded, without their messages
     StateSet::Position next_ = 0;
     StateSet::Position last_of_depth_ = 0;
     std::size_t depth_ = 0;

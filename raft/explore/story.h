@@ -17,7 +17,7 @@ using Breakage = std::variant<std::monostate, check::Violation, why::WrongAnswer
 
 struct Story {
     history::Run run; // played up to the end of the last step
-    // The scenario's inputs up to `begin` are no part of the story. A step begins where the one before it ends.
+    // The scenario's inputs up to `begin` are not part of the story. A step begins where the one before it ends.
     sim::Time begin = 0;
     std::vector<sim::Time> step_ends = {};
     Breakage breakage = {};
@@ -28,8 +28,8 @@ Story story_of(const file::Scenario& scenario);
 // Returns the scenario without its disabled rules, mistakes and storage faults.
 file::Scenario repaired(file::Scenario scenario);
 
-// Returns the first time after the story's begin at which a node of `correct` acts differently, which is where the
-// missing rule saves the cluster. `correct` must be known as far as the story is.
+// Returns the first time after the story's begin at which a node of `correct` acts differently, which is where the rule
+// prevents the failure. `correct` must be known as far as the story is.
 std::optional<sim::Time> first_departure(const Story& story, const history::History& correct);
 
 } // namespace explore

@@ -6,7 +6,7 @@
 namespace explore {
 namespace {
 
-// A record is the parent's position, the length of the state in bytes, and the state with seven bits in each byte.
+// A record is the parent's position, the length of the state in bytes, and the state as varints.
 constexpr std::size_t kHeaderBytes = sizeof(StateSet::Position) + sizeof(std::uint16_t);
 constexpr unsigned kBlockBits = 16;
 constexpr std::size_t kBlockBytes = std::size_t{1} << kBlockBits;

@@ -13,7 +13,7 @@
 
 namespace practice {
 
-// A task with all that its step and chapter say.
+// A task, with the text of its step and the world and title of its chapter.
 struct Exercise {
     std::string id;
     lesson::Task task; // never a ShippedTask
@@ -24,9 +24,9 @@ struct Exercise {
 
 struct Assignment {
     lesson::Texts title;
-    bool is_homework = false; // each student has a variant, gets no feedback on questions, and hands in
+    bool is_homework = false; // each student gets a variant without feedback, and hands in the answers
     std::vector<Exercise> exercises;
-    std::string fingerprint; // of the title and the exercises' ids; hand-ins name it
+    std::string fingerprint; // a hash of the title and the exercises' ids, which each hand-in repeats
 };
 
 // Variants and hand-ins depend on this hash, so it must never change.
@@ -37,7 +37,7 @@ bool has_tasks(const lesson::Lesson& lesson);
 // `shipped` has the exercises that the lesson may refer to by id. Every step must be a task.
 std::variant<Assignment, file::Problem> assignment_of(const lesson::Lesson& lesson, std::span<const Exercise> shipped);
 
-// Finds challenges that doing nothing solves, or that the explorer cannot solve at their par.
+// Finds challenges that are solved from the start, or that the explorer cannot solve at their par.
 std::vector<lesson::Defect> defects_of(const Assignment& assignment);
 
 // For a challenge, its moves (write_move), and then "name ID" if it has suspects. Otherwise one choice for each quiz.
@@ -58,7 +58,7 @@ struct Mark {
     std::size_t move_count = 0;    // of a challenge
 };
 
-// Plays the answer again, and trusts nothing else.
+// Computes the mark by replaying the answer, so a hand-in cannot claim a score.
 Mark mark(const Assignment& assignment, const Exercise& exercise, std::string_view student, const Answer& answer);
 
 } // namespace practice

@@ -45,7 +45,7 @@ class Attempt {
     // The run so far, from time 0.
     file::Scenario scenario() const;
 
-    // Asks the explorer for a way from here to the goal.
+    // Asks the explorer for a path from here to the goal.
     explore::Request search_request() const;
 
   private:

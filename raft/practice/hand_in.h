@@ -38,7 +38,7 @@ struct MarkRow {
         Marked,
         IllegalMove, // marked, but an answer has a move that is not allowed
         Resubmitted, // marked, but the student has also handed in other answers
-        // These have no marks.
+        // Rows with the following statuses have no marks.
         Duplicate, // of an earlier row
         Foreign,   // for another assignment
         Damaged,
@@ -52,7 +52,7 @@ struct MarkRow {
     std::vector<int> percents = {}; // by exercise
 };
 
-// In the order of MarkRow::Status. They are stable.
+// Stable ids, in the order of MarkRow::Status.
 inline constexpr std::array<std::string_view, 8> kMarkStatusNames{
     "marked", "illegal_move", "resubmitted", "duplicate", "foreign", "damaged", "archive", "no_answers"};
 

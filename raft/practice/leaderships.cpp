@@ -185,7 +185,7 @@ std::optional<Repair> repair_of(const Logs& logs, NodeId leader, NodeId follower
     for (const auto& [page, record] : played.history(0).events(0, end)) {
         if (record.is(raft::NodeEventKind::RejectsEntries)) repair.rejected.push_back(record.last);
     }
-    // The leader sends its first heartbeat and its first entry after the same entry.
+    // The leader's first heartbeat and the message with its first entry have the same prevLogIndex.
     repair.rejected.erase(std::unique(repair.rejected.begin(), repair.rejected.end()), repair.rejected.end());
     return repair;
 }

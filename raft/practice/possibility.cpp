@@ -60,7 +60,7 @@ class LogTree {
         LogSet extensions = {}; // itself included
         LogSet voters = {};     // the logs that are not more up to date
     };
-    struct Known {
+    struct VisibleTerm {
         Term term = 0;
         LogId elected_with = 0;
         LogId log = 0; // with all entries of the term
@@ -69,13 +69,13 @@ class LogTree {
     explicit LogTree(const Logs& logs) : logs_(1) {
         for (const LogRow& row : logs)
             finals_.push_back(add(row.terms));
-        std::ranges::sort(known_terms_, {}, &Known::term);
+        std::ranges::sort(known_terms_, {}, &VisibleTerm::term);
         visible_count_ = logs_.size();
         for (LogId log = 0; log < visible_count_; ++log) {
             // A hidden log votes as if it ended in the lowest possible term. As a candidate it gets every vote.
             Terms terms = logs_[log].terms;
             terms.push_back(terms.empty() ? 1 : terms.back() + 1);
-            while (std::ranges::count(known_terms_, terms.back(), &Known::term) > 0)
+            while (std::ranges::count(known_terms_, terms.back(), &VisibleTerm::term) > 0)
                 ++terms.back();
             logs_.push_back({std::move(terms), log});
         }
@@ -100,7 +100,7 @@ class LogTree {
         return logs;
     }
     LogId final_log(NodeId node) const { return finals_[node]; }
-    const std::vector<Known>& known_terms() const { return known_terms_; }
+    const std::vector<VisibleTerm>& known_terms() const { return known_terms_; }
 
     // A follower keeps its log, or takes any prefix of the leader's that its own does not begin with.
     LogSet after_replication(const LogSet& before, LogId leader_log) const {
@@ -120,7 +120,7 @@ class LogTree {
             const auto child = static_cast<LogId>(std::ranges::find(logs_, prefix, &Log::terms) - logs_.begin());
             if (child == logs_.size()) {
                 logs_.push_back({prefix, log});
-                const auto known = std::ranges::find(known_terms_, term, &Known::term);
+                const auto known = std::ranges::find(known_terms_, term, &VisibleTerm::term);
                 known == known_terms_.end() ? known_terms_.push_back({term, log, child}) : void(known->log = child);
             }
             log = child;
@@ -131,7 +131,7 @@ class LogTree {
     std::vector<Log> logs_;
     std::size_t visible_count_ = 0;
     std::vector<LogId> finals_;
-    std::vector<Known> known_terms_;
+    std::vector<VisibleTerm> known_terms_;
 };
 
 // --- The search ---
@@ -139,8 +139,8 @@ class LogTree {
 class LeaderSearch {
   public:
     enum class Result : std::uint8_t { Found, Impossible, GaveUp };
-    // With this many leaders without entries, they may also append hidden entries. The search then covers more than
-    // Raft can do, so only Impossible means anything.
+    // An extra leader is one of a term that no log shows. With this limit on their number, they may also append hidden
+    // entries. The search then covers more than Raft can do, so only Impossible means anything.
     static constexpr int kUnlimited = 1000;
 
     // With `dates_hidden_logs`, a hidden log gets no vote from a log of a later term. That proves more, in more states.
@@ -215,7 +215,8 @@ class LeaderSearch {
             const auto has_it = [&](const LogSet& set) { return !set.intersection_with(sources).empty(); };
             const bool may_get_it =
                 state.logs[node].contains(goal) ||
-                std::ranges::any_of(later, [&](const LogTree::Known& known) { return sources.contains(known.log); }) ||
+                std::ranges::any_of(later,
+                                    [&](const LogTree::VisibleTerm& known) { return sources.contains(known.log); }) ||
                 (goal != 0 && state.extra_leaders > 0 && std::ranges::any_of(state.logs, has_it));
             if (!may_get_it || (goal == 0 && !state.logs[node].contains(0))) return false;
         }
@@ -242,9 +243,9 @@ class LeaderSearch {
         if (!seen_.insert(hash).second) return false;
         elected_count_ = std::max(elected_count_, state.next_known);
 
-        const std::vector<LogTree::Known>& known = tree_.known_terms();
+        const std::vector<LogTree::VisibleTerm>& known = tree_.known_terms();
         if (state.next_known == known.size()) return is_goal(state) || try_extra_leader(state);
-        const LogTree::Known& next = known[state.next_known];
+        const LogTree::VisibleTerm& next = known[state.next_known];
         State after = state;
         ++after.next_known;
         after.next_term = next.term + 1;
@@ -301,7 +302,7 @@ class LeaderSearch {
         step.before[step.leader] = LogSet(step.elected_with);
         after.logs[step.leader] = LogSet(step.log);
         int missing = raft::majority_of(static_cast<int>(logs_.size())) - 1;
-        std::vector<NodeId> costly; // voters that lose choices by voting
+        std::vector<NodeId> costly; // voters for which the vote rules out some of their possible logs
         for (NodeId node = 0; node < logs_.size(); ++node) {
             if (node == step.leader || !reaches(node, step.term)) continue;
             after.logs[node] = tree_.after_replication(state.logs[node], step.log);
@@ -366,7 +367,7 @@ std::optional<Obstacle> obstacle_between(const Logs& logs, NodeId a, NodeId b) {
     return std::nullopt;
 }
 
-Obstacle obstacle_of_election(const Logs& logs, const LogTree& tree, const LogTree::Known& known) {
+Obstacle obstacle_of_election(const Logs& logs, const LogTree& tree, const LogTree::VisibleTerm& known) {
     const auto has_term = [&](const LogRow& row) { return std::ranges::count(row.terms, known.term) > 0; };
     const Terms& elected_with = tree[known.elected_with].terms;
     raft::NodeSet voters;
@@ -384,7 +385,7 @@ Obstacle obstacle_of_election(const Logs& logs, const LogTree& tree, const LogTr
 
 // Prefers the last election that the given logs visibly contradict.
 Obstacle obstacle_of_elections(const Logs& logs, const LogTree& tree, std::size_t elected_count) {
-    const std::vector<LogTree::Known>& known = tree.known_terms();
+    const std::vector<LogTree::VisibleTerm>& known = tree.known_terms();
     for (auto term = known.rbegin(); term != known.rend(); ++term) {
         const Obstacle obstacle = obstacle_of_election(logs, tree, *term);
         if (!obstacle.refusers.empty()) return obstacle;
@@ -421,7 +422,7 @@ std::optional<Obstacle> plain_obstacle(const Logs& logs) {
 Possibility detail::possibility_for_quiz(const Logs& logs, std::size_t effort) {
     if (const auto obstacle = plain_obstacle(logs)) return {std::nullopt, obstacle};
     const LogTree tree(logs);
-    // Simple runs come first. A proof comes before the expensive ones.
+    // Runs with few extra leaders are tried first. The attempt at a proof precedes the expensive searches.
     constexpr std::array kExtraLeaders{0, 1, LeaderSearch::kUnlimited, 2, 3, 5};
     for (const int extra_leaders : kExtraLeaders) {
         LeaderSearch search(logs, tree, extra_leaders, effort / kExtraLeaders.size());

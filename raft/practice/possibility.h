@@ -27,11 +27,11 @@ struct Obstacle {
     NodeId other = 0;
     Index index = 0;
     Term term = 0;
-    // For NoElection: nodes whose entries of earlier terms are more up to date. The others are no majority.
+    // For NoElection: nodes whose entries of earlier terms are more up to date. The other nodes are not a majority.
     raft::NodeSet refusers = {};
 };
 
-// Neither is set if the search gave up.
+// Holds a run or an obstacle, or neither if the search gave up.
 struct Possibility {
     std::optional<PlayedRun> run; // from empty logs to these
     std::optional<Obstacle> obstacle;

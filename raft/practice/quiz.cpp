@@ -41,7 +41,7 @@ void add_quizzes(raft::Node& node, const raft::Message& message, std::vector<Qui
     const auto* request = std::get_if<raft::AppendEntries>(&message.body);
     if (request == nullptr) return add(Kind::Vote, {"yes", "no"}, agrees, raft::Rule::VoteOnlyIfUpToDate);
     add(Kind::Accept, {"yes", "no"}, agrees, raft::Rule::AppendOnlyIfPreviousMatches);
-    // What is asked must not give away the first answer.
+    // Whether the next questions are asked must not depend on the answer to the first, or it would reveal that.
     if (before.log.last_index() > request->prev_log_index) {
         const auto removal =
             std::ranges::find(effects.events, raft::NodeEventKind::RemovesConflict, &raft::NodeEvent::kind);
@@ -102,7 +102,7 @@ bool has_conflict(const Terms& a, const Terms& b) {
     return common_prefix_length(a, b) < std::min(a.size(), b.size());
 }
 
-// A question, and whether it needs thought.
+// A generated question. The generator tries again until one is hard.
 struct Candidate {
     std::vector<Quiz> quizzes;
     bool is_hard = false;
@@ -132,7 +132,7 @@ Candidate possible_question(Generator& generator, bool wants_yes) {
             *answer == wants_yes};
 }
 
-// The longest log cannot win.
+// The question is hard if the node with the longest log cannot win.
 Candidate electable_question(Generator& generator) {
     const Logs logs = generator.logs();
     const raft::NodeSet electable = electable_nodes(logs);
@@ -144,7 +144,7 @@ Candidate electable_question(Generator& generator) {
     return candidate;
 }
 
-// An entry that a majority stores is not safe, or else the logs at least fork.
+// With `wants_figure_8`, the question is hard if a majority stores an unsafe entry; otherwise, if the logs conflict.
 Candidate safe_question(Generator& generator, bool wants_figure_8) {
     const Logs logs = generator.logs();
     const Index safe = safe_entry_count(logs);
@@ -174,14 +174,14 @@ Candidate repair_question(Generator& generator) {
             kept > 0 && kept + 1 < terms.size() && has_conflict(logs[leader].terms, terms)};
 }
 
-// The sender's log forks from the receiver's.
+// The question is hard if the sender's log conflicts with the receiver's.
 Candidate reply_question(Generator& generator, bool asks_for_vote) {
     const Logs logs = generator.logs();
     const NodeId to = generator.any_node();
     const auto from = static_cast<NodeId>((to + 1 + generator.below(kNodes - 1)) % kNodes);
     const raft::Log log = log_of(logs[from].terms);
     const Term term = highest_term(logs) + 1;
-    // The receiver is mostly behind or level, and sometimes ahead.
+    // The receiver's term is usually at most the sender's, and sometimes higher.
     Term own_term = generator.below(3) == 0 ? term - 1 : term;
     if (generator.below(8) == 0) ++own_term;
     raft::Node node = raft::start_from({.current_term = own_term, .log = log_of(logs[to].terms)}, to, {});

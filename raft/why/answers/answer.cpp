@@ -55,7 +55,8 @@ struct AddReasons {
     void operator()(const HasSteppedDown& claim) { reasons.still_leader(claim.node); }
     void operator()(const HasVote& claim) { reasons.not_joined(claim.node); }
 
-    // A node that starts no election gets one in a branch, where time also runs in manual mode.
+    // If the node starts no election, a branch fires its timer to show what would happen. Time always runs in that
+    // branch.
     void operator()(const Leads& claim) {
         reasons.not_leader(claim.node);
         const bool has_no_election = !statements.empty() && (statements.back().kind == Kind::TimerReset ||
@@ -127,7 +128,8 @@ struct AddReasons {
     }
 };
 
-// The questions about all futures are answered by their first reason. That waiting changes nothing is no news there.
+// The questions about all futures are answered by their first reason. They mention waiting only if it makes the claim
+// true.
 void add_outcome(const Played& played, const Claim& claim, std::vector<Statement>& statements) {
     const auto proof = std::ranges::find(statements, Kind::NeverCommitted, &Statement::kind);
     if (proof != statements.end()) {

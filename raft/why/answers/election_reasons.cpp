@@ -41,8 +41,8 @@ raft::NodeSet Reasons::heard_in(const Election& election) const {
     return heard;
 }
 
-// If the claim becomes true, the present or next election tells what the delay is. Otherwise the election that gets
-// furthest tells what lasts.
+// If the claim becomes true, the present or next election explains the delay. Otherwise the election that gets furthest
+// shows the permanent obstacle.
 const Election* Reasons::election_to_quote(std::optional<NodeId> candidate) const {
     const auto rank = [&](const Election& election) {
         const bool is_present = !is_future(election.started);
@@ -78,7 +78,7 @@ void Reasons::add_start(const Election& election) {
          .time = election.started});
 }
 
-// Without a message to quote, terms, votes and last entries stand side by side.
+// If there is no message to quote, the answer compares the terms, votes and logs of voter and candidate.
 void Reasons::add_voter_facts(NodeId voter, NodeId candidate) {
     const raft::Node& node = server(voter).node;
     if (add_if_down(voter)) return;
@@ -99,7 +99,7 @@ void Reasons::add_voter(const Election& election, NodeId voter) {
     const std::size_t before = statements_.size();
     if (const Exchange* exchange = vote_request(election, voter)) {
         add_fate(*exchange);
-        // One refusal may hide another that lasts.
+        // A voter reports only its first reason to refuse, which may hide a permanent one.
         const auto& refusal = exchange->request.refusal;
         const bool hides_log = refusal && refusal->rule != raft::Rule::VoteOnlyIfUpToDate && !played_.reached();
         const raft::Log& log = server(election.candidate).node.log;
@@ -152,7 +152,7 @@ void Reasons::add_election(const Election& election) {
 
 // --- Questions ---
 
-// Tells a cluster without a connected majority from one whose connected nodes are refused.
+// Distinguishes a cluster without a connected majority from one whose connected nodes are refused.
 void Reasons::add_who_is_heard() {
     raft::NodeSet candidates;
     raft::NodeSet heard_by_majority;

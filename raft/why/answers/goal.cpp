@@ -137,7 +137,7 @@ bool Goal::reached(const sim::World& world) {
     }
     if (std::holds_alternative<IsSafe>(claim_))
         return check::threats_to(world, {request_.index, request_.term}).empty();
-    // By then the node knows the later term.
+    // This claim is no longer applicable once it is true, because the node then knows the later term.
     if (std::holds_alternative<HasSteppedDown>(claim_)) return is_true(claim_, world);
     return has_led_ || (is_applicable(claim_, world) && is_true(claim_, world));
 }

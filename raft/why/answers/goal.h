@@ -30,7 +30,7 @@ class Goal {
     // leadership, only this world counts.
     bool reached(const sim::World& world);
 
-    // True if the goal cannot become unreached again.
+    // Returns whether the goal, once reached, stays reached.
     bool is_permanent() const {
         return std::holds_alternative<Committed>(claim_) || std::holds_alternative<IsAnswered>(claim_);
     }

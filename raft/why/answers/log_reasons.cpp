@@ -303,8 +303,8 @@ void Reasons::no_answer(raft::ClientId id) {
     const sim::Client& client = *sim::find_client(world_, id);
     if (client.state != sim::Client::State::Waiting) add({.kind = Kind::GaveUp, .client = id, .time = client.ended});
 
-    // If an answer comes, the present attempt tells what the delay is. Otherwise the one that gets furthest tells what
-    // lasts.
+    // If an answer comes, the present attempt explains the delay. Otherwise the attempt that gets furthest shows the
+    // permanent obstacle.
     const auto rank = [&](const Exchange& attempt) {
         const bool is_taken = attempt.request.was_handled() && !attempt.request.refusal;
         const int progress = attempt.outcome == raft::Outcome::Done ? 2 : is_taken ? 1 : 0;

@@ -83,7 +83,7 @@ bool Played::advance(std::uint64_t events) {
         if (reached_ || !goal_ || !goal_->reached(end_)) continue;
         reached_ = end_.now;
         leader_when_reached_ = newest_leader(end_).value_or(raft::kNobody);
-        // The messages that are still in flight get the time to meet their fates.
+        // The run continues until the messages in flight are delivered or lost.
         horizon_ = std::min(horizon_, end_.now + sim::reply_timeout(now_.config.timing));
     }
     return end_.now >= horizon_;
@@ -189,7 +189,7 @@ void Played::on_created(const raft::Message& message, std::uint64_t cause, std::
     unsent_.push_back({cause, message.from, message.to, {*handled, true}});
 }
 
-// No step announces a client's request, the network's second copy of a message, or a message of an imported trace.
+// No step reports a client's request, the network's second copy of a message, or a message of an imported trace.
 void Played::on_send(const sim::TraceEvent& event, const sim::InFlight& in_flight) {
     const raft::Message& message = in_flight.message;
     const auto unsent = std::ranges::find_if(unsent_, [&](const Unsent& candidate) {

@@ -85,7 +85,7 @@ struct Leadership {
     raft::Index commit_index = 0;
     std::array<raft::Index, raft::kMaxNodes> match_index{};
     std::array<raft::Round, raft::kMaxNodes> confirmed_round{};
-    std::optional<raft::NodeEvent> stepped_down = {}; // with the peer that told it of a later term, if one did
+    std::optional<raft::NodeEvent> stepped_down = {}; // with the peer from which it learned a later term, if any
     // The judgement that last postponed a membership change: by the time of the question, and at the end.
     std::optional<raft::Judgement> postponed_now = {};
     std::optional<raft::Judgement> postponed = {};
@@ -114,7 +114,7 @@ class Played final : public sim::StepObserver {
     std::optional<sim::Time> reached() const { return reached_; }
     NodeId leader_when_reached() const { return leader_when_reached_; }
 
-    // Each in the order of their beginnings.
+    // Each list is sorted by start time.
     const std::vector<Exchange>& exchanges() const { return exchanges_; }
     const std::vector<Election>& elections() const { return elections_; }
     const std::vector<Leadership>& leaderships() const { return leaderships_; }

@@ -35,11 +35,11 @@ Kind reply_loss(sim::LostBy by) {
 
 bool Reasons::add_if_down(NodeId node) {
     if (node == raft::kClientSide || is_running(server(node))) return false;
-    const bool is_said = std::ranges::any_of(statements_, [&](const Statement& statement) {
+    const bool is_stated = std::ranges::any_of(statements_, [&](const Statement& statement) {
         return statement.node == node &&
                (statement.kind == Kind::LeaderStopped || statement.kind == Kind::LeaderPaused);
     });
-    if (!is_said) add({.kind = server(node).up ? Kind::Paused : Kind::Stopped, .nodes = {node}});
+    if (!is_stated) add({.kind = server(node).up ? Kind::Paused : Kind::Stopped, .nodes = {node}});
     return true;
 }
 
@@ -56,7 +56,7 @@ void Reasons::disabled_rules() {
     }
 }
 
-// A majority that is complete is no reason, so its tally is left out.
+// A tally that has reached its majority explains nothing, and is left out.
 void Reasons::add_tally(Statement tally, const raft::Configuration& configuration) {
     const raft::Quorum quorum = configuration.quorum(tally.nodes);
     if (quorum.is_reached() && tally.kind != Kind::Stores) return;
@@ -114,8 +114,8 @@ void Reasons::add_fate(const Exchange& exchange) {
     exchange.has_failed() ? add_failure(exchange) : add_progress(exchange);
 }
 
-// A leader repeats its messages. If they succeed, the next one tells what the delay is. Otherwise the last one that
-// fails tells what lasts.
+// A leader repeats its messages. If they succeed, the next one explains the delay. Otherwise the last one that fails
+// shows the permanent obstacle.
 void Reasons::add_messages(const Leadership& leadership, NodeId follower, bool succeeds,
                            const IsRelevant& is_relevant) {
     const Exchange* next = nullptr;

@@ -1,6 +1,6 @@
 // The sentences of an answer to "why not?", as data. Each either quotes something that happened when the run was played
-// on, or states a fact about the world at the time of the question. app/text words them, and a test checks each kind
-// against the run.
+// on, or states a fact about the world at the time of the question. app/text turns them into text, and a test checks
+// each kind against the run.
 #pragma once
 
 #include <array>
@@ -86,7 +86,7 @@ struct Statement {
 
         // Entries.
         NotCommitted,
-        KnownCommitted,     // `nodes` know that entry `index` is
+        KnownCommitted,     // `nodes` know that entry `index` is committed
         LeaderUnaware,      // `node` does not know that entry `index` is committed
         OtherCommitted,     // an entry of `term` is committed at `index` by `time`
         RequestCommitted,   // the same request is committed as entry `index`, now or later
@@ -101,7 +101,7 @@ struct Statement {
         // Clients.
         GaveUp,           // at `time`
         Appends,          // `node` takes the request as entry `index`, at `time`
-        EntryRemoved,     // `node` tells the client so
+        EntryRemoved,     // `node` replies that it has removed the request's entry
         NoLease,          // `node` had none when the read arrived
         ReadNeedsOwnTerm, // `node` has committed no entry of its term
 
