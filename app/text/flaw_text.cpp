@@ -125,6 +125,13 @@ class StepNarrator {
         });
     }
 
+    bool appends_configuration() const {
+        return std::ranges::any_of(events_, [](const history::RecordedEvent& event) {
+            return event.record.is(NodeEventKind::AppendsRequest) &&
+                   event.page.node_event_of(event.record).entry.command.op == raft::Op::Members;
+        });
+    }
+
     bool deviates_as_candidate(raft::NodeId node) const {
         return std::ranges::any_of(events_, [&](const history::RecordedEvent& event) {
             const Record& record = event.record;
@@ -215,6 +222,8 @@ class StepNarrator {
             if (!is_implied || deviates_as_candidate(record.node)) {
                 add(catalog_.fill("story.campaigns", {{"node", node}, {"term", term}}));
             }
+        } else if (record.is(ChangesMembers)) {
+            if (!appends_configuration()) add(event_sentence(event, nodes_, false, catalog_));
         } else if (record.is(GrantsVote) ? !has_event(BecomesLeader, record.peer, record.term) : is_narrated(record)) {
             add(event_sentence(event, nodes_, false, catalog_));
         }

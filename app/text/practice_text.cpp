@@ -270,6 +270,14 @@ std::string safe_text(const practice::Logs& logs, const practice::Caveats& cavea
     return text;
 }
 
+std::string loss_verdict(const practice::Logs& logs, raft::NodeId node, raft::Index index, const Catalog& catalog) {
+    const auto copies = std::ranges::count_if(logs, [&](const practice::LogRow& row) {
+        return practice::common_prefix_length(logs[node].terms, row.terms) >= index;
+    });
+    return catalog.fill(copies >= raft::majority_of(static_cast<int>(logs.size())) ? "exam.yes_although" : "quiz.yes",
+                        {{"copies", to_string(copies)}, {"count", to_string(logs.size())}});
+}
+
 std::string loss_text(const practice::PlayedRun& loss, const Catalog& catalog) {
     std::string text;
     for (const practice::Leadership& earlier : std::span(loss.leaderships).first(loss.leaderships.size() - 1))

@@ -41,6 +41,9 @@ std::string safe_text(const practice::Logs& logs, const practice::Caveats& cavea
 // Returns an empty text if the caveats name no old leader.
 std::string old_leader_text(const practice::Logs& logs, const practice::Caveats& caveats,
                             const render::Catalog& catalog);
+// "Yes" for an entry that can be lost, with its copies if a majority stores it.
+std::string loss_verdict(const practice::Logs& logs, raft::NodeId node, raft::Index index,
+                         const render::Catalog& catalog);
 // `loss` is the result of practice::run_that_loses.
 std::string loss_text(const practice::PlayedRun& loss, const render::Catalog& catalog);
 std::string repair_text(const practice::Repair& repair, raft::NodeId follower, const practice::Logs& logs,

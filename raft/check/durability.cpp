@@ -49,6 +49,7 @@ class PossibleLogs {
   public:
     PossibleLogs(const sim::World& world, const sim::EntryId& entry)
         : world_(world), entry_(entry), messages_(sim::pending_messages(world)) {
+        versions_.reserve(4 * world.servers.size());
         for (const sim::Server& server : world.servers) {
             add(server.node.id, sim::log_of(server), Prerequisite::None);
             add(server.node.id, server.disk.log, Prerequisite::Crash);

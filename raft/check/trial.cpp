@@ -15,36 +15,17 @@ namespace {
 constexpr int kMaxElectionsInCalm = 26;
 constexpr std::uint64_t kMessagesPerRequest = 36;
 
-class Collector {
-  public:
-    Collector(const Schedule& schedule, Trial& trial) : schedule_(schedule), trial_(trial), judge_(trial.end) {}
-
-    void observe(const sim::World& world, const sim::TraceEvent& event) {
-        judge_(world, event);
-        history_.observe(event);
-        if (event.at < schedule_.calm_from) return;
-        const bool is_stable = event.at >= schedule_.stable_from;
-        if (const auto* acted = std::get_if<sim::NodeActed>(&event.payload)) {
-            if (acted->event.kind == raft::NodeEventKind::StartsElection) {
-                ++(is_stable ? trial_.elections_when_stable : trial_.elections_in_calm);
-            }
-        } else if (const auto* message = std::get_if<sim::MessageEvent>(&event.payload)) {
-            if (is_stable && message->kind == sim::MessageEvent::Kind::Sent) ++trial_.messages_when_stable;
-        }
+// Counts the elections and messages after the last fault.
+void count_activity(const Schedule& schedule, const sim::TraceEvent& event, Trial& trial) {
+    if (event.at < schedule.calm_from) return;
+    const bool is_stable = event.at >= schedule.stable_from;
+    if (const auto* acted = std::get_if<sim::NodeActed>(&event.payload)) {
+        if (acted->event.kind == raft::NodeEventKind::StartsElection)
+            ++(is_stable ? trial.elections_when_stable : trial.elections_in_calm);
+    } else if (const auto* message = std::get_if<sim::MessageEvent>(&event.payload)) {
+        if (is_stable && message->kind == sim::MessageEvent::Kind::Sent) ++trial.messages_when_stable;
     }
-
-    void finish() {
-        trial_.verdict = judge_.verdict();
-        trial_.violations = trial_.verdict.violations;
-        trial_.operations = history_.operations();
-    }
-
-  private:
-    const Schedule& schedule_;
-    Trial& trial_;
-    Judge judge_;
-    ClientHistory history_;
-};
+}
 
 std::vector<raft::ClientId> waiting_clients(const sim::World& world) {
     std::vector<raft::ClientId> waiting;
@@ -98,10 +79,13 @@ bool is_liveness_finding(const Finding& finding) {
 Trial play(const Schedule& schedule, sim::Listener listener) {
     Trial trial;
     trial.end = sim::make_world(schedule.config);
-    Collector collector(schedule, trial);
+    Judge judge(trial.end);
+    ClientHistory clients;
     const bool has_listener = listener.trace_level() != raft::TraceLevel::Off;
     const auto forward = [&](const sim::World& world, const sim::TraceEvent& event) {
-        collector.observe(world, event);
+        judge(world, event);
+        clients.observe(event);
+        count_activity(schedule, event, trial);
         if (has_listener) listener(world, event);
     };
     sim::StepChecks checks;
@@ -117,7 +101,9 @@ Trial play(const Schedule& schedule, sim::Listener listener) {
         sim::apply(trial.end, input.input, all);
     }
     sim::advance(trial.end, schedule.until, all);
-    collector.finish();
+    trial.verdict = judge.verdict();
+    trial.violations = trial.verdict.violations;
+    trial.operations = clients.operations();
     trial.step_failure = checks.failure;
     return trial;
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "raft/check/verdict.h"
 #include "raft/explore/staging.h"
 #include "raft/explore/story.h"
 #include "raft/sim/cursor.h"
@@ -118,10 +119,11 @@ void Explorer::choose_narrowest_bounds() {
         narrowest_.log = std::max(narrowest_.log, server.node.log.last_index());
     }
     // This flaw does harm only after two changes of the members, each of which is an entry after the leader's no-op.
-    if (request_.flaws == Flaws{raft::Rule::FollowLeaderOfThisTerm} && !request_.from && !request_.goal &&
-        !request_.log) {
+    if (request_.flaws == Flaws{raft::Rule::FollowLeaderOfThisTerm} && !request_.goal && !request_.nodes &&
+        !request_.terms && !request_.log) {
         narrowest_.changes = true;
-        narrowest_.log = 3;
+        request_.terms = 1;
+        request_.log = 3;
     }
     // A search over worlds never runs out of heartbeats, so it would never be widened. It starts wide instead.
     if (traits_of(request_.goal).needs_world) {

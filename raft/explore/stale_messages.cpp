@@ -10,13 +10,15 @@ StaleMessages::StaleMessages(const SearchTask& task, Processes& processes)
     const raft::Options options = sim::effective_options(task.start.config);
     const raft::RuleSet broken = options.broken_rules();
     const auto may_suffer = [&](sim::StorageFault fault) { return std::ranges::count(task.faults, fault) > 0; };
+    relies_on_terms_ = options.extensions.empty() && !options.slow_disk && task.start.writes.empty() &&
+                       !may_suffer(sim::StorageFault::EmptyDisk) &&
+                       !broken.has_any({StepDownOnHigherTerm, CountOnlyCurrentVotes, AppendOnlyFromCurrentTerm,
+                                        CountOnlyCurrentReplies});
     // A candidate that takes a leader's entries may need fewer votes, and notices that with any reply, even a refusal.
-    const bool may_win_by_refusal = broken.contains(FollowLeaderOfThisTerm) && task.may_change_members();
-    relies_on_terms_ = !may_win_by_refusal && options.extensions.empty() && !options.slow_disk &&
-                       task.start.writes.empty() && !may_suffer(sim::StorageFault::EmptyDisk) &&
-                       !broken.has_any({StepDownOnHigherTerm, VoteOnlyInCurrentTerm, CountOnlyCurrentVotes,
-                                        AppendOnlyFromCurrentTerm, CountOnlyCurrentReplies});
-    relies_on_votes_ = !broken.has_any({VoteOncePerTerm, LeadWithMajority}) && !may_suffer(sim::StorageFault::LostVote);
+    may_win_by_refusal_ = broken.contains(FollowLeaderOfThisTerm) && task.may_change_members();
+    refuses_old_candidates_ = !broken.contains(VoteOnlyInCurrentTerm);
+    relies_on_votes_ = !may_win_by_refusal_ && !broken.has_any({VoteOncePerTerm, LeadWithMajority}) &&
+                       !may_suffer(sim::StorageFault::LostVote);
     keeps_every_vote_ = task.allowed.duplicates && task.start.now == 0 && task.start.config.disks.empty() &&
                         task.start.network.next_id() == 1;
     relies_on_progress_ = !broken.contains(MatchWhatIsAcknowledged) && !task.bounds.changes;
@@ -36,7 +38,7 @@ void StaleMessages::add_summary() {
     // A stale request only makes the receiver reveal its term, and a refusal only carries a term, whoever sent it.
     if (summary.kind == Kind::VoteRequest || summary.kind == Kind::Append) {
         summary.stale =
-            processes_.add({.from = message.from, .to = message.to, .term = 0, .body = raft::RequestVote{}});
+            processes_.add({.from = message.from, .to = message.to, .term = 0, .body = raft::AppendEntries{}});
     }
     if (summary.kind == Kind::Refusal) {
         summary.stale = processes_.add(
@@ -54,14 +56,19 @@ MessageKey StaleMessages::simplest(MessageKey key, std::span<const raft::Node* c
     const auto awaits = [&](raft::Role role) { return is_current && receiver.role == role; };
     switch (message.kind) {
         case Kind::VoteRequest:
+            if (!refuses_old_candidates_) return key;
             if (is_current && relies_on_votes_ && receiver.voted_for != raft::kNobody &&
                 (receiver.voted_for != message.from || keeps_every_vote_)) {
                 return as_stale_request();
             }
             [[fallthrough]];
         case Kind::Append: return message.term < receiver.current_term ? as_stale_request() : key;
-        case Kind::Refusal: return message.term > receiver.current_term ? message.stale : kDead;
+        case Kind::Refusal:
+            if (may_win_by_refusal_ && (message.term > receiver.current_term || awaits(raft::Role::Candidate)))
+                return key;
+            return message.term > receiver.current_term ? message.stale : kDead;
         case Kind::Vote:
+            if (message.term > receiver.current_term) return key;
             return awaits(raft::Role::Candidate) && !(relies_on_votes_ && receiver.votes_granted.contains(message.from))
                        ? key
                        : kDead;

@@ -46,6 +46,8 @@ class StaleMessages {
     bool relies_on_votes_;    // a vote is final, and counts once
     bool relies_on_progress_; // a leader's match index only grows, and only by acknowledgments
     bool keeps_every_vote_;   // a vote that was granted can still arrive, so granting it again adds nothing
+    bool may_win_by_refusal_;
+    bool refuses_old_candidates_;
     std::vector<Summary> summaries_;
 };
 

@@ -14,9 +14,12 @@ constexpr std::size_t kMaxSymmetricNodes = 5;
 bool is_symmetric(const SearchTask& task) {
     const sim::Config& config = task.start.config;
     const sim::World fresh = sim::make_world(config);
-    return !task.goal && task.start.servers.size() <= kMaxSymmetricNodes && task.start.events == fresh.events &&
-           config.disks.empty() && config.options.extensions.empty() && config.options.initial_members.empty() &&
-           config.options.snapshot_every == 0;
+    // The messages that wait for a disk are in the order of their receivers.
+    const bool holds_messages =
+        config.timing.disk > 0 && !config.options.mistakes.contains(raft::Mistake::ReplyBeforeWrite);
+    return !holds_messages && !task.goal && task.start.servers.size() <= kMaxSymmetricNodes &&
+           task.start.events == fresh.events && config.disks.empty() && config.options.extensions.empty() &&
+           config.options.initial_members.empty() && config.options.snapshot_every == 0;
 }
 
 // The search sends no reads that these extensions would answer. They would only number each heartbeat, without end.

@@ -20,11 +20,13 @@ class LeadershipPlayer {
 
     const explore::MovePlayer& moves() const { return player_; }
 
-    bool play(const Leadership& leadership) {
+    // Removes the voters that the leader does not need.
+    bool play(Leadership& leadership) {
         const NodeId leader = leadership.leader;
         player_.wait(explore::kTimeBetweenSteps);
         if (!reach_term(leader, leadership.term)) return false;
         for (NodeId voter = 0; voter < player_.world().node_count(); ++voter) {
+            if (node(leader).role == raft::Role::Leader) leadership.voters.remove(voter);
             if (leadership.voters.contains(voter) && deliver(leader, voter)) deliver(voter, leader);
         }
         if (node(leader).role != raft::Role::Leader) return false;
@@ -126,7 +128,7 @@ std::optional<PlayedRun> play_leaderships(sim::Config config, std::vector<Leader
         if (std::ranges::any_of(leadership.receives, is_part)) config.timing.max_entries = 1;
     }
     LeadershipPlayer player(config);
-    for (const Leadership& leadership : leaderships) {
+    for (Leadership& leadership : leaderships) {
         if (!player.play(leadership)) return std::nullopt;
     }
     player.reach_terms(final_terms);

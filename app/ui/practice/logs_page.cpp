@@ -127,9 +127,6 @@ void draw_loss(const PracticeContext& context) {
     const raft::Index index = editor.entry().index;
     if (index == 0) return;
     const Logs& logs = editor.logs();
-    const auto copies = std::ranges::count_if(logs, [&](const practice::LogRow& row) {
-        return practice::common_prefix_length(logs[node].terms, row.terms) >= index;
-    });
     section_heading(
         style, style.catalog.fill("exam.loss_question",
                                   {{"node", render::node_name(node)},
@@ -143,11 +140,8 @@ void draw_loss(const PracticeContext& context) {
     }
     if (!editor.loss())
         return draw_verdict(context, style.text("exam.undecided"), style.theme.text, style.text("exam.gave_up"));
-    const bool is_on_majority = copies >= raft::majority_of(static_cast<int>(logs.size()));
-    draw_verdict(context,
-                 style.catalog.fill(is_on_majority ? "exam.yes_although" : "quiz.yes",
-                                    {{"copies", std::to_string(copies)}, {"count", std::to_string(logs.size())}}),
-                 style.theme.trouble_text, loss_text(*editor.loss(), style.catalog));
+    draw_verdict(context, loss_verdict(logs, node, index, style.catalog), style.theme.trouble_text,
+                 loss_text(*editor.loss(), style.catalog));
     watch_button(context, LogsRun::Loss, "exam.play_loss");
 }
 

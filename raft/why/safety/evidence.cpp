@@ -41,11 +41,7 @@ void add_state_before(const sim::World& before, Win& win) {
 } // namespace
 
 NodeSet Win::overlap() const {
-    NodeSet both;
-    for (raft::NodeId node = 0; node < raft::kMaxNodes; ++node) {
-        if (voters.contains(node) && stored_on.contains(node)) both.insert(node);
-    }
-    return both;
+    return voters.intersection_with(stored_on);
 }
 
 Win win_of(const history::Run& run, history::BranchId branch, const history::RoleChanges::Win& won) {

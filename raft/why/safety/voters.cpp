@@ -17,10 +17,6 @@ raft::Index newest_committed_change(const sim::World& world) {
     return committed == nullptr ? 0 : committed->last_configuration_index(0, world.committed.index);
 }
 
-raft::LogPosition log_end_of(const sim::Server& server) {
-    return sim::log_of(server).last_position();
-}
-
 } // namespace
 
 bool are_linked(const sim::World& world, raft::NodeId a, raft::NodeId b) {
@@ -70,7 +66,8 @@ Voters possible_voters(const sim::World& world) {
     Voters voters = reachable_voters(world);
     for (const sim::Server& candidate : world.servers) {
         for (const sim::Server& voter : world.servers) {
-            if (log_end_of(voter) > log_end_of(candidate)) voters[candidate.node.id].remove(voter.node.id);
+            if (sim::log_of(voter).last_position() > sim::log_of(candidate).last_position())
+                voters[candidate.node.id].remove(voter.node.id);
         }
     }
     return voters;
@@ -90,7 +87,8 @@ raft::Configuration deciding_members(const sim::World& world) {
         if (may_lead && configuration.quorum(voters[server.node.id]).is_reached()) return configuration;
     }
     const sim::Server& newest = *std::ranges::max_element(world.servers, {}, [&](const sim::Server& server) {
-        return std::tuple(is_running(server), reachable_from(world, server.node.id).size(), log_end_of(server));
+        return std::tuple(is_running(server), reachable_from(world, server.node.id).size(),
+                          sim::log_of(server).last_position());
     });
     const raft::Index changed = newest_committed_change(world);
     const bool knows_change = newest.up && newest.node.configuration_index >= changed;

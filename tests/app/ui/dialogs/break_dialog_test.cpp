@@ -111,7 +111,7 @@ TEST(BreakDialog, from_here_continues_the_users_run) {
 
 TEST(BreakDialog, cancel_ends_a_search_and_keeps_the_run) {
     Interface ui;
-    ui.apply(app::ShowWhatBreaks{{raft::Rule::AppendRequestOnce, raft::Rule::CatchUpBeforeVoting}});
+    ui.apply(app::ShowWhatBreaks{{raft::Rule::VoteOnlyInCurrentTerm, raft::Rule::AppendRequestOnce}});
     EXPECT_EQ(ui.program().seconds_until_change(), 0);
     ui.run_frames();
     ui.click("cancel_search");
