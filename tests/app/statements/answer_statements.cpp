@@ -320,10 +320,12 @@ const Registration kAnswers([](Registry& registry) {
                (is_all ? std::cmp_equal(said.number("count"), running)
                        : std::cmp_less_equal(said.number("count"), running));
     });
-    registry.rare({"answer.can_lead_after_update", "answer.change_waits.*", "answer.confirmations.final",
-                   "answer.counts_nobody", "answer.followers", "answer.no_lease", "answer.only_one_heard",
-                   "answer.pre_votes", "answer.refused.follow_leader_of_this_term", "answer.reply_dropped",
-                   "answer.reply_undone", "answer.too_slow", "ask.up_to_date.by_now", "ask.voted.by_now"});
+    registry.rare({"answer.can_lead_after_update", "answer.can_lead_after_append", "answer.can_lead_after_overwrite",
+                   "answer.loss_undecided", "answer.stale_match_index", "answer.change_waits.*",
+                   "answer.confirmations.final", "answer.counts_nobody", "answer.followers", "answer.no_lease",
+                   "answer.only_one_heard", "answer.pre_votes", "answer.refused.follow_leader_of_this_term",
+                   "answer.reply_dropped", "answer.reply_undone", "answer.too_slow", "ask.up_to_date.by_now",
+                   "ask.voted.by_now"});
 });
 
 } // namespace

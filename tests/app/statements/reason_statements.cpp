@@ -238,11 +238,15 @@ void add_refusals(Registry& registry) {
     add(registry, "refused.follow_leader_of_this_term",
         [](R r) { return r.refuses([](const Step& step, M) { return step.after().role == Role::Leader; }); });
     add(registry, "refused.append_only_as_leader", [](R r) {
-        const auto refuses_waiting_read = [&](const Step& step) {
-            return step.node == r.one && step.after().role != Role::Leader && !step.before.reads.waiting.empty();
-        };
-        return r.any_step(refuses_waiting_read) || r.refuses([](const Step& step, M request) {
-            return request.from == raft::kClientSide && step.before.role != Role::Leader;
+        const raft::ClientId client = std::get<why::IsAnswered>(r.asked().claim).client;
+        return r.any_step([&](const Step& step) {
+            const auto is_refusal = [&](const raft::Message& message) {
+                const auto* reply = std::get_if<raft::ClientReply>(&message.body);
+                return reply != nullptr && reply->outcome == raft::Outcome::NotLeader && reply->client == client &&
+                       reply->request == sim::find_client(r.world(), client)->request;
+            };
+            return step.node == r.one && step.after().role != Role::Leader &&
+                   std::ranges::any_of(step.sent, is_refusal);
         });
     });
     add(registry, "refused.refuse_while_handing_over", [](R r) {
@@ -316,15 +320,20 @@ void add_entries(Registry& registry) {
         });
     });
     add(registry, "other_committed", [](R r) {
-        // Without the consistency check, a log may have the other entry and, after it, the one in question.
-        const bool may_have_both =
-            r.world().config.options.disabled_rules.contains(raft::Rule::AppendOnlyIfPreviousMatches) &&
-            r.index() < r.asked().entry(r.world()).index;
+        // If followers may append, two different entries can have the same index and term.
+        const auto holder = [](const auto& claim) {
+            if constexpr (requires { claim.node; }) return claim.node;
+            return raft::kNobody;
+        };
+        const raft::Entry& own = r.state(std::visit(holder, r.asked().claim)).log.at(r.index());
         return r.any_step([&](const Step& step) {
-            return step.after().commit_index >= r.index() &&
-                   sim::contains_entry(step.after().log, {r.index(), r.term()}) &&
-                   (may_have_both || !r.has_entry(step.after()));
+            const raft::Node& node = step.after();
+            return node.commit_index >= r.index() && sim::contains_entry(node.log, {r.index(), r.term()}) &&
+                   node.log.at(r.index()) != own;
         });
+    });
+    add(registry, "stale_match_index", [](R r) {
+        return r.state(r.node()).match_index[r.peer()] == r.index() && r.state(r.peer()).log.last_index() < r.index();
     });
     add(registry, "request_committed", [](R r) {
         const sim::EntryId id = r.asked().entry(r.world());
@@ -431,7 +440,8 @@ void add_changes_and_clients(Registry& registry) {
         [](R r) { return kQueuesRead(r, [](N node) { return raft::committed_term(node) != node.current_term; }); });
 }
 
-// tests/why/safety checks that no threat is missed. These check that each named one has what the sentence says.
+// tests/check and tests/practice check that no threat is missed. These check that each named one has what the sentence
+// says.
 void add_all_futures(Registry& registry) {
     static constexpr auto kIsMajority = [](R r) {
         return r.any_step([&](const Step& step) {
@@ -444,9 +454,18 @@ void add_all_futures(Registry& registry) {
     });
     add(registry, "can_lead", [](R r) {
         const raft::Node& node = r.state(r.node());
-        const bool would_vote = end_of(r.state(r.one).log) <= end_of(node.log) || node.role != Role::Follower;
+        const bool would_vote = end_of(r.state(r.one).log) <= end_of(node.log);
         return !r.has_entry(node) && would_vote && node.configuration.quorum(r.said.nodes("nodes")).is_reached();
     });
+    add(registry, "can_lead_after_append", [](R r) {
+        const raft::Node& node = r.state(r.node());
+        return node.role != Role::Follower && node.current_term == r.term() && !r.has_entry(node) &&
+               r.state(r.one).log.last_term() <= r.term() && kIsMajority(r);
+    });
+    add(registry, "can_lead_after_overwrite",
+        [](R r) { return r.has_entry(r.state(r.peer())) && sim::first_conflict(r.world()) != 0 && kIsMajority(r); });
+    add(registry, "loss_undecided",
+        [](R r) { return r.state(r.node()).commit_index < r.asked().entry(r.world()).index; });
     add(registry, "can_lead_after_crash", [](R r) { return !r.world().writes.empty() && kIsMajority(r); });
     add(registry, "can_lead_after_update", [](R r) { return kIsMajority(r); });
     add(registry, "others_can_lead", [](R r) {

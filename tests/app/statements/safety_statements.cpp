@@ -333,7 +333,8 @@ void add_wrong_answers(Registry& registry) {
         return any_answer(said, context, [](const Event&) { return true; });
     });
     registry.statements(
-        {"safety.linearizable.second", "safety.linearizable.broken", "safety.not_linearizable", "stage.wrong"},
+        {"safety.linearizable.second", "safety.linearizable.broken", "safety.not_linearizable", "stage.wrong",
+         "client.wrong", "event.wrong_answer", "event.wrong_answer.means", "safety.linearizable.second.by_log"},
         [](const Phrase& said, const Context& context) {
             return any_answer(said, context, [&](const Event& event) { return is_wrong_answer(event, context); });
         });
@@ -345,7 +346,9 @@ void add_wrong_answers(Registry& registry) {
                         });
     // The usual runs are too few for these.
     registry.rare({"safety.linearizable.first", "safety.linearizable.second", "safety.linearizable.second.stale",
-                   "safety.linearizable.broken", "safety.not_linearizable", "safety.stale_read", "stage.wrong"});
+                   "safety.linearizable.broken", "safety.not_linearizable", "safety.stale_read", "stage.wrong",
+                   "client.wrong", "event.wrong_answer*", "safety.linearizable.second.by_log"});
+    registry.general_texts({"safety.linearizable.undecided", "safety.not_told_leaders"});
 }
 
 void add_client_verdicts(Registry& registry) {

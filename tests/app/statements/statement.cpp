@@ -66,6 +66,11 @@ void Registry::general_texts(Keys keys) {
         add(key, {Kind::GeneralText, {}});
 }
 
+void Registry::texts_without_placeholders(Keys keys) {
+    for (const std::string_view key : keys)
+        add(key, {Kind::GeneralText, {}, false});
+}
+
 void Registry::statement(std::string_view key, const Predicate& predicate) {
     add(key, {Kind::Statement, predicate});
 }
@@ -99,7 +104,7 @@ std::vector<std::string> Registry::mistakes(const render::Catalog& catalog) cons
     std::vector<std::string> found;
     for (const auto& [key, text] : catalog.all()) {
         const Entry* entry = find(key);
-        if (entry == nullptr) {
+        if (entry == nullptr || (!entry->allows_placeholders && text.find('{') != std::string::npos)) {
             found.push_back(key + " has no kind");
         } else if (entry->kind == Kind::Statement && !entry->predicate) {
             found.push_back(key + " has no predicate");
@@ -149,7 +154,23 @@ void Moment::check_part(const Phrase& phrase, std::string_view text, const Subje
     check(phrase, {*this, subject.world != nullptr ? *subject.world : world(), subject}, text);
 }
 
+bool Example::acts(raft::NodeEventKind kind, const std::function<bool(const Step&)>& matches) const {
+    return std::ranges::any_of(events(),
+                               [&](const Event& event) { return event.is(kind) && matches(*event.as<Acted>()->step); });
+}
+
+void Moment::check_example(std::string_view text, Example example) {
+    for (const Phrase& phrase : phrases_in(text)) {
+        check_part(phrase, text, {.detail = example});
+        const Phrase& sentence = phrase.key == "story.sentence" ? phrase.phrase("what") : phrase;
+        if (sentence.has("term")) example.antecedent = &sentence;
+    }
+}
+
 void Moment::check(const Phrase& phrase, const Context& context, std::string_view text) {
+    constexpr std::array kExampleGroups{"story.", "verdict.", "exam.", "quiz.", "move."};
+    const auto is_its_group = [&](const char* group) { return phrase.key.starts_with(group); };
+    if (context.subject.detail.type() == typeid(Example) && std::ranges::none_of(kExampleGroups, is_its_group)) return;
     std::string problem;
     const Context inner{*this, context.world, context.subject, &phrase};
     for (const Phrase::Fact& fact : phrase.facts) {

@@ -42,6 +42,17 @@ struct Subject {
     std::any detail = {};              // anything else that a source hands to its predicates
 };
 
+// The detail of a text that is not about the random run, but about a counterexample, a challenge or typed logs.
+struct Example {
+    const Recording* run = nullptr;
+    sim::Range period = {};             // of the run, which the text describes
+    const Phrase* antecedent = nullptr; // the last earlier sentence that names a term, to which "it" refers
+    std::any detail = {};
+
+    std::span<const Event> events() const { return run->between(period.min, period.max); }
+    bool acts(raft::NodeEventKind kind, const std::function<bool(const Step&)>& matches) const;
+};
+
 // What a predicate knows. It must not ask raft/why, which is being tested.
 struct Context {
     Moment& moment; // has the past and the future
@@ -73,10 +84,13 @@ class Registry {
     struct Entry {
         Kind kind = Kind::Label;
         Predicate predicate;
+        bool allows_placeholders = true;
     };
 
     void labels(Keys keys);
     void general_texts(Keys keys);
+    // Like general_texts, but a text with a placeholder may state a fact, and needs a kind of its own.
+    void texts_without_placeholders(Keys keys);
     void statement(std::string_view key, const Predicate& predicate);
     void statements(Keys keys, const Predicate& predicate);
     // Names statements that the usual number of runs need not produce. All others must occur.
@@ -134,6 +148,9 @@ class Moment {
     void check(std::string_view text, const Subject& subject = {});
     // The same for one of its phrases.
     void check_part(const Phrase& phrase, std::string_view text, const Subject& subject);
+
+    // The same for a text about another run. It skips the sentences of events, which are checked on the random run.
+    void check_example(std::string_view text, Example example);
 
     // Runs all sources.
     void check_all();

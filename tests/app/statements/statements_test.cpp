@@ -55,10 +55,16 @@ TEST(Statements, mistakes_in_the_kinds_are_reported) {
     Registry kinds;
     kinds.labels({"menu.*", "menu.open", "menu.open", "gone"});
     kinds.statement("menu.leads", nullptr);
-    const render::Catalog catalog({{"menu.open", ""}, {"menu.save", ""}, {"menu.leads", ""}, {"new", ""}});
-    EXPECT_THAT(kinds.mistakes(catalog),
-                testing::UnorderedElementsAre("new has no kind", "menu.leads has no predicate",
-                                              "menu.open is registered twice", "gone is not in the catalog"));
+    kinds.texts_without_placeholders({"story.*"});
+    const render::Catalog catalog({{"menu.open", ""},
+                                   {"menu.save", ""},
+                                   {"menu.leads", ""},
+                                   {"new", ""},
+                                   {"story.end", ""},
+                                   {"story.wins", "{node}"}});
+    EXPECT_THAT(kinds.mistakes(catalog), testing::UnorderedElementsAre(
+                                             "new has no kind", "story.wins has no kind", "menu.leads has no predicate",
+                                             "menu.open is registered twice", "gone is not in the catalog"));
 }
 
 } // namespace

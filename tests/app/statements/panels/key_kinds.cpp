@@ -47,11 +47,6 @@ void add_general_texts(Registry& registry) {
                             "means.install.parts"});
     // About the shipped scenarios and lessons, which have tests of their own.
     registry.general_texts({"scenario.*", "lesson.*"});
-    // About flaws, and about the runs and verdicts of the explorer, which tests/explore and its page in the manual pin.
-    registry.general_texts({"flaw.*", "break.*", "story.*", "verdict.*"});
-    // tests/practice and tests/app/practice check what these say.
-    registry.general_texts(
-        {"practice.*", "move.*", "quiz.*", "exam.*", "teacher.*", "goal.*", "marks.*", "sheet.*", "hands.*"});
     // About the user's gesture, about the labels of a picture, and what a situation needs that was not found.
     registry.general_texts({"gesture.*", "timeline.and_more", "faults.why_*"});
     // About the program, its files and its view.

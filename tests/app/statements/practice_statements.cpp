@@ -1,0 +1,459 @@
+// What the program says about typed logs, generated questions and the moves of a challenge. A claim that something can
+// happen is checked on the run that the program offers for it.
+#include <algorithm>
+
+#include "app/text/practice_text.h"
+#include "app/text/short_text.h"
+#include "tests/app/statements/statement.h"
+
+namespace app_tests::statements {
+namespace {
+
+using practice::Logs;
+using practice::Terms;
+using raft::Index;
+using raft::NodeEventKind;
+using raft::NodeId;
+using raft::NodeSet;
+
+// One sentence about logs.
+struct AboutLogs {
+    const Phrase& said;
+    const Logs& logs;
+    const Example& example;
+
+    AboutLogs antecedent() const { return {*example.antecedent, logs, example}; }
+    Index index() const { return said.number("index"); }
+    raft::Term term() const { return said.number("term"); }
+    const Terms& log(std::string_view name = "node") const { return logs.at(said.node(name)).terms; }
+    bool has_entry(const Terms& terms) const { return index() <= terms.size() && terms.at(index() - 1) == term(); }
+    bool is_majority(NodeSet nodes) const { return 2 * static_cast<std::size_t>(nodes.size()) > logs.size(); }
+    NodeSet nodes_whose_log(auto matches) const {
+        NodeSet nodes;
+        for (NodeId node = 0; node < logs.size(); ++node) {
+            if (matches(logs[node].terms)) nodes.insert(node);
+        }
+        return nodes;
+    }
+};
+
+// Asks the engine.
+bool grants_vote(const Terms& voter, const Terms& candidate) {
+    raft::Node node = raft::start_from({.log = practice::log_of(voter)}, 0, {});
+    const raft::Message request{1, 0, 0, 100,
+                                raft::RequestVote{candidate.size(), practice::log_of(candidate).last_term()}};
+    raft::Effects effects;
+    raft::step(node, raft::Received{request}, effects);
+    return node.voted_for == request.from;
+}
+
+NodeSet voters_for(const AboutLogs& about, const Terms& candidate) {
+    return about.nodes_whose_log([&](const Terms& voter) { return grants_vote(voter, candidate); });
+}
+
+NodeSet winners_that(const AboutLogs& about, auto matches) {
+    return about.nodes_whose_log(
+        [&](const Terms& log) { return matches(log) && about.is_majority(voters_for(about, log)); });
+}
+
+Terms entries_before(const Terms& log, raft::Term term) {
+    return {log.begin(), std::ranges::lower_bound(log, term)};
+}
+
+Recording recording_of(const std::optional<practice::PlayedRun>& run) {
+    return run ? record(run->scenario.config, run->scenario.inputs, *run->scenario.until) : Recording{};
+}
+
+bool ends_with(const Recording& run, const Logs& logs) {
+    return std::ranges::equal(run.end.servers, logs, [](const sim::Server& server, const practice::LogRow& row) {
+        return practice::terms_of(server.node.log) == row.terms;
+    });
+}
+
+// --- Sources ---
+
+// Each log continues a prefix of an earlier one.
+Logs random_logs(sim::Random& random) {
+    Logs logs;
+    const bool has_terms = random.chance(40);
+    for (auto count = random.between(2, 4); count > 0; --count) {
+        Terms terms = logs.empty() ? Terms{} : logs[random.next() % logs.size()].terms;
+        if (random.chance(60)) terms.resize(random.next() % (terms.size() + 1));
+        while (terms.size() < 4 && random.chance(terms.empty() ? 80 : 45))
+            terms.push_back((terms.empty() || random.chance(4) ? 1 : terms.back()) + random.next() % 3);
+        logs.push_back({terms});
+    }
+    const raft::Term highest = practice::highest_term(logs);
+    for (practice::LogRow& row : logs) {
+        if (has_terms) row.current_term = random.chance(10) ? 1 : highest + random.next() % 3;
+    }
+    return logs;
+}
+
+void check_answers_about(const Logs& logs, Moment& moment) {
+    const render::Catalog& catalog = Moment::catalog();
+    const auto check = [&](const std::string& text, const Recording& run) {
+        moment.check_example(text, {.run = &run, .period = {0, run.end.now}, .detail = logs});
+    };
+    const practice::Possibility possibility = practice::possibility_of(logs, 3000);
+    const practice::Caveats caveats = practice::caveats_of(logs, possibility);
+    const Recording origin = recording_of(possibility.run);
+    check(app::assumptions_text(logs, catalog) + app::electable_text(logs, catalog) +
+              app::possibility_reason(possibility, caveats, logs, catalog),
+          origin);
+    if (!possibility.run) return;
+    for (const std::string& step : app::played_run_texts(*possibility.run, catalog))
+        check(step, origin);
+
+    const std::string safe = app::safe_text(logs, caveats, catalog);
+    std::optional<practice::PlayedRun> loss;
+    for (const Phrase& said : phrases_in(safe)) {
+        if (said.key != "exam.can_lose") continue;
+        loss = practice::run_that_loses(logs, said.node("node"), said.number("index"));
+        moment.check_example(app::loss_verdict(logs, said.node("node"), said.number("index"), catalog),
+                             {.antecedent = &said, .detail = logs});
+    }
+    check(safe, recording_of(loss));
+    for (NodeId leader = 0; leader < logs.size(); ++leader) {
+        const auto follower = static_cast<NodeId>((leader + 1U) % logs.size());
+        if (const auto repair = practice::repair_of(logs, leader, follower))
+            check(app::repair_text(*repair, follower, logs, catalog), recording_of(repair->run));
+    }
+}
+
+void check_typed_logs(Moment& moment) {
+    sim::Random random(moment.seed());
+    check_answers_about(random_logs(random), moment);
+    if (moment.seed() != 1) return;
+    // Random logs rarely have these answers.
+    for (const char* text :
+         {"1 @3 / 1 @3 / - @2", "1 2 4 / 3 / 1 5", "1 2 / 1 2 / 1 3", "- / -", "1 2 6 / 1 3 7 / 4 / 1 8 / 1 8"})
+        check_answers_about(std::get<Logs>(practice::parse_logs(text)), moment);
+}
+
+void check_quizzes(Moment& moment) {
+    const render::Catalog& catalog = Moment::catalog();
+    const auto kind = moment.seed() % 50 == 0 ? lesson::QuestionKind::Possible : lesson::QuestionKind::Reply;
+    std::vector<practice::Quiz> quizzes = practice::generate_quizzes(kind, moment.seed());
+    if (const practice::Quiz first = quizzes.front(); first.is_about_message())
+        quizzes = practice::quizzes_of({first.node.id, {first.message, first.message}}, first.node);
+    for (const practice::Quiz& quiz : quizzes) {
+        const std::vector<std::string> facts = app::quiz_facts(quiz, catalog);
+        facts.empty() ? moment.check_example(app::quiz_question(quiz, catalog), {.detail = quiz.logs})
+                      : moment.check_example(facts[0] + facts[1] + app::quiz_reason(quiz, catalog), {.detail = quiz});
+    }
+}
+
+void check_moves(Moment& moment) {
+    if (moment.seed() % 4 != 0) return;
+    sim::Random random(moment.seed());
+    lesson::Challenge challenge{.moves = {true, true, true, true, true, true}};
+    if (random.chance(50)) // a goal that is never reached, and names a command and stopped nodes
+        challenge.goals = {{lesson::NodesAre{.group = {.named = {0}}, .up = false, .value = 7}, {}}};
+    lesson::WorldSetup setup;
+    setup.config.options = {
+        .nodes = 3, .replicate = raft::Replicate::AtOnce, .mistakes = {raft::Mistake::LeaderReadsLocally}};
+    setup.config.timing.disk = random.chance(20) ? sim::kMillisecond : 0;
+    practice::Attempt attempt(challenge, setup);
+    std::vector<std::pair<std::string, sim::Time>> texts;
+    while (texts.size() < 40 && !attempt.is_solved()) {
+        const std::vector<practice::PlayerMove> moves = attempt.possible_moves();
+        const practice::PlayerMove move = moves[random.chance(60) ? 0 : random.next() % moves.size()];
+        const std::string text = app::move_text(move, attempt, Moment::catalog());
+        attempt.play(practice::write_move(move));
+        texts.emplace_back(text, attempt.world().now);
+    }
+    const file::Scenario scenario = attempt.scenario();
+    const Recording run = record(scenario.config, scenario.inputs, *scenario.until);
+    for (const auto& [text, at] : texts)
+        moment.check_example(text, {.run = &run, .period = {at, at}});
+}
+
+// --- Logs ---
+
+using L = const AboutLogs&;
+
+void add_about_logs(Registry& registry, Keys keys, bool (*is_true)(L)) {
+    registry.statements(keys, [is_true](const Phrase& said, const Context& context) {
+        const auto& example = context.detail<Example>();
+        return is_true({said, std::any_cast<const Logs&>(example.detail), example});
+    });
+}
+
+// tests/practice compares "No" with the explorer. These check the facts that its reason names.
+void add_obstacles(Registry& registry) {
+    add_about_logs(registry, {"exam.terms_decrease"},
+                   [](L l) { return l.log().at(l.index() - 1) < l.log().at(l.index() - 2); });
+    add_about_logs(registry, {"exam.term_is_behind"}, [](L l) {
+        return std::ranges::count(l.log(), l.term()) > 0 && l.logs[l.said.node("node")].current_term.value() < l.term();
+    });
+    add_about_logs(registry, {"exam.log_matching"}, [](L l) {
+        return l.has_entry(l.log()) && l.has_entry(l.log("other")) &&
+               practice::common_prefix_length(l.log(), l.log("other")) < l.index();
+    });
+    add_about_logs(registry, {"exam.two_leaders"}, [](L l) {
+        const auto [a, b] = std::ranges::mismatch(l.log(), l.log("other"));
+        return std::count(a, l.log().end(), l.term()) > 0 && std::count(b, l.log("other").end(), l.term()) > 0;
+    });
+    add_about_logs(registry, {"exam.no_election", "exam.no_election_when_empty"}, [](L l) {
+        const Index length = l.said.has("index") ? l.index() : 0;
+        return entries_before(l.log(), l.term()).size() == length && l.log().at(length) == l.term();
+    });
+    add_about_logs(registry, {"exam.refusers"}, [](L l) {
+        const raft::Term term = l.antecedent().term();
+        const Terms candidate = entries_before(l.antecedent().log(), term);
+        const NodeSet voters =
+            l.nodes_whose_log([&](const Terms& log) { return grants_vote(entries_before(log, term), candidate); });
+        return !l.is_majority(voters) &&
+               NodeSet::first(static_cast<int>(l.logs.size())).without(voters) == l.said.nodes("nodes");
+    });
+    add_about_logs(registry, {"exam.more_nodes"}, [](L l) {
+        Logs more = l.logs;
+        more.resize(l.said.number("count"));
+        return ends_with(recording_of(practice::possibility_of(more).run), more);
+    });
+}
+
+bool is_hidden(L l, raft::Term term) {
+    return l.nodes_whose_log([&](const Terms& log) { return std::ranges::count(log, term) > 0; }).empty();
+}
+
+void add_origins(Registry& registry) {
+    add_about_logs(registry, {"exam.assumes"}, [](L l) { return l.said.number("count") == l.logs.size(); });
+    add_about_logs(registry, {"quiz.possible"}, [](L l) {
+        return std::ranges::all_of(l.logs, [&](const practice::LogRow& row) { return row.current_term == l.term(); });
+    });
+    add_about_logs(registry, {"exam.for_example", "exam.needs_no_leader"},
+                   [](L l) { return ends_with(*l.example.run, l.logs); });
+    add_about_logs(registry, {"exam.leads"}, [](L l) {
+        return l.example.acts(NodeEventKind::BecomesLeader, [&](const Step& step) {
+            return step.node == l.said.node("node") && step.after().current_term == l.term();
+        });
+    });
+    add_about_logs(registry, {"exam.left_no_entry"}, [](L l) { return is_hidden(l, l.term()); });
+    add_about_logs(registry, {"exam.needs_hidden_term"}, [](L l) {
+        return l.example.acts(NodeEventKind::BecomesLeader,
+                              [&](const Step& step) { return is_hidden(l, step.after().current_term); });
+    });
+    add_about_logs(registry, {"exam.appends", "exam.appends_one", "exam.appends_none"}, [](L l) {
+        const auto count = std::ranges::count_if(l.example.run->events, [&](const Event& event) {
+            return event.is(NodeEventKind::AppendsRequest) && event.as<Acted>()->event.term == l.antecedent().term();
+        });
+        return std::cmp_equal(count, l.said.has("count")            ? l.said.number("count")
+                                     : l.said.key.ends_with("_one") ? 1
+                                                                    : 0);
+    });
+    add_about_logs(registry, {"exam.reaches"}, [](L l) {
+        NodeSet reached;
+        for (const auto& step : l.example.run->steps) {
+            const raft::Node& node = step->after();
+            if (node.current_term != l.antecedent().term() || node.role == raft::Role::Leader ||
+                node.log == step->before.log)
+                continue;
+            node.log.last_index() == l.index() ? reached.insert(node.id) : reached.remove(node.id);
+        }
+        return reached == l.said.nodes("nodes");
+    });
+}
+
+// tests/practice compares "safe" with the explorer. These check it for the next election.
+void add_futures(Registry& registry) {
+    add_about_logs(registry, {"exam.can_win"}, [](L l) {
+        return voters_for(l, l.log()) == l.said.nodes("voters") && l.is_majority(l.said.nodes("voters"));
+    });
+    add_about_logs(registry, {"exam.safe_up_to", "exam.first_safe"},
+                   [](L l) { return winners_that(l, [&](const Terms& log) { return !l.has_entry(log); }).empty(); });
+    add_about_logs(registry, {"exam.doomed"}, [](L l) {
+        return l.has_entry(l.log()) &&
+               winners_that(l, [&](const Terms& log) { return l.has_entry(log) || log.size() < l.index(); }).empty();
+    });
+    add_about_logs(registry, {"exam.can_lose"}, [](L l) {
+        const auto keeps_it = [&](const sim::Server& server) {
+            return l.has_entry(practice::terms_of(server.node.log));
+        };
+        return l.has_entry(l.log()) && !l.example.run->events.empty() &&
+               std::ranges::none_of(l.example.run->end.servers, keeps_it);
+    });
+    add_about_logs(registry, {"exam.loss_undecided"}, [](L l) {
+        return l.has_entry(l.log()) && winners_that(l, [&](const Terms& log) { return !l.has_entry(log); }).empty();
+    });
+    add_about_logs(registry, {"exam.yes_although"}, [](L l) {
+        const NodeSet holders = l.nodes_whose_log([&](const Terms& log) { return l.antecedent().has_entry(log); });
+        return l.is_majority(holders) && std::cmp_equal(holders.size(), l.said.number("copies")) &&
+               l.said.number("count") == l.logs.size();
+    });
+    add_about_logs(registry, {"exam.old_leader"}, [](L l) {
+        Logs appended = l.logs;
+        appended[l.said.node("node")].terms.push_back(l.term());
+        const AboutLogs safe = l.antecedent();
+        const auto holder =
+            std::ranges::find_if(l.logs, [&](const practice::LogRow& row) { return safe.has_entry(row.terms); });
+        return practice::possibility_of(appended).run &&
+               practice::run_that_loses(appended, static_cast<NodeId>(holder - l.logs.begin()), safe.index());
+    });
+    registry.rare({"exam.loss_undecided"});
+}
+
+// Returns the distinct prevLogIndexes that the follower tries, in order. It accepts the last.
+std::vector<Index> probes_of(L l) {
+    std::vector<Index> probes;
+    for (const auto& step : l.example.run->steps) {
+        const auto* request = step->message ? std::get_if<raft::AppendEntries>(&step->message->body) : nullptr;
+        if (request == nullptr || step->node != l.said.node("follower")) continue;
+        if (std::ranges::count(probes, request->prev_log_index) == 0) probes.push_back(request->prev_log_index);
+        if (std::get<raft::AppendEntriesReply>(step->sent.at(0).body).success) break;
+    }
+    return probes;
+}
+
+void add_repairs(Registry& registry) {
+    add_about_logs(registry, {"exam.matches_at_once"},
+                   [](L l) { return probes_of(l) == std::vector<Index>{l.log("leader").size()}; });
+    add_about_logs(registry, {"exam.backs_up"}, [](L l) {
+        std::string digits; // the commas between them are phrases
+        for (const Index index : probes_of(l))
+            digits += std::to_string(index);
+        return digits == l.said.text("rejected") + l.said.text("kept");
+    });
+    add_about_logs(registry, {"exam.skips"}, [](L l) {
+        const std::vector<Index> probes = probes_of(l);
+        return probes.at(1) == l.log("follower").size() && probes[0] > probes[1] + 1;
+    });
+    add_about_logs(registry, {"exam.removes_from", "exam.removes_nothing"}, [](L l) {
+        const raft::Log& repaired = l.example.run->end.servers[l.said.node("follower")].node.log;
+        const bool removes = l.example.acts(NodeEventKind::RemovesConflict, [](const Step&) { return true; });
+        return repaired == l.example.run->end.servers[l.said.node("leader")].node.log &&
+               removes == l.said.key.ends_with("from") &&
+               practice::common_prefix_length(practice::terms_of(repaired), l.log("follower")) + 1 ==
+                   l.said.number("next");
+    });
+}
+
+// --- Questions about a message ---
+
+void add_quizzes(Registry& registry) {
+    using Q = const practice::Quiz&;
+    const auto add = [&](Keys keys, bool (*is_true)(const Phrase&, Q)) {
+        registry.statements(keys, [is_true](const Phrase& said, const Context& context) {
+            return is_true(said, std::any_cast<Q>(context.detail<Example>().detail));
+        });
+    };
+    add({"quiz.state", "quiz.state_with_vote"}, [](const Phrase& said, Q quiz) {
+        return said.node("node") == quiz.message.to && said.number("term") == quiz.node.current_term &&
+               said.number("commit") == quiz.node.commit_index &&
+               quiz.node.voted_for == (said.has("vote") ? said.node("vote") : raft::kNobody);
+    });
+    add({"quiz.request_vote"}, [](const Phrase& said, Q quiz) {
+        return quiz.message == raft::Message{said.node("from"), quiz.node.id, 0, said.number("term"),
+                                             raft::RequestVote{said.number("index"), said.number("log_term")}};
+    });
+    add({"quiz.append_entries", "quiz.heartbeat"}, [](const Phrase& said, Q quiz) {
+        const auto& request = std::get<raft::AppendEntries>(quiz.message.body);
+        std::string terms;
+        for (const raft::Entry& entry : request.entries.entries())
+            terms += (terms.empty() ? "" : " ") + std::to_string(entry.term);
+        return said.node("from") == quiz.message.from && said.number("term") == quiz.message.term &&
+               said.number("index") == request.prev_log_index && said.number("log_term") == request.prev_log_term &&
+               said.number("commit") == request.leader_commit &&
+               terms == (said.has("entries") ? said.text("entries") : "");
+    });
+    add({"quiz.last_new_entry"}, [](const Phrase& said, Q quiz) {
+        raft::Node node = quiz.node;
+        raft::Effects effects;
+        raft::step(node, raft::Received{quiz.message}, effects);
+        return raft::acknowledged_by(effects.messages.at(0).body) == said.number("index");
+    });
+}
+
+// --- Moves ---
+
+// The move's first input names a message like this.
+template <class Body>
+void add_delivery(Registry& registry, Keys keys, bool (*matches)(const Phrase&, const Body&)) {
+    registry.statements(keys, [matches](const Phrase& said, const Context& context) {
+        const raft::Message& message =
+            std::get<Applied>(context.detail<Example>().events().front().payload).message.value();
+        return said.node("from") == message.from && said.node("to") == message.to &&
+               (!said.has("term") || said.number("term") == message.term) &&
+               matches(said, std::get<Body>(message.body));
+    });
+}
+
+// The move has an input of this type at {node}, for which `matches` holds.
+template <class Input>
+void add_input(Registry& registry, Keys keys, bool (*matches)(const Phrase&, const Input&, const Event&) = nullptr) {
+    registry.statements(keys, [matches](const Phrase& said, const Context& context) {
+        return std::ranges::any_of(context.detail<Example>().events(), [&](const Event& event) {
+            const auto* input =
+                event.as<Applied>() == nullptr ? nullptr : std::get_if<Input>(&event.as<Applied>()->input);
+            return input != nullptr && (event.node == raft::kNobody || event.node == said.node("node")) &&
+                   (matches == nullptr || matches(said, *input, event));
+        });
+    });
+}
+
+void add_moves(Registry& registry) {
+    using P = const Phrase&;
+    add_delivery<raft::RequestVote>(registry, {"move.message"},
+                                    [](P said, const auto&) { return said.text("type") == "RequestVote"; });
+    add_delivery<raft::RequestVoteReply>(registry, {"move.vote", "move.refusal"}, [](P said, const auto& reply) {
+        return reply.vote_granted == (said.key == "move.vote");
+    });
+    add_delivery<raft::AppendEntries>(
+        registry, {"move.heartbeat", "move.entry", "move.entries"}, [](P said, const auto& request) {
+            if (!said.has("first")) return request.entries.empty();
+            return said.number("first") == request.prev_log_index + 1 &&
+                   said.number(said.has("last") ? "last" : "first") == request.prev_log_index + request.entries.size();
+        });
+    add_delivery<raft::AppendEntriesReply>(registry, {"move.reply", "move.stored", "move.rejection"},
+                                           [](P said, const auto& reply) {
+                                               return reply.success == (said.key != "move.rejection") &&
+                                                      (!said.has("last") || said.number("last") == reply.match_index);
+                                           });
+    add_input<sim::Copy>(registry, {"move.copied"});
+    add_input<sim::Drop>(registry, {"move.dropped"});
+    add_input<sim::Kill>(registry, {"move.kill"});
+    add_input<sim::Restart>(registry, {"move.restart", "move.crash"});
+    add_input<sim::EndWrite>(registry, {"move.written"});
+    add_input<sim::FireTimer>(
+        registry, {"move.timeout", "move.heartbeats"}, [](P said, const auto&, const Event& event) {
+            return (event.as<Applied>()->node_before.role == raft::Role::Leader) == (said.key == "move.heartbeats");
+        });
+    add_input<sim::Request>(
+        registry, {"move.read", "move.write", "move.write_command"}, [](P said, const auto& request, const Event&) {
+            return request.to == said.node("node") &&
+                   (request.command.op == raft::Op::Get) == (said.key == "move.read") &&
+                   (!said.has("command") || said.text("command") == app::command_text(request.command));
+        });
+    add_input<sim::ChangeMembers>(registry, {"move.members"}, [](P said, const auto& change, const Event& event) {
+        return change.members == said.nodes("members") && sim::current_leader(*event.world) == said.node("node");
+    });
+}
+
+const Registration kPractice([](Registry& registry) {
+    registry.texts_without_placeholders(
+        {"practice.*", "quiz.*", "exam.*", "teacher.*", "goal.*", "marks.*", "sheet.*", "hands.*"});
+    // Questions, goals, and frames around other texts.
+    registry.labels({"exam.loss_question", "quiz.accept",
+                     "quiz.commit",        "quiz.repair",
+                     "quiz.truncate",      "quiz.vote",
+                     "quiz.decided_by",    "goal.commit",
+                     "goal.leader",        "goal.lose_entry",
+                     "practice.try_move",  "practice.rule_says",
+                     "practice.section",   "practice.wrong_suspect",
+                     "practice.position",  "quiz.number",
+                     "sheet.key",          "sheet.variant",
+                     "marks.assignment",   "marks.total_of"});
+    // About the user's input and score.
+    registry.general_texts({"exam.not_a_term", "exam.too_many_entries", "practice.count", "practice.done",
+                            "practice.solved", "practice.solved_at_par", "quiz.score", "quiz.wrong", "marks.files",
+                            "teacher.ready"});
+    for (const auto add : {add_obstacles, add_origins, add_futures, add_repairs, add_quizzes, add_moves})
+        add(registry);
+    registry.source("Typed logs", check_typed_logs);
+    registry.source("Questions", check_quizzes);
+    registry.source("Moves", check_moves);
+});
+
+} // namespace
+} // namespace app_tests::statements
