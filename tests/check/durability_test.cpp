@@ -1,5 +1,6 @@
 // Whether an entry can still be lost.
 #include <gtest/gtest.h>
+#include <set>
 
 #include "raft/check/durability.h"
 #include "raft/sim/logs.h"
@@ -107,11 +108,13 @@ TEST(Threats, never_appear_for_an_entry_that_had_none) {
                     << "entry " << known.entry.index << " of term " << known.entry.term << ", safe since "
                     << known.since << ", at " << world.now << " with seed " << seed;
             }
+            std::set<raft::LogPosition> examined;
             for (const sim::Server& server : world.servers) {
                 const raft::Log& log = sim::log_of(server);
                 for (raft::Index index = 1; index <= log.last_index(); ++index) {
                     const sim::EntryId entry{index, log.term_at(index)};
-                    if (std::ranges::count(safe, entry, &SafeEntry::entry) > 0 ||
+                    if (!examined.insert({entry.term, index}).second ||
+                        std::ranges::count(safe, entry, &SafeEntry::entry) > 0 ||
                         !check::threats_to(world, entry).empty())
                         continue;
                     safe.push_back({entry, world.now});

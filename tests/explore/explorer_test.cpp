@@ -105,8 +105,9 @@ TEST_P(StoredRun, is_what_the_search_finds) {
 class HarmlessFlaw : public testing::TestWithParam<Flaw> {};
 INSTANTIATE_TEST_SUITE_P(Explorer, HarmlessFlaw, testing::ValuesIn(flaws_that(false)), name_of_test);
 
+// Three nodes are the fewest in which a majority can leave a node out.
 TEST_P(HarmlessFlaw, breaks_nothing_within_small_bounds) {
-    EXPECT_EQ(explored({.flaws = {GetParam()}, .nodes = 2, .terms = 2, .log = 1, .crashes = true}).status(),
+    EXPECT_EQ(explored({.flaws = {GetParam()}, .nodes = 3, .terms = 2, .log = 1, .crashes = true}).status(),
               Status::Proved);
 }
 
@@ -187,6 +188,12 @@ TEST(Explorer, remembers_a_write_that_was_answered_before_the_search) {
     const std::vector<sim::Time> ends = story_of(stored).step_ends;
     const Moment moment{stored.config, stored.inputs, ends[ends.size() - 2]};
     EXPECT_EQ(explored({.flaws = {Mistake::LeaderReadsLocally}, .from = moment}).finding()->move_count, 1U);
+}
+
+TEST(Explorer, finds_a_run_whose_messages_wait_for_slow_disks) {
+    const sim::Config config{.options = {.nodes = 3}, .timing = {.disk = 1}, .time_mode = sim::TimeMode::Manual};
+    EXPECT_TRUE(
+        explored({.flaws = {Rule::LeadWithMajority}, .from = Moment{config, {}}, .terms = 1, .log = 0}).finding());
 }
 
 TEST(Explorer, reaches_goals_about_nodes_values_events_and_clients) {

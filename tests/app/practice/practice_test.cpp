@@ -203,6 +203,27 @@ TEST(TypedLogs, an_entry_that_conflicts_with_a_safe_one_can_be_lost) {
     EXPECT_TRUE(editor.loss());
 }
 
+TEST(TypedLogs, the_bar_for_safe_entries_lies_under_no_other_entry) {
+    app::LogsEditor editor;
+    editor.edit("2 3 4 / 2 5 / 2 5");
+    render::View view;
+    view.theme = &render::light_theme();
+    view.catalog = &app_tests::languages().get("en").catalog;
+    const render::Scene scene = render::term_table_scene(editor.table(), view, {800, 600});
+    std::string marked;
+    for (const auto& hit : scene.hits) {
+        const auto is_its_bar = [&](const render::Shape& shape) {
+            const auto* bar = std::get_if<render::Box>(&shape);
+            return bar != nullptr && bar->fill == view.theme->leader_text && bar->rect.right() > hit.rect->x &&
+                   std::abs(bar->rect.y - hit.rect->bottom()) < bar->rect.height;
+        };
+        const auto& entry = std::get<render::EntryTarget>(hit.target);
+        if (std::ranges::any_of(scene.shapes, is_its_bar))
+            marked += raft::name_of(entry.node) + std::to_string(entry.index);
+    }
+    EXPECT_EQ(marked, "A1B1B2C1C2");
+}
+
 TEST(Homework, goes_from_the_teacher_to_three_students_and_back) {
     const TempFolder folder;
     const std::filesystem::path assignment = folder.path() / "week.json";

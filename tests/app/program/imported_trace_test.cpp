@@ -179,9 +179,9 @@ TEST(ImportedTraceWindow, does_not_judge_a_property_without_enough_data) {
     };
     const std::string leads = "{\"node\": \"n2\", \"role\": \"leader\", \"term\": 1}\n";
     const std::string log = R"("log": [{"term": 1, "op": "x"}])";
-    EXPECT_EQ(verdicts(leads), "✓––––") << "only the leader is reported";
-    EXPECT_EQ(verdicts(leads + R"({"node": "n2", )" + log + "}"), "✓––––") << "one log of two";
-    const std::string logs = leads + R"({"node": "n1", )" + log + "}\n" + R"({"node": "n2", )" + log;
+    EXPECT_EQ(verdicts(leads), "–––––") << "only the leader is reported";
+    EXPECT_EQ(verdicts(leads + R"({"node": "n2", )" + log + "}"), "–✓–––") << "one log of two";
+    const std::string logs = leads + R"({"node": "n1", "term": 1, )" + log + "}\n" + R"({"node": "n2", )" + log;
     EXPECT_EQ(verdicts(logs + "}"), "✓✓✓––") << "no commit index is reported";
     EXPECT_EQ(verdicts(logs + R"(, "commit": 1})"), "✓✓✓✓✓");
 }

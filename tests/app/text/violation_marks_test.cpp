@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "app/panel_data/event_list_data.h"
 #include "app/text/event_list_text.h"
 #include "app/text/violation_marks.h"
 #include "raft/sim/lease.h"
@@ -97,6 +98,20 @@ TEST(StaleRead, stops_time_and_is_marked_with_the_write_that_it_missed) {
     session.apply(app::GoTo{at - 1});
     EXPECT_TRUE(marks_of(session).facts.empty());
     EXPECT_TRUE(marks_of(session).wrong_answers.empty());
+}
+
+TEST(StaleRead, has_a_marked_row_among_the_events_even_under_a_load) {
+    for (const bool is_load : {false, true}) {
+        file::Scenario scenario = read_at_old_leader(10);
+        if (is_load) scenario.inputs.back().input = sim::Load{1, 10, 0, {raft::Op::Get, 0}};
+        app::Session session(scenario);
+        play(session, 120);
+        app::EventListCache cache;
+        const app::EventListData& list =
+            app::list_events(cache, session.history(), {.now = session.now(), .expanded = {}}, english());
+        const std::vector<app::Sentence>& sentences = list.rows.at(list.past_count - 1).sentences;
+        EXPECT_THAT(sentences, Contains(testing::Field(&app::Sentence::title, HasSubstr("Wrong answer")))) << is_load;
+    }
 }
 
 TEST(StaleRead, ends_a_search_for_a_violation) {

@@ -87,6 +87,7 @@ TEST(ClientsVerdict, finds_a_stale_read_after_any_number_of_answers) {
         EXPECT_EQ(verdict.answer_count > history::Operations::kSearchedAnswers, reads == 20);
         ASSERT_TRUE(verdict.first_inconsistent);
         EXPECT_EQ(verdict.first_inconsistent->client, 2U);
+        EXPECT_EQ(run.history(0).verdict().wrong_answer->is_proved, reads == 1);
     }
 }
 
@@ -102,6 +103,7 @@ TEST(ClientsVerdict, log_order_accepts_nothing_that_the_search_refutes) {
         const check::Trial trial = check::play(schedule, listener);
         if (!schedule.config.disks.empty() || check::is_linearizable(trial.operations)) continue;
         ++refuted;
+        EXPECT_TRUE(trial.verdict.wrong_answer) << "seed " << seed;
         EXPECT_FALSE(operations.log_order().mismatches().empty()) << "seed " << seed;
     }
     EXPECT_GT(refuted, 0);
