@@ -332,6 +332,7 @@ void finish_reads(Node& node, const Event& event, Effects& out) {
 }
 
 void refuse_reads(Node& node, Effects& out) {
+    const std::optional<Judgement> refusal = out.refusal;
     for (const WaitingRead& read : std::exchange(node.reads, {}).waiting) {
         out.judge(Rule::AppendOnlyAsLeader, false, {{Fact::Leader, node.leader}});
         out.mark_obeyed(Rule::AppendOnlyAsLeader); // there is no entry to append
@@ -343,6 +344,7 @@ void refuse_reads(Node& node, Effects& out) {
                              .leader = node.leader,
                              .result = 0});
     }
+    out.refusal = refusal; // the node refuses the reads, and not the message that has deposed it
 }
 
 } // namespace raft

@@ -78,6 +78,7 @@ TEST(ReadIndex, deposed_leader_redirects_waiting_reads) {
     ASSERT_EQ(sent<ClientReply>(out).size(), 1U);
     EXPECT_EQ(sent<ClientReply>(out)[0].outcome, Outcome::NotLeader);
     EXPECT_TRUE(node.reads.waiting.empty());
+    EXPECT_FALSE(out.refusal) << "it accepts the AppendEntries";
 }
 
 TEST(ReadIndex, reads_of_a_follower_are_redirected) {

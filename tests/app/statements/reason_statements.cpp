@@ -238,15 +238,8 @@ void add_refusals(Registry& registry) {
     add(registry, "refused.follow_leader_of_this_term",
         [](R r) { return r.refuses([](const Step& step, M) { return step.after().role == Role::Leader; }); });
     add(registry, "refused.append_only_as_leader", [](R r) {
-        const raft::ClientId client = std::get<why::IsAnswered>(r.asked().claim).client;
-        return r.any_step([&](const Step& step) {
-            const auto is_refusal = [&](const raft::Message& message) {
-                const auto* reply = std::get_if<raft::ClientReply>(&message.body);
-                return reply != nullptr && reply->outcome == raft::Outcome::NotLeader && reply->client == client &&
-                       reply->request == sim::find_client(r.world(), client)->request;
-            };
-            return step.node == r.one && step.after().role != Role::Leader &&
-                   std::ranges::any_of(step.sent, is_refusal);
+        return r.refuses([](const Step& step, M request) {
+            return request.from == raft::kClientSide && step.before.role != Role::Leader;
         });
     });
     add(registry, "refused.refuse_while_handing_over", [](R r) {
