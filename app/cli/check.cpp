@@ -14,6 +14,7 @@
 #include "app/files/open_document.h"
 #include "raft/check/trial.h"
 #include "raft/file/text/numbers.h"
+#include "raft/sim/capabilities.h"
 
 namespace app {
 namespace {
@@ -34,7 +35,9 @@ sim::Time end_of(const file::Scenario& scenario) {
 
 // Returns why the run fails the check, or nullopt if it passes.
 std::optional<std::string> failure_of(const CheckedRun& run, const sim::StepChecks& steps) {
-    if (!run.verdict.violations.empty() || run.verdict.wrong_answer) return describe(run.verdict);
+    const bool doubts_answers =
+        sim::Capabilities(run.world).knows_clients() && run.verdict.linearizability != check::Status::Holds;
+    if (!run.verdict.violations.empty() || doubts_answers) return describe(run.verdict);
     if (steps.failure) return "violated: " + describe(check::finding_of(*steps.failure));
     if (!run.differs_at) return std::nullopt;
     return fmt::format("was recorded with another version, and plays differently from {} ms on",

@@ -94,11 +94,15 @@ CheckedRun run_checked(const file::Scenario& scenario, sim::Time until, sim::Lis
 std::string describe(const check::Verdict& verdict) {
     std::vector<std::string> violated;
     if (!verdict.violations.empty()) violated.push_back(describe_violation(verdict.violations.front()));
+    if (!verdict.breaches.empty() && verdict.breaches.front() != verdict.violations.front())
+        violated.push_back(describe_violation(verdict.breaches.front()));
     if (verdict.wrong_answer) violated.push_back(describe_wrong_answer(*verdict.wrong_answer));
     if (!violated.empty()) return fmt::format("violated: {}", fmt::join(violated, "; "));
     const bool is_linearizable = verdict.linearizability == check::Status::Holds;
     return describe_held_properties(verdict) +
-           (is_linearizable ? ", the answers to clients are linearizable" : ", answers to clients were not checked");
+           (is_linearizable            ? ", the answers to clients are linearizable"
+            : verdict.unjudged.empty() ? ", but it is undecided whether the answers to clients are linearizable"
+                                       : ", answers to clients were not checked");
 }
 
 } // namespace app

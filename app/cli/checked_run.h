@@ -27,8 +27,8 @@ CheckedRun run_checked(const file::Scenario& scenario, sim::Time until, sim::Lis
                        EventLimit limit = {"until", kMaxCheckedEvents},
                        const std::function<bool(sim::Time)>& should_continue = {});
 
-// Names the first violation and the wrong answer: "violated: election_safety at 812.5 ms (event 412, node B)". If there
-// is neither, says what held and what could not be judged: "all 11 properties held, the answers …".
+// Names the first violation, breach and wrong answer: "violated: election_safety at 812.5 ms (event 412, node B)". If
+// there is none, says what held and what could not be judged: "all 11 properties held, the answers …".
 std::string describe(const check::Verdict& verdict);
 
 } // namespace app

@@ -47,7 +47,9 @@ std::string report_of(const practice::Logs& logs, const practice::Possibility& p
                                   std::string(catalog.get("safety.then")) +
                                   possibility_reason(possibility, caveats, logs, catalog));
     add("quiz.kind_electable", electable_text(logs, catalog));
-    if (!possibility.obstacle) add("quiz.kind_safe", safe_text(logs, caveats, catalog));
+    // A loss continues the run above, whose terms may be higher than those in the logs.
+    if (!possibility.obstacle)
+        add("quiz.kind_safe", safe_text(possibility.run ? possibility.run->logs : logs, caveats, catalog));
     return lesson::strip_markup(report);
 }
 

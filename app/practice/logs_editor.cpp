@@ -80,7 +80,9 @@ void LogsEditor::select(const SelectRepair& nodes) {
 }
 
 void LogsEditor::answer_about_selection() {
-    loss_ = can_start_ && entry_.index > 0 ? practice::run_that_loses(logs_, entry_.node, entry_.index) : std::nullopt;
+    // A loss continues the run that produces the logs, whose terms may be higher than those in them.
+    const practice::Logs& start = possibility_.run ? possibility_.run->logs : logs_;
+    loss_ = can_start_ && entry_.index > 0 ? practice::run_that_loses(start, entry_.node, entry_.index) : std::nullopt;
     repair_ = can_start_ ? practice::repair_of(logs_, repair_nodes_.leader, repair_nodes_.follower) : std::nullopt;
 }
 
@@ -90,6 +92,7 @@ void LogsEditor::tick(double seconds) {
     if (*seconds_until_search_ > 0) return;
     seconds_until_search_.reset();
     search(practice::kFullEffort);
+    answer_about_selection();
 }
 
 } // namespace app

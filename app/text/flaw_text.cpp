@@ -93,8 +93,10 @@ class StepNarrator {
                 why = catalog_.fill("story.ignores", {{"name", flaw_name(rule.rule, catalog_)}});
         }
         for (const raft::MistakeInfo& mistake : raft::kMistakes) {
+            raft::RuleSet rules{mistake.rule};
+            if (mistake.mistake == raft::Mistake::HalfIsMajority) rules.insert(raft::Rule::CommitOnlyOnMajority);
             if (history_.newest_world().config.options.mistakes.contains(mistake.mistake) &&
-                acted.ignored.contains(mistake.rule))
+                acted.ignored.has_any(rules))
                 why = catalog_.fill("story.errs", {{"name", flaw_name(mistake.mistake, catalog_)}});
         }
         const bool facts_show_flaw =
@@ -364,6 +366,7 @@ std::vector<std::string> verdict_of(const explore::Explorer& explorer, const Cat
     if (const std::optional<explore::Finding>& finding = explorer.finding()) {
         const char* key = explorer.was_broken()      ? "verdict.was_broken"
                           : finding->move_count == 0 ? "verdict.no_move"
+                          : finding->moves.empty()   ? "verdict.stall"
                           : finding->is_shortest     ? "verdict.shortest"
                                                      : "verdict.short";
         return {catalog.fill(
@@ -383,7 +386,9 @@ std::vector<std::string> verdict_of(const explore::Explorer& explorer, const Cat
                                    "verdict.gap_replay"};
         lines.emplace_back(catalog.get(kKeys[static_cast<std::size_t>(*gap)]));
     }
+    constexpr std::size_t kMaxLines = 12;
     for (const explore::Coverage& coverage : explorer.coverage()) {
+        if (lines.size() == kMaxLines) break;
         const std::string key =
             std::string(coverage.depth ? "verdict.up_to" : "verdict.proved") + (has_goal ? "_goal" : "");
         lines.push_back(catalog.fill(key, {{"bounds", bounds_text(coverage.bounds, catalog)},

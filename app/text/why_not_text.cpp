@@ -120,7 +120,6 @@ std::string_view statement_suffix(const why::Claim& claim, const sim::World& wor
 
 // Says which entry is meant, since several may hold the same command, or what the answer assumes.
 std::string details_of(const why::Claim& claim, const sim::World& world, const Catalog& catalog) {
-    if (std::holds_alternative<why::IsSafe>(claim)) return std::string(catalog.get("ask.safe.assumes"));
     if (std::holds_alternative<why::SurvivesFailure>(claim)) {
         const raft::Configuration configuration = why::deciding_members(world);
         raft::NodeSet running;
@@ -141,7 +140,8 @@ std::string details_of(const why::Claim& claim, const sim::World& world, const C
         }
         return {};
     };
-    return std::visit(about_entry, claim);
+    const std::string entry = std::visit(about_entry, claim);
+    return std::holds_alternative<why::IsSafe>(claim) ? catalog.fill("ask.safe.assumes", {{"entry", entry}}) : entry;
 }
 
 // Describes what was changed in this alternative.

@@ -11,28 +11,20 @@ namespace {
 // This limits the memory of a run in which few requests are answered.
 constexpr std::size_t kSearchedRequests = 5 * ClientMonitor::kSearchedAnswers;
 
-// Returns the values that the register may hold before the first request, since a run may begin with entries on its
-// disks. Those that are ever committed form a prefix of one log and precede all new entries.
-std::set<std::int64_t> initial_values(const sim::Config& config) {
-    std::set<std::int64_t> values{0};
+// A run may begin with entries on its disks, so the register may start with the value after any prefix of those logs.
+SearchResult search_any_order(std::span<const Operation> operations, const sim::Config& config) {
+    std::set<std::int64_t> initial_values{0};
     for (const raft::Disk& disk : config.disks) {
         raft::StateMachine machine;
-        for (raft::Index index = 1; index <= disk.log.last_index(); ++index) {
-            raft::apply(machine, disk.log.at(index));
-            values.insert(machine.value);
+        for (const raft::Entry& entry : disk.log.entries()) {
+            raft::apply(machine, entry);
+            initial_values.insert(machine.value);
         }
     }
-    return values;
-}
-
-SearchResult search_any_order(std::span<const Operation> operations, const sim::Config& config) {
-    SearchResult best = SearchResult::Impossible;
-    for (const std::int64_t value : initial_values(config)) {
-        if (const SearchResult result = search_order(operations, value); result != SearchResult::Impossible)
-            best = result;
-        if (best == SearchResult::Found) break;
+    for (const std::int64_t value : initial_values) {
+        if (const auto result = search_order(operations, value); result != SearchResult::Impossible) return result;
     }
-    return best;
+    return SearchResult::Impossible;
 }
 
 } // namespace
@@ -84,7 +76,9 @@ bool ClientMonitor::observe(const sim::World& world, const sim::ClientEvent& eve
     } else if (event.kind == Kind::Failed) {
         client(event.client).failed = event.request;
         const raft::ClientSession* session = raft::find_session(machine_, event.client);
-        if (session != nullptr && session->request == event.request) fits_log_order_ = false; // it has taken effect
+        if (session == nullptr || session->request != event.request) return true;
+        fits_log_order_ = false; // it has taken effect, which the next search must explain
+        linearizable_until_ = std::min(linearizable_until_, world.now - 1);
     }
     if (event.kind != Kind::Done) return true;
     ++answer_count_;
@@ -92,13 +86,13 @@ bool ClientMonitor::observe(const sim::World& world, const sim::ClientEvent& eve
     const std::optional<raft::Index> position = position_of(event);
     answered_up_to_ = std::max(answered_up_to_, position.value_or(0));
     fits_log_order_ = fits_log_order_ && position;
-    if (!fits_log_order_ && !wrong_answer_) {
-        const SearchResult result =
-            history_ ? search_any_order(history_->operations(), world.config) : SearchResult::GaveUp;
-        if (result != SearchResult::Found) linearizable_until_ = std::min(linearizable_until_, world.now - 1);
-        if (result == SearchResult::GaveUp) history_.reset(); // a longer history would be no easier
-        if (result == SearchResult::Impossible || (result == SearchResult::GaveUp && !position))
-            wrong_answer_ = {event, world.now, world.events, result == SearchResult::Impossible};
+    if (!fits_log_order_ && !wrong_answer_ && !has_given_up_) {
+        const auto result = history_ ? search_any_order(history_->operations(), world.config) : SearchResult::GaveUp;
+        has_given_up_ = history_ && result == SearchResult::GaveUp; // a longer history would be no easier
+        linearizable_until_ =
+            result == SearchResult::Found ? sim::kNever : std::min(linearizable_until_, world.now - 1);
+        if (history_ ? result == SearchResult::Impossible : !position)
+            wrong_answer_ = {event, world.now, world.events, history_ != nullptr};
     }
     return position.has_value();
 }

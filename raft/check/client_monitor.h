@@ -18,7 +18,7 @@ struct WrongAnswer {
     sim::ClientEvent answer;
     sim::Time at = 0;
     std::uint64_t event = 0;
-    // If false, the answer contradicts the order of the log, but there were too many other orders to rule them all out.
+    // If false, the answer contradicts the order of the log, and came too late for a search of the other orders.
     bool is_proved = true;
 };
 
@@ -57,6 +57,7 @@ class ClientMonitor {
     std::size_t request_count_ = 0;
     std::size_t answer_count_ = 0;
     bool fits_log_order_ = true;
+    bool has_given_up_ = false;
     sim::Time linearizable_until_ = sim::kNever;
     std::shared_ptr<ClientHistory> history_ = std::make_shared<ClientHistory>(); // null once it is too long to search
     std::optional<WrongAnswer> wrong_answer_;

@@ -60,6 +60,7 @@ class PossibleLogs {
     }
 
     std::vector<Threat> threats() && {
+        const auto has_entry = [&](const Log& log) { return sim::contains_entry(log, entry_); };
         while (std::exchange(has_grown_, false)) {
             for (const sim::Server& server : world_.servers)
                 lead_current_term(server.node);
@@ -68,6 +69,7 @@ class PossibleLogs {
             if (!threats_.empty()) break;
             for (auto message = messages_.rbegin(); message != messages_.rend(); ++message)
                 deliver(**message);
+            if (std::ranges::all_of(versions_, has_entry, &Version::log)) break;
             for (const Leader& leader : std::exchange(leaders_, {}))
                 replicate(leader);
         }
@@ -107,8 +109,8 @@ class PossibleLogs {
         return voters;
     }
 
-    // Returns the plainest prerequisite under which the voters make `wins` true.
-    static std::optional<Prerequisite> plainest(const auto& wins) {
+    // Returns the weakest prerequisite under which the voters make `wins` true.
+    static std::optional<Prerequisite> min_prerequisite(const auto& wins) {
         for (const Prerequisite allowed : {Prerequisite::None, Prerequisite::Crash, Prerequisite::Overwrite}) {
             if (wins(allowed)) return allowed;
         }
@@ -157,7 +159,7 @@ class PossibleLogs {
     // A leader appends entries even if the others have moved on to later terms, and so gets a more up-to-date log.
     void lead_current_term(const raft::Node& node) {
         if (node.role == raft::Role::Follower) return;
-        const std::optional<Prerequisite> needs = plainest([&](Prerequisite allowed) {
+        const std::optional<Prerequisite> needs = min_prerequisite([&](Prerequisite allowed) {
             return node.role == raft::Role::Leader || can_win_current_term(node, allowed);
         });
         if (!needs) return;
@@ -167,13 +169,13 @@ class PossibleLogs {
             add(node.id, log, std::max(*needs, Prerequisite::Append));
             leaders_.push_back({std::move(log), node.current_term, *needs});
         };
-        node.log.last_term() == node.current_term ? leaders_.push_back({node.log, node.current_term, *needs})
-                                                  : append({raft::Op::NoOp, 0});
+        if (node.log.last_term() != node.current_term) append({raft::Op::NoOp, 0});
+        if (node.log.last_term() == node.current_term) leaders_.push_back({node.log, node.current_term, *needs});
         const NodeSet members = node.configuration.members;
         if ((!node.configuration.is_joint() && node.target_members.empty()) || !can_continue_change(node)) return;
         if (node.configuration.is_joint()) return append(raft::command_of({members, {}}));
-        // A joint configuration needs no fewer votes than the present one.
-        for (NodeId server = 0; server < world_.node_count() && !node.use_joint_consensus; ++server) {
+        if (node.use_joint_consensus) return; // a joint configuration needs no fewer votes than the present one
+        for (NodeId server = 0; server < world_.node_count(); ++server) {
             if (members.contains(server) == node.target_members.contains(server)) continue;
             append(raft::command_of(
                 {members.contains(server) ? members.without({server}) : members.union_with({server}), {}}));
@@ -185,7 +187,7 @@ class PossibleLogs {
         for (const Version& own : versions_) {
             if (own.node != node) continue;
             NodeSet votes;
-            const std::optional<Prerequisite> for_votes = plainest([&](Prerequisite allowed) {
+            const std::optional<Prerequisite> for_votes = min_prerequisite([&](Prerequisite allowed) {
                 votes = winning_votes(world_, node, own.log, voters_for(own.position, allowed));
                 return !votes.empty();
             });

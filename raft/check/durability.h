@@ -13,7 +13,7 @@ namespace check {
 
 // A node that could win an election without the entry.
 struct Threat {
-    // The least plain thing that must happen first.
+    // What must happen first. If several apply, the threat names the last of them.
     enum class Prerequisite : std::uint8_t {
         None,
         Append,    // the node appends an entry as the leader of its current term

@@ -452,31 +452,25 @@ void Monitor::check_applied(const Context& context, const Node& node, const Node
     for (Index index = std::max<Index>(previous.last_applied, node.log.uniform_prefix_length()) + 1; index <= last;
          ++index) {
         const Entry& entry = node.log.at(index);
-        if (may_be_same(entry, committed_.at(index))) continue;
-        report(context, {.property = Property::StateMachineSafety,
-                         .node = node.id,
-                         .other = committed_.first_commit(index).node,
-                         .term = node.current_term,
-                         .index = index,
-                         .expected = committed_.at(index),
-                         .found = entry});
+        if (!may_be_same(entry, committed_.at(index))) report_applied(context, node, index, entry);
     }
 }
 
 // A node that applies an entry and replaces it in the same step leaves no sign of that in its log.
 void Monitor::check_replaced_entry(const Context& context, const Node& node, const raft::NodeEvent& applies) {
     const Index index = applies.index;
-    if (node.options.mistakes.empty() || index > committed_.size() || applies.entry == committed_.at(index) ||
-        applies.entry == entry_or_none(node.log, index)) {
-        return;
-    }
+    if (node.options.mistakes.empty() || index > committed_.size() || applies.entry == committed_.at(index)) return;
+    if (applies.entry != entry_or_none(node.log, index)) report_applied(context, node, index, applies.entry);
+}
+
+void Monitor::report_applied(const Context& context, const Node& node, Index index, const Entry& entry) {
     report(context, {.property = Property::StateMachineSafety,
                      .node = node.id,
                      .other = committed_.first_commit(index).node,
                      .term = node.current_term,
                      .index = index,
                      .expected = committed_.at(index),
-                     .found = applies.entry});
+                     .found = entry});
 }
 
 // The state in a snapshot, whether taken or received, must equal the result of applying its entries (§7). This is not

@@ -181,6 +181,7 @@ class Monitor {
     void check_snapshot(const Context& context, const raft::Node& node, NodeState& previous);
     void check_majority(const Context& context, NodeId id);
     void attribute_violations(const sim::TraceEvent& event);
+    void report_applied(const Context& context, const raft::Node& node, raft::Index index, const raft::Entry& entry);
     void report(const Context& context, Violation violation);
 
     // Checks of elected leaders.

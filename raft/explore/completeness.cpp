@@ -42,7 +42,7 @@ bool covers_options(const SearchTask& task) {
     };
     // The search does not count the ten rounds after which a slow server may join.
     const bool may_join_late = task.bounds.changes && task.bounds.log >= task.start.committed.index + 10;
-    // Without duplicates, two equal messages could arrive only once.
+    // The messages of a state are a set, so without duplicates only one of two equal messages could arrive.
     return task.allowed.duplicates && !may_join_late && extensions.without(covered).empty() &&
            disabled_rules.without(kCoveredRules).empty() && (mistakes.bits() & ~kCoveredMistakes.bits()) == 0 &&
            undermined_rules.empty() && std::ranges::all_of(task.faults, is_covered);
@@ -57,7 +57,7 @@ bool covers_start(const SearchTask& task) {
            std::ranges::all_of(task.start.servers, is_settled);
 }
 
-// Writes carry the commands that the goal names, and one that stands for all others.
+// Returns whether the search varies everything on which a condition depends.
 struct CoversGoal {
     const SearchTask& task;
     // Unless the goal asks for stopped nodes, a node restarts in the move in which it crashes.
@@ -102,7 +102,7 @@ struct CoversGoal {
     bool operator()(const auto&) const { return false; }
 };
 
-// An ADD can reach a value without the entry that sets it, and different values in logs that differ.
+// The search reaches a value by SET alone. An ADD could do more if the goal also names entries, or if logs diverge.
 bool covers_goal(const SearchTask& task) {
     CoversGoal goal{task};
     return std::visit(goal, *task.goal) && (!goal.has_values || (!goal.has_entries && is_correct(task)));

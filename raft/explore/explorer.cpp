@@ -119,8 +119,8 @@ void Explorer::choose_narrowest_bounds() {
         narrowest_.log = std::max(narrowest_.log, server.node.log.last_index());
     }
     // This flaw does harm only after two changes of the members, each of which is an entry after the leader's no-op.
-    if (request_.flaws == Flaws{raft::Rule::FollowLeaderOfThisTerm} && !request_.goal && !request_.nodes &&
-        !request_.terms && !request_.log) {
+    if (request_.flaws == Flaws{raft::Rule::FollowLeaderOfThisTerm} && !request_.goal && !request_.from &&
+        narrowest_.nodes == kMinClusterSize && !request_.terms && !request_.log) {
         narrowest_.changes = true;
         request_.terms = 1;
         request_.log = 3;
@@ -277,10 +277,6 @@ void Explorer::advance_stall_search(std::uint64_t work) {
     const Search::Status status = stall_search_->advance(work);
     if (status == Search::Status::Found) {
         finding_ = Finding{stall_search_->scenario(), {}, stall_search_->move_count(), stall_bounds_};
-        for (const sim::TimedInput& timed : std::span(finding_->scenario.inputs).subspan(opening_.inputs.size())) {
-            finding_->bounds.crashes |= std::holds_alternative<sim::Kill>(timed.input);
-            finding_->bounds.changes |= std::holds_alternative<sim::ChangeMembers>(timed.input);
-        }
         finish();
     }
     if (status != Search::Status::Running) stall_search_.reset();

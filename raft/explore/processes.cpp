@@ -1,7 +1,8 @@
 #include "raft/explore/processes.h"
-#include "raft/core/client.h"
 
 #include <algorithm>
+
+#include "raft/core/client.h"
 
 namespace explore {
 namespace {

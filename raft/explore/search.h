@@ -94,7 +94,7 @@ std::unique_ptr<Search> make_search(SearchTask task);
 struct GoalTraits {
     bool needs_world = false;            // it is about messages, events, clients or claims
     bool needs_stopped_nodes = false;    // it tells stopped nodes from running ones
-    std::vector<raft::Command> commands; // those that it names or implies, and another if it negates one
+    std::vector<raft::Command> commands; // the writes that it names; under "not", also one that it does not name
 };
 
 GoalTraits traits_of(const std::optional<lesson::Condition>& goal);

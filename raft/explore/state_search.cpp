@@ -1,8 +1,9 @@
 #include "raft/explore/state_search.h"
-#include "raft/explore/completeness.h"
 
 #include <algorithm>
 #include <numeric>
+
+#include "raft/explore/completeness.h"
 
 namespace explore {
 namespace {

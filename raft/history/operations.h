@@ -53,6 +53,12 @@ class LogOrder {
     bool is_wrong(raft::ClientId client, sim::Time at) const;
 
   private:
+    struct [[deprecated("check::ClientMonitor keeps this state")]] Client {
+        raft::ClientId id;
+        raft::Index earliest, applied_at;
+        raft::RequestNumber failed;
+    };
+
     check::ClientMonitor monitor_;
     SharedList<Answer> mismatches_;
 };
@@ -68,7 +74,7 @@ class Operations {
 
     const LogOrder& log_order() const { return log_order_; }
     // The time of answer number kSearchedAnswers; kNever: there are fewer.
-    sim::Time searchable_until() const { return searchable_until_; }
+    [[deprecated("use check::WrongAnswer::is_proved")]] sim::Time searchable_until() const { return searchable_until_; }
 
     static constexpr std::size_t kSearchedAnswers = check::ClientMonitor::kSearchedAnswers;
 

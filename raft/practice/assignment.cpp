@@ -28,11 +28,14 @@ std::optional<std::string> defect_of(const Exercise& exercise, const lesson::Cha
 Mark mark_challenge(const Exercise& exercise, const lesson::Challenge& challenge, const Answer& answer) {
     Attempt attempt(challenge, exercise.setup);
     bool is_named = challenge.suspects.empty();
+    // Older hand-ins may go on after a stale read, which did not solve a challenge that starts with logs.
+    const bool may_go_on = challenge.goals.empty() && !exercise.setup.config.disks.empty() &&
+                           exercise.setup.config.options.mistakes.contains(raft::Mistake::LeaderReadsLocally);
     for (const std::string& move : answer) {
         const auto suspect = std::ranges::find(challenge.suspects, move, write_suspect);
         if (attempt.is_solved() && suspect != challenge.suspects.end() && &move == &answer.back()) {
             is_named = exercise.setup.config.options.mistakes.contains(*suspect);
-        } else if (!attempt.play(move)) {
+        } else if (!attempt.play(move) && !(may_go_on && attempt.is_solved())) {
             return {.has_illegal_move = true};
         }
     }

@@ -125,7 +125,8 @@ file::Scenario Attempt::scenario() const {
 explore::Request Attempt::search_request() const {
     file::Scenario run = scenario();
     return {.flaws = explore::flaws_of(run.config),
-            .from = explore::Moment{run.config, std::move(run.inputs), world().now, true, true},
+            .from = explore::Moment{run.config, std::move(run.inputs), world().now, /*keeps_network=*/true,
+                                    /*ignores_past_breakage=*/true},
             .goal = goal_of(challenge_),
             .crashes = challenge_.moves.crashes,
             .changes = challenge_.moves.changes,

@@ -143,14 +143,15 @@ class LeaderSearch {
     // entries. The search then covers more than Raft can do, so only Impossible means anything.
     static constexpr int kUnlimited = 1000;
 
-    // With `dates_hidden_logs`, a hidden log gets no vote from a log of a later term. That proves more, in more states.
+    // With `limits_hidden_terms`, a hidden log gets no vote from a log of a later term. That proves more, in more
+    // states.
     LeaderSearch(const Logs& logs, const LogTree& tree, int extra_leaders, std::size_t effort,
-                 bool dates_hidden_logs = false)
+                 bool limits_hidden_terms = false)
         : logs_(logs),
           tree_(tree),
           extra_leaders_(extra_leaders),
           effort_left_(effort),
-          dates_hidden_logs_(dates_hidden_logs) {}
+          limits_hidden_terms_(limits_hidden_terms) {}
 
     Result run() {
         State start{.extra_leaders = extra_leaders_};
@@ -293,7 +294,7 @@ class LeaderSearch {
         const auto dated = state.ends_before.find(step.elected_with);
         step.voting_logs =
             dated == state.ends_before.end() ? tree_[step.elected_with].voters : tree_.ending_before(dated->second);
-        if (dates_hidden_logs_ && step.log >= tree_.visible_count()) {
+        if (limits_hidden_terms_ && step.log >= tree_.visible_count()) {
             after.ends_before.erase(step.log);
             if (state.next_known < tree_.known_terms().size())
                 after.ends_before[step.log] = tree_.known_terms()[state.next_known].term;
@@ -346,7 +347,7 @@ class LeaderSearch {
     const LogTree& tree_;
     int extra_leaders_;
     std::size_t effort_left_;
-    bool dates_hidden_logs_;
+    bool limits_hidden_terms_;
     std::set<std::uint64_t> seen_;
     std::vector<Step> path_;
     std::size_t elected_count_ = 0;

@@ -60,8 +60,7 @@ std::optional<Obstacle> plain_obstacle(const Logs& logs);
 
 namespace practice::detail {
 
-// The first searches of possibility_of. Generated questions skip logs that it leaves undecided, so it must never decide
-// more or less than it does.
+// The first searches of possibility_of. Its results must not change, because they select the generated questions.
 Possibility possibility_for_quiz(const Logs& logs, std::size_t effort);
 
 } // namespace practice::detail

@@ -153,5 +153,15 @@ TEST(Marks, have_a_row_for_every_bad_file) {
               (std::vector{Marked, Duplicate, Resubmitted, Resubmitted, Foreign, NoAnswers, Damaged, Archive}));
 }
 
+TEST(Marking, accepts_moves_after_a_stale_read_in_a_challenge_that_starts_with_logs) {
+    const lesson::Challenge challenge{.moves = {.timeouts = true, .writes = true}};
+    Exercise exercise{.task = {challenge}};
+    exercise.setup.config = cluster_with({{{1}}, {{1}}, {{1}}});
+    exercise.setup.config.options.mistakes = {raft::Mistake::LeaderReadsLocally};
+    Answer answer = solve(Attempt(challenge, exercise.setup)).value().moves;
+    answer.emplace_back("timeout A");
+    EXPECT_EQ(mark({}, exercise, "", answer).score, 1);
+}
+
 } // namespace
 } // namespace practice

@@ -10,6 +10,7 @@ lacks() { ! grep -qF -- "$2" "$1" || fail "$1 has \"$2\": $(cat "$1")"; }
 expect 0 explain two-safes.json --at 5 --why-not safe --node A --entry 1
 has .out "Yes: other leaders, first A, could overwrite newer entries with older ones. Then B could be elected"
 expect 0 explain safe-entry-lost.json --at 18 --why-not safe --node A --entry 1
+has .out "Entry 1 of term 1. Any node"
 has .out "C could first append an entry as the leader of term 2"
 expect 0 logs "1 @3" "1 @3" "- @2"
 has .out "cluster of 3, in which all nodes have just restarted and no message is in flight"
@@ -22,6 +23,9 @@ has .out "No. "
 has .out "In a cluster of 3, where the other logs are empty, the answer is Yes"
 expect 0 logs "1 2" "1 2" "1 3"
 has .out "Without a leader in a term that no log shows, the answer is No"
+expect 0 logs "1 2" "1 2" "1 2" "1" "1 3"
+has .out "leads term 4"
+has .out "E wins term 5"
 expect 0 logs --json "3 3" "3 4" "1" "1"
 has .out '"possible": false'
 
@@ -35,6 +39,11 @@ has .out "$verdict"
 lacks .out "held"
 expect 0 explain run-stale-read-deposed.json --at 1400
 has .out "Stale read"
+
+expect 1 check too-many-orders.json
+has .out "undecided"
+expect 1 run "$source/assets/counterexamples/vote_once_per_term.json"
+has .out "; election_safety at"
 
 expect 0 explain follower-with-empty-disk.json --at 3000 --why-not accepted --node B
 has .out "a leader never backs up below matchIndex. A new leader would repair the log"

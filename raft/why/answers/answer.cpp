@@ -20,14 +20,10 @@ using Kind = Statement::Kind;
 constexpr std::uint64_t kElectionEvents = 5'000;
 
 Kind kind_of(const check::Threat& threat) {
-    switch (threat.prerequisite) {
-        case check::Threat::Prerequisite::None: return Kind::CanLead;
-        case check::Threat::Prerequisite::Append: return Kind::CanLeadAfterAppend;
-        case check::Threat::Prerequisite::Crash: return Kind::CanLeadAfterCrash;
-        case check::Threat::Prerequisite::Delivery: return Kind::CanLeadAfterUpdate;
-        case check::Threat::Prerequisite::Overwrite: break;
-    }
-    return Kind::LossUndecided;
+    // In the order of check::Threat::Prerequisite.
+    constexpr std::array kKinds{Kind::CanLead, Kind::CanLeadAfterAppend, Kind::CanLeadAfterCrash,
+                                Kind::CanLeadAfterUpdate, Kind::LossUndecided};
+    return kKinds[static_cast<std::size_t>(threat.prerequisite)];
 }
 
 struct AddReasons {

@@ -144,7 +144,7 @@ raft::RuleSet guards_of(check::Property property, const sim::World& world) {
     const bool members_change = std::ranges::any_of(
         world.servers, [](const sim::Server& server) { return server.node.log.may_have_configuration(); });
     if (members_change) {
-        commit_rules.insert_all({Rule::ChangeOneAtATime, Rule::CommitBeforeChange});
+        commit_rules.insert_all({Rule::ChangeOneAtATime, Rule::CommitBeforeChange, Rule::FollowLeaderOfThisTerm});
         log_rules = commit_rules; // two leaders of one term may each append an entry at the same index
     }
     switch (property) {

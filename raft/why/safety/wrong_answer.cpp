@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <cstddef>
 
-#include "raft/why/safety/clients_verdict.h"
-
 namespace why {
 namespace {
 
@@ -45,12 +43,12 @@ std::optional<WrongAnswer> first_wrong_answer(const history::History& history, s
     const history::Operations& operations = history.operations();
     const std::optional<check::WrongAnswer>& found = operations.log_order().monitor().wrong_answer();
     if (!found || found->at > now) return std::nullopt;
-    const std::optional<Answer> answer = judge_clients(history, now).first_inconsistent;
-    WrongAnswer wrong{.answer = *answer, .is_proved = found->is_proved};
-    find_earlier(operations, requested_at(operations, *answer), is_write, wrong);
-    wrong.is_stale_read = !is_write(*answer) && wrong.earlier && wrong.earlier->result != answer->result;
+    const Answer answer{found->answer.client, found->answer.command, found->answer.result, found->at};
+    WrongAnswer wrong{.answer = answer, .is_proved = found->is_proved};
+    find_earlier(operations, requested_at(operations, answer), is_write, wrong);
+    wrong.is_stale_read = !is_write(answer) && wrong.earlier && wrong.earlier->result != answer.result;
     const auto any_answer = [](const Answer&) { return true; };
-    if (!wrong.is_stale_read) find_earlier(operations, answer->at, any_answer, wrong);
+    if (!wrong.is_stale_read) find_earlier(operations, answer.at, any_answer, wrong);
     return wrong;
 }
 
