@@ -247,9 +247,10 @@ void Practice::tick(double seconds) {
 
 std::string spoken_text(const Practice& practice, const Language& language) {
     const render::Catalog& catalog = language.catalog;
-    if (practice.page() == PracticePage::Logs)
+    if (practice.page() == PracticePage::Logs) {
         return lesson::strip_markup(possibility_reason(practice.logs().possibility(), practice.logs().caveats(),
                                                        practice.logs().logs(), catalog));
+    }
     if (practice.page() == PracticePage::Marks) {
         std::string rows;
         for (const practice::MarkRow& row : practice.marks()) {

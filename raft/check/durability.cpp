@@ -238,9 +238,10 @@ class PossibleLogs {
             if (leader.term < world_.servers[own.node].disk.current_term) continue;
             const Index common = first_difference(own.log, leader.log) - 1;
             const auto receive = [&](Index length) {
-                if (length > common)
+                if (length > common) {
                     add(own.node, prefix_of(leader.log, length),
                         std::max({own.needs, leader.needs, Prerequisite::Delivery}));
+                }
             };
             receive(conflict_index(own.log, leader.log));
             receive(leader.log.last_index());

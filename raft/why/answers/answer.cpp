@@ -85,9 +85,10 @@ struct AddReasons {
                 statements.push_back({.kind = Kind::OthersCanLead, .nodes = {threat.node}});
         }
         if (kind_of(first) != Kind::LossUndecided) return;
-        if (const std::vector<check::Takeover> loss = check::find_loss(world, entry); !loss.empty())
+        if (const std::vector<check::Takeover> loss = check::find_loss(world, entry); !loss.empty()) {
             statements.back() = {Kind::CanLeadAfterOverwrite, loss.back().leader, loss.back().voters,
                                  loss.front().leader};
+        }
     }
 
     void operator()(const SurvivesFailure&) {
