@@ -70,7 +70,7 @@ try_examples() {
     "$folder/build/run_cluster"
     "$folder/build/judge_trace" <"$root/tests/compatibility/1/told-etcd.jsonl"
     "$folder/build/judge_trace" <"$root/tests/compatibility/1/told-two-leaders.jsonl" >"$folder/verdict" || true
-    grep election_safety "$folder/verdict"
+    grep "election_safety is violated" "$folder/verdict"
 }
 
 try_library() {
