@@ -116,7 +116,9 @@ std::optional<Finding> find_failure(const Schedule& schedule, const Trial& trial
     const auto at_end = [&](std::string_view failure_id) {
         return Finding{failure_id, trial.end.now, trial.end.events, raft::kNobody};
     };
-    if (trial.verdict.wrong_answer) return at_end(kNotLinearizable);
+    const bool is_undecided = trial.verdict.linearizability == Status::Unknown && schedule.config.disks.empty();
+    const bool is_refuted = trial.verdict.wrong_answer || (is_undecided && !is_linearizable(trial.operations));
+    if (is_refuted) return at_end(kNotLinearizable);
     if (trial.step_failure) return finding_of(*trial.step_failure);
     if (!has_final_request(schedule)) return std::nullopt; // a partial schedule, without liveness requirements
 

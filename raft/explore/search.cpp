@@ -73,7 +73,7 @@ void Past::operator()(const sim::World& world, const sim::TraceEvent& event) {
 }
 
 bool SearchTask::may_change_members() const {
-    // A configuration may also survive only in a message or on a disk, but then it was in a log before.
+    // `past.had_configuration` covers a configuration entry that is now only in a message or on a disk.
     const auto has_change = [](const sim::Server& server) {
         return server.node.log.may_have_configuration() || !server.node.target_members.empty();
     };

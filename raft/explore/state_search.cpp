@@ -15,7 +15,7 @@ constexpr std::size_t kMaxSymmetricNodes = 5;
 bool is_symmetric(const SearchTask& task) {
     const sim::Config& config = task.start.config;
     const sim::World fresh = sim::make_world(config);
-    // The messages that wait for a disk are in the order of their receivers.
+    // Messages wait for a disk in the order of their receivers, which renaming would not preserve.
     const bool holds_messages =
         config.timing.disk > 0 && !config.options.mistakes.contains(raft::Mistake::ReplyBeforeWrite);
     return !holds_messages && !task.goal && task.start.servers.size() <= kMaxSymmetricNodes &&
