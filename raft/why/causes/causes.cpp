@@ -112,6 +112,11 @@ std::optional<ReducedRun> run_without(const history::Run& run, const EventAt& ev
     const bool same_entries =
         entries(same) == entries(original) || (same.is(raft::NodeEventKind::Commits) && same.last == original.last);
     if (!same || same.rule != original.rule || !same_entries) return std::nullopt;
+    // A correct answer at the same time is not the same event as a wrong one.
+    if (history::is_wrong_answer(original, run.history(branch).operations()) &&
+        !history::is_wrong_answer(same, reduced.history(0).operations())) {
+        return std::nullopt;
+    }
     return ReducedRun{std::move(reduced), {{0, at}, same.number}};
 }
 

@@ -75,12 +75,13 @@ Chain chain_of(const Past& past, std::uint64_t number, std::size_t max_events) {
         pending.pop();
         const PastEvent event = past.find(next);
         if (!event) break;
+        if (chain.empty() || chain.back().number != next) chain.push_back({next, led_to});
+        if (chain.size() == max_events) break;
+        if (entry_index == detail::kNotFollowed) continue;
         if (!may_carry_entry(event)) entry_index = 0;
         const bool is_repeat = next == previous.number; // The event caused several others.
         if (is_repeat && (entry_index == previous.entry_index || entry_index == 0)) continue;
         previous = {next, entry_index};
-        if (!is_repeat) chain.push_back({next, led_to});
-        if (chain.size() == max_events) break;
         if (event.is_election_timeout() && next != first_election.number && ++elections > kMaxElections) {
             if (!first_election) first_election = first_timeout(past, event);
             if (first_election && first_election.number < next) pending.emplace(first_election.number, 0, next);

@@ -130,3 +130,10 @@ std::optional<raft::Configuration> appended_configuration(const PastEvent& event
 raft::NodeSet members_before(const Collector& c);
 
 } // namespace why
+
+namespace why::detail {
+
+// As Reason::entry_index, marks an event that is listed without its own causes.
+inline constexpr raft::Index kNotFollowed = kNoEntry - 1;
+
+} // namespace why::detail

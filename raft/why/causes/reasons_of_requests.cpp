@@ -150,6 +150,34 @@ void add_lack_of_leader(Collector& c) {
     c.add_inputs(search);
 }
 
+// For the answer to a stale read, adds the write that it missed, and the fault that kept the write from the node that
+// answered. How the write was committed does not explain the read.
+void add_missed_write(Collector& c) {
+    const PastEvent& answer = c.event;
+    if (!history::is_wrong_answer(answer, c.past.history().operations())) return;
+    const sim::ClientEvent read = answer.client_event();
+    if (read.command.op != raft::Op::Get) return;
+    const PastEvent asked = c.past.newest(
+        answer.number, [&](const PastEvent& e) { return is_client_event(e, read.client, ClientKind::Asks); });
+    const PastEvent done = c.past.newest(asked.number, [](const PastEvent& e) {
+        return is_client_event(e, e.client, ClientKind::Done) && e.client_event().command.op != raft::Op::Get;
+    });
+    if (!done || done.client_event().result == read.result) return;
+    c.add(done, detail::kNotFollowed);
+    const sim::ClientEvent write = done.client_event();
+    const raft::NodeId writer = c.past.cause_of(done).peer;
+    const raft::NodeId reader = c.past.cause_of(answer).peer;
+    const auto applied_by = [&](raft::NodeId node) {
+        return c.past.newest(answer.number, [&](const PastEvent& e) {
+            return e.is_by(node, Applies) && is_about(e, write.client, write.request);
+        });
+    };
+    c.add(applied_by(writer), detail::kNotFollowed);
+    if (reader >= raft::kMaxNodes || reader == writer || applied_by(reader)) return;
+    c.add(lasting_cut(c.past, done.number, writer, reader));
+    c.add(lasting_stop(c.past, done.number, reader));
+}
+
 } // namespace
 
 void add_request_reasons(Collector& c) {
@@ -173,6 +201,7 @@ void add_client_reasons(Collector& c) {
     // The request had to wait, but the answer that it waited for is not a reason for it.
     if (is_client_event(event, event.client, ClientKind::Asks) && !is_by_user) return c.add(request_origin(c));
     c.add(cause);
+    add_missed_write(c);
     if (cause.kind == PastEvent::Kind::Client) add_lack_of_answer(c, cause);
     if (!is_by_user) return;
     // The user may have made the client repeat its last request.
