@@ -219,7 +219,9 @@ Outcome next_branch(const CommandState& state) {
 // Cycles through the "why not" questions, most likely first. After the last one, the tab explains events again.
 Outcome ask_next_question(const CommandState& state) {
     const ViewState& view_state = state.view_state;
-    if (!view_state.tabs.contains(Tab::Why)) return unavailable("keys.why_no_panel");
+    // In a lesson, the first question is about what the step has just shown.
+    if (state.lesson_in_control() && !view_state.selected && !view_state.tabs.contains(Tab::Why))
+        return {{AskWhyNot{}}};
     const std::vector<why::Claim> claims = why::false_claims(view_state.selected, state.world);
     const auto current = std::ranges::find_if(
         claims, [&](const why::Claim& claim) { return view_state.tab == Tab::Why && claim == view_state.question; });
@@ -229,7 +231,6 @@ Outcome ask_next_question(const CommandState& state) {
 
 // Goes to the cause of the event that the tab explains. If it explains none yet, starts with the newest event.
 Outcome go_to_cause(const CommandState& state) {
-    if (!state.view_state.tabs.contains(Tab::Why)) return unavailable("keys.why_no_panel");
     if (state.why == nullptr || !state.why->event) return {{AskWhyNot{}}};
     const ExplainedEvent& event = *state.why->event;
     const auto earlier =

@@ -87,7 +87,6 @@ Program::Program(Startup startup)
     }
     if (startup.question) {
         handle(ViewAction(AskWhyNot{startup.question}));
-        view_state_.panel_revealed = true; // only the first frame determines whether the panel is collapsed
     }
     if (startup.notice) show_notice(view_state_, std::move(*startup.notice));
 }
@@ -241,7 +240,7 @@ void Program::frame(double seconds) {
     if (memory_.timeline.run != session.run().identity(0)) memory_.timeline = {.run = session.run().identity(0)};
     data_ = panel_data(memory_.panel_data, session, view_state_,
                        {memory_.side.events.load_range(), memory_.timeline.hovered}, catalog(), settings().language);
-    if (document_.lesson_in_control() && lesson()->run_beside() != nullptr) {
+    if (document_.lesson_in_control() && lesson()->run_beside() != nullptr && !view_state_.is_why_revealed()) {
         data_.comparison = &compare_in_lesson(memory_.panel_data.comparison, session, *lesson(), settings().language);
     }
     const sim::World& world = session.world();
@@ -317,6 +316,7 @@ void Program::advance(double seconds) {
     document_.tick_lesson(frozen() ? 0 : seconds, lesson_options());
     if (lesson()->step() != step) {
         app::apply(view_state_, Select{});
+        if (view_state_.is_why_revealed()) app::apply(view_state_, ClosePanel{});
         save_progress();
     }
     if (lesson()->is_asking() != was_asking) focus_question();
@@ -420,7 +420,10 @@ void Program::handle(const LessonAction& action) {
     if (lesson() == nullptr) return handle_after_lesson(action);
     const std::string file = document_.origin().file;
     // The next step has another subject, so clear the selection, unless the user is taking over.
-    if (!std::holds_alternative<TakeOver>(action)) app::apply(view_state_, Select{});
+    if (!std::holds_alternative<TakeOver>(action)) {
+        app::apply(view_state_, Select{});
+        if (view_state_.is_why_revealed()) app::apply(view_state_, ClosePanel{});
+    }
     if (view_state_.notice && view_state_.notice->key == kLessonResumedKey)
         view_state_.notice.reset(); // it referred to the previous step
     const bool was_asking = lesson()->is_asking();

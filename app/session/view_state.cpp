@@ -164,6 +164,7 @@ void apply(ViewState& view_state, const ViewAction& action) {
                        view_state.question_entry.reset();
                        view_state.tab = Tab::Why;
                        reveal_panel(view_state);
+                       view_state.panel_revealed = true; // the next frame finds out whether the tab was hidden
                    },
                    [&](ShowNextTab) { show_next_tab(view_state); },
                    [&](ClosePanel) { view_state.panel_revealed = false; },

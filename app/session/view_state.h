@@ -71,6 +71,9 @@ struct ViewState : RunView {
     bool panel_and_request_box_fit = true; // side by side, as of the last frame
     bool shows_log_view = false;           // as of the last frame
 
+    // The user's question opens the Why tab even in a step of a lesson that hides it.
+    bool is_why_revealed() const { return panel_revealed && tab == Tab::Why; }
+
     // Whether the arrow keys, Enter and Space navigate between controls instead of controlling the run.
     bool keyboard_focus = false;
     enum class Focus { Unchanged, NextPart, Card };

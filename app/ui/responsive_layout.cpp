@@ -54,11 +54,23 @@ float min_stage_height(int nodes) {
     return std::max(16.0F, 6.6F * static_cast<float>(rows));
 }
 
+// Adds the Why tab if the user has asked a question in a step that does not show it. Returns whether it did.
+bool add_requested_why_tab(LessonFocus& focus, const PanelContext& context) {
+    const bool shows_two_runs = context.lesson_in_control() && context.lesson->run_beside() != nullptr;
+    if (!context.view_state.is_why_revealed() || (focus.tabs.contains(Tab::Why) && !shows_two_runs)) return false;
+    focus.tabs.insert(Tab::Why);
+    // The answer covers the tab that the step points at.
+    for (const Panel panel : {Panel::Events, Panel::Inspector, Panel::LogTable})
+        std::erase(focus.pointed_panels, panel);
+    return true;
+}
+
 } // namespace
 
 ResponsiveLayout responsive_layout(LessonFocus focus, const Style& style, const PanelContext& context, ImVec2 window,
                                    float card_height) {
     ResponsiveLayout result{.focus = std::move(focus)};
+    result.panel_collapsible = add_requested_why_tab(result.focus, context);
     result.tabs = result.focus.tabs;
     LessonFocus& visible = result.focus;
     const float em = style.em;
@@ -68,8 +80,8 @@ ResponsiveLayout responsive_layout(LessonFocus focus, const Style& style, const 
     const bool small = window.x < kMinWidth * em || window.y < kMinHeight * em;
     const bool collapsed = context.settings.panels_hidden; // by the user's setting
     if (!style.presenting && style.text_scale <= 1 && !small && !collapsed) return result;
-    result.panel_collapsible =
-        visible.side_panel() && (collapsed || style.presenting || window.x < kMinWidthForSidePanel * em);
+    if (visible.side_panel() && (collapsed || style.presenting || window.x < kMinWidthForSidePanel * em))
+        result.panel_collapsible = true;
     if (result.panel_collapsible && !context.view_state.panel_revealed) visible.tabs = visible.pointed_tabs();
     const int nodes = context.world.node_count();
     const float timeline_height = plan_timeline(style, nodes, 0).height;

@@ -172,7 +172,6 @@ void card_title(const Style& style, const PanelContext& context, const render::T
 
 // Adds buttons with questions such as "Why is SET 5 not committed?"
 void question_buttons(const Style& style, const PanelContext& context, const render::Target& target, Actions& actions) {
-    if (!context.view_state.tabs.contains(Tab::Why)) return; // a step of a lesson may hide the answers
     const sim::World& world = context.world;
     const std::vector<why::Claim> claims = why::false_claims(target, world);
     for (std::size_t i = 0; i < claims.size(); ++i) {

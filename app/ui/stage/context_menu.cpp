@@ -34,7 +34,6 @@ void request_items(const Style& style, const ViewState& view_state, const sim::W
 
 // Adds the "Why not?" questions about the target.
 void why_items(const Style& style, const PanelContext& context, const render::Target& target, Actions& actions) {
-    if (!context.view_state.tabs.contains(Tab::Why)) return; // a step of a lesson may hide the answers
     const sim::World& world = context.world;
     const std::vector<why::Claim> claims = why::false_claims(target, world);
     if (claims.empty()) return;

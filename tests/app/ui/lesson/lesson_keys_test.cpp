@@ -1,6 +1,7 @@
 // A lesson played with a presentation remote or with the keyboard.
 #include <gmock/gmock.h>
 
+#include "app/commands/command.h"
 #include "tests/app/ui/lesson/lesson_helpers.h"
 
 namespace {
@@ -173,11 +174,38 @@ TEST(LessonKeys, home_and_end_go_to_the_first_and_last_step) {
 TEST(LessonKeys, key_for_a_hidden_panel_shows_a_notice) {
     Interface ui({.scenario = {}, .settings = {}, .lesson = "walkthrough"});
     ASSERT_TRUE(ui.view_state().tabs.empty()) << "the first step has no side panel";
-    for (const ImGuiKey key : {ImGuiKey_W, ImGuiKey_Tab}) {
-        ui.apply(app::DismissNotice{});
-        ui.key(key);
-        ASSERT_TRUE(ui.view_state().notice) << ImGui::GetKeyName(key);
-        EXPECT_EQ(ui.view_state().notice->key, "keys.why_no_panel") << ImGui::GetKeyName(key);
+    ui.key(ImGuiKey_Tab);
+    ASSERT_TRUE(ui.view_state().notice);
+    EXPECT_EQ(ui.view_state().notice->key, "keys.why_no_panel");
+}
+
+TEST(LessonKeys, a_hidden_why_tab_opens_until_it_is_closed_or_the_step_changes) {
+    Interface ui({.scenario = {}, .settings = {}, .lesson = "walkthrough"});
+    ui.key(ImGuiKey_W);
+    ui.click("close_panel");
+    EXPECT_TRUE(ui.view_state().tabs.empty());
+    ui.key(ImGuiKey_W);
+    EXPECT_TRUE(ui.view_state().tabs.contains(app::Tab::Why));
+    ui.apply(app::GoToStep{1});
+    EXPECT_TRUE(ui.view_state().tabs.empty());
+}
+
+TEST(LessonKeys, why_works_in_every_step_of_every_lesson) {
+    for (const std::string& name : app_tests::shipped_names("lessons")) {
+        Interface ui({.scenario = {}, .settings = {}, .size = {1280, 720}, .lesson = name});
+        for (std::size_t step = 0; step < lesson_of(ui).lesson().steps.size(); ++step) {
+            SCOPED_TRACE(name + ", step " + std::to_string(step + 1));
+            ui.program().apply(app::GoToStep{step});
+            ui.run_frames(1);
+            const app::Outcome outcome = app::outcome_of(
+                app::Command::AskWhy, {ui.session(), ui.world(), ui.view_state(), &lesson_of(ui), nullptr});
+            ASSERT_FALSE(outcome.why_not);
+            ui.program().apply(outcome.actions.at(0));
+            ui.run_frames(2);
+            ASSERT_NE(ui.program().data().why, nullptr);
+            EXPECT_NE(app_tests::window_of("###panel"), nullptr);
+            EXPECT_FALSE(lesson_of(ui).taken_over());
+        }
     }
 }
 
