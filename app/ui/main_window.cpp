@@ -198,6 +198,12 @@ void Window::lay_out_card() {
                             style_.theme.background, beside ? Edge::None : Edge::Top, [this](const auto& plan) {
                                 lesson_card(style_, context_, plan, focus_request_ == Region::LessonCard, actions_);
                             });
+    if (context_.view_state.dialog == Dialog::ShowOfHands && context_.lesson->is_asking()) {
+        card = make_strip("###hands_window",
+                          memory_.hands_dialog.plan(style_, context_, {space.width, space.height}, beside),
+                          style_.theme.surface, beside ? Edge::Left : Edge::Top,
+                          [this](const auto& plan) { memory_.hands_dialog.show(style_, plan, actions_); });
+    }
     card.region = Region::LessonCard;
     if (!beside) return below_.push_back(std::move(card));
     card.width = space.width;
@@ -383,7 +389,11 @@ void Window::draw_dialog() {
     memory_.until_dialog.reset();
     if (dialog == Dialog::BreakIt) return memory_.break_dialog.show(style_, context_, actions_);
     memory_.break_dialog.reset();
-    if (dialog == Dialog::ShowOfHands) return memory_.hands_dialog.show(style_, context_, actions_);
+    if (dialog == Dialog::ShowOfHands) { // lay_out_card() places it
+        if (context_.lesson == nullptr || !context_.lesson->is_asking())
+            actions_.emplace_back(ShowDialog{Dialog::None});
+        return;
+    }
     if (dialog == Dialog::Film) return memory_.film_dialog.show(style_, context_, actions_);
     memory_.film_dialog.reset();
     if (dialog == Dialog::None) return memory_.file_dialog.reset();

@@ -1,6 +1,7 @@
 // The practice screen, as students and teachers use it.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <imgui_internal.h>
 
 #include <algorithm>
 #include <array>
@@ -312,6 +313,9 @@ TEST(ShowOfHands, is_entered_twice_and_the_class_then_answers) {
     ui.click("hands_1_1");
     ui.type("12");
     ui.click("other_round");
+    const ImGuiWindow* stage = window_of("###stage");
+    EXPECT_GE(window_of("###hands_window")->Pos.y, stage->Pos.y + stage->Size.y);
+    EXPECT_EQ(ImGui::GetTopMostPopupModal(), nullptr) << "it would dim the stage";
     ui.click("hands_2_2");
     ui.type("9");
     ui.click("accept");
