@@ -13,7 +13,6 @@
 #include "app/text/languages.h"
 #include "app/text/short_text.h"
 #include "app/text/text_analysis.h"
-#include "app/text/violation_marks.h"
 #include "render/text_layout.h"
 #include "render/theme.h"
 
@@ -114,7 +113,7 @@ std::vector<render::Scene> picture_of(const PictureSubject& subject, const sim::
                                   .show_timeline = subject.focus.timeline,
                                   .refers_to_timeline = subject.focus.points_at(Panel::Timeline)};
     render::View focused = view_with_focus(view, subject.focus);
-    focused.violation = violation_marks(subject.run.history(0), world, *view.catalog);
+    focused.violation = subject.violation.get(subject.run.history(0), world, *view.catalog);
     return render::picture(subject.run.history(0), world, caption, focused,
                            {0, 0, static_cast<float>(style.size.width), static_cast<float>(style.size.height)});
 }

@@ -10,6 +10,7 @@
 
 #include "app/cli/subcommand.h"
 #include "app/lesson/lesson_focus.h"
+#include "app/panel_data/violation_cache.h"
 #include "app/session/playback_speed.h"
 #include "raft/file/text/problem.h"
 #include "raft/history/run.h"
@@ -41,6 +42,7 @@ struct PictureSubject {
     LessonFocus focus;
     std::string narration;        // the text of a lesson's step
     double speed = kDefaultSpeed; // the playback speed in the window, which influences the view
+    mutable ViolationCache violation = {};
 };
 
 // Loads the scenario as the subject at time `at`. A built-in scenario gets the title that it has in the menu.

@@ -45,10 +45,11 @@ void add_text(std::string& text, const ExplainedEvent& event, const Catalog& cat
 void add_text(std::string& text, const AnswerText& answer) {
     add_lines(text, answer.title);
     add_lines(text, answer.details, "  ");
-    if (!answer.outcome.empty() || !answer.reasons.empty()) text += '\n';
-    add_lines(text, answer.outcome);
+    if (!answer.because.empty() || !answer.outcome.empty() || !answer.reasons.empty()) text += '\n';
+    add_lines(text, answer.because);
     for (const ReasonText& reason : answer.reasons)
         add_lines(text, reason.text);
+    add_lines(text, answer.outcome);
 }
 
 } // namespace

@@ -4,7 +4,6 @@
 
 #include "app/text/flaw_text.h"
 #include "app/text/practice_text.h"
-#include "raft/history/replay.h"
 
 namespace app {
 namespace {
@@ -177,13 +176,13 @@ lesson::CompiledLesson played_run_lesson(const practice::PlayedRun& run, std::st
 const Comparison& compare_in_lesson(ComparisonCache& cache, const Session& session, const LessonPlayer& lesson,
                                     std::string_view language) {
     const history::Run& other = *lesson.run_beside();
-    const ComparisonKey key{session.identity(), other.identity(0), session.now(), true, 0, std::string(language)};
-    return cache.get(key, [&] {
+    const ComparisonKey key{session.identity(), other.identity(0), {}, true, lesson.step(), std::string(language)};
+    return cache.get(key, other, {0, session.now()}, [&](const sim::World& world) {
         const lesson::CompiledLesson& compiled = lesson.lesson();
         return Comparison{
             .current_name = localized_text(compiled.chapter_of(lesson.step()).title, language),
             .other_name = localized_text(compiled.episodes[lesson.compiled_step().episode].beside->title, language),
-            .world = history::replay(other, {0, session.now()}).world(),
+            .world = world,
             .caught_up = true,
             .history = &other.history(0),
             .is_part_of_lesson = true};

@@ -92,14 +92,14 @@ std::string event_title(const history::History& history, std::optional<std::uint
     return lost ? catalog.fill("compared.will_be_lost", {{"what", title}}) : title;
 }
 
-Comparison comparison_of(const Session& session, history::BranchId other, bool caught_up,
+Comparison comparison_of(const Session& session, history::BranchId other, const sim::World& world, bool caught_up,
                          const render::Catalog& catalog) {
     const history::Run& run = session.run();
     const history::BranchTime position = session.position();
     Comparison comparison{.branch = other,
                           .current_name = branch_name(run, position.branch, catalog),
                           .other_name = branch_name(run, other, catalog),
-                          .world = history::replay(run, {other, std::min(position.at, run.known_until(other))}).world(),
+                          .world = world,
                           .caught_up = caught_up,
                           .divergence_text = {},
                           .divergence = history::find_divergence(run, position.branch, other, position.at),
@@ -118,13 +118,30 @@ Comparison comparison_of(const Session& session, history::BranchId other, bool c
 
 } // namespace
 
+const Comparison& ComparisonCache::get(const ComparisonKey& key, const history::Run& run, history::BranchTime position,
+                                       const std::function<Comparison(const sim::World&)>& compute) {
+    const std::pair source(key.other, key.version);
+    const sim::Time keyframe = run.history(position.branch).keyframe_at_or_before(position.at).start.now();
+    if (cursor_ && cursor_source_ == source && keyframe <= cursor_->now() && cursor_->now() <= position.at) {
+        cursor_->play(run.inputs(position.branch), position.at);
+    } else {
+        cursor_ = history::replay(run, position);
+        cursor_source_ = source;
+    }
+    const sim::World& world = cursor_->world();
+    comparison_.get({key, version_of(world)}, [&] { return compute(world); });
+    comparison_.value().world.now = world.now;
+    return comparison_.value();
+}
+
 const Comparison& compare(ComparisonCache& cache, const Session& session, history::BranchId other,
                           const render::Catalog& catalog, std::string_view language) {
     const history::Run& run = session.run();
     const bool caught_up = run.known_until(other) >= session.now();
-    const ComparisonKey key{session.identity(), run.identity(other), caught_up ? session.now() : run.known_until(other),
+    const ComparisonKey key{session.identity(), run.identity(other), version_of(session.world()),
                             caught_up,          session.version(),   std::string(language)};
-    return cache.get(key, [&] { return comparison_of(session, other, caught_up, catalog); });
+    return cache.get(key, run, {other, std::min(session.now(), run.known_until(other))},
+                     [&](const sim::World& world) { return comparison_of(session, other, world, caught_up, catalog); });
 }
 
 } // namespace app

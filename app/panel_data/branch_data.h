@@ -1,11 +1,14 @@
 // Panel data about branches: their names, and the comparison of two of them.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "app/panel_data/cached.h"
+#include "app/panel_data/violation_cache.h"
 #include "app/session/session.h"
 #include "app/text/comparison_text.h"
 #include "raft/history/run.h"
@@ -47,19 +50,35 @@ struct Comparison {
     std::vector<ComparedRow> rows;
     const history::History* history = nullptr; // of the other branch
     bool is_part_of_lesson = false;            // which says itself what differs, and when the comparison ends
+    mutable ViolationCache violation = {};     // of the other branch
 };
 
 struct ComparisonKey {
     history::Identity current;
     history::Identity other;
-    sim::Time now = 0;
+    WorldVersion current_world;
     bool caught_up = false;
-    std::uint64_t version = 0; // of the session, because an input may be added at this very time
+    std::uint64_t version = 0; // of the session, or the step of a lesson
     std::string language;
 
     friend bool operator==(const ComparisonKey&, const ComparisonKey&) = default;
 };
-using ComparisonCache = Cached<ComparisonKey, Comparison>;
+
+// Plays the other branch along with the current one, and compares them again only after an event on either.
+class ComparisonCache {
+  public:
+    // `compute` gets the world at `position`, which must be known.
+    const Comparison& get(const ComparisonKey& key, const history::Run& run, history::BranchTime position,
+                          const std::function<Comparison(const sim::World&)>& compute);
+
+    // Increases whenever the comparison is computed.
+    std::uint64_t version() const { return comparison_.version(); }
+
+  private:
+    std::optional<sim::Cursor> cursor_;
+    std::pair<history::Identity, std::uint64_t> cursor_source_; // `other` and `version` of the key
+    Cached<std::pair<ComparisonKey, WorldVersion>, Comparison> comparison_;
+};
 
 // The `other` branch must have been simulated first; see Session::advance_other_branch.
 const Comparison& compare(ComparisonCache& cache, const Session& session, history::BranchId other,

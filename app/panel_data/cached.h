@@ -22,6 +22,7 @@ class Cached {
     }
 
     const Value& value() const { return value_; }
+    Value& value() { return value_; }
     // Increases whenever the value is recomputed.
     std::uint64_t version() const { return version_; }
 

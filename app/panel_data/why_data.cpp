@@ -11,6 +11,7 @@
 #include "app/text/target_facts.h"
 #include "raft/sim/capabilities.h"
 #include "raft/why/answers/idle_input.h"
+#include "raft/why/answers/present_reasons.h"
 #include "raft/why/causes/miscounts.h"
 
 namespace app {
@@ -111,15 +112,27 @@ std::optional<ExplainedEvent> explain_idle_input(const Session& session, const s
                                        .detail = idle_input_text(*idle, catalog)}};
 }
 
+// While time runs, an answer stays until the next event. This removes what may become false before then: durations that
+// count from now, and the branch in which a timer fires now.
+void remove_momentary(std::vector<why::Statement>& statements) {
+    using enum why::Statement::Kind;
+    statements.erase(std::ranges::find(statements, IfTimerFired, &why::Statement::kind), statements.end());
+    std::erase_if(statements, [](const why::Statement& statement) {
+        return statement.kind == NotReached || statement.kind == NothingSent;
+    });
+}
+
 AnswerText answer_of(const Session& session, const why::Claim& claim, const std::optional<why::Answer>& full_answer,
                      const render::Catalog& catalog) {
     const sim::World& world = session.world();
     if (why::is_true(claim, world)) return true_claim_text(claim, world, catalog);
     const sim::InputSequence inputs = session.run().inputs(session.position().branch);
-    const why::Answer answer =
+    why::Answer answer =
         full_answer ? *full_answer : why::answer_to(session.run(), session.position(), claim, kQuickAnswerEvents);
+    if (session.playing()) remove_momentary(answer.statements);
+    const auto present = why::present_reasons(session.run(), session.position(), world, claim, answer);
     const sim::Time end = answer.reached.value_or(world.now + why::kTrialDuration);
-    return answer_text(claim, answer, world, inputs.count_until(end) > inputs.count_until(world.now), catalog);
+    return answer_text(claim, present, answer, world, inputs.count_until(end) > inputs.count_until(world.now), catalog);
 }
 
 } // namespace
@@ -128,8 +141,13 @@ const WhyData& why_data(WhyCache& cache, const Session& session, const EventList
                         std::string_view language, const render::Catalog& catalog) {
     const sim::World& world = session.world();
     const bool has_question = view_state.question && why::is_applicable(*view_state.question, world);
-    const std::optional<Sentence> sentence =
-        has_question ? std::nullopt : newest_event(session, list, view_state.selected_node(), catalog);
+    std::optional<Sentence> sentence;
+    if (!has_question) {
+        const auto node = view_state.selected_node();
+        sentence = cache.newest_event.get({session.identity(), version_of(world), list.past_count,
+                                           view_state.minor_events, session.playing(), node, std::string(language)},
+                                          [&] { return newest_event(session, list, node, catalog); });
+    }
     // An imported trace cannot be simulated further.
     std::optional<WhatIfTrials::Question> trial_question;
     if (has_question && !session.playing() && sim::Capabilities(world).can_simulate()) {
@@ -140,7 +158,8 @@ const WhyData& why_data(WhyCache& cache, const Session& session, const EventList
     cache.trials.advance(session, catalog);
     const sim::InputSequence inputs = session.run().inputs(session.position().branch);
     WhyKey key{.inputs_identity = session.identity(),
-               .now = has_question || !session.playing() ? std::optional(session.now()) : std::nullopt,
+               .now = session.playing() ? std::nullopt : std::optional(session.now()),
+               .world = has_question ? version_of(world) : WorldVersion{},
                .event = sentence ? sentence->number : 0,
                .version = session.version(),
                .selected = view_state.selected,
@@ -168,7 +187,8 @@ const WhyData& why_data(WhyCache& cache, const Session& session, const EventList
 
 const std::vector<ReasonText>& missing_votes(WhyCache& cache, const Session& session, raft::NodeId candidate,
                                              std::string_view language, const render::Catalog& catalog) {
-    MissingVotesKey key{session.identity(), session.now(), session.version(), candidate, std::string(language)};
+    MissingVotesKey key{session.identity(), version_of(session.world()), session.version(), candidate,
+                        std::string(language)};
     return cache.missing_votes.get(std::move(key), [&] {
         return reason_texts(why::missing_votes(session.run(), session.position(), candidate), session.world(), catalog);
     });

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "app/panel_data/event_list_data.h"
+#include "app/panel_data/world_version.h"
 #include "app/session/session.h"
 #include "app/session/view_state.h"
 #include "app/text/event_text.h"
@@ -80,7 +81,8 @@ class WhatIfTrials {
 
 struct WhyKey {
     history::Identity inputs_identity;
-    std::optional<sim::Time> now;  // set if a question was asked or the run is paused
+    std::optional<sim::Time> now;  // set if the run is paused
+    WorldVersion world;            // set if a question was asked
     std::uint64_t event = 0;       // the event that is explained if there is no question; 0: none
     std::uint64_t effects_end = 0; // the end of the range of event numbers searched for effects; 0 while playing
     std::uint64_t version = 0;     // of the session
@@ -95,7 +97,7 @@ struct WhyKey {
 
 struct MissingVotesKey {
     history::Identity inputs_identity;
-    sim::Time now = 0;
+    WorldVersion world;
     std::uint64_t version = 0; // of the session
     raft::NodeId candidate = 0;
     std::string language;
@@ -103,7 +105,20 @@ struct MissingVotesKey {
     friend bool operator==(const MissingVotesKey&, const MissingVotesKey&) = default;
 };
 
+struct NewestEventKey {
+    history::Identity inputs_identity;
+    WorldVersion world;
+    std::size_t listed_rows = 0; // up to now
+    bool minor_events = false;
+    bool playing = false;
+    std::optional<raft::NodeId> node;
+    std::string language;
+
+    friend bool operator==(const NewestEventKey&, const NewestEventKey&) = default;
+};
+
 struct WhyCache {
+    Cached<NewestEventKey, std::optional<Sentence>> newest_event;
     Cached<MissingVotesKey, std::vector<ReasonText>> missing_votes;
     Cached<WhyKey, WhyData> data;
     WhatIfTrials trials;

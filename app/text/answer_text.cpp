@@ -19,8 +19,9 @@ bool is_tally(const why::Statement& statement) {
 }
 
 // A rule without a sentence of its own gets the general one, which quotes the rule.
-std::string key_of(const why::Statement& statement, const Catalog& catalog) {
-    const std::string key = "answer." + std::string(name_of(statement.kind));
+std::string key_of(std::string_view prefix, const why::Statement& statement, const Catalog& catalog) {
+    const std::string key = std::string(prefix) + std::string(name_of(statement.kind));
+    if (statement.kind == Kind::FewCopies && statement.client != 0) return key + ".request";
     if (is_tally(statement) && statement.nodes.empty())
         return catalog.contains(key + ".none") ? key + ".none" : "answer.counts_nobody";
     if (statement.node < raft::kMaxNodes && statement.nodes == raft::NodeSet{statement.node} &&
@@ -53,14 +54,15 @@ std::string quorum_text(const why::Statement& tally, const sim::World& world, co
 }
 
 // A statement that quotes a judgement takes its peer, term and index from the facts that the rule examined.
-std::string sentence_of(const why::Statement& statement, const sim::World& world, const Catalog& catalog) {
+std::string sentence_of(const why::Statement& statement, const sim::World& world, const Catalog& catalog,
+                        std::string_view prefix = "answer.") {
     using raft::Fact;
     const auto fact = [&](Fact first, Fact second, std::uint64_t otherwise) {
         return value_of(statement.judgement, first).value_or(value_of(statement.judgement, second).value_or(otherwise));
     };
     const std::string client = catalog.fill("answer.client", {{"client", std::to_string(statement.client)}});
     const std::string text = catalog.fill(
-        key_of(statement, catalog),
+        key_of(prefix, statement, catalog),
         {{"node", statement.node == raft::kClientSide ? client : node_name(statement.node, catalog)},
          {"nodes", listed_names(statement.nodes, catalog)},
          {"peer", node_name(static_cast<raft::NodeId>(fact(Fact::VotedFor, Fact::Server, statement.peer)), catalog)},
@@ -112,6 +114,10 @@ std::vector<ReasonText> reason_texts(std::span<const why::Statement> statements,
     for (const why::Statement& statement : joined)
         texts.push_back({sentence_of(statement, world, catalog), target_of(statement, world)});
     return texts;
+}
+
+std::string because_text(const why::Statement& statement, const sim::World& world, const Catalog& catalog) {
+    return sentence_of(statement, world, catalog, "because.");
 }
 
 std::string idle_input_text(const why::IdleInput& input, const Catalog& catalog) {

@@ -24,6 +24,9 @@ struct ReasonText {
 std::vector<ReasonText> reason_texts(std::span<const why::Statement> statements, const sim::World& world,
                                      const render::Catalog& catalog);
 
+// "Because D timed out first and has won term 1." The statement is the first of why::present_reasons().
+std::string because_text(const why::Statement& statement, const sim::World& world, const render::Catalog& catalog);
+
 // "This has no effect, because D is not a member."
 std::string idle_input_text(const why::IdleInput& input, const render::Catalog& catalog);
 

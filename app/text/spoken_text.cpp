@@ -50,11 +50,11 @@ std::string spoken_text(const render::Target& target, const sim::World& world, c
 
 std::string spoken_text(const AnswerText& answer) {
     std::string text = answer.title;
-    for (const std::string& part : {answer.outcome, answer.details})
+    for (const std::string& part : {answer.because, answer.details})
         text += part.empty() ? "" : " " + part;
     for (const ReasonText& reason : answer.reasons)
         text += " " + reason.text;
-    return text;
+    return answer.outcome.empty() ? text : text + " " + answer.outcome;
 }
 
 } // namespace app

@@ -164,7 +164,7 @@ std::string change_text(const why::Finding& finding, const sim::InputSequence& s
     return text;
 }
 
-// Returns the warning about the timing that bears on an outcome that is not reached. It comes before all other reasons.
+// Returns the warning about the timing that bears on an outcome that is not reached. It follows the main reason.
 std::optional<sim::TimingWarning> timing_obstacle(std::span<const why::Statement> reasons, const sim::World& world) {
     using enum sim::TimingWarningKind;
     const bool loses_election = std::ranges::any_of(reasons, [](const why::Statement& reason) {
@@ -193,6 +193,56 @@ std::vector<ReasonText> shortened_reasons(std::vector<why::Statement> reasons, s
     return texts;
 }
 
+// Returns whether a reason says nothing beyond a present one.
+bool repeats(const why::Statement& reason, const why::Statement& present) {
+    const bool same_nodes = reason.nodes == present.nodes;
+    const bool same_parties = same_nodes && reason.node == present.node;
+    const auto is_refusal = [&](raft::Rule rule) {
+        return same_nodes &&
+               (reason.kind == present.kind || (reason.kind == Kind::Refused && reason.judgement.rule == rule));
+    };
+    switch (present.kind) {
+        case Kind::FewCopies:
+            return same_nodes &&
+                   (reason.kind == Kind::Stores || (reason.kind == Kind::Copies && reason.index == present.index));
+        case Kind::OldTerm: return reason.kind == Kind::OldTermWith && same_parties;
+        case Kind::Disconnected:
+            return same_parties && (reason.kind == Kind::RequestCut || reason.kind == present.kind);
+        case Kind::LaterTerm: return is_refusal(raft::Rule::VoteOnlyInCurrentTerm);
+        case Kind::VotedForOther: return is_refusal(raft::Rule::VoteOncePerTerm);
+        case Kind::NewerLog: return is_refusal(raft::Rule::VoteOnlyIfUpToDate);
+        default:
+            return reason.kind == present.kind && same_parties && reason.index == present.index &&
+                   reason.judgement.rule == present.judgement.rule;
+    }
+}
+
+// Returns the faults behind the main reason, and what the played run adds to them.
+std::vector<why::Statement> further_reasons(std::span<const why::Statement> present, const why::Answer& answer) {
+    std::vector<why::Statement> reasons(present.begin() + (present.empty() ? 0 : 1), present.end());
+    for (const why::Statement& reason : answer.statements) {
+        if (reason.kind == Kind::IfTimerFired) present = {}; // the rest is about another branch
+        const auto is_repeated = [&](const why::Statement& other) { return repeats(reason, other); };
+        if (!is_outcome(reason.kind) && std::ranges::none_of(present, is_repeated)) reasons.push_back(reason);
+    }
+    return reasons;
+}
+
+// That waiting does not help goes without saying after a lasting obstacle, unless a reason refers to the forecast.
+bool adds_something(const why::Statement& outcome, std::span<const why::Statement> present,
+                    std::span<const why::Statement> reasons, sim::Time now) {
+    if (outcome.kind == Kind::Reached || present.empty()) return true;
+    if (outcome.kind == Kind::NeverCommitted) return present.front().kind != outcome.kind;
+    constexpr std::array kLasting{Kind::Stopped,      Kind::Paused,        Kind::Disconnected,  Kind::NoTimer,
+                                  Kind::WonTerm,      Kind::TimedOutFirst, Kind::FewRunning,    Kind::GaveUp,
+                                  Kind::EntryRemoved, Kind::RequestCut,    Kind::VotedForOther, Kind::VotedForItself,
+                                  Kind::NewerLog};
+    return std::ranges::find_first_of(present, kLasting, {}, &why::Statement::kind) == present.end() ||
+           std::ranges::any_of(reasons, [now](const why::Statement& reason) {
+               return reason.time > now || reason.kind == Kind::NothingSent;
+           });
+}
+
 } // namespace
 
 std::string question_text(const why::Claim& claim, const sim::World& world, const Catalog& catalog) {
@@ -205,8 +255,8 @@ AnswerText true_claim_text(const why::Claim& claim, const sim::World& world, con
             .is_true = true};
 }
 
-AnswerText answer_text(const why::Claim& claim, const why::Answer& answer, const sim::World& world, bool omits_inputs,
-                       const Catalog& catalog) {
+AnswerText answer_text(const why::Claim& claim, std::span<const why::Statement> present, const why::Answer& answer,
+                       const sim::World& world, bool omits_inputs, const Catalog& catalog) {
     AnswerText text{.title = question_text(claim, world, catalog), .details = details_of(claim, world, catalog)};
     const auto outcome_text = [&](const why::Statement& outcome) {
         if (outcome.kind != Kind::Reached && outcome.kind != Kind::NotReached)
@@ -216,23 +266,26 @@ AnswerText answer_text(const why::Claim& claim, const why::Answer& answer, const
                                               catalog, seconds_text(outcome.time, decimals), outcome.peer);
         return catalog.fill(omits_inputs ? "answer.without_inputs" : "answer.if_you_wait", {{"outcome", clause}});
     };
-    std::span<const why::Statement> reasons = answer.statements;
-    if (!reasons.empty() && is_outcome(reasons.front().kind)) {
-        text.outcome = outcome_text(reasons.front());
-        reasons = reasons.subspan(1);
+    if (!present.empty()) text.because = because_text(present.front(), world, catalog);
+    std::vector<why::Statement> reasons = further_reasons(present, answer);
+    const auto outcome = std::ranges::find_if(answer.statements, why::is_outcome, &why::Statement::kind);
+    const bool has_outcome = outcome != answer.statements.end();
+    if (has_outcome && adds_something(*outcome, present, reasons, world.now)) text.outcome = outcome_text(*outcome);
+    const auto warning =
+        has_outcome && outcome->kind == Kind::NotReached ? timing_obstacle(answer.statements, world) : std::nullopt;
+    std::size_t lines_left = kMaxAnswerLines - (warning ? 1 : 0);
+    for (const std::string* line : {&text.title, &text.details, &text.because, &text.outcome}) {
+        if (!line->empty()) --lines_left;
     }
-    const bool ends_with_outcome = !reasons.empty() && reasons.back().kind == Kind::Reached;
-    const bool fails = !answer.statements.empty() && answer.statements.front().kind == Kind::NotReached;
-    const auto warning = fails ? timing_obstacle(reasons, world) : std::nullopt;
-    text.reasons = shortened_reasons({reasons.begin(), reasons.end() - (ends_with_outcome ? 1 : 0)},
-                                     kMaxReasons - (warning ? 1 : 0), world, catalog);
+    text.reasons = shortened_reasons(reasons, lines_left, world, catalog);
     if (warning) text.reasons.insert(text.reasons.begin(), {timing_warning_text(*warning, catalog), std::nullopt});
-    if (ends_with_outcome) text.reasons.push_back({outcome_text(reasons.back()), std::nullopt});
 
+    if (!present.empty()) reasons.insert(reasons.begin(), present.front());
     const auto tally =
         std::ranges::find_if(reasons, [](const why::Statement& reason) { return !reason.members.empty(); });
     if (tally == reasons.end()) return text;
-    text.tally = {tally->nodes, tally->members, std::string(catalog.get("why.majority"))};
+    text.tally = {tally->nodes.intersection_with(tally->members), tally->members,
+                  std::string(catalog.get("why.majority"))};
     if (tally->group != raft::Quorum::Group::Members) {
         text.tally->label =
             catalog.fill("why.majority_of", {{"deciders", catalog.get(quorum_group_key(tally->group))}});

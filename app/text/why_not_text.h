@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -16,8 +17,8 @@
 
 namespace app {
 
-// With the title, the details and the outcome, an answer has at most eight lines.
-inline constexpr std::size_t kMaxReasons = 5;
+// A lecturer can read an answer aloud. Its title and details count too.
+inline constexpr std::size_t kMaxAnswerLines = 8;
 
 struct AnswerText {
     // The first majority that a reason counts.
@@ -30,8 +31,9 @@ struct AnswerText {
     std::string title;        // the question, or the statement that the claim is true
     std::string details = {}; // about the subject; may be empty
     bool is_true = false;
-    std::string outcome = {}; // may be empty
+    std::string because = {}; // the main reason; empty if why::present_reasons() has none
     std::vector<ReasonText> reasons = {};
+    std::string outcome = {}; // the forecast; empty if it adds nothing
     std::optional<Tally> tally = {};
 };
 
@@ -41,9 +43,10 @@ std::string question_text(const why::Claim& claim, const sim::World& world, cons
 // "SET 3 is committed".
 AnswerText true_claim_text(const why::Claim& claim, const sim::World& world, const render::Catalog& catalog);
 
+// `present` is the result of why::present_reasons().
 // `omits_inputs`: the run has further inputs before the outcome, so that waiting would not lead to it.
-AnswerText answer_text(const why::Claim& claim, const why::Answer& answer, const sim::World& world, bool omits_inputs,
-                       const render::Catalog& catalog);
+AnswerText answer_text(const why::Claim& claim, std::span<const why::Statement> present, const why::Answer& answer,
+                       const sim::World& world, bool omits_inputs, const render::Catalog& catalog);
 
 // "Heal at 1.022 s: SET 3 is committed at 1.045 s". `sequence` holds the inputs of the original branch.
 std::string finding_text(const why::Finding& finding, const why::Claim& claim, const sim::InputSequence& sequence,

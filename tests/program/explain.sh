@@ -5,7 +5,8 @@ file=$scenarios/partition-and-heal.json
 # B leads term 1 with A alone, C leads term 2.
 expect 0 explain "$file" --at 1450 --why-not committed --node B --entry 3
 has .out "Why is SET 3 not committed?"
-has .out "to C, D and E is lost on cut links"
+has .out "Because only A and B store it, and a commit needs 3 of 5."
+has .out "B has no working link to C, D and E"
 has .out "What would help"
 expect 0 explain "$file" --at 1450 --why-not committed --node B --entry 3 --lang zh
 has .out "SET 3"

@@ -122,14 +122,18 @@ void answer_view(const Style& style, const PanelContext& context, const AnswerTe
     for (std::string line; std::getline(details, line);)
         remark(style, line);
     gap(style, 0.3F);
-    if (!answer.outcome.empty()) {
+    if (!answer.because.empty()) {
         const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
-        text_wrapped(answer.outcome, style.theme.text);
+        text_wrapped(answer.because, style.theme.text);
         gap(style, 0.3F);
     }
     reason_rows(style, context, answer, actions);
     if (const auto& tally = answer.tally) {
         majority_tally(style, {tally->counted, raft::majority_of(tally->members.size()), tally->members, tally->label});
+    }
+    if (!answer.outcome.empty()) {
+        gap(style, 0.3F);
+        text_wrapped(answer.outcome, style.theme.text);
     }
     what_if_section(style, context.data, actions);
     if (is_about_logs(*context.view_state.question)) logs_of_claim(style, context, actions);

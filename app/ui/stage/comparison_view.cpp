@@ -6,7 +6,6 @@
 
 #include "app/text/client_text.h"
 #include "app/text/short_text.h"
-#include "app/text/violation_marks.h"
 #include "app/ui/shared/fact_table.h"
 #include "app/ui/shared/labels.h"
 #include "app/ui/shared/scene_view.h"
@@ -260,7 +259,7 @@ render::Scene comparison(const Style& style, const PanelContext& context, const 
     render::Scene scene = stage(style, context, stage_focus, picture_size, 0, memory, actions);
     render::View view = view_of(style, context.view_state, context.session.speed(), stage_focus);
     view.compared_with = &context.world;
-    view.violation = violation_marks(*compared.history, context.data.comparison->world, style.catalog);
+    view.violation = compared.violation.get(*compared.history, context.data.comparison->world, style.catalog);
     clear_foreign_message_highlights(Picture::ComparisonStage, context.view_state, view);
     ImGui::SetCursorScreenPos({other_corner.x, other_corner.y + plan.header_height});
     other_stage(style, context, view, picture_size, other_layout_cache, actions);

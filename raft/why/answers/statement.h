@@ -120,6 +120,19 @@ struct Statement {
 
         // A follower that has lost entries.
         StaleMatchIndex, // the leader `node` has the matchIndex `index` for `peer`, which lacks that entry
+
+        // Facts that only present_reasons() states.
+        WonTerm,         // `node` leads `term`
+        TimedOutFirst,   // the same, and its timeout began that term
+        FewRunning,      // a tally: only `nodes` are running
+        FewCopies,       // a tally: only `nodes` store entry `index` of `term`
+        OldTerm,         // entry `index` is of `term`, and `node` leads a later one
+        CommitNotHeard,  // `node` has the commitIndex `index`
+        LacksCommitted,  // `node` lacks the committed entry `index`
+        NotApplied,      // `node` has not applied the committed entry `index`
+        NotAsked,        // no RequestVote is on its way from `node` to `nodes`
+        NothingInFlight, // between `client` and the nodes
+        TermNotAdopted,  // `node` is in a term before `term`
     };
 
     Kind kind = Kind::NotReached;
@@ -160,9 +173,11 @@ inline constexpr auto kStatementNames = std::to_array<std::string_view>({
     "change_waits", "gave_up", "appends", "entry_removed", "no_lease", "read_needs_own_term", "leads_without",
     "can_lead", "can_lead_after_crash", "can_lead_after_update", "others_can_lead", "no_spare_node", "no_majority",
     "logs_limit_votes", "can_lead_after_append", "can_lead_after_overwrite", "loss_undecided", "stale_match_index",
+    "won_term", "timed_out_first", "few_running", "few_copies", "old_term", "commit_not_heard", "lacks_committed",
+    "not_applied", "not_asked", "nothing_in_flight", "term_not_adopted",
     // clang-format on
 });
-static_assert(kStatementNames.size() == static_cast<std::size_t>(Statement::Kind::StaleMatchIndex) + 1);
+static_assert(kStatementNames.size() == static_cast<std::size_t>(Statement::Kind::TermNotAdopted) + 1);
 
 constexpr std::string_view name_of(Statement::Kind kind) {
     return kStatementNames[static_cast<std::size_t>(kind)];

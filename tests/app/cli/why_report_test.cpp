@@ -8,6 +8,8 @@
 #include "app/cli/why_report.h"
 #include "app/files/open_document.h"
 #include "app/text/short_text.h"
+#include "app/text/spoken_text.h"
+#include "raft/why/answers/present_reasons.h"
 #include "tests/app/interface.h"
 #include "tests/golden.h"
 
@@ -49,11 +51,16 @@ TEST(WhyReport, plays_the_whole_trial_in_a_busy_cluster) {
         std::ranges::min_element(session.world().servers, {}, [](const sim::Server& server) {
             return server.node.current_term;
         })->node.id;
-    const why::Claim claim = why::IsUpToDate{old_leader};
+    const raft::NodeId follower = std::ranges::find_if(session.world().servers, [](const sim::Server& server) {
+                                      return server.node.role == raft::Role::Follower;
+                                  })->node.id;
+    const why::Claim claim = why::VotesFor{old_leader, follower};
     const app::WhyReport report = app::why_report(session, claim, {}, language);
     const why::Answer full = why::answer_to(session.run(), session.position(), claim);
-    EXPECT_EQ(report.data.answer.value().outcome,
-              app::answer_text(claim, full, session.world(), false, language.catalog).outcome);
+    const auto present = why::present_reasons(session.run(), session.position(), session.world(), claim, full);
+    ASSERT_NE(report.data.answer.value().outcome, "");
+    EXPECT_EQ(app::spoken_text(report.data.answer.value()),
+              app::spoken_text(app::answer_text(claim, present, full, session.world(), false, language.catalog)));
     EXPECT_LT(why::answer_to(session.run(), session.position(), claim, 20'000).statements.at(0).time,
               why::kTrialDuration)
         << "it is not busy enough";
@@ -99,6 +106,28 @@ TEST(WhyReport, says_why_an_input_had_no_effect) {
     EXPECT_EQ(report.data.event.value().sentence.detail, "This has no effect, because D is not a member.");
 }
 
+app::WhyData why_in(const std::string& scenario, sim::Time ms, const std::optional<why::Claim>& claim) {
+    app::Session session(std::get<file::Scenario>(
+        app::load_scenario((app_tests::assets() / "scenarios" / (scenario + ".json")).string())));
+    app_tests::seek_to(session, ms * sim::kMillisecond);
+    return app::why_report(session, claim, {}, app_tests::languages().get("en")).data;
+}
+
+TEST(WhyReport, begins_with_the_reason_and_adds_only_a_forecast_that_is_news) {
+    const app::AnswerText lasting = why_in("first-election", 300, why::Leads{1}).answer.value();
+    EXPECT_EQ(lasting.because, "Because C timed out first and has won term 1.");
+    EXPECT_EQ(lasting.outcome, "");
+    EXPECT_EQ(why_in("first-election", 10, why::HasLeader{}).answer.value().outcome,
+              "If you wait, C is the leader at 0.177 s.");
+}
+
+TEST(WhyReport, names_the_partition_and_the_missed_write_as_causes_of_a_stale_read) {
+    const std::string stale = event_text(why_in("stale-read", 700, {}).event.value());
+    EXPECT_NE(stale.find("A is isolated"), std::string::npos) << stale;
+    EXPECT_NE(stale.find("SET 8"), std::string::npos) << stale;
+    EXPECT_EQ(event_text(why_in("stale-read", 320, {}).event.value()).find("SET"), std::string::npos);
+}
+
 // A lecturer can read an answer aloud. Asks what the window offers, in the middle and at the end.
 TEST(WhyReport, answers_in_the_shipped_scenarios_are_short) {
     const app::Language& english = app_tests::languages().get("en");
@@ -119,7 +148,10 @@ TEST(WhyReport, answers_in_the_shipped_scenarios_are_short) {
                 std::istringstream words(text_of(report, english.catalog));
                 word_counts.push_back(std::vector<std::string>(std::istream_iterator<std::string>(words), {}).size());
                 const app::AnswerText& answer = report.data.answer.value();
-                EXPECT_LE(1 + !answer.details.empty() + !answer.outcome.empty() + answer.reasons.size(), 8U) << name;
+                EXPECT_LE(1 + !answer.details.empty() + !answer.because.empty() + !answer.outcome.empty() +
+                              answer.reasons.size(),
+                          8U)
+                    << name;
             }
         }
     }

@@ -1,12 +1,16 @@
 // The questions "why not?", their outcomes, the changes that help, and inputs without effect.
 #include "tests/app/statements/answer_statements.h"
 
+#include <gtest/gtest.h>
+
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "app/text/short_text.h"
 #include "app/text/why_not_text.h"
 #include "raft/sim/logs.h"
+#include "raft/why/answers/present_reasons.h"
 #include "tests/why/answers/all_claims.h"
 
 namespace app_tests::statements {
@@ -163,16 +167,31 @@ void check_answer(Moment& moment, const why::Claim& claim, bool with_findings) {
     }
     const why::Answer answer = why::answer_to(run, position, claim);
     asked.reached = answer.reached.value_or(0);
-    const app::AnswerText text = app::answer_text(claim, answer, world, moment.seed() % 2 == 0, Moment::catalog());
-    check(text.title + text.details + text.outcome);
+    const auto present = why::present_reasons(run, position, world, claim, answer);
+    const bool is_about_all_futures =
+        std::holds_alternative<why::IsSafe>(claim) || std::holds_alternative<why::SurvivesFailure>(claim);
+    EXPECT_EQ(present.empty(), is_about_all_futures) << why::name_of(claim);
     Recording branch;
-    for (const app::ReasonText& reason : text.reasons) {
-        const Phrase said = phrases_in(reason.text).front();
-        if (said.key.starts_with("answer.")) check(reason.text); // a warning about the timing has a source of its own
-        if (said.key != "answer.if_timer_fired") continue;
-        const std::vector<sim::Input> fire{sim::SetTimeMode{sim::TimeMode::Timed}, sim::FireTimer{said.node("node")}};
-        branch = record_future(world, why::kTrialDuration, fire);
-        asked.branch = &branch;
+    std::set<std::string> checked;
+    // Without the present reasons, an answer also has the sentences that they replace.
+    for (const auto& first : {present, {}}) {
+        const app::AnswerText text =
+            app::answer_text(claim, first, answer, world, moment.seed() % 2 == 0, Moment::catalog());
+        const auto check_once = [&](const std::string& sentence) {
+            if (checked.insert(sentence).second) check(sentence);
+        };
+        asked.branch = nullptr;
+        for (const std::string& sentence : {text.title, text.details, text.because, text.outcome})
+            check_once(sentence);
+        for (const app::ReasonText& reason : text.reasons) {
+            const Phrase said = phrases_in(reason.text).front();
+            if (said.key.starts_with("answer.")) check_once(reason.text); // a timing warning has a source of its own
+            if (said.key != "answer.if_timer_fired") continue;
+            const std::vector<sim::Input> fire{sim::SetTimeMode{sim::TimeMode::Timed},
+                                               sim::FireTimer{said.node("node")}};
+            if (branch.events.empty()) branch = record_future(world, why::kTrialDuration, fire);
+            asked.branch = &branch;
+        }
     }
     if (!with_findings) return;
     why::WhatIf what_if(run, position, claim, answer);

@@ -1,0 +1,376 @@
+#include "raft/why/answers/present_reasons.h"
+
+#include <algorithm>
+#include <initializer_list>
+#include <tuple>
+#include <utility>
+
+#include "raft/core/client.h"
+#include "raft/sim/capabilities.h"
+#include "raft/sim/logs.h"
+#include "raft/why/answers/reasons.h"
+#include "raft/why/answers/trace_facts.h"
+#include "raft/why/safety/failures.h"
+#include "raft/why/safety/present_leader.h"
+#include "raft/why/safety/voters.h"
+
+namespace why {
+namespace {
+
+using Kind = Statement::Kind;
+using raft::NodeSet;
+using raft::Role;
+using raft::Rule;
+
+// The functions that return bool say whether they have added a reason.
+struct AddPresentReasons {
+    const history::Run& run;
+    history::BranchTime position;
+    const sim::World& world;
+    const Answer& answer;
+    std::vector<Statement> statements = {};
+    sim::Capabilities known{world};
+
+    const raft::Node& state(NodeId node) const { return world.servers[node].node; }
+    const raft::Log& log(NodeId node) const { return sim::log_of(world.servers[node]); }
+    bool leads(NodeId node) const { return world.servers[node].up && state(node).role == Role::Leader; }
+    // A rule that the nodes do not follow is no reason.
+    bool follows(Rule rule) const { return !world.config.options.broken_rules().contains(rule); }
+
+    NodeSet nodes_where(auto matches) const {
+        NodeSet nodes;
+        for (NodeId node = 0; node < world.node_count(); ++node) {
+            if (matches(node)) nodes.insert(node);
+        }
+        return nodes;
+    }
+
+    // --- Parts that the questions share ---
+
+    void add(const Statement& statement) { statements.push_back(statement); }
+
+    bool quote(const Answer& source, std::initializer_list<Kind> kinds) {
+        const auto found = std::ranges::find_first_of(source.statements, kinds, {}, &Statement::kind);
+        if (found == source.statements.end()) return false;
+        add(*found);
+        return true;
+    }
+
+    bool add_if_down(NodeId node) {
+        if (is_running(world.servers[node])) return false;
+        add({.kind = world.servers[node].up ? Kind::Paused : Kind::Stopped, .nodes = {node}});
+        return true;
+    }
+
+    // Adds the faults that keep the node from reaching the others.
+    void add_faults(NodeId node, NodeSet others) {
+        add_if_down(node);
+        for_each_node(others.without({node}), [&](NodeId other) {
+            if (!add_if_down(other) && !are_linked(world, node, other))
+                add({.kind = Kind::Disconnected, .node = node, .nodes = {other}});
+        });
+    }
+
+    void add_faults_from_leader(NodeId node) {
+        const auto leader = newest_leader(world);
+        if (leader) return add_faults(*leader, {node});
+        if (known.knows_all_events()) add({.kind = Kind::NoLeader});
+    }
+
+    // The tally keeps the nodes outside its group, so that "only" is true.
+    bool add_if_too_few(Statement tally, const raft::Configuration& configuration) {
+        const raft::Quorum quorum = configuration.quorum(tally.nodes);
+        if (quorum.is_reached()) return false;
+        tally.group = quorum.group;
+        tally.members =
+            quorum.group == raft::Quorum::Group::OldMembers ? configuration.old_members : configuration.members;
+        add(tally);
+        // Faults are no reason while a majority can be reached.
+        if (tally.node != raft::kNobody &&
+            (!is_running(world.servers[tally.node]) ||
+             !configuration.quorum(reachable_from(world, tally.node).union_with(tally.nodes)).is_reached())) {
+            add_faults(tally.node, all_members(configuration).without(tally.nodes));
+        }
+        return true;
+    }
+
+    // Says where a pending message is that `matches`.
+    bool add_if_pending(auto matches) {
+        const auto add_message = [&](const raft::Message& message, Kind request, Kind reply) {
+            const bool is_reply = message.to == raft::kClientSide;
+            add({.kind = is_reply ? reply : request,
+                 .node = is_reply ? message.to : message.from,
+                 .nodes = {is_reply ? message.from : message.to},
+                 .client = client_of(message),
+                 .message = name_of(message.body)});
+            return true;
+        };
+        for (const sim::InFlight* flying : world.network.in_flight()) {
+            if (!matches(flying->message)) continue;
+            if (!flying->lost) return add_message(flying->message, Kind::RequestInFlight, Kind::ReplyInFlight);
+            return add_message(flying->message, flying->cut ? Kind::RequestCut : Kind::RequestLost, Kind::ReplyLost);
+        }
+        for (const sim::DiskWrite& write : world.writes) {
+            const auto held = std::ranges::find_if(write.held, matches, &sim::DiskWrite::HeldMessage::message);
+            if (held != write.held.end())
+                return add_if_down(write.node) || add_message(held->message, Kind::RequestHeld, Kind::ReplyHeld);
+        }
+        return false;
+    }
+
+    // --- Elections ---
+
+    bool campaigns(NodeId node) const { return state(node).role == Role::Candidate || is_pre_candidate(state(node)); }
+
+    bool add_votes(NodeId node) {
+        const raft::Node& candidate = state(node);
+        const bool is_pre_vote = is_pre_candidate(candidate);
+        if (!known.knows(sim::Detail::Votes) && !known.knows(sim::Detail::VotedFor)) return false;
+        return add_if_too_few({.kind = is_pre_vote ? Kind::PreVotes : Kind::Votes,
+                               .node = node,
+                               .nodes = is_pre_vote ? candidate.pre_votes.granted : votes_for(world, candidate),
+                               .term = candidate.current_term},
+                              candidate.configuration);
+    }
+
+    // After Pre-Vote or a leadership transfer, the first candidate need not have timed out first.
+    bool timed_out_first(NodeId leader) const {
+        const history::History& history = run.history(position.branch);
+        const auto& marks = history.outline().marks();
+        const auto first = std::ranges::find_if(marks, [&](const history::Mark& mark) {
+            return mark.kind == history::Mark::Kind::NewTerm && mark.term == state(leader).current_term;
+        });
+        if (!known.knows_all_events() || first == marks.end() || first->node != leader) return false;
+        return std::ranges::all_of(history.events(first->at, first->at), [&](const history::RecordedEvent& event) {
+            return !event.record.is(raft::NodeEventKind::StartsElection) ||
+                   (event.record.node == leader && event.record.rule == Rule::StartElectionOnTimeout);
+        });
+    }
+
+    void operator()(const Leads& claim) {
+        const raft::Node& node = state(claim.node);
+        if (add_if_down(node.id)) return;
+        if (!can_start_election(world, node.id)) return add({.kind = Kind::NoTimer, .nodes = {node.id}});
+        const auto leader = present_leader(world);
+        if (leader && state(*leader).current_term >= node.current_term && !is_pre_candidate(node)) {
+            return add({.kind = timed_out_first(*leader) ? Kind::TimedOutFirst : Kind::WonTerm,
+                        .node = *leader,
+                        .term = state(*leader).current_term});
+        }
+        if (!campaigns(node.id)) return add({.kind = Kind::NotCandidate, .node = node.id});
+        add_votes(node.id);
+    }
+
+    void operator()(const HasLeader&) {
+        const NodeSet running = nodes_where([&](NodeId node) { return is_running(world.servers[node]); });
+        const bool is_stuck =
+            world.config.options.is_correct_raft() && known.trusts_nodes() && failures_survived(world) < 0;
+        if (is_stuck && add_if_too_few({.kind = Kind::FewRunning, .nodes = running}, deciding_members(world))) return;
+        const auto rank = [&](const sim::Server& server) {
+            return std::tuple(is_running(server) && campaigns(server.node.id), server.node.current_term,
+                              server.node.votes_granted.size());
+        };
+        const NodeId best = std::ranges::max_element(world.servers, {}, rank)->node.id;
+        if (running.contains(best) && campaigns(best)) {
+            add_votes(best);
+        } else if (!quote(answer, {Kind::LeaderStopped, Kind::LeaderPaused})) {
+            add({.kind = Kind::NoCandidate});
+        }
+    }
+
+    void operator()(const VotesFor& claim) {
+        const raft::Node& voter = state(claim.node);
+        if (add_if_down(voter.id) || (!world.servers[claim.candidate].up && add_if_down(claim.candidate))) return;
+        const auto add_fact = [&](Kind kind) {
+            add({.kind = kind,
+                 .node = claim.candidate,
+                 .nodes = {voter.id},
+                 .peer = voter.voted_for,
+                 .term = voter.current_term});
+        };
+        const auto request = vote_request_of(world, claim.candidate);
+        if (!request) return add({.kind = Kind::NotCandidate, .node = claim.candidate});
+        if (voter.current_term > request->term && follows(Rule::VoteOnlyInCurrentTerm))
+            return add_fact(Kind::LaterTerm);
+        if (voter.current_term == request->term && voter.voted_for != raft::kNobody && follows(Rule::VoteOncePerTerm))
+            return add_fact(voter.voted_for == voter.id ? Kind::VotedForItself : Kind::VotedForOther);
+        if (has_newer_log(world, voter.id, *request) && follows(Rule::VoteOnlyIfUpToDate))
+            return add_fact(Kind::NewerLog);
+        if (!known.knows_all_events()) return;
+        const auto is_request = [&](const raft::Message& message) {
+            return message.from == claim.candidate && message.to == voter.id && message.term == request->term &&
+                   std::holds_alternative<raft::RequestVote>(message.body);
+        };
+        if (add_if_pending(is_request)) return;
+        if (!state(claim.candidate).configuration.contains(voter.id)) return add_fact(Kind::NotMember);
+        if (const sim::RecentVoteRequest& heard = world.servers[voter.id].recent.vote_requests[claim.candidate];
+            heard.term == request->term && (!heard.answered || heard.refused_by)) {
+            return add({.kind = Kind::Refused,
+                        .node = claim.candidate,
+                        .nodes = {voter.id},
+                        .message = "RequestVote",
+                        .judgement = {.rule = heard.refused_by.value_or(Rule::DisregardCandidates)}});
+        }
+        add_fact(are_linked(world, claim.candidate, voter.id) ? Kind::NotAsked : Kind::Disconnected);
+    }
+
+    void operator()(const HasSteppedDown& claim) {
+        if (add_if_down(claim.node)) return;
+        const auto term_of = [](const sim::Server& server) { return server.node.current_term; };
+        add({.kind = Kind::TermNotAdopted,
+             .node = claim.node,
+             .term = term_of(*std::ranges::max_element(world.servers, {}, term_of))});
+        add_faults(claim.node, nodes_where([&](NodeId other) {
+                       return state(other).current_term > state(claim.node).current_term;
+                   }));
+    }
+
+    // --- Entries ---
+
+    // Says why a leader that stores the entry has not committed it.
+    bool add_count(NodeId id, raft::Index index) {
+        const raft::Node& leader = state(id);
+        if (add_if_down(id)) return true;
+        if (leader.log.term_at(index) < leader.current_term && follows(Rule::CommitOnlyCurrentTerm)) {
+            add({.kind = Kind::OldTerm, .node = id, .term = leader.log.term_at(index), .index = index});
+            return true;
+        }
+        const NodeSet counted = nodes_where([&](NodeId node) { return leader.match_index[node] >= index; });
+        return known.knows_all_events() &&
+               add_if_too_few(
+                   {.kind = Kind::Copies, .node = id, .nodes = counted, .term = leader.current_term, .index = index},
+                   leader.configuration);
+    }
+
+    // `client` is set if the question is about its request.
+    void add_uncommitted(NodeId node, raft::Index index, raft::ClientId client = 0) {
+        const sim::EntryId entry{index, log(node).term_at(index)};
+        const NodeSet holders = nodes_where([&](NodeId other) { return sim::contains_entry(log(other), entry); });
+        NodeId leader = raft::kNobody;
+        for_each_node(holders, [&](NodeId holder) {
+            if (leads(holder) && (leader == raft::kNobody || state(holder).current_term > state(leader).current_term))
+                leader = holder;
+        });
+        // While a leader still tries, its count comes first.
+        if (leader == raft::kNobody && quote(answer, {Kind::NeverCommitted})) return;
+        const auto is_unknown = [&](NodeId other) {
+            return !known.knows_log(other) || (index <= log(other).last_index() && log(other).term_at(index) == 0);
+        };
+        const Statement copies{.kind = Kind::FewCopies,
+                               .node = leader,
+                               .nodes = holders,
+                               .client = client,
+                               .term = entry.term,
+                               .index = index};
+        const raft::Configuration configuration =
+            leader == raft::kNobody ? sim::configuration_of(world) : state(leader).configuration;
+        if (nodes_where(is_unknown).empty() && follows(Rule::CommitOnlyOnMajority) &&
+            add_if_too_few(copies, configuration)) {
+            return;
+        }
+        if (leader != raft::kNobody && add_count(leader, index)) return;
+        if (!known.knows_all_events()) return;
+        if (leader != raft::kNobody)
+            return add({.kind = Kind::CommitNotHeard, .node = leader, .index = state(leader).commit_index});
+        const auto other = sim::current_leader(world);
+        if (!other) return add({.kind = Kind::NoLeader});
+        add({.kind = Kind::LeaderLacks, .node = *other, .term = state(*other).current_term, .index = index});
+    }
+
+    void add_commit_unknown(NodeId node, raft::Index index, raft::ClientId client = 0) {
+        if (!is_true(Committed{node, index}, world)) return add_uncommitted(node, index, client);
+        if (add_if_down(node) || (leads(node) && add_count(node, index))) return;
+        add({.kind = Kind::CommitNotHeard, .node = node, .index = state(node).commit_index});
+        add_faults_from_leader(node);
+    }
+
+    void operator()(const Committed& claim) { add_uncommitted(claim.node, claim.index); }
+    void operator()(const KnowsCommitted& claim) { add_commit_unknown(claim.node, claim.index); }
+
+    void operator()(const IsUpToDate& claim) {
+        if (add_if_down(claim.node)) return;
+        add({.kind = sim::contains_entry(log(claim.node), world.committed) ? Kind::NotApplied : Kind::LacksCommitted,
+             .node = claim.node,
+             .index = world.committed.index});
+        add_faults_from_leader(claim.node);
+    }
+
+    void operator()(const HasLeadersLog& claim) {
+        if (quote(answer, {Kind::LacksEntries, Kind::ConflictingEntries, Kind::ExtraEntries}))
+            add_faults_from_leader(claim.node);
+    }
+
+    // The leader's latest judgement is needed, and `answer` may quote a future one.
+    void operator()(const HasVote& claim) {
+        const NodeId leader = *present_leader(world);
+        if (add_if_down(leader)) return;
+        if (!quote(answer_to(run, position, claim, 0), {Kind::ChangeWaits}))
+            add({.kind = Kind::NotMember, .node = leader, .nodes = {claim.node}});
+        add_faults(leader, {claim.node});
+    }
+
+    // --- Clients and messages ---
+
+    // Says what the request waits for, if the node has accepted it.
+    bool add_if_accepted(const raft::Node& node, const sim::Client& client) {
+        const auto is_it = [&](const auto& waiting) {
+            return waiting.client == client.id && waiting.request == client.request;
+        };
+        const auto pending = std::ranges::find_if(node.pending_requests, is_it);
+        if (pending != node.pending_requests.end() && node.commit_index < pending->index &&
+            pending->index <= node.log.last_index() && is_it(node.log.at(pending->index))) {
+            add_commit_unknown(node.id, pending->index, client.id);
+            return true;
+        }
+        const auto read = std::ranges::find_if(node.reads.waiting, is_it);
+        if (read == node.reads.waiting.end()) return false;
+        if (committed_term(node) != node.current_term) {
+            add({.kind = Kind::ReadNeedsOwnTerm, .node = node.id, .term = node.current_term});
+            return true;
+        }
+        return add_if_too_few({.kind = Kind::Confirmations,
+                               .node = node.id,
+                               .nodes = raft::nodes_that_confirmed(node, read->round),
+                               .client = client.id},
+                              node.configuration);
+    }
+
+    void operator()(const IsAnswered& claim) {
+        const sim::Client& client = *sim::find_client(world, claim.client);
+        if (client.state != sim::Client::State::Waiting) {
+            if (quote(answer, {Kind::EntryRemoved})) return;
+            return add({.kind = Kind::GaveUp, .client = client.id, .time = client.ended});
+        }
+        const auto is_reply = [&](const raft::Message& message) {
+            const auto* reply = std::get_if<raft::ClientReply>(&message.body);
+            return reply != nullptr && reply->client == client.id && reply->request == client.request;
+        };
+        const auto is_request = [&](const raft::Message& message) {
+            const auto* request = std::get_if<raft::ClientRequest>(&message.body);
+            return request != nullptr && request->client == client.id && request->request == client.request;
+        };
+        if (add_if_pending(is_reply) || add_if_down(client.target) || add_if_accepted(state(client.target), client))
+            return;
+        if (!sim::current_leader(world)) return add({.kind = Kind::NoLeader});
+        if (!add_if_pending(is_request)) add({.kind = Kind::NothingInFlight, .client = client.id});
+    }
+
+    void operator()(const Arrives& claim) {
+        add_if_pending(
+            [&](const raft::Message& message) { return &message == &world.network.find(claim.message)->message; });
+    }
+
+    void operator()(const IsSafe&) {}
+    void operator()(const SurvivesFailure&) {}
+};
+
+} // namespace
+
+std::vector<Statement> present_reasons(const history::Run& run, history::BranchTime position, const sim::World& world,
+                                       const Claim& claim, const Answer& answer) {
+    AddPresentReasons add{run, position, world, answer};
+    std::visit(add, claim);
+    return std::move(add.statements);
+}
+
+} // namespace why

@@ -1,0 +1,216 @@
+// The reasons with which answers begin. They must be true without a look at the future.
+#include "tests/app/statements/reason.h"
+
+namespace app_tests::statements::present_reasons {
+namespace {
+
+using raft::NodeId;
+using raft::NodeSet;
+using R = const reasons::Reason&;
+
+NodeSet nodes_where(R r, auto matches) {
+    NodeSet nodes;
+    for (const sim::Server& server : r.world().servers) {
+        if (matches(server)) nodes.insert(server.node.id);
+    }
+    return nodes;
+}
+
+// Except in a tally, {nodes} is a single node.
+void add(Registry& registry, std::string_view name, bool (*check)(R)) {
+    registry.statement("because." + std::string(name), [check](const Phrase& said, const Context& context) {
+        return check({said, context, said.has("nodes") && !said.has("quorum") ? said.node("nodes") : raft::kNobody});
+    });
+}
+
+// The sentence lists exactly these nodes, and they are no majority of the group that it names.
+bool are_too_few(R r, NodeSet counted) {
+    const NodeSet listed = r.said.has("nodes")              ? r.said.nodes("nodes")
+                           : r.said.key.ends_with(".alone") ? NodeSet{r.node()}
+                                                            : NodeSet();
+    const Phrase& quorum = r.said.phrase("quorum");
+    const auto lacks_majority = [&](const raft::Configuration& configuration) {
+        return std::ranges::any_of(std::array{configuration.members, configuration.old_members}, [&](NodeSet group) {
+            return std::cmp_equal(quorum.number("size"), group.size()) &&
+                   std::cmp_equal(quorum.number("needed"), group.size() / 2 + 1) &&
+                   counted.intersection_with(group).size() <= group.size() / 2;
+        });
+    };
+    if (listed != counted) return false;
+    if (r.said.has("node")) return lacks_majority(r.state(r.node()).configuration);
+    return lacks_majority(sim::configuration_of(r.world())) || !nodes_where(r, [&](const sim::Server& server) {
+                                                                    return lacks_majority(server.node.configuration);
+                                                                }).empty();
+}
+
+bool leads(R r) {
+    return r.server(r.node()).up && r.state(r.node()).role == raft::Role::Leader;
+}
+
+const sim::Client& asking_client(R r) {
+    return *sim::find_client(r.world(), std::get<why::IsAnswered>(r.asked().claim).client);
+}
+
+// The entry of the question, or the one that holds the client's request.
+sim::EntryId entry_of(R r) {
+    if (!r.is_about_request()) return r.asked().entry(r.world());
+    const sim::Client& client = asking_client(r);
+    const raft::Log& log = r.state(client.target).log;
+    for (raft::Index index = log.last_index(); index > 0; --index) {
+        if (log.at(index).client == client.id && log.at(index).request == client.request)
+            return {index, log.term_at(index)};
+    }
+    return {};
+}
+
+bool none_in_flight(R r, auto matches) {
+    const auto& all = r.world().network.in_flight();
+    return std::none_of(all.begin(), all.end(), [&](const sim::InFlight* flying) { return matches(flying->message); });
+}
+
+// These say the same as the reasons of the same name, whose predicates get an empty future.
+void add_shared(Registry& kinds) {
+    for (const std::string name : {"stopped",
+                                   "paused",
+                                   "disconnected",
+                                   "not_member",
+                                   "no_timer",
+                                   "later_term",
+                                   "voted_for_other",
+                                   "newer_log",
+                                   "no_leader",
+                                   "leader_stopped",
+                                   "leader_paused",
+                                   "no_candidate",
+                                   "never_committed",
+                                   "lacks_entries",
+                                   "conflicting_entries",
+                                   "extra_entries",
+                                   "gave_up",
+                                   "entry_removed",
+                                   "request_in_flight",
+                                   "reply_in_flight",
+                                   "change_waits",
+                                   "change_waits.catch_up_before_voting",
+                                   "change_waits.change_one_at_a_time",
+                                   "change_waits.commit_before_change",
+                                   "change_waits.end_joint_consensus"}) {
+        kinds.statement("because." + name, [name](const Phrase& said, const Context& context) {
+            const Recording no_future{.events = {}, .steps = {}, .end = context.world};
+            Asked asked = context.detail<Asked>();
+            asked.branch = &no_future;
+            return registry()
+                .find("answer." + name)
+                ->predicate(said, {context.moment, context.world, {.detail = asked}});
+        });
+    }
+}
+
+void add_elections(Registry& registry) {
+    add(registry, "won_term", [](R r) { return leads(r) && r.state(r.node()).current_term == r.term(); });
+    add(registry, "timed_out_first", [](R r) {
+        const auto& events = r.context.moment.past().events;
+        const auto first = std::ranges::find_if(events, [&](const Event& event) {
+            return event.is(raft::NodeEventKind::StartsElection) && event.as<Acted>()->event.term == r.term();
+        });
+        return leads(r) && r.state(r.node()).current_term == r.term() && first != events.end() &&
+               first->node == r.node() && first->as<Acted>()->step->timer_fired;
+    });
+    add(registry, "not_candidate", [](R r) { return r.state(r.node()).role == raft::Role::Follower; });
+    add(registry, "votes*", [](R r) { return are_too_few(r, r.state(r.node()).votes_granted); });
+    add(registry, "pre_votes*", [](R r) { return are_too_few(r, r.state(r.node()).pre_votes.granted); });
+    add(registry, "few_running*", [](R r) {
+        return are_too_few(r, nodes_where(r, [](const sim::Server& server) { return server.up && !server.paused; }));
+    });
+    add(registry, "voted_for_itself",
+        [](R r) { return r.state(r.one).voted_for == r.one && r.state(r.one).current_term == r.term(); });
+    add(registry, "refused*", [](R r) {
+        return std::ranges::any_of(r.context.moment.past().events, [&](const Event& event) {
+            const auto* acted = event.as<Acted>();
+            if (acted == nullptr || !acted->step->message || !r.is_request(*acted->step->message)) return false;
+            const std::string& rule = r.said.has("rule") ? r.said.phrase("rule").key : r.said.key;
+            return !event.is(raft::NodeEventKind::GrantsVote) && rule.ends_with(info(acted->event.reason.rule).id);
+        });
+    });
+    add(registry, "not_asked", [](R r) {
+        return none_in_flight(r, [&](const raft::Message& message) {
+            return r.is_request(message) && name_of(message.body) == "RequestVote" &&
+                   message.term == r.state(r.node()).current_term;
+        });
+    });
+    add(registry, "term_not_adopted", [](R r) {
+        return leads(r) && r.state(r.node()).current_term < r.term() &&
+               !nodes_where(r, [&](const sim::Server& server) { return server.node.current_term == r.term(); }).empty();
+    });
+}
+
+void add_entries(Registry& registry) {
+    add(registry, "few_copies*", [](R r) {
+        return are_too_few(r, nodes_where(r, [&](const sim::Server& server) {
+                               return sim::contains_entry(sim::log_of(server), entry_of(r));
+                           }));
+    });
+    add(registry, "copies*", [](R r) {
+        return leads(r) && r.index() == entry_of(r).index &&
+               are_too_few(r, nodes_where(r, [&](const sim::Server& server) {
+                               return r.state(r.node()).match_index[server.node.id] >= r.index();
+                           }));
+    });
+    add(registry, "old_term", [](R r) {
+        const raft::Node& leader = r.state(r.node());
+        return leads(r) && entry_of(r) == sim::EntryId{r.index(), r.term()} && r.term() < leader.current_term &&
+               !leader.options.disabled_rules.contains(raft::Rule::CommitOnlyCurrentTerm);
+    });
+    add(registry, "leader_lacks", [](R r) {
+        return leads(r) && r.state(r.node()).current_term == r.term() &&
+               !sim::contains_entry(r.state(r.node()).log, entry_of(r));
+    });
+    add(registry, "commit_not_heard",
+        [](R r) { return r.state(r.node()).commit_index == r.index() && r.index() < entry_of(r).index; });
+    add(registry, "lacks_committed",
+        [](R r) { return r.index() == r.world().committed.index && !r.has_entry(r.state(r.node())); });
+    add(registry, "not_applied", [](R r) {
+        return r.index() == r.world().committed.index && r.has_entry(r.state(r.node())) &&
+               r.state(r.node()).last_applied < r.index();
+    });
+}
+
+void add_clients_and_messages(Registry& registry) {
+    using reasons::Reason;
+    add(registry, "request_held", [](R r) { return r.is_held(&Reason::is_request); });
+    add(registry, "reply_held", [](R r) { return r.is_held(&Reason::is_reply); });
+    add(registry, "request_cut", [](R r) { return r.is_doomed(&Reason::is_request, true); });
+    add(registry, "request_lost", [](R r) { return r.is_doomed(&Reason::is_request, false); });
+    add(registry, "reply_lost", [](R r) { return r.is_doomed(&Reason::is_reply, false); });
+    add(registry, "read_needs_own_term",
+        [](R r) { return leads(r) && committed_term(r.state(r.node())) != r.state(r.node()).current_term; });
+    add(registry, "confirmations", [](R r) {
+        const raft::Reads& reads = r.state(r.node()).reads;
+        return std::ranges::any_of(reads.waiting, [&](const raft::WaitingRead& read) {
+            const auto confirmed = [&](const sim::Server& server) {
+                return server.node.id == r.node() || reads.confirmed[server.node.id] >= read.round;
+            };
+            return read.client == asking_client(r).id && are_too_few(r, nodes_where(r, confirmed));
+        });
+    });
+    add(registry, "nothing_in_flight", [](R r) {
+        const auto is_its = [&](const auto* body) {
+            return body != nullptr && body->client == asking_client(r).id && body->request == asking_client(r).request;
+        };
+        return none_in_flight(r, [&](const raft::Message& message) {
+            return is_its(std::get_if<raft::ClientRequest>(&message.body)) ||
+                   is_its(std::get_if<raft::ClientReply>(&message.body));
+        });
+    });
+}
+
+const Registration kPresentReasons([](Registry& registry) {
+    for (const auto add_group : {add_shared, add_elections, add_entries, add_clients_and_messages})
+        add_group(registry);
+    registry.rare({"because.change_waits", "because.change_waits.end_joint_consensus", "because.leader_lacks",
+                   "because.not_asked", "because.read_needs_own_term", "because.refused.disregard_candidates",
+                   "because.reply_lost"});
+});
+
+} // namespace
+} // namespace app_tests::statements::present_reasons
