@@ -49,7 +49,8 @@ PictureExport export_of(Style style, const ViewState& view_state, const PictureM
     view.seconds_paused = moment.seconds_frozen;
     view.selected.reset();
     view.hovered.reset();
-    view.violation = violation_marks(moment.history, moment.world, style.catalog);
+    view.violation = moment.violation != nullptr ? moment.violation->get(moment.history, moment.world, style.catalog)
+                                                 : violation_marks(moment.history, moment.world, style.catalog);
     const render::Caption caption{.name = contents.title,
                                   .narration = text_runs(contents.narration),
                                   .show_timeline = focus.timeline && contents.timeline,
@@ -84,7 +85,8 @@ std::optional<std::string> FilmRecording::record_frames(const Style& style, cons
         const PictureMoment moment{.history = run_.history(0),
                                    .world = cursor_.world(),
                                    .speed = speed_,
-                                   .seconds_frozen = moments_.seconds_frozen(frames_done_)};
+                                   .seconds_frozen = moments_.seconds_frozen(frames_done_),
+                                   .violation = &violation_};
         if (auto error = writer_->add(export_of(style, view_state, moment, contents).scenes)) return error;
         if (++frames_done_ == moments_.frame_count()) writer_->end();
     }

@@ -8,6 +8,7 @@
 
 #include "app/io/media_writer.h"
 #include "app/lesson/lesson_player.h"
+#include "app/panel_data/violation_cache.h"
 #include "app/session/film.h"
 #include "app/session/view_state.h"
 #include "app/ui/shared/panel_context.h"
@@ -29,8 +30,9 @@ struct PictureExport {
 struct PictureMoment {
     const history::History& history;
     const sim::World& world;
-    double speed = 0;          // of playback; short effects depend on it
-    double seconds_frozen = 0; // see render::View::seconds_paused
+    double speed = 0;                    // of playback; short effects depend on it
+    double seconds_frozen = 0;           // see render::View::seconds_paused
+    ViolationCache* violation = nullptr; // of a film
 };
 struct PictureContents {
     std::string title;
@@ -69,6 +71,7 @@ class FilmRecording {
     history::Run run_;
     FilmMoments moments_;
     sim::Cursor cursor_;
+    ViolationCache violation_;
     int frames_done_ = 0;
 };
 
