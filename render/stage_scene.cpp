@@ -112,7 +112,7 @@ Scene stage_scene(const sim::World& world, const View& view, Rect whole_area, La
     if (view.visible.clients) draw_clients(canvas, clients);
     draw_leases(canvas, partition_lines);
     const Rect caption = view.visible.links ? draw_partition(canvas, groups, partition_lines) : Rect{};
-    draw_messages(canvas, place_messages(world, layout, clients, {area, std::move(cuts), caption}));
+    draw_messages(canvas, place_messages(world, layout, clients, {area, std::move(cuts), caption, view.paused, view.gliding}));
     apply_camera(canvas);
     if (view.visible.logs && logs_in_rows) draw_log_rows(canvas);
     draw_number_badges(scene, view);

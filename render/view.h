@@ -55,6 +55,14 @@ struct Camera {
     friend bool operator==(const Camera&, const Camera&) = default;
 };
 
+// A message that is drawn at this fraction of its path, whatever the simulated time. It may have arrived already.
+struct GlidingMessage {
+    sim::InFlight message;
+    float progress = 0;
+
+    sim::MessageId id() const { return message.id; }
+};
+
 struct View {
     const Theme* theme = nullptr;     // never null in use
     const Catalog* catalog = nullptr; // never null in use
@@ -77,6 +85,8 @@ struct View {
     const sim::World* compared_with = nullptr;
     Camera camera;
     ViolationMarks violation;
+    bool paused = false;                          // messages rest in mid-flight, away from the nodes
+    std::span<const GlidingMessage> gliding = {}; // sorted by id
 
     bool log_view = false;     // the table of all logs takes the place of the nodes, unless the logs are hidden
     raft::Index logs_from = 0; // its first column; 0: follow the focused or the newest entries

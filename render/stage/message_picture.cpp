@@ -398,7 +398,7 @@ void draw_messages(const StageCanvas& canvas, const std::vector<MessagePosition>
         // The cross of a lost message is larger than a small dot.
         const float radius = std::max(style.radius, loss_progress(position) > 0 ? canvas.em(0.5F) : 0);
         canvas.space.occupy({position.at.x - radius, position.at.y - radius, 2 * radius, 2 * radius});
-        if (position.just_lost) continue;
+        if (position.just_lost || position.has_arrived) continue;
         MessageTexts texts = message_texts(canvas.world, *position.message, canvas.catalog);
         const bool routine = texts.priority == MessagePriority::Routine && style.hollow;
         // Stepping stops when a rare message is sent, so that one has its label from the start.
