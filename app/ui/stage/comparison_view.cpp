@@ -118,11 +118,12 @@ void close_button(const Style& style, ImVec2 corner, ImVec2 size, Actions& actio
 }
 
 // The stage of the other branch can be inspected but not changed: actions always apply to the current branch.
-void other_stage(const Style& style, const PanelContext& context, const render::View& view, ImVec2 size,
+void other_stage(const Style& style, const PanelContext& context, render::View view, ImVec2 size,
                  render::LayoutCache& layout_cache, Actions& actions) {
     const Comparison& other = *context.data.comparison;
     const ViewState& view_state = context.view_state;
     const ImVec2 corner = ImGui::GetCursorScreenPos();
+    view.paused = !context.session.playing();
     const render::Scene scene = render::stage_scene(other.world, view, {0, 0, size.x, size.y}, layout_cache);
     ImDrawList& draw_list = *ImGui::GetWindowDrawList();
     draw_list.PushClipRect(corner, {corner.x + size.x, corner.y + size.y}, true);
