@@ -301,6 +301,9 @@ struct HideClients { // Hides the clients until they send a new request.
     std::vector<render::HiddenClient> clients;
 };
 struct ShowAllClients {};
+struct HoldRequest { // Keeps a request to a node back while lacks_leader() is true of that node.
+    RequestForm form;
+};
 
 using ViewAction =
     std::variant<Select, CloseActionCard, ToggleSelected, SelectNodes, Hover, OpenMenu, ShowTab, AskWhyNot, ShowNextTab,
@@ -308,7 +311,7 @@ using ViewAction =
                  ShowTimeRange, FilterLane, ShowHeartbeats, ShowAllMessages, ShowLogsFrom, ToggleMinorEvents,
                  ToggleEventExpanded, ToggleRuleExpanded, TogglePropertyExpanded, RememberStepKind, DismissNotice,
                  ClosePanel, DismissHint, ShowNotice, ZoomToNode, Compare, SelectNext, HideClients, ShowAllClients,
-                 SetLineTool, RequestForm, ShowLogView>;
+                 SetLineTool, RequestForm, HoldRequest, ShowLogView>;
 
 // --- Lesson actions, handled by the LessonPlayer of Document ---
 // After a lesson has ended, LessonBack reopens it and ContinueLesson opens the next one; the others do nothing.
@@ -365,11 +368,15 @@ struct ToggleAskFirst {};
 struct SetReadingSpeed {
     int words_per_minute = 0; // 0: the user presses a key to continue
 };
+enum class Gesture { Write, Cut, Partition };
+struct RememberGesture { // Removes the gesture's hint for good, because the user has used it.
+    Gesture gesture{};
+};
 
 using SettingsAction = std::variant<SwitchLanguage, SwitchTheme, TextLarger, TextSmaller, TextNormal, TogglePresenting,
                                     ToggleReducedMotion, ToggleSlowElections, TogglePanels, ToggleTimeline,
                                     TogglePointerHalo, TogglePressedKeys, RememberTab, KeepTab, WindowGeometry,
-                                    ToggleBothLanguages, ToggleAskFirst, SetReadingSpeed>;
+                                    ToggleBothLanguages, ToggleAskFirst, SetReadingSpeed, RememberGesture>;
 
 // --- File actions, handled by Program ---
 

@@ -6,6 +6,7 @@
 #include <system_error>
 
 #include "raft/file/text/typed_text.h"
+#include "raft/sim/cuts.h"
 #include "raft/sim/world.h"
 
 namespace app {
@@ -79,6 +80,26 @@ std::vector<sim::Input> inputs_of(const RequestForm& form, const sim::World& wor
         }
     }
     return inputs;
+}
+
+RequestForm addressed_to(raft::NodeId node, RequestForm form, const sim::World& world) {
+    form.to = node;
+    const sim::Client* client = form.client ? sim::find_client(world, *form.client) : nullptr;
+    if (client != nullptr && client->state == sim::Client::State::Waiting) {
+        form.client.reset();
+        form.client_count = 1;
+    }
+    return form;
+}
+
+bool lacks_leader(const sim::World& world, raft::NodeId node) {
+    const sim::Server& server = world.servers[node];
+    const raft::NodeId leader = server.node.leader;
+    // Without a running timer, as in manual mode, the node would never notice.
+    if (!server.up || server.paused || server.timer_due == sim::kNever) return false;
+    const sim::Groups groups = sim::groups_of(world);
+    if (leader == raft::kNobody) return groups.count > 1;
+    return !world.servers[leader].up || groups.by_node[leader] != groups.by_node[node];
 }
 
 } // namespace app

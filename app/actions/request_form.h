@@ -24,7 +24,7 @@ struct RequestForm {
     std::optional<raft::ClientId> client; // nullopt: use idle clients
     int client_count = 1;                 // the number of idle clients to use
     int per_second = 0;                   // requests per second; 0 sends a single request
-    bool retries = true;                  // see sim::Request; a steady load always retries
+    bool retries = false;                 // see sim::Request; a steady load always retries
 
     friend bool operator==(const RequestForm&, const RequestForm&) = default;
 };
@@ -47,6 +47,13 @@ std::vector<raft::ClientId> clients_of(const RequestForm& form, const sim::World
 
 // Returns the inputs that send the request, or none if the form is invalid.
 std::vector<sim::Input> inputs_of(const RequestForm& form, const sim::World& world);
+
+// Returns the request of a value that is dropped on a node. It never queues behind another request of its client.
+RequestForm addressed_to(raft::NodeId node, RequestForm form, const sim::World& world);
+
+// Returns whether the node's leader is down, or the node knows none on its side of a partition. Clients reach every
+// node and ask again after a refusal, so a request to such a node would end with the leader of the other side.
+bool lacks_leader(const sim::World& world, raft::NodeId node);
 
 // Increments the value after a SET request, so that consecutive log entries can be told apart.
 void increment_value(RequestForm& form);

@@ -25,7 +25,7 @@ std::vector<sim::Input> rejoin(const sim::World& world, raft::NodeId node);
 enum class LinkState { Intact, CutForward, CutBackward, Cut }; // forward: from the first node to the second
 LinkState link_state(const sim::World& world, raft::NodeId from, raft::NodeId to);
 
-// For a double click on a link: cuts an intact link, and restores any other.
+// For a click on a link: cuts an intact link, and restores any other.
 sim::Input toggle_link(const sim::World& world, raft::NodeId from, raft::NodeId to);
 
 // The same for one direction of the link.

@@ -51,7 +51,7 @@ Outcome heal(State s) {
 }
 Outcome undo(State s) {
     if (s.view_state.is_practicing) return {{UndoAnswer{}}};
-    return only_if(s.session.undo_history().can_undo(), Undo{}, "keys.why_undo");
+    return only_if(s.session.undo_history().can_undo() || !s.view_state.held_requests.empty(), Undo{}, "keys.why_undo");
 }
 Outcome redo(State s) {
     return only_if(s.session.undo_history().can_redo(), Redo{}, "keys.why_redo");

@@ -135,6 +135,9 @@ void for_each_setting(Callback callback) {
     callback("both_languages", &Settings::both_languages);
     callback("ask_first", &Settings::ask_first);
     callback("words_per_minute", &Settings::words_per_minute);
+    callback("has_written", &Settings::has_written);
+    callback("has_cut", &Settings::has_cut);
+    callback("has_partitioned", &Settings::has_partitioned);
 }
 
 nlohmann::ordered_json json_of(const Settings& settings) {
@@ -180,6 +183,11 @@ void apply(Settings& settings, const SettingsAction& action, const Languages& la
                    [&](const WindowGeometry& geometry) { settings.window = geometry; },
                    [&](ToggleBothLanguages) { settings.both_languages = !settings.both_languages; },
                    [&](ToggleAskFirst) { settings.ask_first = !settings.ask_first; },
+                   [&](const RememberGesture& used) {
+                       if (used.gesture == Gesture::Write) settings.has_written = true;
+                       if (used.gesture == Gesture::Cut) settings.has_cut = true;
+                       if (used.gesture == Gesture::Partition) settings.has_partitioned = true;
+                   },
                    [&](const SetReadingSpeed& speed) {
                        settings.words_per_minute = std::clamp(speed.words_per_minute, 0, kMaxWordsPerMinute);
                    },
@@ -219,6 +227,7 @@ std::string SettingsFile::text_to_save() const {
 std::optional<FileProblem> SettingsFile::apply(const SettingsAction& action, const Languages& languages) {
     const Settings before = current_;
     app::apply(current_, action, languages);
+    if (std::holds_alternative<RememberGesture>(action) && current_ == before) return std::nullopt;
     // Save only the setting that the user changed, not those from the command line or a link.
     for_each_setting([&](const char* name, auto member) {
         if (current_.*member == before.*member) return;

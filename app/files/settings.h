@@ -36,6 +36,11 @@ struct Settings {
     bool ask_first = true;       // questions wait for an answer before the lesson shows it
     int words_per_minute = 0;    // reading speed at which a lesson advances automatically; 0: the user presses a key
 
+    // The gestures that the user has used. The stage shows hints for the others.
+    bool has_written = false;
+    bool has_cut = false;
+    bool has_partitioned = false;
+
     friend bool operator==(const Settings&, const Settings&) = default;
 };
 

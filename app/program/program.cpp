@@ -13,6 +13,7 @@
 #include "app/text/spoken_text.h"
 #include "app/text/text_analysis.h"
 #include "app/ui/shared/shortcuts.h"
+#include "raft/sim/cuts.h"
 
 namespace app {
 
@@ -45,6 +46,20 @@ std::string reason_key(sim::Situation situation) {
         case sim::Situation::RemoveTwoAtOnce: return "faults.why_two_at_once";
     }
     return {};
+}
+
+// A held request was meant for one side of a partition. Sent after healing, it would overwrite the other side's value.
+void discard_requests_of_healed_sides(ViewState& view_state, const sim::Groups& before, const sim::World& world) {
+    const sim::Groups after = sim::groups_of(world);
+    const auto is_healed = [&](const RequestForm& form) {
+        const auto side_size = [&](const sim::Groups& groups) {
+            return std::count(groups.by_node.begin(), groups.by_node.begin() + world.node_count(),
+                              groups.by_node[*form.to]);
+        };
+        return after.count < before.count && side_size(after) > side_size(before);
+    };
+    if (std::erase_if(view_state.held_requests, is_healed) > 0)
+        show_notice(view_state, {.key = "gesture.not_sent", .values = {}});
 }
 
 // Dear ImGui shows a tooltip after the mouse has rested on a control for a while.
@@ -232,6 +247,7 @@ void Program::frame(double seconds) {
     if (practice() != nullptr) practice_->tick(elapsed);
     if (auto notice = session.take_notice()) show_notice(view_state_, std::move(*notice));
     sync_with_session(view_state_, session);
+    send_held_requests();
     view_state_.seeking_for = session.progress() ? view_state_.seeking_for + elapsed : 0;
 
     if (document_.lesson_in_control()) view_state_.compared_branch.reset(); // a lesson shows a single branch
@@ -284,7 +300,7 @@ void Program::frame(double seconds) {
     if (!view_state_.panel_collapsed) view_state_.panel_revealed = false; // the panel is not collapsed
     view_state_.panel_and_request_box_fit = memory_.panel_and_request_box_fit;
     view_state_.shows_log_view = memory_.shows_log_view;
-    view_state_.drawing = memory_.gesture.active();
+    view_state_.drawing = memory_.gesture.active() || memory_.value.is_dragged;
     // Dialogs are ImGui popups too, but do not count as menus.
     const bool menu_open = view_state_.dialog == Dialog::None && ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup);
     if (menu_open && !view_state_.menu_open) recent_files_.refresh();
@@ -294,6 +310,20 @@ void Program::frame(double seconds) {
     for (const Action& action : actions)
         apply(action);
     delay_input_on_focus_change();
+}
+
+void Program::send_held_requests() {
+    std::vector<RequestForm>& held = view_state_.held_requests;
+    if (document_.lesson_in_control()) held.clear();
+    if (frozen() || !document_.session().settled()) return;
+    for (const RequestForm& form : std::exchange(held, {})) {
+        const sim::World& world = document_.session().world();
+        if (lacks_leader(world, *form.to)) {
+            held.push_back(form);
+        } else {
+            handle(SessionAction(ApplyInputs{inputs_of(addressed_to(*form.to, form, world), world)}));
+        }
+    }
 }
 
 void Program::delay_input_on_focus_change() {
@@ -340,7 +370,8 @@ double Program::seconds_until_change() const {
     const bool comparison_pending = data_.comparison != nullptr && !data_.comparison->caught_up;
     const bool changing = film_ || (practice() != nullptr && practice()->is_busy()) ||
                           (search_ && search_->is_running()) || data_outdated_ || plays || !session.settled() ||
-                          data_.trials_running || comparison_pending || memory_.camera.progress < 1;
+                          data_.trials_running || comparison_pending || memory_.camera.progress < 1 ||
+                          memory_.is_animating;
     if (changing) return 0;
     const double next_change_in = std::min({seconds_until_view_change(view_state_),
                                             memory_.glossary_tooltip.seconds_until_change(), seconds_until_tooltip()});
@@ -383,9 +414,17 @@ void Program::handle(const SessionAction& action) {
     }
     // The notice about an action is obsolete after undo.
     if (std::holds_alternative<Undo>(action) || std::holds_alternative<Redo>(action)) view_state_.notice.reset();
+    // A held request is not in the run yet, so undoing it only takes it back.
+    if (std::holds_alternative<Undo>(action) && !view_state_.held_requests.empty())
+        return view_state_.held_requests.pop_back();
+    const history::BranchId branch = session.position().branch;
+    const sim::Groups groups = sim::groups_of(session.world());
     const std::uint64_t version = session.version();
     const history::Identity run = session.run().identity(0);
     if (auto notice = document_.apply(action)) show_notice(view_state_, std::move(*notice));
+    if (session.position().branch != branch && !std::holds_alternative<ApplyInputs>(action))
+        view_state_.held_requests.clear();
+    discard_requests_of_healed_sides(view_state_, groups, session.world());
     if (std::holds_alternative<AddServer>(action)) autosave_.follow(run, session.run());
     sync_with_session(view_state_, session);
     // In presentation mode the branch tree may be hidden, so announce the current branch.

@@ -145,6 +145,7 @@ class Program {
     void handle_after_lesson(const LessonAction& action);
     void advance(double seconds);
     void delay_input_on_focus_change();
+    void send_held_requests();
     bool frozen() const;
     void focus_question();
 

@@ -235,6 +235,7 @@ void apply(ViewState& view_state, const ViewAction& action) {
                        if (set.tool == LineTool::None) view_state.notice.reset();
                        view_state.line_tool = set.tool;
                    },
+                   [&](const HoldRequest& hold) { view_state.held_requests.push_back(hold.form); },
                    [&](const RequestForm& form) { view_state.request_form = form; },
                },
                action);
@@ -338,6 +339,7 @@ void sync_with_session(ViewState& view_state, const Session& session) {
     if (offers_restore && session.undo_history().dropped_actions() == 0) view_state.notice.reset();
     const bool exists = view_state.compared_branch && session.run().has(*view_state.compared_branch);
     if (!exists || *view_state.compared_branch == session.position().branch) view_state.compared_branch.reset();
+    if (session.now() < view_state.now) view_state.held_requests.clear();
     if (view_state.now != session.now()) follow_playhead(view_state, session.now());
     const bool changed = view_state.inputs_identity != session.identity() || view_state.version != session.version() ||
                          view_state.now != session.now();

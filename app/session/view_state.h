@@ -42,6 +42,7 @@ struct RunView {
     std::optional<sim::Input> selected_next; // in manual mode, the selected next event
     LineTool line_tool{};
     RequestForm request_form;
+    std::vector<RequestForm> held_requests; // see HoldRequest
     std::vector<render::HiddenClient> hidden_clients;
     bool is_practicing = false;       // the practice screen takes the place of the run
     bool returns_to_practice = false; // the run was opened from there
@@ -51,7 +52,7 @@ struct RunView {
 };
 
 struct ViewState : RunView {
-    bool drawing = false;   // the user was drawing a line on the stage when the last frame ended
+    bool drawing = false;   // the user was drawing a line or dragging the value when the last frame ended
     bool menu_open = false; // some menu or list was open when the last frame ended
     Tab tab = Tab::Events;
     TabSet tabs = TabSet::all(); // the panel's tabs, as of the last frame

@@ -322,9 +322,9 @@ void Window::draw_stage(const render::Rect& rect) {
     memory_.shows_log_view = focus_.layers.logs && context_.view_state.log_view.value_or(focus_.log_view);
     if (comparison_) {
         memory_.stage_corner.y += comparison_->header_height;
-        memory_.stage =
-            comparison(style_, context_, focus_, *comparison_, {rect.width, rect.height},
-                       {memory_.node_positions, memory_.gesture}, memory_.compared_node_positions, actions_);
+        memory_.stage = comparison(style_, context_, focus_, *comparison_, {rect.width, rect.height},
+                                   {memory_.node_positions, memory_.gesture, memory_.messages},
+                                   memory_.compared_node_positions, actions_);
         return ImGui::EndChild();
     }
     const float top_margin = draw_unusual_settings(rect.width);
@@ -332,11 +332,11 @@ void Window::draw_stage(const render::Rect& rect) {
     const float available_height = std::max(1.0F, rect.height - controls.height);
     ImGui::SetCursorPos({0, 0});
     memory_.stage = stage(style_, context_, focus_, {rect.width, available_height}, top_margin,
-                          {memory_.node_positions, memory_.gesture}, actions_);
+                          {memory_.node_positions, memory_.gesture, memory_.messages}, actions_);
     corner_buttons(style_, context_, focus_, memory_.stage, actions_);
     if (controls.height > 0) {
         ImGui::SetCursorPos({0, available_height});
-        stage_controls(style_, context_, controls, actions_);
+        stage_controls(style_, context_, controls, {memory_.stage, memory_.stage_corner, memory_.value}, actions_);
     }
     ImGui::EndChild();
 }
@@ -492,7 +492,21 @@ void Window::draw() {
 } // namespace
 
 void draw_frame(const Style& style, const PanelContext& context, FrameMemory& memory, Actions& actions) {
+    const history::Identity& run = context.session.run().identity(0);
+    const history::BranchId branch = context.session.position().branch;
+    const bool is_other_run = std::exchange(memory.run, run) != run || context.practice != nullptr;
+    if (is_other_run) memory.gesture = {};
+    if (std::exchange(memory.branch, branch) != branch || is_other_run) memory.messages = {};
+    memory.value.rect = {};
+    memory.practice.shows_messages = false;
+
     Window(style, context, memory, actions).draw();
+
+    // What was not drawn does not go on moving.
+    if (memory.value.rect.width <= 0) memory.value = {};
+    if (!memory.practice.shows_messages) memory.practice.messages = {};
+    memory.is_animating =
+        memory.messages.is_moving() || memory.practice.messages.is_moving() || memory.gesture.has_pending_click();
 }
 
 } // namespace app

@@ -19,6 +19,7 @@
 #include "app/ui/shared/rich_text.h"
 #include "app/ui/shared/style.h"
 #include "app/ui/side_panel/side_panel.h"
+#include "app/ui/stage/request_box.h"
 #include "app/ui/stage/stage.h"
 #include "app/ui/timeline/branch_strip.h"
 #include "app/ui/timeline/timeline_mouse.h"
@@ -44,7 +45,12 @@ struct FrameMemory {
     render::Camera camera;
     render::LayoutCache node_positions; // on the stage
     render::LayoutCache compared_node_positions;
-    StageGesture gesture;                  // on the stage
+    StageGesture gesture;   // on the stage
+    MessageMotion messages; // on the stage
+    history::Identity run;  // which `gesture` and `messages` belong to
+    history::BranchId branch = 0;
+    ValueChip value;                       // of the request box
+    bool is_animating = false;             // the next frame differs even without input
     render::Scene stage;                   // as last painted, laid out at the origin
     render::Point stage_corner;            // the screen position of `stage`
     std::optional<Region> focused_region;  // the region that has the keyboard focus

@@ -205,20 +205,12 @@ void draw_lasso_help(Scene& scene, const Theme& theme, Rect area, float em) {
     draw_pointer(scene, theme, lasso.back(), em);
 }
 
-void draw_slash_help(Scene& scene, const Theme& theme, Rect area, float em, bool restores) {
+void draw_cut_help(Scene& scene, const Theme& theme, Rect area, float em) {
     const FourNodes nodes(scene, theme, area, em);
     const Point from = point_in(area, 0.58F, -0.06F);
     const Point to = point_in(area, 0.41F, 0.79F);
-    draw_slash(scene, {theme, em}, from, to, links_crossed(scene, from, to), restores);
+    draw_slash(scene, {theme, em}, from, to, links_crossed(scene, from, to), false);
     draw_pointer(scene, theme, to, em);
-}
-
-void draw_cut_help(Scene& scene, const Theme& theme, Rect area, float em) {
-    draw_slash_help(scene, theme, area, em, false);
-}
-
-void draw_restore_help(Scene& scene, const Theme& theme, Rect area, float em) {
-    draw_slash_help(scene, theme, area, em, true);
 }
 
 void draw_toggle_link_help(Scene& scene, const Theme& theme, Rect area, float em) {
@@ -300,6 +292,16 @@ void draw_arrow(Scene& scene, const Theme& theme, Point from, Point to, float em
     scene.shapes.emplace_back(Line{from, to, {theme.text, em * 0.14F}});
     draw_arrow_head(scene, from, to, em * 0.8F, theme.text);
     if (two_heads) draw_arrow_head(scene, to, from, em * 0.8F, theme.text);
+}
+
+void draw_write_help(Scene& scene, const Theme& theme, Rect area, float em) {
+    const Rect value{area.x, area.bottom() - 1.7F * em, 3.6F * em, 1.7F * em};
+    const Point node = point_in(area, 0.86F, 0.25F);
+    scene.shapes.emplace_back(Box{value, 0.3F * em, theme.surface, {theme.client, kLineWidth * em}});
+    write(scene, value.center() + Point{0, 0.35F * em}, "SET 5", {em, Weight::Bold, Align::Center, theme.client_text});
+    draw_example_node(scene, theme, 0, node, em, DisplayedRole::Leader);
+    draw_arrow(scene, theme, {value.right(), value.y}, node + Point{-1.2F, 0.5F} * em, em, false);
+    draw_pointer(scene, theme, node + Point{0.3F, 0.3F} * em, em);
 }
 
 void draw_scrub_help(Scene& scene, const Theme& theme, Rect area, float em) {
@@ -411,13 +413,14 @@ void draw_mouse(Scene& scene, const Theme& theme, Point corner, Press press, flo
 }
 
 constexpr std::array kHelps{
+    GestureHelp{"help.gesture_link", draw_toggle_link_help},
+    GestureHelp{"help.gesture_partition", draw_cut_help, Press::Drag},
+    GestureHelp{"help.gesture_write", draw_write_help, Press::Drag},
     GestureHelp{"help.gesture_select", draw_select_help},
     GestureHelp{"help.gesture_select_also", draw_add_to_selection_help, Press::Click, false, true},
     GestureHelp{"help.gesture_lasso", draw_lasso_help, Press::Drag, false, true},
     GestureHelp{"help.gesture_closer", draw_zoom_to_node_help, Press::DoubleClick},
     GestureHelp{"help.gesture_cut", draw_cut_help, Press::Drag, true},
-    GestureHelp{"help.gesture_mend", draw_restore_help, Press::Drag, true, true},
-    GestureHelp{"help.gesture_link", draw_toggle_link_help, Press::DoubleClick},
     GestureHelp{"help.gesture_menu", draw_menu_help, Press::RightClick},
     GestureHelp{"help.gesture_scrub", draw_scrub_help, Press::Drag},
     GestureHelp{"help.gesture_zoom", draw_zoom_help, Press::Wheel},

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 #include <cstddef>
 #include <deque>
 #include <optional>
@@ -15,14 +16,20 @@
 
 namespace render {
 
-namespace {
-
 float progress_of(const sim::InFlight& message, sim::Time now) {
     const sim::Progress progress = sim::progress_at(message, now);
     const sim::Time duration = progress.elapsed + progress.remaining;
     if (duration <= 0) return message.due == sim::kNever ? 0 : 1;
     return static_cast<float>(static_cast<double>(progress.elapsed) / static_cast<double>(duration));
 }
+
+// Messages are pulled most of the way to the middle, so they keep their order. A lost message's path ends there.
+float resting_progress(const sim::InFlight& message, sim::Time now) {
+    const float progress = progress_of(message, now);
+    return message.lost ? std::max(progress, 0.6F) : std::lerp(progress, std::clamp(progress, 0.42F, 0.58F), 0.8F);
+}
+
+namespace {
 
 constexpr float kEndGap = 1.1F; // in em; minimum distance of a waiting message from its sender and receiver
 
@@ -164,6 +171,10 @@ std::vector<MessagePosition> place_messages(const sim::World& world, const Stage
         const LinkPath& path = link_paths.get(content.from, content.to);
         return distance(path.from, path.to);
     };
+    const auto settled_progress = [&](const sim::InFlight& message, sim::Time now) {
+        const bool rests = context.paused || (message.due == sim::kNever && message.progress.elapsed == 0);
+        return rests ? resting_progress(message, now) : progress_of(message, now);
+    };
     std::vector<WaitingMessage> waiting;
     for (const sim::InFlight* message : in_flight) {
         const raft::Message& content = message->message;
@@ -171,7 +182,7 @@ std::vector<MessagePosition> place_messages(const sim::World& world, const Stage
         const float length = length_of(content);
         waiting.push_back({.endpoints = {endpoint_of(content.from), endpoint_of(content.to)},
                            .length = std::max(length, 1.0F),
-                           .offset = progress_of(*message, world.now) * length});
+                           .offset = settled_progress(*message, world.now) * length});
     }
     space_out(waiting, layout.em);
 
@@ -182,14 +193,17 @@ std::vector<MessagePosition> place_messages(const sim::World& world, const Stage
         const raft::Message& content = message->message;
         const ClientPath* client_path = client_paths.get(content);
         LinkPath path = link_of(content);
+        const float settled = settled_progress(*message, world.now);
+        const auto glide = std::ranges::lower_bound(context.gliding, message->id, {}, &GlidingMessage::id);
+        const bool glides = glide != context.gliding.end() && glide->id() == message->id;
         MessagePosition position{.message = message,
                                  .at = {},
                                  .heading = {},
-                                 .progress = progress_of(*message, world.now),
+                                 .progress = glides ? glide->progress : settled,
                                  .is_waiting = message->due == sim::kNever};
         float fraction = position.progress;
         if (position.is_waiting && !message->lost) {
-            fraction = next_waiting->offset / next_waiting->length;
+            fraction = next_waiting->offset / next_waiting->length * std::min(position.progress / settled, 1.0F);
             ++next_waiting;
         } else if (message->lost) {
             const float loss_at = loss_fraction(*message, context);
@@ -202,10 +216,15 @@ std::vector<MessagePosition> place_messages(const sim::World& world, const Stage
         set_position(position, fraction, client_path, path);
         placed.push_back(position);
     }
+    for (const auto& [message, progress] : context.gliding) {
+        if (in_flight.find(message.id) != nullptr) continue;
+        placed.push_back({.message = &message, .progress = progress, .has_arrived = true});
+        set_position(placed.back(), progress, client_paths.get(message.message), link_of(message.message));
+    }
     for (const sim::InFlight& message : world.losses.messages) {
         if (!is_loss_visible(world.losses, message, world.now)) continue;
         MessagePosition position{
-            .message = &message, .progress = progress_of(message, world.losses.at), .just_lost = true};
+            .message = &message, .progress = settled_progress(message, world.losses.at), .just_lost = true};
         const raft::Message& content = message.message;
         const float min_distance =
             kEndGap * layout.em; // a message that had not left yet must not be drawn on its sender

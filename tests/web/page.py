@@ -9,6 +9,8 @@ from selenium.webdriver.common.action_chains import ActionChains
 
 from firefox import SITE, Firefox
 
+STAGE = "JSON.parse(raftarium.UTF8ToString(call('stage', page, devicePixelRatio)))"
+
 
 class Page:
     """The page in a browser of its own, which may keep nothing for it, or have no room left. With `site` it comes from a web
@@ -140,6 +142,31 @@ class Page:
     def finger(self, kind, *points):
         self.browser.execute_cdp_cmd("Input.dispatchTouchEvent", {
             "type": kind, "touchPoints": [{"x": x, "y": y, "id": i} for i, (x, y) in enumerate(points)]})
+
+    def tap(self, at):
+        self.finger("touchStart", at)
+        self.finger("touchEnd")
+        self.settles()
+
+    def swipe(self, start, end):
+        """The events come in one task, so that a busy machine cannot turn the swipe into a long touch."""
+        self.ask("""const [start, end] = arguments;
+            for (const [type, part] of [["down", 0], ["move", 0.5], ["move", 1], ["up", 1]]) {
+                const [clientX, clientY] = start.map((from, i) => from + (end[i] - from) * part);
+                canvas.dispatchEvent(new PointerEvent("pointer" + type,
+                    { pointerType: "touch", pointerId: 7, clientX, clientY, bubbles: true, cancelable: true }));
+            }""", start, end)
+        self.settles()
+
+    def stage(self):
+        """The positions of the nodes, the value, the heal button and the struck entries."""
+        return self.ask("return " + STAGE)
+
+    def plays_until(self, condition):
+        """Draws frames of 0.1 s until the condition about `stage` and `frame` holds. Between such calls the page's clock
+        almost stands still, so the run does not depend on the speed of the machine."""
+        self.ask("window.clock ??= performance.now(); performance.now = () => clock += 0.01; window.played = 0")
+        self.until(lambda: self.ask(f"clock += 100; draw(); const frame = ++played, stage = {STAGE}; return {condition}"), condition)
 
     def has_no_errors(self):
         errors = [one["message"] for one in self.browser.get_log("browser")

@@ -15,6 +15,7 @@ from selenium.webdriver.common.keys import Keys
 import film_test  # noqa: F401 (marks its tests)
 import kept_files_test  # noqa: F401 (marks its tests)
 import practice_test  # noqa: F401 (marks its tests)
+import stage_test  # noqa: F401 (marks its tests)
 from page import Page
 from promise import TESTS, test
 
@@ -68,7 +69,8 @@ def a_broken_link_is_told_in_one_line(page):
 
 @test(size=(360, 740), link="#scenario=story&at=420", touch=True)
 def a_finger_selects_and_rests_for_the_menu(page):
-    node_c, kill_c = (225, 337), (110, 459)
+    page.settles()
+    node_c, kill_c = page.stage()["nodes"][2]["at"], (110, 459)
     page.finger("touchStart", node_c)
     page.finger("touchEnd")
     page.press("z")
@@ -95,7 +97,8 @@ def a_short_tap_is_one_however_late_a_busy_phone_tells_its_end(page):
 
 @test(size=(360, 740), link="#scenario=story&at=600", touch=True)
 def a_phone_writes_its_words_anew_with_each_letter(page):
-    number = (105, 655)
+    page.settles()
+    number = page.stage()["value"]
     page.finger("touchStart", number)
     page.finger("touchEnd")
     assert page.ask("return document.activeElement.id") == "text", "the keyboard comes with the touch itself"

@@ -112,7 +112,9 @@ int save_picture(Program& program, Window& window, const StartupRequest& request
         if (program.session().playing()) program.apply(PlayOrPause{});
         program.apply(GoTo{request.at.value_or(0)});
     }
-    const auto moving = [&] { return program.session().seek_target() || program.memory().camera.progress < 1; };
+    const auto moving = [&] {
+        return program.session().seek_target() || program.memory().camera.progress < 1 || program.memory().is_animating;
+    };
     for (int frame = 0; frame < kFramesToSettle || moving(); ++frame) {
         window.wait(0);
         draw(program, window, kFrameTime);

@@ -8,10 +8,13 @@
 #include <string>
 #include <utility>
 
+#include <nlohmann/json.hpp>
+
 #include "app/io/file_system.h"
 #include "app/platform/web/input.h"
 #include "app/platform/web/page.h"
 #include "app/platform/web/script.h"
+#include "raft/sim/logs.h"
 #include "third_party/fonts/fonts.h"
 
 using app::Page;
@@ -98,7 +101,34 @@ EMSCRIPTEN_KEEPALIVE void raftarium_wheel(Page* page, float x, float y, bool is_
 
 // Returns whether the program, rather than the embedding page, handles the wheel or a vertical swipe at (x, y).
 EMSCRIPTEN_KEEPALIVE bool raftarium_uses_movement(Page* page, float x, float y, float delta_y) {
+    if (delta_y == 0 && page->program().memory().value.rect.contains({x, y})) return true; // it is dragged upwards
     return app::consumes_scroll(page->program().view_state(), {x, y}, delta_y);
+}
+
+// Returns what the stage shows and where, as JSON, for tests that cannot look into a canvas. `scale` is the number of
+// canvas pixels per CSS pixel. The text is valid until the next call.
+EMSCRIPTEN_KEEPALIVE const char* raftarium_stage(Page* page, float scale) {
+    using Json = nlohmann::json;
+    const app::FrameMemory& memory = page->program().memory();
+    const auto on_page = [&](render::Point at) { return Json::array({at.x / scale, at.y / scale}); };
+    const auto on_stage = [&](render::Point at) { return on_page(at + memory.stage_corner); };
+    Json stage;
+    stage["value"] = on_page(memory.value.rect.center());
+    stage["heal"] = memory.stage.heal_button.width > 0 ? on_stage(memory.stage.heal_button.center()) : Json();
+    stage["struck"] = Json::array();
+    for (const render::Rect& rect : memory.stage.struck)
+        stage["struck"].push_back(on_stage(rect.center()));
+    for (const sim::Server& server : page->program().session().world().servers) {
+        Json node;
+        if (const render::HitArea* disc = app::disc_of(memory.stage, server.node.id)) node["at"] = on_stage(disc->a);
+        node["leads"] = server.up && server.node.role == raft::Role::Leader;
+        node["value"] = server.node.machine.value;
+        node["last_index"] = sim::log_of(server).last_index();
+        stage["nodes"].push_back(std::move(node));
+    }
+    static std::string text;
+    text = stage.dump();
+    return text.c_str();
 }
 
 // Returns whether Tab currently moves between the program's controls.

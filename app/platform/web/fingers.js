@@ -101,6 +101,7 @@ function listen_to_fingers() {
       pressed = true;
     }
     forget();
+    draw(); // a field that opens on release asks for the keyboard one frame later
     draw(); // a phone shows its keyboard only during an event of the user
     // Remove the hover effect after a tap, and from a menu that a long touch has opened. Else that touch explains what is under it.
     const explains = () => rested && (in_menu || !call("menu_open", page));

@@ -76,6 +76,13 @@ class ChallengePage {
                         .clients = false,
                         .client_column = false};
         view.hovered = hovered_;
+        view.paused = true;
+        PracticeMemory& memory = context_.memory;
+        if (std::exchange(memory.challenge, task_.exercise.id) != task_.exercise.id || !player_.can_undo())
+            memory.messages = {};
+        memory.shows_messages = !style_.reduced_motion;
+        if (memory.shows_messages)
+            view.gliding = memory.messages.advance(world, true, static_cast<double>(ImGui::GetIO().DeltaTime));
         for (const PlayerMove& move : player_.possible_moves()) {
             if (is_hinted(move)) view.selected = target_of(move);
         }

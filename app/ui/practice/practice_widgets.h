@@ -7,6 +7,7 @@
 
 #include "app/actions/action.h"
 #include "app/practice/practice.h"
+#include "app/session/message_motion.h"
 #include "app/ui/shared/style.h"
 #include "render/stage_scene.h"
 
@@ -18,6 +19,9 @@ struct PracticeMemory {
     std::optional<render::Target> hovered; // what the move under the mouse concerns
     std::string chosen_nodes;              // of a question whose answer is a set
     bool hides_answers = false;            // about typed logs
+    MessageMotion messages;                // of a challenge
+    std::string challenge;                 // the id of that challenge
+    bool shows_messages = false;           // in this frame
 };
 
 struct PracticeContext {

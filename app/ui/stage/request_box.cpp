@@ -13,12 +13,15 @@
 #include "app/ui/shared/labels.h"
 #include "app/ui/shared/rich_text.h"
 #include "app/ui/shared/widgets.h"
+#include "app/ui/stage/stage_gesture.h"
 #include "raft/sim/world.h"
+#include "render/draw.h"
 #include "third_party/imgui/outlines.h"
 
 namespace app {
 namespace {
 
+constexpr const char* kPopup = "###request_popup";
 constexpr std::array kClientCounts{3, 10};
 constexpr std::array kRates{1, 2, 5, 10, 20, 50, 100, 200};
 
@@ -133,19 +136,21 @@ void choose_rate(const Style& style, RequestForm& form, float width) {
     end_combo();
 }
 
-// Widths in em: the preferred one, and the smallest one that is still usable.
-struct Width {
-    float preferred;
-    float min;
-};
-constexpr Width kOpWidth{4.6F, 4};
-constexpr Width kNumberWidth{6, 3};
-constexpr Width kTargetWidth{11, 4.5F}; // for texts such as "nobody leads → A"
-// These parts are hidden if the window is too narrow.
-constexpr float kClientWidth = 7;
-constexpr float kRateWidth = 7;
-constexpr float kSendGap = 0.8F;
-constexpr float kMargin = 1; // left and right
+// In em.
+constexpr float kValueWidth = 6.6F;
+constexpr float kOptionWidth = 12;
+constexpr float kPadding = 0.4F; // inside the frame, and between its parts
+constexpr float kMargin = 0.5F;  // left and right of the frame
+constexpr float kErrorWidth = 26;
+
+std::string_view op_name(raft::Op op) {
+    return kOperations[static_cast<std::size_t>(op)].second;
+}
+
+RequestForm as_typed(RequestForm form) {
+    extract_typed_op(form);
+    return form;
+}
 
 void choose_op(const Style& style, raft::Op& op, float width) {
     if (!begin_combo(style, "###op", kOperations[static_cast<std::size_t>(op)].second.data(), width)) return;
@@ -155,20 +160,69 @@ void choose_op(const Style& style, raft::Op& op, float width) {
     end_combo();
 }
 
-// The field accepts any text: an invalid number is marked but not changed, and an operation may precede the number
-// ("add 5"). Returns whether the user pressed Enter in the field.
-bool number_field(const Style& style, const PanelContext& context, RequestForm& form, float width) {
-    const bool has_number = form.op != raft::Op::Get;
-    RequestForm effective = form;
-    extract_typed_op(effective);
+void draw_chip(const Style& style, const RequestForm& form, render::Point center, bool is_held, render::Scene& scene) {
+    const float em = style.em;
+    std::string text = command_text({form.op, parse_number(form.number).value});
+    if (is_held) text = style.catalog.fill("gesture.held", {{"op", text}});
+    const float width = text_width(text) + 1.4F * em;
+    render::Rect box{center.x - width / 2, center.y - 0.9F * em, width, 1.8F * em};
+    box.x = std::max(0.0F, std::min(box.x, scene.area.right() - width));
+    scene.shapes.emplace_back(render::Box{box, 0.4F * em, style.theme.surface, {style.theme.client, 0.11F * em}});
+    render::write(scene, box.center() + render::Point{0, 0.35F * em}, text,
+                  {em, render::Weight::SemiBold, render::Align::Center, style.theme.client_text});
+}
+
+// A click on the value edits it, and a drag picks it up. The field accepts any text: an invalid number is marked but
+// not changed, and an operation may precede the number ("add 5"). Returns whether the user pressed Enter in the field.
+bool value_field(const Style& style, const PanelContext& context, RequestForm& form, ValueChip& chip) {
+    const float em = style.em;
+    const RequestForm effective = as_typed(form);
     const bool is_invalid = effective.op != raft::Op::Get && parse_number(effective.number).error != NumberError::None;
-    ImGui::SetNextItemWidth(width);
+    const ImVec2 min = ImGui::GetCursorScreenPos();
+    chip.rect = {min.x, min.y, std::round(kValueWidth * em), ImGui::GetFrameHeight()};
+    const ImVec2 max{chip.rect.right(), chip.rect.bottom()};
+    const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
+    const std::string_view op = op_name(form.op);
+    const float spare = chip.rect.width - text_width(op);
+    const float number_width = form.op == raft::Op::Get ? 0 : 0.3F * em + text_width(form.number);
+    const float indent =
+        std::floor(std::max(0.4F * em, std::min((spare - number_width) / 2, spare - style.touch_size)));
+    const float op_width = std::floor(indent + text_width(op));
+
+    // A button covers the idle field, which would open a phone's keyboard as soon as a drag begins.
+    const ImGuiID field = ImGui::GetID("###number");
+    const bool is_editing = ImGui::GetActiveID() == field;
+    const bool is_clicked = !is_editing && ImGui::InvisibleButton("###value", {chip.rect.width, chip.rect.height});
+    const bool is_hovered = !is_editing && ImGui::IsItemHovered(ImGuiHoveredFlags_AllowWhenBlockedByPopup);
+    if (is_hovered) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
+    if (is_clicked) {
+        ImGui::GetCurrentContext()->NavActivateId = field;
+        ImGui::GetCurrentContext()->NavActivateFlags = ImGuiActivateFlags_PreferInput;
+    }
+    const ImVec2 pressed_at = ImGui::GetIO().MouseClickedPos[ImGuiMouseButton_Left];
+    if (ImGui::IsMouseClicked(ImGuiMouseButton_Left))
+        chip.is_pressed = (is_editing || is_hovered) && chip.rect.contains({pressed_at.x, pressed_at.y});
+    if (chip.is_pressed && !is_invalid && ImGui::IsMousePosValid() && ImGui::GetMousePos().y < min.y) {
+        chip.is_dragged = true;
+        ImGui::ClearActiveID();
+    }
+    if (chip.is_dragged || !ImGui::IsMouseDown(ImGuiMouseButton_Left)) chip.is_pressed = false;
+
+    ImDrawList& draw = *ImGui::GetWindowDrawList();
+    const ImU32 ink = to_u32(is_invalid ? style.theme.trouble_text : style.theme.client_text);
+    const float padding_y = ImGui::GetStyle().FramePadding.y;
+    if (is_hovered) draw.AddRectFilled(min, max, to_u32(style.theme.sunken), 0.4F * em);
+    outlines::rect(draw, min, max, ink, 0.4F * em, std::max(1.0F, 0.11F * em));
+    draw.AddText({min.x + indent, min.y + padding_y}, ink, op.data(), op.data() + op.size());
+    ImGui::SetCursorScreenPos({min.x + op_width, min.y});
+    ImGui::SetNextItemWidth(chip.rect.width - op_width);
     if (context.view_state.focus_request_box) focus_next_item();
-    ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, is_invalid ? std::max(1.0F, 0.09F * style.em) : 0);
-    ImGui::PushStyleColor(ImGuiCol_Border, to_u32(style.theme.trouble_text));
+    ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {std::round(0.3F * em), padding_y});
+    ImGui::PushStyleColor(ImGuiCol_FrameBg, to_u32(render::kNone));
+    ImGui::PushStyleColor(ImGuiCol_Text, ink);
     std::string typed; // GET has no number. If the user types one, the operation becomes SET.
-    ImGui::InputText("###number", has_number ? &form.number : &typed, ImGuiInputTextFlags_AutoSelectAll);
-    ImGui::PopStyleColor();
+    ImGui::InputText("###number", form.op != raft::Op::Get ? &form.number : &typed, ImGuiInputTextFlags_AutoSelectAll);
+    ImGui::PopStyleColor(2);
     ImGui::PopStyleVar();
     if (!typed.empty()) {
         form.op = raft::Op::Set;
@@ -179,114 +233,124 @@ bool number_field(const Style& style, const PanelContext& context, RequestForm& 
     return enter_pressed() && ImGui::IsItemDeactivated();
 }
 
+// Returns the nearest node whose disc, label or log is under the point or almost so.
+std::optional<raft::NodeId> node_near(const Style& style, const render::Scene& stage, render::Point at) {
+    const auto distance_to = [&](render::HitArea area) {
+        area.radius += style.em;
+        return sim::node_of(area.target) ? render::distance_within(area, at, style.touch_size) : std::nullopt;
+    };
+    const auto nearest = std::ranges::min_element(stage.hits, render::is_nearer, distance_to);
+    if (!stage.area.contains(at) || nearest == stage.hits.end() || !distance_to(*nearest)) return std::nullopt;
+    return sim::node_of(nearest->target);
+}
+
+// Draws the value while it is dragged, and returns the node on which it is dropped. Escape cancels the drag.
+std::optional<raft::NodeId> drag_value(const Style& style, const RequestForm& form, const RequestBoxMemory& memory) {
+    if (ImGui::IsKeyPressed(ImGuiKey_Escape, false)) memory.value.is_dragged = false;
+    if (!memory.value.is_dragged) return std::nullopt;
+    const render::Point mouse = render::Point{ImGui::GetMousePos().x, ImGui::GetMousePos().y} - memory.stage_corner;
+    const std::optional<raft::NodeId> node = node_near(style, memory.stage, mouse);
+    memory.value.is_dragged = ImGui::IsMouseDown(ImGuiMouseButton_Left);
+    if (!memory.value.is_dragged) return node;
+    render::Scene overlay;
+    overlay.area = memory.stage.area;
+    if (const render::HitArea* disc = node ? disc_of(memory.stage, *node) : nullptr) {
+        overlay.shapes.emplace_back(render::Circle{
+            disc->a, disc->radius + 0.3F * style.em, render::kNone, {style.theme.client, 0.25F * style.em}});
+    }
+    // The value floats above the finger, which would hide it.
+    if (ImGui::IsMousePosValid())
+        draw_chip(style, form, mouse - render::Point{0, std::max(style.em, style.touch_size)}, false, overlay);
+    render::paint(overlay, *ImGui::GetForegroundDrawList(), style.fonts, memory.stage_corner);
+    return std::nullopt;
+}
+
 std::string_view send_label_key(const RequestForm& form) {
     return form.per_second == 0 ? "request.send" : "request.start";
 }
 
-constexpr float kCheckSize = 1; // em
-constexpr float kCheckGap = 0.35F;
-
-float retries_width(const Style& style) {
-    return std::max(style.touch_size,
-                    std::ceil(style.em * (kCheckSize + kCheckGap) + text_width(style.text("request.retries"))));
-}
-
-// A checkbox whose box has the size of the text. ImGui's own is as wide as a touch target, for which a phone has no
-// space in this line.
-void choose_retries(const Style& style, RequestForm& form, bool is_load) {
+void choose_retries(const Style& style, RequestForm& form) {
+    const bool is_load = form.per_second > 0;
+    bool retries = form.retries || is_load;
     ImGui::BeginDisabled(is_load);
-    const ImVec2 corner = ImGui::GetCursorScreenPos();
-    const float height = ImGui::GetFrameHeight();
-    if (ImGui::InvisibleButton("###retries", {retries_width(style), height}, ImGuiButtonFlags_EnableNav))
-        form.retries = !form.retries;
-    ImDrawList& draw = *ImGui::GetWindowDrawList();
-    const ImU32 color = ImGui::GetColorU32(ImGuiCol_Text);
-    const float side = std::round(kCheckSize * style.em);
-    const ImVec2 box{std::round(corner.x), std::round(corner.y + (height - side) / 2)};
-    outlines::rect(draw, box, {box.x + side, box.y + side}, ImGui::GetColorU32(ImGuiCol_TextDisabled), 0.2F * side,
-                   std::max(1.0F, 0.09F * side));
-    if (form.retries || is_load)
-        ImGui::RenderCheckMark(&draw, {box.x + 0.17F * side, box.y + 0.17F * side}, color, 0.66F * side);
-    const std::string_view label = style.text("request.retries");
-    draw.AddText({box.x + side + kCheckGap * style.em, corner.y + ImGui::GetStyle().FramePadding.y}, color,
-                 label.data(), label.data() + label.size());
+    if (checkbox(style, style.imgui_label("request.retries", "retries").c_str(), &retries)) form.retries = retries;
     ImGui::EndDisabled();
     item_tooltip(style, style.text(is_load ? "help.retries_of_load" : "help.retries"));
 }
 
-// The width that never changes: margins, arrow and button.
-float fixed_width(const Style& style) {
-    const ImGuiStyle& imgui = ImGui::GetStyle();
-    const float label_width = std::max(text_width(style.text("request.send")), text_width(style.text("request.start")));
-    return style.em * (2 * kMargin + kSendGap) + text_width("→") + imgui.ItemSpacing.x * 3 + label_width +
-           imgui.FramePadding.x * 2;
+// The button is dark while it hides a choice that is not the default.
+void options_button(const Style& style, const sim::World& world, RequestForm& form, ImVec2 box_corner) {
+    constexpr const char* kLabel = "•••###request_options";
+    const bool is_default = form == RequestForm{.op = form.op, .number = form.number, .to = {}, .client = {}};
+    if (is_default ? flat_button(style, kLabel) : segment_button(style, kLabel, true)) ImGui::OpenPopup(kPopup);
+    item_tooltip(style, style.text("help.request_options"));
+    const float bottom = box_corner.y - kPadding * style.em;
+    ImGui::SetNextWindowPos({box_corner.x, bottom}, ImGuiCond_Always, {0, 1});
+    ImGui::SetNextWindowSizeConstraints({0, 0}, {ImGui::GetIO().DisplaySize.x, std::max(bottom, 4 * style.em)});
+    push_popup_style(style);
+    if (ImGui::BeginPopup(kPopup)) {
+        const float width = std::round(kOptionWidth * style.em);
+        const auto label = [&](std::string_view key) {
+            ImGui::SameLine();
+            text_colored(style.text(key), style.theme.muted_text);
+        };
+        choose_op(style, form.op, width);
+        label("request.label_command");
+        choose_target(style, world, form, width);
+        label("request.label_to");
+        choose_client(style, world, form, width);
+        label("request.label_client");
+        choose_rate(style, form, width);
+        label("request.label_rate");
+        choose_retries(style, form);
+        ImGui::EndPopup();
+    }
+    pop_popup_style();
 }
 
-// The request without the parts that are hidden.
-RequestForm visible_part(RequestForm form, const RequestBoxPlan& plan) {
-    if (plan.client_width == 0) {
-        form.client.reset();
-        form.client_count = 1;
-    }
-    if (plan.rate_width == 0) form.per_second = 0;
-    extract_typed_op(form);
-    return form;
+float frame_width(const Style& style) {
+    const float send_width =
+        std::max(button_width(style, style.text("request.send")), button_width(style, style.text("request.start")));
+    return std::ceil(style.em * (kValueWidth + 4 * kPadding) + send_width + button_width(style, "•••"));
 }
 
 } // namespace
 
-float min_request_box_width(const Style& style) {
-    return std::ceil(fixed_width(style) + style.em * (kOpWidth.min + kNumberWidth.min + kTargetWidth.min + 1));
+void draw_held_requests(const Style& style, std::span<const RequestForm> requests, render::Scene& stage) {
+    std::array<float, raft::kMaxNodes> offsets{};
+    for (const RequestForm& form : requests) {
+        const render::HitArea* disc = disc_of(stage, *form.to);
+        if (disc == nullptr) continue;
+        draw_chip(style, form, disc->a + render::Point{0, disc->radius + offsets[*form.to]}, true, stage);
+        offsets[*form.to] += 2 * style.em;
+    }
 }
 
-// If there is little space, the client and the rate are hidden first; then the other parts get narrower. The choice to
-// retry is never hidden.
+float min_request_box_width(const Style& style) {
+    return frame_width(style) + 2 * kMargin * style.em;
+}
+
 RequestBoxPlan plan_request_box(const Style& style, const PanelContext& context, float width) {
     const float em = style.em;
-    const float gap = ImGui::GetStyle().ItemSpacing.x;
-    const float top_margin = std::round(em * 0.2F);
-    const float preferred_controls = em * (kOpWidth.preferred + kNumberWidth.preferred + kTargetWidth.preferred);
-    const float available_width = width - em;
-    const float min_controls = em * (kOpWidth.min + kNumberWidth.min + kTargetWidth.min);
     RequestBoxPlan plan;
-    plan.retries_below = available_width < fixed_width(style) + min_controls + retries_width(style) + gap;
-    const float fixed = fixed_width(style) + (plan.retries_below ? 0 : retries_width(style) + gap);
-    // The client and the rate may take half of the width that the other parts can spare.
-    float remaining = available_width - fixed - (preferred_controls + min_controls) / 2;
-    for (const auto& [part_width, preferred] :
-         {std::pair(&plan.client_width, kClientWidth), std::pair(&plan.rate_width, kRateWidth)}) {
-        if (remaining < em * preferred + gap) continue;
-        *part_width = std::round(em * preferred);
-        remaining -= *part_width + gap;
-    }
-    // 1: all parts have their preferred width; 0: all have the smallest width.
-    const float fraction = std::clamp(0.5F + remaining / (preferred_controls - min_controls), 0.0F, 1.0F);
-    const auto width_of = [&](const Width& range) {
-        return std::round(em * (range.min + fraction * (range.preferred - range.min)));
-    };
-    plan.op_width = width_of(kOpWidth);
-    plan.number_width = width_of(kNumberWidth);
-    plan.target_width = width_of(kTargetWidth);
-    float total = fixed + plan.op_width + plan.number_width + plan.target_width;
-    for (const float part_width : {plan.client_width, plan.rate_width})
-        total += part_width > 0 ? part_width + gap : 0;
-    total = std::min(available_width, std::ceil(total));
-    float height = std::round(ImGui::GetFrameHeight() * (plan.retries_below ? 2.0F : 1.0F) + em * 0.8F);
-    if (const std::string_view error_key =
-            validation_error(visible_part(context.view_state.request_form, plan), context.world);
-        !error_key.empty()) {
+    plan.frame = {std::round(kMargin * em), std::round(em * 0.2F), frame_width(style),
+                  std::round(ImGui::GetFrameHeight() + 2 * kPadding * em)};
+    const std::string_view error_key = validation_error(as_typed(context.view_state.request_form), context.world);
+    if (!error_key.empty()) {
         const TextStyle text_style(style, kSmall);
         plan.error = style.text(error_key);
-        height += std::round(wrapped_height(plan.error, total - 2 * kMargin * em) + em * 0.3F);
+        plan.frame.width = std::max(plan.frame.width, std::round(std::min(kErrorWidth * em, width - 2 * kMargin * em)));
+        plan.frame.height += std::round(wrapped_height(plan.error, plan.frame.width - 2 * kPadding * em) + em * 0.3F);
     }
-    plan.frame = {std::round((width - total) / 2), top_margin, total, height};
-    plan.height = top_margin + height + std::round(em * 0.7F);
+    plan.height = plan.frame.bottom() + std::round(em * 0.7F);
     return plan;
 }
 
-void request_box(const Style& style, const PanelContext& context, const RequestBoxPlan& plan, Actions& actions) {
+void request_box(const Style& style, const PanelContext& context, const RequestBoxPlan& plan,
+                 const RequestBoxMemory& memory, Actions& actions) {
     const sim::World& world = context.world;
     const float em = style.em;
+    const float padding = kPadding * em;
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     const ImVec2 top_left{corner.x + plan.frame.x, corner.y + plan.frame.y};
     const ImVec2 bottom_right{top_left.x + plan.frame.width, top_left.y + plan.frame.height};
@@ -294,54 +358,47 @@ void request_box(const Style& style, const PanelContext& context, const RequestB
     draw_list.AddRectFilled(top_left, bottom_right, to_u32(style.theme.surface), em * 0.75F);
     outlines::rect(draw_list, top_left, bottom_right, to_u32(style.theme.border), em * 0.75F);
 
-    ImGui::SetCursorScreenPos({top_left.x + em * kMargin, std::round(top_left.y + em * 0.4F)});
+    ImGui::SetCursorScreenPos({std::round(top_left.x + padding), std::round(top_left.y + padding)});
     RequestForm form = context.view_state.request_form;
-    if (plan.client_width > 0) {
-        choose_client(style, world, form, plan.client_width);
-        ImGui::SameLine();
-    }
-    choose_op(style, form.op, plan.op_width);
-    ImGui::SameLine();
-    const bool enter_was_pressed = number_field(style, context, form, plan.number_width);
+    const bool enter_was_pressed = value_field(style, context, form, memory.value);
     // On a phone the keyboard covers half of the window, so the layout must keep this box visible.
     const bool opens_keyboard = style.touch_size > 0 && ImGui::IsItemActivated();
     if (opens_keyboard && !context.view_state.request_revealed) actions.emplace_back(FocusRequestBox{});
-    ImGui::SameLine();
-    text_colored("→", style.theme.muted_text);
-    ImGui::SameLine();
-    RequestForm effective = visible_part(form, plan);
-    choose_target(style, world, effective, plan.target_width);
-    form.to = effective.to;
-    if (plan.rate_width > 0) {
-        ImGui::SameLine();
-        choose_rate(style, form, plan.rate_width);
-    }
-    if (!plan.retries_below) {
-        ImGui::SameLine();
-        choose_retries(style, form, effective.per_second > 0);
-    }
-    ImGui::SameLine(0, em * kSendGap);
 
-    effective = visible_part(form, plan);
-    const std::vector<sim::Input> inputs = inputs_of(effective, world);
+    RequestForm request = as_typed(form);
+    const std::optional<raft::NodeId> dropped_on = drag_value(style, request, memory);
+    if (dropped_on) request = addressed_to(*dropped_on, request, world);
+    const std::vector<sim::Input> inputs = inputs_of(request, world);
     const bool can_send =
         std::ranges::any_of(inputs, [&](const sim::Input& input) { return sim::has_effect(world, input); });
-    const bool pressed = primary_button(style, style.imgui_label(send_label_key(effective), "send").c_str(), can_send);
-    if (plan.retries_below) {
-        ImGui::SetCursorScreenPos({top_left.x + em * kMargin, ImGui::GetItemRectMax().y});
-        choose_retries(style, form, effective.per_second > 0);
+    ImGui::SameLine(0, std::round(padding));
+    bool pressed = primary_button(style, style.imgui_label(send_label_key(request), "send").c_str(), can_send);
+    // The click that closes the options counts as well.
+    if (ImGui::IsPopupOpen(kPopup) && ImGui::IsItemHovered(ImGuiHoveredFlags_AllowWhenBlockedByPopup))
+        pressed = ImGui::IsMouseClicked(ImGuiMouseButton_Left);
+    if (ImGui::IsItemHovered()) {
+        item_tooltip(style,
+                     client_preview(style, world, request) + " → " +
+                         (request.to ? node_name(*request.to, style.catalog) : leader_text(style, world, request)));
     }
+    ImGui::SameLine(0, std::round(padding));
+    options_button(style, world, form, top_left);
     if (!plan.error.empty()) {
         const TextStyle text_style(style, kSmall);
-        const float width = plan.frame.width - 2 * kMargin * em;
-        draw_wrapped(
-            {top_left.x + em * kMargin, std::round(bottom_right.y - em * 0.4F - wrapped_height(plan.error, width))},
-            width, plan.error, style.theme.trouble_text);
+        const float width = plan.frame.width - 2 * padding;
+        draw_wrapped({top_left.x + padding, std::round(bottom_right.y - padding - wrapped_height(plan.error, width))},
+                     width, plan.error, style.theme.trouble_text);
     }
-    const bool sent = can_send && (pressed || enter_was_pressed);
+    const bool sent = can_send && (pressed || enter_was_pressed || dropped_on);
     if (sent) increment_value(form);
     if (form != context.view_state.request_form) actions.emplace_back(form);
-    if (sent) actions.emplace_back(ApplyInputs{inputs});
+    if (sent && dropped_on && lacks_leader(world, *dropped_on)) {
+        if (context.lesson_in_control()) actions.emplace_back(TakeOver{});
+        actions.emplace_back(HoldRequest{request});
+    } else if (sent) {
+        actions.emplace_back(ApplyInputs{inputs});
+    }
+    if (sent && dropped_on) actions.emplace_back(RememberGesture{Gesture::Write});
     if (!can_send && enter_was_pressed) actions.emplace_back(FocusRequestBox{}); // let the user correct the input
 }
 

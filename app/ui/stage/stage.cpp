@@ -1,9 +1,9 @@
 #include "app/ui/stage/stage.h"
 
 #include <algorithm>
+#include <iterator>
 #include <variant>
 
-#include "app/commands/cluster_commands.h"
 #include "app/commands/step_commands.h"
 #include "app/panel_data/why_data.h"
 #include "app/ui/shared/context_menus.h"
@@ -12,78 +12,14 @@
 #include "app/ui/shared/widgets.h"
 #include "app/ui/stage/action_card.h"
 #include "app/ui/stage/context_menu.h"
+#include "app/ui/stage/request_box.h"
+#include "raft/sim/capabilities.h"
 #include "render/draw.h"
 #include "render/scene.h"
-#include "render/stage/gesture_picture.h"
+#include "render/stage/message_text.h"
 #include "render/stage_scene.h"
 
 namespace app {
-
-StageGesture::Kind StageGesture::kind_of(LineTool tool) {
-    if (tool == LineTool::None) return Kind::None;
-    return tool == LineTool::Select ? Kind::Lasso : Kind::Slash;
-}
-
-void StageGesture::begin(Kind kind, render::Point at, bool restores) {
-    kind_ = kind;
-    restores_ = restores;
-    path_ = {at};
-}
-
-// Returns whether the mouse has moved far enough for a line. If not, the user only clicked.
-bool StageGesture::is_drag(const Style& style) const {
-    return std::ranges::any_of(path_,
-                               [&](render::Point p) { return render::distance(p, path_.front()) > style.em * 0.4F; });
-}
-
-void StageGesture::update(const Style& style, const sim::World& world, render::Point mouse, render::Scene& scene,
-                          Actions& actions) {
-    if (!active()) return;
-    if (ImGui::IsKeyPressed(ImGuiKey_Escape, false)) {
-        kind_ = Kind::None;
-        return;
-    }
-    if (render::distance(mouse, path_.back()) > 1) path_.push_back(mouse);
-    const bool released = !ImGui::IsMouseDown(ImGuiMouseButton_Left);
-    if (is_drag(style)) {
-        if (kind_ == Kind::Slash) update_slash(style, world, released, scene, actions);
-        if (kind_ == Kind::Lasso) update_lasso(style, released, scene, actions);
-    }
-    if (released) kind_ = Kind::None;
-}
-
-// A straight line from the first point to the mouse.
-void StageGesture::update_slash(const Style& style, const sim::World& world, bool released, render::Scene& scene,
-                                Actions& actions) const {
-    const bool restoring = restores_ || ImGui::GetIO().KeyShift;
-    const render::Point from = path_.front();
-    const render::Point to = path_.back();
-    std::vector<render::LinkTarget> links = render::links_crossed(scene, from, to);
-    std::erase_if(links, [&](const render::LinkTarget& link) {
-        return link_state(world, link.from, link.to) == (restoring ? LinkState::Intact : LinkState::Cut);
-    });
-    if (!released) return render::draw_slash(scene, {style.theme, style.em}, from, to, links, restoring);
-    if (links.empty()) {
-        actions.emplace_back(ShowNotice{{.key = restoring ? "gesture.mends_none" : "gesture.cuts_none", .values = {}}});
-        return;
-    }
-    std::vector<sim::Input> inputs;
-    for (const render::LinkTarget& link : links) {
-        if (restoring) {
-            inputs.emplace_back(sim::RestoreLink{link.from, link.to, true});
-        } else {
-            inputs.emplace_back(sim::Cut{link.from, link.to, true});
-        }
-    }
-    actions.emplace_back(ApplyInputs{std::move(inputs)});
-}
-
-void StageGesture::update_lasso(const Style& style, bool released, render::Scene& scene, Actions& actions) const {
-    const raft::NodeSet nodes = render::nodes_within(scene, path_);
-    if (!released) return render::draw_lasso(scene, {style.theme, style.em}, path_, nodes);
-    if (!nodes.empty()) actions.emplace_back(SelectNodes{nodes});
-}
-
 namespace {
 
 render::Rect bounds_of(const render::HitArea& area) {
@@ -137,26 +73,72 @@ void handle_keys(const KeyboardTargets& keys, const PanelContext& context, Actio
     if (!is_answer) actions.emplace_back(OpenMenu{*keys.pressed});
 }
 
-// Returns the input for a double click on a link. Near an end it cuts or restores the direction away from that end; in
-// the middle, both directions.
-sim::Input link_change_at(const render::Scene& scene, render::Point mouse, const sim::World& world,
-                          const render::LinkTarget& link) {
-    constexpr float kEndFraction = 0.28F;
-    const float fraction = render::fraction_along_link(scene, link, mouse);
-    if (fraction < kEndFraction) return toggle_link_one_way(world, link.from, link.to);
-    if (fraction > 1 - kEndFraction) return toggle_link_one_way(world, link.to, link.from);
-    return toggle_link(world, link.from, link.to);
+// Returns what a click is meant for. Heartbeats pass all the time, so they yield to their link unless they hardly move
+// and are hit directly.
+std::optional<render::Target> target_at(const Style& style, const PanelContext& context, const render::Scene& scene,
+                                        render::Point mouse) {
+    const auto target = render::hit_test(scene, mouse, style.touch_size);
+    if (!target || !std::holds_alternative<render::MessageTarget>(*target)) return target;
+    if (ImGui::IsMouseClicked(ImGuiMouseButton_Right)) return target;
+    constexpr double kMaxAimingSpeed = 0.005; // a message then takes seconds to cross its link
+    const bool is_slow = !context.session.playing() || context.session.speed() <= kMaxAimingSpeed;
+    render::Scene rest;
+    std::ranges::copy_if(scene.hits, std::back_inserter(rest.hits), [&](const render::HitArea& area) {
+        const auto* hit = std::get_if<render::MessageTarget>(&area.target);
+        const sim::InFlight* message = hit == nullptr ? nullptr : context.world.network.find(hit->message);
+        if (message == nullptr || message->due == sim::kNever) return true;
+        if (is_slow && render::distance_within(area, mouse)) return true;
+        return render::message_texts(context.world, *message, style.catalog).priority !=
+               render::MessagePriority::Routine;
+    });
+    const auto below = render::hit_test(rest, mouse, style.touch_size);
+    return below && std::holds_alternative<render::LinkTarget>(*below) ? below : target;
 }
 
-// The gesture that a mouse press begins. Ctrl draws a line through links, wherever it begins. Shift draws a lasso,
-// unless it begins on a node, which it adds to the selection.
-StageGesture::Kind gesture_at(const render::Scene& scene, render::Point mouse) {
-    if (!ImGui::IsMouseClicked(ImGuiMouseButton_Left)) return StageGesture::Kind::None;
-    if (ImGui::GetIO().KeyCtrl) return StageGesture::Kind::Slash;
-    if (!ImGui::GetIO().KeyShift) return StageGesture::Kind::None;
-    const auto target = render::hit_test(scene, mouse);
-    const bool on_node = target && std::holds_alternative<render::NodeTarget>(*target);
-    return on_node ? StageGesture::Kind::None : StageGesture::Kind::Lasso;
+// What the mouse points at.
+struct Pointer {
+    render::Point at;
+    std::optional<render::Target> target = {};
+    std::optional<render::LinkTarget> link = {}; // that a click cuts or restores
+    bool on_heal_button = false;
+    bool can_partition = false;
+};
+
+Pointer pointer_at(const Style& style, const PanelContext& context, const render::View& view,
+                   const render::Scene& scene, render::Point mouse) {
+    const bool is_asking = context.lesson_in_control() && context.lesson->is_asking();
+    if (!sim::Capabilities(context.world).accepts_inputs() || is_asking || !view.visible.links || view.shows_log_view())
+        return {mouse, render::hit_test(scene, mouse, style.touch_size)};
+    const auto exact = render::hit_test(scene, mouse);
+    const bool on_item = exact && !std::holds_alternative<render::LinkTarget>(*exact) &&
+                         !std::holds_alternative<render::MessageTarget>(*exact);
+    const render::HitArea heal_button{.target = {}, .a = {}, .b = {}, .rect = scene.heal_button};
+    if (scene.heal_button.width > 0 && render::distance_within(heal_button, mouse, on_item ? 0 : style.touch_size))
+        return {.at = mouse, .on_heal_button = true};
+    Pointer pointer{mouse, target_at(style, context, scene, mouse)};
+    pointer.can_partition = !on_item;
+    // A finger that closes a card can hardly miss all links.
+    const bool closes_card = style.touch_size > 0 && context.view_state.card_open;
+    const auto* link = pointer.target ? std::get_if<render::LinkTarget>(&*pointer.target) : nullptr;
+    if (link != nullptr && !closes_card) pointer.link = *link;
+    return pointer;
+}
+
+// Begins the gesture of a mouse press. Ctrl draws a line through links, wherever it begins. Shift draws a lasso, unless
+// it begins on a node, which it adds to the selection.
+void begin_gesture(const render::Scene& scene, const sim::World& world, const Pointer& pointer, StageGesture& gesture) {
+    if (ImGui::GetIO().KeyCtrl) {
+        gesture.begin(StageGesture::Kind::Slash, pointer.at);
+    } else if (ImGui::GetIO().KeyShift) {
+        const bool on_node = pointer.target && std::holds_alternative<render::NodeTarget>(*pointer.target);
+        if (!on_node) gesture.begin(StageGesture::Kind::Lasso, pointer.at);
+    } else if (pointer.on_heal_button) {
+        gesture.begin_on_heal_button(pointer.at);
+    } else if (pointer.link) {
+        gesture.begin_on_link(scene, world, *pointer.link, pointer.at);
+    } else if (pointer.can_partition) {
+        gesture.begin(StageGesture::Kind::Partition, pointer.at);
+    }
 }
 
 // In manual mode, a click on a message delivers it.
@@ -172,10 +154,10 @@ bool deliver_clicked(const std::optional<render::Target>& target, const ManualMo
     return false;
 }
 
-void handle_mouse(const render::Scene& scene, render::Point mouse, const PanelContext& context, bool has_key_focus,
-                  const ManualMode* manual, float touch_size, Actions& actions) {
+void handle_mouse(const Pointer& pointer, const PanelContext& context, bool has_key_focus, const ManualMode* manual,
+                  Actions& actions) {
     const ViewState& view_state = context.view_state;
-    const auto target = render::hit_test(scene, mouse, touch_size);
+    const std::optional<render::Target>& target = pointer.target;
     // If the world moves under a resting mouse, the item that appears there is not hovered until the mouse moves.
     const ImVec2 moved_by = ImGui::GetIO().MouseDelta;
     const bool moved = moved_by.x != 0 || moved_by.y != 0;
@@ -194,7 +176,8 @@ void handle_mouse(const render::Scene& scene, render::Point mouse, const PanelCo
     if (ImGui::IsMouseClicked(ImGuiMouseButton_Left) && !deliver_clicked(target, manual, view_state, actions)) {
         const bool is_message = target && std::holds_alternative<render::MessageTarget>(*target);
         const bool is_entry = target && std::holds_alternative<render::EntryTarget>(*target);
-        actions.emplace_back(Select{.target = target, .opens_card = node != nullptr || is_entry || is_message});
+        actions.emplace_back(Select{.target = pointer.link ? std::nullopt : target,
+                                    .opens_card = node != nullptr || is_entry || is_message});
         // Pause, or the message would arrive before the user has read its card.
         if (is_message && context.session.playing() && !context.lesson_in_control())
             actions.emplace_back(PlayOrPause{});
@@ -208,9 +191,6 @@ void handle_mouse(const render::Scene& scene, render::Point mouse, const PanelCo
         actions.emplace_back(OpenMenu{*target});
     }
     if (drawing || !ImGui::IsMouseDoubleClicked(ImGuiMouseButton_Left)) return;
-    if (const auto* link = std::get_if<render::LinkTarget>(&*target)) {
-        actions.emplace_back(ApplyInputs{link_change_at(scene, mouse, context.world, *link)});
-    }
     if (node != nullptr) actions.emplace_back(ZoomToNode{node->node});
 }
 
@@ -263,19 +243,34 @@ render::Scene stage(const Style& style, const PanelContext& context, const Lesso
         view.compared_with = &context.data.comparison->world;
         clear_foreign_message_highlights(Picture::Stage, view_state, view);
     }
+    view.interactive = sim::Capabilities(world).accepts_inputs() && !context.lesson_in_control();
+    view.paused = !context.session.playing();
+    // The two stages of a comparison must show the same message at the same position.
+    if (style.reduced_motion || view.compared_with != nullptr) {
+        memory.messages = {};
+    } else {
+        view.gliding = memory.messages.advance(world, view.paused, context.seconds);
+    }
     const float top = std::min(top_margin, size.y / 2);
     render::Scene scene = render::stage_scene(world, view, {0, top, size.x, size.y - top}, memory.layout_cache);
 
     const ImVec2 at = ImGui::GetIO().MousePos;
     const render::Point mouse{at.x - corner.x, at.y - corner.y};
+    ImGui::InvisibleButton("###world", size, ImGuiButtonFlags_MouseButtonLeft | ImGuiButtonFlags_MouseButtonRight);
+    const bool under_mouse = ImGui::IsItemHovered();
+    const Pointer pointer = under_mouse ? pointer_at(style, context, view, scene, mouse) : Pointer{mouse};
     memory.gesture.update(style, world, mouse, scene, actions);
+    const bool can_click = !ImGui::IsMouseDown(ImGuiMouseButton_Left) && ImGui::GetIO().KeyMods == 0 &&
+                           view_state.line_tool == LineTool::None && style.touch_size <= 0;
+    if (can_click && (pointer.link || pointer.on_heal_button)) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
+    if (can_click && pointer.link && view_state.hovered == pointer.target)
+        draw_link_tool(style, world, *pointer.link, mouse, scene);
+    draw_held_requests(style, view_state.held_requests, scene);
     ImDrawList& draw_list = *ImGui::GetWindowDrawList();
     draw_list.PushClipRect(corner, {corner.x + size.x, corner.y + size.y}, true);
     render::paint(scene, draw_list, style.fonts, {corner.x, corner.y});
     draw_list.PopClipRect();
 
-    ImGui::InvisibleButton("###world", size, ImGuiButtonFlags_MouseButtonLeft | ImGuiButtonFlags_MouseButtonRight);
-    const bool under_mouse = ImGui::IsItemHovered();
     const KeyboardTargets keys = view_state.keyboard_focus
                                      ? navigate_scene(style, scene, {corner.x, corner.y}, view_state.hovered)
                                      : KeyboardTargets{};
@@ -286,10 +281,8 @@ render::Scene stage(const Style& style, const PanelContext& context, const Lesso
                              view_state.line_tool == LineTool::Heal);
         actions.emplace_back(SetLineTool{});
     } else if (under_mouse && !memory.gesture.active()) {
-        handle_mouse(scene, mouse, context, has_key_focus, manual ? &*manual : nullptr, style.touch_size, actions);
-        if (const auto kind = gesture_at(scene, mouse); kind != StageGesture::Kind::None) {
-            memory.gesture.begin(kind, mouse);
-        }
+        handle_mouse(pointer, context, has_key_focus, manual ? &*manual : nullptr, actions);
+        if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) begin_gesture(scene, world, pointer, memory.gesture);
     } else if (view_state.hovered && !has_key_focus) {
         actions.emplace_back(Hover{});
     }

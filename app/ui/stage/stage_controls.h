@@ -1,7 +1,9 @@
-// Arranges the controls below the nodes: the members bar, the request box, and the button that adds a server.
+// Arranges the controls below the nodes: the members bar, the request box, the button that adds a server, and the hints
+// about gestures.
 #pragma once
 
 #include <optional>
+#include <vector>
 
 #include <imgui.h>
 
@@ -17,7 +19,8 @@ struct StageControlsPlan {
     float height = 0;
     std::optional<MembersBarPlan> members;
     std::optional<RequestBoxPlan> request;
-    std::optional<ImVec2> add_button; // its position, if it is not in the members bar
+    std::optional<ImVec2> add_button;     // its position, if it is not in the members bar
+    std::vector<render::Rect> hint_areas; // space that the controls leave free, so that hints cover and move nothing
 };
 
 // `size` is that of the stage together with these controls.
@@ -25,6 +28,7 @@ StageControlsPlan plan_stage_controls(const Style& style, const PanelContext& co
                                       bool has_request_box);
 
 // Draws at ImGui's cursor.
-void stage_controls(const Style& style, const PanelContext& context, const StageControlsPlan& plan, Actions& actions);
+void stage_controls(const Style& style, const PanelContext& context, const StageControlsPlan& plan,
+                    const RequestBoxMemory& memory, Actions& actions);
 
 } // namespace app

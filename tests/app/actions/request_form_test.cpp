@@ -59,7 +59,7 @@ TEST(RequestForm, invalid_number_is_an_error_except_for_get) {
     EXPECT_TRUE(app::inputs_of(form, world).empty());
     form.op = raft::Op::Get;
     EXPECT_EQ(app::validation_error(form, world), "");
-    EXPECT_EQ(app::inputs_of(form, world), (std::vector<sim::Input>{sim::Request{1, {}, {raft::Op::Get, 0}}}));
+    EXPECT_EQ(app::inputs_of(form, world), (std::vector<sim::Input>{sim::Request{1, {}, {raft::Op::Get, 0}, false}}));
 }
 
 TEST(RequestForm, uses_free_clients_unless_one_is_named) {
@@ -67,7 +67,7 @@ TEST(RequestForm, uses_free_clients_unless_one_is_named) {
     sim::apply(world, sim::Request{2, {}, {raft::Op::Get, 0}});
     const raft::Command five{raft::Op::Set, 5};
     EXPECT_EQ(
-        app::inputs_of({.client_count = 3}, world),
+        app::inputs_of({.client_count = 3, .retries = true}, world),
         (std::vector<sim::Input>{sim::Request{1, {}, five}, sim::Request{3, {}, five}, sim::Request{4, {}, five}}));
     EXPECT_EQ(app::inputs_of({.to = 1, .client = 2, .client_count = 3, .per_second = 20}, world),
               (std::vector<sim::Input>{sim::Load{2, 20, 1, five}}));

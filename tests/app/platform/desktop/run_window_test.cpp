@@ -63,7 +63,8 @@ class Display {
   public:
     explicit Display(const std::filesystem::path& folder)
         : number_file_(folder / "display"),
-          server_(fmt::format("Xvfb -screen 0 1600x1000x24 -displayfd 3 3>'{}' 2>/dev/null", number_file_.string())) {}
+          server_(fmt::format("Xvfb -screen 0 1600x1000x24 -fbdir '{}' -displayfd 3 3>'{}' 2>/dev/null",
+                              folder.string(), number_file_.string())) {}
 
     // ":7", once it is ready.
     std::string name() {
@@ -71,6 +72,17 @@ class Display {
         std::string number = app_tests::read_text_file(number_file_);
         if (!number.empty()) number.pop_back();
         return number.empty() ? number : ":" + number;
+    }
+
+    // Xvfb keeps the screen in an XWD file, which ends with the pixels.
+    render::Color color_at(render::Point at) const {
+        std::ifstream screen(number_file_.parent_path() / "Xvfb_screen0", std::ios::binary);
+        screen.seekg(4 * ((static_cast<std::streamoff>(at.y) - 1000) * 1600 + static_cast<std::streamoff>(at.x)),
+                     std::ios::end);
+        render::Color color;
+        for (std::uint8_t* channel : {&color.b, &color.g, &color.r})
+            *channel = static_cast<std::uint8_t>(screen.get());
+        return color;
     }
 
   private:
@@ -81,7 +93,10 @@ class Display {
 // The program and its twin, with one mouse and keyboard for both.
 class Driver {
   public:
-    Driver() { start(); }
+    explicit Driver(sim::Time at = 600 * kMs)
+        : twin_({.scenario = app_tests::quiet_scenario(), .settings = {.reduced_motion = true}, .at = at}) {
+        start();
+    }
 
     void run_xdotool(const std::string& commands) {
         if (testing::Test::HasFailure()) return; // do not wait for more timeouts after the first failure
@@ -123,6 +138,22 @@ class Driver {
 
     Interface& twin() { return twin_; }
 
+    render::Point on_timeline(sim::Time at) {
+        const render::Rect times = twin_.rect_of("times").value();
+        const app::ViewState& view = twin_.view_state();
+        const auto span = static_cast<float>(view.visible_to - view.visible_from);
+        return {times.x + times.width * static_cast<float>(at - view.visible_from) / span, times.y + 4};
+    }
+
+    // Waits until the real window shows about this colour at the point or just above or below it.
+    bool shows(render::Point at, render::Color color) const {
+        const auto matches = [&](float offset) {
+            const render::Color seen = display_.color_at({at.x, at.y + offset});
+            return std::abs(seen.r - color.r) + std::abs(seen.g - color.g) + std::abs(seen.b - color.b) < 60;
+        };
+        return !testing::Test::HasFailure() && wait_until([&] { return matches(-1) || matches(0) || matches(1); });
+    }
+
     bool quit() {
         run_xdotool("key ctrl+q");
         return !testing::Test::HasFailure() && wait_until([&] { return program_->ended(); }) && program_->succeeded();
@@ -149,23 +180,24 @@ class Driver {
         ASSERT_FALSE(display.empty()) << "no virtual display: is Xvfb installed?";
         const std::string folder = folder_.path().string();
         std::ofstream(folder + "/quiet.json") << file::write_scenario(app_tests::quiet_scenario());
-        // With a settings file, the window shows all panels, like the twin's.
+        // With a settings file, the window shows all panels, like the twin's. With less motion, positions do not depend
+        // on the frame rate.
         std::filesystem::create_directory(folder + "/raftarium");
-        std::ofstream(folder + "/raftarium/settings.json") << "{}";
+        std::ofstream(folder + "/raftarium/settings.json") << R"({"reduced_motion": true})";
         environment_ = fmt::format(
             "env -u WAYLAND_DISPLAY -u DBUS_SESSION_BUS_ADDRESS DISPLAY={} LIBGL_ALWAYS_SOFTWARE=1 "
             "ASAN_OPTIONS=detect_leaks=0 " // graphics drivers keep what they allocate
             "XDG_STATE_HOME='{}' XDG_CONFIG_HOME='{}' ",
             display, folder, folder);
-        program_.emplace(fmt::format("{} '{}' '{}/quiet.json' --at 600 --lang en", environment_,
-                                     tests::program_path().string(), folder));
+        program_.emplace(fmt::format("{} '{}' '{}/quiet.json' --at {} --lang en", environment_,
+                                     tests::program_path().string(), folder, twin_.session().now() / kMs));
         run_xdotool("search --sync --onlyvisible --name Raftarium windowfocus --sync");
     }
 
     static render::Point rounded(render::Point at) { return {std::round(at.x), std::round(at.y)}; }
 
     app_tests::TempFolder folder_;
-    Interface twin_{{.scenario = app_tests::quiet_scenario(), .at = 600 * kMs}};
+    Interface twin_;
     Display display_{folder_.path()};
     std::string environment_; // the prefix for each command
     std::optional<Process> program_;
@@ -189,12 +221,7 @@ TEST(RunWindow, responds_to_mouse_and_keyboard) {
     driver.expect_inputs(1);
 
     // Go back to a time at which node C is still up.
-    const render::Rect times = twin.rect_of("times").value();
-    const auto x_of = [&](sim::Time at) {
-        const auto span = static_cast<float>(twin.view_state().visible_to - twin.view_state().visible_from);
-        return times.x + times.width * static_cast<float>(at - twin.view_state().visible_from) / span;
-    };
-    driver.drag({x_of(600 * kMs), times.y + 4}, {x_of(400 * kMs), times.y + 4});
+    driver.drag(driver.on_timeline(600 * kMs), driver.on_timeline(400 * kMs));
     ASSERT_LT(twin.session().now(), 600 * kMs);
     driver.click(twin.rect_of("number")->center());
     driver.type("7");
@@ -204,6 +231,42 @@ TEST(RunWindow, responds_to_mouse_and_keyboard) {
 
     driver.key(ImGuiKey_Escape, "Escape");
     EXPECT_TRUE(driver.quit());
+}
+
+// Two of the gestures move the time, so that the run does not depend on the speed of the machine.
+TEST(RunWindow, six_gestures_lose_the_write_of_a_minority) {
+    Driver driver(300 * kMs);
+    Interface& twin = driver.twin();
+    const app::FrameMemory& memory = twin.program().memory();
+    const raft::NodeId old_leader = sim::current_leader(twin.world()).value();
+    const auto node = [&](int offset) {
+        return twin.on_stage(render::NodeTarget{static_cast<raft::NodeId>((old_leader + offset) % 5)});
+    };
+    const auto last_command = [&] {
+        const raft::Log& log = twin.world().servers[old_leader].node.log;
+        return log.last_index() == 0 ? raft::Command{} : log.at(log.last_index()).command;
+    };
+
+    // The line separates the leader and its neighbour from the other three.
+    const render::Point left = (node(0) + node(4)) * 0.5F;
+    const render::Point right = (node(1) + node(2)) * 0.5F;
+    driver.drag(left + (left - right) * 0.15F, right);
+    driver.expect_inputs(1);
+    driver.drag(memory.value.rect.center(), node(0));
+    driver.expect_inputs(2);
+    driver.click(driver.on_timeline(750 * kMs));
+    EXPECT_EQ(last_command(), (raft::Command{raft::Op::Set, 5}));
+    driver.drag(memory.value.rect.center(), node(3));
+    driver.expect_inputs(3);
+    EXPECT_TRUE(memory.stage.struck.empty());
+    driver.click(memory.stage.heal_button.center() + memory.stage_corner);
+    driver.expect_inputs(4);
+    driver.click(driver.on_timeline(900 * kMs));
+
+    EXPECT_EQ(last_command(), (raft::Command{raft::Op::Set, 6}));
+    ASSERT_FALSE(memory.stage.struck.empty());
+    for (const render::Rect& entry : memory.stage.struck)
+        EXPECT_TRUE(driver.shows(entry.center() + memory.stage_corner, render::light_theme().trouble));
 }
 
 } // namespace

@@ -64,6 +64,7 @@ TEST(RequestBox, accepts_a_full_command_and_lets_an_invalid_one_be_corrected) {
 TEST(RequestBox, sends_from_several_clients_as_one_undo_step) {
     Interface ui;
     ui.pause_at(kSettled);
+    ui.click("request_options");
     ui.click("client");
     ui.click("clients_3");
     ui.click("send");
@@ -78,6 +79,7 @@ TEST(RequestBox, sends_from_several_clients_as_one_undo_step) {
 TEST(RequestBox, starts_a_steady_load_that_the_client_card_stops) {
     Interface ui;
     ui.pause_at(kSettled);
+    ui.click("request_options");
     ui.click("op");
     ui.click("ADD");
     ui.click("rate");

@@ -22,6 +22,8 @@ sim::MessageId pause_with_message_in_flight(Interface& ui, sim::Time from = 600 
 }
 
 void open_menu(Interface& ui, const render::Target& target) {
+    while (ui.program().memory().is_animating)
+        ui.run_frames(1);
     ui.click_at(ui.on_stage(target), ImGuiMouseButton_Right);
 }
 

@@ -193,7 +193,6 @@ TEST(StageControls, write_of_the_minority_stays_lost_without_retries) {
         Interface ui(setup);
         ui.pause_at(400 * kMs);
         ui.apply(app::ApplyInputs{sim::Isolate{0}});
-        ui.click("retries");
         ui.click("send"); // SET 5, to A
         play_for(ui, 800 * kMs);
         ui.click("send"); // SET 6, to the new leader
@@ -203,6 +202,92 @@ TEST(StageControls, write_of_the_minority_stays_lost_without_retries) {
         for (const sim::Server& server : ui.world().servers)
             EXPECT_EQ(server.node.machine.value, 6);
     }
+}
+
+void drop_value_on(Interface& ui, raft::NodeId node) {
+    ui.drag(ui.rect_of("number").value().center(), ui.on_stage(render::NodeTarget{node}));
+}
+
+TEST(StageControls, request_retries_if_the_user_asks) {
+    for (const app_tests::Setup& setup : desktop_and_phones()) {
+        Interface ui(setup);
+        ui.pause_at(400 * kMs);
+        ui.click("request_options");
+        ui.click("retries");
+        ui.click("send");
+        EXPECT_EQ(app_tests::inputs_of(ui.session()).back().input,
+                  sim::Input(sim::Request{1, {}, {raft::Op::Set, 5}, true}))
+            << setup.size.x;
+    }
+}
+
+TEST(StageControls, dropped_value_stays_on_its_side_of_a_new_partition) {
+    for (const app_tests::Setup& setup : desktop_and_phones()) {
+        SCOPED_TRACE(setup.size.x);
+        Interface ui(setup);
+        ui.pause_at(400 * kMs);
+        ui.apply(app::ApplyInputs{sim::Isolate{0}});
+        ui.apply(app::RequestForm{.client = 1});
+        ui.run_frames(40);
+        drop_value_on(ui, 0);
+        drop_value_on(ui, 1); // which still follows A
+        drop_value_on(ui, 2);
+        EXPECT_FALSE(ImGui::GetIO().WantTextInput);
+        ui.press("Ctrl Z");
+        for (int i = 0; i < 8; ++i)
+            play_for(ui, 100 * kMs);
+        const raft::Log& log = ui.world().servers[0].node.log;
+        EXPECT_EQ(log.at(log.last_index()).command, (raft::Command{raft::Op::Set, 5}));
+        EXPECT_EQ(ui.world().servers[1].node.machine.value, 6);
+        EXPECT_EQ(ui.world().clients.size(), 2U);
+    }
+}
+
+TEST(StageControls, value_dropped_on_a_side_without_a_leader_does_not_win_after_healing) {
+    Interface ui({.scenario = three_nodes(), .settings = {.reduced_motion = true}, .at = 400 * kMs});
+    ui.apply(app::ApplyInputs{sim::Isolate{1}});
+    drop_value_on(ui, 1);
+    drop_value_on(ui, 0);
+    play_for(ui, 600 * kMs);
+    ui.apply(app::ApplyInputs{sim::Heal{}});
+    EXPECT_EQ(notice_of(ui), "gesture.not_sent");
+    play_for(ui, 2000 * kMs);
+    EXPECT_EQ(ui.world().servers[1].node.machine.value, 6);
+}
+
+TEST(StageControls, typed_value_is_sent_only_if_it_is_dropped_on_a_node) {
+    Interface ui({.scenario = three_nodes(), .at = 400 * kMs});
+    const render::Rect stage = ui.rect_of("world").value();
+    ui.drag(ui.rect_of("number")->center(), {stage.x + 3, stage.y + 3});
+    EXPECT_FALSE(ui.session().undo_history().can_undo());
+    ui.click("number");
+    ui.type("42");
+    drop_value_on(ui, 1);
+    play_for(ui, 200 * kMs);
+    EXPECT_EQ(ui.world().servers[1].node.machine.value, 42);
+    EXPECT_EQ(ui.view_state().request_form.number, "43");
+}
+
+TEST(StageControls, hints_cover_nothing_and_go_for_good_once_used) {
+    for (const app_tests::Setup& setup : desktop_and_phones()) {
+        SCOPED_TRACE(setup.size.x);
+        Interface ui(setup);
+        ui.pause_at(400 * kMs);
+        const auto stage = ui.rect_of("world");
+        for (const char* hint : {"gesture.hint_write", "gesture.hint_cut", "gesture.hint_partition"}) {
+            ASSERT_TRUE(ui.exists(hint)) << hint;
+            for (const char* control : {"world", "request_options", "add_server"})
+                EXPECT_FALSE(render::overlap(*ui.rect_of(hint), ui.rect_of(control).value())) << hint << control;
+            if (ui.exists("gesture.hint_write")) drop_value_on(ui, 0);
+        }
+        EXPECT_FALSE(ui.exists("gesture.hint_write"));
+        EXPECT_EQ(ui.rect_of("world"), stage);
+        const std::string saved = app_tests::read_text_file(ui.folder() / "config" / "settings.json");
+        EXPECT_TRUE(app::read_settings(saved, {}, app_tests::languages()).has_written);
+    }
+    Interface ui({.scenario = {}, .lesson = "terms-are-a-clock"});
+    ui.apply(app::TakeOver{});
+    EXPECT_FALSE(ui.exists("gesture.hint_cut"));
 }
 
 TEST(StageControls, repeating_a_request_keeps_its_choice_not_to_retry) {

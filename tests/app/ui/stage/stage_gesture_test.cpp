@@ -239,6 +239,54 @@ TEST(MultiSelection, has_its_own_menu) {
     EXPECT_EQ(count_links(ui, LinkState::Cut), 6);
 }
 
+TEST(LinkClick, toggles_the_link_and_a_double_click_is_one_input) {
+    for (const auto device : {app::PointingDevice::Mouse, app::PointingDevice::Touch}) {
+        Interface ui({.scenario = app_tests::quiet_scenario(), .at = 0, .pointing_device = device});
+        const auto state_after = [&](float fraction, int clicks) {
+            ui.click_at(on_link(ui, 0, 1, fraction), ImGuiMouseButton_Left, clicks);
+            ui.run_frames(20);
+            return app::link_state(ui.world(), 0, 1);
+        };
+        EXPECT_EQ(state_after(0.5F, 1), LinkState::Cut);
+        EXPECT_FALSE(ui.exists("gesture.hint_cut"));
+        EXPECT_EQ(state_after(0.2F, 1), LinkState::Intact);
+        EXPECT_EQ(state_after(0.5F, 2), LinkState::Cut);
+        EXPECT_EQ(state_after(0.2F, 2), LinkState::CutBackward);
+        EXPECT_EQ(app_tests::inputs_of(ui.session()).size(), 4U);
+    }
+}
+
+TEST(LinkClick, is_not_stolen_by_a_passing_heartbeat) {
+    Interface ui({.scenario = app_tests::quiet_scenario(2), .at = 600 * kMs});
+    while (ui.world().network.in_flight().empty())
+        ui.apply(app::StepToNextEvent{});
+    const sim::InFlight heartbeat = *ui.world().network.in_flight().front();
+    ui.pause_at((heartbeat.sent + heartbeat.due) / 2);
+    ui.apply(app::SetSpeed{0.01});
+    ui.apply(app::PlayOrPause{});
+    ui.click_at(on_link(ui, 0, 1, 0.5F));
+    EXPECT_EQ(count_links(ui, LinkState::Cut), 1);
+    EXPECT_TRUE(ui.session().playing());
+}
+
+TEST(PartitionLine, may_begin_on_a_link_and_heals_with_its_button) {
+    Interface ui({.scenario = app_tests::quiet_scenario(),
+                  .size = {393, 660},
+                  .at = 0,
+                  .pointing_device = app::PointingDevice::Touch});
+    const render::Rect world = ui.rect_of("world").value();
+    ui.drag({world.x + 2, world.y + 2}, {world.x + 22, world.y + 22});
+    EXPECT_EQ(count_links(ui, LinkState::Cut), 0) << "the line touches no link";
+    ui.drag(on_link(ui, 0, 1, 0.5F), on_link(ui, 0, 4, 0.5F));
+    ASSERT_EQ(app_tests::inputs_of(ui.session()).size(), 1U);
+    EXPECT_EQ(app_tests::inputs_of(ui.session()).back().input, sim::Input(sim::Partition{{0, 1, 1, 1, 1}}));
+    ui.run_frames(40);
+    EXPECT_FALSE(ui.exists("gesture.hint_partition"));
+    const app::FrameMemory& memory = ui.program().memory();
+    ui.click_at(memory.stage.heal_button.center() + memory.stage_corner, ImGuiMouseButton_Left, 2);
+    EXPECT_EQ(count_links(ui, LinkState::Intact), 10);
+}
+
 TEST(LinkDirections, double_click_near_an_end_toggles_the_direction_away_from_it) {
     Interface ui;
     ui.pause_at(600 * kMs);

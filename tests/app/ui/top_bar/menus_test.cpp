@@ -263,6 +263,7 @@ TEST(RequestBox, sends_to_the_leader_and_to_a_node) {
     ui.click("send");
     ASSERT_EQ(ui.world().clients.size(), 1U);
     EXPECT_EQ(ui.world().clients[0].command, (raft::Command{raft::Op::Set, 5}));
+    ui.click("request_options");
     ui.click("op");
     ui.click("GET");
     ui.click("to");
