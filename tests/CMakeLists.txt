@@ -8,6 +8,22 @@ target_link_libraries(source_folder PUBLIC raftarium_options)
 target_compile_definitions(source_folder PRIVATE RAFTARIUM_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
   RAFTARIUM_PROGRAM="$<TARGET_FILE:raftarium>")
 
+# Appends to the list `result` the files of all our static libraries that `target` needs.
+function(archives_of target result)
+  get_target_property(libraries ${target} LINK_LIBRARIES)
+  foreach(library IN LISTS libraries)
+    if(TARGET ${library} AND NOT $<TARGET_FILE:${library}> IN_LIST ${result})
+      get_target_property(type ${library} TYPE)
+      get_target_property(imported ${library} IMPORTED)
+      if(type STREQUAL STATIC_LIBRARY AND NOT imported)
+        list(APPEND ${result} $<TARGET_FILE:${library}>)
+        archives_of(${library} ${result})
+      endif()
+    endif()
+  endforeach()
+  set(${result} ${${result}} PARENT_SCOPE)
+endfunction()
+
 # raftarium_tests(FOLDER targets… COMMON headers…), as of a library.
 function(raftarium_tests folder)
   cmake_parse_arguments(PARSE_ARGV 1 TESTS "" "" "COMMON")
@@ -24,6 +40,12 @@ function(raftarium_tests folder)
   target_precompile_headers(${folder}_tests PRIVATE ${COMMON_HEADERS} <gtest/gtest.h> ${TESTS_COMMON})
   # With a sanitizer a process takes long to start, so each runs many tests.
   if(RAFTARIUM_TEST_SHARDS)
+    # Optimising instrumented tests takes longer than running them. The linker keeps the first copy of an inline
+    # function, so the optimised libraries come first.
+    target_compile_options(${folder}_tests PRIVATE -O0)
+    archives_of(${folder}_tests archives)
+    list(FILTER archives EXCLUDE REGEX "font|imgui") # tests replace the font metrics and the hooks of Dear ImGui
+    target_link_options(${folder}_tests PRIVATE LINKER:--whole-archive ${archives} LINKER:--no-whole-archive)
     math(EXPR last "${RAFTARIUM_TEST_SHARDS} - 1")
     foreach(shard RANGE ${last})
       add_test(NAME ${folder}.${shard} COMMAND ${folder}_tests --gtest_brief=1)
@@ -79,6 +101,15 @@ add_test(NAME example.run_cluster COMMAND run_cluster)
 add_test(NAME example.judge_trace
   COMMAND sh -c "$<TARGET_FILE:judge_trace> <${CMAKE_CURRENT_SOURCE_DIR}/compatibility/1/told-two-leaders.jsonl")
 set_tests_properties(example.judge_trace PROPERTIES PASS_REGULAR_EXPRESSION "election_safety is violated")
+
+find_program(CLANG_TIDY clang-tidy)
+if(CLANG_TIDY)
+  file(REAL_PATH ${CLANG_TIDY} tidy)
+  cmake_path(SET tidy_headers NORMALIZE ${tidy}/../../include)
+  add_library(tidy_plugin MODULE EXCLUDE_FROM_ALL source_checks/tidy_plugin.cpp)
+  target_include_directories(tidy_plugin SYSTEM PRIVATE ${tidy_headers})
+  target_link_libraries(tidy_plugin PRIVATE raftarium_options)
+endif()
 
 foreach(check groups includes length)
   add_test(NAME source.${check} COMMAND ${RAFTARIUM_PYTHON} source_checks/check_${check}.py ${PROJECT_SOURCE_DIR}

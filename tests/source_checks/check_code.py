@@ -1,9 +1,11 @@
 """check_code.py BUILD [FILE…]: runs clang-tidy on all sources of this repository that BUILD compiles, or only on these files.
 
-clang-tidy spends most of its time on headers, so it reads sources in groups (cmake/group_sources.py).
+clang-tidy spends most of its time on headers, so it reads sources in groups (cmake/group_sources.py), and does not match
+system headers (tidy_plugin.cpp).
 """
 
 import concurrent.futures
+import functools
 import json
 import os
 import pathlib
@@ -43,11 +45,11 @@ def places_in(path):
     return places, sources
 
 
-def check(path, flags):
+def check(plugin, path, flags):
     """What clang-tidy says of a file; empty if all is well."""
     places, sources = places_in(path)
     checks = [f"--checks={NOT_IN_TESTS}"] if ROOT / "tests" in pathlib.Path(sources[-1]).parents else []
-    result = subprocess.run(["clang-tidy", "--quiet", *checks, path, "--", *flags], stdout=subprocess.PIPE,
+    result = subprocess.run(["clang-tidy", "--quiet", f"--load={plugin}", *checks, path, "--", *flags], stdout=subprocess.PIPE,
                             stderr=subprocess.DEVNULL, text=True, check=False)
     if result.returncode == 0:
         return ""
@@ -74,7 +76,7 @@ def main():
         return 1
     work = dict(sorted(work.items(), key=lambda item: -os.path.getsize(item[0])))  # so that no core waits for the last one
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
-        problems = "".join(pool.map(check, work, work.values()))
+        problems = "".join(pool.map(functools.partial(check, build / "tests/libtidy_plugin.so"), work, work.values()))
     print(problems, end="")
     return 1 if problems else 0
 
