@@ -41,12 +41,33 @@ struct RecentVoteRequest {
     friend bool operator==(const RecentVoteRequest&, const RecentVoteRequest&) = default;
 };
 
+// The entries that the node's log lost most recently, to a conflict (§5.3), a crash or a storage fault.
+struct RecentRemoval {
+    Time at = 0;
+    raft::Index first = 0; // the index of the first entry; 0: the log has lost none
+    raft::LogSlice entries;
+    raft::Index commit_index = 0; // the node's at that time; it is below `first` in correct Raft
+
+    friend bool operator==(const RecentRemoval&, const RecentRemoval&) = default;
+};
+
+// The vote that the node lost most recently, to a crash or a storage fault.
+struct LostVote {
+    raft::Term term = 0; // 0: none
+    raft::NodeId candidate = raft::kNobody;
+
+    friend bool operator==(const LostVote&, const LostVote&) = default;
+};
+
 struct Recent {
     RecentCommit commit;
     RecentElection election;
     std::array<RecentVoteRequest, raft::kMaxNodes> vote_requests; // by candidate
     // The term in which it started an election because of a leadership transfer (thesis 3.10).
     raft::Term transfer_term = 0;
+    // Only these two outlive the process.
+    RecentRemoval removal = {};
+    LostVote lost_vote = {};
 
     friend bool operator==(const Recent&, const Recent&) = default;
 };

@@ -6,6 +6,7 @@
 #include <utility>
 #include <variant>
 
+#include "raft/core/foreign_command.h"
 #include "raft/sim/cuts.h"
 #include "raft/sim/lease.h"
 #include "raft/sim/world.h"
@@ -83,12 +84,36 @@ RecentElection election_won_by(const raft::Event& event, NodeId node, RecentElec
 
 } // namespace
 
+// A log that has lost entries no longer has its last entry, so most calls compare only that one.
+void Simulator::record_removal(Server& server, const raft::Log& before, raft::Index commit_index) {
+    const raft::Log& log = server.node.log;
+    const auto is_kept = [&](raft::Index index) {
+        return index <= log.last_index() && raft::may_be_same(log.at(index), before.at(index));
+    };
+    if (before.last_index() == 0 || is_kept(before.last_index())) return;
+    raft::Index first = std::min(before.last_index(), log.last_index() + 1);
+    while (first > 1 && !is_kept(first - 1))
+        --first;
+    server.recent.removal = {world_.now, first, before.slice_from(first), commit_index};
+}
+
+// Replaces the node's memory with the contents of its disk.
+void Simulator::load_from_disk(NodeId node) {
+    Server& server = world_.servers[node];
+    const raft::Node before = std::exchange(server.node, raft::start_from(server.disk, node, options_of(world_, node)));
+    server.recent = {.removal = server.recent.removal, .lost_vote = server.recent.lost_vote};
+    record_removal(server, before.log, before.commit_index);
+    const bool keeps_vote =
+        before.current_term == server.node.current_term && before.voted_for == server.node.voted_for;
+    if (before.voted_for != raft::kNobody && !keeps_vote)
+        server.recent.lost_vote = {before.current_term, before.voted_for};
+}
+
 void Simulator::boot(NodeId node) {
     Server& server = world_.servers[node];
-    server.node = raft::start_from(server.disk, node, options_of(world_, node));
+    load_from_disk(node);
     server.up = true;
     server.up_since = server.role_since = world_.now;
-    server.recent = {};
 }
 
 void Simulator::start(NodeId node) {
@@ -107,8 +132,7 @@ UnsavedState Simulator::stop(NodeId node) {
     server.timer_due = kNever;
     server.frozen_timer = {};
     server.up_since = server.role_since = world_.now;
-    server.node = raft::start_from(server.disk, node, options_of(world_, node));
-    server.recent = {};
+    load_from_disk(node);
     return unsaved;
 }
 
@@ -196,6 +220,7 @@ void Simulator::step(NodeId id, const raft::Event& event, std::uint64_t cause) {
     const RecentElection votes{server.node.votes_granted, server.node.votes_refused};
     const raft::Index commit_before = server.node.commit_index;
     const std::int64_t value_before = server.node.machine.value;
+    const raft::Log log_before = server.node.log;
     const raft::Round round_before = server.node.reads.round;
     if (StepChecks* checks = listener_.step_checks()) [[unlikely]] {
         step_with(*checks, server.node, event);
@@ -207,6 +232,7 @@ void Simulator::step(NodeId id, const raft::Event& event, std::uint64_t cause) {
     }
 
     record_vote_request(event, effects_, server.recent);
+    if (!shares_storage(log_before, server.node.log)) record_removal(server, log_before, commit_before);
     if (effects_.persist && server.node.options.slow_disk) [[unlikely]] {
         queue_write(server);
     } else if (effects_.persist) {

@@ -114,6 +114,8 @@ class Simulator {
     // `cause` is the number of the event that triggers the step.
     void step(NodeId node, const raft::Event& event, std::uint64_t cause);
     void step_with(StepChecks& checks, raft::Node& node, const raft::Event& event);
+    void load_from_disk(NodeId node);
+    void record_removal(Server& server, const raft::Log& before, raft::Index commit_index);
     // Wraps a message as an event for the node.
     raft::Received make_received(NodeId node, const raft::Message& message) const;
     void fire_timer(NodeId node, bool manual, std::uint64_t cause);

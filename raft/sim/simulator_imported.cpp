@@ -71,6 +71,7 @@ void Simulator::apply_imported(NodeId id, const ImportedStep& step) {
     const raft::Node& after = world_.config.imported->states[step.state_index];
     const raft::Node before = std::exchange(server.node, after);
     server.disk = {after.current_term, after.voted_for, after.log};
+    record_removal(server, before.log, before.commit_index);
     // A faulty node may report a commit index beyond its log.
     const raft::Index committed = std::min(after.commit_index, after.log.last_index());
     if (committed > before.commit_index) {

@@ -82,6 +82,25 @@ TEST(Recent, is_consistent_with_the_node_in_random_runs) {
     EXPECT_GT(commits, 20);
 }
 
+TEST(Recent, overwritten_entries_are_recorded) {
+    WatchedWorld world(config_for(3));
+    world.elect(A);
+    world.apply(Isolate{A});
+    world.apply(Request{1, A, {raft::Op::Set, 3}, false});
+    world.advance(kSecond);
+    world.apply(Request{2, B, {raft::Op::Set, 8}});
+    world.advance(kSecond);
+    const raft::Entry entry = log_of(world.world.servers[A]).at(1);
+    EXPECT_EQ(recent(world, A).removal, RecentRemoval{});
+    world.apply(Heal{});
+    world.advance(kSecond);
+    const RecentRemoval& removal = recent(world, A).removal;
+    EXPECT_EQ(removal.first, 1U);
+    ASSERT_EQ(removal.entries.size(), 1U);
+    EXPECT_EQ(removal.entries.entries()[0], entry);
+    EXPECT_EQ(recent(world, B).removal, RecentRemoval{});
+}
+
 TEST(Recent, is_not_part_of_the_digest) {
     World world = make_world(config_for(3));
     const std::uint64_t before = digest(world);
