@@ -132,6 +132,7 @@ struct Lesson {
     std::vector<Texts> misconceptions; // common mistakes that the lesson corrects, each a sentence
     bool is_homework = false;          // of a lesson of tasks; see practice::Assignment
     std::vector<Chapter> chapters;
+    bool has_symbols = false; // the nodes, entries and terms that its texts name are drawn as small pictures
 
     friend bool operator==(const Lesson&, const Lesson&) = default;
 };

@@ -123,7 +123,7 @@ std::vector<std::string> read_parts(const Field& field, const PartNames& parts) 
     return names;
 }
 
-Step read_step(const Field& field, const StepContext& context) {
+Step read_step(const Field& field, const StepContext& context, bool dims_by_default) {
     const Fields fields(field);
     fields.allow_only({"id", "world", "text", "point", "dim_rest", "log_view", "camera", "speed", "inputs", "until",
                        "waits_for", "goes_on", "show", "hide", "expect", "ask", "task"});
@@ -134,7 +134,7 @@ Step read_step(const Field& field, const StepContext& context) {
     for_each_element(fields["point"], "a list of pointers", [&](const Field& pointer) {
         step.pointers.push_back(read_pointer(pointer, context.nodes, context.parts));
     });
-    if (fields["dim_rest"].present()) step.dim_rest = fields["dim_rest"].boolean();
+    step.dim_rest = fields["dim_rest"].present() ? fields["dim_rest"].boolean() : dims_by_default;
     if (fields["log_view"].present()) step.log_view = fields["log_view"].boolean();
     if (fields["camera"].present()) step.camera = read_group(fields["camera"], context.nodes);
     if (fields["speed"].present()) step.speed = fields["speed"].integer(1, 4000);
@@ -191,7 +191,7 @@ class UniqueIds {
 };
 
 Chapter read_chapter(const Field& field, const std::vector<std::string>& languages, const PartNames& part_names,
-                     UniqueIds& step_ids) {
+                     bool dims_by_default, UniqueIds& step_ids) {
     const Fields fields(field);
     fields.allow_only({"id", "title", "world", "hide", "beats"});
     Chapter chapter;
@@ -213,7 +213,7 @@ Chapter read_chapter(const Field& field, const std::vector<std::string>& languag
             chapter.episodes.push_back({read_world_setup(world, current_timing), i});
         }
         const int nodes = chapter.episodes.back().setup.config.options.nodes;
-        chapter.steps.push_back(read_step(step, {part_names, languages, nodes, current_timing}));
+        chapter.steps.push_back(read_step(step, {part_names, languages, nodes, current_timing}, dims_by_default));
         step_ids.add(step_fields["id"], chapter.steps.back().id);
     }
     return chapter;
@@ -246,8 +246,8 @@ std::variant<Lesson, file::Problem> read_lesson(std::string_view json_text, cons
     FirstProblem problem;
     const Fields fields(Field(&root, "", problem));
     check_format(fields["raftarium"], problem);
-    fields.allow_only(
-        {"raftarium", "languages", "title", "about", "misconceptions", "topic", "order", "homework", "chapters"});
+    fields.allow_only({"raftarium", "languages", "title", "about", "misconceptions", "topic", "order", "homework",
+                       "dim_rest", "symbols", "chapters"});
     Lesson lesson;
     read_languages(fields["languages"], lesson.languages);
     lesson.title = read_texts(fields["title"], lesson.languages);
@@ -257,13 +257,16 @@ std::variant<Lesson, file::Problem> read_lesson(std::string_view json_text, cons
     if (fields["order"].present()) lesson.order = fields["order"].integer(0, 1'000'000);
 
     if (fields["homework"].present()) lesson.is_homework = fields["homework"].boolean();
+    if (fields["symbols"].present()) lesson.has_symbols = fields["symbols"].boolean();
+    const bool dims_by_default = fields["dim_rest"].present() && fields["dim_rest"].boolean();
     const Field chapters = fields["chapters"];
     const std::size_t count = chapters.list("a list of chapters").size();
     if (count == 0) chapters.reject("at least one chapter");
     UniqueIds chapter_ids;
     UniqueIds step_ids;
     for (std::size_t i = 0; i < count && !problem.found(); ++i) {
-        lesson.chapters.push_back(read_chapter(chapters.element(i), lesson.languages, parts, step_ids));
+        lesson.chapters.push_back(
+            read_chapter(chapters.element(i), lesson.languages, parts, dims_by_default, step_ids));
         chapter_ids.add(Fields(chapters.element(i))["id"], lesson.chapters.back().id);
     }
     if (problem.found()) return *problem.get();

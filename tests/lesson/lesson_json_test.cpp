@@ -39,7 +39,7 @@ TEST(ReadLesson, rejects_a_file_that_is_not_a_lesson_object) {
 TEST(ReadLesson, rejects_unknown_keys_at_every_level) {
     EXPECT_EQ(read_error(R"({ "raftarium": 1, "nodes": 5 })"),
               "nodes: unknown key, expected one of raftarium, languages, title, about, misconceptions, topic, order, "
-              "homework, chapters");
+              "homework, dim_rest, symbols, chapters");
     EXPECT_EQ(read_error(lesson_with_steps(step("b"), "\"colour\": 1, ")),
               "chapters[0].colour: unknown key, expected one of id, title, world, hide, beats");
     EXPECT_EQ(error_with("\"speeed\": 5"),
