@@ -147,15 +147,33 @@ struct AddPresentReasons {
         });
     }
 
+    // Only a node that has just waited since the last leader, and then voted for the winner, has lost by its timeout.
+    bool has_only_waited(NodeId node, NodeId leader) const {
+        const raft::Term term = state(leader).current_term;
+        if (state(node).current_term != term || state(node).voted_for != leader) return false;
+        const history::Outline& outline = run.history(position.branch).outline();
+        raft::Term last_led = 0;
+        for (const history::Mark& mark : outline.marks()) {
+            if (mark.kind == history::Mark::Kind::Leader && mark.term < term) last_led = std::max(last_led, mark.term);
+        }
+        return std::ranges::none_of(outline.lane(node), [&](const history::RoleSpan& span) {
+            return span.role != Role::Follower && last_led <= span.term && span.term < term;
+        });
+    }
+
     void operator()(const Leads& claim) {
         const raft::Node& node = state(claim.node);
         if (add_if_down(node.id)) return;
         if (!can_start_election(world, node.id)) return add({.kind = Kind::NoTimer, .nodes = {node.id}});
         const auto leader = present_leader(world);
         if (leader && state(*leader).current_term >= node.current_term && !is_pre_candidate(node)) {
-            return add({.kind = timed_out_first(*leader) ? Kind::TimedOutFirst : Kind::WonTerm,
-                        .node = *leader,
-                        .term = state(*leader).current_term});
+            add({.kind = has_only_waited(node.id, *leader) && timed_out_first(*leader) ? Kind::TimedOutFirst
+                                                                                       : Kind::WonTerm,
+                 .node = *leader,
+                 .term = state(*leader).current_term});
+            if (!are_linked(world, node.id, *leader))
+                add({.kind = Kind::Disconnected, .node = node.id, .nodes = {*leader}});
+            return;
         }
         if (!campaigns(node.id)) return add({.kind = Kind::NotCandidate, .node = node.id});
         add_votes(node.id);
