@@ -17,6 +17,10 @@ void write(Scene& scene, Point at, std::string text, const TextFormat& format) {
                                    .color = format.color});
 }
 
+void write_centered(Scene& scene, Point at, std::string text, const TextFormat& format) {
+    write(scene, {at.x, at.y + kCapHeight * crisp_size(format.size) / 2}, std::move(text), format);
+}
+
 void draw_cross(Scene& scene, Point center, float half_size, Stroke stroke) {
     const Point down{half_size, half_size};
     const Point up{half_size, -half_size};
@@ -57,13 +61,13 @@ Point direction(Point a, Point b) {
     return (b - a) * (1 / length);
 }
 
-Rect draw_card_stack(Scene& scene, Rect box, const CardStyle& cards, Color color, Color background) {
+Rect draw_card_stack(Scene& scene, Rect box, const CardStyle& cards, Color color, Color fill, Color background) {
     const float offset = cards.offset;
     const Rect top{box.x, box.y + 2 * offset, box.width - 2 * offset, box.height - 2 * offset};
     for (const float shift : {2 * offset, offset, 0.0F}) {
         scene.shapes.emplace_back(Box{.rect = {top.x + shift, top.y - shift, top.width, top.height},
                                       .rounding = cards.rounding,
-                                      .fill = shift == 0 ? color : background,
+                                      .fill = shift == 0 ? fill : background,
                                       .stroke = {color, cards.line_width}});
     }
     return top;
@@ -72,7 +76,7 @@ Rect draw_card_stack(Scene& scene, Rect box, const CardStyle& cards, Color color
 void draw_card_stack(Scene& scene, Rect box, Color color, Color background) {
     const float offset = 0.19F * box.height;
     draw_card_stack(scene, box, {.offset = offset, .rounding = 0.8F * offset, .line_width = 0.4F * offset}, color,
-                    background);
+                    color, background);
 }
 
 } // namespace render

@@ -18,6 +18,9 @@ struct TextFormat {
 // Writes text in the crisp font size nearest to the given one.
 void write(Scene& scene, Point at, std::string text, const TextFormat& format);
 
+// The same, with the middle of the capitals at `at.y` instead of the baseline.
+void write_centered(Scene& scene, Point at, std::string text, const TextFormat& format);
+
 // Draws a cross: two diagonal strokes through `center`, which extend `half_size` pixels to each side.
 void draw_cross(Scene& scene, Point center, float half_size, Stroke stroke);
 
@@ -43,7 +46,7 @@ struct CardStyle {
 };
 // Draws the snapshot icon: a stack of three cards that fills the box. `background` fills the cards below the top one.
 // Returns the rectangle of the top card.
-Rect draw_card_stack(Scene& scene, Rect box, const CardStyle& cards, Color color, Color background);
+Rect draw_card_stack(Scene& scene, Rect box, const CardStyle& cards, Color color, Color fill, Color background);
 // Draws a small snapshot icon, with the cards in proportion to the box.
 void draw_card_stack(Scene& scene, Rect box, Color color, Color background);
 

@@ -22,6 +22,10 @@ inline Point operator*(Point a, float s) {
     return {a.x * s, a.y * s};
 }
 
+inline float dot(Point a, Point b) {
+    return a.x * b.x + a.y * b.y;
+}
+
 struct Rect {
     float x = 0;
     float y = 0;
@@ -35,6 +39,10 @@ struct Rect {
 
     friend bool operator==(const Rect&, const Rect&) = default;
 };
+
+inline Rect rect_around(Point center, float width, float height) {
+    return {center.x - width / 2, center.y - height / 2, width, height};
+}
 
 inline Rect grown(Rect rect, float margin) {
     return {rect.x - margin, rect.y - margin, rect.width + 2 * margin, rect.height + 2 * margin};

@@ -137,8 +137,10 @@ struct HitArea {
 struct Scene {
     Rect area;
     std::vector<Shape> shapes;
-    std::vector<HitArea> hits; // in painting order: the last one that contains a point wins
-    std::vector<Rect> halos;   // the rectangles of the halos around highlighted targets, in painting order
+    std::vector<HitArea> hits;     // in painting order: the last one that contains a point wins
+    std::vector<Rect> halos;       // the rectangles of the halos around highlighted targets, in painting order
+    std::vector<Rect> struck = {}; // the entries and votes that are struck through
+    Rect heal_button = {};         // on the line of a partition; empty unless View::interactive is set
 
     friend bool operator==(const Scene&, const Scene&) = default;
 };

@@ -35,13 +35,9 @@ constexpr Theme kLight{
     .leader_text = rgb(0x00714F),
     .client_text = rgb(0xA0427D),
     .trouble_text = rgb(0xA8330A),
-    .terms = {{{rgb(0x2B4684), rgb(0xFFFFFF), rgb(0x2B4684)},
-               {rgb(0x895BD0), rgb(0xFFFFFF), rgb(0x6F45B5)},
-               {rgb(0x4E4E00), rgb(0xFFFFFF), rgb(0x4E4E00)},
-               {rgb(0xB05966), rgb(0xFFFFFF), rgb(0x9E4A5E)},
-               {rgb(0x6C2B3E), rgb(0xFFFFFF), rgb(0x6C2B3E)},
-               {rgb(0x607E07), rgb(0xFFFFFF), rgb(0x56700A)}}},
-    .no_term = {rgb(0x57636F), rgb(0xFFFFFF), rgb(0x57636F)},
+    .entry_border = rgb(0x1F2933),
+    .terms = {rgb(0xC4E1FF), rgb(0xBD9EE6), rgb(0xF9E4A5), rgb(0xB4FBF9), rgb(0xEFB0C1), rgb(0xD6FACE), rgb(0xF8B980),
+              rgb(0x5FC1BC)},
 };
 
 constexpr Theme kDark{
@@ -70,13 +66,9 @@ constexpr Theme kDark{
     .leader_text = rgb(0x45CDA3),
     .client_text = rgb(0xE59AC6),
     .trouble_text = rgb(0xFF9A60),
-    .terms = {{{rgb(0x4A69C8), rgb(0xFFFFFF), rgb(0x98AEF2)},
-               {rgb(0xBFA6F0), rgb(0x14191F), rgb(0xBFA6F0)},
-               {rgb(0x6F7818), rgb(0xFFFFFF), rgb(0xBFC85A)},
-               {rgb(0xD29696), rgb(0x14191F), rgb(0xD29696)},
-               {rgb(0x9A5E6D), rgb(0xFFFFFF), rgb(0xDFA3AF)},
-               {rgb(0x8FBC32), rgb(0x14191F), rgb(0x8FBC32)}}},
-    .no_term = {rgb(0xA3AFBC), rgb(0x14191F), rgb(0xA3AFBC)},
+    .entry_border = rgb(0xE8EDF2),
+    .terms = {rgb(0x2463C1), rgb(0x5C3971), rgb(0x845415), rgb(0x00666D), rgb(0x792149), rgb(0x2C7146), rgb(0xA22C0F),
+              rgb(0x1E2AAD)},
 };
 
 } // namespace
@@ -88,17 +80,8 @@ const Theme& dark_theme() {
     return kDark;
 }
 
-const TermColors& term_colors(const Theme& theme, raft::Term term) {
-    return term == 0 ? theme.no_term : theme.terms[(term - 1) % theme.terms.size()];
-}
-
-Color pale_fill(const Theme& theme, const TermColors& term) {
-    return mixed(term.fill, theme.surface, 0.28F);
-}
-
-Color just_committed_fill(const TermColors& term) {
-    const bool light_text = luminance(term.on_fill) > luminance(term.fill);
-    return mixed(term.fill, light_text ? rgb(0x0B1016) : rgb(0xFFFFFF), 0.45F);
+Color term_fill(const Theme& theme, raft::Term term) {
+    return term == 0 ? theme.border : theme.terms[(term - 1) % theme.terms.size()];
 }
 
 } // namespace render

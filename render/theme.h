@@ -43,13 +43,6 @@ inline double contrast(Color a, Color b) {
     return luminance_a > luminance_b ? luminance_a / luminance_b : luminance_b / luminance_a;
 }
 
-// The colours of a term.
-struct TermColors {
-    Color fill;    // of its entries
-    Color on_fill; // of text on filled entries
-    Color text;    // of other text about the term
-};
-
 // The colours of a theme. Roles, faults and clients also differ in shape, so nothing depends on colour alone. Icons
 // have a contrast of at least 3:1 to their surroundings, and text at least 4.5:1. Selected items have an outline in the
 // text colour.
@@ -63,7 +56,7 @@ struct Theme {
     Color text;
     Color muted_text;
     Color link;       // a working link
-    Color ring_track; // behind a progress ring, and the plate of term 0
+    Color ring_track; // behind a progress ring
 
     Color follower;
     Color candidate;
@@ -84,22 +77,16 @@ struct Theme {
     Color client_text;
     Color trouble_text;
 
-    // The colours of terms 1, 2, …, repeating cyclically. Darker fills alternate with lighter ones, and colour-blind
-    // users can distinguish each pair.
-    std::array<TermColors, 6> terms;
-    TermColors no_term; // grey, for a term that is not known
+    Color entry_border;
+    // The fills of terms 1, 2, …, repeating cyclically. The digits on them have the colour `text` and identify the
+    // term; the fill only helps.
+    std::array<Color, 8> terms;
 };
 
 const Theme& light_theme();
 const Theme& dark_theme();
 
-// A `term` of 0 means that the term is unknown.
-const TermColors& term_colors(const Theme& theme, raft::Term term);
-
-// The fill of an entry that is committed although its node does not know it yet. Text on it should use Theme::text.
-Color pale_fill(const Theme& theme, const TermColors& term);
-
-// A stronger fill for an entry that its node has just learned is committed. An animation fades it to the ordinary fill.
-Color just_committed_fill(const TermColors& term);
+// Term 0, which also stands for an unknown term, is grey.
+Color term_fill(const Theme& theme, raft::Term term);
 
 } // namespace render

@@ -3,12 +3,14 @@
 
 #include <optional>
 #include <span>
+#include <string>
 #include <vector>
 
 #include "raft/core/node.h"
 #include "raft/core/types.h"
 #include "raft/sim/world.h"
 #include "render/catalog.h"
+#include "render/mentions.h"
 #include "render/scene.h"
 #include "render/theme.h"
 #include "render/violation_marks.h"
@@ -39,6 +41,7 @@ struct VisibleParts {
     bool links = true;
     bool messages = true;
     bool client_column = true; // reserve space for clients even if there are none; otherwise the nodes are centred
+    bool log_space = true;     // reserve space for logs even while they are hidden; visible logs need it
 
     friend bool operator==(const VisibleParts&, const VisibleParts&) = default;
 };
@@ -63,11 +66,25 @@ struct GlidingMessage {
     sim::MessageId id() const { return message.id; }
 };
 
+// The nodes take other seats when the groups of a partition change, and glide there.
+struct SeatChange {
+    sim::Groups from;
+    float progress = 1; // 0 at the seats for `from`, 1 at those for the world's groups
+};
+
+// The text of a lesson's step that has one subject. The picture then shows further marks only if the text names them.
+struct Narration {
+    std::string text;    // in English
+    raft::NodeSet nodes; // that it names
+    sim::Time step_start = 0;
+    sim::Time step_end = 0;
+    sim::Time changes_since = 0; // entries that were lost earlier are no longer shown
+};
+
 struct View {
     const Theme* theme = nullptr;     // never null in use
     const Catalog* catalog = nullptr; // never null in use
     float font_size = 16;             // of ordinary text, in pixels; everything scales with it
-    float font_scale = 1;             // font_size relative to the size that the program would choose by itself
     bool presenting = false; // no text may be smaller than the minimum sizes for presenting, even if it gets crowded
     double speed = 0.05;     // simulated seconds per real second; short effects last equally long at every speed
     // Real seconds since the simulated time last changed; short animations finish during this time.
@@ -80,7 +97,7 @@ struct View {
     VisibleParts visible;
     std::vector<sim::TextTarget> highlighted; // items to highlight; those that do not exist are ignored
     std::vector<Target> numbered; // items that are numbered from 1, so that text next to the picture can refer to them
-    bool dim_rest = false;        // dim everything else if anything is highlighted
+    bool dim_rest = false;        // dim everything else if anything is highlighted, instead of adding halos
     // Another world of the same cluster that is shown next to this one: dim what is the same in both.
     const sim::World* compared_with = nullptr;
     Camera camera;
@@ -91,6 +108,13 @@ struct View {
     bool log_view = false;     // the table of all logs takes the place of the nodes, unless the logs are hidden
     raft::Index logs_from = 0; // its first column; 0: follow the focused or the newest entries
 
+    bool interactive = false; // a click on the stage can heal a partition
+    SeatChange seat_change = {};
+    std::optional<Narration> narration = {};
+    std::optional<Mention> hovered_mention = {}; // in a sentence beside the picture
+
+    bool names(std::string_view words) const { return narration && contains_words(narration->text, words); }
+    bool shows_mark(std::string_view name) const { return !narration || names(name); }
     bool shows_log_view() const { return log_view && visible.logs; }
 };
 
@@ -99,7 +123,7 @@ struct View {
 // paused picture is never left in mid-animation.
 inline constexpr double kRoleChangeDuration = 0.4;
 inline constexpr double kCommitDuration = 0.25;
-inline constexpr double kVoteLingerDuration = 0.25; // a new leader's votes stay this long before its star appears
+inline constexpr double kVoteLingerDuration = 0.25; // a new leader's votes stay this long
 inline constexpr double kLongestEffect = kRoleChangeDuration;
 
 // The progress (0 to 1) of an effect that began at `since`; 1 if it is over or motion is reduced.

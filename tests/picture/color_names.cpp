@@ -10,6 +10,7 @@ namespace picture_tests {
 ColorNames::ColorNames(const render::Theme& theme) {
     add("", theme);
     add("quiet ", render::dimmed_theme(theme));
+    add("neutral ", render::dimmed_theme(render::neutral_theme(theme)));
     add("faint ", render::dimmed_theme(theme, 0.6F));
 }
 
@@ -39,18 +40,13 @@ void ColorNames::add(const std::string& prefix, const render::Theme& theme) {
         {"leader_text", theme.leader_text},
         {"client_text", theme.client_text},
         {"trouble_text", theme.trouble_text},
+        {"entry_border", theme.entry_border},
     };
     names_.emplace_back(prefix + "edge", render::mixed(theme.text, theme.background, 0.45F));
     for (const auto& [name, color] : named_colors)
         names_.emplace_back(prefix + name, color);
-    for (std::size_t i = 0; i < theme.terms.size(); ++i) {
-        const std::string name = prefix + "term_" + std::to_string(i + 1);
-        names_.emplace_back(name, theme.terms[i].fill);
-        names_.emplace_back(name + "_on", theme.terms[i].on_fill);
-        names_.emplace_back(name + "_ink", theme.terms[i].text);
-        names_.emplace_back(name + "_pale", render::pale_fill(theme, theme.terms[i]));
-        names_.emplace_back(name + "_fresh", render::just_committed_fill(theme.terms[i]));
-    }
+    for (std::size_t i = 0; i < theme.terms.size(); ++i)
+        names_.emplace_back(prefix + "term_" + std::to_string(i + 1), theme.terms[i]);
 }
 
 std::optional<std::string> ColorNames::find(render::Color color) const {

@@ -31,27 +31,13 @@ TEST_P(ThemeTest, text_in_a_node_contrasts_with_its_fill) {
     }
 }
 
-TEST_P(ThemeTest, committed_and_uncommitted_entries_are_readable) {
+TEST_P(ThemeTest, digits_and_borders_of_entries_contrast_with_every_term) {
     const Theme& theme = *GetParam();
-    for (const TermColors& term : theme.terms) {
-        EXPECT_GE(contrast(term.on_fill, term.fill), 4.5);
-        EXPECT_GE(contrast(term.on_fill, just_committed_fill(term)), 4.5) << "while the fill sweeps through";
-        EXPECT_GE(contrast(term.text, theme.background), 4.5);
-        EXPECT_GE(contrast(term.text, theme.surface), 4.5);
-        EXPECT_GE(contrast(theme.text, pale_fill(theme, term)), 4.5);
+    for (raft::Term term = 0; term <= theme.terms.size(); ++term) {
+        EXPECT_GE(contrast(theme.text, term_fill(theme, term)), 4.5);
+        EXPECT_GE(contrast(theme.entry_border, term_fill(theme, term)), 3);
     }
-}
-
-// The styles are filled, pale with an outline, and dashed. The outline must be visible, and pale must differ clearly
-// from filled.
-TEST_P(ThemeTest, three_entry_styles_are_distinguishable) {
-    const Theme& theme = *GetParam();
-    for (const TermColors& term : theme.terms) {
-        EXPECT_GE(contrast(term.fill, theme.surface), 3);
-        EXPECT_GE(contrast(term.fill, theme.background), 3);
-        EXPECT_GE(contrast(term.fill, pale_fill(theme, term)), 1.9);
-        EXPECT_GE(contrast(term.fill, just_committed_fill(term)), 1.5) << "or the moving fill cannot be seen";
-    }
+    EXPECT_GE(contrast(theme.entry_border, theme.background), 3);
 }
 
 constexpr double kMinIconContrast = 3;
@@ -110,39 +96,31 @@ TEST_P(ThemeTest, dimmed_text_stays_readable) {
             EXPECT_GE(contrast(dimmed.muted_text, fill), 4.5);
         }
         if (strength > 0.5F) continue; // only links are drawn at this strength
-        for (const TermColors& term : dimmed.terms) {
-            EXPECT_GE(contrast(term.on_fill, term.fill), 4.5);
-            EXPECT_GE(contrast(term.on_fill, just_committed_fill(term)), 4.5);
-            EXPECT_GE(contrast(term.text, dimmed.surface), 4.5);
-            EXPECT_GE(contrast(dimmed.text, pale_fill(dimmed, term)), 4.5);
-        }
+        for (const Color fill : dimmed.terms)
+            EXPECT_GE(contrast(dimmed.text, fill), 4.5);
     }
 }
 
-// Six consecutive terms are distinguishable with any colour vision, and adjacent terms also differ in lightness.
+// The digit identifies a term. Eight fills help with normal colour vision, and those of adjacent terms with any.
 TEST_P(ThemeTest, terms_differ_from_each_other) {
-    const Theme& theme = *GetParam();
     using picture_tests::Vision;
-    for (const Vision vision : {Vision::Normal, Vision::Protanopia, Vision::Deuteranopia, Vision::Tritanopia}) {
-        for (std::size_t i = 0; i < theme.terms.size(); ++i) {
-            for (std::size_t j = 0; j < i; ++j) {
-                EXPECT_GE(picture_tests::difference(theme.terms[i].fill, theme.terms[j].fill, vision), 13)
-                    << "terms " << j + 1 << " and " << i + 1 << ", vision " << static_cast<int>(vision);
-            }
-        }
-    }
-    for (raft::Term term = 1; term < 20; ++term) {
-        const double current = luminance(term_colors(theme, term).fill);
-        const double next = luminance(term_colors(theme, term + 1).fill);
-        EXPECT_GE((std::max(current, next) + 0.05) / (std::min(current, next) + 0.05), 1.5) << term;
+    const auto difference = [](raft::Term a, raft::Term b, Vision vision) {
+        return picture_tests::difference(term_fill(*GetParam(), a), term_fill(*GetParam(), b), vision);
+    };
+    for (raft::Term term = 1; term <= 8; ++term) {
+        for (raft::Term other = 1; other < term; ++other)
+            EXPECT_GE(difference(term, other, Vision::Normal), 13) << "terms " << other << " and " << term;
+        for (const Vision vision : {Vision::Protanopia, Vision::Deuteranopia, Vision::Tritanopia})
+            EXPECT_GE(difference(term, term + 1, vision), 13)
+                << "term " << term << ", vision " << static_cast<int>(vision);
     }
 }
 
 TEST_P(ThemeTest, terms_differ_from_roles_clients_and_faults) {
     const Theme& theme = *GetParam();
-    for (const TermColors& term : theme.terms) {
+    for (const Color fill : theme.terms) {
         for (const Color other : {theme.candidate, theme.leader, theme.client, theme.trouble})
-            EXPECT_GE(picture_tests::difference(term.fill, other, picture_tests::Vision::Normal), 13);
+            EXPECT_GE(picture_tests::difference(fill, other, picture_tests::Vision::Normal), 13);
     }
 }
 

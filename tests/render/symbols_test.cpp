@@ -1,4 +1,4 @@
-// Tests the three styles of a log entry.
+// Tests the look of a log entry.
 
 #include <gtest/gtest.h>
 
@@ -16,8 +16,7 @@ using render_tests::ms;
 
 constexpr Rect kArea{0, 0, 1130, 690};
 
-// The style depends on whether the entry is committed and whether its own node knows that.
-TEST(EntryStyle, is_dashed_until_committed_then_pale_until_its_node_knows) {
+TEST(EntryStyle, is_dashed_until_committed_and_always_has_the_fill_of_its_term) {
     history::Run run = render_tests::with_leader_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}});
     sim::Time committed_at = ms(150);
     while (run.at(committed_at).servers[2].node.commit_index == 0)
@@ -43,9 +42,9 @@ TEST(EntryStyle, is_dashed_until_committed_then_pale_until_its_node_knows) {
     EXPECT_GT(uncommitted.stroke.dash, 0);
     EXPECT_EQ(on_leader.stroke.dash, 0);
     EXPECT_EQ(on_follower.stroke.dash, 0);
-    EXPECT_EQ(on_leader.fill, term_colors(*view.theme, 1).fill);
-    EXPECT_NE(on_follower.fill, on_leader.fill);
-    EXPECT_NE(on_follower.fill, uncommitted.fill);
+    EXPECT_EQ(on_leader.fill, term_fill(*view.theme, 1));
+    EXPECT_EQ(on_follower.fill, on_leader.fill);
+    EXPECT_EQ(on_follower.fill, uncommitted.fill);
     EXPECT_EQ(box_at(ms(600), 0).fill, on_leader.fill);
 }
 

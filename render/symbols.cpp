@@ -1,0 +1,153 @@
+#include "render/symbols.h"
+
+#include <algorithm>
+
+#include "raft/sim/membership.h"
+#include "render/draw.h"
+#include "render/format.h"
+#include "render/text_layout.h"
+
+namespace render {
+namespace {
+
+// Relative to the size of an entry's command.
+constexpr float kEntryPadding = 0.42F;
+constexpr float kTermPadding = 0.2F; // of an entry without a command
+constexpr float kCommandGap = 0.4F;
+constexpr float kMinStackedHeight = 2.9F; // of an entry whose command is below its term
+
+std::string digits_of(const EntrySymbol& entry) {
+    return entry.term == 0 ? "?" : std::to_string(entry.term);
+}
+
+bool is_stacked(float height, float text_size) {
+    return height >= kMinStackedHeight * text_size;
+}
+
+float term_size_for(float height, float text_size) {
+    return crisp_size(std::max({text_size, std::min(0.64F * height, 1.4F * text_size), 0.44F * height}));
+}
+
+// Writes bold text in the middle of the box, smaller than `size` if it is too wide.
+void write_to_fit(Scene& scene, Rect box, const std::string& text, float size, Color color) {
+    const float fitting = box.width / std::max(text_width(text, 1, Weight::Bold), 0.1F);
+    write_centered(scene, box.center(), text,
+                   {std::max(1.0F, std::min(size, fitting)), Weight::Bold, Align::Center, color});
+}
+
+Stroke entry_stroke(const Theme& theme, const EntrySymbol& entry, float height) {
+    const float unit = std::max(1.0F, 0.75F + 0.016F * height);
+    switch (entry.border) {
+        case EntryBorder::Dashed: return {theme.entry_border, unit, 3 * unit, 2.6F * unit};
+        case EntryBorder::Solid: return {theme.entry_border, (1.6F + 2 * entry.flash) * unit};
+        case EntryBorder::Plain: break;
+    }
+    return {faded(theme.link, 0.7F), 1};
+}
+
+void draw_check_mark(Scene& scene, const Theme& theme, Rect box) {
+    const float unit = std::min({0.055F * box.height, 0.07F * box.width, 1 + 0.02F * box.height});
+    const Point at{box.right() - 5.4F * unit, box.y + 3.2F * unit};
+    scene.shapes.emplace_back(Polyline{{at, at + Point{1.1F, 1.1F} * unit, at + Point{3.2F, -1.1F} * unit},
+                                       {theme.entry_border, 0.85F * unit}});
+}
+
+Stroke node_stroke(const NodeSymbol& node, Color color, float width) {
+    if (!node.is_member && node.role != DisplayedRole::Stopped)
+        return {color, 1.4F * width, 1.4F * width, 2.4F * width};
+    if (node.role == DisplayedRole::Candidate) return {color, 1.7F * width, 4 * width, 2.2F * width};
+    return {color, node.role == DisplayedRole::Leader ? 2.3F * width : width};
+}
+
+} // namespace
+
+EntrySymbol symbol_of(const raft::Entry& entry, EntryBorder border) {
+    return {entry.term, short_command(entry.command), entry.command.op == raft::Op::Members, border};
+}
+
+float entry_width(const EntrySymbol& entry, float height, float text_size) {
+    if (entry.command.empty())
+        return text_width(digits_of(entry), 1.15F * text_size, Weight::Bold) + 2 * kTermPadding * text_size;
+    const float term = text_width(digits_of(entry), term_size_for(height, text_size), Weight::Bold);
+    const float command = text_width(entry.command, crisp_size(text_size), Weight::SemiBold);
+    const float padding = 2 * kEntryPadding * text_size;
+    if (!is_stacked(height, text_size)) return term + kCommandGap * text_size + command + padding;
+    return std::max(term, command) + padding + (entry.is_configuration ? 0.3F * height : 0);
+}
+
+void draw_entry(Scene& scene, const Theme& theme, const EntrySymbol& entry, Rect box, float text_size) {
+    const float shorter_side = std::min(box.width, box.height);
+    const float rounding = entry.is_configuration ? shorter_side / 2 : 2 + 0.07F * shorter_side;
+    scene.shapes.emplace_back(Box{box, rounding, term_fill(theme, entry.term), entry_stroke(theme, entry, box.height)});
+    if (entry.is_applied) {
+        draw_check_mark(scene, theme,
+                        {box.x, box.y, box.width - (entry.is_configuration ? 0.45F * rounding : 0), box.height});
+    }
+    const std::string digits = digits_of(entry);
+    const TextFormat term{term_size_for(box.height, text_size), Weight::Bold, Align::Center, theme.text};
+    if (entry.command.empty() || box.width + 0.5F < entry_width(entry, box.height, text_size))
+        return write_to_fit(scene, grown(box, -kTermPadding * text_size), digits, term.size, theme.text);
+
+    const TextFormat command{crisp_size(text_size), Weight::SemiBold, Align::Center, theme.text};
+    const float gap = kCommandGap * text_size;
+    // Each of the two texts moves off the centre by half of the other.
+    const auto half_of = [&](const std::string& text, const TextFormat& format) {
+        return is_stacked(box.height, text_size) ? Point{0, (kCapHeight * format.size + gap) / 2}
+                                                 : Point{(text_width(text, format.size, format.weight) + gap) / 2, 0};
+    };
+    write_centered(scene, box.center() - half_of(entry.command, command), digits, term);
+    write_centered(scene, box.center() + half_of(digits, term), entry.command, command);
+}
+
+void draw_snapshot(Scene& scene, const Theme& theme, raft::Term term, const std::string& text, Rect box,
+                   float text_size) {
+    const CardStyle cards{.offset = std::min(0.16F * text_size, 0.08F * box.height),
+                          .rounding = 0.25F * text_size,
+                          .line_width = 0.1F * text_size};
+    const Rect top = draw_card_stack(scene, box, cards, theme.entry_border, term_fill(theme, term), theme.surface);
+    write_to_fit(scene, grown(top, -kTermPadding * text_size), text, std::max(text_size, 0.4F * box.height),
+                 theme.text);
+}
+
+void strike_through(Scene& scene, const Theme& theme, Rect box) {
+    const float overhang = 0.06F * box.height;
+    scene.shapes.emplace_back(Line{{box.x - overhang, box.bottom()},
+                                   {box.right() + overhang, box.y},
+                                   {theme.trouble, 1.2F + 0.035F * box.height}});
+    scene.struck.push_back(box);
+}
+
+Rect term_plate(const std::string& text, Point center, float text_size) {
+    return rect_around(center, text_width(text, crisp_size(text_size), Weight::SemiBold) + 0.6F * text_size,
+                       1.3F * text_size);
+}
+
+void draw_term(Scene& scene, const Theme& theme, raft::Term term, const std::string& text, Point center,
+               float text_size) {
+    scene.shapes.emplace_back(Box{term_plate(text, center, text_size), 0.32F * text_size, term_fill(theme, term), {}});
+    write_centered(scene, center, text, {text_size, Weight::SemiBold, Align::Center, theme.text});
+}
+
+NodeSymbol symbol_of(const sim::World& world, raft::NodeId node) {
+    return {node, displayed_role_of(world.servers[node]), sim::membership_of(world, node) == sim::Membership::Member};
+}
+
+void draw_node_body(Scene& scene, const Theme& theme, const NodeSymbol& node, Point center, float radius,
+                    float line_width) {
+    const RoleColors colors = colors_of(theme, node.role);
+    const bool is_hollow = node.role == DisplayedRole::Follower && !node.is_member;
+    scene.shapes.emplace_back(
+        Circle{center, radius, is_hollow ? theme.background : colors.fill, node_stroke(node, colors.line, line_width)});
+    if (node.role != DisplayedRole::Stopped) return;
+    scene.shapes.emplace_back(
+        Circle{center, radius, kNone, {faded(colors.line, 0.3F), std::max(1.0F, 0.7F * line_width)}, true});
+}
+
+void draw_node_symbol(Scene& scene, const Theme& theme, const NodeSymbol& node, Point center, float radius) {
+    draw_node_body(scene, theme, node, center, radius, 0.7F + 0.035F * radius);
+    const Color color = node.role == DisplayedRole::Leader ? theme.leader_text : theme.text;
+    const float size = std::min(1.42F * radius, 20 + 0.6F * radius);
+    write_centered(scene, center, node_name(node.node), {size, Weight::Bold, Align::Center, color});
+}
+
+} // namespace render

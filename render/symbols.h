@@ -1,0 +1,60 @@
+// The look of an entry, a term and a small node. The stage, the tables, the timeline and sentences all draw them with
+// these functions. All sizes are in pixels.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "render/scene.h"
+#include "render/stage/role_style.h"
+
+namespace render {
+
+enum class EntryBorder : std::uint8_t {
+    Plain,  // the picture does not say whether the entry is committed
+    Dashed, // not committed
+    Solid,  // committed
+};
+
+struct EntrySymbol {
+    raft::Term term = 0;           // 0: unknown
+    std::string command = {};      // empty: only the term is drawn
+    bool is_configuration = false; // it has round ends
+    EntryBorder border = EntryBorder::Plain;
+    bool is_applied = false; // it has a check mark
+    float flash = 0;         // 0 to 1: the border is thicker, because the node has just learned of the commit
+};
+EntrySymbol symbol_of(const raft::Entry& entry, EntryBorder border = EntryBorder::Plain);
+
+// Returns the width that the entry needs in a box of this height. `text_size` is the font size of the command, and the
+// minimum for the term.
+float entry_width(const EntrySymbol& entry, float height, float text_size);
+// Leaves out the command if the box is narrower than entry_width().
+void draw_entry(Scene& scene, const Theme& theme, const EntrySymbol& entry, Rect box, float text_size);
+
+// Draws a stack of cards in the colour of the last term that the snapshot covers.
+void draw_snapshot(Scene& scene, const Theme& theme, raft::Term term, const std::string& text, Rect box,
+                   float text_size);
+
+// Strikes through something that a node has lost, and adds it to Scene::struck.
+void strike_through(Scene& scene, const Theme& theme, Rect box);
+
+// A term is a text such as "term 3" on a plate in its colour.
+Rect term_plate(const std::string& text, Point center, float text_size);
+void draw_term(Scene& scene, const Theme& theme, raft::Term term, const std::string& text, Point center,
+               float text_size);
+
+struct NodeSymbol {
+    raft::NodeId node = 0;
+    DisplayedRole role = DisplayedRole::Follower;
+    bool is_member = true; // according to its own log; otherwise its border is dotted
+};
+NodeSymbol symbol_of(const sim::World& world, raft::NodeId node);
+
+// Draws the fill and the border of a node of any size. `line_width` is that of a follower's border.
+void draw_node_body(Scene& scene, const Theme& theme, const NodeSymbol& node, Point center, float radius,
+                    float line_width);
+// Draws a small node with only its name.
+void draw_node_symbol(Scene& scene, const Theme& theme, const NodeSymbol& node, Point center, float radius);
+
+} // namespace render
