@@ -1,192 +1,326 @@
 #include "render/log_columns.h"
 
 #include <algorithm>
-#include <optional>
-#include <string>
-#include <variant>
-#include <vector>
+#include <cmath>
 
-#include "raft/sim/logs.h"
 #include "render/format.h"
+#include "render/stage/annotations.h"
 #include "render/text_layout.h"
 
 namespace render {
-
 namespace {
 
-constexpr float kMinCommandWidth = 2.8F; // in font sizes; ordinary commands get equally wide columns
+// Relative to LogCanvas::text_size.
+constexpr float kCountGap = 0.35F;
+constexpr float kEllipsisWidth = 1.05F; // also for the icon of a hidden snapshot
+constexpr float kMinGap = 0.14F;
 
-const EntryTarget* entry_of(const sim::TextTarget& highlighted) {
-    const auto* target = std::get_if<Target>(&highlighted);
-    return target == nullptr ? nullptr : std::get_if<EntryTarget>(target);
+float number_width(const LogCanvas& canvas, const std::string& text) {
+    return text_width(text, crisp_size(canvas.text_size), Weight::Regular);
 }
 
-// Returns the index that must be visible, or 0 if there is none. It is the selected or the first highlighted index or,
-// while a whole log is highlighted, the first index at which logs conflict. The latter does not depend on which log is
-// highlighted, so that the columns do not move while a lesson compares several logs.
-raft::Index focused_index(const sim::World& world, const View& view) {
-    if (const auto* selected = view.selected ? std::get_if<EntryTarget>(&*view.selected) : nullptr) {
-        return selected->index;
-    }
-    raft::Index first = 0;
-    bool is_comparing_logs = false;
-    for (const sim::TextTarget& highlighted : view.highlighted) {
-        const auto* part = std::get_if<PartTarget>(&highlighted);
-        is_comparing_logs = is_comparing_logs || (part != nullptr && part->part == NodePart::Log);
-        const EntryTarget* entry = entry_of(highlighted);
-        if (entry != nullptr && (first == 0 || entry->index < first)) first = entry->index;
-    }
-    return first == 0 && is_comparing_logs ? sim::first_conflict(world) : first;
+// The space for "…+12". It depends only on the number of digits, so that the entries do not jitter.
+float count_width(const LogCanvas& canvas, raft::Index count) {
+    if (count == 0) return 0;
+    return number_width(canvas, "+" + std::string(std::to_string(count).size(), '4')) +
+           (kEllipsisWidth + kCountGap) * canvas.text_size;
+}
+
+void write_number(const LogCanvas& canvas, Point middle, std::string text, Align align, bool is_dimmed) {
+    const Theme& theme = canvas.theme(is_dimmed);
+    write_over_links(canvas.scene, canvas.space, theme, middle + Point{0, kCapHeight * canvas.text_size / 2},
+                     std::move(text), {canvas.text_size, Weight::Regular, align, theme.muted_text});
 }
 
 class ColumnLayout {
   public:
-    ColumnLayout(const sim::World& world, const View& view, const LogColumnsOptions& options)
-        : world_(world), view_(view), options_(options), newest_(newest_index(world)) {}
-
-    std::vector<LogColumn> columns() const {
-        if (newest_ == 0) return {};
-        if (static_cast<float>(newest_) * options_.min_width <= options_.width) {
-            for (const bool all_commands : {true, false}) {
-                if (auto all = all_columns(all_commands)) return *all;
-            }
+    ColumnLayout(const LogCanvas& canvas, std::span<const LogRow> rows, float width, Commands commands,
+                 CommandNeed max_need = CommandNeed::Required)
+        : canvas_(canvas),
+          rows_(rows),
+          width_(width),
+          commands_(commands),
+          max_need_(max_need),
+          start_(rows.front().snapshot.last) {
+        for (const LogRow& row : rows) {
+            start_ = std::min(start_, row.snapshot.last);
+            newest_ = std::max(newest_, row.last);
         }
-        return window();
+        // Beside a node, a snapshot takes one column. In a table, it spans those of the entries that it covers.
+        if (start_ == 0 || rows.size() > 1) start_ = 1;
+    }
+
+    LogColumns columns(raft::Index from) && {
+        if (newest_ == 0) return {};
+        if (static_cast<float>(newest_ - start_) * canvas_.text_size < width_) {
+            for (raft::Index index = start_; index <= newest_; ++index)
+                slots_.push_back(measure(index));
+        }
+        if (slots_.empty() || spare() < 0) choose_window(from);
+        add_commands();
+        return place();
     }
 
   private:
-    // Calls `visit` for each entry at the index that no snapshot has replaced.
-    template <class Visitor>
-    void for_each_entry(raft::Index index, const Visitor& visit) const {
-        for (const sim::Server& server : world_.servers) {
-            const raft::Log& log = sim::log_of(server);
-            if (sim::snapshot_of(server).last_index() < index && index <= log.last_index()) visit(log.at(index));
+    struct Slot : LogColumn {
+        float full_width = 0; // with commands
+        CommandNeed need = CommandNeed::Optional;
+
+        void show_command() {
+            width = full_width;
+            shows_command = true;
+        }
+    };
+
+    Slot measure(raft::Index index) const {
+        Slot slot{{.index = index, .width = 1.15F * canvas_.text_size}};
+        // Longer indexes are written only for some columns, starting with the newest.
+        if (index < 100 || index == newest_)
+            slot.width = std::max(slot.width, number_width(canvas_, std::to_string(index)));
+        for (const LogRow& row : rows_) {
+            if (index == row.snapshot.last) {
+                slot.width = std::max({slot.width, number_width(canvas_, covered_text(index)),
+                                       number_width(canvas_, row.snapshot.text) + 1.2F * canvas_.text_size});
+            }
+            if (index <= row.snapshot.last || index > row.last) continue;
+            const LogCell cell = row.cell_at(index);
+            slot.need = std::clamp(cell.need, slot.need, max_need_);
+            slot.full_width = std::max(slot.full_width, entry_width(cell.entry, canvas_.height, canvas_.text_size));
+            slot.width = std::max(slot.width, entry_width({cell.entry.term}, canvas_.height, canvas_.text_size));
+        }
+        slot.full_width = std::max(slot.full_width, slot.width);
+        if (slot.need == CommandNeed::Required) slot.show_command();
+        return slot;
+    }
+
+    float leading_width() const {
+        return slots_.front().index == start_ ? 0 : count_width(canvas_, slots_.front().index - 1);
+    }
+    float trailing_width() const { return count_width(canvas_, newest_ - slots_.back().index); }
+
+    float spare() const {
+        float used = leading_width() + trailing_width() - gap_;
+        for (const Slot& slot : slots_)
+            used += slot.width + gap_;
+        return width_ - used;
+    }
+
+    // Adds a column before or after the others, and returns whether it fits.
+    bool extend(bool before) {
+        const raft::Index index = before ? slots_.front().index - 1 : slots_.back().index + 1;
+        if (index < start_ || index > newest_) return false;
+        const auto added = slots_.insert(before ? slots_.begin() : slots_.end(), measure(index));
+        if (spare() >= 0) return true;
+        slots_.erase(added);
+        return false;
+    }
+
+    void start_window_at(raft::Index index) {
+        slots_ = {measure(std::clamp(index, start_, newest_))};
+        Slot& first = slots_.front();
+        // Entries are hidden anyway, so the newest keeps its command, unless logs are being compared.
+        if (commands_ == Commands::Newest && rows_.front().focus == 0 && first.full_width - first.width <= spare())
+            first.show_command();
+        first.width = std::max(first.width + std::min(spare(), 0.0F), canvas_.text_size);
+        while (extend(false)) {
+        }
+        while (slots_.back().index == newest_ && extend(true)) {
         }
     }
 
-    bool needs_command(raft::Index index) const {
-        bool is_configuration = false;
-        for_each_entry(index, [&](const raft::Entry& entry) {
-            is_configuration = is_configuration || entry.command.op == raft::Op::Members;
-        });
-        return is_configuration || std::ranges::any_of(view_.highlighted, [&](const sim::TextTarget& highlighted) {
-                   const EntryTarget* entry = entry_of(highlighted);
-                   return entry != nullptr && entry->index == index;
-               });
+    void choose_window(raft::Index from) {
+        start_window_at(from > 0 ? from : newest_);
+        const raft::Index focus = rows_.front().focus;
+        if (from == 0 && focus > 0 && focus < slots_.front().index) start_window_at(focus);
     }
 
-    // Returns the column at its minimum width, without a position.
-    LogColumn measure(raft::Index index, bool shows_command) const {
-        float width = options_.min_width;
-        for_each_entry(index, [&](const raft::Entry& entry) {
-            if (!shows_command) return;
-            const float size = crisp_size(options_.command_size);
-            const float command = text_width(short_command(entry.command), size, Weight::Bold);
-            const float min_command = entry.command.op == raft::Op::Members ? 0 : kMinCommandWidth * size;
-            width = std::max(width, std::max(command, min_command) + options_.command_padding);
-        });
-        return {.index = index, .x = 0, .width = width, .shows_command = shows_command};
-    }
-
-    void place(std::vector<LogColumn>& columns, float x) const {
-        for (LogColumn& column : columns) {
-            column.x = x;
-            x += column.width + options_.gap;
+    void add_commands() {
+        if (commands_ == Commands::None) return;
+        float extra = 0;
+        for (const Slot& slot : slots_)
+            extra += slot.full_width - slot.width;
+        const bool shows_optional = commands_ == Commands::Newest || extra <= spare();
+        for (const CommandNeed need : {CommandNeed::Preferred, CommandNeed::Optional}) {
+            if (need == CommandNeed::Optional && !shows_optional) return;
+            for (auto slot = slots_.rbegin(); slot != slots_.rend(); ++slot) {
+                if (slot->need != need) continue;
+                if (slot->full_width - slot->width > spare()) break;
+                slot->show_command();
+            }
         }
     }
 
-    std::optional<std::vector<LogColumn>> all_columns(bool all_commands) const {
-        std::vector<LogColumn> columns;
-        float spare = options_.width + options_.gap;
-        for (raft::Index index = 1; index <= newest_; ++index) {
-            columns.push_back(measure(index, all_commands || needs_command(index)));
-            spare -= columns.back().width + options_.gap;
+    // Shares the remaining space between the gaps and the narrow columns.
+    LogColumns place() {
+        const auto count = static_cast<float>(slots_.size());
+        gap_ = std::max(gap_, std::min(canvas_.gap(), gap_ + 0.3F * spare() / count));
+        const float share = std::max(0.0F, spare() / count);
+        const float roomy_width = (commands_ == Commands::Newest ? 0.9F : 1.3F) * canvas_.height;
+        LogColumns result{.columns = {}, .width = leading_width()};
+        result.columns.reserve(slots_.size());
+        for (const Slot& slot : slots_) {
+            const float width = std::max(slot.width, std::min(slot.width + share, roomy_width));
+            result.columns.push_back({slot.index, result.width, width, slot.shows_command});
+            result.width += width + gap_;
         }
-        if (spare < 0) return std::nullopt;
-        const auto is_narrow = [&](const LogColumn& column) { return column.width < options_.max_width; };
-        const float share = spare / std::max(1.0F, static_cast<float>(std::ranges::count_if(columns, is_narrow)));
-        for (LogColumn& column : columns) {
-            if (is_narrow(column)) column.width = std::min(column.width + share, options_.max_width);
-        }
-        place(columns, options_.x);
-        return columns;
+        result.width += trailing_width() - gap_;
+        return result;
     }
 
-    // The space for a number of hidden entries. It depends only on the number of digits.
-    float count_width(raft::Index count) const {
-        if (count == 0) return 0;
-        const std::string widest =
-            view_.catalog->fill("stage.more_entries", {{"count", std::string(std::to_string(count).size(), '0')}});
-        return text_width(widest, crisp_size(options_.count_size), Weight::SemiBold) + 0.4F * options_.count_size;
-    }
-
-    // A column in a window is never narrower than its index, because the first columns no longer tell it.
-    LogColumn measure_in_window(raft::Index index) const {
-        LogColumn column = measure(index, needs_command(index));
-        const float index_width = text_width(std::to_string(index), crisp_size(options_.count_size), Weight::Bold);
-        column.width = std::max(column.width, index_width + 0.2F * options_.count_size);
-        return column;
-    }
-
-    // The first index from which all entries up to the newest fit.
-    raft::Index first_of_last_page() const {
-        float used = measure_in_window(newest_).width;
-        raft::Index first = newest_;
-        for (; first > 1; --first) {
-            used += measure_in_window(first - 1).width + options_.gap;
-            if (used + count_width(first - 2) > options_.width) break;
-        }
-        return first;
-    }
-
-    std::vector<LogColumn> window_from(raft::Index first, bool is_last_page) const {
-        const float before = count_width(first - 1);
-        float spare = options_.width + options_.gap - before;
-        std::vector<LogColumn> columns;
-        for (raft::Index index = first; index <= newest_; ++index) {
-            const LogColumn column = measure_in_window(index);
-            spare -= column.width + options_.gap;
-            if (spare < count_width(newest_ - index) && !is_last_page && !columns.empty()) break;
-            columns.push_back(column);
-        }
-        // A single column may be wider than the whole space.
-        const float max_width = options_.width - before - count_width(newest_ - first);
-        columns.front().width = std::min(columns.front().width, std::max(max_width, options_.min_width));
-        place(columns, options_.x + before);
-        return columns;
-    }
-
-    std::vector<LogColumn> window() const {
-        const raft::Index last_page = first_of_last_page();
-        const auto from = [&](raft::Index first) {
-            return window_from(std::min(first, last_page), first >= last_page);
-        };
-        if (options_.from > 0) return from(options_.from);
-        const raft::Index focused = focused_index(world_, view_);
-        if (focused == 0 || focused >= last_page) return from(last_page);
-        // If there is space, also show the entry before the focused one, for comparison.
-        constexpr std::size_t kMinColumnsForContext = 6;
-        std::vector<LogColumn> columns = from(std::max<raft::Index>(1, focused - 1));
-        return columns.size() >= kMinColumnsForContext ? columns : from(focused);
-    }
-
-    const sim::World& world_;
-    const View& view_;
-    const LogColumnsOptions& options_;
-    raft::Index newest_;
+    const LogCanvas& canvas_;
+    std::span<const LogRow> rows_;
+    float width_;
+    Commands commands_;
+    CommandNeed max_need_;
+    raft::Index start_;
+    raft::Index newest_ = 0;
+    float gap_ = kMinGap * canvas_.text_size;
+    std::vector<Slot> slots_;
 };
+
+bool shows_highlighted_entries(const View& view, std::span<const LogRow> rows, const LogColumns& columns) {
+    return std::ranges::all_of(view.highlighted, [&](const sim::TextTarget& highlighted) {
+        const auto* entry = std::get_if<EntryTarget>(std::get_if<Target>(&highlighted));
+        return entry == nullptr || columns.find(entry->index) != nullptr ||
+               std::ranges::none_of(rows, [&](const LogRow& row) { return row.node.node == entry->node; });
+    });
+}
+
+Rect box_of(const LogCanvas& canvas, const LogColumn& column, Point corner) {
+    return {corner.x + column.x, corner.y, column.width, canvas.height};
+}
+
+void write_later_count(const LogCanvas& canvas, Rect last_box, raft::Index count, bool is_dimmed) {
+    write_number(canvas, {last_box.right() + kCountGap * canvas.text_size, last_box.center().y},
+                 canvas.view.catalog->fill("stage.later_entries", {{"count", std::to_string(count)}}), Align::Left,
+                 is_dimmed);
+}
+
+// A hidden snapshot is a small icon in place of the ellipsis.
+void write_earlier_count(const LogCanvas& canvas, const LogRow& row, const LogColumn& first, Point corner) {
+    const raft::Index count = std::min(row.last, first.index - 1) - row.snapshot.last;
+    const float y = corner.y + canvas.height / 2;
+    std::string text = "+" + std::to_string(count);
+    if (row.snapshot.last > 0) {
+        const Theme& theme = canvas.theme(row.snapshot.is_dimmed);
+        const float size = 0.9F * canvas.text_size;
+        draw_card_stack(canvas.scene, {corner.x, y - size / 2, size, size}, theme.entry_border, theme.surface);
+    } else {
+        text = canvas.view.catalog->fill("stage.more_entries", {{"count", std::to_string(count)}});
+    }
+    if (count > 0)
+        write_number(canvas, {corner.x + first.x - kCountGap * canvas.text_size, y}, text, Align::Right, row.is_dimmed);
+}
+
+void add_entry_target(const LogCanvas& canvas, const Target& target, Rect box) {
+    canvas.scene.hits.push_back({.target = target, .a = box.center(), .b = box.center(), .rect = box});
+    const bool selected = canvas.view.selected == target;
+    if (!selected && canvas.view.hovered != target) return;
+    const float size = canvas.text_size;
+    canvas.scene.shapes.emplace_back(
+        Box{grown(box, 0.22F * size),
+            0.45F * size,
+            kNone,
+            {faded(canvas.themes.normal.text, selected ? 1 : 0.55F), (selected ? 0.16F : 0.11F) * size}});
+}
+
+void draw_cell(const LogCanvas& canvas, LogCell cell, const LogColumn& column, Rect box) {
+    const Theme& theme = canvas.theme(cell.is_dimmed);
+    if (cell.has_halo) {
+        draw_halo(canvas.scene, theme, grown(box, (canvas.view.selected ? 0.42F : 0.2F) * canvas.text_size),
+                  canvas.text_size);
+    }
+    if (!column.shows_command) cell.entry.command.clear();
+    if (!cell.is_placeholder) return draw_entry(canvas.scene, theme, cell.entry, box, canvas.text_size);
+    canvas.scene.shapes.emplace_back(Box{box, canvas.gap(), theme.sunken, {}});
+    write_centered(canvas.scene, box.center(), "+",
+                   {1.2F * canvas.text_size, Weight::SemiBold, Align::Center, theme.muted_text});
+}
 
 } // namespace
 
-raft::Index newest_index(const sim::World& world) {
-    raft::Index newest = 0;
-    for (const sim::Server& server : world.servers)
-        newest = std::max(newest, sim::log_of(server).last_index());
-    return newest;
+const LogColumn* LogColumns::find(raft::Index index) const {
+    const auto found = std::ranges::find(columns, index, &LogColumn::index);
+    return found == columns.end() ? nullptr : &*found;
 }
 
-std::vector<LogColumn> log_columns(const sim::World& world, const View& view, const LogColumnsOptions& options) {
-    return ColumnLayout(world, view, options).columns();
+LogColumns log_columns(const LogCanvas& canvas, std::span<const LogRow> rows, float width, Commands commands,
+                       raft::Index from) {
+    LogColumns columns = ColumnLayout(canvas, rows, width, commands).columns(from);
+    if (from > 0 || shows_highlighted_entries(canvas.view, rows, columns)) return columns;
+    // A highlighted entry matters more than any command.
+    LogColumns narrow = ColumnLayout(canvas, rows, width, commands, CommandNeed::Preferred).columns(from);
+    return shows_highlighted_entries(canvas.view, rows, narrow) ? narrow : columns;
+}
+
+void draw_log_row(const LogCanvas& canvas, const LogRow& row, const LogColumns& columns, Point corner) {
+    if (columns.columns.empty()) return;
+    const LogColumn& first = columns.columns.front();
+    const LogColumn& last = columns.columns.back();
+    const auto box_up_to = [&](raft::Index index) {
+        return bounding_rect(box_of(canvas, first, corner),
+                             box_of(canvas, *columns.find(std::clamp(index, first.index, last.index)), corner));
+    };
+    if (row.has_halo) {
+        draw_halo(canvas.scene, canvas.themes.normal, grown(box_up_to(row.last), 0.2F * canvas.text_size),
+                  canvas.text_size);
+    }
+    if (const LogRow::Snapshot& snapshot = row.snapshot; snapshot.last >= first.index) {
+        draw_snapshot(canvas.scene, canvas.theme(snapshot.is_dimmed), snapshot.term, snapshot.text,
+                      box_up_to(snapshot.last), canvas.text_size);
+        add_entry_target(canvas, EntryTarget{row.node.node, snapshot.last}, box_up_to(snapshot.last));
+    } else if (first.index > 1) {
+        write_earlier_count(canvas, row, first, corner);
+    }
+    for (const LogColumn& column : columns.columns) {
+        if (column.index <= row.snapshot.last || column.index > row.last) continue;
+        draw_cell(canvas, row.cell_at(column.index), column, box_of(canvas, column, corner));
+        add_entry_target(canvas, EntryTarget{row.node.node, column.index}, box_of(canvas, column, corner));
+    }
+    if (row.last > last.index)
+        write_later_count(canvas, box_of(canvas, last, corner), row.last - last.index, row.is_dimmed);
+}
+
+void draw_indexes(const LogCanvas& canvas, const LogColumns& columns, Point at, bool is_snapshot, bool is_dimmed) {
+    float free_until = canvas.scene.area.right();
+    for (auto column = columns.columns.rbegin(); column != columns.columns.rend(); ++column) {
+        const bool is_range = is_snapshot && column + 1 == columns.columns.rend();
+        std::string text = is_range ? covered_text(column->index) : std::to_string(column->index);
+        const float x = at.x + column->x + column->width / 2;
+        const float half = number_width(canvas, text) / 2;
+        if (x + half > free_until) continue;
+        free_until = x - half - 0.9F * kMinGap * canvas.text_size;
+        write_number(canvas, {x, at.y}, std::move(text), Align::Center, is_dimmed);
+    }
+}
+
+LogColumns removed_columns(const LogCanvas& canvas, const LogRow& row, float width, bool with_commands) {
+    LogColumns result;
+    float x = 3 * canvas.gap();
+    for (const EntrySymbol& entry : row.removed.entries) {
+        const std::size_t done = result.columns.size();
+        const float own = std::max(0.9F * canvas.height, entry_width(with_commands ? entry : EntrySymbol{entry.term},
+                                                                     canvas.height, canvas.text_size));
+        const float end = x + own + count_width(canvas, row.removed.count - done - 1);
+        if (end > width && with_commands) return removed_columns(canvas, row, width, false);
+        if (end > width && done > 0) break;
+        result.columns.push_back({row.removed.first + done, x, own, with_commands});
+        result.width = end;
+        x += own + canvas.gap();
+    }
+    return result;
+}
+
+void draw_removed(const LogCanvas& canvas, const LogRow& row, const LogColumns& columns, Point corner) {
+    const LogRow::Removed& removed = row.removed;
+    for (const LogColumn& column : columns.columns) {
+        const Rect box = box_of(canvas, column, corner);
+        draw_cell(canvas, {.entry = removed.entries[column.index - removed.first], .is_dimmed = removed.is_dimmed},
+                  column, box);
+        strike_through(canvas.scene, canvas.theme(removed.is_dimmed), box);
+        const std::size_t hidden = removed.count - columns.columns.size();
+        if (&column == &columns.columns.back() && hidden > 0) write_later_count(canvas, box, hidden, removed.is_dimmed);
+    }
 }
 
 } // namespace render

@@ -1,42 +1,59 @@
-// Chooses the columns in which the logs of a cluster are drawn one below the other, aligned by index.
+// Fits logs into columns, one for each index, and draws a log in them. A table has the same columns for all its rows;
+// the log beside a node has its own. All sizes are in pixels.
 #pragma once
 
+#include <span>
 #include <vector>
 
-#include "raft/core/types.h"
-#include "raft/sim/world.h"
-#include "render/view.h"
+#include "render/log_row.h"
+#include "render/stage/canvas.h"
 
 namespace render {
 
+struct LogCanvas {
+    Scene& scene;
+    const View& view;
+    const StageThemes& themes;
+    const FreeSpace& space;
+    float height = 0;    // of an entry
+    float text_size = 0; // of commands, indexes and the numbers of hidden entries
+
+    float gap() const { return 0.12F * height; }
+    const Theme& theme(bool is_dimmed) const { return is_dimmed ? themes.dimmed : themes.normal; }
+};
+
 struct LogColumn {
     raft::Index index = 0;
-    float x = 0; // left edge
+    float x = 0; // of the left edge, from that of the log
     float width = 0;
-    bool shows_command = false; // otherwise its entries show only their terms
+    bool shows_command = false;
 };
 
-// All sizes are in pixels.
-struct LogColumnsOptions {
-    float x = 0; // left edge of the available space
-    float width = 0;
-    float gap = 0;
-    float min_width = 0; // of a column of terms
-    float max_width = 0;
-    float command_size = 0;    // font size
-    float command_padding = 0; // the width that an entry needs besides its command
-    float count_size = 0;      // font size of the numbers of hidden entries, which stand before and after the columns
-    raft::Index from = 0;      // the first index if not all fit; 0: show the focused or the newest entries
+struct LogColumns {
+    std::vector<LogColumn> columns; // empty only if all logs are
+    float width = 0;                // including the numbers of hidden entries
+
+    // Returns null if the index is not visible.
+    const LogColumn* find(raft::Index index) const;
 };
 
-// Returns the first of these that fits:
-// * all entries with their commands;
-// * all entries, with commands only in the columns of configurations and highlighted entries;
-// * a part of the same, with space for the numbers of the hidden entries.
-// Returns at least one column if any log has an entry. Of a long log, only the visible entries are measured.
-std::vector<LogColumn> log_columns(const sim::World& world, const View& view, const LogColumnsOptions& options);
+// Which commands are shown besides the required ones, if space is left.
+enum class Commands : std::uint8_t { None, AllOrPreferred, Newest };
 
-// The highest index in any log.
-raft::Index newest_index(const sim::World& world);
+// Commands give way before any entry does. If the terms alone are too wide, the columns begin at `from` or, if that is
+// 0, show the focused or the newest entries.
+LogColumns log_columns(const LogCanvas& canvas, std::span<const LogRow> rows, float width, Commands commands,
+                       raft::Index from = 0);
+
+// Draws the snapshot, the entries and the numbers of the hidden ones, with their hit areas.
+void draw_log_row(const LogCanvas& canvas, const LogRow& row, const LogColumns& columns, Point corner);
+
+// Writes as many indexes as fit, at equal intervals. `at` is the left end of their middle line. If the first column
+// holds only snapshots, `is_snapshot` makes its index a range.
+void draw_indexes(const LogCanvas& canvas, const LogColumns& columns, Point at, bool is_snapshot, bool is_dimmed);
+
+// The same two steps for the entries that a log has lost. They are struck through.
+LogColumns removed_columns(const LogCanvas& canvas, const LogRow& row, float width, bool with_commands);
+void draw_removed(const LogCanvas& canvas, const LogRow& row, const LogColumns& columns, Point corner);
 
 } // namespace render

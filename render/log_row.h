@@ -1,0 +1,78 @@
+// A log as plain data for drawing, and its conversion from a node of a world. Exam questions make their own rows.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "raft/sim/logs.h"
+#include "render/symbols.h"
+#include "render/view.h"
+
+namespace render {
+
+// How much it matters that an entry shows its command.
+enum class CommandNeed : std::uint8_t { Optional, Preferred, Required };
+
+struct LogCell {
+    EntrySymbol entry;
+    CommandNeed need = CommandNeed::Optional;
+    bool is_dimmed = false;
+    bool has_halo = false;
+    bool is_placeholder = false; // a "+" for a new entry
+    Color underline = kNone;     // of a bar below it, in a table
+};
+
+struct LogNote {
+    std::string text;
+    Color color;
+};
+
+struct LogRow {
+    NodeSymbol node;
+    raft::Index last = 0;
+    // Returns the cell at an index after the snapshot. Only cells near the visible ones are asked for.
+    std::function<LogCell(raft::Index)> cell_at = {};
+
+    struct Snapshot {
+        raft::Index last = 0; // 0: there is none
+        raft::Term term = 0;
+        std::string text = {};
+        bool is_dimmed = false;
+    } snapshot = {};
+
+    // The entries that the log has just lost.
+    struct Removed {
+        raft::Index first = 0;
+        std::size_t count = 0;
+        std::vector<EntrySymbol> entries = {}; // the first few
+        bool is_dimmed = false;
+        bool is_overwritten = false; // and not just deleted, or lost in a crash
+    } removed = {};
+
+    raft::Index focus = 0; // an index that must be visible; 0: none
+    bool is_dimmed = false;
+    bool has_halo = false; // around the whole log
+
+    // Only a table shows the rest.
+    bool node_has_halo = false;
+    std::string role = {};
+    LogNote remark = {};              // after the entries
+    std::vector<LogNote> fields = {}; // one for each of LogTableOptions::headers
+    raft::Index match_index = 0;      // 0: no marker
+    raft::Index next_index = 0;       // 0: no marker
+};
+
+// The row refers to the world and the view, which must outlive it.
+LogRow log_row_of(const sim::World& world, const View& view, raft::NodeId node);
+
+// The node's log must contain the entry.
+EntryBorder border_of(const sim::World& world, const sim::AuthoritativeLog& logs, const EntryTarget& entry);
+
+// Returns the snapshot's value as "= 12", or "…" if an imported trace does not report it.
+std::string snapshot_text(const sim::World& world, const raft::Snapshot& snapshot);
+
+// The highest index in any log.
+raft::Index newest_index(const sim::World& world);
+
+} // namespace render
