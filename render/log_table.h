@@ -1,52 +1,58 @@
-// The table of all logs of a cluster, as in Figures 6 to 8 of the paper: a row for each node, a column for each index,
-// and the term of each entry in a filled cell. It shows each node's commit index, the entries that conflict with the
-// authoritative log, and what the leader knows about its followers.
+// The table of logs, as in Figures 6 to 8 of the paper: a row for each node and a column for each index. It takes plain
+// rows. log_view.h fills it from a world, and term_table.h from an exam question.
 #pragma once
 
-#include "raft/core/types.h"
-#include "raft/sim/world.h"
-#include "render/geometry.h"
+#include <span>
+#include <string>
+#include <vector>
+
 #include "render/log_columns.h"
-#include "render/scene.h"
-#include "render/theme.h"
-#include "render/view.h"
 
 namespace render {
 
 struct LogTableOptions {
-    Rect area;                // the rows share its height
-    raft::Index from = 0;     // the first column; 0: chosen so that the focused or the newest entries are visible
-    bool show_numbers = true; // show the columns of numbers at the right, as many as fit
-    bool large = false;       // the table grows with its area, is centred in it, and names roles and committed entries
+    Rect area;            // the rows share its height
+    raft::Index from = 0; // the first column; 0: chosen so that the focused or the newest entries are visible
+    bool large = false;   // the table grows with its area
+    bool centered = false;
+    bool has_markers = true; // there is space for LogMarker below the entries
+    bool shows_all = false;  // no entry or field is left out, even if the table gets wider than its area
+    Commands commands = Commands::AllOrPreferred;
+    std::vector<std::string> headers = {}; // of LogRow::fields, in order of importance; as many as fit are shown
 };
 
 struct LogTable {
     Scene scene;
+    Rect bounds = {}; // the part of the area that is in use
     // The visible indexes; first > last if there are no entries.
     raft::Index first = 1;
     raft::Index last = 0;
-    raft::Index newest = 0;      // the highest index in any log
-    bool shows_progress = false; // the numbers include match_index and next_index
+    raft::Index newest = 0; // the highest index in any log
+    std::size_t field_count = 0;
 };
 
 // The full height and the minimum useful height in pixels. `em`: font size in pixels.
 float log_table_height(int nodes, float em);
 float min_log_table_height(int nodes, float em);
 
-LogTable log_table(const sim::World& world, const View& view, const LogTableOptions& options);
+// There must be at least one row.
+LogTable log_table(std::span<const LogRow> rows, const View& view, const StageThemes& themes,
+                   const LogTableOptions& options);
 
-// The markers between and below the entries.
+// The markers below the entries.
 enum class LogMarker {
-    Committed, // the stepped line: a node knows the entries to the left of it to be committed
-    Conflict,  // the entry differs from the authoritative log and will be replaced
-    Match,     // match_index: the last entry that the follower is known to have
-    Next,      // next_index: the next entry that the leader sends to the follower
+    Safe,     // the entry cannot be lost
+    Conflict, // the entry differs from the authoritative log and will be replaced
+    Match,    // match_index: the last entry that the follower is known to have
+    Next,     // next_index: the next entry that the leader sends to the follower
 };
-
-// Returns whether the table of this world can contain the marker.
-bool has_log_marker(const sim::World& world, LogMarker marker);
-
-// Draws a single marker, for the table's legend.
 void draw_log_marker(Scene& scene, const Theme& theme, LogMarker marker, Point center, float em);
+
+// Draws markers with the texts of their catalog keys, in one or two lines.
+struct LegendItem {
+    LogMarker marker;
+    std::string_view key;
+};
+void draw_log_legend(Scene& scene, const View& view, std::span<const LegendItem> items, Rect area);
 
 } // namespace render

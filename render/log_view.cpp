@@ -2,71 +2,179 @@
 
 #include <algorithm>
 #include <array>
-#include <string>
-#include <string_view>
-#include <utility>
+#include <iterator>
 
-#include "render/draw.h"
-#include "render/log_table.h"
+#include "raft/sim/capabilities.h"
 #include "render/stage/annotations.h"
-#include "render/text_layout.h"
+#include "render/stage/node_picture.h"
+#include "render/stage/tally_picture.h"
 
 namespace render {
-
 namespace {
 
-// In em.
-constexpr float kMargin = 0.6F;
-constexpr float kFooterHeight = 3.2F;
-constexpr float kButtonWidth = 6;
-constexpr float kScrollButtonsWidth = 7.5F;
+// Returns null if there is no leader, or if an imported trace does not report its match_index.
+const raft::Node* leader_with_progress(const sim::World& world) {
+    const std::optional<raft::NodeId> leader = sim::leader_even_if_paused(world);
+    return leader && sim::Capabilities(world).knows(sim::Detail::Match) ? &world.servers[*leader].node : nullptr;
+}
 
-constexpr std::array<std::pair<LogMarker, std::string_view>, 4> kLegend{{{LogMarker::Committed, "logs.name_commit"},
-                                                                         {LogMarker::Conflict, "logs.name_conflict"},
-                                                                         {LogMarker::Match, "logs.name_match"},
-                                                                         {LogMarker::Next, "logs.name_next"}}};
+// A lesson that explains one of the two indexes compares it with the other.
+bool shows_progress(const View& view) {
+    return view.shows_mark("matchIndex") || view.shows_mark("nextIndex");
+}
 
-// Draws the legend in one centred line, or in two lines from the left.
-void draw_legend(Scene& scene, const sim::World& world, const View& view, Rect area, float center_x) {
-    constexpr float kLargeLegendWidth = 50; // em
-    const float em = view.font_size * (area.width > kLargeLegendWidth * view.font_size ? kLargeText : kSmallText);
-    const float marker_width = 1.4F * em;
-    const auto width_of = [&](std::string_view key) {
-        return marker_width + text_width(view.catalog->get(key), crisp_size(em), Weight::Regular) + em;
-    };
-    float total = 0;
-    for (const auto& [marker, key] : kLegend)
-        total += has_log_marker(world, marker) ? width_of(key) : 0;
-    const bool one_line = total <= area.width;
-    const float pitch = 1.3F * em;
-    Point at = one_line ? Point{std::max(area.x, std::min(center_x - total / 2, area.right() - total)), area.center().y}
-                        : Point{area.x, area.center().y - pitch / 2};
-    for (const auto& [marker, key] : kLegend) {
-        if (!has_log_marker(world, marker)) continue;
-        if (!one_line && at.x + width_of(key) - em > area.right()) at = {area.x, at.y + pitch};
-        if (at.y + em / 2 > area.bottom()) return;
-        draw_log_marker(scene, *view.theme, marker, {at.x + em / 2, at.y}, em);
-        write(scene, {at.x + marker_width, at.y + 0.5F * kCapHeight * em}, std::string(view.catalog->get(key)),
-              {em, Weight::Regular, Align::Left, view.theme->muted_text});
-        at.x += width_of(key);
+// The terms of nodes matter unless a lesson's step is only about entries.
+bool shows_terms(const View& view) {
+    return !view.narration || !highlights_logs(view);
+}
+
+std::vector<LogRow> rows_of(const sim::World& world, const View& view) {
+    std::vector<LogRow> rows;
+    rows.reserve(world.servers.size());
+    const raft::Node* leader = shows_progress(view) ? leader_with_progress(world) : nullptr;
+    for (raft::NodeId node = 0; node < world.node_count(); ++node) {
+        LogRow& row = rows.emplace_back(log_row_of(world, view, node));
+        if (leader == nullptr || leader->id == node || !replicates_to(*leader, node)) continue;
+        row.match_index = leader->match_index[node];
+        if (has_log_marker(world, LogMarker::Next)) row.next_index = leader->next_index[node];
     }
+    return rows;
+}
+
+// Returns the headers.
+std::vector<std::string> add_fields(std::vector<LogRow>& rows, const sim::World& world, const View& view,
+                                    const StageThemes& themes) {
+    const sim::Capabilities capabilities(world);
+    std::vector<std::string> headers;
+    const auto add = [&](std::string_view key, const auto& text_of) {
+        headers.emplace_back(view.catalog->get(key));
+        for (LogRow& row : rows) {
+            row.fields.push_back({text_of(world.servers[row.node.node], row.node.node),
+                                  (row.is_dimmed ? themes.dimmed : themes.normal).text});
+        }
+    };
+    const auto number_if = [](bool is_known, std::uint64_t number) { return is_known ? std::to_string(number) : "–"; };
+    if (shows_terms(view)) {
+        add("logs.term", [&](const sim::Server& server, raft::NodeId node) {
+            return number_if(capabilities.knows_state(node), server.node.current_term);
+        });
+    }
+    if (view.shows_mark("commitIndex")) {
+        add("logs.commit", [&](const sim::Server& server, raft::NodeId node) {
+            return number_if(server.up && capabilities.knows(sim::Detail::Commit, node), server.node.commit_index);
+        });
+    }
+    const raft::Node* leader = leader_with_progress(world);
+    if (leader == nullptr || !shows_progress(view)) return headers;
+    const auto follows = [&](raft::NodeId node) { return leader->id != node && replicates_to(*leader, node); };
+    add("logs.match", [&](const sim::Server&, raft::NodeId node) {
+        return follows(node) ? std::to_string(leader->match_index[node]) : "";
+    });
+    add("logs.next", [&](const sim::Server&, raft::NodeId node) {
+        return follows(node) ? number_if(capabilities.knows(sim::Detail::Next), leader->next_index[node]) : "";
+    });
+    return headers;
+}
+
+// In a lesson, the facts of a violation stand beside their rows instead of in a caption.
+LogNote remark_of(const LogRow& row, const View& view) {
+    for (const ViolationMarks::Fact& fact : view.violation.facts) {
+        if (view.narration && !fact.targets.empty() && sim::node_of(fact.targets.front()) == row.node.node)
+            return {fact.text, view.theme->text};
+    }
+    if (row.removed.count > 0 && !(row.removed.is_dimmed && view.dim_rest)) {
+        return {std::string(view.catalog->get(row.removed.is_overwritten ? "logs.overwritten" : "logs.lost")),
+                view.theme->trouble_text};
+    }
+    return {row.last == 0 ? std::string(view.catalog->get("stage.empty_log")) : "", view.theme->muted_text};
 }
 
 } // namespace
 
-LogTable log_view(const sim::World& world, const View& view, Rect area) {
-    const float em = view.font_size;
-    const float footer = std::min(kFooterHeight * em, area.height / 4);
-    const Rect inside{area.x + kMargin * em, area.y + kMargin * em / 2, area.width - 2 * kMargin * em,
-                      area.height - footer - kMargin * em / 2};
-    LogTable table = log_table(world, view, {.area = inside, .from = view.logs_from, .large = true});
-    table.scene.area = area;
-    const bool scrolls = table.first > 1 || table.last < table.newest;
-    const float buttons_width = em * (kButtonWidth + (scrolls ? kScrollButtonsWidth : 0));
-    if (table.newest > 0) {
-        draw_legend(table.scene, world, view, {inside.x, inside.bottom(), inside.width - buttons_width, footer},
-                    area.center().x);
+bool has_log_marker(const sim::World& world, LogMarker marker) {
+    const bool has_progress = leader_with_progress(world) != nullptr && world.node_count() > 1;
+    switch (marker) {
+        case LogMarker::Conflict:
+            return sim::first_conflict(world) > 0 && (sim::leader_even_if_paused(world) || world.committed.index > 0);
+        case LogMarker::Match: return has_progress;
+        case LogMarker::Next: return has_progress && sim::Capabilities(world).knows(sim::Detail::Next);
+        case LogMarker::Safe: break;
     }
+    return false;
+}
+
+LogTable panel_log_table(const sim::World& world, const View& view, Rect area, raft::Index from, bool with_fields) {
+    const StageThemes themes = stage_themes(view, world);
+    std::vector<LogRow> rows = rows_of(world, view);
+    LogTableOptions options{.area = area, .from = from};
+    if (with_fields) options.headers = add_fields(rows, world, view, themes);
+    if (area.height + 1 < log_table_height(world.node_count(), view.font_size)) {
+        for (LogRow& row : rows)
+            row.match_index = row.next_index = 0;
+    }
+    return log_table(rows, view, themes, options);
+}
+
+void draw_stage_log_table(const StageCanvas& canvas) {
+    std::vector<LogRow> rows;
+    for (raft::NodeId node = 0; node < canvas.world.node_count(); ++node) {
+        rows.push_back(log_row_of(canvas.world, canvas.view, node));
+        rows.back().remark = {replica_count_text(canvas, node), canvas.theme.leader_text};
+        if (rows.back().last == 0 && canvas.is_highlighted(node, NodePart::Log))
+            rows.back().remark = {std::string(canvas.catalog.get("stage.empty_log")), canvas.theme.text};
+        rows.back().node_has_halo = false;
+    }
+    if (!highlights_logs(canvas.view) &&
+        std::ranges::all_of(rows, [](const LogRow& row) { return row.last + row.removed.count == 0; }))
+        return;
+    Scene table =
+        log_table(rows, canvas.view, canvas.themes, {.area = canvas.layout.log_table, .has_markers = false}).scene;
+    // The nodes themselves are on the stage.
+    std::erase_if(table.hits, [](const HitArea& hit) { return std::holds_alternative<NodeTarget>(hit.target); });
+    std::ranges::move(table.shapes, std::back_inserter(canvas.scene.shapes));
+    std::ranges::copy(table.hits, std::back_inserter(canvas.scene.hits));
+    std::ranges::copy(table.halos, std::back_inserter(canvas.scene.halos));
+    std::ranges::copy(table.struck, std::back_inserter(canvas.scene.struck));
+}
+
+LogTable log_view(const sim::World& world, const View& view, Rect area) {
+    // In em.
+    constexpr float kMargin = 0.6F;
+    constexpr float kFooterHeight = 3;
+    constexpr float kButtonWidth = 6;
+    constexpr float kScrollButtonsWidth = 7.5F;
+    const float em = view.font_size;
+
+    std::vector<LegendItem> legend;
+    if (!view.narration) legend.push_back({LogMarker::Conflict, "logs.name_conflict"});
+    if (shows_progress(view))
+        legend.insert(legend.end(), {{LogMarker::Match, "logs.name_match"}, {LogMarker::Next, "logs.name_next"}});
+    const StageThemes themes = stage_themes(view, world);
+    std::vector<LogRow> rows = rows_of(world, view);
+    for (LogRow& row : rows) {
+        row.role = view.catalog->get(role_label_key(world, row.node.node));
+        row.remark = remark_of(row, view);
+    }
+    const float footer = std::min(kFooterHeight * em, area.height / 4);
+    const Rect inside{area.x + kMargin * em, area.y + kMargin * em, area.width - 2 * kMargin * em,
+                      area.height - footer - kMargin * em};
+    const LogTableOptions options{.area = inside,
+                                  .from = view.logs_from,
+                                  .large = true,
+                                  .centered = true,
+                                  .has_markers = !legend.empty(),
+                                  .commands = view.narration ? Commands::None : Commands::AllOrPreferred,
+                                  .headers = add_fields(rows, world, view, themes)};
+    LogTable table = log_table(rows, view, themes, options);
+    table.scene.area = area;
+
+    std::erase_if(legend,
+                  [&](const LegendItem& item) { return table.newest == 0 || !has_log_marker(world, item.marker); });
+    const bool scrolls = table.first > 1 || table.last < table.newest;
+    const float right = inside.right() - em * (kButtonWidth + (scrolls ? kScrollButtonsWidth : 0));
+    const float left = std::max(inside.x, area.center().x - 4 * em * static_cast<float>(legend.size()));
+    draw_log_legend(table.scene, view, legend,
+                    {left, table.bounds.bottom() + 0.4F * em, right - left, footer - 0.4F * em});
     draw_number_badges(table.scene, view);
     return table;
 }

@@ -1,14 +1,25 @@
-// The log view: the large table of all logs with its legend, which can take the place of the nodes on the stage.
+// The tables of a world's logs: in a panel, on a small stage, and the log view, which takes the place of the nodes.
 #pragma once
 
-#include "raft/sim/world.h"
-#include "render/geometry.h"
 #include "render/log_table.h"
-#include "render/view.h"
 
 namespace render {
 
+// The fields of a node, in order of importance: its term, its commit index, and the leader's match_index and
+// next_index.
+inline constexpr std::size_t kLogFieldCount = 4;
+
+// `from`: see LogTableOptions.
+LogTable panel_log_table(const sim::World& world, const View& view, Rect area, raft::Index from = 0,
+                         bool with_fields = true);
+
+// Draws into StageLayout::log_table.
+void draw_stage_log_table(const StageCanvas& canvas);
+
 // The lower right corner stays free for the window's buttons.
 LogTable log_view(const sim::World& world, const View& view, Rect area);
+
+// Returns whether the table of this world can contain the marker.
+bool has_log_marker(const sim::World& world, LogMarker marker);
 
 } // namespace render

@@ -17,7 +17,7 @@ struct TermTable {
     };
 
     std::vector<Row> rows;
-    std::optional<std::vector<raft::Term>> safe = {}; // the entries that cannot be lost; those that conflict are pale
+    std::optional<std::vector<raft::Term>> safe = {}; // the entries that cannot be lost
     raft::Index growable_to = 0;                      // a shorter log ends with a cell for a new entry
 };
 

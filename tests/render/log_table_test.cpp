@@ -1,5 +1,5 @@
 // The log table matches the world.
-#include "render/log_table.h"
+#include "render/log_view.h"
 
 #include <gtest/gtest.h>
 
@@ -56,7 +56,7 @@ void expect_cells(const LogTable& table, const sim::World& world, const View& vi
             if (!is_visible) continue;
             const Box* box = box_at(table.scene, *hit_area->rect);
             ASSERT_NE(box, nullptr);
-            EXPECT_EQ(box->fill, term_colors(*view.theme, log.term_at(index)).fill);
+            EXPECT_EQ(box->fill, term_fill(*view.theme, log.term_at(index)));
             EXPECT_EQ(has_bar_below(table.scene, *view.theme, *hit_area->rect), authoritative_log.differs(node, index));
         }
     }
@@ -93,9 +93,8 @@ TEST(LogTable, matches_every_entry_and_is_readable) {
             const sim::World& world = run.at(at);
             const float width = static_cast<float>(random.between(300, 900));
             const auto height = static_cast<float>(random.between(260, 700));
-            const LogTable table = random.between(0, 1) == 0
-                                       ? log_table(world, view, {.area = area(world, view, width)})
-                                       : log_view(world, view, {3, 5, 1.3F * width, height});
+            const LogTable table = random.between(0, 1) == 0 ? panel_log_table(world, view, area(world, view, width))
+                                                             : log_view(world, view, {3, 5, 1.3F * width, height});
             expect_cells(table, world, view);
             picture_tests::expect_readable(table.scene, *view.theme);
             ASSERT_FALSE(HasFailure()) << "seed " << seed << " at " << at << ", " << width << " wide";
@@ -111,22 +110,22 @@ TEST(LogTable, draws_only_the_visible_few_of_thousands_of_entries) {
     history::Run run = render_tests::with_logs({terms, {1, 1, 1}, {}});
     const View view = render_tests::view();
     const sim::World& world = run.at(0);
-    const LogTable newest = log_table(world, view, {.area = area(world, view, 640)});
+    const LogTable newest = panel_log_table(world, view, area(world, view, 640));
     EXPECT_EQ(newest.last, 5000U);
     EXPECT_GE(newest.last - newest.first, 2U);
     EXPECT_LT(newest.scene.shapes.size(), 150U);
     picture_tests::expect_readable(newest.scene, *view.theme);
 
-    const LogTable scrolled_back = log_table(world, view, {.area = area(world, view), .from = 2});
+    const LogTable scrolled_back = panel_log_table(world, view, area(world, view), 2);
     EXPECT_EQ(scrolled_back.first, 2U);
     EXPECT_NE(hit_area_of(scrolled_back.scene, EntryTarget{1, 3}), nullptr);
-    EXPECT_EQ(log_table(world, view, {.area = area(world, view), .from = 4999}).last, 5000U);
+    EXPECT_EQ(panel_log_table(world, view, area(world, view), 4999).last, 5000U);
 }
 
 TEST(LogTable, shows_all_of_figure_7_in_the_side_panel) {
     history::Run run = render_tests::with_logs(render_tests::figure_7());
     const View view = render_tests::view();
-    const LogTable table = log_table(run.at(0), view, {.area = area(run.at(0), view, 23 * view.font_size)});
+    const LogTable table = panel_log_table(run.at(0), view, area(run.at(0), view, 23 * view.font_size));
     EXPECT_EQ(table.first, 1U);
     EXPECT_EQ(table.last, 12U);
 }
@@ -154,7 +153,7 @@ TEST(LogTable, scrolls_selected_entry_into_view) {
     View view = render_tests::view();
     view.selected = EntryTarget{1, 3};
     const sim::World& world = run.at(0);
-    const LogTable table = log_table(world, view, {.area = area(world, view)});
+    const LogTable table = panel_log_table(world, view, area(world, view));
     EXPECT_NE(hit_area_of(table.scene, EntryTarget{1, 3}), nullptr);
 }
 

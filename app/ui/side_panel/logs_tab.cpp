@@ -17,7 +17,7 @@
 #include "app/ui/side_panel/node_tab.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
-#include "render/log_table.h"
+#include "render/log_view.h"
 #include "render/scene.h"
 
 namespace app {
@@ -85,10 +85,8 @@ void scroll_logs_with_wheel(const render::LogTable& table, Actions& actions) {
 render::LogTable log_table(const Style& style, const ViewState& view_state, const LogTableParams& params,
                            Actions& actions) {
     const ImVec2 corner = ImGui::GetCursorScreenPos();
-    render::LogTable table = render::log_table(params.world, params.view,
-                                               {.area = {0, 0, params.size.x, params.size.y},
-                                                .from = view_state.logs_from,
-                                                .show_numbers = params.show_numbers});
+    render::LogTable table = render::panel_log_table(
+        params.world, params.view, {1, 0, params.size.x - 2, params.size.y}, view_state.logs_from, params.show_numbers);
     render::paint(table.scene, *ImGui::GetWindowDrawList(), style.fonts, {corner.x, corner.y});
     ImGui::InvisibleButton(params.id, params.size,
                            ImGuiButtonFlags_MouseButtonLeft | ImGuiButtonFlags_MouseButtonRight);
@@ -169,7 +167,7 @@ void logs_tab(const Style& style, const PanelContext& context, Actions& actions)
     log_legend(style, context.world, true);
     const auto leader = sim::leader_even_if_paused(context.world);
     const bool is_known = leader && sim::Capabilities(context.world).knows(sim::Detail::Match, *leader);
-    if (is_known && !table.shows_progress && context.world.node_count() > 1) {
+    if (is_known && table.field_count < render::kLogFieldCount && context.world.node_count() > 1) {
         ImGui::Dummy({0, style.em * 0.4F});
         {
             const TextStyle text_style(style, kSmall, render::Weight::Bold);

@@ -4,7 +4,7 @@
 #include "app/actions/action.h"
 #include "app/ui/shared/panel_context.h"
 #include "app/ui/shared/style.h"
-#include "render/log_table.h"
+#include "render/log_view.h"
 
 namespace app {
 
