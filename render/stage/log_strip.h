@@ -1,11 +1,10 @@
-// Draws a node's log as a row of entries, see entry_picture.h. Below an entry are its index and term; in the compact
-// form only its index, because the cell already shows the term.
+// Draws a node's log in its label: the entries, those that it has just lost, their indexes, and the leader's tally.
 #pragma once
 
-#include "render/stage/log_layout.h"
+#include "render/stage/canvas.h"
 
 namespace render {
 
-void draw_log(const StageCanvas& canvas, raft::NodeId node, const LogLayout& layout);
+void draw_log(const StageCanvas& canvas, raft::NodeId node);
 
 } // namespace render
