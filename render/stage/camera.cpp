@@ -15,17 +15,11 @@ constexpr float kMargin = 1.6F; // in em, around the nodes to zoom in on
 constexpr float kMaxZoom = 2;
 constexpr float kMinUsefulZoom = 1.2F; // below this zoom factor, the whole stage stays visible
 
-Rect union_of(Rect a, Rect b) {
-    const float x = std::min(a.x, b.x);
-    const float y = std::min(a.y, b.y);
-    return {x, y, std::max(a.right(), b.right()) - x, std::max(a.bottom(), b.bottom()) - y};
-}
-
 // Returns the bounding box of a node and its label.
 Rect node_bounds(const StageLayout& layout, const NodeLayout& node_layout) {
     const float radius = layout.outer_radius();
-    return union_of({node_layout.center.x - radius, node_layout.center.y - radius, 2 * radius, 2 * radius},
-                    label_bounds(layout, node_layout));
+    return bounding_rect({node_layout.center.x - radius, node_layout.center.y - radius, 2 * radius, 2 * radius},
+                         node_layout.label);
 }
 
 Viewport viewport_around(raft::NodeSet nodes, const StageLayout& layout, Rect area) {
@@ -34,7 +28,7 @@ Viewport viewport_around(raft::NodeSet nodes, const StageLayout& layout, Rect ar
     for (std::size_t i = 0; i < layout.nodes.size(); ++i) {
         if (!nodes.contains(static_cast<raft::NodeId>(i))) continue;
         const Rect node_rect = node_bounds(layout, layout.nodes[i]);
-        bounds = has_node ? union_of(bounds, node_rect) : node_rect;
+        bounds = has_node ? bounding_rect(bounds, node_rect) : node_rect;
         has_node = true;
     }
     if (!has_node) return {area.center(), 1};
@@ -132,6 +126,9 @@ void apply_zoom(Scene& scene, const Viewport& viewport) {
         transform(hit);
     for (Rect& halo : scene.halos)
         transform(halo);
+    for (Rect& struck : scene.struck)
+        transform(struck);
+    transform(scene.heal_button);
 }
 
 } // namespace render

@@ -1,76 +1,59 @@
-// Lays out the nodes on the stage: on an ellipse, clockwise from the upper left, each with its label outside. Uses the
-// largest text and circles with which nothing overlaps. If only names and values are visible, nodes are large, plain
-// circles. Beyond that, the positions do not depend on which details of a node are visible, so that showing more of
-// them moves no node. If the logs do not fit beside the nodes, as on a phone, they get rows of their own.
+// Lays out the stage: the nodes on a ring, clockwise from the upper left, each with its label outside.
+//
+// The ring consists of rows of two nodes, and a last row of one if their number is odd. A row with its labels is a
+// horizontal band that touches no other, so nothing can overlap and a line fits between any two rows. The positions do
+// not depend on which details are visible, so that showing more of them moves no node.
 #pragma once
 
 #include <vector>
 
-#include "render/geometry.h"
 #include "render/view.h"
 
 namespace render {
 
 enum class Side { Left, Right, Below }; // the side of a node on which its label is
 
-// On a tall stage, labels are above and below the ring of nodes. They begin at the inner edge of their node and extend
-// to its `Side`.
-enum class LabelLevel { Beside, Above, Below };
+enum class LabelDetail {
+    Full,      // role, entries, indexes, and a tally or a status
+    Flat,      // without the last line
+    Role,      // role and status
+    RoleBelow, // only the role, below the node
+    None,
+};
 
-// The contents of the labels, from most to least space needed.
-enum class LabelDetail { Full, WithoutTimer, WithoutLog, OnlyName, OnlyInitial };
+// The lines of a label with entries, in em from its top. A line's number is its middle.
+inline constexpr float kRoleLine = 0.65F;
+inline constexpr float kEntryTop = 1.4F;
+inline constexpr float kEntryHeight = 1.95F;
+inline constexpr float kIndexLine = 4.1F;
+inline constexpr float kTallyLine = 5.25F;
 
 struct NodeLayout {
     Point center;
     Side side = Side::Right;
-    LabelLevel level = LabelLevel::Beside;
-    Rect label; // for name and role, status and log
+    Rect label;
+    std::size_t row = 0;
 };
-
-// The lines of a label, in em from its top: baselines of text, and the row of log entries. 0: the line is left out.
-struct LabelLines {
-    float name = 0;
-    float timer = 0; // the status, such as a highlighted timer; usually empty
-    float entry_row = 0;
-    float entry_height = 0;
-    float entry_text_scale = 1; // relative size of the command in an entry
-    float index_line = 0;       // index and term below an entry
-    float height = 0;
-};
-
-// Returns the lines for a level of detail. The height is enough for everything that the level allows; the visible lines
-// are centered in it.
-LabelLines label_lines(LabelDetail detail, const VisibleParts& visible = {}, bool presenting = false);
 
 struct StageLayout {
-    float em = 16;          // of ordinary text on the stage
-    float ring_radius = 57; // of the timer ring in pixels, to the middle of its stroke
-    bool has_rings = true;
+    float em = 16;     // of ordinary text on the stage
+    float radius = 60; // of a node with its timer ring, in pixels
     LabelDetail detail = LabelDetail::Full;
-    LabelLines lines;
     std::vector<NodeLayout> nodes;
-    Rect client_column; // at the right
-    Rect log_rows;      // one row per log; empty if the logs are in the labels
+    std::vector<float> row_borders; // the y coordinates above, between and below the rows
+    Rect ring_area;                 // of the nodes and their labels; the ring's axis is in its middle
+    Rect client_column;             // at the right
+    Rect log_table;                 // empty if the logs are in the labels
 
-    float body_radius() const { return 0.95F * ring_radius; } // of a node's circle, whose border the ring covers
-    float ring_width() const { return 0.16F * ring_radius; }
-    float outer_radius() const { return ring_radius * (has_rings ? 1.105F : 1); } // of the circle and its ring
+    float outer_radius() const { return radius; }
+    float body_radius() const { return 0.935F * radius; } // the timer ring lies on this circle
+    float ring_width() const { return 0.13F * radius; }
+    bool has_logs_in_labels() const { return detail == LabelDetail::Full || detail == LabelDetail::Flat; }
 };
 
-// Returns the part of a label that is in use.
-Rect label_bounds(const StageLayout& layout, const NodeLayout& node_layout);
-
-// Options that balance text size against space. Text that the user has enlarged (View::font_scale) may be more crowded,
-// as if it had its ordinary size. When presenting, text keeps its size and circles become smaller instead.
-struct TextOptions {
-    float font_scale = 1;
-    bool presenting = false;
-
-    friend bool operator==(const TextOptions&, const TextOptions&) = default;
-};
-
+// When presenting, text keeps its size as long as any layout allows that, and nodes are larger and closer together.
 StageLayout layout_nodes(int nodes, Rect area, float font_size, const VisibleParts& visible = {},
-                         const TextOptions& text_options = {});
+                         bool presenting = false);
 
 // Caches the result of layout_nodes() until one of its arguments changes.
 class LayoutCache {
@@ -78,11 +61,14 @@ class LayoutCache {
     const StageLayout& get(int nodes, Rect area, const View& view);
 
   private:
-    int nodes_ = 0;
-    Rect area_{};
-    float font_size_ = 0;
-    VisibleParts visible_;
-    TextOptions text_options_;
+    struct Arguments {
+        int nodes = 0;
+        Rect area;
+        float font_size = 0;
+        VisibleParts visible;
+        bool presenting = false;
+        friend bool operator==(const Arguments&, const Arguments&) = default;
+    } arguments_;
     StageLayout layout_;
 };
 

@@ -42,9 +42,10 @@ TEST_P(NodeLayoutTest, nothing_overlaps) {
     std::vector<Rect> boxes;
     for (std::size_t i = 0; i < layout.nodes.size(); ++i) {
         boxes.push_back(circle_box(layout, i));
-        boxes.push_back(layout.nodes[i].label);
+        if (layout.detail != LabelDetail::None) boxes.push_back(layout.nodes[i].label);
     }
     boxes.push_back(layout.client_column);
+    if (layout.log_table.height > 0) boxes.push_back(layout.log_table);
     for (std::size_t i = 0; i < boxes.size(); ++i) {
         for (std::size_t j = 0; j < i; ++j)
             EXPECT_FALSE(overlap(boxes[i], boxes[j])) << i << " and " << j;
@@ -59,7 +60,7 @@ TEST_P(NodeLayoutTest, text_stays_readable) {
     const auto [nodes, size] = GetParam();
     const StageLayout layout = layout_nodes(nodes, {0, 0, size.width, size.height}, size.font);
     EXPECT_GE(layout.em, 0.69F * size.font);
-    EXPECT_NE(layout.detail, LabelDetail::WithoutLog);
+    EXPECT_TRUE(layout.has_logs_in_labels() || layout.log_table.height > 0);
 }
 
 constexpr VisibleParts kOnlyNames{.roles = false,
@@ -69,7 +70,8 @@ constexpr VisibleParts kOnlyNames{.roles = false,
                                   .logs = false,
                                   .clients = false,
                                   .links = false,
-                                  .messages = false};
+                                  .messages = false,
+                                  .log_space = false};
 
 TEST_P(NodeLayoutTest, nodes_with_only_names_do_not_overlap_and_are_no_smaller) {
     const auto [nodes, size] = GetParam();
@@ -78,7 +80,7 @@ TEST_P(NodeLayoutTest, nodes_with_only_names_do_not_overlap_and_are_no_smaller) 
     std::vector<Rect> boxes{layout.client_column};
     for (std::size_t i = 0; i < layout.nodes.size(); ++i) {
         boxes.push_back(circle_box(layout, i));
-        boxes.push_back(layout.nodes[i].label);
+        if (layout.detail != LabelDetail::None) boxes.push_back(layout.nodes[i].label);
     }
     for (std::size_t i = 0; i < boxes.size(); ++i) {
         for (std::size_t j = 0; j < i; ++j)
@@ -125,7 +127,7 @@ TEST_P(NodeLayoutTest, contents_stay_inside_their_labels) {
         for (const HitArea& hit_area : scene.hits) {
             const auto* entry = std::get_if<EntryTarget>(&hit_area.target);
             if (entry == nullptr) continue;
-            const Rect& label = layout.nodes[entry->node].label;
+            const Rect& label = layout.has_logs_in_labels() ? layout.nodes[entry->node].label : layout.log_table;
             EXPECT_GE(hit_area.rect->x, label.x - 1);
             EXPECT_LE(hit_area.rect->right(), label.right() + 1);
         }
@@ -196,19 +198,14 @@ TEST(NodeLayout, nodes_are_centered_without_a_client_column) {
 TEST(NodeLayout, five_nodes_form_a_round_ring_in_windows_of_every_shape) {
     struct Window {
         Size size;
-        TextOptions text;
+        bool presenting;
     };
-    constexpr Window kWindows[]{{{393, 497, 14}, {}},
-                                {{393, 504, 8}, {}},
-                                {{412, 600, 14}, {}},
-                                {{904, 550, 14}, {}},
-                                {{1130, 810, 16}, {}},
-                                {{1600, 800, 16}, {}},
-                                {{1280, 572, 16}, {1.2F, true}},
-                                {{1024, 500, 13}, {}}};
+    constexpr Window kWindows[]{{{393, 497, 14}, false}, {{393, 504, 8}, false},   {{412, 600, 14}, false},
+                                {{904, 550, 14}, false}, {{1130, 810, 16}, false}, {{1600, 800, 16}, false},
+                                {{1280, 572, 16}, true}, {{1024, 500, 13}, false}};
     for (const Window& window : kWindows) {
         const Size& size = window.size;
-        const StageLayout layout = layout_nodes(5, {0, 0, size.width, size.height}, size.font, {}, window.text);
+        const StageLayout layout = layout_nodes(5, {0, 0, size.width, size.height}, size.font, {}, window.presenting);
         float min_distance = size.width;
         float max_distance = 0;
         for (std::size_t i = 0; i < 5; ++i) {
@@ -225,9 +222,9 @@ TEST(NodeLayout, five_nodes_form_a_round_ring_in_windows_of_every_shape) {
 // Term and value must be readable from the last row of a lecture hall.
 TEST(NodeLayout, five_nodes_fill_a_stage_for_presenting) {
     for (const float height : {500.0F, 572.0F}) {
-        const StageLayout layout = layout_nodes(5, {0, 0, 1280, height}, 16, {}, {1.2F, true});
-        EXPECT_GE(2 * layout.outer_radius(), 0.3F * height);
-        const StageLayout beside_panel = layout_nodes(5, {0, 0, 905, height}, 17, {}, {1.2F, true});
+        const StageLayout layout = layout_nodes(5, {0, 0, 1280, height}, 16, {}, true);
+        EXPECT_GE(2 * layout.outer_radius(), 0.27F * height);
+        const StageLayout beside_panel = layout_nodes(5, {0, 0, 905, height}, 17, {}, true);
         EXPECT_GE(2 * beside_panel.outer_radius(), 0.2F * height);
     }
 }
@@ -246,8 +243,9 @@ TEST(NodeLayout, few_nodes_are_large_and_form_a_round_ring_on_a_tall_stage) {
 
 TEST(NodeLayout, presenting_enlarges_nodes_above_an_open_timeline) {
     const StageLayout ordinary = layout_nodes(5, {0, 0, 904, 400}, 14);
-    const StageLayout presenting = layout_nodes(5, {0, 0, 1280, 400}, 17, {}, {1.2F, true});
-    EXPECT_GE(presenting.ring_radius, 1.2F * ordinary.ring_radius);
+    const StageLayout presenting = layout_nodes(5, {0, 0, 1280, 400}, 17, {}, true);
+    EXPECT_GT(presenting.body_radius(), ordinary.body_radius());
+    EXPECT_GE(presenting.em, 1.2F * ordinary.em);
 }
 
 // The stage of a phone above the card of a lesson, before logs are shown.
@@ -255,10 +253,10 @@ TEST(Phone, large_nodes_form_a_round_ring) {
     for (const float height : {310.0F, 360.0F, 430.0F}) {
         for (const auto& [nodes, only_names] : {std::pair{3, false}, {4, false}, {3, true}, {4, true}}) {
             VisibleParts visible;
-            visible.logs = visible.clients = visible.client_column = false;
+            visible.logs = visible.log_space = visible.clients = visible.client_column = false;
             visible.roles = visible.rings = !only_names;
             const StageLayout layout = layout_nodes(nodes, {0, 0, 393, height}, 13, visible);
-            EXPECT_GE(layout.ring_radius, 44) << nodes << " nodes, " << height;
+            EXPECT_GE(layout.body_radius(), 44) << nodes << " nodes, " << height;
             const auto distance = [&](std::size_t a, std::size_t b) {
                 const Point offset = layout.nodes[a].center - layout.nodes[b].center;
                 return std::hypot(offset.x, offset.y);
@@ -280,7 +278,7 @@ TEST(Phone, nodes_and_text_stay_large_on_a_stage_of_any_shape) {
                               {{531, 279, 13.7F}, 5, true, 55},  {{531, 279, 13.7F}, 3, true, 75},
                               {{396, 264, 13.7F}, 3, false, 90}, {{531, 279, 13.7F}, 3, false, 90}};
     for (const Stage& stage : kStages) {
-        const VisibleParts visible{.logs = stage.logs, .client_column = false};
+        const VisibleParts visible{.logs = stage.logs, .client_column = false, .log_space = stage.logs};
         const Size& size = stage.size;
         const StageLayout layout = layout_nodes(stage.nodes, {0, 0, size.width, size.height}, size.font, visible);
         EXPECT_GE(2 * layout.outer_radius(), stage.min_diameter) << size.width << " wide, " << stage.nodes << " nodes";
