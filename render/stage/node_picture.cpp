@@ -13,7 +13,7 @@
 #include "render/format.h"
 #include "render/stage/annotations.h"
 #include "render/stage/canvas.h"
-#include "render/stage/node_numbers.h"
+#include "render/stage/node_face.h"
 #include "render/stage/role_style.h"
 #include "render/stage/tally_picture.h"
 #include "render/text_layout.h"
@@ -37,7 +37,7 @@ sim::Time time_left(const StageCanvas& canvas, const sim::Server& server) {
 void draw_timer_ring(const StageCanvas& canvas, raft::NodeId node) {
     const sim::Server& server = canvas.world.servers[node];
     const Point center = canvas.layout_of(node).center;
-    const float radius = canvas.layout.ring_radius;
+    const float radius = canvas.layout.body_radius();
     const float width = canvas.layout.ring_width();
 
     const bool has_deadline = server.timer_due != sim::kNever || server.frozen_timer.has_started();
@@ -57,7 +57,7 @@ void draw_timer_ring(const StageCanvas& canvas, raft::NodeId node) {
                                          .stroke = {faded(color, server.paused ? 0.4F : 1), width}});
 }
 
-// The line below the name: why the node does not run, or else the time left on a highlighted timer. The ring shows that
+// The line below the role: why the node does not run, or else the time left on a highlighted timer. The ring shows that
 // time anyway.
 std::string status_text(const StageCanvas& canvas, raft::NodeId node) {
     const sim::Server& server = canvas.world.servers[node];
@@ -88,12 +88,12 @@ void add_half_ellipse(std::vector<Point>& points, Point middle, float radius_x, 
     }
 }
 
-constexpr float kIconRadius = 0.25F; // relative to the ring's radius
+constexpr float kIconRadius = 0.22F; // relative to the ring's radius
 
 // Draws a disc on the ring, in the given direction from the node's center, and returns the center of the disc.
 Point draw_icon_disc(const StageCanvas& canvas, raft::NodeId node, Point direction) {
-    const float ring_radius = canvas.layout.ring_radius;
-    const Point at = canvas.layout_of(node).center + direction * (0.77F * ring_radius);
+    const float ring_radius = canvas.layout.body_radius();
+    const Point at = canvas.layout_of(node).center + Point{0.9F * direction.x, 0.5F * direction.y} * ring_radius;
     canvas.scene.shapes.emplace_back(
         Circle{at, kIconRadius * ring_radius, canvas.theme.text, {canvas.theme.background, 0.05F * ring_radius}});
     canvas.space.occupy_disc(at, kIconRadius * ring_radius);
@@ -103,7 +103,7 @@ Point draw_icon_disc(const StageCanvas& canvas, raft::NodeId node, Point directi
 // Draws a disk (cylinder) icon at the lower left while the node's disk is writing.
 void draw_disk_icon(const StageCanvas& canvas, raft::NodeId node) {
     if (sim::write_in_progress(canvas.world, node) == nullptr) return;
-    const float radius = kIconRadius * canvas.layout.ring_radius;
+    const float radius = kIconRadius * canvas.layout.body_radius();
     const Theme& theme = canvas.theme;
     const Point at = draw_icon_disc(canvas, node, {-1, 1});
     const float radius_x = 0.48F * radius;
@@ -129,7 +129,7 @@ void draw_clock_icon(const StageCanvas& canvas, raft::NodeId node) {
     const sim::Server& server = canvas.world.servers[node];
     if (!server.up || server.clock_percent == 100) return;
     const Point at = draw_icon_disc(canvas, node, {-1, -1});
-    const float radius = kIconRadius * canvas.layout.ring_radius;
+    const float radius = kIconRadius * canvas.layout.body_radius();
     const Stroke stroke{canvas.theme.surface, 0.14F * radius};
     canvas.scene.shapes.emplace_back(Circle{at, 0.66F * radius, kNone, stroke});
     canvas.scene.shapes.emplace_back(
@@ -141,7 +141,7 @@ void draw_read_icon(const StageCanvas& canvas, raft::NodeId node) {
     const sim::Server& server = canvas.world.servers[node];
     if (!server.up || server.node.reads.waiting.empty()) return;
     const Point at = draw_icon_disc(canvas, node, {1, -1});
-    const float size = 0.4F * canvas.layout.ring_radius;
+    const float size = 0.35F * canvas.layout.body_radius();
     canvas.scene.shapes.emplace_back(Text{.at = {at.x, at.y + 0.36F * size},
                                           .text = "?",
                                           .size = size,
@@ -154,7 +154,7 @@ void draw_read_icon(const StageCanvas& canvas, raft::NodeId node) {
 void draw_pause_icon(const StageCanvas& canvas, raft::NodeId node) {
     if (!canvas.world.servers[node].paused) return;
     const Point at = draw_icon_disc(canvas, node, {1, 1});
-    const float radius = kIconRadius * canvas.layout.ring_radius;
+    const float radius = kIconRadius * canvas.layout.body_radius();
     for (const float side : {-1.0F, 1.0F}) {
         const Rect bar{at.x + side * 0.36F * radius - 0.16F * radius, at.y - 0.48F * radius, 0.32F * radius,
                        0.96F * radius};
@@ -182,6 +182,7 @@ void draw_pulse(const StageCanvas& canvas, raft::NodeId node, Color color) {
     for (int i = 0; i < kRays; ++i) {
         const float angle = 2 * std::numbers::pi_v<float> * (static_cast<float>(i) + 0.5F) / kRays;
         const Point outward{std::cos(angle), std::sin(angle)};
+        if (line_touches(canvas.layout_of(node).label, center + outward * from, center + outward * to)) continue;
         canvas.scene.shapes.emplace_back(
             Line{center + outward * from, center + outward * to, {faded(color, 1 - progress), canvas.em(0.15F)}});
     }
@@ -197,136 +198,49 @@ void draw_focus(const StageCanvas& canvas, raft::NodeId node) {
                .stroke = {faded(canvas.theme.text, selected ? 1 : 0.55F), canvas.em(selected ? 0.16F : 0.1F)}});
 }
 
-// A server that is not a member according to its own log has a dotted border.
-Stroke border_of(const StageCanvas& canvas, DisplayedRole role, bool is_member, float extra_width) {
-    const float unit = std::min(canvas.layout.body_radius() / 58, canvas.em(0.075F)); // not thicker on a larger stage
-    const Color color = colors_of(canvas.theme, role).line;
-    if (!is_member && role != DisplayedRole::Stopped) return {color, 3 * unit, 3 * unit, 5 * unit};
-    switch (role) {
-        case DisplayedRole::Follower: return {color, (2.6F + extra_width) * unit};
-        case DisplayedRole::Candidate: return {color, (4 + extra_width) * unit, 8 * unit, 4.4F * unit};
-        case DisplayedRole::Leader: return {color, (5.2F + extra_width) * unit};
-        case DisplayedRole::Stopped: return {color, 2.6F * unit};
-    }
-    return {};
-}
-
-void draw_body(const StageCanvas& canvas, raft::NodeId node, DisplayedRole role) {
-    const sim::Server& server = canvas.world.servers[node];
-    const float progress =
-        canvas.view.visible.roles ? effect_progress(canvas.view, canvas.world.now, server.role_since) : 1;
-    const Point center = canvas.layout_of(node).center;
-    const float radius = canvas.layout.body_radius();
-    const RoleColors colors = colors_of(canvas.theme, role);
-    Color hatch = kNone;
-    if (role == DisplayedRole::Stopped) hatch = faded(colors.line, 0.35F);
-    canvas.scene.shapes.emplace_back(Circle{center, radius, canvas.theme.surface, {}});
-    // Only members and learners are filled.
-    const sim::Membership membership = sim::membership_of(canvas.world, node);
-    const bool outside = role == DisplayedRole::Follower && membership == sim::Membership::Outside;
-    canvas.scene.shapes.emplace_back(Circle{.center = center,
-                                            .radius = radius * (role == DisplayedRole::Stopped ? 0.93F : 1),
-                                            .fill = outside ? canvas.theme.background : colors.fill,
-                                            .stroke = {hatch, hatch == kNone ? 0 : canvas.em(0.08F)},
-                                            .hatched = role == DisplayedRole::Stopped});
-    canvas.scene.shapes.emplace_back(Circle{
-        center, radius, kNone, border_of(canvas, role, membership == sim::Membership::Member, 3 * (1 - progress))});
-}
-
 // If roles are hidden, all running nodes look the same.
 DisplayedRole visible_role(const StageCanvas& canvas, const sim::Server& server) {
     const DisplayedRole role = displayed_role_of(server);
     return canvas.view.visible.roles || role == DisplayedRole::Stopped ? role : DisplayedRole::Follower;
 }
 
-// Draws a database icon, a small cylinder above the value.
-void draw_database(const StageCanvas& canvas, Point center) {
-    constexpr int kSteps = 24;
-    constexpr float kTurn = 6.2831853F;
-    const float radius_x = 0.17F * canvas.layout.body_radius();
-    const float radius_y = 0.35F * radius_x;
-    const Point top = center - Point{0, 0.74F * canvas.layout.body_radius()};
-    const Stroke stroke{canvas.theme.muted_text, 0.05F * canvas.layout.body_radius()};
-    // Returns part of an ellipse, starting at its right end. `turns` is the fraction of a full turn.
-    const auto rim = [&](float y, float turns) {
-        std::vector<Point> points;
-        for (int i = 0; i <= kSteps; ++i) {
-            const float angle = turns * kTurn * static_cast<float>(i) / kSteps;
-            points.push_back({top.x + radius_x * std::cos(angle), top.y + y + radius_y * std::sin(angle)});
-        }
-        return points;
+void draw_label_text(const StageCanvas& canvas, raft::NodeId node, DisplayedRole role) {
+    const StageLayout& layout = canvas.layout;
+    if (layout.detail == LabelDetail::None) return;
+    const NodeLayout& seat = canvas.layout_of(node);
+    const Align align = seat.side == Side::Below ? Align::Center : seat.side == Side::Left ? Align::Right : Align::Left;
+    const float x = align == Align::Center ? seat.center.x : align == Align::Right ? seat.label.right() : seat.label.x;
+    const auto write_if_it_fits = [&](std::string_view text, float y, const TextFormat& format) {
+        if (text.empty() ||
+            text_width(text, crisp_size(format.size), format.weight) > seat.label.width + canvas.em(0.6F))
+            return false;
+        write_over_links(canvas, {x, y + kCapHeight * format.size / 2}, std::string(text), format);
+        return true;
     };
-    const float height = 1.5F * radius_x;
-    std::vector<Point> body = rim(height, 0.5F);
-    body.insert(body.begin(), top + Point{radius_x, 0});
-    body.push_back(top - Point{radius_x, 0});
-    canvas.scene.shapes.emplace_back(Polygon{.points = rim(0, 1.0F - 1.0F / kSteps), .fill = kNone, .stroke = stroke});
-    canvas.scene.shapes.emplace_back(Polyline{rim(height / 2, 0.5F), stroke});
-    canvas.scene.shapes.emplace_back(Polyline{std::move(body), stroke});
-}
 
-void draw_inside(const StageCanvas& canvas, raft::NodeId node, DisplayedRole role) {
-    const Point center = canvas.layout_of(node).center;
-    const float radius = canvas.layout.body_radius();
-    draw_term_and_value(canvas, node);
-    if (!canvas.view.visible.roles && role != DisplayedRole::Stopped) draw_database(canvas, center);
-    const bool is_pre_candidate = raft::is_pre_candidate(canvas.world.servers[node].node);
-    if (is_pre_candidate && role != DisplayedRole::Stopped) {
-        draw_pre_vote_pips(canvas, node);
-    } else if (role == DisplayedRole::Candidate && sim::Capabilities(canvas.world).knows(sim::Detail::Votes)) {
-        draw_vote_pips(canvas, node);
-    }
-    if (role == DisplayedRole::Leader && !draw_deciding_votes(canvas, node))
-        draw_star(canvas.scene, center - Point{0, 0.61F * radius}, 0.19F * radius, canvas.theme.leader);
-}
-
-// Returns the role beside the name. A narrow label says only that a server was removed; its circle shows the role.
-std::string_view role_text_of(const StageCanvas& canvas, raft::NodeId node) {
-    constexpr float kNameWidth = 1.5F; // em, including the gap
-    const std::string_view key = role_label_key(canvas.world, node);
-    const std::string_view text = canvas.catalog.get(key);
-    const float width = canvas.em(kNameWidth) + text_width(text, crisp_size(canvas.em(kNormalText)), Weight::SemiBold);
-    const bool fits = width <= label_bounds(canvas.layout, canvas.layout_of(node)).width;
-    return !fits && key.starts_with("role.removed") ? canvas.catalog.get("role.removed") : text;
-}
-
-void draw_name(const StageCanvas& canvas, raft::NodeId node, DisplayedRole role) {
-    const NodeLayout& node_layout = canvas.layout_of(node);
-    const LabelLines& lines = canvas.layout.lines;
-    const std::string status = lines.timer > 0 ? status_text(canvas, node) : std::string();
-    // Without a status between them, the name is directly above the log.
-    const bool moves_down = lines.timer > 0 && lines.entry_row > 0 && status.empty();
-    const float y = node_layout.label.y + canvas.em(moves_down ? lines.timer - 0.1F : lines.name);
-    const float size = crisp_size(canvas.em(kLargeText));
-    const std::string name = node_name(node);
-    const float gap = canvas.em(0.4F);
-    const bool knows_role = canvas.view.visible.roles && sim::Capabilities(canvas.world).knows_state(node);
-    const bool role_fits = canvas.layout.detail != LabelDetail::OnlyInitial; // otherwise only the circle shows the role
-    const bool shows_role = role_fits && (knows_role || role == DisplayedRole::Stopped);
-    const std::string role_text(shows_role ? role_text_of(canvas, node) : "");
-    const TextFormat role_style{canvas.em(kNormalText), Weight::SemiBold, Align::Left,
-                                colors_of(canvas.theme, role).text};
-    const float name_width = text_width(name, size, Weight::Bold);
-    const float role_width = shows_role ? gap + text_width(role_text, role_style.size, Weight::SemiBold) : 0;
-
-    const bool on_left = node_layout.side == Side::Left;
-    const Align align = on_left ? Align::Right : Align::Left;
-    float x = on_left ? node_layout.label.right() : node_layout.label.x;
-    if (node_layout.side == Side::Below) {
-        // Centred, but a long role at the edge stays on the stage.
-        const float width = name_width + role_width;
-        const Rect& area = canvas.scene.area;
-        x = std::max(std::min(node_layout.label.center().x - width / 2, area.right() - gap - width), area.x + gap);
-    }
-    write_over_links(canvas, {x, y}, name, {size, Weight::Bold, align, canvas.theme.text});
-    if (shows_role) {
-        const float role_offset = name_width + gap;
-        write_over_links(canvas, {on_left ? x - role_offset : x + role_offset, y}, role_text,
-                         {role_style.size, role_style.weight, align, role_style.color});
-    }
-    if (status.empty()) return;
-    write_over_links(canvas, {x, node_layout.label.y + canvas.em(lines.timer)}, status,
+    const sim::Server& server = canvas.world.servers[node];
+    const bool has_log = layout.has_logs_in_labels() && canvas.view.visible.logs &&
+                         (server.node.log.last_index() > 0 || server.recent.removal.first > 0 ||
+                          canvas.is_highlighted(node, NodePart::Log));
+    const bool has_status_line =
+        has_log ? layout.detail == LabelDetail::Full && !has_tally(canvas, node) : seat.side != Side::Below;
+    const std::string status = has_status_line && canvas.view.visible.rings ? status_text(canvas, node) : "";
+    const bool is_at_top = has_log || seat.side == Side::Below;
+    const float role_y =
+        is_at_top ? seat.label.y + canvas.em(kRoleLine) : seat.center.y - (status.empty() ? 0 : canvas.em(kRoleLine));
+    write_if_it_fits(status, has_log ? seat.label.y + canvas.em(kTallyLine) : seat.center.y + canvas.em(kRoleLine),
                      {canvas.em(kSmallText), Weight::Regular, align, canvas.theme.muted_text});
+
+    const bool knows_role = canvas.view.visible.roles && sim::Capabilities(canvas.world).knows_state(node);
+    if (!knows_role && role != DisplayedRole::Stopped) return;
+    const std::string_view key = role_label_key(canvas.world, node);
+    const bool is_long = text_width(canvas.catalog.get(key), canvas.em(), Weight::SemiBold) > seat.label.width;
+    const TextFormat format{canvas.em(is_long && !canvas.view.presenting ? kSmallText : kNormalText),
+                            key == "role.follower" ? Weight::Regular : Weight::SemiBold, align,
+                            colors_of(canvas.theme, role).text};
+    // A narrow label says only that a server was removed; its circle shows the role.
+    if (!write_if_it_fits(canvas.catalog.get(key), role_y, format) && key.starts_with("role.removed"))
+        write_if_it_fits(canvas.catalog.get("role.removed"), role_y, format);
 }
 
 } // namespace
@@ -349,18 +263,23 @@ void draw_node(const StageCanvas& base_canvas, raft::NodeId node) {
     const DisplayedRole role = visible_role(canvas, server);
     const Point center = canvas.layout_of(node).center;
     const bool timer_highlighted = canvas.view.visible.rings && canvas.is_highlighted(node, NodePart::Timer);
-    if (timer_highlighted || canvas.is_highlighted(node, NodePart::Node))
-        draw_halo(canvas, center, canvas.layout.outer_radius(), kNodeHalo);
+    if (timer_highlighted || canvas.has_halo(NodeTarget{node})) {
+        draw_halo(canvas.scene, canvas.theme, center, canvas.layout.outer_radius(),
+                  canvas.em(canvas.layout_of(node).side == Side::Below ? kNodeHalo / 2 : kNodeHalo));
+    }
     draw_focus(canvas, node);
     draw_pulse(canvas, node, colors_of(canvas.theme, role).line);
-    draw_body(canvas, node, role);
+    NodeSymbol symbol = symbol_of(canvas.world, node);
+    symbol.role = role;
+    const float radius = canvas.layout.body_radius();
+    draw_node_body(canvas.scene, canvas.theme, symbol, center, radius, std::min(0.04F * radius, canvas.em(0.14F)));
     if (canvas.view.visible.rings) draw_timer_ring(canvas, node);
-    draw_inside(canvas, node, role);
+    draw_node_face(canvas, symbol);
     draw_pause_icon(canvas, node);
     draw_disk_icon(canvas, node);
     draw_clock_icon(canvas, node);
     draw_read_icon(canvas, node);
-    draw_name(canvas, node, role);
+    draw_label_text(canvas, node, role);
 
     canvas.scene.hits.push_back(
         {.target = NodeTarget{node}, .a = center, .b = center, .radius = canvas.layout.outer_radius(), .rect = {}});

@@ -7,10 +7,10 @@
 
 namespace render {
 
-// Draws a node: its circle with term and value, the timer ring, the votes, and its name and role next to it.
+// Draws a node: its circle with its face (node_face.h), the timer ring, and its role next to it.
 void draw_node(const StageCanvas& canvas, raft::NodeId node);
 
-// Returns the catalog key of the text beside the node's name: its role, its membership (see sim::Membership) if it is
+// Returns the catalog key of the text beside the node: its role, its membership (see sim::Membership) if it is
 // not an ordinary member, or that it is transferring leadership.
 std::string_view role_label_key(const sim::World& world, raft::NodeId node);
 

@@ -1,0 +1,130 @@
+#include "render/stage/node_face.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "raft/sim/capabilities.h"
+#include "render/format.h"
+#include "render/stage/annotations.h"
+#include "render/stage/tally_picture.h"
+#include "render/text_layout.h"
+
+namespace render {
+namespace {
+
+// The heights of the rows, relative to their font sizes.
+constexpr float kNameRow = 0.95F;
+constexpr float kTermRow = 1.4F;
+constexpr float kValueRow = 1.15F;
+constexpr float kMaxRowsHeight = 1.66F; // in radii
+
+// The font sizes of the rows in pixels; 0: the row is left out.
+struct FaceSizes {
+    float name = 0;
+    float term = 0;
+    float value = 0;
+
+    float height() const { return kNameRow * name + kTermRow * term + kValueRow * value; }
+};
+
+FaceSizes face_sizes(const StageCanvas& canvas, raft::NodeId node) {
+    const sim::Capabilities capabilities(canvas.world);
+    const float radius = canvas.layout.body_radius();
+    const float min_size = small_text_size(canvas);
+    FaceSizes sizes{.name = std::max(canvas.em(1.05F), 0.5F * radius)};
+    if (canvas.view.visible.terms && capabilities.knows_state(node))
+        sizes.term = std::max(min_size, std::clamp(canvas.em(), 0.3F * radius, 0.32F * radius));
+    if (canvas.view.visible.values && capabilities.knows(sim::Detail::Value, node))
+        sizes.value = std::max(min_size, (sizes.term > 0 ? 0.3F : 0.46F) * radius);
+    const bool needs_both = canvas.is_highlighted(node, NodePart::Value) && canvas.is_highlighted(node, NodePart::Term);
+    if (sizes.term > 0 && !needs_both && sizes.height() > kMaxRowsHeight * radius)
+        (canvas.is_highlighted(node, NodePart::Value) ? sizes.term : sizes.value) = 0;
+    const float scale = std::min(1.0F, kMaxRowsHeight * radius / sizes.height());
+    return {scale * sizes.name, scale * sizes.term, scale * sizes.value};
+}
+
+// Returns the width inside the ring for text of this size whose middle is at `y`.
+float chord_at(const StageCanvas& canvas, raft::NodeId node, float y, float size) {
+    const float radius = 0.93F * canvas.layout.body_radius();
+    const float offset = std::abs(y - canvas.layout_of(node).center.y) + kCapHeight * size / 2;
+    return 2 * std::sqrt(std::max(0.0F, radius * radius - offset * offset));
+}
+
+void draw_name_row(const StageCanvas& canvas, const NodeSymbol& node, Point at, float size) {
+    const bool leads = node.role == DisplayedRole::Leader;
+    const Point shift{leads ? 0.44F * size : 0, 0};
+    write_centered(canvas.scene, at - shift, node_name(node.node),
+                   {size, Weight::Bold, Align::Center, leads ? canvas.theme.leader_text : canvas.theme.text});
+    if (leads) draw_star(canvas.scene, at + shift + Point{0, 0.03F * size}, 0.42F * size, canvas.theme.leader);
+}
+
+void draw_term_row(const StageCanvas& canvas, raft::NodeId node, Point at, float size) {
+    const raft::Term term = canvas.world.servers[node].node.current_term;
+    const float max_width = chord_at(canvas, node, at.y, size);
+    std::string text = canvas.catalog.fill("stage.term", {{"term", std::to_string(term)}});
+    if (term_plate(text, at, size).width > max_width) {
+        text = canvas.catalog.fill("stage.term_brief", {{"term", std::to_string(term)}});
+        size *= std::min(1.0F, 1.8F * canvas.layout.body_radius() / term_plate(text, at, size).width);
+    }
+    if (canvas.is_highlighted(node, NodePart::Term))
+        draw_halo(canvas.scene, canvas.theme, grown(term_plate(text, at, size), 0.1F * size), canvas.em());
+    draw_term(canvas.scene, canvas.theme, term, text, at, size);
+}
+
+// A value that has just changed is preceded by the old one.
+std::string value_caption(const StageCanvas& canvas, const sim::Server& server) {
+    const sim::RecentCommit& commit = server.recent.commit;
+    const bool is_new = commit.value_before != server.node.machine.value &&
+                        effect_progress(canvas.view, canvas.world.now, commit.at, kCommitDuration) < 1;
+    return is_new ? short_number(commit.value_before) + " →" : std::string(canvas.catalog.get("stage.value"));
+}
+
+void draw_value_row(const StageCanvas& canvas, raft::NodeId node, Point at, float size) {
+    const sim::Server& server = canvas.world.servers[node];
+    if (!server.up) return draw_cross(canvas.scene, at, 0.32F * size, {canvas.theme.stopped, 0.16F * size});
+    const float max_width = chord_at(canvas, node, at.y, size);
+    const float min_size = std::min(size, small_text_size(canvas));
+    std::string digits = short_number(server.node.machine.value);
+    const auto digits_width = [&] { return text_width(digits, crisp_size(size), Weight::Bold); };
+    if (digits_width() > max_width) size = min_size;
+    if (digits_width() > max_width) digits = brief_number(server.node.machine.value);
+    if (digits_width() > max_width && digits.size() > 2) digits = "…";
+
+    const float caption_size = crisp_size(std::max(min_size, 0.24F * canvas.layout.body_radius()));
+    std::string caption = value_caption(canvas, server);
+    const auto width = [&] {
+        return digits_width() +
+               (caption.empty() ? 0 : text_width(caption, caption_size, Weight::Regular) + 0.25F * size);
+    };
+    if (width() > max_width) caption = "=";
+    if (width() > max_width) caption.clear();
+    const Rect row = rect_around(at, width(), kCapHeight * size);
+    const bool highlighted = canvas.is_highlighted(node, NodePart::Value);
+    if (highlighted)
+        draw_halo(canvas.scene, canvas.theme, rect_around(at, row.width + 0.5F * size, kValueRow * size), canvas.em());
+    write(canvas.scene, {row.x, row.bottom()}, caption,
+          {caption_size, Weight::Regular, Align::Left, highlighted ? canvas.theme.text : canvas.theme.muted_text});
+    write(canvas.scene, {row.right(), row.bottom()}, digits, {size, Weight::Bold, Align::Right, canvas.theme.text});
+}
+
+} // namespace
+
+void draw_node_face(const StageCanvas& canvas, const NodeSymbol& node) {
+    const FaceSizes sizes = face_sizes(canvas, node.node);
+    const float radius = canvas.layout.body_radius();
+    const Point center = canvas.layout_of(node.node).center;
+    // The rows are a little above the middle, which leaves space for the ballot.
+    float y = center.y - std::min(sizes.height() / 2 + 0.07F * radius, kMaxRowsHeight * radius / 2);
+    const auto next_row = [&](float height) { return Point{center.x, (y += height) - height / 2}; };
+    draw_name_row(canvas, node, next_row(kNameRow * sizes.name), sizes.name);
+    if (sizes.term > 0) draw_term_row(canvas, node.node, next_row(kTermRow * sizes.term), sizes.term);
+
+    const float value_top = y;
+    const Point value_at = next_row(kValueRow * sizes.value);
+    const bool keeps_value = canvas.is_highlighted(node.node, NodePart::Value);
+    const Rect ballot = draw_ballot(canvas, node.node, keeps_value ? y : value_top);
+    const bool is_covered = ballot.height > 0 && ballot.y < value_at.y + 0.52F * sizes.value;
+    if (sizes.value > 0 && !is_covered) draw_value_row(canvas, node.node, value_at, sizes.value);
+}
+
+} // namespace render
