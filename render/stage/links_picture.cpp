@@ -80,13 +80,14 @@ void draw_one_way_cut(const StageCanvas& canvas, Point sender, Point receiver, f
     draw_cut_marker(canvas, between(sender, receiver, fraction) + side_offset);
 }
 
-void draw_link(const StageCanvas& canvas, raft::NodeId a, raft::NodeId b, const CutPositions& cuts) {
+void draw_link(const StageCanvas& canvas, raft::NodeId a, raft::NodeId b, const CutPositions& cuts,
+               const Groups& groups) {
     const bool forward_cut = canvas.world.network.link(a, b).cut;
     const bool backward_cut = canvas.world.network.link(b, a).cut;
     const LinkEnds ends = link_ends(canvas.layout, a, b);
     const LinkTarget target{a, b};
     canvas.space.add_line(ends.from, ends.to);
-    if (canvas.is_highlighted(target)) draw_link_halo(canvas, ends.from, ends.to);
+    if (canvas.has_halo(target)) draw_link_halo(canvas, ends.from, ends.to);
     const bool selected = canvas.is_selected(target);
     if (selected || canvas.is_hovered(target)) {
         // Draw an edge on both sides, so that the link itself remains visible.
@@ -94,26 +95,34 @@ void draw_link(const StageCanvas& canvas, raft::NodeId a, raft::NodeId b, const 
         canvas.scene.shapes.emplace_back(Line{ends.from, ends.to, {edge, canvas.em(0.86F)}});
         canvas.scene.shapes.emplace_back(Line{ends.from, ends.to, {canvas.theme.background, canvas.em(0.6F)}});
     }
+    const auto weighted = [&](Stroke stroke) {
+        if (canvas.view.dim_rest && canvas.is_highlighted(target)) stroke.width *= 2.4F;
+        return stroke;
+    };
     if (forward_cut && backward_cut) {
-        canvas.scene.shapes.emplace_back(Line{ends.from, ends.to, cut_stroke(canvas)});
-        draw_cut_marker(canvas, between(ends.from, ends.to, cuts.fraction(a, b)));
+        canvas.scene.shapes.emplace_back(Line{ends.from, ends.to, weighted(cut_stroke(canvas))});
+        // Between groups, the line of the partition is the marker.
+        if (groups.by_node[a] == groups.by_node[b])
+            draw_cut_marker(canvas, between(ends.from, ends.to, cuts.fraction(a, b)));
     } else if (forward_cut) {
         draw_one_way_cut(canvas, ends.from, ends.to, cuts.fraction(a, b));
     } else if (backward_cut) {
         draw_one_way_cut(canvas, ends.to, ends.from, cuts.fraction(b, a));
     } else {
-        canvas.scene.shapes.emplace_back(Line{ends.from, ends.to, working_stroke(canvas)});
+        canvas.scene.shapes.emplace_back(Line{ends.from, ends.to, weighted(working_stroke(canvas))});
     }
     canvas.scene.hits.push_back(
         {.target = target, .a = ends.from, .b = ends.to, .radius = canvas.em(0.5F), .rect = {}});
 }
 
-// Links to highlighted nodes are dimmed less than others.
+// Cut links and links to highlighted nodes are dimmed less than others.
 const Theme& theme_of(const StageCanvas& canvas, const LinkTarget& link) {
     if (is_emphasized(canvas.view, canvas.world, link)) return canvas.themes.normal;
     const bool touches_highlighted_node =
         canvas.is_highlighted(NodeTarget{link.from}) || canvas.is_highlighted(NodeTarget{link.to});
-    return touches_highlighted_node ? canvas.themes.faint : canvas.themes.dimmed;
+    const sim::Network& network = canvas.world.network;
+    const bool is_cut = network.link(link.from, link.to).cut || network.link(link.to, link.from).cut;
+    return touches_highlighted_node || (is_cut && canvas.view.dim_rest) ? canvas.themes.faint : canvas.themes.dimmed;
 }
 
 } // namespace
@@ -137,12 +146,12 @@ CutPositions::CutPositions(const StageLayout& layout, const Groups& groups,
     }
 }
 
-void draw_links(const StageCanvas& canvas, const CutPositions& cuts) {
+void draw_links(const StageCanvas& canvas, const Groups& groups, const CutPositions& cuts) {
     const int nodes = canvas.world.node_count();
     for (int a = 0; a < nodes; ++a) {
         for (int b = a + 1; b < nodes; ++b) {
             const LinkTarget link{static_cast<raft::NodeId>(a), static_cast<raft::NodeId>(b)};
-            draw_link(canvas.with_theme(theme_of(canvas, link)), link.from, link.to, cuts);
+            draw_link(canvas.with_theme(theme_of(canvas, link)), link.from, link.to, cuts, groups);
         }
     }
 }

@@ -11,7 +11,7 @@
 namespace render {
 
 // The positions at which messages on cut links are lost: at the partition line if there is one, otherwise halfway. A
-// cut link is marked with a cross at that position.
+// cut link within a group is marked with a cross at that position.
 class CutPositions {
   public:
     CutPositions();
@@ -26,6 +26,6 @@ class CutPositions {
 };
 
 // Draws the links between nodes: working, cut in one direction, or cut in both.
-void draw_links(const StageCanvas& canvas, const CutPositions& cuts);
+void draw_links(const StageCanvas& canvas, const Groups& groups, const CutPositions& cuts);
 
 } // namespace render

@@ -1,12 +1,9 @@
-// Computes and draws the lines between the groups of a partition, and their caption.
+// Seats the groups of a partition together, and draws the lines between them.
 #pragma once
 
-#include <functional>
 #include <string>
 #include <vector>
 
-#include "raft/sim/cuts.h"
-#include "render/geometry.h"
 #include "render/stage/canvas.h"
 
 namespace render {
@@ -17,15 +14,16 @@ using Curve = std::vector<Point>;
 // The groups as text: "A B | C D E".
 std::string group_names(const Groups& groups, int nodes);
 
-// Returns the curves within `area` on which `value` is zero, sampled on a grid of about `cell` pixels. A closed curve
-// ends at its first point.
-std::vector<Curve> zero_curves(const std::function<float(Point)>& value, Rect area, float cell);
+// Returns the layout in which each group has adjacent seats and, if possible, a straight line separates two groups. As
+// few nodes as possible change their seats.
+StageLayout seated_by_groups(const StageLayout& layout, const Groups& groups);
 
-// Returns a straight line between two groups if one fits, and otherwise smooth curves on which the two nearest groups
-// are equally far away. They never touch a node or its label.
-std::vector<Curve> compute_partition_lines(const StageCanvas& canvas, const Groups& groups);
+// Returns one straight line if there is one, and otherwise lines between the rows and along the ring's axis. They touch
+// no node or label.
+std::vector<Curve> partition_lines_of(const StageLayout& layout, const Groups& groups);
 
-// Draws the lines and their caption. Returns the rectangle of the caption; empty if there is none.
+// Draws the lines and their caption, which is Scene::heal_button in an interactive view. Returns the rectangle of the
+// caption; empty if there is none.
 Rect draw_partition(const StageCanvas& canvas, const Groups& groups, const std::vector<Curve>& partition_lines);
 
 } // namespace render

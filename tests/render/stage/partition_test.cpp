@@ -7,6 +7,7 @@
 
 #include "render/stage_scene.h"
 #include "render/text_layout.h"
+#include "tests/picture/scene_checks.h"
 #include "tests/render/worlds.h"
 
 namespace render {
@@ -43,7 +44,7 @@ TEST(Partition, caption_does_not_cover_links) {
             const Scene scene = stage_scene(run.at(render_tests::ms(380)), view, area);
             const auto caption = std::ranges::find_if(scene.shapes, [](const Shape& shape) {
                 const auto* text = std::get_if<Text>(&shape);
-                return text != nullptr && text->text.starts_with("partition");
+                return text != nullptr && text->text.starts_with("Partition");
             });
             ASSERT_NE(caption, scene.shapes.end())
                 << area.width << " × " << area.height << (presenting ? ", presenting" : "");
@@ -73,19 +74,39 @@ TEST(Partition, line_between_the_upper_and_the_lower_nodes_is_horizontal) {
     }
 }
 
-TEST(Contour, zero_curve_of_a_circle_is_closed_and_round) {
-    const auto value = [](Point p) { return std::sqrt(p.x * p.x + p.y * p.y) - 50; };
-    const auto curves = zero_curves(value, {-100, -100, 200, 200}, 8);
-    ASSERT_EQ(curves.size(), 1U);
-    EXPECT_EQ(curves[0].front(), curves[0].back());
-    for (const Point p : curves[0])
-        EXPECT_NEAR(value(p), 0, 0.5);
-}
-
-TEST(Contour, zero_curve_of_a_slope_crosses_the_area) {
-    const auto curves = zero_curves([](Point p) { return p.x - 33; }, {0, 0, 100, 60}, 10);
-    ASSERT_EQ(curves.size(), 1U);
-    EXPECT_EQ(std::abs(curves[0].front().y - curves[0].back().y), 60);
+TEST(Partition, any_two_groups_are_separated_by_one_straight_line_that_can_be_healed) {
+    View view = render_tests::view();
+    view.font_size = 14;
+    view.interactive = true;
+    for (int nodes = 2; nodes <= 7; ++nodes) {
+        for (unsigned sides = 1; sides < 1U << (nodes - 1); ++sides) {
+            sim::World world = sim::make_world(render_tests::config(nodes));
+            sim::Partition partition;
+            for (int node = 0; node < nodes; ++node)
+                partition.group[node] = static_cast<std::uint8_t>(sides >> node & 1U);
+            sim::apply(world, partition);
+            for (const Rect area : {Rect{0, 0, 904, 520}, Rect{0, 0, 393, 480}}) {
+                SCOPED_TRACE(testing::Message()
+                             << group_names(groups_of(world), nodes) << ", " << area.width << " wide");
+                const Scene scene = stage_scene(world, view, area);
+                std::vector<Point> ends;
+                for (const Shape& shape : scene.shapes) {
+                    const auto* line = std::get_if<Polyline>(&shape);
+                    if (line != nullptr && line->stroke.dash > 0)
+                        ends.insert(ends.end(), line->points.begin(), line->points.end());
+                }
+                ASSERT_EQ(ends.size(), 2U);
+                const auto side_of = [&](raft::NodeId node) {
+                    const Point at = std::ranges::find(scene.hits, Target(NodeTarget{node}), &HitArea::target)->a;
+                    return dot(at - ends[0], {ends[1].y - ends[0].y, ends[0].x - ends[1].x}) > 0;
+                };
+                for (raft::NodeId node = 1; node < nodes; ++node)
+                    EXPECT_EQ(side_of(node) == side_of(0), partition.group[node] == partition.group[0]);
+                picture_tests::expect_no_overlaps(scene, world, view);
+                EXPECT_GT(scene.heal_button.width, 0);
+            }
+        }
+    }
 }
 
 } // namespace
