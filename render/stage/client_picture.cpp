@@ -178,7 +178,7 @@ void draw_client(const StageCanvas& canvas, const sim::Client& client, Point cen
     const Theme& theme = canvas.theme;
     const float radius = client_radius(canvas.layout);
     const ClientTarget target{client.id};
-    if (canvas.is_highlighted(target)) draw_halo(canvas, center, radius, 0.44F);
+    if (canvas.has_halo(target)) draw_halo(canvas.scene, canvas.theme, center, radius, canvas.em(0.44F));
     const bool selected = canvas.is_selected(target);
     if (selected || canvas.is_hovered(target)) {
         canvas.scene.shapes.emplace_back(

@@ -56,8 +56,7 @@ bool is_clear(const LinkPath& path, raft::NodeId from, raft::NodeId to, const St
             const Point p = path.at(static_cast<float>(i) / kSamples);
             if (distance(p, node_layout.center) < layout.outer_radius() + clearance.around_nodes * layout.em)
                 return false;
-            if (clearance.avoids_labels && distance_to_label(label_bounds(layout, node_layout), p) < message_radius)
-                return false;
+            if (clearance.avoids_labels && distance_to_label(node_layout.label, p) < message_radius) return false;
         }
     }
     return true;
@@ -172,7 +171,7 @@ Obstacles obstacles_for(Point client, raft::NodeId node, const Surroundings& sur
     const Rect& area = surroundings.area;
     if (surroundings.caption.width > 0) obstacles.add(surroundings.caption, clearance);
     for (std::size_t i = 0; i < layout.nodes.size(); ++i) {
-        obstacles.add(label_bounds(layout, layout.nodes[i]), clearance);
+        obstacles.add(layout.nodes[i].label, clearance);
         const bool is_target = i == node;
         // The path ends at the ring of its node and must not cross the node itself.
         if (is_target) obstacles.discs.push_back({layout.nodes[i].center, layout.outer_radius()});

@@ -14,6 +14,7 @@
 #include "render/stage/canvas.h"
 #include "render/stage/message_text.h"
 #include "render/stage/role_style.h"
+#include "render/symbols.h"
 #include "render/text_layout.h"
 #include "render/theme.h"
 
@@ -26,7 +27,7 @@ namespace {
 // A visible message and the text for it.
 struct LabeledMessage {
     const MessagePosition* position = nullptr;
-    float radius = 0; // of its dot in pixels
+    Rect bounds;
     Color color;
     MessageTexts texts;
     bool focused = false;  // highlighted, selected or under the mouse
@@ -35,6 +36,7 @@ struct LabeledMessage {
 
 enum class Form { Full, Brief };
 
+constexpr float kMessageHalo = 0.45F; // thickness in em
 constexpr float kDotGap = 0.3F;       // em between a dot and its label
 constexpr float kLabelSpacing = 0.6F; // em between two labels on one line
 constexpr float kDistanceStep = 0.7F; // em between the distances to try
@@ -89,21 +91,6 @@ class LabelPlacer {
     LabelPlacer(const StageCanvas& canvas, const std::vector<LabeledMessage>& messages)
         : canvas_(canvas), messages_(messages), size_(crisp_size(canvas.em(kNormalText))) {}
 
-    void draw_arrows() {
-        std::vector<const LabeledMessage*> with_arrow;
-        for (const LabeledMessage& message : messages_) {
-            if (!canvas_.is_highlighted(MessageTarget{message.position->message->id})) continue;
-            const bool has_arrow = std::ranges::any_of(with_arrow, [&](const LabeledMessage* other) {
-                return shares_label(*other, message, sharing_distance());
-            });
-            if (has_arrow) continue;
-            with_arrow.push_back(&message);
-            point_at_message(canvas_, message.position->at, message.radius, [&](Point tail) {
-                return is_unambiguous({tail.x, tail.y, 0, 0}, message);
-            });
-        }
-    }
-
     // Positions the labels of all messages whose `focused` flag has this value. More important kinds of messages come
     // first.
     void place_labels(bool focused) {
@@ -150,7 +137,7 @@ class LabelPlacer {
             const Point at = candidate.position->at;
             const float x = std::max({box.x - at.x, at.x - box.right(), 0.0F});
             const float y = std::max({box.y - at.y, at.y - box.bottom(), 0.0F});
-            return std::hypot(x, y) - candidate.radius;
+            return std::hypot(x, y) - candidate.bounds.height / 2;
         };
         const float own_gap = gap(message) + canvas_.em(0.2F);
         return std::ranges::none_of(messages_, [&](const LabeledMessage& other) {
@@ -167,7 +154,7 @@ class LabelPlacer {
             const auto node = static_cast<raft::NodeId>(i);
             if (node == content(message).from || node == content(message).to) continue;
             const NodeLayout& node_layout = canvas_.layout.nodes[i];
-            if (overlap(grown(box, offset), label_bounds(canvas_.layout, node_layout))) return true;
+            if (overlap(grown(box, offset), node_layout.label)) return true;
         }
         return false;
     }
@@ -177,7 +164,7 @@ class LabelPlacer {
         const float width = text_width(text, size_, Weight::SemiBold);
         const float height = 1.1F * size_;
         const bool highlighted = canvas_.is_highlighted(MessageTarget{message.position->message->id});
-        const float min_offset = message.radius + canvas_.em(highlighted ? kMessageHalo + 0.1F : kDotGap);
+        const float min_offset = message.bounds.height / 2 + canvas_.em(highlighted ? kMessageHalo + 0.1F : kDotGap);
         const Point at = message.position->at;
         const bool is_needed = message.focused || message.texts.priority == MessagePriority::Rare;
         const int steps = is_needed ? kDistanceStepsIfNeeded : kDistanceSteps;
@@ -192,7 +179,7 @@ class LabelPlacer {
                         const Rect box{at.x + offset * anchor.side.x - width * anchor.left,
                                        at.y + offset * anchor.side.y - height * anchor.above, width, height};
                         if (!space.is_free(box) || (!on_links && space.is_crossed(box))) continue;
-                        if (is_near_other_node(box, message, offset - message.radius)) continue;
+                        if (is_near_other_node(box, message, offset - message.bounds.height / 2)) continue;
                         if (is_unambiguous(box, message)) return Label{&message, &text, box};
                     }
                 }
@@ -248,13 +235,12 @@ class LabelPlacer {
     std::vector<Label> placed_;
 };
 
-// Draws the text next to messages, and arrows to highlighted ones. A label must be nearer to its own message than to
+// Draws the text next to messages. A label must be nearer to its own message than to
 // any other and must not cover anything; otherwise it is left out. All messages of a kind use the same form, full or
 // brief, and repeated text of several similar messages is written once.
 void draw_message_labels(const StageCanvas& canvas, const std::vector<LabeledMessage>& messages) {
     LabelPlacer labels(canvas, messages);
     labels.place_labels(true);
-    labels.draw_arrows();
     labels.place_labels(false);
     labels.draw();
 }
@@ -262,6 +248,8 @@ void draw_message_labels(const StageCanvas& canvas, const std::vector<LabeledMes
 // --- Messages ---
 
 constexpr float kAimRadius = 1.5F; // in em; makes the hit area about as large as a fingertip
+
+constexpr float kCrossStart = 0.7F; // the fraction of a lost message's path after which its cross appears
 
 struct MessageStyle {
     float radius = 0;
@@ -333,7 +321,6 @@ void draw_plus_or_minus(const StageCanvas& canvas, Point at, float radius, bool 
 }
 
 void draw_loss(const StageCanvas& canvas, const MessagePosition& position) {
-    constexpr float kCrossStart = 0.7F; // fraction of the path after which the cross appears
     const float loss = loss_progress(position);
     if (loss < kCrossStart) return;
     const float growth = (loss - kCrossStart) / (1 - kCrossStart);
@@ -341,18 +328,49 @@ void draw_loss(const StageCanvas& canvas, const MessagePosition& position) {
                {faded(canvas.theme.trouble, 0.4F + 0.6F * growth), canvas.em(0.15F)});
 }
 
+// Draws the entries that a message carries, and returns their bounds; empty if it carries none. They shrink to the term
+// of the last one where they would cover another message or something in `space`.
+Rect draw_carried_entries(const StageCanvas& canvas, const MessagePosition& position,
+                          const std::vector<MessagePosition>& messages, FreeSpace& space) {
+    constexpr std::size_t kMaxEntries = 3;
+    const auto* request = std::get_if<raft::AppendEntries>(&position.message->message.body);
+    if (request == nullptr || request->entries.empty() || loss_progress(position) >= kCrossStart) return {};
+    const raft::EntryRange entries = request->entries.entries();
+    const auto symbol_at = [&](std::size_t i) {
+        const bool is_committed = request->prev_log_index + 1 + i <= request->leader_commit;
+        return symbol_of(entries[i], is_committed ? EntryBorder::Solid : EntryBorder::Dashed);
+    };
+    const float size = small_text_size(canvas);
+    const float height = 1.6F * size;
+    const EntrySymbol last = symbol_at(entries.size() - 1);
+    const float narrow = std::max(0.9F * height, entry_width({last.term}, height, size));
+    std::size_t count = std::min(entries.size(), kMaxEntries);
+    Rect bounds = rect_around(
+        position.at, count == 1 ? entry_width(last, height, size) : narrow * static_cast<float>(count), height);
+    const auto is_covered = [&](const MessagePosition& other) {
+        return &other != &position && grown(bounds, narrow / 2).contains(other.at);
+    };
+    if (!space.is_free(bounds) || std::ranges::any_of(messages, is_covered)) {
+        count = 1;
+        bounds = rect_around(position.at, narrow, height);
+    }
+    space.occupy(bounds);
+    const MessageTarget target{position.message->id};
+    if (canvas.is_highlighted(target))
+        draw_halo(canvas.scene, canvas.theme, grown(bounds, canvas.em(0.25F)), canvas.em());
+    const float width = bounds.width / static_cast<float>(count);
+    for (std::size_t i = 0; i < count; ++i) {
+        draw_entry(canvas.scene, canvas.theme, symbol_at(entries.size() - count + i),
+                   {bounds.x + width * static_cast<float>(i), bounds.y, width, height}, size);
+    }
+    return bounds;
+}
+
 void draw_dot(const StageCanvas& canvas, const MessagePosition& position, const MessageStyle& style) {
     const float opacity = opacity_of(position);
     const MessageTarget target{position.message->id};
-    if (canvas.is_highlighted(target)) draw_halo(canvas, position.at, style.radius, kMessageHalo);
-    const bool selected = canvas.is_selected(target);
-    if (selected || canvas.is_hovered(target)) {
-        canvas.scene.shapes.emplace_back(Circle{position.at,
-                                                style.radius + canvas.em(0.3F),
-                                                kNone,
-                                                {faded(canvas.theme.text, selected ? 1 : 0.55F), canvas.em(0.12F)}});
-    }
-    draw_trail(canvas, position, {std::min(style.radius, canvas.em(0.56F)), style.colors, style.hollow});
+    if (canvas.is_highlighted(target))
+        draw_halo(canvas.scene, canvas.theme, position.at, style.radius, canvas.em(kMessageHalo));
     const Color color = faded(style.colors.line, opacity);
     if (style.hollow) {
         canvas.scene.shapes.emplace_back(
@@ -373,13 +391,23 @@ void draw_dot(const StageCanvas& canvas, const MessagePosition& position, const 
         }
     }
     draw_loss(canvas, position);
-    if (position.just_lost) return;
+}
+
+void add_message_target(const StageCanvas& canvas, const MessagePosition& position, Rect bounds) {
+    const MessageTarget target{position.message->id};
+    if (const bool selected = canvas.is_selected(target); selected || canvas.is_hovered(target)) {
+        const Stroke stroke{faded(canvas.theme.text, selected ? 1 : 0.55F), canvas.em(0.12F)};
+        const Rect outline = grown(bounds, canvas.em(0.2F));
+        canvas.scene.shapes.push_back(bounds.width == bounds.height
+                                          ? Shape(Circle{position.at, outline.width / 2, kNone, stroke})
+                                          : Box{outline, canvas.em(0.35F), kNone, stroke});
+    }
     canvas.scene.hits.push_back({.target = target,
                                  .a = position.at,
                                  .b = position.at,
-                                 .radius = std::max(style.radius, canvas.em(0.5F)) + canvas.em(0.2F),
+                                 .radius = std::max(bounds.height / 2, canvas.em(0.5F)) + canvas.em(0.2F),
                                  .rect = {},
-                                 .aim_radius = canvas.em(kAimRadius)});
+                                 .aim_radius = std::max(canvas.em(kAimRadius), bounds.width / 2)});
 }
 
 } // namespace
@@ -388,17 +416,24 @@ void draw_messages(const StageCanvas& canvas, const std::vector<MessagePosition>
     constexpr float kLabelStart = 0.08F; // fraction of the path; before it, the label would cover the sender
     std::vector<LabeledMessage> labeled;
     labeled.reserve(messages.size());
+    FreeSpace space_for_entries = canvas.space;
     for (const MessagePosition& position : messages) {
         const raft::Message& message = position.message->message;
         if (!is_message_visible(canvas.view.visible, message)) continue;
         const MessageTarget target{position.message->id};
         const StageCanvas themed = canvas.for_target(target);
         const MessageStyle style = message_style(themed, *position.message);
-        draw_dot(themed, position, style);
-        // The cross of a lost message is larger than a small dot.
-        const float radius = std::max(style.radius, loss_progress(position) > 0 ? canvas.em(0.5F) : 0);
-        canvas.space.occupy({position.at.x - radius, position.at.y - radius, 2 * radius, 2 * radius});
+        draw_trail(themed, position, {std::min(style.radius, canvas.em(0.56F)), style.colors, style.hollow});
+        Rect bounds = draw_carried_entries(themed, position, messages, space_for_entries);
+        if (bounds.width <= 0) {
+            draw_dot(themed, position, style);
+            // The cross of a lost message is larger than a small dot.
+            bounds = grown(rect_around(position.at, 0, 0),
+                           std::max(style.radius, loss_progress(position) > 0 ? canvas.em(0.5F) : 0));
+        }
+        canvas.space.occupy(bounds);
         if (position.just_lost || position.has_arrived) continue;
+        add_message_target(themed, position, bounds);
         MessageTexts texts = message_texts(canvas.world, *position.message, canvas.catalog);
         const bool routine = texts.priority == MessagePriority::Routine && style.hollow;
         // Stepping stops when a rare message is sent, so that one has its label from the start.
@@ -406,11 +441,12 @@ void draw_messages(const StageCanvas& canvas, const std::vector<MessagePosition>
             position.progress < kLabelStart && !position.is_waiting && texts.priority != MessagePriority::Rare;
         labeled.push_back(
             {.position = &position,
-             .radius = radius,
+             .bounds = bounds,
              .color = style.colors.text,
              .texts = std::move(texts),
              .focused = canvas.is_highlighted(target) || canvas.is_selected(target) || canvas.is_hovered(target),
-             .is_minor = routine || is_early});
+             .is_minor =
+                 routine || is_early || (canvas.view.dim_rest && !is_emphasized(canvas.view, canvas.world, target))});
     }
     draw_message_labels(canvas, labeled);
 }

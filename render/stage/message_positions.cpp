@@ -33,11 +33,12 @@ namespace {
 
 constexpr float kEndGap = 1.1F; // in em; minimum distance of a waiting message from its sender and receiver
 
-// A message that waits in manual mode.
+// A message that waits in manual mode, or rests in a paused run. Both directions of a link count as one path.
 struct WaitingMessage {
     std::pair<std::size_t, std::size_t> endpoints;
-    float length = 0; // of the path in pixels
-    float offset = 0; // distance from the sender in pixels
+    float length = 0;         // of the path in pixels
+    float offset = 0;         // distance from the start of the path in pixels
+    bool is_reversed = false; // its sender is at the end of the path
 };
 
 std::size_t endpoint_of(raft::NodeId node) {
@@ -46,20 +47,18 @@ std::size_t endpoint_of(raft::NodeId node) {
 
 // Spreads out the messages on one path, as far as its length allows.
 void space_out(std::span<WaitingMessage*> on_path, float em) {
-    constexpr float kPitch = 1.35F;
-    constexpr float kMaxPathFraction = 0.62F; // messages that have not left use at most this fraction of the path
+    constexpr float kPitch = 1.55F;
     std::ranges::stable_sort(on_path, {}, [](const WaitingMessage* message) { return message->offset; });
     const float length = on_path.front()->length;
     const auto gaps = static_cast<float>(std::max<std::size_t>(on_path.size(), 2) - 1);
-    const float preferred_pitch = std::max(kMaxPathFraction * length - kEndGap * em, 0.0F) / gaps;
-    const float max_pitch = std::max(length - 2 * kEndGap * em, 0.0F) / gaps; // with many messages, use the whole path
-    const float pitch = std::min(kPitch * em, std::max(preferred_pitch, std::min(max_pitch, 1.05F * em)));
-    float min_distance = kEndGap * em;
+    const float end_gap = std::min(kEndGap * em, length / 2);
+    const float pitch = std::min(kPitch * em, (length - 2 * end_gap) / gaps);
+    float min_distance = end_gap;
     for (WaitingMessage* message : on_path) {
         message->offset = std::max(message->offset, min_distance);
         min_distance = message->offset + pitch;
     }
-    float max_distance = std::max(length - kEndGap * em, 0.0F);
+    float max_distance = length - end_gap;
     for (auto message = on_path.rbegin(); message != on_path.rend(); ++message) {
         (*message)->offset = std::min((*message)->offset, max_distance);
         max_distance = (*message)->offset - pitch;
@@ -175,14 +174,20 @@ std::vector<MessagePosition> place_messages(const sim::World& world, const Stage
         const bool rests = context.paused || (message.due == sim::kNever && message.progress.elapsed == 0);
         return rests ? resting_progress(message, now) : progress_of(message, now);
     };
+    const auto is_spaced_out = [&](const sim::InFlight& message) {
+        return !message.lost && (message.due == sim::kNever || (context.paused && !is_client_message(message.message)));
+    };
     std::vector<WaitingMessage> waiting;
     for (const sim::InFlight* message : in_flight) {
         const raft::Message& content = message->message;
-        if (message->due != sim::kNever || message->lost) continue;
+        if (!is_spaced_out(*message)) continue;
+        const bool is_reversed = content.from > content.to;
+        const float progress = settled_progress(*message, world.now);
         const float length = length_of(content);
-        waiting.push_back({.endpoints = {endpoint_of(content.from), endpoint_of(content.to)},
+        waiting.push_back({.endpoints = std::minmax({endpoint_of(content.from), endpoint_of(content.to)}),
                            .length = std::max(length, 1.0F),
-                           .offset = settled_progress(*message, world.now) * length});
+                           .offset = (is_reversed ? 1 - progress : progress) * length,
+                           .is_reversed = is_reversed});
     }
     space_out(waiting, layout.em);
 
@@ -202,8 +207,9 @@ std::vector<MessagePosition> place_messages(const sim::World& world, const Stage
                                  .progress = glides ? glide->progress : settled,
                                  .is_waiting = message->due == sim::kNever};
         float fraction = position.progress;
-        if (position.is_waiting && !message->lost) {
-            fraction = next_waiting->offset / next_waiting->length * std::min(position.progress / settled, 1.0F);
+        if (is_spaced_out(*message)) {
+            const float offset = next_waiting->offset / next_waiting->length;
+            fraction = (next_waiting->is_reversed ? 1 - offset : offset) * std::min(position.progress / settled, 1.0F);
             ++next_waiting;
         } else if (message->lost) {
             const float loss_at = loss_fraction(*message, context);
