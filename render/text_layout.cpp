@@ -94,10 +94,20 @@ struct Word {
     bool starts_line = false; // must begin a line: the first character of a word that is wider than a line
 };
 
-// True if `next` directly follows `text` in memory and has the same weight. The two then stay one piece, which
+// True if `next` directly follows `piece` in memory and has the same weight. The two then stay one piece, which
 // preserves the character spacing.
-bool continues(std::string_view text, bool strong, std::string_view next, bool next_strong) {
-    return strong == next_strong && text.data() + text.size() == next.data();
+template <class Piece>
+bool continues(const Piece& piece, const TextRun& next) {
+    return piece.strong == next.strong && piece.symbol == Mention::Kind::None && next.symbol == Mention::Kind::None &&
+           piece.text.data() + piece.text.size() == next.text.data();
+}
+
+// Removes the first character or the whole symbol from `run`, and returns it.
+TextRun take_first(TextRun& run) {
+    TextRun first = run;
+    if (run.symbol == Mention::Kind::None) first.text = run.text.substr(0, first_character(run.text).bytes);
+    run.text.remove_prefix(first.text.size());
+    return first;
 }
 
 std::string_view joined(std::string_view text, std::string_view next) {
@@ -110,18 +120,18 @@ std::string_view trim_trailing_spaces(std::string_view text) {
     return text;
 }
 
-void add(Word& word, std::string_view piece, bool strong) {
-    if (!word.pieces.empty() && continues(word.pieces.back().text, word.pieces.back().strong, piece, strong)) {
-        word.pieces.back().text = joined(word.pieces.back().text, piece);
+void add(Word& word, const TextRun& piece) {
+    if (!word.pieces.empty() && continues(word.pieces.back(), piece)) {
+        word.pieces.back().text = joined(word.pieces.back().text, piece.text);
     } else {
-        word.pieces.push_back({piece, strong});
+        word.pieces.push_back(piece);
     }
 }
 
 void measure(Word& word, const Measure& width_of) {
     for (const TextRun& piece : word.pieces) {
-        word.trimmed_width = word.full_width + width_of(trim_trailing_spaces(piece.text), piece.strong);
-        word.full_width += width_of(piece.text, piece.strong);
+        word.trimmed_width = word.full_width + width_of({trim_trailing_spaces(piece.text), piece.strong, piece.symbol});
+        word.full_width += width_of(piece);
     }
 }
 
@@ -129,10 +139,8 @@ void measure(Word& word, const Measure& width_of) {
 void add_characters(std::vector<Word>& words, const Word& word, const Measure& width_of) {
     bool first = true;
     for (const TextRun& piece : word.pieces) {
-        for (std::string_view rest = piece.text; !rest.empty();) {
-            Word character{.pieces = {{rest.substr(0, first_character(rest).bytes), piece.strong}},
-                           .starts_line = std::exchange(first, false)};
-            rest.remove_prefix(character.pieces.front().text.size());
+        for (TextRun rest = piece; !rest.text.empty();) {
+            Word character{.pieces = {take_first(rest)}, .starts_line = std::exchange(first, false)};
             measure(character, width_of);
             words.push_back(std::move(character));
         }
@@ -141,6 +149,7 @@ void add_characters(std::vector<Word>& words, const Word& word, const Measure& w
 
 std::vector<Word> split_words(const std::vector<TextRun>& runs, float width, const Measure& width_of) {
     std::vector<Word> words;
+    words.reserve(16);
     Word word;
     const auto end_word = [&] {
         if (word.pieces.empty()) return;
@@ -155,11 +164,10 @@ std::vector<Word> split_words(const std::vector<TextRun>& runs, float width, con
     char32_t last_non_space = 0; // the last character that was not a space
     char32_t before = 0;
     for (const TextRun& run : runs) {
-        for (std::string_view rest = run.text; !rest.empty();) {
-            const Character next = first_character(rest);
+        for (TextRun rest = run; !rest.text.empty();) {
+            const Character next = first_character(rest.text);
             if (before != 0 && may_break(last_non_space, before, next.code)) end_word();
-            add(word, rest.substr(0, next.bytes), run.strong);
-            rest.remove_prefix(next.bytes);
+            add(word, take_first(rest));
             before = next.code;
             if (before != U' ') last_non_space = before;
         }
@@ -247,12 +255,12 @@ class LineBuilder {
             const int line = paragraph_.line_count - 1;
             auto& pieces = paragraph_.pieces;
             const bool same_line = !pieces.empty() && pieces.back().line == line;
-            if (same_line && continues(pieces.back().text, pieces.back().strong, run.text, run.strong)) {
+            if (same_line && continues(pieces.back(), run)) {
                 pieces.back().text = joined(pieces.back().text, run.text);
             } else {
-                pieces.push_back({run.text, run.strong, x_, line});
+                pieces.push_back({run.text, run.strong, x_, line, run.symbol});
             }
-            x_ += width_of_(run.text, run.strong);
+            x_ += width_of_(run);
         }
     }
 
@@ -266,16 +274,23 @@ class LineBuilder {
 
 Paragraph layout_paragraph(const std::vector<TextRun>& runs, float size, float width) {
     const float crisp = crisp_size(size);
-    return layout_paragraph(runs, size, width, [crisp](std::string_view text, bool strong) {
-        return text_width(text, crisp, weight_of(strong));
-    });
+    return layout_paragraph(runs, size, width,
+                            [crisp](const TextRun& run) { return text_width(run.text, crisp, weight_of(run.strong)); });
 }
 
 Paragraph layout_paragraph(const std::vector<TextRun>& runs, float size, float width, const Measure& width_of) {
     Paragraph paragraph{.size = crisp_size(size), .pitch = std::round(size * kLineHeight)};
+    float total_width = 0;
+    for (const TextRun& run : runs)
+        total_width += width_of(run);
+    LineBuilder builder(paragraph, width_of);
+    if (0 < total_width && total_width <= width) {
+        builder.new_line();
+        builder.add_word({runs});
+        return paragraph;
+    }
     const std::vector<Word> words = split_words(runs, width, width_of);
     const std::vector<std::size_t> line_starts = break_lines(words, size, width);
-    LineBuilder builder(paragraph, width_of);
     auto next_line = line_starts.begin();
     for (std::size_t i = 0; i < words.size(); ++i) {
         if (next_line != line_starts.end() && *next_line == i) {
@@ -290,6 +305,7 @@ Paragraph layout_paragraph(const std::vector<TextRun>& runs, float size, float w
 void write(Scene& scene, const Paragraph& paragraph, Point corner, Color color) {
     const float baseline = (paragraph.pitch + kCapHeight * paragraph.size) / 2;
     for (const Paragraph::Piece& piece : paragraph.pieces) {
+        if (piece.symbol != Mention::Kind::None) continue;
         const Point at{std::round(corner.x + piece.x),
                        std::round(corner.y + baseline + static_cast<float>(piece.line) * paragraph.pitch)};
         write(scene, at, std::string(trim_trailing_spaces(piece.text)),

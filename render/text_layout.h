@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "raft/core/utf8.h"
+#include "render/mentions.h"
 #include "render/scene.h"
 
 namespace render {
@@ -53,6 +54,7 @@ float presenting_em(float em, float height);
 struct TextRun {
     std::string_view text;
     bool strong = false;
+    Mention::Kind symbol = Mention::Kind::None; // a symbol is never broken; see sentence.h
 };
 
 struct Paragraph {
@@ -61,6 +63,7 @@ struct Paragraph {
         bool strong = false;
         float x = 0; // from the left edge
         int line = 0;
+        Mention::Kind symbol = Mention::Kind::None;
     };
     std::vector<Piece> pieces;
     int line_count = 0;
@@ -76,10 +79,10 @@ struct Paragraph {
 Paragraph layout_paragraph(const std::vector<TextRun>& runs, float size, float width);
 
 // The same, with a custom function that measures the width of a text.
-using Measure = std::function<float(std::string_view text, bool strong)>;
+using Measure = std::function<float(const TextRun& run)>;
 Paragraph layout_paragraph(const std::vector<TextRun>& runs, float size, float width, const Measure& width_of);
 
-// Draws the paragraph with its top left corner at `corner`.
+// Draws the paragraph, except its symbols, with its top left corner at `corner`.
 void write(Scene& scene, const Paragraph& paragraph, Point corner, Color color);
 
 } // namespace render

@@ -1,0 +1,117 @@
+#include "render/mentions.h"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <utility>
+
+namespace render {
+namespace {
+
+constexpr std::array<std::pair<std::string_view, Mention::Kind>, 5> kWordsBeforeNumbers{
+    {{"term ", Mention::Kind::Term},
+     {"Term ", Mention::Kind::Term},
+     {"任期 ", Mention::Kind::Term},
+     {"SET ", Mention::Kind::Entry},
+     {"ADD ", Mention::Kind::Entry}}};
+constexpr std::string_view kDigits = "0123456789";
+
+// These follow a subject, and never an article.
+constexpr std::string_view kAfterSubject =
+    "became began can cannot could did got had just kept led may might must neither never no not now should still then "
+    "to "
+    "too took went "
+    "will won would wrote";
+// These follow a verb in the past tense, and never an adjective: "A committed SET 2", but "A committed entry".
+constexpr std::string_view kAfterVerb = "a an and at before down first for in it its no out the this to while";
+
+bool is_word_character(std::string_view text, std::size_t at) {
+    if (at >= text.size()) return false;
+    const char c = text[at];
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' || c == '/';
+}
+
+// Removes a space and the word after it from `text`, and returns the word.
+std::string_view take_word(std::string_view& text) {
+    if (!text.starts_with(' ')) return {};
+    std::size_t end = 1;
+    while (is_word_character(text, end))
+        ++end;
+    return std::exchange(text, text.substr(end)).substr(1, end - 1);
+}
+
+bool is_sentence_start(std::string_view before) {
+    while (before.ends_with(' '))
+        before.remove_suffix(1);
+    return !is_word_character(before, before.size() - 1) && !before.ends_with(',');
+}
+
+// `after` is the text after an "A" that begins a sentence.
+bool may_be_article(std::string_view after) {
+    const std::string_view word = take_word(after);
+    if (word.empty()) return after.starts_with("“") || after.starts_with('"');
+    if (after.starts_with('-')) return true;
+    const bool is_letter = word.size() == 1 && word[0] >= 'B' && word[0] <= 'I';
+    const bool needs_an = word.find_first_of("aeio") == 0;
+    const bool is_third_person =
+        word[0] >= 'a' && word.ends_with('s') && !word.ends_with("ss") && !word.ends_with("us");
+    if (is_letter || needs_an || is_third_person || contains_words(kAfterSubject, word)) return false;
+    if (!word.ends_with("ed") && !contains_words("lost sent", word)) return true;
+    const std::string_view next = take_word(after);
+    const bool is_number_or_command = std::ranges::none_of(next, [](char c) { return c >= 'a'; });
+    return !is_number_or_command && !contains_words(kAfterVerb, next);
+}
+
+bool is_node(std::string_view text, std::size_t at, int nodes) {
+    if (text[at] < 'A' || text[at] >= 'A' + nodes || is_word_character(text, at + 1)) return false;
+    const std::string_view before = text.substr(0, at);
+    const std::string_view after = text.substr(at + 1);
+    for (const auto& [open, close] :
+         {std::pair<std::string_view, std::string_view>{"“", "”"}, {"\"", "\""}, {"(", ")"}, {"（", "）"}}) {
+        if (before.ends_with(open) && after.starts_with(close)) return false;
+    }
+    return text[at] != 'A' || !is_sentence_start(before) || !may_be_article(after);
+}
+
+Mention mention_at(std::string_view text, std::size_t at, int nodes) {
+    for (const auto& [word, kind] : kWordsBeforeNumbers) {
+        if (text[at] != word[0] || !text.substr(at).starts_with(word)) continue;
+        std::size_t first = at + word.size();
+        if (kind == Mention::Kind::Entry && text.substr(first).starts_with('-')) ++first;
+        const std::size_t end = std::min(text.find_first_not_of(kDigits, first), text.size());
+        // A range of terms, or a rounded number such as 9.22e18, is not one thing.
+        const bool continues = is_word_character(text, end) || text.substr(end).starts_with("–") ||
+                               (text.substr(end).starts_with('.') && is_word_character(text, end + 1));
+        if (end > first && !continues) return {kind, std::string(text.substr(at, end - at)), at};
+    }
+    return is_node(text, at, nodes) ? Mention{Mention::Kind::Node, {text[at]}, at} : Mention{};
+}
+
+} // namespace
+
+std::uint64_t Mention::number() const {
+    if (kind == Kind::Node) return static_cast<std::uint64_t>(text.front() - 'A');
+    std::uint64_t value = 0;
+    std::from_chars(text.data() + (text.find(' ') + 1), text.data() + text.size(), value);
+    return value;
+}
+
+std::vector<Mention> find_mentions(std::string_view text, int nodes) {
+    std::vector<Mention> mentions;
+    for (std::size_t at = 0; at < text.size(); ++at) {
+        if (is_word_character(text, at - 1)) continue;
+        if (Mention mention = mention_at(text, at, nodes); mention.kind != Mention::Kind::None)
+            mentions.push_back(std::move(mention));
+    }
+    return mentions;
+}
+
+bool contains_words(std::string_view text, std::string_view words) {
+    if (words.empty()) return false;
+    for (std::size_t at = text.find(words); at != std::string_view::npos; at = text.find(words, at + 1)) {
+        if (!is_word_character(text, at - 1) && !is_word_character(text, at + words.size())) return true;
+    }
+    return false;
+}
+
+} // namespace render

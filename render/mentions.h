@@ -1,0 +1,32 @@
+// Finds the nodes, entries and terms that an English or Chinese sentence names. Texts need no markup for this, so they
+// stay plain wherever they are printed, spoken or copied.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace render {
+
+struct Mention {
+    enum class Kind : std::uint8_t { None, Node, Entry, Term };
+    Kind kind = Kind::None;
+    std::string text = {};  // "B", "SET 5", "term 3"
+    std::size_t offset = 0; // in bytes
+
+    // Returns the id of the node, or the term.
+    std::uint64_t number() const;
+
+    friend bool operator==(const Mention&, const Mention&) = default;
+};
+
+// Returns the mentions in their order. A node is one of the first `nodes` capital letters, alone and not in quotes or
+// parentheses of its own. "A" at the start of a sentence counts only if the next words rule out the article.
+std::vector<Mention> find_mentions(std::string_view text, int nodes);
+
+// Returns whether the text contains these words, and not just as a part of longer ones.
+bool contains_words(std::string_view text, std::string_view words);
+
+} // namespace render

@@ -1,0 +1,134 @@
+#include "render/sentence.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "raft/sim/logs.h"
+#include "render/draw.h"
+#include "render/format.h"
+#include "render/log_row.h"
+#include "render/symbols.h"
+
+namespace render {
+namespace {
+
+// Relative to the sentence's font size.
+constexpr float kSymbolHeight = 1.24F;
+constexpr float kSymbolMargin = 0.05F;
+constexpr float kTermText = 0.93F;
+constexpr float kCommandText = 0.78F;
+
+float symbol_width(Mention::Kind kind, std::string_view text, float size) {
+    if (kind == Mention::Kind::Node) return kSymbolHeight * size;
+    if (kind == Mention::Kind::Term) return term_plate(std::string(text), {}, kTermText * size).width;
+    constexpr raft::Term kWidestDigit = 4;
+    return entry_width({kWidestDigit, std::string(text)}, kSymbolHeight * size, kCommandText * size);
+}
+
+Rect symbol_box(const Paragraph& sentence, const Paragraph::Piece& piece, Point corner) {
+    const float height = std::round(kSymbolHeight * sentence.size);
+    const float middle = corner.y + (static_cast<float>(piece.line) + 0.5F) * sentence.pitch;
+    return {std::round(corner.x + piece.x + kSymbolMargin * sentence.size), std::round(middle - height / 2),
+            symbol_width(piece.symbol, piece.text, sentence.size), height};
+}
+
+// Returns the only entry with this command, among those in the logs and those that they have just lost.
+std::optional<EntrySymbol> only_entry_with(const sim::World& world, std::string_view command) {
+    constexpr raft::Index kMaxSearchedEntries = 32; // in a longer log, a command hardly identifies an entry
+    std::optional<EntrySymbol> found;
+    sim::EntryId id;
+    for (const sim::Server& server : world.servers) {
+        const sim::RecentRemoval& removal = server.recent.removal;
+        for (const bool is_removed : {false, true}) {
+            const raft::EntryRange entries = is_removed ? removal.entries.entries() : sim::log_of(server).entries();
+            if (entries.size() > kMaxSearchedEntries) return std::nullopt;
+            for (std::size_t i = 0; i < entries.size(); ++i) {
+                if (short_command(entries[i].command) != command) continue;
+                const sim::EntryId other{i + (is_removed ? removal.first : 1), entries[i].term};
+                if (found && other != id) return std::nullopt;
+                id = other;
+                if (!found) found = symbol_of(entries[i]);
+                if (!is_removed && found->border != EntryBorder::Solid)
+                    found->border = border_of(world, sim::AuthoritativeLog(world), {server.node.id, id.index});
+            }
+        }
+    }
+    return found;
+}
+
+void draw_command(Scene& scene, const Theme& theme, const std::string& command, Rect box, float size,
+                  const sim::World* world) {
+    if (const auto entry = world == nullptr ? std::nullopt : only_entry_with(*world, command)) {
+        // The box is for a term of one digit, so the command shrinks for a second one.
+        for (const float text_size : {kCommandText * size, 0.8F * kCommandText * size}) {
+            if (entry_width(*entry, box.height, text_size) <= box.width + 0.5F)
+                return draw_entry(scene, theme, *entry, box, text_size);
+        }
+    }
+    scene.shapes.emplace_back(Box{box, 0.2F * size, theme.sunken, {faded(theme.link, 0.7F), 1}});
+    write_centered(scene, box.center(), command, {kTermText * size, Weight::SemiBold, Align::Center, theme.text});
+}
+
+} // namespace
+
+std::vector<TextRun> with_symbols(const std::vector<TextRun>& runs, int nodes) {
+    std::string text;
+    for (const TextRun& run : runs)
+        text += run.text;
+    const std::vector<Mention> mentions = nodes > 0 ? find_mentions(text, nodes) : std::vector<Mention>{};
+    std::vector<TextRun> split;
+    std::size_t offset = 0; // of `rest` in `text`
+    for (TextRun rest : runs) {
+        const auto take = [&](std::size_t size, Mention::Kind symbol) {
+            if (size > 0) split.push_back({rest.text.substr(0, size), rest.strong, symbol});
+            rest.text.remove_prefix(size);
+            offset += size;
+        };
+        for (const Mention& mention : mentions) {
+            if (mention.offset < offset || mention.offset + mention.text.size() > offset + rest.text.size()) continue;
+            take(mention.offset - offset, Mention::Kind::None);
+            take(mention.text.size(), mention.kind);
+        }
+        take(rest.text.size(), Mention::Kind::None);
+    }
+    return split;
+}
+
+float symbol_advance(const TextRun& symbol, float size) {
+    return symbol_width(symbol.symbol, symbol.text, size) + 2 * kSymbolMargin * size;
+}
+
+Paragraph layout_sentence(const std::vector<TextRun>& runs, int nodes, float size, float width) {
+    return layout_paragraph(with_symbols(runs, nodes), size, width, [crisp = crisp_size(size)](const TextRun& run) {
+        if (run.symbol != Mention::Kind::None) return symbol_advance(run, crisp);
+        return text_width(run.text, crisp, run.strong ? Weight::SemiBold : Weight::Regular);
+    });
+}
+
+void draw_symbols(Scene& scene, const Paragraph& sentence, Point corner, const Theme& theme, const sim::World* world) {
+    for (const Paragraph::Piece& piece : sentence.pieces) {
+        if (piece.symbol == Mention::Kind::None) continue;
+        const Mention mention{piece.symbol, std::string(piece.text)};
+        const Rect box = symbol_box(sentence, piece, corner);
+        if (mention.kind == Mention::Kind::Term) {
+            draw_term(scene, theme, mention.number(), mention.text, box.center(), kTermText * sentence.size);
+        } else if (mention.kind == Mention::Kind::Entry) {
+            draw_command(scene, theme, mention.text, box, sentence.size, world);
+        } else {
+            const auto node = static_cast<raft::NodeId>(mention.number());
+            const bool is_known = world != nullptr && node < world->node_count();
+            draw_node_symbol(scene, theme, is_known ? symbol_of(*world, node) : NodeSymbol{node}, box.center(),
+                             box.width / 2);
+        }
+    }
+}
+
+std::optional<Mention> mention_under(const Paragraph& sentence, Point at) {
+    for (const Paragraph::Piece& piece : sentence.pieces) {
+        if (piece.symbol != Mention::Kind::None && symbol_box(sentence, piece, {}).contains(at))
+            return Mention{piece.symbol, std::string(piece.text)};
+    }
+    return std::nullopt;
+}
+
+} // namespace render

@@ -1,0 +1,30 @@
+// Sentences in which nodes, entries and terms are small copies of themselves.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "raft/sim/world.h"
+#include "render/text_layout.h"
+#include "render/theme.h"
+
+namespace render {
+
+// Splits the runs, so that each mention (mentions.h) is a run of its own.
+std::vector<TextRun> with_symbols(const std::vector<TextRun>& runs, int nodes);
+
+// Returns the space in pixels that a symbol takes in a sentence of this font size.
+float symbol_advance(const TextRun& symbol, float size);
+
+// Like layout_paragraph() for with_symbols(). The layout does not depend on any world, so a sentence keeps its lines
+// while the run plays. With 0 `nodes` the text stays plain.
+Paragraph layout_sentence(const std::vector<TextRun>& runs, int nodes, float size, float width);
+
+// Draws what write() leaves out. Nodes get their roles and entries their terms from `world`. It is null if the sentence
+// may be about another moment.
+void draw_symbols(Scene& scene, const Paragraph& sentence, Point corner, const Theme& theme, const sim::World* world);
+
+// `at` is relative to the sentence's corner.
+std::optional<Mention> mention_under(const Paragraph& sentence, Point at);
+
+} // namespace render
