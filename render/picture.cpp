@@ -6,6 +6,7 @@
 
 #include "render/draw.h"
 #include "render/format.h"
+#include "render/sentence.h"
 #include "render/stage_scene.h"
 #include "render/text_layout.h"
 #include "render/timeline.h"
@@ -56,11 +57,11 @@ Scene timeline_part(const history::History& history, sim::Time at, const View& v
 
 // Uses the largest font size, at least `min_size`, at which the text fits into a third of the picture. Truncates text
 // that does not fit into half of it.
-Paragraph layout_narration(const std::vector<TextRun>& narration, float em, float min_size, Rect area) {
+Paragraph layout_narration(const std::vector<TextRun>& narration, int nodes, float em, float min_size, Rect area) {
     Paragraph paragraph;
     for (const float scale : {1.25F, 1.0F, 0.8F, 0.65F}) {
         if (scale * em < min_size) break;
-        paragraph = layout_paragraph(narration, scale * em, std::max(em, area.width - 4 * em));
+        paragraph = layout_sentence(narration, nodes, scale * em, std::max(em, area.width - 4 * em));
         if (paragraph.height() <= area.height / 3) return paragraph;
     }
     paragraph.line_count = std::min(paragraph.line_count, static_cast<int>(0.5F * area.height / paragraph.pitch));
@@ -68,12 +69,13 @@ Paragraph layout_narration(const std::vector<TextRun>& narration, float em, floa
     return paragraph;
 }
 
-Scene narration_part(const Paragraph& narration, const View& view, Rect area) {
+Scene narration_part(const Paragraph& narration, const sim::World& world, const View& view, Rect area) {
     Scene scene{.area = area, .shapes = {}, .hits = {}, .halos = {}};
     scene.shapes.emplace_back(Box{.rect = area, .rounding = 0, .fill = view.theme->surface, .stroke = {}});
     scene.shapes.emplace_back(Line{{area.x, area.y}, {area.right(), area.y}, {view.theme->border, 1}});
-    write(scene, narration, {area.x + 2 * view.font_size, area.y + (area.height - narration.height()) / 2},
-          view.theme->text);
+    const Point corner{area.x + 2 * view.font_size, area.y + (area.height - narration.height()) / 2};
+    write(scene, narration, corner, view.theme->text);
+    draw_symbols(scene, narration, corner, *view.theme, view.visible.roles ? &world : nullptr);
     return scene;
 }
 
@@ -101,7 +103,8 @@ std::vector<Scene> picture(const history::History& history, const sim::World& wo
     if (!view.presenting) large.font_size = 1.2F * view.font_size;
     const float em = large.font_size;
 
-    const Paragraph narration = layout_narration(caption.narration, em, view.presenting ? em : 0, area);
+    const Paragraph narration = layout_narration(caption.narration, caption.has_symbols ? world.node_count() : 0, em,
+                                                 view.presenting ? em : 0, area);
     const float narration_height = narration.line_count > 0 ? narration.height() + 1.6F * em : 0;
     const float heading_height = std::min(3 * em, 0.14F * area.height);
     const float lanes_height =
@@ -117,8 +120,10 @@ std::vector<Scene> picture(const history::History& history, const sim::World& wo
         scenes.push_back(
             timeline_part(history, world.now, large, {area.x, narration_top - lanes_height, area.width, lanes_height}));
     }
-    if (narration.line_count > 0)
-        scenes.push_back(narration_part(narration, large, {area.x, narration_top, area.width, narration_height}));
+    if (narration.line_count > 0) {
+        scenes.push_back(
+            narration_part(narration, world, large, {area.x, narration_top, area.width, narration_height}));
+    }
     return scenes;
 }
 

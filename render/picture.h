@@ -18,7 +18,8 @@ struct Caption {
     std::vector<TextRun> narration; // may be empty
     bool show_timeline = true;
     bool refers_to_timeline =
-        false; // the narration refers to the timeline, so keep the timeline even if space is tight
+        false;                // the narration refers to the timeline, so keep the timeline even if space is tight
+    bool has_symbols = false; // in the narration; see sentence.h
 };
 
 // The history must extend at least to the time of `world`.

@@ -11,8 +11,6 @@
 #include "render/stage/client_picture.h"
 #include "render/stage/lease_picture.h"
 #include "render/stage/links_picture.h"
-#include "render/stage/log_layout.h"
-#include "render/stage/log_rows.h"
 #include "render/stage/log_strip.h"
 #include "render/stage/message_picture.h"
 #include "render/stage/message_positions.h"
@@ -35,22 +33,22 @@ std::vector<PartitionCuts> cut_positions(const StageCanvas& canvas, const Groups
         const bool lost_at_partition = message->lost && message_groups.count > 1;
         if (!lost_at_partition || std::ranges::find(cuts, message_groups, &PartitionCuts::groups) != cuts.end())
             continue;
-        cuts.push_back({message_groups,
-                        CutPositions(canvas.layout, message_groups, compute_partition_lines(canvas, message_groups))});
+        cuts.push_back({message_groups, CutPositions(canvas.layout, message_groups,
+                                                     partition_lines_of(canvas.layout, message_groups))});
     }
     return cuts;
 }
 
-// The part of the stage above or beside the rows of logs.
+// The part of the stage above or beside the table of logs.
 Rect node_area(const StageLayout& layout, Rect area) {
-    const Rect& logs = layout.log_rows;
+    const Rect& logs = layout.log_table;
     if (logs.height <= 0) return area;
     const bool beside = logs.x > area.center().x;
     return beside ? Rect{area.x, area.y, logs.x - area.x, area.height}
                   : Rect{area.x, area.y, area.width, logs.y - area.y};
 }
 
-// Zooms in on nodes. The rows of logs are drawn later and are not zoomed, so that all entries remain visible.
+// Zooms in on nodes. The table of logs is drawn later and is not zoomed, so that all entries remain visible.
 void apply_camera(const StageCanvas& canvas) {
     Scene& scene = canvas.scene;
     const Rect area = scene.area;
@@ -70,6 +68,20 @@ void apply_camera(const StageCanvas& canvas) {
     scene.shapes.emplace_back(Box{.rect = log_area, .rounding = 0, .fill = canvas.theme.background, .stroke = {}});
 }
 
+// Moves the nodes back towards their earlier seats, while they glide. They keep to the right, so that two nodes that
+// swap seats pass each other.
+void apply_seat_change(StageLayout& layout, const StageLayout& earlier, float progress) {
+    const float remaining = 1 - eased(progress);
+    for (std::size_t i = 0; i < layout.nodes.size(); ++i) {
+        NodeLayout& seat = layout.nodes[i];
+        const Point back = earlier.nodes[i].center - seat.center;
+        const Point shift = back * remaining + Point{back.y, -back.x} * (remaining * (1 - remaining));
+        seat.center = seat.center + shift;
+        seat.label.x += shift.x;
+        seat.label.y += shift.y;
+    }
+}
+
 } // namespace
 
 Scene stage_scene(const sim::World& world, const View& view, Rect area) {
@@ -87,34 +99,38 @@ Scene stage_scene(const sim::World& world, const View& view, Rect whole_area, La
     Scene scene{.area = area, .shapes = {}, .hits = {}, .halos = {}};
     scene.shapes.reserve(256);
     scene.hits.reserve(64);
-    const StageLayout& layout = layout_cache.get(world.node_count(), area, view);
-    FreeSpace space(area);
+    const Rect lease_area{area.x, area.y, area.width, leases_height(world, view)};
+    const Rect below_leases{area.x, lease_area.bottom(), area.width, area.height - lease_area.height};
+    const StageLayout& seats = layout_cache.get(world.node_count(), below_leases, view);
+    const Groups groups = groups_of(world);
+    StageLayout layout = seated_by_groups(seats, groups);
+    const std::vector<Curve> partition_lines = partition_lines_of(layout, groups);
+    if (view.seat_change.progress < 1)
+        apply_seat_change(layout, seated_by_groups(seats, view.seat_change.from), view.seat_change.progress);
+
+    FreeSpace space(below_leases);
     const StageThemes themes = stage_themes(view, world);
     const StageCanvas canvas{world, view, themes.normal, *view.catalog, layout, scene, space, themes};
-    for (const NodeLayout& node_layout : layout.nodes) {
-        space.occupy(label_bounds(layout, node_layout));
-        space.occupy_disc(node_layout.center, layout.outer_radius());
+    for (const NodeLayout& seat : layout.nodes) {
+        space.occupy(seat.label);
+        space.occupy_disc(seat.center, layout.outer_radius());
     }
+    space.occupy(layout.log_table);
 
-    if (layout.log_rows.height > 0) space.occupy(layout.log_rows);
     const std::vector<ClientPosition> clients = place_clients(world, layout, view);
-    const Groups groups = groups_of(world);
-    const std::vector<Curve> partition_lines = compute_partition_lines(canvas, groups);
     std::vector<PartitionCuts> cuts = cut_positions(canvas, groups, partition_lines);
-    if (view.visible.links) draw_links(canvas, cuts.front().positions);
-    const bool logs_in_rows = layout.log_rows.height > 0;
-    const LogLayout logs = logs_in_rows ? LogLayout{} : layout_logs(canvas);
-    for (int i = 0; i < world.node_count(); ++i) {
-        const auto node = static_cast<raft::NodeId>(i);
+    if (view.visible.links) draw_links(canvas, groups, cuts.front().positions);
+    const Rect caption = view.visible.links ? draw_partition(canvas, groups, partition_lines) : Rect{};
+    for (raft::NodeId node = 0; node < world.node_count(); ++node) {
         draw_node(canvas, node);
-        if (view.visible.logs && !logs_in_rows) draw_log(canvas, node, logs);
+        if (view.visible.logs && layout.has_logs_in_labels()) draw_log(canvas, node);
     }
     if (view.visible.clients) draw_clients(canvas, clients);
-    draw_leases(canvas, partition_lines);
-    const Rect caption = view.visible.links ? draw_partition(canvas, groups, partition_lines) : Rect{};
-    draw_messages(canvas, place_messages(world, layout, clients, {area, std::move(cuts), caption, view.paused, view.gliding}));
+    draw_leases(canvas, lease_area);
+    draw_messages(canvas, place_messages(world, layout, clients,
+                                         {below_leases, std::move(cuts), caption, view.paused, view.gliding}));
     apply_camera(canvas);
-    if (view.visible.logs && logs_in_rows) draw_log_rows(canvas);
+    if (view.visible.logs && layout.log_table.height > 0) draw_stage_log_table(canvas);
     draw_number_badges(scene, view);
     draw_violation(scene, view, whole_area);
     return scene;

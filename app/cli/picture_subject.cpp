@@ -100,7 +100,6 @@ render::View view_of(const PictureStyle& style, const render::Catalog& catalog, 
     view.theme = style.dark ? &render::dark_theme() : &render::light_theme();
     view.catalog = &catalog;
     view.font_size = font_size(style, style.presenting);
-    view.font_scale = view.font_size / font_size(style, false);
     view.presenting = style.presenting;
     view.speed = speed;
     return view;
@@ -111,7 +110,8 @@ std::vector<render::Scene> picture_of(const PictureSubject& subject, const sim::
     const render::Caption caption{.name = subject.name,
                                   .narration = text_runs(subject.narration),
                                   .show_timeline = subject.focus.timeline,
-                                  .refers_to_timeline = subject.focus.points_at(Panel::Timeline)};
+                                  .refers_to_timeline = subject.focus.points_at(Panel::Timeline),
+                                  .has_symbols = subject.focus.has_symbols};
     render::View focused = view_with_focus(view, subject.focus);
     focused.violation = subject.violation.get(subject.run.history(0), world, *view.catalog);
     return render::picture(subject.run.history(0), world, caption, focused,

@@ -57,11 +57,11 @@ render::VisibleParts layers_without(const lesson::HiddenParts& hidden) {
     return layers;
 }
 
-// A chapter that never shows clients reserves no space for them. Other chapters reserve it from the start, so that the
-// nodes do not move when the clients appear.
-bool shows_clients(const lesson::CompiledLesson& lesson, std::size_t chapter) {
-    return std::ranges::any_of(lesson.steps, [chapter](const lesson::CompiledStep& step) {
-        return step.chapter == chapter && layers_without(step.hidden).clients;
+// A chapter that never shows clients or logs reserves no space for them. Other chapters reserve it from the start, so
+// that the nodes do not move when they appear.
+bool ever_shows(const lesson::CompiledLesson& lesson, std::size_t chapter, std::string_view layer) {
+    return std::ranges::any_of(lesson.steps, [&](const lesson::CompiledStep& step) {
+        return step.chapter == chapter && !step.hidden.contains(layer);
     });
 }
 
@@ -70,7 +70,9 @@ LessonFocus visible_parts(const lesson::CompiledLesson& lesson, const lesson::Co
     LessonFocus focus;
     focus.request_box = false;
     focus.layers = layers_without(compiled.hidden);
-    focus.layers.client_column = shows_clients(lesson, compiled.chapter);
+    focus.layers.client_column = ever_shows(lesson, compiled.chapter, "clients");
+    focus.layers.log_space = ever_shows(lesson, compiled.chapter, "logs");
+    focus.has_symbols = lesson.lesson.has_symbols;
     focus.log_view = lesson.lesson.chapters[compiled.chapter].steps[compiled.index_in_chapter].log_view;
     focus.timeline = is_visible(Panel::Timeline);
     focus.tabs = {};
@@ -86,6 +88,26 @@ LessonFocus visible_parts(const lesson::CompiledLesson& lesson, const lesson::Co
         focus.tabs.insert(Tab::Safety);
     }
     return focus;
+}
+
+// Only a step that dims the rest has one subject. It also shows what the step before it has changed.
+std::optional<render::Narration> narration_of(const lesson::CompiledLesson& lesson, std::size_t step,
+                                              const lesson::Texts& texts, const sim::World& world) {
+    // The picture follows only English words, and only if the author has asked for the text to be read.
+    const bool is_read = lesson.lesson.has_symbols && std::ranges::count(lesson.lesson.languages, "en") > 0;
+    if (!is_read || !lesson.step(step).dim_rest) return std::nullopt;
+    const lesson::CompiledStep& compiled = lesson.steps[step];
+    const bool continues = step > 0 && lesson.steps[step - 1].episode == compiled.episode;
+    render::Narration narration{.text = lesson::strip_markup(texts.in("en")),
+                                .nodes = {},
+                                .step_start = compiled.start,
+                                .step_end = compiled.end,
+                                .changes_since = continues ? lesson.steps[step - 1].start + 1 : compiled.start};
+    for (const render::Mention& mention : render::find_mentions(narration.text, world.node_count())) {
+        if (mention.kind == render::Mention::Kind::Node)
+            narration.nodes.insert(static_cast<raft::NodeId>(mention.number()));
+    }
+    return narration;
 }
 
 void add_choices(LessonFocus& focus, const lesson::Question& question) {
@@ -131,6 +153,7 @@ LessonFocus focus_of(const lesson::CompiledLesson& lesson, std::size_t step, con
     // Show the tabs that the lesson refers to, whichever tab the user had open.
     if (const TabSet tabs = focus.pointed_tabs(); !tabs.empty()) focus.tabs = tabs;
     focus.dim_rest = content.dim_rest;
+    focus.narration = narration_of(lesson, step, content.text, world);
     const raft::NodeSet camera = lesson.steps[step].camera;
     focus.camera = {.from = camera, .to = camera, .progress = 1};
     focus.request_box = focus.points_at(Panel::Request);
@@ -141,6 +164,7 @@ LessonFocus question_focus_of(const lesson::CompiledLesson& lesson, std::size_t 
     LessonFocus focus = visible_parts(lesson, lesson.steps[step]);
     add_choices(focus, *lesson.step(step).question);
     add_logs(focus, lesson.step(step), world);
+    focus.narration = narration_of(lesson, step, lesson.step(step).question->text, world);
     return focus;
 }
 
@@ -150,6 +174,7 @@ LessonFocus focus_of(const LessonPlayer& lesson, const sim::World& world) {
     if (!lesson.expects_answer()) return focus_of(lesson.lesson(), lesson.step(), world);
     LessonFocus focus = visible_parts(lesson.lesson(), lesson.compiled_step());
     add_logs(focus, lesson.content(), world);
+    focus.narration = narration_of(lesson.lesson(), lesson.step(), lesson.content().text, world);
     return focus;
 }
 
@@ -157,6 +182,8 @@ render::View view_with_focus(render::View view, const LessonFocus& focus) {
     view.visible = focus.layers;
     view.highlighted = focus.pointed_spots;
     view.dim_rest = focus.dim_rest;
+    view.narration = focus.narration;
+    view.seat_change = focus.seat_change;
     view.camera = focus.camera;
     view.log_view = focus.log_view;
     return view;

@@ -26,8 +26,11 @@ struct LessonFocus {
     render::VisibleParts layers;
     std::vector<sim::TextTarget> pointed_spots;
     bool dim_rest = false;
+    std::optional<render::Narration> narration;
+    bool has_symbols = false; // in the text
     bool log_view = false;
     render::Camera camera; // the target that the camera moves to
+    render::SeatChange seat_change;
 
     // The parts of the window around the stage.
     bool timeline = true;

@@ -49,12 +49,14 @@ PictureExport export_of(Style style, const ViewState& view_state, const PictureM
     view.seconds_paused = moment.seconds_frozen;
     view.selected.reset();
     view.hovered.reset();
+    view.hovered_mention.reset();
     view.violation = moment.violation != nullptr ? moment.violation->get(moment.history, moment.world, style.catalog)
                                                  : violation_marks(moment.history, moment.world, style.catalog);
     const render::Caption caption{.name = contents.title,
                                   .narration = text_runs(contents.narration),
                                   .show_timeline = focus.timeline && contents.timeline,
-                                  .refers_to_timeline = focus.points_at(Panel::Timeline)};
+                                  .refers_to_timeline = focus.points_at(Panel::Timeline),
+                                  .has_symbols = focus.has_symbols};
     return {render::picture(moment.history, moment.world, caption, view, kPictureRect), style.theme.background};
 }
 

@@ -45,7 +45,10 @@ bool is_visible(const check::Violation& violation, const sim::World& world) {
 
 ViolationMarks marks_of(const check::Violation& violation, const sim::World& world, const render::Catalog& catalog) {
     ViolationMarks marks;
-    marks.title = "✗ " + std::string(catalog.get("safety." + std::string(check::id_of(violation))));
+    const std::string property(catalog.get("safety." + std::string(check::id_of(violation))));
+    marks.title =
+        "✗ " + (check::is_in_figure_3(violation.property) ? catalog.fill("stage.violated", {{"property", property}})
+                                                          : property);
     marks.at = violation.at;
     const raft::Index index = is_about_leader(violation.property) ? 0 : violation.index;
     const Targets second = targets_of(world, violation.node, index, violation.found);

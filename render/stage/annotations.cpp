@@ -1,7 +1,6 @@
 #include "render/stage/annotations.h"
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <string>
 
@@ -14,33 +13,12 @@ namespace render {
 namespace {
 
 constexpr float kOutlineOpacity = 0.85F;
-constexpr float kArrowLength = 1.5F;    // length in em
-constexpr float kArrowGap = 0.2F;       // em
-constexpr float kHalfHeadWidth = 0.42F; // half the width of the arrow head in em
-constexpr float kBadgeRadius = 0.68F;   // em
-constexpr float kBadgeSpacing = 1.5F;   // in em, between several badges on the same item
+constexpr float kBadgeRadius = 0.68F; // em
+constexpr float kBadgeSpacing = 1.5F; // in em, between several badges on the same item
 
 // Returns the opacity of the soft glow. The values look equally strong in both themes.
-float glow_opacity(const StageCanvas& canvas) {
-    return canvas.theme.dark ? 0.24F : 0.16F;
-}
-
-Rect square_around(Point center, float radius) {
-    return grown({center.x, center.y, 0, 0}, radius);
-}
-
-void draw_arrow(const StageCanvas& canvas, Point from, Point tip) {
-    const Color accent = canvas.theme.accent;
-    const float head_length = canvas.em(0.85F);
-    canvas.scene.shapes.emplace_back(
-        Line{from, tip - direction(from, tip) * (0.8F * head_length), {accent, canvas.em(0.24F)}});
-    draw_arrow_head(canvas.scene, from, tip, head_length, accent);
-}
-
-Rect arrow_box(const StageCanvas& canvas, Point from, Point tip) {
-    const Point low{std::min(from.x, tip.x), std::min(from.y, tip.y)};
-    const Point high{std::max(from.x, tip.x), std::max(from.y, tip.y)};
-    return grown({low.x, low.y, high.x - low.x, high.y - low.y}, canvas.em(kHalfHeadWidth));
+float glow_opacity(const Theme& theme) {
+    return theme.dark ? 0.24F : 0.16F;
 }
 
 // Returns the position of a badge: at the lower right of a rectangle, on the outline of a disc, or in the middle of a
@@ -57,38 +35,27 @@ Point badge_position(const HitArea& area, int earlier_badges, float em) {
 
 } // namespace
 
-void draw_halo(const StageCanvas& canvas, Point center, float radius, float thickness) {
-    // Draw two rings, so that the inside keeps its colours. The sharp outline is far outside, to stay apart from a
+void draw_halo(Scene& scene, const Theme& theme, Point center, float radius, float width) {
+    // The halo is two rings, so that the inside keeps its colours. The sharp one is far outside, to stay apart from a
     // selection ring.
-    const Color accent = canvas.theme.accent;
-    const float width = canvas.em(thickness);
-    canvas.scene.shapes.emplace_back(
-        Circle{center,
-               radius + 0.86F * width,
-               kNone,
-               {faded(accent, kOutlineOpacity), std::min(canvas.em(0.16F), 0.4F * width)}});
-    canvas.scene.shapes.emplace_back(
-        Circle{center, radius + 0.5F * width, kNone, {faded(accent, glow_opacity(canvas)), width}});
-    canvas.scene.halos.push_back(square_around(center, radius + width));
+    scene.shapes.emplace_back(
+        Circle{center, radius + 0.86F * width, kNone, {faded(theme.accent, kOutlineOpacity), 0.3F * width}});
+    scene.shapes.emplace_back(
+        Circle{center, radius + 0.5F * width, kNone, {faded(theme.accent, glow_opacity(theme)), width}});
+    scene.halos.push_back(grown(rect_around(center, 0, 0), radius + width));
 }
 
-void draw_halo(const StageCanvas& canvas, Rect rect, float rounding) {
-    const Color accent = canvas.theme.accent;
-    const Rect outer = grown(rect, canvas.em(0.24F));
-    canvas.scene.shapes.emplace_back(Box{.rect = outer,
-                                         .rounding = rounding + canvas.em(0.24F),
-                                         .fill = faded(accent, 0.6F * glow_opacity(canvas)),
-                                         .stroke = {}});
-    canvas.scene.shapes.emplace_back(Box{.rect = rect,
-                                         .rounding = rounding,
-                                         .fill = faded(accent, 0.6F * glow_opacity(canvas)),
-                                         .stroke = {faded(accent, kOutlineOpacity), canvas.em(0.12F)}});
-    canvas.scene.halos.push_back(outer);
+void draw_halo(Scene& scene, const Theme& theme, Rect rect, float em) {
+    scene.shapes.emplace_back(Box{rect,
+                                  0.45F * em,
+                                  faded(theme.accent, 0.7F * glow_opacity(theme)),
+                                  {faded(theme.accent, kOutlineOpacity), 0.12F * em}});
+    scene.halos.push_back(rect);
 }
 
 void draw_link_halo(const StageCanvas& canvas, Point from, Point to) {
     const Color accent = canvas.theme.accent;
-    canvas.scene.shapes.emplace_back(Line{from, to, {faded(accent, glow_opacity(canvas)), canvas.em(1.3F)}});
+    canvas.scene.shapes.emplace_back(Line{from, to, {faded(accent, glow_opacity(canvas.theme)), canvas.em(1.3F)}});
     const Point along = direction(from, to);
     for (const float side : {-0.6F, 0.6F}) { // outside the edges of a selected link
         const Point side_offset = Point{-along.y, along.x} * canvas.em(side);
@@ -99,37 +66,6 @@ void draw_link_halo(const StageCanvas& canvas, Point from, Point to) {
     const Point low{std::min(from.x, to.x), std::min(from.y, to.y)};
     canvas.scene.halos.push_back(
         grown({low.x, low.y, std::abs(to.x - from.x), std::abs(to.y - from.y)}, canvas.em(0.65F)));
-}
-
-void point_at_message(const StageCanvas& canvas, Point center, float radius,
-                      const std::function<bool(Point tail)>& is_unambiguous) {
-    constexpr float kDiagonal = 0.7071F;
-    constexpr std::array<Point, 8> kSides{{{0, -1},
-                                           {0, 1},
-                                           {kDiagonal, -kDiagonal},
-                                           {-kDiagonal, -kDiagonal},
-                                           {kDiagonal, kDiagonal},
-                                           {-kDiagonal, kDiagonal},
-                                           {1, 0},
-                                           {-1, 0}}};
-    const float tip_distance = radius + canvas.em(kMessageHalo + kArrowGap);
-    const auto arrow_from = [&](Point side) { return center + side * (tip_distance + canvas.em(kArrowLength)); };
-    const auto* free_side = std::find_if(kSides.begin(), kSides.end(), [&](Point side) {
-        return canvas.space.is_free(arrow_box(canvas, arrow_from(side), center + side * tip_distance)) &&
-               is_unambiguous(arrow_from(side));
-    });
-    if (free_side == kSides.end()) return; // the halo alone is enough
-    draw_arrow(canvas, arrow_from(*free_side), center + *free_side * tip_distance);
-    canvas.space.occupy(arrow_box(canvas, arrow_from(*free_side), center + *free_side * tip_distance));
-}
-
-void point_at_entry(const StageCanvas& canvas, Rect rect, Rect label) {
-    const Point tip{rect.center().x, rect.bottom() + canvas.em(0.26F + kArrowGap)};
-    const Point from = tip + Point{0, canvas.em(kArrowLength)};
-    const Rect box = arrow_box(canvas, from, tip);
-    if (!canvas.space.is_free(box, label)) return;
-    draw_arrow(canvas, from, tip);
-    canvas.space.occupy(box);
 }
 
 void draw_number_badge(Scene& scene, const View& view, Point center, std::size_t number, Color fill) {

@@ -39,18 +39,12 @@ class FreeSpace {
                            [&](const auto& line) { return line_touches(rect, line.first, line.second); });
     }
 
-    // Returns whether the rectangle is inside the area and overlaps nothing except `ignored`.
-    bool is_free(const Rect& rect, const Rect& ignored = {}) const {
+    // Returns whether the rectangle is inside the area and overlaps nothing.
+    bool is_free(const Rect& rect) const {
         if (rect.x < area_.x || rect.y < area_.y || rect.right() > area_.right() || rect.bottom() > area_.bottom()) {
             return false;
         }
-        for (const Rect& other : occupied_) {
-            if (other == ignored) continue;
-            const bool apart = rect.right() <= other.x || other.right() <= rect.x || rect.bottom() <= other.y ||
-                               other.bottom() <= rect.y;
-            if (!apart) return false;
-        }
-        return true;
+        return std::ranges::none_of(occupied_, [&](const Rect& other) { return overlap(rect, other); });
     }
 
   private:
@@ -88,11 +82,14 @@ struct StageCanvas {
         return view.selected == target || (node != nullptr && view.selected_nodes.contains(node->node));
     }
     bool is_hovered(const Target& target) const { return view.hovered == target; }
+    bool has_halo(const Target& target) const { return render::has_halo(view, world, target); }
     bool is_highlighted(const Target& target) const { return render::is_highlighted(view, target); }
     bool is_highlighted(raft::NodeId node, NodePart part) const { return render::is_highlighted(view, node, part); }
 };
 
 // Like write(), but if a link crosses the text, it gets a background that hides the link.
+void write_over_links(Scene& scene, const FreeSpace& space, const Theme& theme, Point at, std::string text,
+                      const TextFormat& style);
 void write_over_links(const StageCanvas& canvas, Point at, std::string text, const TextFormat& style);
 
 // Returns the size in pixels of small text about entries. It is larger while presenting, to be readable from a

@@ -1,11 +1,13 @@
 #include "render/stage/emphasis.h"
 
 #include <algorithm>
+#include <array>
 #include <initializer_list>
 #include <variant>
 
 #include "raft/sim/difference.h"
 #include "raft/sim/logs.h"
+#include "render/format.h"
 #include "render/theme.h"
 
 namespace render {
@@ -23,13 +25,83 @@ bool belongs_to_node(raft::NodeId node, const Target& highlighted) {
 // Returns a dimmed text colour that is still readable on each of the backgrounds.
 Color dimmed_text_color(Color text_color, const Theme& theme, std::initializer_list<Color> backgrounds) {
     constexpr double kMinContrast = 4.5;
-    for (const float strength : {0.8F, 0.85F, 0.9F, 0.95F, 1.0F}) {
+    for (const float strength : {0.58F, 0.68F, 0.74F, 0.8F, 0.87F, 0.94F, 1.0F}) {
         const Color dimmed = mixed(text_color, theme.background, strength);
         if (std::all_of(backgrounds.begin(), backgrounds.end(),
                         [&](Color background) { return contrast(dimmed, background) >= kMinContrast; }))
             return dimmed;
     }
     return theme.text;
+}
+
+const raft::Entry* entry_at(const sim::World& world, const Target& target) {
+    const auto* entry = std::get_if<EntryTarget>(&target);
+    if (entry == nullptr) return nullptr;
+    const raft::Log& log = log_of(world.servers[entry->node]);
+    return entry->index >= 1 && entry->index <= log.last_index() ? &log.at(entry->index) : nullptr;
+}
+
+// A term stands for its entries and for the nodes that are in it.
+bool is_hovered_in_sentence(const View& view, const sim::World& world, const Target& target) {
+    if (!view.hovered_mention) return false;
+    const Mention& mention = *view.hovered_mention;
+    const bool is_term = mention.kind == Mention::Kind::Term;
+    if (const raft::Entry* entry = entry_at(world, target)) {
+        return is_term ? entry->term == mention.number()
+                       : mention.kind == Mention::Kind::Entry && short_command(entry->command) == mention.text;
+    }
+    const auto* node = std::get_if<NodeTarget>(&target);
+    if (node == nullptr || mention.kind == Mention::Kind::Entry) return false;
+    return mention.number() == (is_term ? world.servers[node->node].node.current_term : node->node);
+}
+
+// Returns the two ends of a link or of a message in flight.
+std::vector<Target> ends_of(const sim::World& world, const Target* target) {
+    if (const auto* link = std::get_if<LinkTarget>(target)) return {NodeTarget{link->from}, NodeTarget{link->to}};
+    const auto* id = std::get_if<MessageTarget>(target);
+    const sim::InFlight* in_flight = id == nullptr ? nullptr : world.network.find(id->message);
+    if (in_flight == nullptr) return {};
+    const auto end = [&](raft::NodeId node) {
+        return node == raft::kClientSide ? Target(ClientTarget{raft::client_of(in_flight->message)}) : NodeTarget{node};
+    };
+    return {end(in_flight->message.from), end(in_flight->message.to)};
+}
+
+bool is_named_in_narration(const View& view, const sim::World& world, raft::NodeId node) {
+    if (!view.narration) return false;
+    return view.narration->nodes.contains(node) ||
+           (sim::leader_even_if_paused(world) == node && (view.names("the leader") || view.names("The leader")));
+}
+
+bool is_about_logs(const View& view) {
+    constexpr std::array kWords{"log", "logs", "entry", "entries", "configuration"};
+    return view.shows_log_view() ||
+           std::ranges::any_of(kWords, [&](const char* word) { return view.shows_mark(word); });
+}
+
+// Returns whether the target is needed to understand what is highlighted.
+bool is_part_of_subject(const View& view, const sim::World& world, const Target& target) {
+    const std::optional<raft::NodeId> node = sim::node_of(target);
+    const bool is_named = node && is_named_in_narration(view, world, *node);
+    if (const raft::Entry* entry = entry_at(world, target)) {
+        if (is_highlighted(view, *node, NodePart::Log) || view.names(short_command(entry->command))) return true;
+        return !highlights_logs(view) && (is_named || is_highlighted(view, *node, NodePart::Node)) &&
+               is_about_logs(view);
+    }
+    if (std::holds_alternative<MessageTarget>(target)) {
+        for (const Target& end : ends_of(world, &target)) {
+            if (std::holds_alternative<ClientTarget>(end) && is_highlighted(view, end)) return true;
+        }
+        const bool is_about_others = std::ranges::any_of(view.highlighted, [](const sim::TextTarget& highlighted) {
+            return std::get_if<MessageTarget>(std::get_if<Target>(&highlighted)) != nullptr;
+        });
+        // While a step plays, its messages show how the subject comes about.
+        const bool is_playing = view.narration && world.now < view.narration->step_end;
+        return is_playing && !is_about_others;
+    }
+    return is_named || std::ranges::any_of(view.highlighted, [&](const sim::TextTarget& highlighted) {
+               return std::ranges::count(ends_of(world, std::get_if<Target>(&highlighted)), target) > 0;
+           });
 }
 
 class IsVisible {
@@ -93,11 +165,28 @@ bool is_highlighted(const View& view, raft::NodeId node, NodePart part) {
     });
 }
 
+bool highlights_logs(const View& view) {
+    return std::ranges::any_of(view.highlighted, [](const sim::TextTarget& highlighted) {
+        const auto* part = std::get_if<PartTarget>(&highlighted);
+        return part != nullptr ? part->part == NodePart::Log
+                               : std::holds_alternative<EntryTarget>(std::get<Target>(highlighted));
+    });
+}
+
+bool has_halo(const View& view, const sim::World& world, const Target& target) {
+    if (is_hovered_in_sentence(view, world, target)) return true;
+    const auto* node = std::get_if<NodeTarget>(&target);
+    return !view.dim_rest &&
+           (node != nullptr ? is_highlighted(view, node->node, NodePart::Node) : is_highlighted(view, target));
+}
+
 bool is_emphasized(const View& view, const sim::World& world, const Target& target) {
+    if (!view.dim_rest && view.compared_with == nullptr) return true;
     const bool is_evidence = std::ranges::any_of(view.violation.facts, [&](const ViolationMarks::Fact& fact) {
         return std::ranges::count(fact.targets, target) > 0;
     });
-    return is_evidence || is_highlighted(view, target) ||
+    return is_evidence || is_highlighted(view, target) || is_part_of_subject(view, world, target) ||
+           is_hovered_in_sentence(view, world, target) ||
            (view.compared_with != nullptr && sim::differs(world, *view.compared_with, target));
 }
 
@@ -120,23 +209,21 @@ Theme dimmed_theme(const Theme& theme, float strength) {
     for (Color* color :
          {&dimmed.surface, &dimmed.sunken, &dimmed.border, &dimmed.link, &dimmed.ring_track, &dimmed.follower,
           &dimmed.candidate, &dimmed.leader, &dimmed.stopped, &dimmed.follower_fill, &dimmed.candidate_fill,
-          &dimmed.leader_fill, &dimmed.stopped_fill, &dimmed.client, &dimmed.trouble}) {
+          &dimmed.leader_fill, &dimmed.stopped_fill, &dimmed.client, &dimmed.trouble, &dimmed.entry_border}) {
         *color = mixed(*color, theme.background, strength);
     }
+    for (Color& fill : dimmed.terms)
+        fill = mixed(fill, theme.background, strength);
+    const Color strongest_term =
+        std::ranges::min(dimmed.terms, {}, [&](Color fill) { return contrast(theme.text, fill); });
     for (Color* color : {&dimmed.text, &dimmed.muted_text}) {
         *color = dimmed_text_color(*color, theme,
                                    {theme.background, dimmed.surface, dimmed.follower_fill, dimmed.candidate_fill,
-                                    dimmed.leader_fill, dimmed.stopped_fill});
+                                    dimmed.leader_fill, dimmed.stopped_fill, strongest_term});
     }
-    for (Color* color : {&dimmed.follower_text, &dimmed.candidate_text, &dimmed.leader_text, &dimmed.client_text,
-                         &dimmed.trouble_text}) {
-        *color = dimmed_text_color(*color, theme, {theme.background, dimmed.surface});
-    }
-    for (TermColors& term : dimmed.terms) {
-        term.fill = mixed(term.fill, theme.background, strength);
-        term.on_fill = dimmed_text_color(term.on_fill, theme, {term.fill});
-        term.text = dimmed_text_color(term.text, theme, {theme.background, dimmed.surface});
-    }
+    // Coloured text would stand out at any contrast that is still readable.
+    dimmed.follower_text = dimmed.candidate_text = dimmed.leader_text = dimmed.client_text = dimmed.trouble_text =
+        dimmed.muted_text;
     return dimmed;
 }
 

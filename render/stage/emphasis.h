@@ -11,8 +11,15 @@ namespace render {
 bool is_highlighted(const View& view, const Target& target);
 bool is_highlighted(const View& view, raft::NodeId node, NodePart part);
 
-// Returns whether the target keeps its colours while others are dimmed, because it is highlighted, is part of
-// a violation, or differs from the compared world.
+// Returns whether any log or entry is highlighted.
+bool highlights_logs(const View& view);
+
+// Returns whether the target has a halo: the pointer is on its name in a sentence, or it is highlighted and no dimming
+// shows that.
+bool has_halo(const View& view, const sim::World& world, const Target& target);
+
+// Returns whether the target keeps its colours while others are dimmed, because it is highlighted or belongs to
+// something that is, the narration names it, it is part of a violation, or it differs from the compared world.
 bool is_emphasized(const View& view, const sim::World& world, const Target& target);
 
 bool is_client_message(const raft::Message& message);

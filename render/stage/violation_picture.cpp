@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "render/draw.h"
+#include "render/sentence.h"
 #include "render/stage/annotations.h"
 #include "render/text_layout.h"
 
@@ -25,6 +26,11 @@ constexpr float kTitleGap = 1.2F;       // between the title and facts beside it
 constexpr float kMinWidthBeside = 24;   // of facts beside the title; with less they are below it
 constexpr float kMaxHeightShare = 0.3F; // of the stage
 
+// In a lesson's log view, the facts stand beside their rows, and only the title remains.
+bool has_only_title(const View& view) {
+    return view.narration && view.shows_log_view();
+}
+
 struct CaptionLayout {
     Rect box;
     Point title;                                    // the left end of its baseline
@@ -37,22 +43,28 @@ float title_size(const View& view) {
 
 std::optional<CaptionLayout> layout_caption(const View& view, Rect area) {
     const ViolationMarks& violation = view.violation;
-    if (violation.facts.empty()) return std::nullopt;
+    if (violation.facts.empty() || has_only_title(view)) return std::nullopt;
     const float em = view.font_size;
     const float max_width = area.width - 2 * (kCaptionMargin + 2 * kPadding) * em;
     const float title_width = text_width(violation.title, title_size(view), Weight::Bold);
     if (title_width > max_width) return std::nullopt;
     const bool beside = max_width - title_width >= kMinWidthBeside * em;
     const float title_height = 1.3F * title_size(view);
+    // The letters in symbols are smaller than the text, and must still be readable from the last row.
+    const float fact_size = view.presenting ? 1.2F * em : em;
 
     // The positions are relative to the content until its size is known.
     CaptionLayout layout;
     Point next{kIndent * em + (beside ? title_width + kTitleGap * em : 0), beside ? 0 : title_height};
     float width = title_width;
     for (const ViolationMarks::Fact& fact : violation.facts) {
-        Paragraph text = layout_paragraph({{fact.text}}, em, max_width - next.x);
-        for (const Paragraph::Piece& piece : text.pieces)
-            width = std::max(width, next.x + piece.x + text_width(piece.text, text.size, Weight::Regular));
+        Paragraph text = layout_sentence({{fact.text}}, raft::kMaxNodes, fact_size, max_width - next.x);
+        for (const Paragraph::Piece& piece : text.pieces) {
+            const float own = piece.symbol == Mention::Kind::None
+                                  ? text_width(piece.text, text.size, Weight::Regular)
+                                  : symbol_advance({piece.text, false, piece.symbol}, text.size);
+            width = std::max(width, next.x + piece.x + own);
+        }
         const float height = text.height();
         layout.facts.emplace_back(next, std::move(text));
         next.y += height + kRowGap * em;
@@ -77,6 +89,7 @@ void draw_caption(Scene& scene, const View& view, const CaptionLayout& layout) {
         const auto& [corner, text] = layout.facts[i];
         draw_number_badge(scene, view, corner + Point{-0.6F * kIndent * em, text.pitch / 2}, i + 1, theme.trouble_text);
         write(scene, text, corner, theme.text);
+        draw_symbols(scene, text, corner, theme, nullptr);
     }
 }
 
@@ -140,6 +153,15 @@ Rect area_above_violation(const View& view, Rect area) {
 void draw_violation(Scene& scene, const View& view, Rect area) {
     scene.area = area;
     const float em = view.font_size;
+    if (has_only_title(view)) {
+        constexpr float kButtonWidth = 7; // em, in the lower right corner
+        const float width = text_width(view.violation.title, 1, Weight::Bold);
+        if (width <= 0) return;
+        const float size = std::clamp((area.width - (kButtonWidth + 1) * em) / width, 1.0F, title_size(view));
+        const float right = std::min(area.center().x + width * size / 2, area.right() - kButtonWidth * em);
+        return write(scene, {right, area.bottom() - em}, view.violation.title,
+                     {size, Weight::Bold, Align::Right, view.theme->trouble_text});
+    }
     const HitArea* previous = nullptr;
     for (std::size_t i = 0; i < view.violation.facts.size(); ++i) {
         const HitArea* item = hit_area_of(scene, view.violation.facts[i]);
