@@ -1,6 +1,7 @@
 #include "render/overview_strip.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "render/timeline/mark_groups.h"
 #include "render/timeline_scene.h"
@@ -20,13 +21,16 @@ class Strip {
           rect_(overview_strip_area(scene.area, view.font_size)),
           em_(view.font_size) {}
 
-    void draw() {
+    void draw_history() {
         const float known_x = x_of(std::min(timeline_.known_until, options_.end));
         draw_box(rect_.x, rect_.right(), 0.46F, 0.54F, theme_.border);
         draw_box(rect_.x, known_x, 0.46F, 0.54F, theme_.follower);
         draw_leaders();
         draw_marks();
         draw_commits();
+    }
+
+    void draw_position() {
         draw_visible_range();
         draw_bookmarks();
     }
@@ -89,13 +93,17 @@ class Strip {
         }
     }
 
+    // Marks that touch become one box.
     void draw_commits() {
-        MarkSpacer spacer;
+        float left = 0;
+        float right = 0;
         const float width = std::max(1.0F, 0.08F * em_);
         for (const history::CommitBurst& burst : timeline_.outline->commits()) {
             const float x = x_of(burst.from);
-            if (spacer.try_place(x, width)) draw_box(x, x + width, 0.78F, 0.98F, theme_.muted_text);
+            if (x > right) draw_box(std::exchange(left, x), right, 0.78F, 0.98F, theme_.muted_text);
+            right = x + width;
         }
+        draw_box(left, right, 0.78F, 0.98F, theme_.muted_text);
     }
 
     void draw_bookmarks() {
@@ -137,9 +145,16 @@ Rect overview_strip_area(Rect area, float font_size) {
     return {lanes.x, area.y + inset, lanes.width, area.height - 2 * inset};
 }
 
-Scene overview_strip_scene(const Timeline& timeline, const View& view, Rect area, const OverviewStripOptions& options) {
+Scene overview_history_scene(const Timeline& timeline, const View& view, Rect area, sim::Time end) {
     Scene scene{.area = area, .shapes = {}, .hits = {}};
-    Strip(timeline, view, scene, options).draw();
+    Strip(timeline, view, scene, {.end = end}).draw_history();
+    return scene;
+}
+
+Scene overview_position_scene(const Timeline& timeline, const View& view, Rect area,
+                              const OverviewStripOptions& options) {
+    Scene scene{.area = area, .shapes = {}, .hits = {}};
+    Strip(timeline, view, scene, options).draw_position();
     return scene;
 }
 

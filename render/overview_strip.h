@@ -18,7 +18,10 @@ struct OverviewStripOptions {
     std::span<const sim::Bookmark> bookmarks{};
 };
 
-Scene overview_strip_scene(const Timeline& timeline, const View& view, Rect area, const OverviewStripOptions& options);
+// What has happened, and on top of that the visible part, the playhead and the bookmarks.
+Scene overview_history_scene(const Timeline& timeline, const View& view, Rect area, sim::Time end);
+Scene overview_position_scene(const Timeline& timeline, const View& view, Rect area,
+                              const OverviewStripOptions& options);
 
 // The part of the strip that the time axis covers, aligned with the lanes of a timeline of the same width.
 Rect overview_strip_area(Rect area, float font_size);

@@ -15,7 +15,7 @@ constexpr sim::Time kLookBackDivisor = 32;
 
 } // namespace
 
-Timeline timeline_of(const history::History& history, sim::Time from, sim::Time to) {
+Timeline timeline_of(const history::History& history, sim::Time from, sim::Time to, MessageCache* cache) {
     const history::Outline& outline = history.outline();
     const sim::Time known = history.known_until();
     const sim::Time span = std::max<sim::Time>(to - from, 1);
@@ -26,11 +26,13 @@ Timeline timeline_of(const history::History& history, sim::Time from, sim::Time 
                       .detailed = span / kMaxRounds <= outline.longest_heartbeat(from, to) &&
                                   outline.message_count(from, to) <= kMaxMessages,
                       .messages = {}};
-    if (timeline.detailed) {
-        const sim::Time end = std::min(to, known);
-        timeline.messages =
-            messages_between(history, std::clamp<sim::Time>(from - span / kLookBackDivisor, 0, end), end);
-    }
+    if (!timeline.detailed) return timeline;
+    const sim::Time end = std::min(to, known);
+    const sim::Time start = std::clamp<sim::Time>(from - span / kLookBackDivisor, 0, end);
+    const std::pair events(history.first_event_at(start), history.first_event_at(end + 1));
+    if (cache != nullptr && (cache->branch != history.identity() || cache->events != events))
+        *cache = {history.identity(), events, messages_between(history, start, end)};
+    timeline.messages = cache != nullptr ? cache->messages : messages_between(history, start, end);
     return timeline;
 }
 

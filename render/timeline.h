@@ -21,6 +21,13 @@ struct Timeline {
     Messages messages;
 };
 
-Timeline timeline_of(const history::History& history, sim::Time from, sim::Time to);
+// Lets timeline_of() read the messages once per event, and not in every frame.
+struct MessageCache {
+    history::Identity branch;
+    std::pair<std::uint64_t, std::uint64_t> events; // the numbers of the first one and of the one after the last
+    Messages messages;
+};
+
+Timeline timeline_of(const history::History& history, sim::Time from, sim::Time to, MessageCache* cache = nullptr);
 
 } // namespace render

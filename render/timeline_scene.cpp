@@ -62,7 +62,7 @@ sim::Time time_at(float x, Rect area, float font_size, sim::Time from, sim::Time
 Scene timeline_scene(const Timeline& timeline, const View& view, Rect area, sim::Time from, sim::Time to, sim::Time now,
                      const TimelineOptions& options) {
     Scene scene{.area = area, .shapes = {}, .hits = {}};
-    scene.shapes.reserve(512);
+    scene.shapes.reserve(256 + 2 * timeline.messages.arrows.size());
     to = std::max(to, from + 1);
     TimelineCanvas canvas{.timeline = timeline,
                           .view = view,

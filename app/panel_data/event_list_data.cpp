@@ -123,6 +123,18 @@ EventListData build_list(const history::History& history, const EventListPlan& p
 
 const EventListData& list_events(EventListCache& cache, const history::History& history, const EventListView& view,
                                  const render::Catalog& catalog) {
+    constexpr sim::Time kHeadingInterval = 10 * sim::kMillisecond;
+    const std::tuple source{history.identity(),
+                            history.event_count(),
+                            history.first_event_at(view.now + 1),
+                            view.paused ? view.now : view.now / kHeadingInterval,
+                            std::string(view.language),
+                            view.every_message,
+                            view.paused,
+                            view.expanded,
+                            view.limits.before,
+                            view.limits.after};
+    if (std::exchange(cache.planned_for, source) == source) return cache.value();
     EventListPlan plan = make_plan(history, view, catalog);
     return cache.get(plan, [&] { return build_list(history, plan, catalog); });
 }

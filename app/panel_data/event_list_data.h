@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <vector>
 
 #include "app/panel_data/cached.h"
@@ -67,7 +68,12 @@ struct EventListData {
     std::vector<ListedEvent> rows; // the oldest first
     std::size_t past_count = 0;    // the number of rows up to the current time
 };
-using EventListCache = Cached<EventListPlan, EventListData>;
+struct EventListCache : Cached<EventListPlan, EventListData> {
+    // What the plan was made from. Between two events, only the durations in its headings change.
+    std::tuple<history::Identity, std::uint64_t, std::uint64_t, sim::Time, std::string, bool, bool,
+               history::ExpandedRows, std::size_t, std::size_t>
+        planned_for;
+};
 
 const EventListData& list_events(EventListCache& cache, const history::History& history, const EventListView& view,
                                  const render::Catalog& catalog);

@@ -20,7 +20,7 @@ PanelData panel_data(PanelDataCache& cache, const Session& session, const ViewSt
                                 .paused = !session.playing() && !session.seek_target()},
                                catalog);
     data.events_version = cache.events.version();
-    data.timeline = render::timeline_of(history, view_state.visible_from, view_state.visible_to);
+    data.timeline = render::timeline_of(history, view_state.visible_from, view_state.visible_to, &cache.messages);
     data.violation = violation_marks(history, session.world(), session.wrong_answer(), catalog);
     data.timeline_card =
         timeline_card(cache.timeline_card, session, view.hovered, view_state.visible_from, catalog, language);

@@ -38,6 +38,7 @@ struct PanelData {
 // The caches that persist from frame to frame.
 struct PanelDataCache {
     EventListCache events;
+    render::MessageCache messages;
     TimelineCardCache timeline_card;
     SafetyCache safety;
     WhyCache why;

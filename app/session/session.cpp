@@ -75,15 +75,23 @@ bool Session::has_input_after(sim::Time t) const {
     return !inputs.empty() && inputs.back().at > t;
 }
 
+// The search goes through all inputs, and every frame needs its result.
+bool Session::ends_in_manual_mode() const {
+    const auto inputs = run_.inputs(branch_);
+    const std::pair source(identity(), inputs.size());
+    if (std::exchange(last_time_mode_source_, source) != source)
+        last_time_mode_ = inputs.time_mode_after(run_.config().time_mode);
+    return last_time_mode_ == sim::TimeMode::Manual;
+}
+
 // Returns the time up to which playback may run. In manual mode and in imported traces, that is end().
 sim::Time Session::playback_limit() const {
-    const bool manual = run_.inputs(branch_).time_mode_after(run_.config().time_mode) == sim::TimeMode::Manual;
+    const bool manual = ends_in_manual_mode();
     return manual || !sim::Capabilities(run_.config()).can_simulate() ? end() : sim::kLatest;
 }
 
 bool Session::waits_for_user() const {
-    return !has_input_after(now_) &&
-           run_.inputs(branch_).time_mode_after(run_.config().time_mode) == sim::TimeMode::Manual;
+    return !has_input_after(now_) && ends_in_manual_mode();
 }
 
 void Session::go_to(sim::Time at) {

@@ -155,6 +155,7 @@ class Session {
     bool pause_at_violation(sim::Time after);
     void continue_search();
     sim::Time playback_limit() const;
+    bool ends_in_manual_mode() const;
     void compare_with_recording();
 
     std::string name_;
@@ -189,6 +190,8 @@ class Session {
     std::uint64_t version_ = 1;
     std::map<history::BranchId, sim::Time> last_time_on_;
     std::vector<sim::Bookmark> bookmarks_;
+    mutable std::pair<history::Identity, std::size_t> last_time_mode_source_; // a branch, and its number of inputs
+    mutable sim::TimeMode last_time_mode_ = sim::TimeMode::Timed;
 };
 
 } // namespace app

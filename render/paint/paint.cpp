@@ -6,6 +6,7 @@
 #include <span>
 #include <vector>
 
+#include "render/draw.h"
 #include "render/paint/line_patterns.h"
 #include "render/text_layout.h"
 #include "third_party/fonts/font_metrics.h"
@@ -51,8 +52,8 @@ class Painter {
 
     void operator()(const Line& line) {
         if (!is_visible(line.stroke)) return;
-        const Point ends[]{line.from, line.to};
-        stroke_path(ends, line.stroke, false);
+        const Point ends[]{line.stroke.dash > 0 ? stroke_whole_dashes(line) : line.from, line.to};
+        if (ends[0] != ends[1]) stroke_path(ends, {line.stroke.color, line.stroke.width}, false);
     }
 
     void operator()(const Polyline& line) {
@@ -166,6 +167,21 @@ class Painter {
         });
     }
 
+    // All dashes of a straight line are copies of the first. Returns where the last, shorter one begins.
+    Point stroke_whole_dashes(const Line& line) {
+        const Stroke& stroke = line.stroke;
+        const float length = distance(line.from, line.to);
+        if (length < stroke.dash) return line.from;
+        const Point along = (line.to - line.from) * (1 / length);
+        const Point first[]{line.from, line.from + along * stroke.dash};
+        dash_.record(draw_list_, [&] { stroke_path(first, {stroke.color, stroke.width}, false); });
+        const float pitch = stroke.dash + std::max(stroke.gap, 0.5F);
+        float start = pitch;
+        for (; start + stroke.dash <= length; start += pitch)
+            dash_.add_to(draw_list_, {along.x * start, along.y * start});
+        return start < length ? line.from + along * start : line.to;
+    }
+
     // Changes dash and gap so that a whole number of them fits: otherwise a circle would show a short dash at its
     // start.
     static Stroke with_fitted_dashes(Stroke stroke, float length) {
@@ -195,6 +211,7 @@ class Painter {
     ImDrawList& draw_list_;
     const PaintFonts& fonts_;
     Point offset_;
+    Triangles dash_;
 };
 
 } // namespace
@@ -203,6 +220,33 @@ void paint(const Scene& scene, ImDrawList& draw_list, const PaintFonts& fonts, P
     Painter painter(draw_list, fonts, offset);
     for (const Shape& shape : scene.shapes)
         std::visit(painter, shape);
+}
+
+void ScenePainter::paint(const Scene& scene, ImDrawList& draw_list, const PaintFonts& fonts, Point offset) {
+    if (offset != offset_ || surface_of(draw_list) != surface_) slots_.clear();
+    offset_ = offset;
+    surface_ = surface_of(draw_list);
+    slots_.resize(scene.shapes.size());
+    Painter painter(draw_list, fonts, offset);
+    bool is_valid = true;
+    for (std::size_t i = 0; i < slots_.size(); ++i) {
+        Slot& slot = slots_[i];
+        const Shape& shape = scene.shapes[i];
+        const bool is_same = is_valid && slot.shape == shape;
+        if (is_same && slot.is_recorded) {
+            slot.triangles.add_to(draw_list);
+            continue;
+        }
+        if (is_same) {
+            slot.triangles.record(draw_list, [&] { std::visit(painter, shape); });
+        } else {
+            slot.shape = shape;
+            std::visit(painter, shape);
+        }
+        slot.is_recorded = is_same;
+        // A new glyph may make Dear ImGui move the others.
+        if (std::holds_alternative<Text>(shape)) is_valid = surface_of(draw_list) == surface_;
+    }
 }
 
 } // namespace render

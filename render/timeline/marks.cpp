@@ -12,6 +12,7 @@
 #include "raft/sim/input_group.h"
 #include "render/draw.h"
 #include "render/format.h"
+#include "render/symbols.h"
 #include "render/text_layout.h"
 #include "render/theme.h"
 #include "render/timeline/input_labels.h"
@@ -159,6 +160,7 @@ struct MarkStyle {
     std::optional<Rect> box;        // of the label
     TimelineItem item{};
     bool is_bookmark = false;
+    raft::Term term = 0; // if the label names only this term, it lies on the term's plate
 };
 
 struct ToneColors {
@@ -248,6 +250,7 @@ MarkStyle term_style(const TimelineCanvas& canvas, const MarkGroup& group) {
         style.nodes.insert(mark->node);
     style.item = {
         .at = group.at, .ended = group.at, .number = group.mark().number, .target = target_of(style.nodes, group.at)};
+    if (group.last_term == first) style.term = first;
     if (group.last_term > first && !group.unlabeled) {
         style.label =
             canvas.catalog.fill("timeline.terms", {{"first", term}, {"last", std::to_string(group.last_term)}});
@@ -389,6 +392,11 @@ void write_labels(const TimelineCanvas& canvas, std::vector<MarkStyle>& styles) 
         // The box may have space for a count. A label to the left of its mark ends at the mark all the same.
         const bool on_left = style.box->right() < canvas.x_of(style.at);
         const float x = on_left ? style.box->right() - text_width(text, size, Weight::SemiBold) : style.box->x;
+        if (style.term > 0) {
+            draw_term(canvas.scene, canvas.theme, style.term, text,
+                      {x + text_width(text, size, Weight::SemiBold) / 2, style.box->center().y}, size);
+            continue;
+        }
         write(canvas.scene, {x, style.box->center().y + 0.36F * size}, std::move(text),
               {size, Weight::SemiBold, Align::Left, style.text_color});
     }

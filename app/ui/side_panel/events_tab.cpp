@@ -291,6 +291,7 @@ void EventList::layout_rows(const Style& style, const PanelContext& context) {
         later_label_height_ = std::round(ImGui::GetTextLineHeight() + style.em * 0.9F);
     }
     row_layouts_.clear();
+    painted_rows_.assign(events.rows.size(), {});
     float y = 0;
     for (std::size_t i = 0; i < events.rows.size(); ++i) {
         const ListedEvent& event = events.rows[i];
@@ -358,6 +359,7 @@ void EventList::show(const Style& style, const PanelContext& context, Actions& a
         empty_hint(style, context.session.playing());
         return;
     }
+    const SymbolScope symbols(style, context.world.node_count());
     const ImVec2 available = ImGui::GetContentRegionAvail();
     painter_.begin_frame(style, available.x - ImGui::GetStyle().ScrollbarSize, events.rows.back().at);
     layout_rows(style, context);
@@ -413,7 +415,13 @@ void EventList::draw_row(const Style& style, const PanelContext& context, std::s
     std::optional<render::Color> fill;
     if (when == RowTime::Now) fill = fill_of(style.theme, event.sentences.back().tone);
     if (when != RowTime::Now && ImGui::IsItemHovered()) fill = style.theme.sunken;
-    if (visible) painter_.draw(style, event, when, context.view_state.expanded, corner, size.y, fill, actions);
+    const auto draw = [&] {
+        painter_.draw(style, event, when, context.view_state.expanded, corner, size.y, fill, actions);
+    };
+    // Only a filled row has buttons or reacts to the pointer.
+    if (visible && fill) draw();
+    if (visible && !fill)
+        painted_rows_[i].draw(*ImGui::GetWindowDrawList(), {{corner.x, corner.y}, style.theme.dark}, draw);
     ImGui::PopID();
     ImGui::PopItemFlag();
 }

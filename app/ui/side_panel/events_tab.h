@@ -95,6 +95,7 @@ class EventList {
 
     EventRowPainter painter_;
     std::vector<RowLayout> row_layouts_;
+    std::vector<render::PaintCache<std::pair<render::Point, bool>>> painted_rows_; // by position and theme
     // The version of the list. The layout is recomputed when it or one of the next three members changes.
     std::uint64_t version_ = 0;
     history::ExpandedRows expanded_;

@@ -1,6 +1,7 @@
 #include "app/ui/timeline/overview_strip.h"
 
 #include <algorithm>
+#include <bit>
 #include <cmath>
 
 #include "app/ui/shared/scene_view.h"
@@ -37,19 +38,35 @@ std::optional<OverviewStripPlan> plan_overview_strip(const Style& style, const P
     return OverviewStripPlan{.height = std::max(std::round(kHeight * style.em), style.touch_size)};
 }
 
-void overview_strip(const Style& style, const PanelContext& context, Actions& actions) {
+void overview_strip(const Style& style, const PanelContext& context, render::PaintCache<OverviewKey>& cache,
+                    Actions& actions) {
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     const ImVec2 size = ImGui::GetContentRegionAvail();
     const render::Rect area{0, 0, size.x, size.y};
     const sim::Time end = std::max(context.session.end(), sim::kMillisecond);
-    const render::Scene scene = render::overview_strip_scene(
-        context.data.timeline, view_of(style, context.view_state, context.session.speed()), area,
-        {.end = end,
-         .visible_from = context.view_state.visible_from,
-         .visible_to = context.view_state.visible_to,
-         .now = context.session.now(),
-         .bookmarks = context.session.bookmarks()});
-    render::paint(scene, *ImGui::GetWindowDrawList(), style.fonts, {corner.x, corner.y});
+    const render::Timeline& timeline = context.data.timeline;
+    const render::View view = view_of(style, context.view_state, context.session.speed());
+    constexpr std::uint64_t kMaxPixels = 4096;
+    const auto step = static_cast<sim::Time>(std::bit_floor(static_cast<std::uint64_t>(end) / kMaxPixels + 1));
+    ImDrawList& draw_list = *ImGui::GetWindowDrawList();
+    cache.draw(draw_list,
+               {.branch = context.session.identity(),
+                .end = end / step * step,
+                .known_until = timeline.known_until / step * step,
+                .marks = timeline.outline->marks().size() + timeline.outline->commits().size(),
+                .rect = {corner.x, corner.y, size.x, size.y},
+                .dark = style.theme.dark},
+               [&] {
+                   render::paint(render::overview_history_scene(timeline, view, area, end), draw_list, style.fonts,
+                                 {corner.x, corner.y});
+               });
+    const render::Scene scene = render::overview_position_scene(timeline, view, area,
+                                                                {.end = end,
+                                                                 .visible_from = context.view_state.visible_from,
+                                                                 .visible_to = context.view_state.visible_to,
+                                                                 .now = context.session.now(),
+                                                                 .bookmarks = context.session.bookmarks()});
+    render::paint(scene, draw_list, style.fonts, {corner.x, corner.y});
     ImGui::InvisibleButton("###run_strip", size);
     handle_mouse(context, render::overview_strip_area(area, style.em), corner, end, actions);
     item_tooltip(style, style.text("panel.run_strip"));

@@ -6,6 +6,7 @@
 #include "app/actions/action.h"
 #include "app/ui/shared/panel_context.h"
 #include "app/ui/shared/style.h"
+#include "render/paint/paint_cache.h"
 
 namespace app {
 
@@ -16,7 +17,19 @@ struct OverviewStripPlan {
 std::optional<OverviewStripPlan> plan_overview_strip(const Style& style, const PanelContext& context,
                                                      float window_height);
 
+struct OverviewKey {
+    history::Identity branch;
+    sim::Time end = 0; // rounded to less than a pixel, like `known_until`
+    sim::Time known_until = 0;
+    std::size_t marks = 0; // including commits
+    render::Rect rect;
+    bool dark = false;
+
+    friend bool operator==(const OverviewKey&, const OverviewKey&) = default;
+};
+
 // Fills the current ImGui window, which must be as wide as the timeline.
-void overview_strip(const Style& style, const PanelContext& context, Actions& actions);
+void overview_strip(const Style& style, const PanelContext& context, render::PaintCache<OverviewKey>& cache,
+                    Actions& actions);
 
 } // namespace app

@@ -1,0 +1,44 @@
+// Cached triangles give the same picture as painting afresh.
+
+#include <gtest/gtest.h>
+
+#include <tuple>
+#include <vector>
+
+#include "render/paint/paint.h"
+#include "tests/app/interface.h"
+
+namespace {
+
+auto triangles_of(const auto& paint) {
+    ImDrawList& list = *ImGui::GetForegroundDrawList();
+    const int first = list.IdxBuffer.Size;
+    paint(list);
+    std::vector<std::tuple<float, float, float, float, ImU32>> corners;
+    for (int i = first; i < list.IdxBuffer.Size; ++i) {
+        const ImDrawVert& vertex = list.VtxBuffer[static_cast<int>(list.IdxBuffer[i])];
+        corners.emplace_back(vertex.pos.x, vertex.pos.y, vertex.uv.x, vertex.uv.y, vertex.col);
+    }
+    return corners;
+}
+
+TEST(ScenePainter, follows_the_scene_its_position_and_the_font_atlas) {
+    app_tests::Interface ui;
+    render::ScenePainter painter;
+    for (int frame = 0; frame < 16; ++frame) {
+        ui.pause_at(frame / 2 * 40 * sim::kMillisecond);
+        const render::Scene& scene = ui.program().memory().stage;
+        const render::Point offset{frame < 6 ? 0.0F : 9.0F, 0};
+        ui.in_frame([&] {
+            if (frame == 11) ImGui::GetIO().Fonts->CompactCache();
+            render::paint(scene, *ImGui::GetForegroundDrawList(), ui.fonts()); // loads the glyphs
+            const auto fresh = triangles_of([&](ImDrawList& list) { render::paint(scene, list, ui.fonts(), offset); });
+            ASSERT_FALSE(fresh.empty());
+            EXPECT_TRUE(fresh ==
+                        triangles_of([&](ImDrawList& list) { painter.paint(scene, list, ui.fonts(), offset); }))
+                << frame;
+        });
+    }
+}
+
+} // namespace
