@@ -63,18 +63,8 @@ class Writer {
     std::string& out_;
 };
 
-std::string hex(Color color) {
-    constexpr std::string_view kDigits = "0123456789ABCDEF";
-    std::string text = "#";
-    for (const std::uint8_t channel : {color.r, color.g, color.b}) {
-        text += kDigits[channel >> 4U];
-        text += kDigits[channel & 15U];
-    }
-    return text;
-}
-
 std::string pattern_name(const Stroke& stroke) {
-    return "hatch" + hex(stroke.color).substr(1);
+    return "hatch" + css_color(stroke.color).substr(1);
 }
 
 void write_fill(Writer& svg, Color fill) {
@@ -82,13 +72,13 @@ void write_fill(Writer& svg, Color fill) {
         svg.attribute("fill", "none");
         return;
     }
-    svg.attribute("fill", hex(fill));
+    svg.attribute("fill", css_color(fill));
     if (fill.a < 255) svg.attribute("fill-opacity", static_cast<float>(fill.a) / 255);
 }
 
 void write_stroke(Writer& svg, const Stroke& stroke) {
     if (stroke.width <= 0 || stroke.color.a == 0) return;
-    svg.attribute("stroke", hex(stroke.color)).attribute("stroke-width", stroke.width);
+    svg.attribute("stroke", css_color(stroke.color)).attribute("stroke-width", stroke.width);
     if (stroke.color.a < 255) svg.attribute("stroke-opacity", static_cast<float>(stroke.color.a) / 255);
     if (stroke.dash <= 0) return;
     std::string dashes;
@@ -234,7 +224,7 @@ void write_patterns(std::span<const Scene> scenes, std::string& out) {
         svg.open("rect")
             .attribute("width", stroke.width)
             .attribute("height", pitch)
-            .attribute("fill", hex(stroke.color));
+            .attribute("fill", css_color(stroke.color));
         out += "/></pattern>\n";
     };
     out += "<defs>\n";
@@ -256,6 +246,16 @@ bool is_allowed_in_markup(char32_t code) {
 }
 
 } // namespace
+
+std::string css_color(Color color) {
+    constexpr std::string_view kDigits = "0123456789ABCDEF";
+    std::string text = "#";
+    for (const std::uint8_t channel : {color.r, color.g, color.b}) {
+        text += kDigits[channel >> 4U];
+        text += kDigits[channel & 15U];
+    }
+    return text;
+}
 
 std::string escape_xml(std::string_view text) {
     std::string result;

@@ -5,6 +5,7 @@
 
 #include "app/lesson/lesson_focus.h"
 #include "app/lesson/lesson_player.h"
+#include "app/text/html_text.h"
 #include "app/text/languages.h"
 #include "app/text/text_analysis.h"
 #include "app/text/violation_marks.h"
@@ -36,8 +37,6 @@ constexpr std::string_view kHead = R"(<!doctype html>
   a { color: inherit; }
   small { color: #52606d; }
 </style>
-</head>
-<body>
 )";
 
 std::string replace_first(std::string text, std::string_view placeholder, const std::string& value) {
@@ -52,41 +51,42 @@ std::string picture_of(const history::History& history, const sim::World& world,
     view.catalog = &catalog;
     view.font_size = kFontSize;
     view.speed = speed_of(step);
+    view.paused = true;
     view.seconds_paused = render::kLongestEffect;
     view.violation = violation_marks(history, world, catalog);
     const std::array scenes{render::stage_scene(world, view_with_focus(view, focus), kPictureRect)};
     return render::to_svg(scenes, kPictureRect, view.theme->background);
 }
 
+std::string sentence_html(const lesson::CompiledLesson& lesson, const lesson::Texts& texts, const Language& language,
+                          const sim::World& world) {
+    return html_of(localized_text(texts, language.code), lesson.lesson.has_symbols ? world.node_count() : 0);
+}
+
 std::string label_html(std::string_view label) {
     return "<strong>" + escape_xml(label) + "</strong>";
 }
 
-std::string question_of(const lesson::CompiledLesson& lesson, std::size_t step, const Language& language) {
+std::string question_of(const lesson::CompiledLesson& lesson, std::size_t step, const Language& language,
+                        const sim::World& world) {
     const lesson::Question& question = *lesson.step(step).question;
     const lesson::PrintLabels labels = print_labels(language);
     std::string html =
-        "<p>" + label_html(labels.question) + html_of(localized_text(question.text, language.code)) + "</p>\n<ol>";
+        "<p>" + label_html(labels.question) + sentence_html(lesson, question.text, language, world) + "</p>\n<ol>";
     for (std::size_t choice = 0; choice < question.choices.size(); ++choice)
         html += "<li>" + escape_xml(lesson::choice_text(lesson, step, choice, labels, language.code)) + "</li>";
     return html + "</ol>";
 }
 
-std::string answer_of(const lesson::CompiledLesson& lesson, const lesson::Answer& answer, const Language& language) {
+std::string answer_of(const lesson::CompiledLesson& lesson, const lesson::Answer& answer, const Language& language,
+                      const sim::World& world) {
     const lesson::PrintLabels labels = print_labels(language);
     return "<p>" + label_html(labels.answer) +
            escape_xml(lesson::choice_text(lesson, answer.asked_at, answer.correct, labels, language.code)) + " – " +
-           html_of(localized_text(lesson.step(answer.asked_at).question->explanation, language.code)) + "</p>";
+           sentence_html(lesson, lesson.step(answer.asked_at).question->explanation, language, world) + "</p>";
 }
 
 } // namespace
-
-std::string html_of(std::string_view text) {
-    std::string html;
-    for (const render::TextRun& run : text_runs(text))
-        html += run.strong ? "<strong>" + escape_xml(run.text) + "</strong>" : escape_xml(run.text);
-    return html;
-}
 
 lesson::PrintLabels print_labels(const Language& language) {
     const render::Catalog& catalog = language.catalog;
@@ -107,7 +107,7 @@ std::string lesson_page(const lesson::CompiledLesson& lesson, const Language& la
     // From the end to the beginning, because a text may contain a placeholder's name.
     std::string html = replace_first(
         replace_first(replace_first(std::string(kHead), "{about}", about), "{title}", title), "{language}", code);
-    html += "<h1>" + title + "</h1>\n<p>" + about + "</p>\n";
+    html += symbol_style() + "\n</head>\n<body>\n<h1>" + title + "</h1>\n<p>" + about + "</p>\n";
     std::string previous_picture;
     std::optional<history::Run> episode;
     for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
@@ -122,7 +122,7 @@ std::string lesson_page(const lesson::CompiledLesson& lesson, const Language& la
             const sim::World& before = episode->at(lesson.steps[i].start);
             previous_picture =
                 picture_of(episode->history(0), before, question_focus_of(lesson, i, before), step, language.catalog);
-            html += previous_picture + "<figcaption>" + question_of(lesson, i, language) +
+            html += previous_picture + "<figcaption>" + question_of(lesson, i, language, before) +
                     "</figcaption>\n</figure>\n<figure>\n";
         }
         const sim::World& after = episode->at(lesson.steps[i].end);
@@ -131,9 +131,9 @@ std::string lesson_page(const lesson::CompiledLesson& lesson, const Language& la
             picture_of(episode->history(0), after, focus_of(lesson, i, after), step, language.catalog);
         if (picture != previous_picture) html += picture;
         previous_picture = std::move(picture);
-        html += "<figcaption><p>" + html_of(localized_text(step.text, code)) + "</p>";
+        html += "<figcaption><p>" + sentence_html(lesson, step.text, language, after) + "</p>";
         for (const lesson::Answer& answer : lesson::answers_at(lesson, i))
-            html += answer_of(lesson, answer, language);
+            html += answer_of(lesson, answer, language, after);
         if (!lesson_url.empty()) {
             html += "<small><a href=\"" + escape_xml(lesson_url + "&beat=" + step.id + "&lang=" + code) + "\">" +
                     escape_xml(language.catalog.get("lesson.play_here")) + "</a></small>";

@@ -11,9 +11,6 @@
 
 namespace app {
 
-// Converts the text to HTML, keeping its bold markup.
-std::string html_of(std::string_view text);
-
 // Returns the labels of a printed lesson in this language.
 lesson::PrintLabels print_labels(const Language& language);
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "app/lesson/lesson_page.h"
 #include "app/practice/task_player.h"
+#include "app/text/html_text.h"
 #include "app/text/practice_text.h"
 #include "render/format.h"
 #include "render/svg.h"
@@ -19,9 +19,9 @@ section + section { break-before: page; margin-top: 4rem; }
 h1 { font-size: 1.4em; }
 li { break-inside: avoid; margin-bottom: 1.3em; }
 p { margin: .35em 0; }
-table { border-collapse: collapse; margin: .3em 0; }
+table { border-spacing: .18em; margin: .3em 0; }
 th, td { width: 1.9em; height: 1.6em; text-align: center; padding: 0; }
-td { border: 1px solid #000; }
+td { border: 1px solid #87929e; border-radius: .25em; font-weight: 700; }
 thead th { font-size: .8em; font-weight: normal; }
 .choice { margin-right: 1.4em; white-space: nowrap; }
 .blank { display: inline-block; width: 18em; border-bottom: 1px solid #000; }
@@ -32,9 +32,9 @@ std::string table_html(const render::TermTable& table) {
     std::string body;
     for (const render::TermTable::Row& row : table.rows) {
         columns = std::max(columns, row.terms.size());
-        body += "<tr><th>" + render::node_name(row.node) + "</th>";
+        body += "<tr><th>" + html_of(render::node_name(row.node), raft::kMaxNodes) + "</th>";
         for (const raft::Term term : row.terms)
-            body += "<td>" + std::to_string(term) + "</td>";
+            body += "<td class=\"" + term_class(term) + "\">" + std::to_string(term) + "</td>";
         body += "</tr>\n";
     }
     std::string head = "<thead><tr><th></th>";
@@ -44,7 +44,7 @@ std::string table_html(const render::TermTable& table) {
 }
 
 std::string paragraph(std::string_view text) {
-    return "<p>" + html_of(text) + "</p>\n";
+    return "<p>" + html_of(text, raft::kMaxNodes) + "</p>\n";
 }
 
 std::string question_html(const practice::Quiz& quiz, bool is_key, const render::Catalog& catalog) {
@@ -84,7 +84,7 @@ std::string worksheets_html(const practice::Assignment& assignment, int variants
     const std::string title = escape_xml(lesson::strip_markup(localized_text(assignment.title, language.code)));
     std::string html = "<!doctype html>\n<html lang=\"" + language.code +
                        "\">\n<head>\n<meta charset=\"utf-8\">\n<title>" + title + "</title>\n" + std::string(kStyle) +
-                       "\n</head>\n<body>\n";
+                       symbol_style() + "\n</head>\n<body>\n";
     for (int variant = 1; variant <= variants; ++variant) {
         const std::string number = std::to_string(variant);
         html += "<section>\n<h1>" + title + " · " +

@@ -154,7 +154,7 @@ TEST(Paragraph, no_lesson_text_ends_with_a_single_word_line) {
 
 TEST(Paragraph, does_not_become_longer_to_avoid_a_short_last_line) {
     const std::string text = "Five words stand on one line here, then six.";
-    const auto width_of = [](std::string_view piece, bool) { return static_cast<float>(piece.size()); };
+    const auto width_of = [](const render::TextRun& run) { return static_cast<float>(run.text.size()); };
     const auto paragraph = render::layout_paragraph({{text}}, 1, 40, width_of);
     ASSERT_EQ(paragraph.line_count, 2);
     EXPECT_EQ(text_of_line(paragraph, 1), "then six.");

@@ -215,7 +215,7 @@ TEST(TypedLogs, the_bar_for_safe_entries_lies_under_no_other_entry) {
     for (const auto& hit : scene.hits) {
         const auto is_its_bar = [&](const render::Shape& shape) {
             const auto* bar = std::get_if<render::Box>(&shape);
-            return bar != nullptr && bar->fill == view.theme->leader_text && bar->rect.right() > hit.rect->x &&
+            return bar != nullptr && bar->fill == view.theme->leader && bar->rect.right() > hit.rect->x &&
                    std::abs(bar->rect.y - hit.rect->bottom()) < bar->rect.height;
         };
         const auto& entry = std::get<render::EntryTarget>(hit.target);

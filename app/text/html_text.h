@@ -1,0 +1,22 @@
+#pragma once
+
+// Sentences and terms as HTML in the look of the stage, for printed lessons and worksheets.
+
+#include "raft/core/types.h"
+
+#include <string>
+#include <string_view>
+
+namespace app {
+
+// Escapes the text, and converts its **bold** words. Unless `nodes` is 0, it also marks the nodes, entries and terms
+// that the text names (render/mentions.h).
+std::string html_of(std::string_view text, int nodes = 0);
+
+// Returns the CSS class that gives an element the fill of this term.
+std::string term_class(raft::Term term);
+
+// Returns the <style> element that these functions need.
+std::string symbol_style();
+
+} // namespace app
