@@ -231,8 +231,7 @@ void Program::prepare_frame(const render::PaintFonts& fonts, float content_scale
     const bool navigating = view_state_.keyboard_focus || view_state_.is_practicing ||
                             view_state_.dialog != Dialog::None || view_state_.menu_open;
     flags = navigating ? flags | ImGuiConfigFlags_NavEnableKeyboard : flags & ~ImGuiConfigFlags_NavEnableKeyboard;
-    memory_.glossary_tooltip.begin_frame(settings().language, catalog());
-    ImGui::GetIO().UserData = &memory_.glossary_tooltip;
+    memory_.text.begin_frame(settings().language, catalog());
     input_queue_.before_new_frame();
 }
 
@@ -242,7 +241,9 @@ void Program::frame(double seconds) {
     if (search_) continue_search();
     const double elapsed = std::clamp(seconds, 0.0, kMaxFrameSeconds);
     Session& session = document_.session();
+    const sim::Groups groups = view_state_.held_requests.empty() ? sim::Groups{} : sim::groups_of(session.world());
     session.tick(frozen() ? 0 : elapsed * speed() / session.speed());
+    discard_requests_of_healed_sides(view_state_, groups, session.world());
     advance(elapsed);
     if (practice() != nullptr) practice_->tick(elapsed);
     if (auto notice = session.take_notice()) show_notice(view_state_, std::move(*notice));
@@ -339,7 +340,7 @@ void Program::delay_input_on_focus_change() {
 // Advances everything that depends on real time, except the run.
 void Program::advance(double seconds) {
     tick(view_state_, seconds);
-    memory_.glossary_tooltip.advance(seconds);
+    memory_.text.glossary.advance(seconds);
     if (lesson() == nullptr) return;
     const std::size_t step = lesson()->step();
     const bool was_asking = lesson()->is_asking();
@@ -374,7 +375,7 @@ double Program::seconds_until_change() const {
                           memory_.is_animating;
     if (changing) return 0;
     const double next_change_in = std::min({seconds_until_view_change(view_state_),
-                                            memory_.glossary_tooltip.seconds_until_change(), seconds_until_tooltip()});
+                                            memory_.text.glossary.seconds_until_change(), seconds_until_tooltip()});
     if (frozen() || lesson() == nullptr) return next_change_in;
     const double answer_seconds = lesson()->seconds_to_answer(lesson_options());
     // The card counts down whole seconds, so the next change comes at the next full second.
@@ -415,15 +416,16 @@ void Program::handle(const SessionAction& action) {
     // The notice about an action is obsolete after undo.
     if (std::holds_alternative<Undo>(action) || std::holds_alternative<Redo>(action)) view_state_.notice.reset();
     // A held request is not in the run yet, so undoing it only takes it back.
-    if (std::holds_alternative<Undo>(action) && !view_state_.held_requests.empty())
+    if (std::holds_alternative<ApplyInputs>(action)) view_state_.is_hold_newest = false;
+    if (std::holds_alternative<Undo>(action) && view_state_.is_hold_newest && !view_state_.held_requests.empty())
         return view_state_.held_requests.pop_back();
     const history::BranchId branch = session.position().branch;
     const sim::Groups groups = sim::groups_of(session.world());
     const std::uint64_t version = session.version();
     const history::Identity run = session.run().identity(0);
     if (auto notice = document_.apply(action)) show_notice(view_state_, std::move(*notice));
-    if (session.position().branch != branch && !std::holds_alternative<ApplyInputs>(action))
-        view_state_.held_requests.clear();
+    const bool edits_inputs = std::holds_alternative<ApplyInputs>(action) || std::holds_alternative<Undo>(action);
+    if (session.position().branch != branch && !edits_inputs) view_state_.held_requests.clear();
     discard_requests_of_healed_sides(view_state_, groups, session.world());
     if (std::holds_alternative<AddServer>(action)) autosave_.follow(run, session.run());
     sync_with_session(view_state_, session);

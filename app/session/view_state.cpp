@@ -235,7 +235,10 @@ void apply(ViewState& view_state, const ViewAction& action) {
                        if (set.tool == LineTool::None) view_state.notice.reset();
                        view_state.line_tool = set.tool;
                    },
-                   [&](const HoldRequest& hold) { view_state.held_requests.push_back(hold.form); },
+                   [&](const HoldRequest& hold) {
+                       view_state.held_requests.push_back(hold.form);
+                       view_state.is_hold_newest = true;
+                   },
                    [&](const RequestForm& form) { view_state.request_form = form; },
                },
                action);

@@ -43,6 +43,7 @@ struct RunView {
     LineTool line_tool{};
     RequestForm request_form;
     std::vector<RequestForm> held_requests; // see HoldRequest
+    bool is_hold_newest = false;            // no input has followed the last of them
     std::vector<render::HiddenClient> hidden_clients;
     bool is_practicing = false;       // the practice screen takes the place of the run
     bool returns_to_practice = false; // the run was opened from there

@@ -251,9 +251,9 @@ render::Scene comparison(const Style& style, const PanelContext& context, const 
     // If there is enough space, the logs are in a table beside the stage, else on the stage.
     const float logs_width = can_end ? compared_logs_width(style, context.world.node_count(), stage_size) : 0;
     LessonFocus stage_focus = focus;
-    if (logs_width > 0) stage_focus.layers.logs = stage_focus.layers.clients = stage_focus.layers.client_column = false;
+    if (logs_width > 0) stage_focus.layers.logs = stage_focus.layers.log_space = false;
     // On a projector half the picture is too narrow for the clients. Their requests are in the table below.
-    if (style.presenting) stage_focus.layers.clients = stage_focus.layers.client_column = false;
+    if (logs_width > 0 || style.presenting) stage_focus.layers.clients = stage_focus.layers.client_column = false;
     const ImVec2 picture_size{stage_size.x - logs_width, stage_size.y};
     const float top = corner.y + plan.header_height;
     ImGui::SetCursorScreenPos({corner.x, top});

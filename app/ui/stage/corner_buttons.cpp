@@ -11,7 +11,7 @@
 #include "app/ui/shared/scene_view.h"
 #include "app/ui/shared/widgets.h"
 #include "app/ui/side_panel/logs_tab.h"
-#include "render/log_columns.h"
+#include "render/log_row.h"
 #include "render/log_view.h"
 #include "render/stage/violation_picture.h"
 #include "render/text_layout.h"
@@ -28,7 +28,9 @@ bool covers_something(const render::Scene& stage, const render::Rect& rect) {
     };
     const auto covers_text = [&](const render::Shape& shape) {
         const auto* text = std::get_if<render::Text>(&shape);
-        return text != nullptr && render::overlap(rect, render::text_box(*text));
+        const bool is_level =
+            text != nullptr && text->at.y + text->size > rect.y && text->at.y - text->size < rect.bottom();
+        return is_level && render::overlap(rect, render::text_box(*text));
     };
     return std::ranges::any_of(stage.hits, covers_item) || std::ranges::any_of(stage.shapes, covers_text);
 }

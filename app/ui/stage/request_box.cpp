@@ -160,10 +160,11 @@ void choose_op(const Style& style, raft::Op& op, float width) {
     end_combo();
 }
 
-void draw_chip(const Style& style, const RequestForm& form, render::Point center, bool is_held, render::Scene& scene) {
+void draw_chip(const Style& style, const RequestForm& form, render::Point center, std::string_view remark_key,
+               render::Scene& scene) {
     const float em = style.em;
     std::string text = command_text({form.op, parse_number(form.number).value});
-    if (is_held) text = style.catalog.fill("gesture.held", {{"op", text}});
+    if (!remark_key.empty()) text = style.catalog.fill(remark_key, {{"op", text}});
     const float width = text_width(text) + 1.4F * em;
     render::Rect box{center.x - width / 2, center.y - 0.9F * em, width, 1.8F * em};
     box.x = std::max(0.0F, std::min(box.x, scene.area.right() - width));
@@ -260,7 +261,7 @@ std::optional<raft::NodeId> drag_value(const Style& style, const RequestForm& fo
     }
     // The value floats above the finger, which would hide it.
     if (ImGui::IsMousePosValid())
-        draw_chip(style, form, mouse - render::Point{0, std::max(style.em, style.touch_size)}, false, overlay);
+        draw_chip(style, form, mouse - render::Point{0, std::max(style.em, style.touch_size)}, {}, overlay);
     render::paint(overlay, *ImGui::GetForegroundDrawList(), style.fonts, memory.stage_corner);
     return std::nullopt;
 }
@@ -316,12 +317,21 @@ float frame_width(const Style& style) {
 
 } // namespace
 
-void draw_held_requests(const Style& style, std::span<const RequestForm> requests, render::Scene& stage) {
+void draw_held_requests(const Style& style, const sim::World& world, std::span<const RequestForm> requests,
+                        render::Scene& stage) {
     std::array<float, raft::kMaxNodes> offsets{};
     for (const RequestForm& form : requests) {
         const render::HitArea* disc = disc_of(stage, *form.to);
         if (disc == nullptr) continue;
-        draw_chip(style, form, disc->a + render::Point{0, disc->radius + offsets[*form.to]}, true, stage);
+        const sim::Groups groups = sim::groups_of(world);
+        raft::NodeSet side;
+        for (raft::NodeId node = 0; node < world.node_count(); ++node) {
+            if (groups.by_node[node] == groups.by_node[*form.to]) side.insert(node);
+        }
+        const bool can_elect = !world.config.options.is_correct_raft() ||
+                               world.servers[*form.to].node.configuration.quorum(side).is_reached();
+        draw_chip(style, form, disc->a + render::Point{0, disc->radius + offsets[*form.to]},
+                  can_elect ? "gesture.held" : "gesture.held_in_minority", stage);
         offsets[*form.to] += 2 * style.em;
     }
 }
@@ -392,7 +402,8 @@ void request_box(const Style& style, const PanelContext& context, const RequestB
     const bool sent = can_send && (pressed || enter_was_pressed || dropped_on);
     if (sent) increment_value(form);
     if (form != context.view_state.request_form) actions.emplace_back(form);
-    if (sent && dropped_on && lacks_leader(world, *dropped_on)) {
+    const bool is_for_one_side = request.to && !request.retries && sim::groups_of(world).count > 1;
+    if (sent && (dropped_on || is_for_one_side) && lacks_leader(world, *request.to)) {
         if (context.lesson_in_control()) actions.emplace_back(TakeOver{});
         actions.emplace_back(HoldRequest{request});
     } else if (sent) {

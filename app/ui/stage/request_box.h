@@ -33,7 +33,8 @@ struct RequestBoxMemory {
 };
 
 // Draws the values that wait at their nodes; see HoldRequest.
-void draw_held_requests(const Style& style, std::span<const RequestForm> requests, render::Scene& stage);
+void draw_held_requests(const Style& style, const sim::World& world, std::span<const RequestForm> requests,
+                        render::Scene& stage);
 
 // Returns the smallest width in which all required parts fit.
 float min_request_box_width(const Style& style);

@@ -102,6 +102,7 @@ struct Pointer {
     std::optional<render::LinkTarget> link = {}; // that a click cuts or restores
     bool on_heal_button = false;
     bool can_partition = false;
+    bool only_closes_card = false; // unless it is a double click
 };
 
 Pointer pointer_at(const Style& style, const PanelContext& context, const render::View& view,
@@ -118,9 +119,9 @@ Pointer pointer_at(const Style& style, const PanelContext& context, const render
     Pointer pointer{mouse, target_at(style, context, scene, mouse)};
     pointer.can_partition = !on_item;
     // A finger that closes a card can hardly miss all links.
-    const bool closes_card = style.touch_size > 0 && context.view_state.card_open;
+    pointer.only_closes_card = style.touch_size > 0 && context.view_state.card_open;
     const auto* link = pointer.target ? std::get_if<render::LinkTarget>(&*pointer.target) : nullptr;
-    if (link != nullptr && !closes_card) pointer.link = *link;
+    if (link != nullptr) pointer.link = *link;
     return pointer;
 }
 
@@ -135,7 +136,7 @@ void begin_gesture(const render::Scene& scene, const sim::World& world, const Po
     } else if (pointer.on_heal_button) {
         gesture.begin_on_heal_button(pointer.at);
     } else if (pointer.link) {
-        gesture.begin_on_link(scene, world, *pointer.link, pointer.at);
+        gesture.begin_on_link(scene, world, *pointer.link, pointer.at, pointer.only_closes_card);
     } else if (pointer.can_partition) {
         gesture.begin(StageGesture::Kind::Partition, pointer.at);
     }
@@ -265,10 +266,10 @@ render::Scene stage(const Style& style, const PanelContext& context, const Lesso
     if (can_click && (pointer.link || pointer.on_heal_button)) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
     if (can_click && pointer.link && view_state.hovered == pointer.target)
         draw_link_tool(style, world, *pointer.link, mouse, scene);
-    draw_held_requests(style, view_state.held_requests, scene);
+    draw_held_requests(style, world, view_state.held_requests, scene);
     ImDrawList& draw_list = *ImGui::GetWindowDrawList();
     draw_list.PushClipRect(corner, {corner.x + size.x, corner.y + size.y}, true);
-    render::paint(scene, draw_list, style.fonts, {corner.x, corner.y});
+    memory.painter.paint(scene, draw_list, style.fonts, {corner.x, corner.y});
     draw_list.PopClipRect();
 
     const KeyboardTargets keys = view_state.keyboard_focus

@@ -17,6 +17,7 @@ struct StageMemory {
     render::LayoutCache& layout_cache;
     StageGesture& gesture;
     MessageMotion& messages;
+    render::ScenePainter& painter;
 };
 
 // Draws at ImGui's cursor in this size, and leaves `top_margin` pixels for notices. Returns the painted scene, with its

@@ -62,7 +62,7 @@ void draw_hints(const Style& style, const Settings& settings, std::vector<render
         for (const float fraction : {0.57F, 0.68F, 1.02F}) {
             width = std::ceil(fraction * text_width(text));
             height = wrapped_height(text, width);
-            if (wrapped_lines(text, width).size() > 2) continue;
+            if (height > 2 * ImGui::GetTextLineHeight()) continue;
             area = std::ranges::find_if(areas, [&](const render::Rect& free) {
                 return icon_width + width <= free.width && height <= free.height;
             });

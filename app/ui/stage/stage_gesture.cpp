@@ -66,10 +66,11 @@ void StageGesture::begin(Kind kind, Point at, bool restores) {
 
 // A double click near an end cuts or restores only the direction away from that end.
 void StageGesture::begin_on_link(const render::Scene& scene, const sim::World& world, const render::LinkTarget& link,
-                                 Point at) {
+                                 Point at, bool needs_double_click) {
     constexpr float kEndFraction = 0.28F;
     begin(Kind::Partition, at);
     click_ = Click{.once = toggle_link(world, link.from, link.to), .at = at};
+    if (needs_double_click) std::swap(click_->once, click_->twice);
     const float fraction = render::fraction_along_link(scene, link, at);
     if (fraction < kEndFraction) click_->twice = toggle_link_one_way(world, link.from, link.to);
     if (fraction > 1 - kEndFraction) click_->twice = toggle_link_one_way(world, link.to, link.from);
@@ -87,7 +88,8 @@ void StageGesture::update_last_click(const Style& style, Point mouse, Actions& a
     if (in_time && !ImGui::IsMouseClicked(ImGuiMouseButton_Left)) return;
     const bool is_double = in_time && render::distance(mouse, last_click_->at) <
                                           std::max(style.em / 2, ImGui::GetIO().MouseDoubleClickMaxDist);
-    if (last_click_->twice) actions.emplace_back(ApplyInputs{is_double ? *last_click_->twice : last_click_->once});
+    const std::optional<sim::Input>& input = is_double ? last_click_->twice : last_click_->once;
+    if (last_click_->twice && input) actions.emplace_back(ApplyInputs{*input});
     last_click_.reset();
     // The second press is used up, so that it does not undo the first.
     if (is_double) begin(Kind::Partition, mouse);
@@ -115,8 +117,9 @@ void StageGesture::update(const Style& style, const sim::World& world, Point mou
         if (kind_ == Kind::Lasso) update_lasso(style, released, scene, actions);
         if (kind_ == Kind::Partition) update_partition(style, world, released, scene, actions);
     } else if (released && click_) {
-        if (!click_->twice) actions.emplace_back(ApplyInputs{click_->once});
-        if (std::holds_alternative<sim::Cut>(click_->once)) actions.emplace_back(RememberGesture{Gesture::Cut});
+        if (!click_->twice) actions.emplace_back(ApplyInputs{*click_->once});
+        if (click_->once && std::holds_alternative<sim::Cut>(*click_->once))
+            actions.emplace_back(RememberGesture{Gesture::Cut});
         last_click_ = click_;
         last_click_->time = ImGui::GetTime();
     }

@@ -34,7 +34,7 @@ class StageGesture {
     void begin(Kind kind, render::Point at, bool restores = false);
     // These begin a partition, which is a click on the link or the button unless the mouse moves.
     void begin_on_link(const render::Scene& scene, const sim::World& world, const render::LinkTarget& link,
-                       render::Point at);
+                       render::Point at, bool needs_double_click);
     void begin_on_heal_button(render::Point at);
 
     // Call once per frame. Follows the mouse, previews the gesture in the scene, and applies it when the button is
@@ -44,7 +44,7 @@ class StageGesture {
 
   private:
     struct Click {
-        sim::Input once;
+        std::optional<sim::Input> once;
         // What a double click does instead. If it is set, `once` waits until no second click can follow, so that the
         // run records only one of them.
         std::optional<sim::Input> twice = {};

@@ -255,6 +255,16 @@ TEST(StageControls, value_dropped_on_a_side_without_a_leader_does_not_win_after_
     EXPECT_EQ(ui.world().servers[1].node.machine.value, 6);
 }
 
+TEST(StageControls, undo_of_a_later_input_keeps_a_held_value) {
+    Interface ui({.scenario = three_nodes(), .settings = {.reduced_motion = true}, .at = 400 * kMs});
+    ui.apply(app::ApplyInputs{sim::Isolate{1}});
+    drop_value_on(ui, 1);
+    ui.apply(app::ApplyInputs{sim::Kill{2}});
+    ui.press("Ctrl Z");
+    EXPECT_TRUE(ui.world().servers[2].up);
+    EXPECT_EQ(ui.view_state().held_requests.size(), 1U);
+}
+
 TEST(StageControls, typed_value_is_sent_only_if_it_is_dropped_on_a_node) {
     Interface ui({.scenario = three_nodes(), .at = 400 * kMs});
     const render::Rect stage = ui.rect_of("world").value();

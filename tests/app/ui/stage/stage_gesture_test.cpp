@@ -256,6 +256,19 @@ TEST(LinkClick, toggles_the_link_and_a_double_click_is_one_input) {
     }
 }
 
+TEST(LinkClick, a_tap_only_closes_an_open_card_but_a_double_tap_cuts) {
+    Interface ui({.scenario = app_tests::quiet_scenario(), .at = 0, .pointing_device = app::PointingDevice::Touch});
+    for (const int taps : {1, 2}) {
+        ui.click_at(ui.on_stage(render::NodeTarget{3}));
+        ui.run_frames(20);
+        ASSERT_TRUE(ui.view_state().card_open);
+        ui.click_at(on_link(ui, 0, 1, 0.8F), ImGuiMouseButton_Left, taps);
+        ui.run_frames(20);
+        EXPECT_FALSE(ui.view_state().card_open);
+        EXPECT_EQ(app::link_state(ui.world(), 0, 1), taps == 1 ? LinkState::Intact : LinkState::CutBackward);
+    }
+}
+
 TEST(LinkClick, is_not_stolen_by_a_passing_heartbeat) {
     Interface ui({.scenario = app_tests::quiet_scenario(2), .at = 600 * kMs});
     while (ui.world().network.in_flight().empty())
