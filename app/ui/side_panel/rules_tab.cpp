@@ -93,7 +93,7 @@ void role_diagram_widget(const Style& style, const PanelContext& context, Action
     ImGui::Dummy({0, style.em * 0.2F});
 }
 
-// The lesson chapters in which each rule is disabled.
+// The lesson chapters in which each rule is broken.
 constexpr std::array<RuleLesson, 5> kLessons{{{raft::Rule::VoteOncePerTerm, "what-must-be-on-disk", 0},
                                               {raft::Rule::CommitOnlyOnMajority, "reading-is-not-harmless", 0},
                                               {raft::Rule::CommitOnlyCurrentTerm, "old-term-commit", 1},

@@ -127,8 +127,8 @@ TEST(Rules, click_expands_and_collapses_a_rule) {
     EXPECT_FALSE(ui.view_state().expanded_rule);
 }
 
-// A lesson that is offered to show the effect of omitting a rule must really disable it.
-TEST(Rules, lesson_about_omitting_a_rule_disables_that_rule) {
+// A lesson that is offered to show the effect of omitting a rule must disable it, or get it wrong by a mistake.
+TEST(Rules, lesson_about_omitting_a_rule_breaks_that_rule) {
     int lessons = 0;
     for (const raft::RuleInfo& rule : raft::kSwitchableRules) {
         const app::RuleLesson rule_lesson = app::lesson_without(rule.rule);
@@ -137,7 +137,7 @@ TEST(Rules, lesson_about_omitting_a_rule_disables_that_rule) {
         const lesson::CompiledLesson lesson = app_tests::shipped_lesson(std::string(rule_lesson.lesson));
         const auto step = std::ranges::find(lesson.steps, rule_lesson.chapter, &lesson::CompiledStep::chapter);
         ASSERT_NE(step, lesson.steps.end()) << rule.id;
-        EXPECT_TRUE(lesson.episodes[step->episode].run().config().options.disabled_rules.contains(rule.rule))
+        EXPECT_TRUE(lesson.episodes[step->episode].run().config().options.broken_rules().contains(rule.rule))
             << rule.id;
     }
     EXPECT_EQ(lessons, 5);
