@@ -144,9 +144,7 @@ class Page:
             "type": kind, "touchPoints": [{"x": x, "y": y, "id": i} for i, (x, y) in enumerate(points)]})
 
     def tap(self, at):
-        self.finger("touchStart", at)
-        self.finger("touchEnd")
-        self.settles()
+        self.swipe(at, at)
 
     def swipe(self, start, end):
         """The events come in one task, so that a busy machine cannot turn the swipe into a long touch."""
