@@ -20,6 +20,7 @@ constexpr sim::Time kLeadIn = 6 * sim::kMillisecond; // before the first move of
 class LessonBuilder {
   public:
     explicit LessonBuilder(const Languages& languages) : languages_(languages) {
+        out_.lesson.has_symbols = true;
         for (const Language& language : languages.all())
             out_.lesson.languages.push_back(language.code);
     }

@@ -13,7 +13,7 @@
 #include "raft/sim/imported_trace.h"
 #include "raft/sim/logs.h"
 #include "render/format.h"
-#include "render/stage/entry_picture.h"
+#include "render/log_row.h"
 #include "render/stage/node_picture.h"
 
 namespace app {

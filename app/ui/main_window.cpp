@@ -40,6 +40,17 @@ render::Camera camera_at_node(raft::NodeId node) {
     return {.from = nodes, .to = nodes, .progress = 1};
 }
 
+void advance_seat_change(const Style& style, const PanelContext& context, FrameMemory& memory) {
+    render::SeatChange& change = memory.seat_change;
+    change.progress = std::min(1.0F, change.progress + static_cast<float>(context.seconds / kCameraMoveSeconds));
+    const std::optional<sim::Groups> before = std::exchange(memory.groups, sim::groups_of(context.world));
+    if (!before || style.reduced_motion || context.data.comparison != nullptr) {
+        change = {};
+    } else if (before != memory.groups) {
+        change = {.from = *before, .progress = 0};
+    }
+}
+
 class Window {
   public:
     Window(const Style& style, const PanelContext& context, FrameMemory& memory, Actions& actions)
@@ -177,8 +188,9 @@ void Window::lay_out_below() {
     }
     if (timeline_plan && !comparison_) {
         if (const auto plan = plan_overview_strip(style_, context_, size_.y)) {
-            strips.push_back(make_strip("###run", *plan, background, Edge::None,
-                                        [this](const auto&) { overview_strip(style_, context_, actions_); }));
+            strips.push_back(make_strip("###run", *plan, background, Edge::None, [this](const auto&) {
+                overview_strip(style_, context_, memory_.overview, actions_);
+            }));
         }
     }
     below_.insert(below_.begin(), strips.begin(), strips.end());
@@ -226,6 +238,7 @@ void Window::lay_out() {
     if (context_.view_state.zoomed_node) focus_.camera = camera_at_node(*context_.view_state.zoomed_node);
     if (!style_.reduced_motion) focus_.camera = advance_camera(memory_.camera, focus_.camera.to, context_.seconds);
     memory_.camera = focus_.camera;
+    focus_.seat_change = memory_.seat_change;
     // A lesson makes the moves itself.
     if (!context_.lesson_in_control())
         manual_mode_ = manual_mode_of(context_.session, context_.world, context_.view_state);
@@ -323,7 +336,7 @@ void Window::draw_stage(const render::Rect& rect) {
     if (comparison_) {
         memory_.stage_corner.y += comparison_->header_height;
         memory_.stage = comparison(style_, context_, focus_, *comparison_, {rect.width, rect.height},
-                                   {memory_.node_positions, memory_.gesture, memory_.messages},
+                                   {memory_.node_positions, memory_.gesture, memory_.messages, memory_.stage_painter},
                                    memory_.compared_node_positions, actions_);
         return ImGui::EndChild();
     }
@@ -332,7 +345,7 @@ void Window::draw_stage(const render::Rect& rect) {
     const float available_height = std::max(1.0F, rect.height - controls.height);
     ImGui::SetCursorPos({0, 0});
     memory_.stage = stage(style_, context_, focus_, {rect.width, available_height}, top_margin,
-                          {memory_.node_positions, memory_.gesture, memory_.messages}, actions_);
+                          {memory_.node_positions, memory_.gesture, memory_.messages, memory_.stage_painter}, actions_);
     corner_buttons(style_, context_, focus_, memory_.stage, actions_);
     if (controls.height > 0) {
         ImGui::SetCursorPos({0, available_height});
@@ -450,7 +463,7 @@ void Window::draw_practice() {
     ImGui::End();
     if (const auto notice = plan_notice(style_, context_, size_.x))
         notice_card(style_, context_, *notice, {size_.x / 2, size_.y - notice->card_height - style_.em}, actions_);
-    memory_.glossary_tooltip.show(style_);
+    memory_.text.glossary.show(style_);
     if (context_.settings.pointer_halo) pointer_halo(style_);
 }
 
@@ -485,7 +498,7 @@ void Window::draw() {
     ImGui::End();
 
     draw_notice(stage_width);
-    memory_.glossary_tooltip.show(style_);
+    memory_.text.glossary.show(style_);
     if (context_.settings.pointer_halo) pointer_halo(style_);
 }
 
@@ -495,7 +508,11 @@ void draw_frame(const Style& style, const PanelContext& context, FrameMemory& me
     const history::Identity& run = context.session.run().identity(0);
     const history::BranchId branch = context.session.position().branch;
     const bool is_other_run = std::exchange(memory.run, run) != run || context.practice != nullptr;
-    if (is_other_run) memory.gesture = {};
+    if (is_other_run) {
+        memory.gesture = {};
+        memory.groups.reset();
+    }
+    advance_seat_change(style, context, memory);
     if (std::exchange(memory.branch, branch) != branch || is_other_run) memory.messages = {};
     memory.value.rect = {};
     memory.practice.shows_messages = false;
@@ -505,8 +522,9 @@ void draw_frame(const Style& style, const PanelContext& context, FrameMemory& me
     // What was not drawn does not go on moving.
     if (memory.value.rect.width <= 0) memory.value = {};
     if (!memory.practice.shows_messages) memory.practice.messages = {};
-    memory.is_animating =
-        memory.messages.is_moving() || memory.practice.messages.is_moving() || memory.gesture.has_pending_click();
+    memory.is_animating = memory.messages.is_moving() || memory.practice.messages.is_moving() ||
+                          memory.gesture.has_pending_click() || memory.seat_change.progress < 1 ||
+                          memory.text.symbols.hovered != memory.text.symbols.last_hovered;
 }
 
 } // namespace app

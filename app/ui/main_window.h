@@ -22,6 +22,7 @@
 #include "app/ui/stage/request_box.h"
 #include "app/ui/stage/stage.h"
 #include "app/ui/timeline/branch_strip.h"
+#include "app/ui/timeline/overview_strip.h"
 #include "app/ui/timeline/timeline_mouse.h"
 #include "render/stage/node_layout.h"
 
@@ -31,8 +32,10 @@ namespace app {
 struct FrameMemory {
     PanelDataCache panel_data;
     SidePanelMemory side;
-    GlossaryTooltip glossary_tooltip;
+    TextState text;
     TimelineState timeline;
+    render::PaintCache<OverviewKey> overview;
+    render::ScenePainter stage_painter;
     BranchStrip branches;
     FileDialog file_dialog;
     FilmDialog film_dialog;
@@ -43,6 +46,8 @@ struct FrameMemory {
     PracticeMemory practice;
     LessonCard lesson_card;
     render::Camera camera;
+    render::SeatChange seat_change;
+    std::optional<sim::Groups> groups;  // in the last frame of this run
     render::LayoutCache node_positions; // on the stage
     render::LayoutCache compared_node_positions;
     StageGesture gesture;   // on the stage

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
-#include <numbers>
 #include <utility>
 #include <vector>
 
@@ -13,6 +12,7 @@
 #include "app/ui/shared/rich_text.h"
 #include "app/ui/shared/widgets.h"
 #include "render/stage/gesture_picture.h"
+#include "render/symbols.h"
 #include "third_party/imgui/outlines.h"
 
 namespace app {
@@ -184,6 +184,7 @@ enum class Symbol {
     Entry,
     UnknownEntry,
     UncommittedEntry,
+    LostEntry,
     Commit,
     Cut,
     Client,
@@ -193,30 +194,6 @@ enum class Symbol {
     Tally
 };
 
-void dashed_circle(ImDrawList& draw, ImVec2 center, float radius, ImU32 color, float width) {
-    constexpr int kDashes = 8;
-    for (int i = 0; i < kDashes; ++i) {
-        const float from = static_cast<float>(i) * 2 * std::numbers::pi_v<float> / kDashes;
-        draw.PathArcTo(center, radius, from, from + std::numbers::pi_v<float> / kDashes * 1.2F);
-        outlines::path(draw, color, width);
-    }
-}
-
-void dashed_box(ImDrawList& draw, ImVec2 min, ImVec2 max, ImU32 color, float width) {
-    constexpr int kDashes = 4;
-    const float dash = (max.x - min.x) / (2 * kDashes - 1);
-    for (int i = 0; i < kDashes; ++i) {
-        const float from = min.x + 2 * dash * static_cast<float>(i);
-        for (const float y : {min.y, max.y})
-            draw.AddLine({from, y}, {from + dash, y}, color, width);
-    }
-    const float dash_height = (max.y - min.y) / 3;
-    for (const float x : {min.x, max.x}) {
-        draw.AddLine({x, min.y}, {x, min.y + dash_height}, color, width);
-        draw.AddLine({x, max.y - dash_height}, {x, max.y}, color, width);
-    }
-}
-
 void draw_symbol(const Style& style, Symbol symbol, ImVec2 center) {
     ImDrawList& draw = *ImGui::GetWindowDrawList();
     const render::Theme& theme = style.theme;
@@ -224,27 +201,29 @@ void draw_symbol(const Style& style, Symbol symbol, ImVec2 center) {
     const float thin = std::max(1.0F, style.em * 0.1F);
     const ImVec2 min{center.x - r * 1.5F, center.y - r * 0.8F};
     const ImVec2 max{center.x + r * 1.5F, center.y + r * 0.8F};
+    render::Scene scene;
+    const auto node = [&](render::DisplayedRole role) {
+        render::draw_node_symbol(scene, theme, {0, role}, {}, 1.2F * r);
+    };
+    const render::Rect box = render::rect_around({}, 3 * r, 2.3F * r);
+    const auto entry = [&](render::EntryBorder border, bool is_applied) {
+        render::draw_entry(scene, theme, {.term = 1, .border = border, .is_applied = is_applied}, box,
+                           style.em * kSmall);
+    };
     switch (symbol) {
-        case Symbol::Follower: draw.AddCircle(center, r, to_u32(theme.follower), 32, thin); break;
-        case Symbol::Candidate: dashed_circle(draw, center, r, to_u32(theme.candidate), thin * 1.6F); break;
-        case Symbol::Leader: draw.AddCircle(center, r, to_u32(theme.leader), 32, thin * 2.4F); break;
-        case Symbol::Stopped:
-            draw.AddCircleFilled(center, r, to_u32(theme.stopped_fill), 32);
-            draw.AddCircle(center, r, to_u32(theme.stopped), 32, thin);
-            for (const float shift : {-0.5F, 0.0F, 0.5F}) {
-                draw.AddLine({center.x + (shift - 0.4F) * r, center.y + (shift + 0.4F) * r},
-                             {center.x + (shift + 0.4F) * r, center.y + (shift - 0.4F) * r}, to_u32(theme.stopped),
-                             thin);
-            }
-            break;
+        case Symbol::Follower: node(render::DisplayedRole::Follower); break;
+        case Symbol::Candidate: node(render::DisplayedRole::Candidate); break;
+        case Symbol::Leader: node(render::DisplayedRole::Leader); break;
+        case Symbol::Stopped: node(render::DisplayedRole::Stopped); break;
         case Symbol::Request: draw.AddCircleFilled(center, r * 0.7F, to_u32(theme.leader), 32); break;
         case Symbol::Reply: draw.AddCircle(center, r * 0.7F, to_u32(theme.follower), 32, thin * 1.6F); break;
-        case Symbol::Entry: draw.AddRectFilled(min, max, to_u32(theme.terms[0].fill), style.em * 0.25F); break;
-        case Symbol::UnknownEntry:
-            draw.AddRectFilled(min, max, to_u32(render::pale_fill(theme, theme.terms[0])), style.em * 0.25F);
-            outlines::rect(draw, min, max, to_u32(theme.terms[0].fill), style.em * 0.25F, thin);
+        case Symbol::Entry: entry(render::EntryBorder::Solid, true); break;
+        case Symbol::UnknownEntry: entry(render::EntryBorder::Solid, false); break;
+        case Symbol::UncommittedEntry: entry(render::EntryBorder::Dashed, false); break;
+        case Symbol::LostEntry:
+            entry(render::EntryBorder::Dashed, false);
+            render::strike_through(scene, theme, box);
             break;
-        case Symbol::UncommittedEntry: dashed_box(draw, min, max, to_u32(theme.terms[0].fill), thin); break;
         case Symbol::Commit:
             draw.AddLine({min.x, center.y}, {max.x, center.y}, to_u32(theme.leader), thin * 2.4F);
             draw.AddQuadFilled({center.x - r * 0.8F, center.y}, {center.x, center.y - r},
@@ -293,11 +272,12 @@ void draw_symbol(const Style& style, Symbol symbol, ImVec2 center) {
         }
         case Symbol::Client: draw.AddCircle(center, r, to_u32(theme.client), 32, thin * 1.6F); break;
     }
+    render::paint(scene, draw, style.fonts, {center.x, center.y});
 }
 
 void legend(const Style& style) {
     help_heading(style, "help.legend");
-    constexpr std::array<std::pair<Symbol, std::string_view>, 16> kSymbols{
+    constexpr std::array<std::pair<Symbol, std::string_view>, 17> kSymbols{
         {{Symbol::Follower, "help.sign_follower"},
          {Symbol::Candidate, "help.sign_candidate"},
          {Symbol::Leader, "help.sign_leader"},
@@ -310,6 +290,7 @@ void legend(const Style& style) {
          {Symbol::Entry, "help.sign_entry"},
          {Symbol::UnknownEntry, "help.sign_unknown_entry"},
          {Symbol::UncommittedEntry, "help.sign_open_entry"},
+         {Symbol::LostEntry, "help.sign_lost_entry"},
          {Symbol::Tally, "help.sign_tally"},
          {Symbol::Commit, "help.sign_commit"},
          {Symbol::Cut, "help.sign_cut"},

@@ -144,6 +144,17 @@ void hands_button(const Style& style, float right, const render::Rect& row, Acti
         actions.emplace_back(ShowDialog{Dialog::ShowOfHands});
 }
 
+// The first step, the last one and a question need the space for buttons of their own.
+float why_button_width(const Style& style, const LessonPlayer& lesson) {
+    return lesson.step() == 0 || is_finished(lesson) || lesson.is_asking() ? 0 : row_button_width(style, "why.title");
+}
+
+void why_button(const Style& style, const PanelContext& context, const render::Rect& rect, Actions& actions) {
+    ImGui::SetCursorScreenPos({rect.x, rect.y});
+    if (row_button(style, {.id = "###lesson_why", .text = style.text("why.title"), .size = {rect.width, rect.height}}))
+        actions.push_back(context.view_state.is_why_revealed() ? Action(ClosePanel{}) : AskWhyNot{});
+}
+
 void explore_button(const Style& style, const render::Rect& rect, bool focus, Actions& actions) {
     ImGui::SetCursorScreenPos({rect.x, rect.y});
     if (focus) ImGui::SetKeyboardFocusHere();
@@ -163,7 +174,8 @@ float width_for_dots(const Style& style, const PanelContext& context, const Less
     if (offer == ClusterOffer::InsteadOfBack)
         return row_width - plan.next_width - plan.gap - row_button_width(style, "lesson.open_cluster") - style.em;
     const float last_width = last_button_width(style, context, plan, row_width);
-    float max_width = row_width - plan.back_width - plan.gap - last_width - style.em * 2;
+    float max_width = row_width - plan.back_width - plan.gap - last_width -
+                      std::max(style.em * 2, why_button_width(style, *context.lesson) + 2 * plan.gap);
     if (offer == ClusterOffer::BesideBack) max_width = std::min(max_width, style.em * kDotsWidthAtStart);
     if (is_finished(*context.lesson) && !explore_instead_of_next(style, context, plan, row_width)) {
         max_width =
@@ -235,6 +247,8 @@ void lesson_buttons(const Style& style, const PanelContext& context, const Lesso
                                    : asking         ? "help.lesson_skip"
                                                     : "help.lesson_continue"));
     if (asking && offer == ClusterOffer::None) hands_button(style, x - plan.gap, row, actions);
+    if (const float width = why_button_width(style, lesson); width > 0 && x - plan.gap - width >= row.x)
+        why_button(style, context, {x - plan.gap - width, row.y, width, plan.height}, actions);
     if (!finished) return;
 
     const float explore_width = row_button_width(style, "lesson.explore");

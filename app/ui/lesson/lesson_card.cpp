@@ -11,6 +11,7 @@
 #include "app/text/text_analysis.h"
 #include "app/ui/shared/rich_text.h"
 #include "app/ui/shared/widgets.h"
+#include "render/sentence.h"
 #include "render/text_layout.h"
 #include "third_party/imgui/outlines.h"
 
@@ -66,11 +67,17 @@ float text_size_of(const Style& style, const CardBody& body, float size) {
     return style.touch_size > 0 && !body.choices.empty() ? std::max(size, kNormalText) : size;
 }
 
+SymbolScope card_symbols(const Style& style, const PanelContext& context) {
+    if (!context.lesson->lesson().lesson.has_symbols) return {style, 0};
+    if (context.lesson->compiled_step().hidden.contains("roles")) return {style, context.world.node_count()};
+    return {style, context.world};
+}
+
 // `size` is relative to Style::em.
 render::Paragraph layout_paragraph(const Style& style, const CardParagraph& paragraph, float size, float width) {
     const float scale = paragraph.small || paragraph.muted ? kSecondaryTextScale : 1;
-    return render::layout_paragraph(text_runs(paragraph.text), style.em * std::max(size * scale, min_text_size(style)),
-                                    width);
+    return render::layout_sentence(text_runs(paragraph.text), SymbolScope::node_count(),
+                                   style.em * std::max(size * scale, min_text_size(style)), width);
 }
 
 constexpr float kChoiceGap = 0.5F;  // em
@@ -291,9 +298,7 @@ void draw_body(const Style& style, const CardBody& body, float size, float width
     for (const CardParagraph& paragraph : body.paragraphs) {
         if (y > corner.y) y += style.em * kParagraphGap;
         const render::Paragraph lines = layout_paragraph(style, paragraph, size, width);
-        render::Scene scene;
-        write(scene, lines, {0, 0}, paragraph.muted ? style.theme.muted_text : style.theme.text);
-        render::paint(scene, *ImGui::GetWindowDrawList(), style.fonts, {corner.x, y});
+        draw_paragraph(style, lines, {corner.x, y}, paragraph.muted ? style.theme.muted_text : style.theme.text);
         url_links(style, lines, {corner.x, y}, links, actions);
         y += lines.height();
     }
@@ -322,6 +327,8 @@ void LessonCard::measure(const Style& style, const PanelContext& context, const 
         }
         return std::max(style.em * 2, space.height * (space.column ? 1 : fraction) - empty.height);
     };
+    // The size of the cluster may differ between the steps.
+    const SymbolScope symbols(style, context.lesson->lesson().lesson.has_symbols ? raft::kMaxNodes : 0);
     const auto bodies = all_bodies(context.lesson->lesson(), style.catalog, languages);
     for (const TextSize& size : kTextSizes) {
         if (size.em < min_text_size(style)) break;
@@ -349,6 +356,7 @@ float LessonCard::fitting_text_size(const Style& style, const CardBody& body, fl
 LessonCardPlan LessonCard::plan(const Style& style, const PanelContext& context, const CardSpace& space) {
     if (context.lesson->taken_over()) return layout_card(style, space.width, std::nullopt);
     measure(style, context, space);
+    const SymbolScope symbols = card_symbols(style, context);
     const float available_height = space.height - layout_card(style, space.width, 0).height;
     LessonCardPlan plan =
         layout_card(style, space.width,
@@ -377,6 +385,7 @@ void lesson_card(const Style& style, const PanelContext& context, const LessonCa
     chapter_row(style, context, plan.chapter.width);
     ImGui::SetCursorPos({plan.text.x, plan.text.y});
     if (ImGui::BeginChild("###lesson_text", {plan.text.width, plan.text.height}, ImGuiChildFlags_NavFlattened)) {
+        const SymbolScope symbols = card_symbols(style, context);
         draw_body(style, body_of(lesson, style.catalog, context.card_languages), plan.text_size, plan.text.width, focus,
                   actions);
     }

@@ -10,6 +10,7 @@
 #include "app/text/violation_marks.h"
 #include "app/ui/practice/practice_screen.h"
 #include "app/ui/shared/rich_text.h"
+#include "app/ui/shared/sentence_symbols.h"
 #include "app/ui/shared/widgets.h"
 #include "raft/sim/logs.h"
 
@@ -75,6 +76,7 @@ class ChallengePage {
                         .logs = has_entries || attempt_.challenge().moves.writes,
                         .clients = false,
                         .client_column = false};
+        view.visible.log_space = view.visible.logs;
         view.hovered = hovered_;
         view.paused = true;
         PracticeMemory& memory = context_.memory;
@@ -128,6 +130,7 @@ class ChallengePage {
     // --- The panel ---
 
     void draw_panel() {
+        const SymbolScope symbols(style_, attempt_.world());
         // A phone has space either for the story or for the moves.
         const bool is_brief = (is_stacked(style_) || ImGui::GetWindowHeight() < style_.em * 24) &&
                               (player_.can_undo() || player_.hint() != Hint::None);

@@ -10,6 +10,7 @@
 #include "app/text/text_analysis.h"
 #include "app/ui/shared/rich_text.h"
 #include "app/ui/shared/widgets.h"
+#include "render/sentence.h"
 #include "render/text_layout.h"
 
 namespace app {
@@ -90,21 +91,20 @@ void draw_column(const Style& style, const char* id, float width, const std::fun
 void prose(const Style& style, std::string_view text, render::Color color, float size) {
     if (text.empty()) return;
     const float scale = style.presenting ? std::max(size, kNormal) : size;
-    const render::Paragraph paragraph =
-        render::layout_paragraph(text_runs(text), style.em * scale, ImGui::GetContentRegionAvail().x);
-    render::Scene scene;
-    render::write(scene, paragraph, {0, 0}, color);
-    const ImVec2 corner = ImGui::GetCursorScreenPos();
-    render::paint(scene, *ImGui::GetWindowDrawList(), style.fonts, {corner.x, corner.y});
+    const render::Paragraph paragraph = render::layout_sentence(text_runs(text), SymbolScope::node_count(),
+                                                                style.em * scale, ImGui::GetContentRegionAvail().x);
+    draw_paragraph(style, paragraph, ImGui::GetCursorScreenPos(), color);
     ImGui::Dummy({1, std::ceil(paragraph.height())});
 }
 
 void title_text(const Style& style, std::string_view text) {
+    const SymbolScope plain(style, 0);
     const TextStyle text_style(style, is_stacked(style) ? kTitle : render::kHugeText, render::Weight::Bold);
     text_wrapped(text, style.theme.text);
 }
 
 void section_heading(const Style& style, std::string_view text, std::string_view remark) {
+    const SymbolScope plain(style, 0);
     const bool is_first = ImGui::GetCursorPosY() <= ImGui::GetCursorStartPos().y + ImGui::GetScrollY();
     if (!is_first)
         ImGui::SetCursorPosY(ImGui::GetCursorPosY() + std::round(style.em * (is_stacked(style) ? 0.2F : 0.9F)));
@@ -216,9 +216,9 @@ render::View plain_view(const Style& style) {
     return {.theme = &style.theme,
             .catalog = &style.catalog,
             .font_size = style.em,
-            .font_scale = style.text_scale,
             .presenting = style.presenting,
-            .reduced_motion = true};
+            .reduced_motion = true,
+            .hovered_mention = hovered_mention()};
 }
 
 } // namespace app

@@ -6,6 +6,7 @@
 
 #include "app/text/practice_text.h"
 #include "app/ui/practice/practice_screen.h"
+#include "app/ui/shared/sentence_symbols.h"
 #include "app/ui/shared/widgets.h"
 
 namespace app {
@@ -135,6 +136,7 @@ void draw_buttons(const PracticeContext& context, const QuizPlayer& player) {
 } // namespace
 
 void quiz_page(const PracticeContext& context, const QuizPlayer& player) {
+    const SymbolScope symbols(context.style, raft::kMaxNodes);
     const float picture_height = context.style.em * (player.quiz().is_about_message() ? 12.5F : 15.0F);
     draw_panes(
         context.style, context.practice.task().exercise.id + std::to_string(player.number()),

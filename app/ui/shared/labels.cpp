@@ -7,7 +7,7 @@
 #include "app/text/short_text.h"
 #include "app/ui/shared/rich_text.h"
 #include "raft/sim/logs.h"
-#include "render/log_table.h"
+#include "render/log_view.h"
 #include "render/stage/node_picture.h"
 
 namespace app {
@@ -59,7 +59,7 @@ void log_legend(const Style& style, const sim::World& world, bool shows_progress
     const TextStyle text_style(style, kSmall);
     ImGui::Dummy({0, style.em * 0.3F});
     const auto has = [&](LogMarker marker) { return render::has_log_marker(world, marker); };
-    if (has(LogMarker::Committed)) legend_line(style, LogMarker::Committed, std::string(style.text("logs.key_commit")));
+    text_wrapped(style.text("logs.key_commit"), style.theme.muted_text);
     if (has(LogMarker::Conflict)) legend_line(style, LogMarker::Conflict, std::string(style.text("logs.key_conflict")));
     const auto leader = sim::leader_even_if_paused(world);
     if (!shows_progress || !leader || !has(LogMarker::Match)) return;

@@ -11,6 +11,7 @@
 #include "app/ui/shared/fact_table.h"
 #include "app/ui/shared/style.h"
 #include "app/ui/shared/widgets.h"
+#include "render/sentence.h"
 #include "render/text_layout.h"
 #include "third_party/fonts/font_metrics.h"
 
@@ -92,21 +93,48 @@ namespace {
 
 // Calls GlossaryTooltip::track_line for the current ImGui context.
 void track_terms(ImVec2 corner, std::string_view line) {
-    auto* tracker = static_cast<GlossaryTooltip*>(ImGui::GetIO().UserData);
-    if (tracker != nullptr) tracker->track_line(corner, line);
+    if (TextState* state = current_text_state()) state->glossary.track_line(corner, line);
+}
+
+render::Paragraph layout_in_current_font(std::string_view text, float width, int nodes) {
+    constexpr float kPitchWithSymbols = 1.42F; // em
+    const float em = ImGui::GetFontSize() / fonts::kLineHeight;
+    // text_width() rounds up; with many pieces the error would add up.
+    const auto exact_width = [em](const render::TextRun& run) {
+        return run.symbol == render::Mention::Kind::None ? exact_text_width(run.text) : render::symbol_advance(run, em);
+    };
+    render::Paragraph paragraph =
+        render::layout_paragraph(render::with_symbols({{text}}, nodes), em, width, exact_width);
+    paragraph.pitch = nodes > 0 ? std::round(kPitchWithSymbols * em) : ImGui::GetTextLineHeight();
+    return paragraph;
+}
+
+void draw_in_current_font(const render::Paragraph& paragraph, ImVec2 corner, render::Color color) {
+    const float top = corner.y + std::round((paragraph.pitch - ImGui::GetTextLineHeight()) / 2);
+    for (const render::Paragraph::Piece& piece : paragraph.pieces) {
+        if (piece.symbol != render::Mention::Kind::None) continue;
+        const ImVec2 at{corner.x + std::round(piece.x), top + static_cast<float>(piece.line) * paragraph.pitch};
+        ImGui::GetWindowDrawList()->AddText(at, to_u32(color), piece.text.data(),
+                                            piece.text.data() + piece.text.size());
+        track_terms(at, piece.text);
+    }
+    SymbolScope::draw(paragraph, corner);
 }
 
 } // namespace
 
+void TextState::begin_frame(std::string_view language, const render::Catalog& catalog) {
+    glossary.begin_frame(language, catalog);
+    symbols.last_hovered = std::exchange(symbols.hovered, std::nullopt);
+    ImGui::GetIO().UserData = this;
+}
+
+TextState* current_text_state() {
+    return ImGui::GetCurrentContext() == nullptr ? nullptr : static_cast<TextState*>(ImGui::GetIO().UserData);
+}
+
 std::vector<std::string_view> wrapped_lines(std::string_view text, float width) {
-    // text_width() rounds up; with many pieces the error would add up.
-    const auto exact_width = [](std::string_view piece, bool) {
-        return ImGui::GetFont()
-            ->CalcTextSizeA(ImGui::GetFontSize(), FLT_MAX, 0, piece.data(), piece.data() + piece.size())
-            .x;
-    };
-    const float em = ImGui::GetFontSize() / fonts::kLineHeight;
-    const render::Paragraph paragraph = render::layout_paragraph({{text, false}}, em, width, exact_width);
+    const render::Paragraph paragraph = layout_in_current_font(text, width, 0);
     std::vector<std::string_view> lines;
     lines.reserve(paragraph.pieces.size());
     for (const render::Paragraph::Piece& piece : paragraph.pieces)
@@ -115,15 +143,11 @@ std::vector<std::string_view> wrapped_lines(std::string_view text, float width) 
 }
 
 float wrapped_height(std::string_view text, float width) {
-    return static_cast<float>(wrapped_lines(text, width).size()) * ImGui::GetTextLineHeight();
+    return layout_in_current_font(text, width, SymbolScope::node_count()).height();
 }
 
 void draw_wrapped(ImVec2 corner, float width, std::string_view text, render::Color color) {
-    for (const std::string_view line : wrapped_lines(text, width)) {
-        ImGui::GetWindowDrawList()->AddText(corner, to_u32(color), line.data(), line.data() + line.size());
-        track_terms(corner, line);
-        corner.y += ImGui::GetTextLineHeight();
-    }
+    draw_in_current_font(layout_in_current_font(text, width, SymbolScope::node_count()), corner, color);
 }
 
 void text_wrapped(std::string_view text, render::Color color) {
@@ -131,6 +155,11 @@ void text_wrapped(std::string_view text, render::Color color) {
 }
 
 void text_wrapped(std::string_view text, render::Color color, float width) {
+    if (const int nodes = SymbolScope::node_count(); nodes > 0) {
+        const render::Paragraph paragraph = layout_in_current_font(text, width, nodes);
+        draw_in_current_font(paragraph, ImGui::GetCursorScreenPos(), color);
+        return ImGui::Dummy({width, paragraph.height()});
+    }
     const auto lines = wrapped_lines(text, width);
     // One ImGui item without spacing between its lines.
     ImGui::BeginGroup();
@@ -141,6 +170,13 @@ void text_wrapped(std::string_view text, render::Color color, float width) {
     }
     ImGui::PopStyleVar();
     ImGui::EndGroup();
+}
+
+void draw_paragraph(const Style& style, const render::Paragraph& paragraph, ImVec2 corner, render::Color color) {
+    render::Scene scene;
+    render::write(scene, paragraph, {0, 0}, color);
+    render::paint(scene, *ImGui::GetWindowDrawList(), style.fonts, {corner.x, corner.y});
+    SymbolScope::draw(paragraph, corner);
 }
 
 void url_links(const Style& style, const render::Paragraph& paragraph, ImVec2 corner, int& count, Actions& actions) {

@@ -10,6 +10,7 @@
 
 #include "app/actions/action.h"
 #include "app/text/languages.h"
+#include "app/ui/shared/sentence_symbols.h"
 #include "app/ui/shared/style.h"
 #include "render/geometry.h"
 #include "render/text_layout.h"
@@ -17,8 +18,7 @@
 
 namespace app {
 
-// Shows a tooltip that explains a technical term when the term is hovered in any text of the window. ImGuiIO::UserData
-// points to this object, so that every function that draws text can reach it.
+// Shows a tooltip that explains a technical term when the term is hovered in any text of the window.
 class GlossaryTooltip {
   public:
     // Call before each frame. `catalog` must be that of `language`.
@@ -45,6 +45,18 @@ class GlossaryTooltip {
     double hover_seconds_ = 0;
 };
 
+// ImGuiIO::UserData points to this object, so that every function that draws text can reach it.
+struct TextState {
+    GlossaryTooltip glossary;
+    SymbolState symbols;
+
+    // Call before each frame. `catalog` must be that of `language`.
+    void begin_frame(std::string_view language, const render::Catalog& catalog);
+};
+
+// Returns null before the first begin_frame() in the current ImGui context.
+TextState* current_text_state();
+
 // Wraps the text in the current font, by the same rules as in the lesson card. The returned lines point into `text`,
 // which must outlive them.
 std::vector<std::string_view> wrapped_lines(std::string_view text, float width);
@@ -58,6 +70,9 @@ void draw_wrapped(ImVec2 corner, float width, std::string_view text, render::Col
 void text_wrapped(std::string_view text, render::Color color);
 // The same with another width.
 void text_wrapped(std::string_view text, render::Color color, float width);
+
+// Draws the result of render::layout_sentence(). Reserves no space in ImGui's layout.
+void draw_paragraph(const Style& style, const render::Paragraph& paragraph, ImVec2 corner, render::Color color);
 
 // Makes the URLs in a drawn paragraph clickable and reachable with the keyboard. `corner` is the paragraph's top left
 // corner on the screen. `count` is the number of links in the window so far, which makes their ids unique.

@@ -8,6 +8,7 @@
 #include <imgui.h>
 #include <imgui_internal.h>
 
+#include "app/ui/shared/sentence_symbols.h"
 #include "app/ui/shared/widgets.h"
 #include "raft/core/reflection.h"
 
@@ -17,7 +18,6 @@ render::View view_of(const Style& style, const ViewState& view_state, double spe
     const render::View view{.theme = &style.theme,
                             .catalog = &style.catalog,
                             .font_size = style.em,
-                            .font_scale = style.text_scale,
                             .presenting = style.presenting,
                             .speed = speed,
                             .seconds_paused = view_state.seconds_unchanged,
@@ -29,6 +29,7 @@ render::View view_of(const Style& style, const ViewState& view_state, double spe
     render::View focused = view_with_focus(view, focus);
     focused.log_view = view_state.log_view.value_or(focus.log_view);
     focused.logs_from = view_state.logs_from;
+    focused.hovered_mention = hovered_mention();
     return focused;
 }
 

@@ -17,7 +17,7 @@
 #include "raft/sim/logs.h"
 #include "raft/sim/world.h"
 #include "render/format.h"
-#include "render/stage/entry_picture.h"
+#include "render/log_row.h"
 
 namespace app {
 namespace {
@@ -206,13 +206,24 @@ LogColumns columns_of_log(const Style& style, const sim::World& world, const raf
             .stacked = available_width < state_width + std::max(command_width, style.em * 5)};
 }
 
+void term_cell(const Style& style, raft::Term term, const std::string& text) {
+    ImGui::TableNextColumn();
+    const float size = style.em * (style.presenting ? kNormal : kSmall);
+    const ImVec2 extent{render::term_plate(text, {}, size).width, ImGui::GetTextLineHeight()};
+    const ImVec2 corner = ImGui::GetCursorScreenPos();
+    render::Scene scene;
+    render::draw_term(scene, style.theme, term, text, {extent.x / 2, extent.y / 2}, size);
+    render::paint(scene, *ImGui::GetWindowDrawList(), style.fonts, {corner.x, corner.y});
+    ImGui::Dummy(extent);
+}
+
 void log_row(const Style& style, const sim::World& world, raft::NodeId node, const sim::Commitments& commitments,
              raft::Index index, bool stacked) {
     const raft::Entry& entry = sim::log_of(world.servers[node]).at(index);
     const EntryState state = state_of(style, world, node, commitments, index);
     ImGui::TableNextRow();
     cell(std::to_string(index), style.theme.muted_text);
-    cell(entry.term == 0 ? "?" : std::to_string(entry.term), render::term_colors(style.theme, entry.term).text);
+    term_cell(style, entry.term, entry.term == 0 ? "?" : std::to_string(entry.term));
     ImGui::TableNextColumn();
     text_colored(ellipsize(command_text(entry.command), ImGui::GetContentRegionAvail().x), style.theme.text);
     if (!stacked) return cell(std::string(style.text(state.key)), state.color);
@@ -226,8 +237,8 @@ void snapshot_row(const Style& style, const sim::World& world, const raft::Snaps
     cell(render::covered_text(snapshot.last_index()), style.theme.muted_text);
     // A snapshot stores only the term of its last entry.
     const std::string up_to = snapshot.last_index() > 1 ? "≤ " : "";
-    cell(snapshot.last_term() == 0 ? "?" : up_to + std::to_string(snapshot.last_term()),
-         render::term_colors(style.theme, snapshot.last_term()).text);
+    term_cell(style, snapshot.last_term(),
+              snapshot.last_term() == 0 ? "?" : up_to + std::to_string(snapshot.last_term()));
     cell(render::snapshot_text(world, snapshot), style.theme.text);
     if (!stacked) return cell(std::string(style.text("node.covered")), style.theme.leader_text);
     const TextStyle text_style(style, kSmall);

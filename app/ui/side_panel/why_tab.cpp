@@ -203,8 +203,10 @@ void why_tab(const Style& style, const PanelContext& context, Actions& actions) 
     int& last_question_count = *ImGui::GetStateStorage()->GetIntRef(ImGui::GetID("answer"));
     if (std::exchange(last_question_count, question_count) != question_count) ImGui::SetScrollY(0);
     if (why.answer) {
+        const SymbolScope symbols(style, context.world);
         answer_view(style, context, *why.answer, actions);
     } else if (why.event) {
+        const SymbolScope symbols(style, context.world.node_count());
         event_view(style, context.view_state, *why.event, actions);
     } else {
         text_wrapped(style.text("panel.no_events"), style.theme.muted_text);
